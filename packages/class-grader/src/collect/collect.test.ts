@@ -1,5 +1,5 @@
 /**
- * Tests which files of a submission are copied and which are refused. `forty-hand-ins.test.ts` tests the usual forms of
+ * Tests which files of a submission are copied and which are refused. `forty-hand-ins.system.test.ts` tests the usual forms of
  * submissions.
  */
 import { once } from 'node:events';

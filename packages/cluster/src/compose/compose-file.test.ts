@@ -1,4 +1,4 @@
-/** Tests the content of the compose file. real.docker.test.ts tests that Docker accepts it. */
+/** Tests the content of the compose file. real.docker.system.test.ts tests that Docker accepts it. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { composeFile } from './compose-file.ts';

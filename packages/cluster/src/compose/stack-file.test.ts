@@ -1,4 +1,4 @@
-/** Tests the content of the stack file. swarm.docker.test.ts tests that Swarm accepts it. */
+/** Tests the content of the stack file. swarm.docker.system.test.ts tests that Swarm accepts it. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseOptions, type StackOptions } from './options.ts';

@@ -1,0 +1,94 @@
+/** Tests `weekend class grade` with containers and in a swarm. Skipped if Docker is not running, except in CI. */
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { engine, findEngine } from '@weekend/cluster/docker/engine';
+import { ignoreNotFound } from '@weekend/cluster/docker/errors';
+import { referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
+import type Docker from 'dockerode';
+import { expect, onTestFinished, type TestContext, test } from 'vitest';
+import { attacks } from '../testing/attacks.ts';
+import { gradedClass, handInElection, stoppedAfter } from '../testing/class-command.ts';
+import { handIn } from '../testing/class-of.ts';
+import { classLabel } from './sandbox/container.ts';
+
+/** A long timeout, because images may have to be built and the machine may be busy. */
+const longTimeout = { timeout: 900_000 };
+
+const dockerEngine = await findEngine();
+
+async function dockerFor({ skip }: TestContext): Promise<Docker> {
+  if (!dockerEngine && !process.env.CI) skip('no Docker engine answers');
+  return dockerEngine ?? (await engine('test a class'));
+}
+
+const classFolder = (): string => join(temporaryFolder(), 'class');
+
+/** Returns the ids of all containers that were created for grading a class. */
+async function containersOf(docker: Docker): Promise<string[]> {
+  const all = await docker.listContainers({ all: true, filters: { label: [classLabel] } });
+  return all.map(({ Id }) => Id);
+}
+
+test(
+  'in containers, attacks get no points, honest code gets all, and no container remains',
+  longTimeout,
+  async (context) => {
+    const docker = await dockerFor(context);
+    const folder = classFolder();
+    const before = await containersOf(docker);
+    const escapeMarker = join(temporaryFolder(), 'escaped');
+    handInElection(folder, 'honest', referenceText);
+    handIn(folder, 'honest', 'concurrency', 'concurrency');
+    // Runs every third attack that depends on the kind of sandbox. The test attacks.system.test.ts runs all attacks.
+    const attacksOutsideContainer = attacks(escapeMarker)
+      .filter(({ name }) => !/^(patched|an import of) /.test(name))
+      .filter((_, i) => i % 3 === 0);
+    for (const [i, { text }] of attacksOutsideContainer.entries()) handInElection(folder, `attack-${i}`, text);
+    const { points, stdout } = await gradedClass(folder);
+    const { honest, ...others } = points();
+    expect(honest).toBe(200);
+    expect(Object.entries(others).filter(([, earned]) => earned > 0)).toEqual([]);
+    expect(stdout).not.toContain('"not-graded"');
+    expect(existsSync(escapeMarker)).toBe(false);
+    expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+  },
+);
+
+test(
+  'the next grader removes the containers of a grader that was killed, and continues',
+  longTimeout,
+  async (context) => {
+    const docker = await dockerFor(context);
+    const folder = classFolder();
+    const before = await containersOf(docker);
+    for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, unwritten);
+    await stoppedAfter(1, 'SIGKILL', folder, '--jobs', '2');
+    const { stderr, points } = await gradedClass(folder);
+    expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
+    expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
+    expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+  },
+);
+
+test('a swarm of one machine gives the same grades', longTimeout, async (context) => {
+  const docker = await dockerFor(context);
+  const { skip } = context;
+  const { Swarm } = await docker.info();
+  if (Swarm.LocalNodeState === 'inactive') {
+    await docker.swarmInit({ ListenAddr: '127.0.0.1:2377', AdvertiseAddr: '127.0.0.1' });
+    onTestFinished(async () => {
+      await docker.swarmLeave({ force: true });
+      // Docker creates the network `docker_gwbridge` for a swarm, and does not remove it when the swarm ends.
+      await docker.getNetwork('docker_gwbridge').remove().catch(ignoreNotFound);
+    });
+  } else if (!Swarm.ControlAvailable) skip('this engine works in a swarm that another one manages');
+  const folder = classFolder();
+  handInElection(folder, 'honest', referenceText);
+  handIn(folder, 'honest', 'concurrency', 'concurrency');
+  handInElection(folder, 'loops', `for (;;) {}\n${referenceText}`);
+  mkdirSync(join(folder, 'nothing'));
+  writeFileSync(join(folder, 'nothing', 'README.md'), '');
+  const { points } = await gradedClass(folder, '--swarm');
+  expect(points()).toEqual({ honest: 200, loops: 0, nothing: 0 });
+  expect(await docker.listServices({ filters: { label: [classLabel] } })).toEqual([]);
+});

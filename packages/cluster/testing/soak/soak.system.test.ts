@@ -1,0 +1,23 @@
+/** Runs the soak test for a few seconds on real processes. */
+
+import { fullLineup } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { listClusterConfigs } from '../../src/cluster-config.ts';
+import { neverAborted } from '../../src/wait-until.ts';
+import { soak } from './soak.ts';
+
+test('no acknowledged write is lost when nodes are killed, damaged or out of disk space', {
+  timeout: 300_000,
+}, async () => {
+  const { passed, lines } = await soak({
+    seconds: 4,
+    nodes: 3,
+    lineup: fullLineup,
+    signal: neverAborted,
+    printLine: () => {},
+  });
+  expect({ passed, lines }).toMatchObject({ passed: true });
+  expect(lines[0]).toMatch(/^[1-9]\d* faults, [1-9]\d* requests acknowledged/);
+  expect(lines[2]).toMatch(/^✔ no acknowledged write was lost/);
+  expect(listClusterConfigs().filter(({ owner }) => owner === process.pid)).toEqual([]);
+});
