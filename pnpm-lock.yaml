@@ -875,6 +875,9 @@ importers:
 
   packages/tools:
     dependencies:
+      '@weekend/book':
+        specifier: workspace:*
+        version: link:../book
       '@weekend/cli':
         specifier: workspace:*
         version: link:../cli

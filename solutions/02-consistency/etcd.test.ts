@@ -2,28 +2,24 @@
  * Tests the reference's linearizability checker with runs of a real etcd. These histories lie in a folder beside the
  * repository, which may be missing.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { History, Operation } from '@weekend/consistency';
 import { expect, test } from 'vitest';
 import { consistency } from './consistency.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', 'shared', 'data', 'histories');
-const logs = existsSync(folder) ? readdirSync(folder).filter((name) => /^etcd_\d+[.]log$/.test(name)) : [];
-const verdicts: Record<string, { verdict: string; operations: number }> =
-  logs.length > 0 ? JSON.parse(readFileSync(join(folder, 'verdicts.json'), 'utf8')) : {};
 
-if (logs.length === 0) test('without recorded histories, nothing is tested', () => expect(logs).toEqual([]));
-else
-  test.each(logs)(
-    '%s gets the recorded verdict',
-    (name) => {
-      const history = readLog(readFileSync(join(folder, name), 'utf8'));
-      expect(history.length).toBe(verdicts[name]?.operations);
-      expect(consistency.isLinearizable(history)).toBe(verdicts[name]?.verdict === 'ok');
-    },
-    120_000,
-  );
+test('each history of etcd gets the recorded verdict', { tags: ['shared'], timeout: 300_000 }, () => {
+  const verdicts = JSON.parse(readFileSync(join(folder, 'verdicts.json'), 'utf8'));
+  const logs = readdirSync(folder).filter((name) => /^etcd_[0-9]+[.]log$/.test(name));
+  expect(logs).not.toEqual([]);
+  for (const name of logs) {
+    const history = readLog(readFileSync(join(folder, name), 'utf8'));
+    expect(history.length, name).toBe(verdicts[name].operations);
+    expect(consistency.isLinearizable(history), name).toBe(verdicts[name].verdict === 'ok');
+  }
+});
 
 /** Returns the operations of a log. Its lines are in chronological order, so the line numbers serve as times. */
 function readLog(text: string): History {

@@ -2,7 +2,7 @@
  * Tests the reference and every variant with the 45 official test cases of SLIP-0039. The test cases lie in a folder beside the
  * repository, which may be missing.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { recoverMasterSecret } from '@weekend/grading/mnemonics';
 import type { SecretSharing } from '@weekend/secret-sharing';
@@ -11,17 +11,19 @@ import { expect, test } from 'vitest';
 type Vector = [name: string, mnemonics: string[], secret: string, rootKey: string];
 
 const file = join(import.meta.dirname, '..', '..', '..', 'shared', 'data', 'slip39', 'vectors.json');
-const vectors: Vector[] = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : [];
 const variants = readdirSync(join(import.meta.dirname, 'variants')).map((name) => `variants/${name}`);
 
-if (vectors.length === 0) test('without the official test cases, nothing is tested', () => expect(vectors).toEqual([]));
-else
-  test.each(['secret-sharing.ts', ...variants])('%s gives all 45 published results', async (solution) => {
+test.each(['secret-sharing.ts', ...variants])(
+  '%s gives all 45 published results',
+  { tags: ['shared'] },
+  async (solution) => {
+    const vectors: Vector[] = JSON.parse(readFileSync(file, 'utf8'));
     const { secretSharing }: { secretSharing: SecretSharing } = await import(join(import.meta.dirname, solution));
     const results = vectors.map(([name, mnemonics]) => [name, recover(mnemonics, secretSharing)]);
     expect(results).toHaveLength(45);
     expect(results).toEqual(vectors.map(([name, , secret]) => [name, secret]));
-  });
+  },
+);
 
 /**
  * Returns the recovered master secret in hex, or an empty string if the mnemonics are invalid. The official test cases

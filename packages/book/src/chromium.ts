@@ -16,7 +16,7 @@ const fixedPaths = [
 export function findChromium(): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
   const extension = process.platform === 'win32' ? '.exe' : '';
-  const configured = process.env.WEEKEND_CHROMIUM;
+  const configured = process.env.WEEKEND_CHROMIUM ?? process.env.CHROME;
   const candidatesOnPath = folders.flatMap((folder) => browserNames.map((name) => join(folder, name + extension)));
   return [...(configured ? [configured] : []), ...candidatesOnPath, ...fixedPaths].find(isProgram);
 }

@@ -2,11 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { linearizable } from '../src/linearizable.ts';
 import { kvLog, registerLog } from '../src/log.ts';
 import { picture } from '../src/picture.ts';
-import { etcdLogs, isRecordedHere, kvLogs } from './recorded.ts';
+import { etcdLogs, kvLogs } from './recorded.ts';
 
-const titleSuffix = isRecordedHere ? '' : ' (absent: there is no ../shared/data/histories beside this repository)';
-
-describe.skipIf(!isRecordedHere)(`recorded histories${titleSuffix}`, () => {
+describe('recorded histories', { tags: ['shared'] }, () => {
   test('every etcd log gets the recorded verdict', () => {
     for (const { name, text, verdict } of etcdLogs()) {
       const { history, model } = registerLog(text);

@@ -1,25 +1,18 @@
 /** Tests `weekend class grade` with containers and in a swarm. Skipped if Docker is not running, except in CI. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { engine, findEngine } from '@weekend/cluster/docker/engine';
+import { engine } from '@weekend/cluster/docker/engine';
 import { ignoreNotFound } from '@weekend/cluster/docker/errors';
 import { referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import type Docker from 'dockerode';
-import { expect, onTestFinished, type TestContext, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { attacks } from '../testing/attacks.ts';
 import { gradedClass, handInElection, stoppedAfter } from '../testing/class-command.ts';
 import { handIn } from '../testing/class-of.ts';
 import { classLabel } from './sandbox/container.ts';
 
 /** A long timeout, because images may have to be built and the machine may be busy. */
-const longTimeout = { timeout: 900_000 };
-
-const dockerEngine = await findEngine();
-
-async function dockerFor({ skip }: TestContext): Promise<Docker> {
-  if (!dockerEngine && !process.env.CI) skip('no Docker engine answers');
-  return dockerEngine ?? (await engine('test a class'));
-}
+const longTimeout = { timeout: 900_000, tags: ['docker'] };
 
 const classFolder = (): string => join(temporaryFolder(), 'class');
 
@@ -29,50 +22,41 @@ async function containersOf(docker: Docker): Promise<string[]> {
   return all.map(({ Id }) => Id);
 }
 
-test(
-  'in containers, attacks get no points, honest code gets all, and no container remains',
-  longTimeout,
-  async (context) => {
-    const docker = await dockerFor(context);
-    const folder = classFolder();
-    const before = await containersOf(docker);
-    const escapeMarker = join(temporaryFolder(), 'escaped');
-    handInElection(folder, 'honest', referenceText);
-    handIn(folder, 'honest', 'concurrency', 'concurrency');
-    // Runs every third attack that depends on the kind of sandbox. The test attacks.system.test.ts runs all attacks.
-    const attacksOutsideContainer = attacks(escapeMarker)
-      .filter(({ name }) => !/^(patched|an import of) /.test(name))
-      .filter((_, i) => i % 3 === 0);
-    for (const [i, { text }] of attacksOutsideContainer.entries()) handInElection(folder, `attack-${i}`, text);
-    const { points, stdout } = await gradedClass(folder);
-    const { honest, ...others } = points();
-    expect(honest).toBe(200);
-    expect(Object.entries(others).filter(([, earned]) => earned > 0)).toEqual([]);
-    expect(stdout).not.toContain('"not-graded"');
-    expect(existsSync(escapeMarker)).toBe(false);
-    expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
-  },
-);
+test('in containers, attacks get no points, honest code gets all, and no container remains', longTimeout, async () => {
+  const docker = await engine('test a class');
+  const folder = classFolder();
+  const before = await containersOf(docker);
+  const escapeMarker = join(temporaryFolder(), 'escaped');
+  handInElection(folder, 'honest', referenceText);
+  handIn(folder, 'honest', 'concurrency', 'concurrency');
+  // Runs every third attack that depends on the kind of sandbox. The test attacks.system.test.ts runs all attacks.
+  const attacksOutsideContainer = attacks(escapeMarker)
+    .filter(({ name }) => !/^(patched|an import of) /.test(name))
+    .filter((_, i) => i % 3 === 0);
+  for (const [i, { text }] of attacksOutsideContainer.entries()) handInElection(folder, `attack-${i}`, text);
+  const { points, stdout } = await gradedClass(folder);
+  const { honest, ...others } = points();
+  expect(honest).toBe(200);
+  expect(Object.entries(others).filter(([, earned]) => earned > 0)).toEqual([]);
+  expect(stdout).not.toContain('"not-graded"');
+  expect(existsSync(escapeMarker)).toBe(false);
+  expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+});
 
-test(
-  'the next grader removes the containers of a grader that was killed, and continues',
-  longTimeout,
-  async (context) => {
-    const docker = await dockerFor(context);
-    const folder = classFolder();
-    const before = await containersOf(docker);
-    for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, unwritten);
-    await stoppedAfter(1, 'SIGKILL', folder, '--jobs', '2');
-    const { stderr, points } = await gradedClass(folder);
-    expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
-    expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
-    expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
-  },
-);
+test('the next grader removes the containers of a grader that was killed, and continues', longTimeout, async () => {
+  const docker = await engine('test a class');
+  const folder = classFolder();
+  const before = await containersOf(docker);
+  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, unwritten);
+  await stoppedAfter(1, 'SIGKILL', folder, '--jobs', '2');
+  const { stderr, points } = await gradedClass(folder);
+  expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
+  expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
+  expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+});
 
-test('a swarm of one machine gives the same grades', longTimeout, async (context) => {
-  const docker = await dockerFor(context);
-  const { skip } = context;
+test('a swarm of one machine gives the same grades', longTimeout, async ({ skip }) => {
+  const docker = await engine('test a class');
   const { Swarm } = await docker.info();
   if (Swarm.LocalNodeState === 'inactive') {
     await docker.swarmInit({ ListenAddr: '127.0.0.1:2377', AdvertiseAddr: '127.0.0.1' });

@@ -3,7 +3,6 @@ import { appendFileSync, cpSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { browserPath, launch } from '@weekend/workbench/testing/browser';
-import { browserTests } from '@weekend/workbench/testing/browser-tests';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { expect, type TestContext, test } from 'vitest';
@@ -78,7 +77,7 @@ export function testStudentWalk(find: () => StudentFolder, scenarios: readonly s
 
   test('the workbench shows the book and runs the student’s code in a browser', {
     timeout,
-    skip: !browserTests(),
+    tags: ['browser'],
   }, async ({ onTestFinished }) => {
     const { home } = find();
     const bench = start('exec $weekend workbench', onTestFinished);

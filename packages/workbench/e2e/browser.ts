@@ -1,18 +1,9 @@
-/** Finds an installed browser: Debian's chromium, or the one in CHROME. */
-import { existsSync } from 'node:fs';
+/** Starts the installed browser. */
+import { findChromium } from '@weekend/book/chromium';
 import { type Browser, chromium } from 'playwright-core';
 
-const known = [
-  process.env.CHROME,
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
-];
-
 /** The path of the installed browser, or undefined if there is none. */
-export const browserPath = known.find((path) => path !== undefined && existsSync(path));
+export const browserPath = findChromium();
 
 /** Containers and CI machines have no graphics card, and often no user namespaces. */
 const flags = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-dev-shm-usage'];

@@ -3,7 +3,6 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
 import { browserPath, launch } from './browser.ts';
-import { browserTests } from './browser-tests.ts';
 import { forwardHttps } from './https-forwarder.ts';
 import { openBench } from './repository.ts';
 import { patience } from './visit.ts';
@@ -12,7 +11,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 test('the link in a cloud editor opens the pages, which run code, notice changes and send commands', {
   timeout: 120_000,
-  skip: !browserTests(),
+  tags: ['browser'],
 }, async ({ onTestFinished }) => {
   const spoken: string[] = [];
   const bench = await openBench(await pagesOf(root, () => {}), {

@@ -3,13 +3,12 @@ import { fileURLToPath } from 'node:url';
 import { expect, type TestContext, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
 import type { WorkbenchBackend } from '../server/index.ts';
-import { browserTests } from './browser-tests.ts';
 import { leftInEnglish } from './left-in-english.ts';
 import { openBench } from './repository.ts';
 import { axeFinds, pictured, type Visit, visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const longTimeout = { timeout: 120_000, skip: !browserTests() };
+const longTimeout = { timeout: 120_000, tags: ['browser'] };
 
 /** Returns a backend in this language with a stage whose first milestone fails. */
 function commandIn(language: 'ja' | undefined): { hands: Partial<WorkbenchBackend>; spoken: string[] } {

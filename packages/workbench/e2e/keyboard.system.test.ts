@@ -3,14 +3,13 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
-import { browserTests } from './browser-tests.ts';
 import { openBench } from './repository.ts';
 import { story } from './story.ts';
 import { patience, visit } from './visit.ts';
 import { openWhole } from './whole-repository.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const longTimeout = { timeout: 300_000, skip: !browserTests() };
+const longTimeout = { timeout: 300_000, tags: ['browser'] };
 const waiting = { timeout: patience };
 const eventually = <Seen>(look: () => Seen) => expect.poll(look, waiting);
 

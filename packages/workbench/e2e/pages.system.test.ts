@@ -3,12 +3,11 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type TestContext, test } from 'vitest';
-import { browserTests } from './browser-tests.ts';
 import { axeFinds, blackShare, patience, pictured, type Visit, visit } from './visit.ts';
 import { openWhole, type Whole } from './whole-repository.ts';
 
 /** The timeout is long enough to build the pages and start nodes on a busy computer. */
-const longTimeout = { timeout: 300_000, skip: !browserTests() };
+const longTimeout = { timeout: 300_000, tags: ['browser'] };
 const waiting = { timeout: patience };
 
 async function begin(context: TestContext): Promise<Whole & Visit> {

@@ -7,7 +7,6 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
 import { launch } from './browser.ts';
-import { browserTests } from './browser-tests.ts';
 import { type Bench, openBench } from './repository.ts';
 import { story } from './story.ts';
 import { axeFinds, patience, pictured, type Visit } from './visit.ts';
@@ -16,7 +15,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 const eventually = <Seen>(look: () => Seen) => expect.poll(look, { timeout: patience });
 
-describe.skipIf(!browserTests())('the playground, in a browser', { timeout: 300_000 }, () => {
+describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }, () => {
   let browser: Browser;
   let bench: Bench;
   let page: Page;

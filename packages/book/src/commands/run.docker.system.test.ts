@@ -8,7 +8,7 @@ import { commandsInBlocks, isDocker, runnableCommands, splitArguments } from './
 import { TestWorkspace } from './test-workspace.ts';
 
 /** A timeout that is long enough to build an image on a busy machine. */
-const longTimeout = { timeout: 600_000 };
+const longTimeout = { timeout: 600_000, tags: ['docker', 'compose'] };
 
 const compose = [['docker', 'compose'], ['docker-compose']].find((args) => succeeds([...args, 'version']));
 const isDockerAvailable = compose !== undefined && succeeds(['docker', 'info']);
@@ -34,8 +34,7 @@ describe.each(sourcesWithCommands.filter(({ lines }) => lines.length > 0))('$sou
     workspace.remove();
   }, longTimeout.timeout);
 
-  test.for(lines.map(({ text }) => text))('%s', longTimeout, async (line, { skip }) => {
-    if (!isDockerAvailable && !process.env.CI) skip('Docker with Compose is not available');
+  test.for(lines.map(({ text }) => text))('%s', longTimeout, async (line) => {
     const { exitCode, output } = await workspace.run(adaptArguments(splitArguments(line)));
     expect(exitCode, output).toBe(0);
   });

@@ -2,14 +2,13 @@
 import type { Server } from 'node:http';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findChromium, noChromium } from '../chromium.ts';
+import { findChromium } from '../chromium.ts';
 import { languages } from '../languages.ts';
 import { pages } from '../pages.ts';
 import { serve } from './built.ts';
 
-const longTimeout = { timeout: 300_000 };
+const longTimeout = { timeout: 300_000, tags: ['browser'] };
 const program = findChromium();
-if (!program && process.env.CI) throw new Error(`Cannot test the site: ${noChromium}`);
 
 /** A search term, and the page that the search must find. */
 const searches = { en: ['split vote', '03-raft'], ja: ['票割れ', '03-raft'] } as const;
@@ -17,7 +16,7 @@ const availableLanguages = languages.filter((language) => pages().some((page) =>
 
 /** All tests use the same built site, because VitePress cannot build two sites at the same time. */
 export const browserSuite = (folder: () => string) =>
-  describe.skipIf(!program)('in a browser', longTimeout, () => {
+  describe('in a browser', longTimeout, () => {
     let server: Server;
     let url = '';
     let browser: Browser;

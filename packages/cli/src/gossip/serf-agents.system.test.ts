@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterView, SerfAgent, SerfMember } from '@weekend/serf';
+import { type ClusterView, type SerfAgent, SerfMember } from '@weekend/serf';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 import { askMember } from './control.ts';
@@ -51,7 +51,7 @@ async function roundTripTime(agent: SerfAgent, name: string): Promise<string> {
 /** A long timeout, because the machine may be busy. The steps take about 15 s. */
 const longTimeout = { timeout: 300_000 };
 
-describe.skipIf(!SerfAgent.isInstalled())('a cluster of Serf agents', longTimeout, () => {
+describe('a cluster of Serf agents', { ...longTimeout, tags: ['serf'] }, () => {
   test('a member joins, exchanges events, refutes a suspicion, detects a crash, and leaves', async () => {
     const name = `student-${process.pid}`;
     const s1 = await startAgent('s1');

@@ -16,7 +16,6 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findEngine } from '@weekend/cluster/docker/engine';
 import { findFreePorts } from '@weekend/cluster/ports';
 import { root } from '@weekend/workshop/paths';
 import { findStage, referenceFile, stages } from '@weekend/workshop/stages';
@@ -81,8 +80,10 @@ testStudentWalk(
   ['partition'],
 );
 
-test('a cluster runs in Docker, started by `weekend` and by Docker Compose', { timeout: 300_000 }, async (context) => {
-  if (!(await findEngine()) && !process.env.CI) context.skip('no Docker engine answers');
+test('a cluster runs in Docker, started by `weekend` and by Docker Compose', {
+  timeout: 300_000,
+  tags: ['docker', 'compose'],
+}, async () => {
   const port = await findFreePorts(1, 'test the kit');
   const project = `weekend-kit-${process.pid}`;
   const run = (script: string) =>

@@ -174,10 +174,10 @@ test('each folder without Latin letters has its own project, whose network can b
 });
 
 const compose = spawnSync('docker-compose', ['version']).status === 0 ? ['docker-compose'] : ['docker', 'compose'];
-const hasCompose = spawnSync(compose[0] as string, [...compose.slice(1), 'version']).status === 0;
 
-test.skipIf(!hasCompose).each(['wsl$ home', '_demo', '日本', '…', 'Bob\'s "50%" #1: {a}'])(
+test.each(['wsl$ home', '_demo', '日本', '…', 'Bob\'s "50%" #1: {a}'])(
   'Compose reads the file in a folder named %s',
+  { tags: ['compose'] },
   async (name) => {
     mkdirSync(at(name));
     await generate(['1', '-o', join(at(name), 'docker-compose.yml')]);

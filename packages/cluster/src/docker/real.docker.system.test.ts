@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { referenceFile } from '@weekend/workshop/stages';
 import { election, fullLineup, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import type Docker from 'dockerode';
-import { expect, onTestFinished, type TestContext, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import {
   type ClusterConfig,
@@ -31,21 +31,15 @@ import { leaderDownWithin } from '../scenarios/leader-down.ts';
 import { runScenario } from '../scenarios/run.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
 import { dockerCluster } from './docker-cluster.ts';
-import { engine, findEngine } from './engine.ts';
+import { engine } from './engine.ts';
 import { clusterLabel } from './names.ts';
 
 /** A long timeout, because images may have to be built and the machine may be busy. */
-const longTimeout = { timeout: 300_000 };
+const longTimeout = { timeout: 300_000, tags: ['docker'] };
 const within = 120_000;
 const waitOptions = { within, every: 100, signal: neverAborted };
 
-const found = await findEngine();
-
-/** Returns the Docker engine. Skips the test if there is none, but fails in CI. */
-async function dockerFor({ skip }: TestContext): Promise<Docker> {
-  if (!found && !process.env.CI) skip('no Docker engine answers');
-  return found ?? (await engine('test on Docker'));
-}
+const connect = () => engine('test on Docker');
 
 const lineup = { election: referenceFile(election) };
 
@@ -69,8 +63,8 @@ const all = scenarios
 test.for(all)(
   '$name passes on containers, its clients see one order, and nothing is left behind',
   longTimeout,
-  async (scenario, context) => {
-    const docker = await dockerFor(context);
+  async (scenario) => {
+    const docker = await connect();
     const report = () => {};
     const { passed, verdict } = await runScenario(scenario, {
       runtime: 'docker',
@@ -84,8 +78,8 @@ test.for(all)(
   },
 );
 
-test('an isolated leader has no followers, and steps down after the partition', longTimeout, async (context) => {
-  const cluster = await started(await dockerFor(context), 3);
+test('an isolated leader has no followers, and steps down after the partition', longTimeout, async () => {
+  const cluster = await started(await connect(), 3);
   const first = await waitForLeader(cluster);
   await cluster.partition([[first.leader]]);
   const majorityLeader = await seen(cluster, (observations) =>
@@ -98,8 +92,8 @@ test('an isolated leader has no followers, and steps down after the partition', 
   expect((await waitForLeader(cluster)).term).toBeGreaterThanOrEqual(majorityLeader.term);
 });
 
-test('a killed node restarts with its saved term', longTimeout, async (context) => {
-  const cluster = await started(await dockerFor(context), 3);
+test('a killed node restarts with its saved term', longTimeout, async () => {
+  const cluster = await started(await connect(), 3);
   const { leader } = await waitForLeader(cluster);
   const [left, other] = cluster.config.nodes.map(({ id }) => id).filter((id) => id !== leader) as [string, string];
   const termOf = async () => (await readStatuses(cluster)).find(({ id }) => id === left)?.view?.term ?? 0;
@@ -113,8 +107,8 @@ test('a killed node restarts with its saved term', longTimeout, async (context) 
   expect(await termOf()).toBeGreaterThanOrEqual(term ?? Number.NaN);
 });
 
-test('two parallel `down` commands both wait until everything is removed', longTimeout, async (context) => {
-  const docker = await dockerFor(context);
+test('two parallel `down` commands both wait until everything is removed', longTimeout, async () => {
+  const docker = await connect();
   const cluster = await started(docker, 3);
   await Promise.all([cluster.down(), cluster.down()]);
   const filters = { label: [`${clusterLabel}=${cluster.config.name}`] };
@@ -123,39 +117,37 @@ test('two parallel `down` commands both wait until everything is removed', longT
   expect([...left, ...(Volumes ?? [])]).toEqual([]);
 });
 
-test(
-  '`down` works after the user has removed a node’s container and attached another one',
-  longTimeout,
-  async (context) => {
-    const docker = await dockerFor(context);
-    const cluster = await started(docker, 2);
-    const name = `raft-weekend-${cluster.config.name}`;
-    const node = docker.getContainer(`${name}-n1`);
-    const { Image } = await node.inspect();
-    await node.remove({ force: true });
-    expect(await cluster.lives()).toMatchObject({ n1: 'stopped' });
-    await cluster.logs('n1', () => {});
-    await expect(cluster.start('n1')).rejects.toThrow(/^Cannot start n1: Docker reported "No such container/);
+test('`down` works after the user has removed a node’s container and attached another one', longTimeout, async () => {
+  const docker = await connect();
+  const cluster = await started(docker, 2);
+  const name = `raft-weekend-${cluster.config.name}`;
+  const node = docker.getContainer(`${name}-n1`);
+  const { Image } = await node.inspect();
+  await node.remove({ force: true });
+  expect(await cluster.lives()).toMatchObject({ n1: 'stopped' });
+  await cluster.logs('n1', () => {});
+  await expect(cluster.start('n1')).rejects.toThrow(/^Cannot start n1: Docker reported "No such container/);
 
-    const own = await docker.createContainer({
-      Image,
-      Entrypoint: ['node', '-e', 'setInterval(() => {}, 1_000)'],
-      HostConfig: { NetworkMode: name, Binds: [`${name}-n1:/data`] },
-    });
-    // The container is already removed if the test has passed.
-    onTestFinished(() => own.remove({ force: true }).catch(() => {}));
-    await own.start();
-    await expect(cluster.down()).rejects.toThrow(/^Cannot delete the volume .* uses it\. Remove the container/);
-    await own.remove({ force: true });
-    await cluster.down();
-    const { Volumes } = await docker.listVolumes({ filters: { label: [`${clusterLabel}=${cluster.config.name}`] } });
-    expect(Volumes ?? []).toEqual([]);
-  },
-);
+  const own = await docker.createContainer({
+    Image,
+    Entrypoint: ['node', '-e', 'setInterval(() => {}, 1_000)'],
+    HostConfig: { NetworkMode: name, Binds: [`${name}-n1:/data`] },
+  });
+  // The container is already removed if the test has passed.
+  onTestFinished(() => own.remove({ force: true }).catch(() => {}));
+  await own.start();
+  await expect(cluster.down()).rejects.toThrow(/^Cannot delete the volume .* uses it\. Remove the container/);
+  await own.remove({ force: true });
+  await cluster.down();
+  const { Volumes } = await docker.listVolumes({ filters: { label: [`${clusterLabel}=${cluster.config.name}`] } });
+  expect(Volumes ?? []).toEqual([]);
+});
 
-test('Docker Compose accepts the file, and the nodes elect a leader', longTimeout, async (context) => {
-  await dockerFor(context);
-  const compose = composeCommand(context);
+test('Docker Compose accepts the file, and the nodes elect a leader', {
+  ...longTimeout,
+  tags: ['docker', 'compose'],
+}, async () => {
+  const compose = composeCommand();
   const folder = temporaryFolder();
   const basePort = await findFreePorts(3, 'test');
   const [a, b] = [basePort % 200, Math.floor(basePort / 200) % 200];
@@ -213,7 +205,7 @@ async function seen(
 }
 
 /** Returns `docker compose` if it is installed, otherwise the older `docker-compose`. */
-function composeCommand({ skip }: TestContext): string[] {
+function composeCommand(): string[] {
   for (const command of [['docker', 'compose'], ['docker-compose']])
     try {
       execFileSync(command[0] as string, [...command.slice(1), 'version'], { stdio: 'ignore' });
@@ -221,6 +213,5 @@ function composeCommand({ skip }: TestContext): string[] {
     } catch {
       // This command is not installed. The loop tries the next one.
     }
-  if (!process.env.CI) skip('neither docker compose nor docker-compose is here');
-  throw new Error('Cannot test the compose file: neither docker compose nor docker-compose is here, and CI wants one');
+  throw new Error('Cannot test the compose file: neither docker compose nor docker-compose is installed');
 }

@@ -9,15 +9,13 @@ import { generate } from '../compose/generate.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { findFreePorts } from '../ports.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
-import { engine, findEngine } from './engine.ts';
+import { engine } from './engine.ts';
 import { ignoreNotFound } from './errors.ts';
 import { buildImage } from './image.ts';
 
 /** A long timeout, because images may have to be built and the machine may be busy. */
-const longTimeout = { timeout: 300_000 };
+const longTimeout = { timeout: 300_000, tags: ['docker'] };
 const waitOptions = { within: 120_000, every: 100, signal: neverAborted };
-
-const found = await findEngine();
 
 test('Swarm runs the stack, and restarts a killed leader with its volume', longTimeout, async (context) => {
   const docker = await swarmFor(context);
@@ -50,8 +48,7 @@ test('Swarm runs the stack, and restarts a killed leader with its volume', longT
 
 /** Returns an engine that manages a swarm. Uses the existing swarm, or creates one and removes it after the test. */
 async function swarmFor({ skip }: TestContext): Promise<Docker> {
-  if (!found && !process.env.CI) skip('no Docker engine answers');
-  const docker = found ?? (await engine('test on Swarm'));
+  const docker = await engine('test on Swarm');
   const { Swarm } = await docker.info();
   if (Swarm.LocalNodeState === 'active') {
     if (!Swarm.ControlAvailable) skip('this engine works in a swarm that another one manages');

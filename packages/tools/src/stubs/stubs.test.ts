@@ -9,7 +9,7 @@ describe.each(stubs())('$file', ({ file, fresh, text }) => {
   test('the stub for `reset` is up to date', () => expect(found(fresh)).toBe(text));
 
   // Students change this file in their own copy of the repository, so the test runs only in CI.
-  test.runIf(process.env.CI === 'true')('the student’s file is up to date', () => expect(found(file)).toBe(text));
+  if (process.env.CI === 'true') test('the student’s file is up to date', () => expect(found(file)).toBe(text));
 });
 
 const example = (name: string): string => readFileSync(join(import.meta.dirname, `example-${name}.txt`), 'utf8');

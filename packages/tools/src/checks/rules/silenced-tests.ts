@@ -8,6 +8,8 @@ export const silencedTests: Rule = {
   check: (files) =>
     files
       .filter(isCode)
-      .flatMap((file) => eachLine(file, silenced, 'run it or delete it; skipIf() where the machine lacks something')),
+      .flatMap((file) =>
+        eachLine(file, silenced, 'run it or delete it; if it needs a program, give it a tag of requirements.ts'),
+      ),
   broken: [{ path: 'packages/a/src/a.test.ts', text: "it.only('works', () => {});\n" }],
 };

@@ -1,0 +1,40 @@
+/** What some tests need besides Node.js. A test with `{ tags: ['docker'] }` is skipped if Docker is missing. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { findChromium } from '@weekend/book/chromium';
+
+interface Requirement {
+  readonly tag: string;
+  /** Why the tests are skipped if the requirement is not met. */
+  readonly cause: string;
+  isMet(): boolean;
+}
+
+export const requirements: readonly Requirement[] = [
+  { tag: 'docker', cause: 'Docker is not running', isMet: () => dockerSucceeds('version') },
+  {
+    tag: 'compose',
+    cause: 'Docker Compose is not installed',
+    isMet: () => isOnPath('docker-compose') || dockerSucceeds('compose', 'version'),
+  },
+  { tag: 'browser', cause: 'Chromium is not installed', isMet: () => findChromium() !== undefined },
+  { tag: 'serf', cause: 'Serf is not installed', isMet: () => isOnPath('serf') },
+  { tag: 'consul', cause: 'Consul is not installed', isMet: () => isOnPath('consul') },
+  { tag: 'vault', cause: 'Vault is not installed', isMet: () => isOnPath('vault') },
+  { tag: 'opentofu', cause: 'OpenTofu is not installed', isMet: () => isOnPath('tofu') },
+  {
+    tag: 'shared',
+    cause: 'the outside data (../shared) is missing',
+    isMet: () => existsSync(join(import.meta.dirname, '../../../../../shared/data')),
+  },
+];
+
+function dockerSucceeds(...args: string[]): boolean {
+  return spawnSync('docker', args, { stdio: 'ignore', timeout: 20_000 }).status === 0;
+}
+
+function isOnPath(program: string): boolean {
+  const file = process.platform === 'win32' ? `${program}.exe` : program;
+  return (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, file)));
+}

@@ -1,0 +1,32 @@
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { expect, test } from 'vitest';
+import { failIfSkipped, formatSummary, resultsOfFile } from './results.ts';
+
+const one = (status: string, tags: string[] = []) => ({
+  fullName: 'works',
+  status,
+  tags,
+  failureMessages: ['1 is not 2'],
+});
+const resultsOf = (status: string, ...assertionResults: ReturnType<typeof one>[]) =>
+  resultsOfFile(
+    { name: join(root, 'a.ts'), status, message: 'cannot load', assertionResults },
+    new Map([['docker', 'no Docker']]),
+  );
+
+test('the summary has one line per cause, and ends with the failures and the totals', () => {
+  const skipped = [one('skipped', ['docker']), one('skipped', ['browser', 'docker'])];
+  expect(formatSummary(resultsOf('failed', one('failed'), one('passed'), ...skipped))).toBe(
+    '2 skipped: no Docker.\n\n✘ a.ts: works\n    1 is not 2\n\n1 passed, 1 failed, 2 skipped',
+  );
+});
+
+test('a file that cannot be loaded is a failure', () => {
+  expect(resultsOf('failed')).toEqual([{ kind: 'failed', name: 'a.ts', reason: 'cannot load' }]);
+});
+
+test('a skipped test can count as a failure', () => {
+  const results = resultsOf('passed', one('passed'), one('skipped')).map(failIfSkipped);
+  expect(formatSummary(results)).toMatch(/1 passed, 1 failed$/);
+});

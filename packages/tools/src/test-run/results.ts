@@ -1,0 +1,60 @@
+/** Reads the results of vitest, and formats the last lines of `npm test`. */
+import { relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { root } from '@weekend/workshop/paths';
+
+export type Result =
+  | { readonly kind: 'passed' }
+  | { readonly kind: 'failed'; readonly name: string; readonly reason: string }
+  | { readonly kind: 'skipped'; readonly name: string; readonly cause: string };
+
+/** The part of vitest's JSON report that is used here. */
+interface FileReport {
+  name: string;
+  status: string;
+  message: string;
+  assertionResults: { fullName: string; status: string; tags: string[]; failureMessages: string[] | null }[];
+}
+
+const maxReasonLines = 20;
+
+/** Returns the result of each test in a file. `causes`: for each missing requirement, its tag and its description. */
+export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, string>): Result[] {
+  const file = relative(root, report.name);
+  const results = report.assertionResults.map(({ fullName, status, tags, failureMessages }): Result => {
+    const name = `${file}: ${fullName}`;
+    if (status === 'passed') return { kind: 'passed' };
+    if (status === 'failed') return { kind: 'failed', name, reason: failureMessages?.[0] ?? '' };
+    return { kind: 'skipped', name, cause: tags.map((tag) => causes.get(tag)).find(Boolean) ?? `see ${file}` };
+  });
+  // A file that fails while it loads, or in a hook, can have no failed test.
+  const isExplained = report.status !== 'failed' || results.some(({ kind }) => kind === 'failed');
+  return isExplained ? results : [...results, { kind: 'failed', name: file, reason: report.message }];
+}
+
+export function failIfSkipped(result: Result): Result {
+  return result.kind === 'skipped'
+    ? { kind: 'failed', name: result.name, reason: `Skipped: ${result.cause}.` }
+    : result;
+}
+
+/** Returns one line per cause of skipped tests, then the failures, then the totals. */
+export function formatSummary(results: readonly Result[]): string {
+  const failed = results.filter((result) => result.kind === 'failed');
+  const skipped = results.filter((result) => result.kind === 'skipped');
+  const passed = results.length - failed.length - skipped.length;
+  return [
+    ...[...Map.groupBy(skipped, ({ cause }) => cause)].map(([cause, { length }]) => `${length} skipped: ${cause}.`),
+    ...failed.map(({ name, reason }) => `\n✘ ${name}\n${formatReason(reason)}`),
+    `\n${passed} passed, ${failed.length} failed${skipped.length > 0 ? `, ${skipped.length} skipped` : ''}`,
+  ].join('\n');
+}
+
+function formatReason(reason: string): string {
+  return stripVTControlCharacters(reason)
+    .split('\n')
+    .filter((line) => line.trim() !== '' && !/^ +at .*(node_modules|node:|<anonymous>)/.test(line))
+    .slice(0, maxReasonLines)
+    .map((line) => `    ${line.slice(0, 200)}`)
+    .join('\n');
+}

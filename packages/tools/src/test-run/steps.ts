@@ -1,0 +1,55 @@
+/** The steps of `npm test`. The name of a test file decides in which step it runs. */
+import { globSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, join, sep } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+
+/** `rest`: everything that a quick run on a machine with only Node.js does not test. */
+export type Scope = 'quick' | 'rest' | 'all';
+
+export type Step =
+  | { readonly kind: 'script'; readonly name: string; readonly script: string }
+  | { readonly kind: 'tests'; readonly name: string; readonly files: readonly string[]; readonly workers: number };
+
+/** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
+export function planSteps(scope: Scope): Step[][] {
+  const { unit = [], system = [], docker = [] } = Object.groupBy(findTestFiles(), kindOfTest);
+  const quickChecks = [
+    script('style', 'lint'),
+    script('types', 'typecheck:quick'),
+    script('imports', 'boundaries'),
+    script('unused code', 'unused'),
+  ];
+  if (scope === 'quick') return [quickChecks, [tests('quick tests', unit)]];
+  const unitTests = scope === 'all' ? unit : unit.filter((file) => /\btags\b/.test(read(file)));
+  return [
+    [
+      ...(scope === 'all' ? quickChecks : []),
+      // One file at a time, because these tests share the engine's images, networks and swarm.
+      tests('tests with Docker', docker, 1),
+      script('types of each package', 'typecheck -- --concurrency=1'),
+      script('equal grades on other versions of Node', 'test:nodes'),
+    ],
+    [tests('quick tests', unitTests), tests('system tests', system)],
+  ];
+}
+
+function findTestFiles(): string[] {
+  const exclude = (path: string): boolean => basename(path) === 'node_modules';
+  return globSync('{packages,exercises,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) =>
+    file.replaceAll(sep, '/'),
+  );
+}
+
+function kindOfTest(file: string): 'unit' | 'system' | 'docker' {
+  if (file.endsWith('.docker.system.test.ts')) return 'docker';
+  return file.endsWith('.system.test.ts') ? 'system' : 'unit';
+}
+
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+
+const script = (name: string, script: string): Step => ({ kind: 'script', name, script });
+
+function tests(name: string, files: readonly string[], workers: number = availableParallelism()): Step {
+  return { kind: 'tests', name, files, workers };
+}
