@@ -1,8 +1,8 @@
 /** The only quick tests that start the real commands: each reference passes its suite, and a cluster replaces its leader. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { referenceFile, root } from '@weekend/workshop/paths';
-import { stages } from '@weekend/workshop/stages';
+import { root } from '@weekend/workshop/paths';
+import { referenceFile, stages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 
 function weekend(...args: string[]) {
