@@ -8,16 +8,27 @@ permissions:
   contents: read
 
 jobs:
-  # Runs all tests. Docker and a browser are installed, so no test is skipped.
-  all:
+  quick:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    timeout-minutes: 10
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
           node-version: 20
       - run: npm test
+
+  # The runner has Docker and a browser. Tests that need outside data or other programs are reported as skipped.
+  rest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: sudo apt-get update && sudo apt-get install -y serf
+      - run: npm test -- --rest
 
   # Runs the first steps of a student.
   student:
@@ -33,4 +44,6 @@ jobs:
         with:
           node-version: 20
       - run: npm start
+      - run: npx weekend doctor
+      - run: npx weekend cluster scenario leader-down --lineup reference
       - run: npx weekend grade election --submission solutions/03-election/election.ts

@@ -14,7 +14,7 @@ function weekend(...args: string[]) {
 
 test.each(stages)('the reference of $name gets 100 points', (stage) => {
   const grade = JSON.parse(weekend('grade', stage.name, '--submission', referenceFile(stage), '--json'));
-  expect(grade.points).toBe(100);
+  expect(grade.points.earned).toBe(100);
 });
 
 test('a real cluster elects a new leader', () => {

@@ -10,6 +10,8 @@ import { root } from '@weekend/workshop/paths';
 const begin = '<!-- packages: written by `npm run manual` -->';
 const end = '<!-- end of packages -->';
 
+const groups = ['stages', 'runtimes', 'grading', 'commands', 'tools'];
+
 interface ImportRule {
   name: string;
   comment: string;
@@ -28,12 +30,24 @@ export function withImportTable(text: string): string {
 }
 
 function table(): string {
-  const rows = readdirSync(join(root, 'packages')).map((name) => {
-    const { description } = JSON.parse(readFileSync(join(root, 'packages', name, 'package.json'), 'utf8'));
-    if (!description) throw new Error(`Cannot describe packages/${name}: add a "description" to its package.json`);
-    return `| \`${name}\` | ${description} | ${allowedImports(name)} |`;
-  });
+  const packages = readPackages();
+  const rows = groups.flatMap((group) => [
+    `| **${group}** | | |`,
+    ...packages
+      .filter((each) => each.group === group)
+      .map(({ name, description }) => `| \`${name}\` | ${description} | ${allowedImports(name)} |`),
+  ]);
   return ['| package | purpose | may import |', '|---|---|---|', ...rows].join('\n');
+}
+
+export function readPackages(): { name: string; description: string; group: string }[] {
+  return readdirSync(join(root, 'packages')).map((name) => {
+    const { description, group } = JSON.parse(readFileSync(join(root, 'packages', name, 'package.json'), 'utf8'));
+    if (description && groups.includes(group)) return { name, description, group };
+    throw new Error(
+      `Cannot describe packages/${name}: add a "description" and a "group" (${groups.join(', ')}) to its package.json`,
+    );
+  });
 }
 
 /** Returns the packages that a package may import. Without a rule, these are all packages. */

@@ -9,7 +9,7 @@ export type Scope = 'quick' | 'rest' | 'all';
 
 export type Step =
   | { readonly kind: 'script'; readonly name: string; readonly script: string }
-  | { readonly kind: 'tests'; readonly name: string; readonly files: readonly string[]; readonly workers: number };
+  | { readonly kind: 'tests'; readonly name: string; readonly vitestArguments: readonly string[] };
 
 /** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
 export function planSteps(scope: Scope): Step[][] {
@@ -20,7 +20,7 @@ export function planSteps(scope: Scope): Step[][] {
     script('imports', 'boundaries'),
     script('unused code', 'unused'),
   ];
-  if (scope === 'quick') return [quickChecks, [tests('quick tests', unit)]];
+  if (scope === 'quick') return [quickChecks, [quickTests(unit)]];
   const unitTests = scope === 'all' ? unit : unit.filter((file) => /\btags\b/.test(read(file)));
   return [
     [
@@ -30,7 +30,7 @@ export function planSteps(scope: Scope): Step[][] {
       script('types of each package', 'typecheck -- --concurrency=1'),
       script('equal grades on other versions of Node', 'test:nodes'),
     ],
-    [tests('quick tests', unitTests), tests('system tests', system)],
+    [quickTests(unitTests), tests('system tests', system)],
   ];
 }
 
@@ -50,6 +50,9 @@ const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 const script = (name: string, script: string): Step => ({ kind: 'script', name, script });
 
-function tests(name: string, files: readonly string[], workers: number = availableParallelism()): Step {
-  return { kind: 'tests', name, files, workers };
+/** The files share their loaded modules, because loading takes longer than most of these tests. */
+const quickTests = (files: readonly string[]): Step => tests('quick tests', ['--no-isolate', ...files]);
+
+function tests(name: string, args: readonly string[], workers: number = availableParallelism()): Step {
+  return { kind: 'tests', name, vitestArguments: [`--maxWorkers=${workers}`, ...args] };
 }

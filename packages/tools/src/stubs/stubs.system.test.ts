@@ -1,0 +1,17 @@
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { findStage, stages } from '@weekend/workshop/stages';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, test } from 'vitest';
+
+test.each(stages)('the stub of $name compiles and fails only with "not written yet"', async ({ name }) => {
+  const stage = findStage(name, 'test');
+  const grade = await gradeSubmission({
+    stage,
+    file: submission(workspacePaths.originalStub(stage), `${name}.ts`),
+    randomOptions: { seeds: 3 },
+  });
+  expect([grade.compiles, grade.problem, grade.points.earned]).toEqual([true, undefined, 0]);
+  const kinds = grade.milestones.map(({ failure }) => failure?.kind);
+  expect(new Set(kinds)).toEqual(new Set(['not-written']));
+});
