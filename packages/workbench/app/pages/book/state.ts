@@ -10,8 +10,13 @@ export const book = signal<BookIndex | undefined>(undefined);
 export const trouble = signal('');
 export const query = signal('');
 
+/** Removes the number from a chapter's id. Addresses from earlier releases can have another number. */
+const withoutNumber = (id = ''): string => id.replace(/^\d+-/, '');
+
 export const chapter = computed<Chapter | undefined>(
-  () => book.value?.chapters.find(({ id }) => id === route.value.rest[0]) ?? book.value?.chapters[0],
+  () =>
+    book.value?.chapters.find(({ id }) => withoutNumber(id) === withoutNumber(route.value.rest[0])) ??
+    book.value?.chapters[0],
 );
 
 /** The id of the heading in the page's address. */
