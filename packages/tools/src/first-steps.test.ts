@@ -18,5 +18,13 @@ test.each(stages)('the reference of $name gets 100 points', (stage) => {
 });
 
 test('a real cluster elects a new leader', () => {
-  expect(weekend('cluster', 'scenario', 'leader-down', '--lineup', 'election=reference')).toContain('is linearizable');
+  expect(
+    weekend(
+      'cluster',
+      'scenario',
+      'leader-down',
+      '--lineup',
+      'election=reference,log-replication=reference,kv-store=reference',
+    ),
+  ).toContain('is linearizable');
 });

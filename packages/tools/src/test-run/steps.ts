@@ -14,17 +14,13 @@ export type Step =
 /** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
 export function planSteps(scope: Scope): Step[][] {
   const { unit = [], system = [], docker = [] } = Object.groupBy(findTestFiles(), kindOfTest);
-  const quickChecks = [
-    script('style', 'lint'),
-    script('types', 'typecheck:quick'),
-    script('imports', 'boundaries'),
-    script('unused code', 'unused'),
-  ];
+  const quickChecks = [script('style', 'lint'), script('types', 'typecheck:quick'), script('imports', 'boundaries')];
   if (scope === 'quick') return [quickChecks, [quickTests(unit)]];
   const unitTests = scope === 'all' ? unit : unit.filter((file) => /\btags\b/.test(read(file)));
   return [
     [
       ...(scope === 'all' ? quickChecks : []),
+      script('unused code', 'unused'),
       // One file at a time, because these tests share the engine's images, networks and swarm.
       tests('tests with Docker', docker, 1),
       script('types of each package', 'typecheck -- --concurrency=1'),

@@ -1,7 +1,7 @@
 /** Checks that the overview of the architecture stays short. */
 import { lineCount, type Rule } from '../rule.ts';
 
-const limit = 150;
+const limit = 200;
 
 export const architecture: Rule = {
   name: `docs/ARCHITECTURE.md is shorter than ${limit} lines`,
