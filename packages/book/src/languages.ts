@@ -9,6 +9,7 @@ export interface SiteMessages {
   title: string;
   description: string;
   chapters: string;
+  tasks: string;
   mentor: string;
   slides: string;
   slideKeys: string;
@@ -37,6 +38,7 @@ export const siteMessages: Record<Language, SiteMessages> = {
     title: 'Raft Weekend',
     description: 'Build a replicated key-value store in a weekend.',
     chapters: 'The book',
+    tasks: 'Tasks',
     mentor: 'For mentors',
     slides: 'Slides',
     slideKeys: 'Arrows turn the page, n shows the notes, f fills the screen.',
@@ -63,6 +65,7 @@ export const siteMessages: Record<Language, SiteMessages> = {
     title: 'Raft Weekend',
     description: '週末で作る、複製されたキーバリューストア。',
     chapters: '本文',
+    tasks: '課題',
     mentor: 'メンターのために',
     slides: 'スライド',
     slideKeys: '矢印キーでページをめくり、nでノート、fで全画面表示。',

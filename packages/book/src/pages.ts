@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Language, languages } from './languages.ts';
-import { docs } from './paths.ts';
+import { docs, root } from './paths.ts';
 
-export type Part = 'chapter' | 'appendix' | 'mentor';
+export type Part = 'chapter' | 'appendix' | 'mentor' | 'task';
 
 export interface Page {
   language: Language;
@@ -18,6 +18,19 @@ export interface Page {
 
 /** Returns all pages in reading order. */
 export const pages = (): Page[] => languages.flatMap(pagesIn);
+
+/** Returns the tasks of the stages, which the site shows beside the book. */
+export function taskPages(): Page[] {
+  const folders = readdirSync(join(root, 'exercises'))
+    .filter((name) => /^\d/.test(name))
+    .sort();
+  return languages.flatMap((language) => {
+    const file = language === 'en' ? 'README.md' : `README.${language}.md`;
+    return folders.map((folder) =>
+      page(language, 'task', `../exercises/${folder}/${file}`, `${language}/tasks/${folder}.md`),
+    );
+  });
+}
 
 export const readPage = ({ source }: Pick<Page, 'source'>): string => readFileSync(join(docs, source), 'utf8');
 

@@ -1,25 +1,25 @@
 /** Configures VitePress for the files of docs/: two languages, and a search that works without a server. */
-import { relative } from 'node:path';
+import { posix, relative } from 'node:path';
 import { type DefaultTheme, defineConfig, type UserConfig } from 'vitepress';
 import { type Language, languages, siteMessages } from '../../src/languages.ts';
-import { type Page, type Part, pages } from '../../src/pages.ts';
-import { docs, siteFolder, siteSource } from '../../src/paths.ts';
+import { type Page, type Part, pages, taskPages } from '../../src/pages.ts';
+import { root, siteFolder, siteSource } from '../../src/paths.ts';
 import { configureMarkdown } from '../../src/site/markdown.ts';
 import { marker } from '../../src/site/relative.ts';
 import { slug } from '../../src/slug.ts';
 import { tokenize } from '../../src/tokenize.ts';
 
-const allPages = pages();
+const allPages = [...pages(), ...taskPages()];
 const availableLanguages = languages.filter((language) => allPages.some((page) => page.language === language));
 
 /** The icon: three connected nodes. */
 const icon = `data:image/svg+xml,${encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16" fill="#2563eb"><circle cx="8" cy="3.5" r="3"/><circle cx="3.5" cy="12" r="3"/><circle cx="12.5" cy="12" r="3"/></svg>')}`;
 
 export default defineConfig({
-  srcDir: relative(siteSource, docs),
-  srcExclude: ['*.md', 'figures/**'],
+  srcDir: relative(siteSource, root),
+  srcExclude: ['*.md', 'docs/*.md', '!(docs|exercises)/**'],
   outDir: relative(siteSource, process.env.WEEKEND_BOOK_SITE ?? siteFolder),
-  rewrites: Object.fromEntries(allPages.map(({ source, route }) => [source, route])),
+  rewrites: Object.fromEntries(allPages.map(({ source, route }) => [posix.join('docs', source), route])),
   base: process.env.WEEKEND_BOOK_BASE ?? marker,
   // VitePress does not check links, because a test checks every link of the built site, including anchors.
   ignoreDeadLinks: true,
@@ -55,6 +55,7 @@ function locale(language: Language) {
       nav: [{ text: messages.slides, link: `/slides/${language}/index.html`, target: '_self' }],
       sidebar: [
         group(messages.chapters, language, ['chapter', 'appendix']),
+        group(messages.tasks, language, ['task']),
         group(messages.mentor, language, ['mentor']),
       ].filter(({ items }) => items.length > 0),
       outline: { level: [2, 3] as [number, number], label: messages.onThisPage },

@@ -7,11 +7,11 @@ import { dirname, join, posix, relative } from 'node:path';
 import type { MarkdownRenderer } from 'vitepress';
 import { draw } from '../diagrams/draw.ts';
 import { joinWrappedLines } from '../join-wrapped-lines.ts';
-import { pages } from '../pages.ts';
+import { pages, taskPages } from '../pages.ts';
 import { docs } from '../paths.ts';
 
 export function configureMarkdown(markdown: MarkdownRenderer): void {
-  const routes = new Map(pages().map(({ source, route }) => [source, route]));
+  const routes = new Map([...pages(), ...taskPages()].map(({ source, route }) => [source, route]));
   diagrams(markdown);
   figures(markdown);
   links(markdown, routes);
@@ -56,7 +56,7 @@ function links(markdown: MarkdownRenderer, routes: ReadonlyMap<string, string>):
  */
 function rewriteLink(token: Token, href: string, source: string, routes: ReadonlyMap<string, string>): void {
   const [path = '', anchor] = href.split('#');
-  const target = posix.join(posix.dirname(source), path);
+  const target = posix.relative('/docs', posix.join('/docs', posix.dirname(source), path));
   const [currentRoute, route] = [routes.get(source), routes.get(target)];
   if (currentRoute && route) token.attrSet('href', to(currentRoute, route) + (anchor ? `#${anchor}` : ''));
   else if (existsSync(join(docs, target))) removeLink(token, posix.relative('..', target));

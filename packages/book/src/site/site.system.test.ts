@@ -7,7 +7,7 @@ import { dirname, join, posix } from 'node:path';
 import MiniSearch from 'minisearch';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { languages } from '../languages.ts';
-import { pages } from '../pages.ts';
+import { pages, taskPages } from '../pages.ts';
 import { tokenize } from '../tokenize.ts';
 import { browserSuite } from './browser.suite.ts';
 import { build } from './build.ts';
@@ -37,7 +37,7 @@ test('a folder that contains other files is not emptied', async ({ onTestFinishe
 });
 
 test('every page exists and has its title', () => {
-  for (const { route, title } of pages())
+  for (const { route, title } of [...pages(), ...taskPages()])
     expect(read(route.replace(/md$/, 'html')), route).toContain(`<title>${title} `);
 });
 
@@ -49,14 +49,23 @@ test('every link and anchor works', () => {
   expect(brokenLinks).toEqual([]);
 });
 
+test.each(taskPages())('$route and a chapter link to each other', ({ route }) => {
+  const task = route.replace(/md$/, 'html');
+  const chapters = linksInText(task).filter((file) => /^\w+\/\d/.test(file));
+  expect(chapters.flatMap(linksInText)).toContain(task);
+});
+
+const linksInText = (page: string) =>
+  linksOf(page, /<main.*<\/main>/s.exec(read(page))?.[0] ?? '').map(({ file }) => file);
+
 interface Link {
   page: string;
   file: string;
   anchor: string | undefined;
 }
 
-function linksOf(page: string): Link[] {
-  const hrefs = [...read(page).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)].map(([, href = '']) => decodeURI(href));
+function linksOf(page: string, html = read(page)): Link[] {
+  const hrefs = [...html.matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)].map(([, href = '']) => decodeURI(href));
   return hrefs
     .filter((href) => !/^[a-z]+:/.test(href))
     .map((href) => href.split('#'))

@@ -36,14 +36,9 @@ function markdownOfSlide({ title, text, picture, notes }: Slide, page: Page): st
     svg === undefined
       ? text
       : text === ''
-        ? `<div class="picture alone">${svg}</div>`
+        ? `<div class="picture">${svg}</div>`
         : `<div class="${isWide(svg) ? 'rows' : 'columns'}">\n<div class="picture">${svg}</div>\n<div>\n\n${text}\n\n</div>\n</div>`;
-  return [
-    `<!-- _class: ${isLong(text) ? 'long' : 'short'} -->`,
-    head,
-    body,
-    `<!--\n${joinWrappedText(notes)}\n-->`,
-  ].join('\n\n');
+  return [head, body, `<!--\n${joinWrappedText(notes)}\n-->`].join('\n\n');
 }
 
 /** Returns the SVG of a diagram or figure in the slides' colours. */
@@ -60,8 +55,6 @@ function isWide(svg: string): boolean {
   const [, width = 1, height = 1] = svg.match(/viewBox="0 0 ([\d.]+) ([\d.]+)"/)?.map(Number) ?? [];
   return width / height > 2;
 }
-
-const isLong = (text: string): boolean => text.split('\n').length > 13;
 
 function shell({ language, title }: Page, slides: readonly string[], css: string, notes: readonly string[][]): string {
   const all = slides.map(

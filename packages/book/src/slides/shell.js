@@ -25,7 +25,23 @@ const keys = {
   f: () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
 };
 
-document.body.classList.add('turning');
+/** Gives a slide the largest text with which its content fits. Code must fit without line breaks. */
+function chooseFontSize(slide) {
+  const last = slide.lastElementChild;
+  const overflows = () =>
+    last.offsetTop + last.offsetHeight > slide.clientHeight - 56 ||
+    [slide, ...slide.querySelectorAll('pre')].some((part) => part.scrollWidth > part.clientWidth);
+  for (let size = slide.querySelector('.picture') ? 32 : 42; size >= 20; size -= 2) {
+    slide.style.fontSize = `${size}px`;
+    if (!overflows()) return;
+  }
+}
+
+// All slides are visible until they are measured.
+document.fonts.load('1em Inter').then(() => {
+  for (const slide of document.querySelectorAll('section:not(.cover)')) chooseFontSize(slide);
+  document.body.classList.add('turning');
+});
 addEventListener('hashchange', fromAddress);
 addEventListener('keydown', (event) => {
   if (event.ctrlKey || event.metaKey || event.altKey || !keys[event.key]) return;
