@@ -67,7 +67,7 @@ function pictureIn(section: string, name: 'diagram' | 'figure', title: string): 
 function findBlock(section: string, name: string, title: string): string {
   const shapes: Record<string, RegExp> = {
     table: /^\|.*\|\n(?:\|.*\|\n?)+/m,
-    code: /^```(?:ts|sh)\n.*?^```$/ms,
+    code: /^```(?:ts|sh)\b.*?^```$/ms,
     output: /^```text\n.*?^```$/ms,
   };
   const found = shapes[name] && section.match(shapes[name])?.[0];
