@@ -525,6 +525,9 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       oxc-parser:
         specifier: 'catalog:'
         version: 0.156.0

@@ -4,14 +4,15 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
 import { StudentSecretSharing } from '@weekend/workshop/secret-sharing';
+import { findShares } from './find-shares.ts';
 import { readInput } from './read-input.ts';
-import { type ParsedShare, parseShares } from './share-file.ts';
+import type { ParsedShare } from './share-file.ts';
 import { secretSharingFile } from './stage-file.ts';
 
 /** The maximum size of all shares together. */
 const maxBytes = 10_000_000;
 
-type FoundShare = ParsedShare & { source: string };
+type FoundShare = ParsedShare & { source: string; threshold: number | undefined };
 
 export async function combineShareFiles(files: readonly string[], { lineup }: { lineup?: string }): Promise<ExitCode> {
   const attempt = t('do-combine-shares');
@@ -19,6 +20,8 @@ export async function combineShareFiles(files: readonly string[], { lineup }: { 
   checkShares(foundShares, attempt);
   const sharing = await StudentSecretSharing.load(secretSharingFile(lineup, attempt), attempt);
   const secret = sharing.combine(foundShares.map(({ share }) => share));
+  if (foundShares.every(({ threshold }) => threshold === undefined))
+    process.stderr.write(`${t('share-threshold-unknown', { given: foundShares.length })}\n`);
   process.stdout.write(secret);
   if (process.stdout.isTTY && secret.at(-1) !== newLine) process.stdout.write('\n');
   return exitCodes.passed;
@@ -40,9 +43,9 @@ async function sharesIn(file: string | undefined, attempt: string, number = 1): 
     noFile: t('share-no-file', { attempt, number }),
   });
   const source = file === undefined ? t('share-standard-input') : displayPath(file);
-  const shares = parseShares(input.toString('utf8'));
+  const { shares, threshold } = findShares(input);
   if (shares.length === 0) throw new UserError(t('share-none', { attempt, source }));
-  return shares.map((share) => ({ ...share, source }));
+  return shares.map((share) => ({ ...share, source, threshold }));
 }
 
 /** Throws an error that names the first unusable share and the reason. */
@@ -51,15 +54,15 @@ function checkShares(foundShares: readonly FoundShare[], attempt: string): void 
   if (changed) throw new UserError(t('share-changed', { attempt, source: changed.source }));
   const [first] = foundShares;
   if (!first) return;
-  for (const [i, { share, info, source }] of foundShares.entries()) {
-    if (info && first.info && info.secret !== first.info.secret)
+  for (const [i, { share, secret, source }] of foundShares.entries()) {
+    if (secret && first.secret && secret !== first.secret)
       throw new UserError(t('share-other-secret', { attempt, source: first.source, other: source }));
     if (share.length !== first.share.length)
       throw new UserError(t('share-length-differs', { attempt, source: first.source, other: source }));
     const duplicate = foundShares.slice(0, i).find((earlier) => earlier.share.at(-1) === share.at(-1));
     if (duplicate) throw new UserError(t('share-twice', { attempt, source: duplicate.source, other: source }));
   }
-  const threshold = foundShares.find(({ info }) => info)?.info?.threshold ?? 2;
+  const threshold = foundShares.find((each) => each.threshold)?.threshold ?? 2;
   if (foundShares.length < threshold)
     throw new UserError(t('share-too-few', { attempt, threshold, given: foundShares.length }));
 }

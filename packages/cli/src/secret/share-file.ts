@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import type { Share } from '@weekend/secret-sharing';
 
-export interface ShareInfo {
+interface ShareInfo {
   /** A random id, the same in all shares of one secret. */
   secret: string;
   threshold: number;
@@ -13,8 +13,8 @@ export interface ShareInfo {
 
 export interface ParsedShare {
   share: Share;
-  /** The data from the line above the share. Missing if the text does not contain this line. */
-  info?: ShareInfo;
+  /** The secret's id, from the line above the share. Missing if the text does not contain this line. */
+  secret?: string;
   isChanged: boolean;
 }
 
@@ -25,33 +25,20 @@ export const formatShare = (share: Share, number: number, count: number, { secre
     '',
   ].join('\n');
 
-/** Finds all shares in a text. Ignores every other line. */
-export function parseShares(text: string): ParsedShare[] {
-  const found: ParsedShare[] = [];
-  let header: RegExpExecArray | null = null;
-  for (const line of text.split(/\r?\n/)) {
-    const encoded = shareLine.exec(line)?.[1];
-    if (encoded === undefined) {
-      header = headerLine.exec(line) ?? header;
-      continue;
-    }
-    found.push(parseShare(encoded, header));
-    header = null;
-  }
-  return found;
-}
+/** Matches the line above a share. */
+export const headerPattern: string = String.raw`Secret (?<secret>[0-9a-f]{8}), share \d+ of \d+, checksum (?<expected>[0-9a-f]{8})\.\s+Any\s+\d+\s+shares\s+recover\s+it`;
 
-const headerLine = /^\s*Secret ([0-9a-f]{8}), share \d+ of \d+, checksum ([0-9a-f]{8})\. Any (\d+) shares recover it/;
-
-/** Matches a share, with or without the label before it. */
-const shareLine = /^\s*(?:Unseal Key \d+:\s*)?([A-Za-z0-9+/]{3,}={0,2})\s*$/;
-
-function parseShare(encoded: string, header: RegExpExecArray | null): ParsedShare {
-  const share = [...Buffer.from(encoded, 'base64')];
+/** Decodes a share. `header`: the groups of `headerPattern`, if the text has this line. */
+export function parseShare(encoded: string, header: Record<string, string> | undefined): ParsedShare {
+  const share = [...Buffer.from(encoded, !header && isHex(encoded) ? 'hex' : 'base64')];
   if (!header) return { share, isChanged: false };
-  const [, secret = '', expected, threshold] = header;
-  return { share, info: { secret, threshold: Number(threshold) }, isChanged: checksum(secret, share) !== expected };
+  const { secret = '', expected } = header;
+  return { share, secret, isChanged: checksum(secret, share) !== expected };
 }
+
+/** Hex is also valid base64. But base64 with more than four characters almost never looks like hex. */
+const isHex = (text: string): boolean =>
+  text.length > 4 && text.length % 2 === 0 && /^([0-9a-f]+|[0-9A-F]+)$/.test(text);
 
 const checksum = (secret: string, share: Share): string =>
   createHash('sha256').update(secret).update(Buffer.from(share)).digest('hex').slice(0, 8);

@@ -9,7 +9,8 @@ export const secretsWords = {
   'help-secret-split': 'Splits a secret into shares. A few of the shares recover it',
   'help-secret-combine': 'Recovers a secret from shares and prints it',
   'arg-secret-file': 'a file with the secret. Without it, the secret is read from standard input.',
-  'arg-share-files': 'files with shares. Without them, shares are read from standard input, one per line.',
+  'arg-share-files':
+    'files with shares in base64 or hex: share files, the output of Vault, or mails. Without them, shares are read from standard input, one per line.',
   'opt-share-folder': 'the folder for the shares',
   'opt-shares': 'the number of shares',
   'opt-threshold': 'how many shares are needed to recover the secret',
@@ -48,6 +49,8 @@ export const secretsWords = {
   'share-other-secret': 'Cannot {attempt}: the shares in {source} and {other} belong to different secrets.',
   'share-twice': 'Cannot {attempt}: {source} and {other} contain the same share.',
   'share-too-few': 'Cannot {attempt}: {threshold} shares are needed, and you gave {given}.',
+  'share-threshold-unknown':
+    'Warning: these shares do not say how many are needed. If more than {given} are needed, the result is wrong.',
   'share-standard-input': 'standard input',
   'share-type-them': 'Type the shares, one per line, then press Ctrl-D.',
 

@@ -9,7 +9,8 @@ export const secretsWords = {
   'help-secret-split': '秘密を複数のシェアに分けます。そのうち何個かで復元できます',
   'help-secret-combine': 'シェアから秘密を復元して表示します',
   'arg-secret-file': '秘密が入ったファイル。省略すると標準入力から読みます',
-  'arg-share-files': 'シェアが入ったファイル。省略すると標準入力から 1 行に 1 つずつ読みます',
+  'arg-share-files':
+    'base64 か 16 進数のシェアが入ったファイル（シェアのファイル、Vault の出力、メール）。省略すると標準入力から 1 行に 1 つずつ読みます',
   'opt-share-folder': 'シェアを保存するフォルダー',
   'opt-shares': 'シェアの数',
   'opt-threshold': '復元に必要なシェアの数',
@@ -51,6 +52,8 @@ export const secretsWords = {
   'share-other-secret': '{attempt}できません：{source} と {other} のシェアは、別々の秘密のものです。',
   'share-twice': '{attempt}できません：{source} と {other} に同じシェアが入っています。',
   'share-too-few': '{attempt}できません：シェアが {threshold} 個必要ですが、{given} 個しかありません。',
+  'share-threshold-unknown':
+    '警告：これらのシェアには、必要な個数が書かれていません。{given} 個より多く必要な場合、結果は正しくありません。',
   'share-standard-input': '標準入力',
   'share-type-them': 'シェアを 1 行に 1 つずつ入力し、最後に Ctrl-D を押してください。',
 
