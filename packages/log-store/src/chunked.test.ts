@@ -76,6 +76,24 @@ test('deletes the chunks of a snapshot that was never saved', async () => {
   expect(chunksIn(store)).toEqual([]);
 });
 
+test('restores the last save after every sequence of four writes of two snapshots', async () => {
+  const steps = ['a', 'ab', 'x'].flatMap((chunks) => [true, false].map((isSave) => ({ chunks, isSave })));
+  for (let sequence = 0; sequence < steps.length ** 4; sequence++) {
+    const store = new MemoryStore();
+    const log = await open(store);
+    let expected: Changes<Saved> = {};
+    for (const digit of sequence.toString(steps.length).padStart(4, '0')) {
+      const { chunks, isSave } = steps[Number(digit)] as (typeof steps)[number];
+      if (isSave) {
+        expected = snapshot(1, chunks);
+        await log.save(expected);
+      } else log.writeAhead([...chunks]);
+    }
+    await log.close();
+    expect((await open(store)).saved).toEqual(expected);
+  }
+});
+
 test('loses no save after a crash at any step', async () => {
   const saves = ['ab', 'bc', 'c', 'cde'].map((chunks, i) => snapshot(i, chunks));
   for (let steps = 0; steps < 40; steps++) {

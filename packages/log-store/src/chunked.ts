@@ -93,6 +93,8 @@ class OpenedChunkedLog implements ChunkedLog {
     const chunks = listIn<string>(changes, this.#name);
     if (!chunks) return this.#log.save(changes);
     this.#saved = chunks.map((chunk, i) => this.#find(chunk, i) ?? this.#write(chunk));
+    // This save deletes all other chunks, also those that were written ahead for another list. Later saves cannot use them.
+    this.#ahead = [];
     const numbers = this.#saved.map(({ number }) => number);
     const { field, list } = this.#name;
     const small = { ...changes, [field]: { ...(changes[field] as object), [list]: numbers } };
