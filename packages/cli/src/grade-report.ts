@@ -17,6 +17,7 @@ import {
   wrapText,
 } from '@weekend/workshop/terminal/text';
 import { withFilePaths } from './clickable-paths.ts';
+import { passedSummary } from './passed-summary.ts';
 import { findPlaygroundLink } from './workbench/playground-link.ts';
 
 /** The largest number of lines for events and for the student's own output. `replay` and `--json` show all of them. */
@@ -151,10 +152,13 @@ function next(grade: Grade, stage: Stage, file: string): string[] {
   const command = (texts: string) => colorize('cyan', `${weekendCommand()} ${texts}`);
   const isStudentFile = isSameFile(file, stubFile(stage));
   if (grade.passed && !stage.runsInCluster)
-    return [`${colorize('green', t('letter-holds'))} ${t('letter-next-stage')}`, `  ${command('status')}`];
+    return [
+      `${colorize('green', passedSummary(grade.milestones))} ${t('letter-next-stage')}`,
+      `  ${command('status')}`,
+    ];
   if (grade.passed)
     return [
-      `${colorize('green', t('letter-holds'))} ${t(isStudentFile ? 'letter-cluster-mine' : 'letter-cluster-this')}`,
+      `${colorize('green', passedSummary(grade.milestones))} ${t(isStudentFile ? 'letter-cluster-mine' : 'letter-cluster-this')}`,
       `  ${command(`cluster up 5 --lineup ${stage.name}=${isStudentFile ? 'mine' : formatPath(file)}`)}`,
     ];
   const gradeArguments = isStudentFile ? stage.name : `${stage.name} --submission ${formatPath(file)}`;

@@ -59,10 +59,9 @@ export const en = {
   'types-unknown': 'The type check could not run: {why}.',
   more: '… and {count} more',
   printed: 'Your code printed',
-  'all-holds': '✔ All milestones passed.',
   'hint-step': 'Hint {step}',
 
-  'hint-all-hold': 'You have passed every milestone of {stage}. To see a hint of one milestone: {command}',
+  'hint-all-hold': 'You have passed every required milestone of {stage}. To see a hint of one milestone: {command}',
   'hint-more': 'Need another hint? {left} left, at no cost:',
   'hint-reference':
     'That was the last hint. You can read the reference solution, or use it for this stage and continue:',
@@ -139,6 +138,7 @@ export const en = {
   'letter-cluster-this': 'Run this code as a real cluster:',
   'letter-next': 'Next: edit {file}, then run',
   'letter-holds': 'All milestones passed.',
+  'letter-required-passed': 'All required milestones passed.',
 
   'table-node': 'node',
   'table-role': 'role',

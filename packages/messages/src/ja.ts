@@ -61,10 +61,9 @@ const words = {
   'types-unknown': 'コンパイルできるかどうかを確かめられませんでした：{why}',
   more: '… ほかに {count} 件',
   printed: 'あなたのコードの出力',
-  'all-holds': '✔ すべて合格です。',
   'hint-step': 'ヒント {step}',
 
-  'hint-all-hold': '{stage} はすべて合格です。それでもヒントを見るには：{command}',
+  'hint-all-hold': '{stage} の必須のマイルストーンはすべて合格です。それでもヒントを見るには：{command}',
   'hint-more': 'まだ足りませんか。あと {left} つあります。いくつ見ても点は減りません：',
   'hint-reference': 'これが最後のヒントです。模範解答を見るには、または代わりを務めさせて先に進むには：',
   'no-milestone':
@@ -142,6 +141,7 @@ const words = {
   'letter-cluster-this': 'このコードが本物のクラスターのリーダーになるのを見ましょう：',
   'letter-next': '次は {file} を編集して：',
   'letter-holds': 'すべて合格です。',
+  'letter-required-passed': '必須のマイルストーンはすべて合格です。',
 
   'table-node': 'ノード',
   'table-role': '役割',

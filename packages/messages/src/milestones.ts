@@ -1,5 +1,5 @@
 /** Translates the titles, rules and hints of milestones. */
-import { milestoneText } from '@weekend/grading/texts';
+import { type Mistake, milestoneText, mistakeText } from '@weekend/grading/texts';
 import { language } from './language.ts';
 
 interface MilestoneText {
@@ -18,6 +18,10 @@ export function translateMilestone(stage: string, id: string, fallback: Mileston
   return { title: text.title, rule: isOwnRule ? text.rule : fallback.rule };
 }
 
-/** Returns the three hints of a milestone, or only `first` if the milestone is unknown. */
-export const milestoneHints = (stage: string, id: string, first: string): readonly string[] =>
-  milestoneText(stage, id, language())?.hints ?? [first];
+/** Returns three hints: the one of the mistake, then those of the milestone. Returns only `first` for an unknown milestone. */
+export function milestoneHints(stage: string, id: string, first: string, mistake?: Mistake): readonly string[] {
+  const own = mistake && mistakeText(stage, mistake, language())?.hint;
+  const topic = (mistake && mistakeText(stage, mistake, 'en')?.hintsOf) ?? id;
+  const general = (milestoneText(stage, topic, language()) ?? milestoneText(stage, id, language()))?.hints ?? [first];
+  return own === undefined ? general : [own, ...general.filter((hint) => hint !== own).slice(-2)];
+}

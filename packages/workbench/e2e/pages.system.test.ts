@@ -56,7 +56,7 @@ test(
     await letter.waitFor(waiting);
 
     save('election');
-    await page.getByRole('region', { name: 'All milestones passed' }).waitFor(waiting);
+    await page.getByRole('region', { name: 'All required milestones passed' }).waitFor(waiting);
     expect(await page.getByRole('progressbar').getAttribute('aria-valuenow')).toBe('100');
     expect(await pictured(walk, 'grade-holds')).toEqual([]);
     expect(walk.complaints).toEqual([]);

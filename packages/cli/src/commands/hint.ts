@@ -1,7 +1,9 @@
-/** Runs `weekend hint`: shows the next of a milestone's three hints. */
+/** Runs `weekend hint`: shows the next of three hints about the mistake of the last grade. */
 
 import { findMilestone } from '@weekend/grading/stages';
+import { mistakeText } from '@weekend/grading/texts';
 import { didYouMean } from '@weekend/messages/did-you-mean';
+import { language } from '@weekend/messages/language';
 import { milestoneHints, translateMilestone } from '@weekend/messages/milestones';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
@@ -11,6 +13,7 @@ import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
+import { lastMistake } from '@weekend/workshop/workspace/progress';
 import {
   currentStage,
   firstFailedMilestone,
@@ -33,20 +36,28 @@ export function hint(
 ): ExitCode {
   const stageStatus = findStageStatus(word);
   const milestoneStatus =
-    milestone === undefined ? firstFailedMilestone(stageStatus) : findMilestoneStatus(stageStatus, milestone);
+    milestone === undefined ? currentMilestone(stageStatus) : findMilestoneStatus(stageStatus, milestone);
   const { stage } = stageStatus;
   if (!milestoneStatus) {
     if (json) printJson({ stage: stage.name, milestone: null, step: 0, hints: [] });
     else print(t('hint-all-hold', { stage: stage.name, command: `${weekendCommand()} hint ${stage.name} MILESTONE` }));
     return exitCodes.passed;
   }
-  const step = all ? maxHints : nextHint(workspacePaths, stage.name, milestoneStatus.id);
-  const hints = milestoneHints(stage.name, milestoneStatus.id, milestoneStatus.hint).slice(0, step);
+  const mistake = lastMistake(stage.name, milestoneStatus.id);
+  const step = all ? maxHints : nextHint(workspacePaths, stage.name, milestoneStatus.id, mistake);
+  const hints = milestoneHints(stage.name, milestoneStatus.id, milestoneStatus.hint, mistake).slice(0, step);
   const next = step < maxHints ? [] : referenceCommands(stage.name);
+  const rule = (mistake && mistakeText(stage.name, mistake, language())?.rule) ?? milestoneStatus.rule;
   if (json) printJson({ stage: stage.name, milestone: milestoneStatus.id, step, of: maxHints, hints, reference: next });
-  else print(formatHints(stageStatus, milestoneStatus, hints, next));
+  else print(formatHints(stageStatus, { ...milestoneStatus, rule }, hints, next));
   return exitCodes.passed;
 }
+
+/** Returns the milestone whose failure `weekend grade` shows first. It can be an optional one. */
+const currentMilestone = (status: StageStatus): MilestoneStatus | undefined =>
+  status.milestones.find(({ id }) => lastMistake(status.stage.name, id)?.id === 'not-deterministic') ??
+  firstFailedMilestone(status) ??
+  status.milestones.find(({ state }) => state === 'failed');
 
 function formatHints(
   { stage }: StageStatus,

@@ -49,7 +49,7 @@ export async function watch(word: string | undefined, { submission }: WatchOptio
     if (key === 'quit') stop();
     else if (key === 'again') session.run(session.stage);
     else if (key === 'all') display.toggleAll();
-    else display.hint((id) => nextHint(workspacePaths, session.stage.name, id));
+    else display.hint((id, mistake) => nextHint(workspacePaths, session.stage.name, id, mistake));
   });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, stop);
   watchFiles([...byFile.keys()], {

@@ -9,7 +9,7 @@ export function terminalDisplay(screen: Screen = openScreen()): WatchDisplay {
   let current: Round | undefined;
   /** The results of the previous save. They stay visible until there is a new result, to avoid flicker. */
   let before: Round | undefined;
-  let hinted: { milestone: string; hints: readonly string[] } | undefined;
+  let hinted: { milestone: string; mistake: string | undefined; hints: readonly string[] } | undefined;
   let all = false;
 
   let redrawTimer: NodeJS.Timeout | undefined;
@@ -20,8 +20,9 @@ export function terminalDisplay(screen: Screen = openScreen()): WatchDisplay {
   const draw = (): void => {
     const round = shownRound();
     if (!round) return;
-    const failing = firstFailure(round)?.id;
-    const hints = hinted !== undefined && hinted.milestone === failing ? hinted.hints : [];
+    const failing = firstFailure(round);
+    const isSameFailure = hinted?.milestone === failing?.id && hinted?.mistake === failing?.failure?.mistake?.id;
+    const hints = hinted && isSameFailure ? hinted.hints : [];
     screen.draw((rows, columns) => view({ round, hints, all, currentRound: current }, rows, columns));
   };
 
@@ -52,8 +53,9 @@ export function terminalDisplay(screen: Screen = openScreen()): WatchDisplay {
       const failing = current && firstFailure(current);
       if (!current || !failing) return;
       const hint = current.milestones.find(({ id }) => id === failing.id)?.hint ?? '';
-      const hints = milestoneHints(current.stage.name, failing.id, hint).slice(0, step(failing.id));
-      hinted = { milestone: failing.id, hints };
+      const mistake = failing.failure?.mistake;
+      const hints = milestoneHints(current.stage.name, failing.id, hint, mistake).slice(0, step(failing.id, mistake));
+      hinted = { milestone: failing.id, mistake: mistake?.id, hints };
       draw();
     },
     close() {

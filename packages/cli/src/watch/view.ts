@@ -17,6 +17,7 @@ import {
   wrapText,
 } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
+import { passedSummary } from '../passed-summary.ts';
 import { firstFailure, points, type Round, typeErrors } from './round.ts';
 
 export interface View {
@@ -166,7 +167,9 @@ function printedSection(printed: string | undefined): string[] {
 
 function passedSection(round: Round): string[] {
   return round.grade?.passed
-    ? section('green', t('all-holds'), [`  ${t('watch-after-pass', { command: weekendCommand() })}`])
+    ? section('green', `✔ ${passedSummary(round.grade.milestones)}`, [
+        `  ${t('watch-after-pass', { command: weekendCommand() })}`,
+      ])
     : [];
 }
 

@@ -1,5 +1,7 @@
 /** Controls `watch`: chooses the stage, grades each save of its file, and stores the results. */
+
 import { readFileSync } from 'node:fs';
+import type { Mistake } from '@weekend/grading/texts';
 import type { GradeProgress } from '@weekend/runner/grade/grade-submission';
 import { UserError } from '@weekend/workshop/errors';
 import type { Grade } from '@weekend/workshop/grade';
@@ -19,7 +21,7 @@ export interface WatchDisplay {
   onRoundEnd(round: Round): void;
   toggleAll(): void;
   /** Shows the next hint. `step` increases the hint counter of a milestone and returns its new value. */
-  hint(step: (milestone: string) => number): void;
+  hint(step: (milestone: string, mistake: Mistake | undefined) => number): void;
   close(): void;
 }
 

@@ -12,7 +12,7 @@ import type { Hints, StageCard, WorkbenchBackend, WorkbenchOptions } from '@week
 import { displayPath } from '@weekend/workshop/paths';
 import { type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
-import { readProgress } from '@weekend/workshop/workspace/progress';
+import { lastMistake, readProgress } from '@weekend/workshop/workspace/progress';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { clusterController } from './cluster-controller.ts';
 import { gradeStudentFile } from './grade-student-file.ts';
@@ -55,8 +55,13 @@ function showNextHint(name: string, milestone: string): Hints | undefined {
   const stage = stages.find((each) => each.name === name);
   const found = stage && findMilestone(stage, milestone);
   if (!found) return undefined;
-  const step = nextHint(workspacePaths, name, found.id);
-  return { language: language(), hints: milestoneHints(name, milestone, found.hint).slice(0, step), most: maxHints };
+  const mistake = lastMistake(name, found.id);
+  const step = nextHint(workspacePaths, name, found.id, mistake);
+  return {
+    language: language(),
+    hints: milestoneHints(name, milestone, found.hint, mistake).slice(0, step),
+    most: maxHints,
+  };
 }
 
 function stageCards(): StageCard[] {

@@ -20,8 +20,10 @@ export interface MistakeText {
   expected: string;
   /** Replaces the milestone's rule. */
   rule?: string;
-  /** Replaces the milestone's first hint, if that hint does not fit this mistake. */
+  /** The first hint for this mistake. Two hints of the milestone follow it. */
   hint?: string;
+  /** The milestone whose hints follow `hint`, if those of the failed one may not fit. Only the English text needs it. */
+  hintsOf?: string;
 }
 
 /** Makes the text of a mistake. The values are plain data, because they are stored and sent as JSON. */

@@ -1,15 +1,21 @@
 /** Stores how many of the three hints of a milestone were shown. */
 import { join } from 'node:path';
+import type { Mistake } from '@weekend/grading/texts';
 import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 export const maxHints = 3;
 
-/** Returns the number of the next hint, at most three. */
-export function nextHint({ home }: Pick<WorkspacePaths, 'home'>, stage: string, milestone: string): number {
+/** Returns the number of the next hint, at most three. Each mistake starts with its first hint. */
+export function nextHint(
+  { home }: Pick<WorkspacePaths, 'home'>,
+  stage: string,
+  milestone: string,
+  mistake?: Mistake,
+): number {
   return withLock(home, () => {
     const steps = read(home);
-    const key = `${stage}/${milestone}`;
+    const key = `${stage}/${milestone}${mistake ? `/${mistake.id}` : ''}`;
     const step = Math.min((steps[key] ?? 0) + 1, maxHints);
     writeFileAtomic(fileOf(home), `${JSON.stringify({ ...steps, [key]: step }, null, 2)}\n`);
     return step;

@@ -32,10 +32,11 @@ test('stores the version with the most points, and the latest one if several hav
   expect(texts).toEqual([undefined, 'a', 'a', 'c', 'c']);
 });
 
-test('each milestone has its own count of shown hints, up to three', () => {
+test('each milestone and mistake has its own count of shown hints, up to three', () => {
   const workspace = createTestWorkspace();
   const steps = ['majority', 'majority', 'storms', 'majority', 'majority'].map((id) =>
     nextHint(workspace, 'election', id),
   );
   expect(steps).toEqual([1, 2, 1, 3, maxHints]);
+  expect(nextHint(workspace, 'election', 'majority', { id: 'another-mistake', values: {} })).toBe(1);
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../testing/submissions.ts';
 import type { Grade } from '../grade.ts';
-import { readProgress, recordGrade } from './progress.ts';
+import { lastMistake, readProgress, recordGrade } from './progress.ts';
 
 const grade = (passed: boolean): Grade => ({
   stage: 'election',
@@ -31,6 +31,16 @@ test('stores a grade, and replaces it by a later one', () => {
     },
   });
   expect(readdirSync(dirname(file))).toEqual(['progress.json']);
+});
+
+test('keeps the mistake of a milestone until the next grade', () => {
+  const file = progressFile();
+  const mistake = { id: 'not-plain-data', values: { path: 'state.votes' } };
+  const milestones = grade(false).milestones.map((result) => ({ ...result, failure: { ...failure, mistake } }));
+  recordGrade({ ...grade(false), milestones }, file);
+  expect(lastMistake('election', 'majority', file)).toEqual(mistake);
+  recordGrade(grade(true), file);
+  expect(lastMistake('election', 'majority', file)).toBeUndefined();
 });
 
 test('returns empty progress if there is no file', () => {

@@ -2,6 +2,7 @@
 import { readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findStage } from '@weekend/grading/stages';
+import type { Mistake } from '@weekend/grading/texts';
 import { t } from '@weekend/messages/t';
 import type { Grade } from '../grade.ts';
 import { displayPath, root } from '../paths.ts';
@@ -18,6 +19,8 @@ export interface StageProgress {
   points: { earned: number; possible: number };
   /** The result of each milestone, by its id. */
   milestones: Record<string, 'passed' | 'failed' | 'not-written'>;
+  /** The mistake of each failed milestone, by the milestone's id. It selects the hints. */
+  mistakes?: Record<string, Mistake>;
 }
 
 const file = join(root, '.weekend', 'progress.json');
@@ -60,12 +63,22 @@ export function recordGrade(grade: Grade, at = file): string | undefined {
   }
 }
 
+/** Returns the mistake with which a milestone failed in the last grade. */
+export const lastMistake = (stage: string, milestone: string, at = file): Mistake | undefined =>
+  readProgress(at).progress.stages[stage]?.mistakes?.[milestone] ?? undefined;
+
 function summary({ passed, points, milestones }: Grade): StageProgress {
   const states = milestones.map(({ id, failure }) => {
     const state = failure === undefined ? 'passed' : failure.kind === 'not-written' ? 'not-written' : 'failed';
     return [id, state] as const;
   });
-  return { passed, points, milestones: Object.fromEntries(states) };
+  const mistakes = milestones.flatMap(({ id, failure }) => (failure?.mistake ? [[id, failure.mistake] as const] : []));
+  return {
+    passed,
+    points,
+    milestones: Object.fromEntries(states),
+    ...(mistakes.length > 0 && { mistakes: Object.fromEntries(mistakes) }),
+  };
 }
 
 function parsed(text: string): Progress | undefined {

@@ -16,7 +16,7 @@ export const grade = {
   done: (seconds: string) => `Graded in ${seconds} s. Waiting for you to save.`,
   yourCodePrinted: 'Your code printed',
   whatYourCodePrinted: 'What your code printed',
-  allHolds: 'All milestones passed',
+  allHolds: 'All required milestones passed',
   seeItLead: 'Run your code: ',
   nextStage: 'Continue with the next stage. ',
   startCluster: 'start a real cluster',

@@ -16,7 +16,7 @@ export const grade: Words['grade'] = {
   done: (seconds) => `${seconds} 秒で採点しました。次の保存を待っています。`,
   yourCodePrinted: 'あなたのコードの出力',
   whatYourCodePrinted: 'あなたのコードの出力',
-  allHolds: 'すべて合格です',
+  allHolds: '必須のマイルストーンはすべて合格です',
   seeItLead: 'あなたのコードを動かしましょう：',
   nextStage: '次のステージへ進みましょう。',
   startCluster: '本物のクラスターを起動する',

@@ -48,7 +48,7 @@ export const FailureView = ({
       <Story failure={failure} />
       <Again failure={failure} />
       {problem === undefined ? (
-        <Hints stage={card.stage} milestone={result.id} title={result.title} />
+        <Hints stage={card.stage} milestone={result.id} title={result.title} first={failure.hint} />
       ) : (
         failure.hint && <p class="hint">{failure.hint}</p>
       )}

@@ -6,14 +6,23 @@ import { words } from '../../messages/words.ts';
 import { isAnswer, post } from '../server.ts';
 
 /**
- * The hints that the student has opened, by stage and milestone. The page can show them in two places: in the list of milestones
+ * The hints that the student has opened, by stage, milestone and first hint. The page can show them in two places: in the list of milestones
  * and below a failure.
  */
 const told = signal<Readonly<Record<string, Told>>>({});
 const trouble = signal('');
 
-export const Hints = ({ stage, milestone, title }: { stage: string; milestone: string; title: string }) => {
-  const key = `${stage}/${milestone}`;
+interface HintsProps {
+  stage: string;
+  milestone: string;
+  title: string;
+  /** The first hint of the current failure. When it changes, the hints start again. */
+  first: string | undefined;
+}
+
+export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
+  const path = `${stage}/${milestone}`;
+  const key = `${path}/${first}`;
   const now = told.value[key];
   const w = words.value.grade;
   const left = now ? now.most - now.hints.length : undefined;
@@ -29,7 +38,7 @@ export const Hints = ({ stage, milestone, title }: { stage: string; milestone: s
         </ol>
       )}
       {left !== 0 && (
-        <button type="button" class="small" onClick={() => void oneMore(key)}>
+        <button type="button" class="small" onClick={() => void oneMore(path, key)}>
           {left === undefined ? w.showHint : w.oneMore(left)}
           <span class="visually-hidden">{w.hintFor(title)}</span>
         </button>
@@ -39,8 +48,8 @@ export const Hints = ({ stage, milestone, title }: { stage: string; milestone: s
   );
 };
 
-async function oneMore(key: string): Promise<void> {
-  const given = await post<Told>(`/api/hint/${key}`);
+async function oneMore(path: string, key: string): Promise<void> {
+  const given = await post<Told>(`/api/hint/${path}`);
   trouble.value = isAnswer(given) ? given.message : '';
   if (isAnswer(given)) return;
   told.value = { ...told.value, [key]: given };

@@ -56,7 +56,7 @@ const Milestone = ({
             <strong>{w.rule}</strong> {milestone.rule}
           </p>
           {result?.failure && result.failure.kind !== 'not-written' && <p>{result.failure.message}</p>}
-          <Hints stage={stage} milestone={milestone.id} title={milestone.title} />
+          <Hints stage={stage} milestone={milestone.id} title={milestone.title} first={result?.failure?.hint} />
         </div>
       </details>
     </li>
