@@ -1,18 +1,18 @@
 /** Writes tables as CSV that Excel, LibreOffice and learning systems read. */
+import { stringify } from 'csv-stringify/sync';
 
-/** The byte-order mark. Without it, Excel reads `Müller` as `MÃ¼ller`. */
-const byteOrderMark = '\ufeff';
-
+/** Without the byte-order mark, Excel reads `Müller` as `MÃ¼ller`. In many countries, it separates fields at `;`. */
 export const csvText = (rows: readonly (readonly string[])[]): string =>
-  `${byteOrderMark}${rows.map((row) => `${row.map(field).join(',')}\r\n`).join('')}`;
+  stringify(
+    rows.map((row) => row.map(escapeFormula)),
+    { bom: true, record_delimiter: 'windows', quoted_match: /[;\t\r\n]/ },
+  );
 
 /** Matches a text that a spreadsheet would run as a formula. Japanese versions also accept full-width characters. */
-const looksLikeFormula = /^\s*[=+\-@＝＋－＠]./u;
+const looksLikeFormula = /^\s*[=+\-@＝＋－＠]./su;
 
 const isNumber = /^-?\d+(\.\d+)?$/;
 
-function field(text: string): string {
-  const harmless = looksLikeFormula.test(text) && !isNumber.test(text) ? `'${text}` : text;
-  // Excel separates fields at `;` in many countries.
-  return /[",;\t\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
-}
+/** Adds an apostrophe before a formula. The library's option would also change negative numbers and Moodle's `-`. */
+const escapeFormula = (text: string): string =>
+  looksLikeFormula.test(text) && !isNumber.test(text) ? `'${text}` : text;
