@@ -546,9 +546,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
-      oxc-parser:
-        specifier: 'catalog:'
-        version: 0.156.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -731,6 +728,9 @@ importers:
       '@weekend/grading':
         specifier: workspace:*
         version: link:../grading
+      '@weekend/protocol':
+        specifier: workspace:*
+        version: link:../protocol
     devDependencies:
       vitest:
         specifier: 'catalog:'

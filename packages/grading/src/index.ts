@@ -8,7 +8,6 @@ export { type OtherStages, setOtherStages } from './raft/other-stages.ts';
 export {
   describeThrown,
   failureTrace,
-  findLoadProblem,
   type Outcome,
   runMilestone,
   runMilestoneSafely,

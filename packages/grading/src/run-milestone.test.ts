@@ -1,9 +1,8 @@
 import { ContractViolation, NotWritten } from '@weekend/protocol';
 import { describe, expect, test } from 'vitest';
-import { findLoadProblem, runMilestone } from './run-milestone.ts';
+import { runMilestone } from './run-milestone.ts';
 import { StageError } from './stage-errors.ts';
 import { defaultRandomOptions, type Milestone, type MilestoneTest } from './suite.ts';
-import { loadSuite } from './suites.ts';
 
 /** Returns a milestone whose test is `prove`. */
 const ending = (prove: MilestoneTest<object>): Milestone<object> => ({
@@ -74,12 +73,4 @@ describe('the possible results of a milestone are distinguished', () => {
     };
     await expect(prove(ours)).rejects.toThrow('a mistake of ours');
   });
-});
-
-test('a missing handler is reported before anything runs', async () => {
-  const election = await loadSuite('election');
-  expect(findLoadProblem(election, undefined)).toContain('exports no object named "election"');
-  expect(findLoadProblem(election, { onNewerTerm() {} })).toContain(
-    'has no function onElectionTimeout, onRequestVote, onRequestVoteReply, onLeaderHeard',
-  );
 });

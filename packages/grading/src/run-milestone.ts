@@ -2,13 +2,15 @@
  * Runs one milestone on a stage and returns one of four results. Everything that reports to students uses this function. An
  * error that it throws is a mistake in our test, not in the student's code.
  */
-import { stageExportName } from '@weekend/protocol';
+
+import { decodeText } from '@weekend/protocol/encoded-text';
 import { CheckFailed } from './check.ts';
 import { contractFailure, describeContractViolation } from './contract-violation.ts';
 import { failureDetails } from './run.ts';
 import { maxEventLines, maxTraceLines, shortenTrace } from './shorten-trace.ts';
 import { isNotWritten, StageError } from './stage-errors.ts';
-import type { FailureReport, Milestone, RandomOptions, RuleViolation, Suite, TestEnvironment } from './suite.ts';
+import type { FailureReport, Milestone, RandomOptions, RuleViolation, TestEnvironment } from './suite.ts';
+import { eventTexts } from './texts/index.ts';
 import type { Mistake } from './texts/texts.ts';
 
 export type Outcome =
@@ -65,25 +67,21 @@ export function failureTrace(outcome: Outcome): readonly string[] {
 const ending = (broken: RuleViolation, rule: string): RuleViolation =>
   broken.story.length === 0
     ? broken
-    : { ...broken, story: [...shortenTrace(broken.story, maxEventLines), `✘ ${rule}`] };
+    : { ...broken, ...decodeStory([...shortenTrace(broken.story, maxEventLines), `✘ ${rule}`]) };
+
+/** Returns a trace in English. Keeps the encoded lines for other languages. */
+function decodeStory(encodedStory: readonly string[]): Pick<FailureReport, 'story' | 'encodedStory'> {
+  const story = encodedStory.map((line) => decodeText(line, eventTexts.en));
+  return story.every((line, i) => line === encodedStory[i]) ? { story } : { story, encodedStory };
+}
 
 const noBench: TestEnvironment = { submission: '', fences: [], failures: () => [] };
-
-/** Returns why a submission cannot be tested, or nothing if it has all functions that the suite calls. */
-export function findLoadProblem<Stage>(suite: Suite<Stage>, stage: unknown): string | undefined {
-  if (typeof stage !== 'object' || stage === null)
-    return `Cannot grade ${suite.stage}: the file exports no object named "${stageExportName(suite.stage)}". Expected: an object with ${list(suite.handlers)}`;
-  const handlers = stage as Record<string, unknown>;
-  const missing = suite.handlers.filter((handler) => typeof handlers[handler] !== 'function');
-  if (missing.length === 0) return undefined;
-  return `Cannot grade ${suite.stage}: its export "${stageExportName(suite.stage)}" has no function ${list(missing)}. Expected: ${list(suite.handlers)}`;
-}
 
 function fromThrown(thrown: unknown): Outcome {
   if (!(thrown instanceof StageError)) throw thrown;
   const { cause } = thrown;
   if (isNotWritten(cause)) return { kind: 'not-written', message: cause.message };
-  const told = { ...thrown.told, story: shortenTrace(thrown.told.story, maxTraceLines) };
+  const told = { ...thrown.told, ...decodeStory(shortenTrace(thrown.told.story, maxTraceLines)) };
   const violation =
     cause instanceof CheckFailed ? failureDetails(cause) : cause instanceof Error && describeContractViolation(cause);
   if (violation) return { kind: 'broken', broken: { ...violation, ...told } };
@@ -105,5 +103,3 @@ function theirFrames(error: unknown): string[] {
   const lines = stack.split('\n').map((line) => line.trim());
   return lines.filter((line) => line.startsWith('at ') && !ours.test(line));
 }
-
-const list = (names: readonly string[]): string => names.join(', ');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { collapseRounds, shortenTrace } from './shorten-trace.ts';
+import { commonEvent } from './texts/events.ts';
 
 const numbered = <T>(count: number, event: (i: number) => T): T[] => Array.from({ length: count }, (_, i) => event(i));
 
@@ -17,7 +18,7 @@ test('in a longer one, events that repeat with other numbers are shown the first
     'begins',
     'save 0 is called',
     'save 0 settles',
-    '… and 10 more rounds like this',
+    commonEvent('more-rounds', { count: 10 }),
     'save 11 is called',
     'save 11 settles',
     'ends',
@@ -30,7 +31,7 @@ test.each([20, 21, 26])(
     const story = different(count);
     expect(shortenTrace(story, 19)).toEqual([
       ...story.slice(0, 6),
-      `… and ${count - 18} more events`,
+      commonEvent('more-events', { count: count - 18 }),
       ...story.slice(count - 12),
     ]);
   },
@@ -40,7 +41,7 @@ test('lines of the same kind count as a repetition, even if their texts differ',
   const lines = ['a', 'b', 'c', 'd', 'e'].map((text) => ({ text, kind: 'save' }));
   expect(collapseRounds([...lines, { text: 'the power fails', kind: 'cut' }])).toEqual([
     'a',
-    '… and 3 more like this',
+    commonEvent('more-lines', { count: 3 }),
     'e',
     'the power fails',
   ]);

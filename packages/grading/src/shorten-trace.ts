@@ -1,5 +1,7 @@
 /** The maximum number of lines of a trace, including the broken rule. Longer ones are hard to read. */
+
 import { findRepeatedRounds } from '@weekend/trace-view/text';
+import { commonEvent } from './texts/events.ts';
 
 export const maxTraceLines = 20;
 
@@ -19,7 +21,11 @@ export function shortenTrace(story: readonly string[], most: number): string[] {
   if (lines.length <= most) return lines;
   const head = Math.floor((most - 1) / 3);
   const tail = most - 1 - head;
-  return [...lines.slice(0, head), `… and ${lines.length - head - tail} more events`, ...lines.slice(-tail)];
+  return [
+    ...lines.slice(0, head),
+    commonEvent('more-events', { count: lines.length - head - tail }),
+    ...lines.slice(-tail),
+  ];
 }
 
 /** Keeps the first and the last of several equal rounds. */
@@ -27,8 +33,8 @@ export const collapseRounds = (lines: readonly Line[]): string[] =>
   findRepeatedRounds(lines, ({ kind }) => kind).flatMap((part) => {
     if (!('between' in part)) return [part.text];
     const [first, last] = [part.first.map(({ text }) => text), part.last.map(({ text }) => text)];
-    const middle = part.first.length === 1 ? `${part.between} more like this` : `${part.between} more rounds like this`;
-    return [...first, `… and ${middle}`, ...last];
+    const middle = commonEvent(part.first.length === 1 ? 'more-lines' : 'more-rounds', { count: part.between });
+    return [...first, middle, ...last];
   });
 
 export const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#');

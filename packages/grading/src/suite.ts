@@ -88,6 +88,8 @@ export interface RuleViolation extends FailureReport {
 export interface FailureReport {
   /** The events that lead to the failure, one per line, as few as possible. */
   story: readonly string[];
+  /** The lines of `story` with encoded texts instead of English sentences, if it has any. `runMilestone` sets it. */
+  encodedStory?: readonly string[];
   /** The events of `story` as data, with the state of each node. */
   trace?: Trace<Shape>;
   /** The seed of a random run. */

@@ -19,6 +19,9 @@ export interface Grade {
   printed?: string;
   /** A problem of the grader or the computer. It does not cost points. */
   note?: string;
+  /** `problem` and `note` as ids with values, for other languages. */
+  encodedProblem?: string;
+  encodedNote?: string;
   ms: number;
 }
 
@@ -38,6 +41,8 @@ export interface Failure {
   message: string;
   /** The mistake that `message` describes, as data for texts in other languages. */
   mistake?: Mistake;
+  /** The texts that no `mistake` describes, as ids with values. */
+  encoded?: Partial<Pick<Failure, 'rule' | 'message' | 'story' | 'hint'>>;
   /** The events that lead to the failure, one per line. For a `problem`: the compiler's errors, or the place in the code. */
   story: readonly string[];
   /** The command that replays the failure. */

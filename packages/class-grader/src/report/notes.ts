@@ -1,6 +1,7 @@
 /** Lists what a mentor should know about a student besides the points. All reports show the same notes. */
+
 import { t } from '@weekend/messages/t';
-import { translateMessage } from '@weekend/runner/grade/translate-grade';
+import { translate } from '@weekend/messages/translate';
 import { stages as allStages } from '@weekend/workshop/stages';
 import type { StageResult, StudentRow } from './document.ts';
 import { gradeLine } from './format-result.ts';
@@ -17,7 +18,7 @@ function stageNotes(result: StageResult): string[] {
   switch (result.kind) {
     case 'graded': {
       const { grade, source } = result;
-      const problem = grade.problem === undefined ? [] : [translateMessage(stage, grade.problem)];
+      const problem = grade.problem === undefined ? [] : [translate(grade.encodedProblem ?? grade.problem)];
       const versions = source?.others.length
         ? [t('hand-in-versions', { file: source.file, others: source.others.join(', ') })]
         : [];

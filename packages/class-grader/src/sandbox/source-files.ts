@@ -15,6 +15,7 @@ export const sandboxProgramFiles = [
   'packages/runner/src/isolation',
   'packages/messages/package.json',
   'packages/messages/src/closest-name.ts',
+  'packages/messages/src/en/problems.ts',
   'packages/workshop/package.json',
   'packages/workshop/src/paths.ts',
 ];

@@ -1,7 +1,7 @@
 /** The output of `watch` without a terminal or with --plain: one line for the result of each milestone. */
 
 import { t } from '@weekend/messages/t';
-import { translate } from '@weekend/messages/templates/translate';
+import { translate } from '@weekend/messages/translate';
 import type { GradeProgress } from '@weekend/runner/grade/grade-submission';
 import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import type { Result } from '@weekend/workshop/grade';
@@ -20,7 +20,7 @@ export function newsLines({ stage, file }: Round, progress: GradeProgress): stri
       return [];
     case 'compiled':
       return progress.compiled.kind === 'errors'
-        ? progress.compiled.errors.map((error) => `✘ ${withFilePath(translate(stage.name, error), file)}`)
+        ? progress.compiled.errors.map((error) => `✘ ${withFilePath(translate(error), file)}`)
         : [];
     case 'result':
       return [resultLine(stage, progress.result)];

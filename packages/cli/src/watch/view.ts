@@ -3,7 +3,7 @@
 import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
-import { translate } from '@weekend/messages/templates/translate';
+import { translate } from '@weekend/messages/translate';
 import { translateFailure } from '@weekend/runner/grade/translate-grade';
 import type { Result } from '@weekend/workshop/grade';
 import { displayPath } from '@weekend/workshop/paths';
@@ -90,15 +90,11 @@ function sections(state: View): string[] {
   }
   const unknown = round.compiled?.kind === 'unknown' ? round.compiled.why : undefined;
   return [
-    ...compilerSection(typeErrors(round).map((error) => translate(round.stage.name, error))),
+    ...compilerSection(typeErrors(round).map(translate)),
     ...failureSection(state),
     ...(unknown === undefined
       ? []
-      : section(
-          'yellow',
-          t('whose-machine'),
-          wrapText(t('types-unknown', { why: translate(round.stage.name, unknown) }), '  '),
-        )),
+      : section('yellow', t('whose-machine'), wrapText(t('types-unknown', { why: translate(unknown) }), '  '))),
     ...printedSection(round.grade?.printed),
     ...passedSection(round),
   ];

@@ -3,7 +3,7 @@
 import { language } from '@weekend/messages/language';
 import { translateMilestone } from '@weekend/messages/milestones';
 import { t } from '@weekend/messages/t';
-import { translate } from '@weekend/messages/templates/translate';
+import { translate } from '@weekend/messages/translate';
 import { type GradeProgress, gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { translateFailure } from '@weekend/runner/grade/translate-grade';
 import type { GradeStep, WireGrade, WireResult } from '@weekend/workbench/server';
@@ -34,7 +34,7 @@ export async function gradeStudentFile(
   void reportProgress(stage.name);
   return {
     ...grade,
-    ...(grade.problem !== undefined && { problem: translate(name, grade.problem) }),
+    ...(grade.problem !== undefined && { problem: translate(grade.encodedProblem ?? grade.problem) }),
     milestones: grade.milestones.map((result) => withLink(stage, result)),
     ...(note === undefined ? {} : { note }),
   };
@@ -46,7 +46,7 @@ function forwardProgress(stage: Stage, progress: GradeProgress, onStep: (step: G
       return;
     case 'compiled':
       if (progress.compiled.kind === 'errors')
-        onStep({ kind: 'errors', errors: progress.compiled.errors.map((error) => translate(stage.name, error)) });
+        onStep({ kind: 'errors', errors: progress.compiled.errors.map(translate) });
       return;
     case 'result':
       onStep({ kind: 'result', result: withLink(stage, progress.result) });

@@ -5,7 +5,7 @@ import { findMilestone } from '@weekend/grading/stages';
 import { language, requestedLanguage, setLanguage } from '@weekend/messages/language';
 import { milestoneHints, translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
-import { loadTemplates, translate } from '@weekend/messages/templates/translate';
+import { translate } from '@weekend/messages/translate';
 import { ContractViolation, stageExportName } from '@weekend/protocol';
 import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import type { Hints, StageCard, WorkbenchBackend, WorkbenchOptions } from '@weekend/workbench/server';
@@ -23,7 +23,6 @@ export const createWorkbenchBackend = (): WorkbenchBackend => ({
   language: requestedLanguage,
   async speak(language) {
     setLanguage(language);
-    await loadTemplates();
   },
   told: translateSentence,
   stages: stageCards,
@@ -47,7 +46,7 @@ export const loadStageCode: WorkbenchOptions['stages'] = stages.map((stage) => (
  */
 function translateSentence(stage: string, sentence: string): string {
   const mistake = describeContractViolation(new ContractViolation(sentence))?.mistake;
-  return mistake ? failureMessage(stage, { message: sentence, mistake }) : translate(stage, sentence);
+  return mistake ? failureMessage(stage, { message: sentence, mistake }) : translate(sentence);
 }
 
 /** Returns the hints that the student has already seen, and the next one. Uses the same counter as `weekend hint`. */

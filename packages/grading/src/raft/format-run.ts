@@ -1,9 +1,11 @@
 /** Formats a run in a few lines with the paper's terms, from the initial state to the failure. */
+
 import type { Trace } from '@weekend/protocol';
 import { type Durable, formatRaft, type Raft } from '@weekend/raft';
 import { formatTranscript } from '@weekend/trace-view/text';
 import { isLongSleep } from '../long-sleep.ts';
 import { maxEventLines } from '../shorten-trace.ts';
+import { commonEvent } from '../texts/events.ts';
 
 export function formatRun(trace: Trace<Raft>): string[] {
   const told = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
@@ -33,7 +35,7 @@ function disks(trace: Trace<Raft>): string[] {
   return trace.flatMap((event) => {
     if (event.kind !== 'boot' || told.has(event.node)) return [];
     told.add(event.node);
-    return event.saved.currentTerm ? [`${event.node} boots with ${disk(event.saved)}`] : [];
+    return event.saved.currentTerm ? [commonEvent('boots', { node: event.node, saved: disk(event.saved) })] : [];
   });
 }
 

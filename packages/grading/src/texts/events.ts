@@ -2,14 +2,34 @@
  * Lines of a trace that are sentences. Most lines are notation, which is the same in every language. A stage has its sentences in
  * `NAME/texts/events.en.ts` and `events.ja.ts`, with `{name}` as a placeholder for a value.
  */
-import { fillTemplate, type ValuesOf } from './placeholders.ts';
+import { encodeText } from '@weekend/protocol/encoded-text';
+import type { ValuesOf } from './placeholders.ts';
 
 export type EventTexts = Readonly<Record<string, string>>;
 
 export type EventsTranslation<Source extends EventTexts> = Readonly<Record<keyof Source, string>>;
 
-/** Returns the function that writes the events of a stage in English: `event('key-removed', { key })`. */
+/** Returns the function that encodes the events of a catalogue: `event('key-removed', { key })`. Ids are unique among all stages. */
 export const createEvent =
-  <Texts extends EventTexts>(english: Texts) =>
-  <Id extends keyof Texts>(id: Id, ...[values]: ValuesOf<Texts[Id]>): string =>
-    fillTemplate(english[id] as string, values ?? {});
+  <Texts extends EventTexts>(_english: Texts) =>
+  <Id extends keyof Texts & string>(id: Id, ...[values]: ValuesOf<Texts[Id]>): string =>
+    encodeText(id, values);
+
+const en = {
+  boots: '{node} boots with {saved}',
+  'more-events': '… and {count} more events',
+  'more-lines': '… and {count} more like this',
+  'more-rounds': '… and {count} more rounds like this',
+} as const;
+
+const ja: EventsTranslation<typeof en> = {
+  boots: '{node} が起動します：{saved}',
+  'more-events': '… ほかに {count} 個の出来事',
+  'more-lines': '… ほかに同じようなものが {count} 個',
+  'more-rounds': '… ほかに同じような繰り返しが {count} 回',
+};
+
+/** The lines that the trace of any stage can contain. */
+export const commonEvents = { en, ja };
+
+export const commonEvent = createEvent(en);

@@ -1,4 +1,5 @@
 /** Grades one submission: runs the type check and the milestones at the same time, and combines both results. */
+
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -12,6 +13,7 @@ import { displayPath, isSameFile } from '@weekend/workshop/paths';
 import { findStage, referenceFile, type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import type { Event, Job, MilestoneInfo, StartSignal } from '../isolation/events.ts';
+import { inEnglish, problemText } from '../isolation/problem-text.ts';
 import { type Run, runSubmission } from '../isolation/run.ts';
 import { defaultLimits, type Limits, totalMsOf } from '../isolation/time-limits.ts';
 import { findImpureLines } from './impure-lines.ts';
@@ -114,6 +116,7 @@ export function createGrade(
   const problem = describeProblem(compiled, run, limits, basename(file), realpathSync(file));
   const milestones = run.milestones.map((milestone) => resultOf(request, milestone, run, problem));
   const earned = milestones.filter(({ passed }) => passed).reduce((sum, { points }) => sum + points, 0);
+  const note = compiled.kind === 'unknown' && problemText('compile-unknown', { why: compiled.why });
   return {
     stage: stage.name,
     submission: displayPath(file),
@@ -121,10 +124,10 @@ export function createGrade(
     passed: problem === undefined && milestones.every(({ passed, points }) => passed || points === 0),
     points: { earned, possible: milestones.reduce((sum, { points }) => sum + points, 0) },
     compiles: compiled.kind !== 'errors',
-    ...(problem ? { problem: problem.message } : {}),
+    ...(problem ? { problem: inEnglish(problem.message), encodedProblem: problem.message } : {}),
     milestones,
     ...(run.printed ? { printed: run.printed } : {}),
-    ...(compiled.kind === 'unknown' ? { note: `Could not check that it compiles: ${compiled.why}.` } : {}),
+    ...(note ? { note: inEnglish(note), encodedNote: note } : {}),
     ms,
   };
 }
@@ -161,23 +164,18 @@ function failureWithoutProof(
   if (!problem) throw new Error(`Cannot grade: the milestone ${id} has no result, and no problem was reported`);
   const replay = replayCommand(request, id, run.randomOptions.seed);
   const here = problem.voidsAll || run.proving === id || run.proving === undefined;
-  return here
-    ? {
-        kind: 'problem',
-        rule: problem.rule,
-        message: problem.message,
-        story: problem.story,
-        replay,
-        hint: problem.hint,
-      }
-    : {
-        kind: 'not-reached',
-        rule,
-        message: `Not tested, because grading ended at the milestone ${run.proving}`,
-        story: [],
-        replay,
-        hint: problem.hint,
-      };
+  const encoded = here
+    ? { rule: problem.rule, message: problem.message, story: problem.story, hint: problem.hint }
+    : { message: problemText('not-reached', { id: `${run.proving}` }), story: [], hint: problem.hint };
+  return {
+    kind: here ? 'problem' : 'not-reached',
+    rule: here ? inEnglish(problem.rule) : rule,
+    message: inEnglish(encoded.message),
+    story: encoded.story.map(inEnglish),
+    replay,
+    hint: inEnglish(encoded.hint),
+    encoded,
+  };
 }
 
 function failureFrom(
@@ -194,8 +192,16 @@ function failureFrom(
     case 'not-written':
       return { kind: 'not-written', rule, message: outcome.message, story: [], replay, hint };
     case 'not-tested': {
-      const message = `Not tested, because of a mistake in the test: ${outcome.message}`;
-      return { kind: 'not-reached', rule, message, story: [], replay, hint: '' };
+      const message = problemText('not-tested', { error: outcome.message });
+      return {
+        kind: 'not-reached',
+        rule,
+        message: inEnglish(message),
+        encoded: { message },
+        story: [],
+        replay,
+        hint: '',
+      };
     }
     case 'broken': {
       const violation = withSourceLocations(outcome.broken, stage.name, request.file);
@@ -237,7 +243,8 @@ function withSourceLocations(violation: RuleViolation, stage: string, file: stri
   return { ...violation, mistake, ...(text && { message: formatMistake(text, 'en') }) };
 }
 
-const furtherTold = ({ chance, seed, trace }: FailureReport): Pick<Failure, 'chance' | 'trace'> => ({
+const furtherTold = ({ chance, seed, trace, encodedStory }: FailureReport): Partial<Failure> => ({
+  ...(encodedStory && { encoded: { story: encodedStory } }),
   ...(chance && seed !== undefined && { chance: { ...chance, first: seed } }),
   ...(trace && { trace }),
 });

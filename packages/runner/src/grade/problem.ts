@@ -1,12 +1,15 @@
 /** Describes why a submission could not be graded completely. */
+import type { PlaceholderValues } from '@weekend/grading/placeholders';
+import { encodeText } from '@weekend/protocol/encoded-text';
+import { type Problems, problemText } from '../isolation/problem-text.ts';
 import type { Run } from '../isolation/run.ts';
 import { type Limits, totalMsOf } from '../isolation/time-limits.ts';
 import { findStudentFrames } from './student-frames.ts';
 import type { TypeCheckResult } from './type-check.ts';
 
+/** A problem, with encoded texts. */
 export interface Problem {
   rule: string;
-  /** Describes the problem in one sentence without its full stop. */
   message: string;
   story: readonly string[];
   hint: string;
@@ -22,64 +25,39 @@ export function describeProblem(
   name: string,
   file: string,
 ): Problem | undefined {
-  if (compiled.kind === 'errors') return doesNotCompile(compiled.errors, name);
-  const { ending } = run;
-  const where = run.proving === undefined ? 'while it loaded' : `in the milestone ${run.proving}`;
+  if (compiled.kind === 'errors') {
+    const [first = '', ...others] = compiled.errors;
+    const more = others.length > 0 ? problemText('compile-more', { count: others.length }) : '';
+    return { ...problem('compile', { name, first, more }, compiled.errors), voidsAll: true };
+  }
+  const { ending, proving } = run;
+  const where = proving === undefined ? problemText('while-loading') : problemText('in-milestone', { id: proving });
+  const frames = 'frames' in ending ? findStudentFrames(ending.frames, file) : [];
+  const at = (id: 'load-place' | 'endless-place'): string => (frames[0] ? problemText(id, { place: frames[0] }) : '');
   switch (ending.kind) {
     case 'done':
       return undefined;
-    case 'refused': {
-      const frames = findStudentFrames(ending.frames, file);
-      const at = frames[0] ? `, at ${frames[0]}` : '';
-      const hint = 'Fix this first. No milestone can be tested before.';
-      return problem(
-        'The file loads and exports the stage',
-        `Cannot grade ${name}: ${ending.message}${at}`,
-        hint,
-        frames,
-      );
-    }
-    case 'out-of-time': {
-      const frames = findStudentFrames(ending.frames, file);
-      const at = frames[0] ? `. It was running ${frames[0]}` : '';
-      return problem(
-        'A handler returns',
-        `${name} did not return within ${seconds(limits.timeMs)} ${where}${at}`,
-        'Look for a loop whose condition never changes. Nothing from outside changes until the handler returns.',
-        frames,
-      );
-    }
+    case 'refused':
+      return problem('load', { name, why: ending.message, at: at('load-place') }, frames);
+    case 'out-of-time':
+      return problem('endless', { name, where, seconds: limits.timeMs / 1000, at: at('endless-place') }, frames);
     case 'too-slow':
-      return problem(
-        'A stage finishes',
-        `${name} was stopped after ${seconds(totalMsOf(limits))} of computing time ${where}. It is not an endless loop, because ${ending.calls} calls returned`,
-        'If other programs keep this computer busy, close them and grade again. Otherwise, look for work that grows with each call.',
-      );
+      return problem('slow', { name, where, seconds: totalMsOf(limits) / 1000, calls: ending.calls });
     case 'out-of-memory':
-      return problem(
-        'A stage needs little memory',
-        `${name} ran out of memory ${where}. The limit is ${limits.heapMb} MB, and a correct solution needs only a few`,
-        'Look for a loop that adds to a list and does not end.',
-      );
-    case 'ended':
-      return ending.code === unsettled ? neverAnswered(name, where) : endedTheProcess(name, where, ending);
-    case 'our-mistake':
-      return problem(
-        'A stage can be graded',
-        `${name} was not graded completely, because of a mistake in the grader`,
-        '',
-      );
+      return problem('memory', { name, where, limit: limits.heapMb });
+    case 'ended': {
+      const { code, signal } = ending;
+      if (code === unsettled) return problem('unsettled', { name, where });
+      const reason = signal ? problemText('exit-signal', { signal }) : problemText('exit-code', { code: `${code}` });
+      return problem('exit', { name, where, reason });
+    }
     case 'tampered':
-      return {
-        ...problem(
-          'A stage does not leave its sandbox',
-          `${name} gets no points, because it sent the grader a message that no stage can send (${ending.told})`,
-          'Write only the functions of the stage.',
-        ),
-        voidsAll: true,
-      };
-    case 'called-off':
-      return problem('A stage can be graded', `${name} was not graded completely, because grading was cancelled`, '');
+      return { ...problem('sandbox', { name, why: ending.told }), voidsAll: true };
+    case 'our-mistake':
+    case 'called-off': {
+      const message = problemText(ending.kind === 'called-off' ? 'grader-cancelled' : 'grader-failed', { name });
+      return { rule: problemText('grader-rule'), message, story: [], hint: '', voidsAll: false };
+    }
     default:
       return ending satisfies never;
   }
@@ -88,36 +66,16 @@ export function describeProblem(
 /** Node's exit code if a module waits for a promise that never settles. */
 const unsettled = 13;
 
-const neverAnswered = (name: string, where: string): Problem =>
-  problem(
-    'Every promise settles',
-    `${name} did not finish ${where}, because it awaits a promise that never settles`,
-    'Look for a promise that is never resolved.',
-  );
+/** The ids for which the catalogue also has a rule and a hint. */
+type ProblemId = {
+  [Id in keyof Problems]: `${Id}-${'rule' | 'hint'}` extends keyof Problems ? Id : never;
+}[keyof Problems];
 
-function endedTheProcess(name: string, where: string, exit: { code: number | null; signal: string | null }): Problem {
-  const reason = exit.signal === null ? `exit code ${exit.code}` : `signal ${exit.signal}`;
-  return problem(
-    'A stage does not end its process',
-    `${name} ended its process ${where} (${reason})`,
-    'A handler cannot stop its node. Return instead.',
-  );
+function problem<Id extends ProblemId>(
+  id: Id,
+  values: PlaceholderValues<Problems[Id]>,
+  story: readonly string[] = [],
+): Problem {
+  const message = encodeText(id, values);
+  return { rule: encodeText(`${id}-rule`), message, story, hint: encodeText(`${id}-hint`), voidsAll: false };
 }
-
-function doesNotCompile(errors: readonly string[], name: string): Problem {
-  const [first] = errors;
-  const more = errors.length > 1 ? ` (and ${errors.length - 1} more)` : '';
-  return {
-    rule: 'A stage compiles',
-    message: `${name} does not compile: ${first}${more}`,
-    story: errors,
-    hint: 'Fix the first error first. It may have caused the others.',
-    voidsAll: true,
-  };
-}
-
-function problem(rule: string, message: string, hint: string, story: readonly string[] = []): Problem {
-  return { rule, message, story, hint, voidsAll: false };
-}
-
-const seconds = (ms: number): string => `${ms / 1000} seconds`;

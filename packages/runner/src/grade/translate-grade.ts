@@ -5,15 +5,16 @@
 import { formatMistake, mistakeText } from '@weekend/grading/texts';
 import { language } from '@weekend/messages/language';
 import { milestoneHints, translateMilestone } from '@weekend/messages/milestones';
-import { translate } from '@weekend/messages/templates/translate';
+import { translate } from '@weekend/messages/translate';
 import type { Failure, Grade } from '@weekend/workshop/grade';
+import { problemText } from '../isolation/problem-text.ts';
 
 export function translateGrade(grade: Grade): Grade {
   const { stage, problem, note, milestones } = grade;
   return {
     ...grade,
-    ...(problem !== undefined && { problem: translateMessage(stage, problem) }),
-    ...(note !== undefined && { note: translate(stage, note) }),
+    ...(problem !== undefined && { problem: translate(grade.encodedProblem ?? problem) }),
+    ...(note !== undefined && { note: translate(grade.encodedNote ?? note) }),
     milestones: milestones.map((result) => {
       const { id, title: english, failure } = result;
       const { title } = translateMilestone(stage, id, { title: english, rule: '' });
@@ -25,35 +26,26 @@ export function translateGrade(grade: Grade): Grade {
 /** Translates one failure. `id` is the milestone's id. */
 export function translateFailure(stage: string, id: string, failure: Failure): Failure {
   if (language() === 'en') return failure;
-  const { kind, message, mistake, story, hint } = failure;
+  const { kind, mistake, story, hint, rule: ownRule } = { ...failure, ...failure.encoded };
   const isOfMilestone = kind === 'broken' || kind === 'threw' || kind === 'not-written';
   const text = mistake && mistakeText(stage, mistake, language());
-  // Removes the stub's instruction, which is in English. The name of the handler is enough. In older stubs, a comma
-  // separates the name from the instruction.
-  const shortened = kind === 'not-written' ? message.replace(/(: \w+)(,| –) .*$/, '$1') : message;
-  const rule = text?.rule ?? ruleInLanguage(stage, id, failure.rule);
+  const rule = text?.rule ?? translate(translateMilestone(stage, id, { title: '', rule: ownRule }).rule);
   return {
     ...failure,
     rule,
-    message: text ? formatMistake(text, language()) : translateMessage(stage, shortened),
-    story: story.map((line) => (line.startsWith('✘ ') ? `✘ ${rule}` : translate(stage, line))),
-    hint: text?.hint ?? (isOfMilestone ? milestoneHints(stage, id, hint)[0] : undefined) ?? translate(stage, hint),
+    message: failureMessage(stage, failure),
+    story: story.map((line) => (line.startsWith('✘ ') ? `✘ ${rule}` : translate(line))),
+    hint: text?.hint ?? (isOfMilestone ? milestoneHints(stage, id, hint)[0] : undefined) ?? translate(hint),
   };
 }
 
-/** Translates the message of a failure. */
-export function failureMessage(stage: string, { message, mistake }: Pick<Failure, 'message' | 'mistake'>): string {
-  const text = language() !== 'en' && mistake && mistakeText(stage, mistake, language());
-  return text ? formatMistake(text, language()) : translateMessage(stage, message);
-}
-
-/** Translates a sentence. Adds the Japanese full stop if it is missing. */
-export function translateMessage(stage: string, message: string): string {
-  const output = translate(stage, message);
-  return output === message || /[。…]$/.test(output) ? output : `${output}。`;
-}
-
-function ruleInLanguage(stage: string, id: string, rule: string): string {
-  const own = translateMilestone(stage, id, { title: '', rule }).rule;
-  return own === rule ? translate(stage, rule) : own;
+/** Translates the message of a failure. A stored failure without ids stays in English. */
+export function failureMessage(stage: string, failure: Pick<Failure, 'message'> & Partial<Failure>): string {
+  const { kind, message, mistake, encoded } = failure;
+  if (language() === 'en') return message;
+  // Keeps only the handler's name, because the stub's instruction after it is in English.
+  const what = kind === 'not-written' && /: (\w+)/.exec(message)?.[1];
+  if (what) return translate(problemText('not-written', { what }));
+  const text = mistake && mistakeText(stage, mistake, language());
+  return text ? formatMistake(text, language()) : translate(encoded?.message ?? message);
 }

@@ -8,12 +8,13 @@ import {
   submission,
 } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
+import { inEnglish } from '../isolation/problem-text.ts';
 import { typeCheck } from './type-check.ts';
 
 const errorsOf = async (text: string, name?: string): Promise<readonly string[]> => {
   const compiled = await typeCheck(submission(text, name), election.imports);
   if (compiled.kind === 'unknown') throw new Error(compiled.why);
-  return compiled.kind === 'errors' ? compiled.errors : [];
+  return compiled.kind === 'errors' ? compiled.errors.map(inEnglish) : [];
 };
 
 test('the reference compiles, also outside the repository', async () => {

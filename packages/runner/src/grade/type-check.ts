@@ -2,6 +2,7 @@
  * Runs the TypeScript compiler on a submission, with the options of the exercises. Ignores errors in code that runs correctly,
  * such as a parameter without a type (see `diagnostics.ts`).
  */
+
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -9,9 +10,11 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { isSealed } from '@weekend/sealed/file';
 import { isFrameworkFile, root } from '@weekend/workshop/paths';
+import { problemText } from '../isolation/problem-text.ts';
 import { explainMissingApi } from '../isolation/suggested-api.ts';
 import { countingErrors, type Diagnostic, parseDiagnostics } from './diagnostics.ts';
 
+/** The result of the compiler. Its strings can contain encoded texts. */
 export type TypeCheckResult =
   | { kind: 'compiles' }
   /** The compiler's errors, one per line: `election.ts:12:5 Type …`. */
@@ -21,7 +24,8 @@ export type TypeCheckResult =
 
 export async function typeCheck(submission: string, imports: readonly string[]): Promise<TypeCheckResult> {
   const compiler = findCompiler();
-  if (!compiler) return { kind: 'unknown', why: `TypeScript has no compiler for ${process.platform} ${process.arch}` };
+  if (!compiler)
+    return { kind: 'unknown', why: problemText('compiler-missing', { system: `${process.platform} ${process.arch}` }) };
   const file = realpathSync(submission);
   // The reference in a student's folder is encrypted, so it cannot be checked here. It was checked before the encryption.
   if (isSealed(readFileSync(file, 'utf8'))) return { kind: 'compiles' };
@@ -97,7 +101,7 @@ function read({ code, text }: Output, folder: string, file: string): TypeCheckRe
   if (errors.length > 0) return { kind: 'errors', errors };
   if (code !== undefined && found.length > 0) return { kind: 'compiles' };
   const first = text.split('\n').find((line) => line.trim() !== '');
-  return { kind: 'unknown', why: `the TypeScript compiler did not run: ${first ?? code}` };
+  return { kind: 'unknown', why: problemText('compiler-failed', { output: String(first ?? code) }) };
 }
 
 const nameOf = (where: string, file: string): string =>
@@ -106,12 +110,12 @@ const nameOf = (where: string, file: string): string =>
 /** Adds an explanation to errors for which TypeScript's own advice would be misleading. */
 function inOurWords(number: number, message: string, file: string, line: number, column: number): string {
   if (/=> Promise<.*is not assignable to type '.*=> undefined'/.test(message))
-    return `${message} A handler must not be async.`;
+    return `${message} ${problemText('compile-async')}`;
   // For a global of Node.js such as `process`, TypeScript suggests installing types. But a stage may not use these globals.
   const cannotFindName = [2304, 2580, 2584, 2591, 2592, 2593].includes(number);
   const name = /^Cannot find name '(\w+)'/.exec(message)?.[1];
   if (!cannotFindName || name === undefined || !(name in globalThis)) return message;
   const source = readFileSync(file, 'utf8').split(/\r\n|\r|\n/)[line - 1] ?? '';
   const used = /^\w+(\.\w+)?/.exec(source.slice(column - 1))?.[0] ?? name;
-  return `Cannot find name '${name}': ${explainMissingApi(used)}.`;
+  return problemText('compile-global', { name, why: explainMissingApi(used) });
 }

@@ -2,6 +2,7 @@
  * The child process. Loads a student's file, runs the milestones, and sends each result immediately, so that results before an
  * endless loop are not lost. Saves all functions that it needs before the student's code loads.
  */
+
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { performance } from 'node:perf_hooks';
@@ -13,6 +14,7 @@ import { loadSuite } from '@weekend/grading/suites';
 import { stageExportName } from '@weekend/protocol';
 import { deepFreeze } from './deep-freeze.ts';
 import { type Event, eventChannel, type Job, type StartSignal } from './events.ts';
+import { describeLoadError, inEnglish } from './problem-text.ts';
 import { withProgress } from './progress.ts';
 import { readLine } from './read-line.ts';
 import { applyRestrictions, toFileUrl, toModuleUrl } from './restrictions.ts';
@@ -96,7 +98,7 @@ async function seatNeighbours(): Promise<void> {
   for (const [name, file] of Object.entries(job.otherStages ?? {})) {
     const module = (await import(toFileUrl(file))) as Handlers;
     const why = findMissingExport(module, stageExportName(name), findStage(name)?.handlers ?? []);
-    if (why !== undefined) throw new Error(`Cannot use ${name} beside this stage: ${why}`);
+    if (why !== undefined) throw new Error(`Cannot use ${name} beside this stage: ${inEnglish(why)}`);
     otherStages[seats[name] ?? name] = rejectAsyncHandlers(module[stageExportName(name)] as Handlers);
   }
   grading.setOtherStages(otherStages as grading.OtherStages);
@@ -134,7 +136,7 @@ async function load(suite: grading.Suite<Handlers>): Promise<Handlers | undefine
     return withProgress(checked, (calls) => report({ kind: 'progress', calls }));
   } catch (error) {
     const { message, frames } = described(error);
-    report({ kind: 'refused', message: `it throws while it loads: ${message}`, frames });
+    report({ kind: 'refused', message: describeLoadError(error, message), frames });
     return undefined;
   }
 }

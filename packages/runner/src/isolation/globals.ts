@@ -2,8 +2,10 @@
  * Removes all globals that Node adds to the language. Using one throws an error that names the alternative. `console` can only
  * print. `structuredClone` remains, because it has no side effects.
  */
+
 import { format } from 'node:util';
 import { runInNewContext } from 'node:vm';
+import { RestrictionError } from './problem-text.ts';
 import { explainMissingApi } from './suggested-api.ts';
 import { writeAll } from './write-all.ts';
 
@@ -40,7 +42,7 @@ function replace(name: string, value: unknown): void {
 /** Returns a replacement that throws when it is used. `typeof` still works. */
 function substitute(name: string): unknown {
   const throwForbidden = (used: string): never => {
-    throw new Error(explainMissingApi(used));
+    throw new RestrictionError(explainMissingApi(used));
   };
   // The replacement is a class, so that code can call it, construct it and read its fields, like the original.
   return new Watching(class {}, {

@@ -2,11 +2,13 @@
  * Restricts the imports of a submission to the framework and its own files. Also resolves `@weekend/…` from the repository,
  * because a submission can be in any folder.
  */
+
 import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { displayPath, root } from '@weekend/workshop/paths';
+import { problemText, RestrictionError } from './problem-text.ts';
 
 /** The module format by file extension. A student's file is always an ES module, whatever the nearest package.json says. */
 const formats: Record<string, string> = {
@@ -28,7 +30,7 @@ export function restrictImports(submission: string, framework: readonly string[]
       if (parentURL === undefined || !submissionFiles.has(parentURL)) return next(specifier, context);
       if (framework.includes(specifier)) return next(specifier, { ...context, parentURL: import.meta.url });
       const found = own(specifier, () => next(specifier, context).url, submissionFolder);
-      if ('why' in found) throw new Error(importError(specifier, parentURL, found.why, framework));
+      if ('why' in found) throw new RestrictionError(importError(specifier, parentURL, found.why, framework));
       submissionFiles.add(found.url);
       return { url: found.url, shortCircuit: true };
     },
@@ -44,27 +46,24 @@ export function restrictImports(submission: string, framework: readonly string[]
 
 /** Returns the URL of a file that the student can import, or the reason why not. */
 function own(specifier: string, find: () => string, submissionFolder: string): { url: string } | { why: string } {
-  if (isBuiltin(specifier)) return { why: 'which is a module of Node.js' };
-  if (!/^[./]|^file:/.test(specifier)) return { why: 'which a stage cannot use' };
+  if (isBuiltin(specifier)) return { why: problemText('import-builtin') };
+  if (!/^[./]|^file:/.test(specifier)) return { why: problemText('import-package') };
   let url: string;
   try {
     url = find();
   } catch {
-    const typescript = `${specifier.replace(/\.js$/, '')}.ts`;
-    const wholeName = /^\.js$|^$/.test(extname(specifier)) ? ` (write the whole name, "${typescript}")` : '';
-    return { why: `which does not exist${wholeName}` };
+    if (!/^\.js$|^$/.test(extname(specifier))) return { why: problemText('import-missing') };
+    return { why: problemText('import-extension', { name: `${specifier.replace(/\.js$/, '')}.ts` }) };
   }
   const file = realpathSync(fileURLToPath(url));
-  if (!(extname(file) in formats)) return { why: 'which is not a TypeScript or JavaScript module' };
+  if (!(extname(file) in formats)) return { why: problemText('import-format') };
   const ofTheRepository = isInside(file, root);
-  return ofTheRepository && !isInside(file, submissionFolder)
-    ? { why: 'which is not in the folder of the stage' }
-    : { url };
+  return ofTheRepository && !isInside(file, submissionFolder) ? { why: problemText('import-outside') } : { url };
 }
 
 function importError(specifier: string, importer: string, why: string, framework: readonly string[]): string {
-  const allowed = `A stage can import ${framework.join(', ')} and files of its own folder`;
-  return `${displayPath(fileURLToPath(importer))} imports "${specifier}", ${why}. ${allowed}`;
+  const file = displayPath(fileURLToPath(importer));
+  return problemText('import', { file, specifier, why, allowed: framework.join(', ') });
 }
 
 /**

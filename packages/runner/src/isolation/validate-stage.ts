@@ -1,28 +1,29 @@
 /** Checks the exports of a submission: every expected function must exist, and no handler may be async. */
+
 import { closestName } from '@weekend/messages/closest-name';
 import { ContractViolation } from '@weekend/protocol';
 import { checkOutputSize } from './output-limits.ts';
+import { problemText } from './problem-text.ts';
 
 type Handlers = Record<string, unknown>;
 
-/** Returns a sentence that names a missing export, or undefined. */
+/** Returns an encoded text that names a missing export, or undefined. */
 export function findMissingExport(module: Handlers, stage: string, handlers: readonly string[]): string | undefined {
   const exported = Object.keys(module);
-  if (!exported.includes(stage)) {
-    if (exported.length === 0) return `it exports nothing. Expected: "export const ${stage}" with ${list(handlers)}`;
-    return `it exports ${list(exported)}, but not "${stage}". Expected: "export const ${stage}" with ${list(handlers)}`;
-  }
+  const values = { stage, expected: list(handlers) };
+  if (exported.length === 0) return problemText('exports-nothing', values);
+  if (!exported.includes(stage)) return problemText('exports-others', { ...values, found: list(exported) });
   const value = module[stage];
-  if (typeof value !== 'object' || value === null)
-    return `its "${stage}" is ${value === null ? 'null' : `a ${typeof value}`}. Expected: an object with ${list(handlers)}`;
+  if (value === null) return problemText('export-null', values);
+  if (typeof value !== 'object') return problemText('export-type', { ...values, type: typeof value });
   const missing = handlers.filter((name) => typeof (value as Handlers)[name] !== 'function');
   if (missing.length === 0) return undefined;
   const others = handlerNames(value).filter((name) => !handlers.includes(name));
   const hints = missing.map((name) => {
     const meant = closestName(name, others);
-    return meant === undefined ? name : `${name} (perhaps "${meant}"?)`;
+    return meant === undefined ? name : problemText('export-misspelled', { name, meant });
   });
-  return `its "${stage}" has no function ${list(hints)}. Expected: ${list(handlers)}`;
+  return problemText('export-incomplete', { ...values, missing: list(hints) });
 }
 
 /**

@@ -2,10 +2,12 @@
  * The sandbox's program: loads a student's file with the same restrictions as `weekend grade`, and runs its handlers for the
  * judge. The sandbox can read only the allowed packages and the submission, no suite and no solution.
  */
+
 import { openSync } from 'node:fs';
 import process from 'node:process';
 import { setImmediate } from 'node:timers/promises';
 import { stageExportName } from '@weekend/protocol';
+import { describeLoadError } from '@weekend/runner/isolation/problem-text';
 import { applyRestrictions, toFileUrl } from '@weekend/runner/isolation/restrictions';
 import { findMissingExport, rejectAsyncHandlers } from '@weekend/runner/isolation/validate-stage';
 import { JsonChannel } from '../../wire/json-channel.ts';
@@ -47,7 +49,7 @@ async function load(): Promise<Record<string, unknown> | undefined> {
     line.send(['refused', problem, []]);
   } catch (error) {
     const { name, message, frames } = serializeError(error);
-    line.send(['refused', `it throws while it loads: ${name === '' ? message : `${name}: ${message}`}`, frames]);
+    line.send(['refused', describeLoadError(error, name === '' ? message : `${name}: ${message}`), frames]);
   }
   return undefined;
 }

@@ -1,0 +1,14 @@
+/** Turns the encoded texts of a grade into sentences: problems that prevent grading, and lines of a trace. */
+import { eventTexts } from '@weekend/grading/texts';
+import { decodeText } from '@weekend/protocol/encoded-text';
+import type { Translation } from './catalogue.ts';
+import { problems as en } from './en/problems.ts';
+import { problems as ja } from './ja/problems.ts';
+import { type Language, language } from './language.ts';
+
+const templates: Record<Language, Record<string, string>> = {
+  en: { ...eventTexts.en, ...en },
+  ja: { ...eventTexts.ja, ...(ja satisfies Translation<typeof en, typeof ja>) },
+};
+
+export const translate = (text: string): string => decodeText(text, templates[language()]);

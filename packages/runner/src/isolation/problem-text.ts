@@ -1,0 +1,25 @@
+/** Encodes the problems that prevent grading, so that they can be displayed in any language. */
+import type { ValuesOf } from '@weekend/grading/placeholders';
+import { problems } from '@weekend/messages/en/problems';
+import { decodeText, encodeText } from '@weekend/protocol/encoded-text';
+
+export type Problems = typeof problems;
+
+export const problemText = <Id extends keyof Problems>(id: Id, ...[values]: ValuesOf<Problems[Id]>): string =>
+  encodeText(id, values);
+
+export const inEnglish = (encoded: string): string => decodeText(encoded, problems);
+
+/** An error that the restrictions throw into the student's code. Its message is English, like that of any other error. */
+export class RestrictionError extends Error {
+  readonly encoded: string;
+
+  constructor(encoded: string) {
+    super(inEnglish(encoded));
+    this.encoded = encoded;
+  }
+}
+
+/** Returns the problem of a file that threw `error` while it loaded. `description` is the error's name and message. */
+export const describeLoadError = (error: unknown, description: string): string =>
+  problemText('load-throws', { error: error instanceof RestrictionError ? `Error: ${error.encoded}` : description });
