@@ -86,7 +86,6 @@ test.for([
   ['cluster', 'コマンドが足りません。'],
   ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。.ts'],
   ['grade election --lineup election', '--lineup の "election" はステージとファイルの指定ではありません。'],
-  ['cluster up', 'クラスターを起動できません：ノードの数がありません。'],
   ['cluster scenario leader-don', '（もしかして "leader-down" ですか）。steady, '],
   ['workbench --port 70000', 'workbench を開けません：--port が 70000 です。'],
   ['join nowhere --name Aki', '"nowhere" に参加できません：'],

@@ -18,6 +18,7 @@ export function withHelp(command: Command): Command {
       styleUsage: withTranslatedPlaceholders,
       styleSubcommandTerm: withTranslatedPlaceholders,
       optionDescription: described,
+      argumentDescription: ({ description }) => description,
     });
 }
 

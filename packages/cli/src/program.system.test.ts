@@ -16,6 +16,7 @@ test.for([
   ['replay --seed 1', "missing required argument 'stage'", 'weekend replay --help'],
   ['replay election', "required option '--seed <n>' not specified", 'weekend replay --help'],
   ['replay election --seed 1 --milestone majorty', 'milestone "majorty" does not exist', 'did you mean "majority"?'],
+  ['test 3 --milestone majorty', 'milestone "majorty" does not exist', 'did you mean "majority"?'],
   ['status extra', 'too many arguments', 'weekend status --help'],
 ])('weekend %s: %s', async ([words, what, wanted]) => {
   const { code, stdout, stderr } = await weekend(...(words as string).split(' '));

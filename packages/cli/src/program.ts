@@ -12,7 +12,9 @@ import type { ReplayOptions } from './commands/replay.ts';
 import type { WorkbenchOptions } from './commands/workbench.ts';
 import { applyGlobalFlags } from './global-flags.ts';
 import { withHelp } from './help.ts';
+import { stageArgument } from './stage-argument.ts';
 import { formatError, parsePositiveNumber, parseWholeNumber } from './usage-error.ts';
+import { version } from './version.ts';
 
 /** Runs a command line. Errors are printed to stderr. */
 export async function run(argv: readonly string[]): Promise<ExitCode> {
@@ -44,6 +46,7 @@ type End = (code: ExitCode) => void;
 export async function createProgram(args: readonly string[], end: End): Promise<Command> {
   const program = withHelp(new Command('weekend'))
     .description(t('help-weekend'))
+    .version(version, '-v, --version', t('opt-version'))
     .addHelpText('after', `\n${t('help-everywhere')}`)
     .exitOverride()
     // `formatError` prints one sentence instead of Commander's output.
@@ -56,8 +59,10 @@ export async function createProgram(args: readonly string[], end: End): Promise<
     .action(async (options) => end((await import('./commands/status.ts')).status(options)));
 
   withSubmission(program.command('grade'))
+    .alias('test')
     .description(t('help-grade'))
-    .argument('[stage...]', t('arg-stage'))
+    .addArgument(stageArgument('[stage...]'))
+    .option('--milestone <id>', t('opt-milestone'))
     .option('--seed <n>', t('opt-seed'), parseWholeNumber)
     .option('--seeds <n>', t('opt-seeds'), parsePositiveNumber)
     .option('--format <system>', t('opt-format'))
@@ -67,7 +72,7 @@ export async function createProgram(args: readonly string[], end: End): Promise<
 
   withSubmission(program.command('replay'))
     .description(t('help-replay'))
-    .argument('<stage>', t('arg-stage'))
+    .addArgument(stageArgument('<stage>'))
     .requiredOption('--seed <n>', t('opt-failed-seed'), parseWholeNumber)
     .option('--milestone <id>', t('opt-milestone'))
     .option('--steps', t('opt-steps'))
@@ -92,11 +97,9 @@ export async function createProgram(args: readonly string[], end: End): Promise<
     );
 
   registerLoopCommands(program, end);
-  await addCluster(program, args, end);
-  await addGossip(program, args, end);
-  await addBench(program, args, end);
-  await addClass(program, args, end);
-  await addSecret(program, args, end);
+  for (const name of Object.keys(groups) as (keyof typeof groups)[])
+    if (args[args[0] === 'help' ? 1 : 0] === name) (await groups[name]())(program, end);
+    else program.command(name).description(t(`help-${name}`));
 
   program
     .command('workbench')
@@ -125,41 +128,11 @@ function withSubmission(command: Command): Command {
     .option('--json', t('opt-json'));
 }
 
-/** Adds `weekend cluster`. Its large libraries are loaded only for this command. */
-async function addCluster(program: Command, args: readonly string[], end: End): Promise<void> {
-  if (args[0] === 'cluster') {
-    const { registerCluster } = await import('./commands/cluster.ts');
-    registerCluster(program, end);
-  } else program.command('cluster').description(t('help-cluster'));
-}
-
-/** Adds `weekend gossip`, which joins real Serf clusters. */
-async function addGossip(program: Command, args: readonly string[], end: End): Promise<void> {
-  if (args[0] === 'gossip') {
-    const { registerGossip } = await import('./commands/gossip.ts');
-    registerGossip(program, end);
-  } else program.command('gossip').description(t('help-gossip'));
-}
-
-/** Adds `weekend class` for mentors, which needs libraries for archives and reports. */
-async function addClass(program: Command, args: readonly string[], end: End): Promise<void> {
-  if (args[0] === 'class') {
-    const { registerClass } = await import('./commands/class.ts');
-    registerClass(program, end);
-  } else program.command('class').description(t('help-class'));
-}
-
-/** Adds `weekend secret`, which loads the student's stage 11. */
-async function addSecret(program: Command, args: readonly string[], end: End): Promise<void> {
-  if (args[0] === 'secret') {
-    const { registerSecret } = await import('./commands/secret.ts');
-    registerSecret(program, end);
-  } else program.command('secret').description(t('help-secret'));
-}
-
-async function addBench(program: Command, args: readonly string[], end: End): Promise<void> {
-  if (args[0] === 'bench') {
-    const { registerBench } = await import('./commands/bench.ts');
-    registerBench(program, end);
-  } else program.command('bench').description(t('help-bench'));
-}
+/** Loads the commands that have subcommands. They need large libraries. */
+const groups = {
+  cluster: async () => (await import('./commands/cluster.ts')).registerCluster,
+  gossip: async () => (await import('./commands/gossip.ts')).registerGossip,
+  bench: async () => (await import('./commands/bench.ts')).registerBench,
+  class: async () => (await import('./commands/class.ts')).registerClass,
+  secret: async () => (await import('./commands/secret.ts')).registerSecret,
+};

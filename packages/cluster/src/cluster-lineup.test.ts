@@ -3,21 +3,15 @@
 import { referenceFile, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { submission, unwritten } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
-import { clusterLineup, hasClients, isUnwritten, lineupLines } from './cluster-lineup.ts';
+import { clusterLineup, isUnwritten, lineupLines } from './cluster-lineup.ts';
 
 const stageNamed = (name: string) => stages.find((stage) => stage.name === name) as Stage;
 const lineup = (text?: string) => clusterLineup(text, 'mine', 'play');
 
-test('an election runs without the later stages, and the reference log store saves for it', () => {
-  expect(lineup('election=reference')).toEqual({
-    election: referenceFile(stageNamed('election')),
-    'log-store': referenceFile(stageNamed('log-store')),
-  });
-  expect(lineupLines(lineup()).join('\n')).toContain('kv-store         not written yet: no client requests');
-});
-
-test('always runs the student’s election, even if it is not written yet', () => {
-  expect(lineup().election).toBe(stubFile(stageNamed('election')));
+test.for([undefined, 'mine', 'election=reference'])('with --lineup %s, references replace unwritten stages', (text) => {
+  expect(lineup(text)).toEqual(lineup('reference'));
+  expect(lineup(text).election).toBe(referenceFile(stageNamed('election')));
+  expect(lineupLines(lineup(text))).toContain('election         reference solution (yours is not finished)');
 });
 
 test('runs a stage that --lineup names, even if it is not written yet', () => {
@@ -25,13 +19,6 @@ test('runs a stage that --lineup names, even if it is not written yet', () => {
     'log-replication': stubFile(stageNamed('log-replication')),
     'log-store': stubFile(stageNamed('log-store')),
   });
-});
-
-test('refuses a kv-store without log replication', () => {
-  expect(() => lineup('kv-store=reference')).toThrow(
-    /^Cannot play: --lineup contains kv-store, but log-replication is not written yet/,
-  );
-  expect(hasClients(lineup('kv-store=reference,log-replication=reference'))).toBe(true);
 });
 
 test('contains only the stages that a node runs', () => {

@@ -3,17 +3,12 @@
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import type { ClusterConfig, Runtime } from './cluster-config.ts';
 
 const maxNodes = 253;
 
 /** Parses the number of nodes. `min`: the minimum. Scenarios that stop nodes need more than one. */
-export function parseNodeCount(text: string | undefined, min: number, attempt: string): number {
-  if (text === undefined)
-    throw new UserError(
-      t('cluster-no-count', { attempt, least: min, most: maxNodes, command: `${weekendCommand()} cluster up 5` }),
-    );
+export function parseNodeCount(text: string, min: number, attempt: string): number {
   const count = wholeNumber(text);
   if (count >= min && count <= maxNodes) return count;
   throw new UserError(t('cluster-count', { attempt, text, least: min, most: maxNodes }));

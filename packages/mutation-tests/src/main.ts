@@ -7,7 +7,7 @@ import { Pool } from './pool.ts';
 import { formatGenerated, formatHandWritten, rowsOf } from './report.ts';
 import { findStage, type Stage, stages } from './stages.ts';
 
-const usage = `Usage: npm run mutants -- [--stage STAGE]… [--whole] [--machine] [--lineups] [--seeds N] [--json]
+const usage = `Usage: npm run mutants -- [STAGE]… [--whole] [--machine] [--lineups] [--seeds N] [--json]
 
 Without flags, grades each known wrong solution in the milestone of its mistake, and each correct solution in all milestones.
   --whole     grades the wrong solutions in all milestones, and shows which milestones find them
@@ -17,32 +17,31 @@ Without flags, grades each known wrong solution in the milestone of its mistake,
 Exit code 0 if all wrong solutions fail and all correct ones pass, otherwise 1.`;
 
 const startTime = performance.now();
-const { values: flags } = parseArgs({
-  options: {
-    stage: { type: 'string', multiple: true },
-    whole: { type: 'boolean', default: false },
-    machine: { type: 'boolean', default: false },
-    lineups: { type: 'boolean', default: false },
-    seeds: { type: 'string', default: '100' },
-    json: { type: 'boolean', default: false },
-    help: { type: 'boolean', default: false },
-  },
-});
+const options = {
+  stage: { type: 'string', multiple: true },
+  whole: { type: 'boolean', default: false },
+  machine: { type: 'boolean', default: false },
+  lineups: { type: 'boolean', default: false },
+  seeds: { type: 'string', default: '100' },
+  json: { type: 'boolean', default: false },
+  help: { type: 'boolean', default: false },
+} as const;
+const { flags, chosen } = parseCommandLine();
 
 if (flags.help) console.log(usage);
-else {
-  const chosen = chosenStages();
-  if (chosen) process.exitCode = (await run(chosen)) ? 0 : 1;
-}
+else process.exitCode = (await run(chosen)) ? 0 : 1;
 
-/** Returns the chosen stages. Prints an error if one does not exist. */
-function chosenStages(): readonly Stage[] | undefined {
+/** Returns the flags and the chosen stages. Exits with a message if one is wrong. */
+function parseCommandLine() {
   try {
-    return flags.stage ? flags.stage.map(findStage) : stages;
+    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    if (!/^[1-9]\d*$/.test(values.seeds))
+      throw new Error(`--seeds is "${values.seeds}". Expected a whole number from 1.`);
+    const names = [...positionals, ...(values.stage ?? [])];
+    return { flags: values, chosen: names.length > 0 ? names.map(findStage) : stages };
   } catch (error) {
-    console.error(error instanceof Error ? error.message : String(error));
-    process.exitCode = 2;
-    return undefined;
+    console.error(`${(error as Error).message}\n\n${usage}`);
+    return process.exit(2);
   }
 }
 

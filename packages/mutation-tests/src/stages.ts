@@ -24,7 +24,7 @@ export const stages: readonly Stage[] = gradedStages.map(({ name, folder, milest
 /** Finds a stage by its name, folder or number. */
 export function findStage(word: string): Stage {
   const found = stages.find(
-    ({ name, folder }) => name === word || folder.endsWith(`/${word}`) || folder.includes(`/${word}-`),
+    ({ name, folder }) => name === word || folder.endsWith(`/${word}`) || folder.includes(`/${word.padStart(2, '0')}-`),
   );
   if (found) return found;
   throw new Error(

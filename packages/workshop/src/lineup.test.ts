@@ -13,6 +13,12 @@ test('a lineup accepts `mine`, `reference` and a file', () => {
   expect(lineup(`election=${file}`).election).toBe(file);
 });
 
+test('`mine` or `reference` alone applies to all stages that are not named', () => {
+  expect(lineup('mine').election).toBe(stubFile(election));
+  expect(parseLineup('reference,election=mine', 'mine', 'grade')).toEqual(lineup('election=mine'));
+  expect(findSubmission(election, { lineup: 'reference' }, 'grade')).toBe(referenceFile(election));
+});
+
 test('stages can be named by folder and number', () => {
   expect(lineup('03=mine')).toEqual(lineup('03-election=mine'));
 });
@@ -29,6 +35,7 @@ test('the name of a file can contain an equals sign', () => {
 
 test.for([
   ['election', '"election" in --lineup is invalid'],
+  ['mine,reference', '"reference" in --lineup is invalid'],
   ['=mine', '"=mine" in --lineup is invalid'],
   ['election=', '"election=" in --lineup is invalid'],
   ['election=mine,', '"" in --lineup is invalid'],

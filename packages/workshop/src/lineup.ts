@@ -1,4 +1,7 @@
-/** A lineup chooses the file of each stage: `--lineup election=mine`, `=reference` or `=path/to/file.ts`. */
+/**
+ * A lineup chooses the file of each stage: `--lineup election=mine`, `=reference` or `=path/to/file.ts`. `mine` or `reference`
+ * alone applies to all stages that the lineup does not name.
+ */
 
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
@@ -18,12 +21,12 @@ export type DefaultOwner = 'mine' | 'reference';
  * student has skipped with `catch-up` use the reference solution. Checks that every file exists.
  */
 export function parseLineup(text: string | undefined, defaultOwner: DefaultOwner, attempt: string): Lineup {
-  const selectedFiles = text === undefined ? {} : chosenFrom(text, attempt);
-  const standIns = defaultOwner === 'mine' ? readSkippedStages(workspacePaths) : [];
+  const { named, others = defaultOwner } = parseChoices(text, attempt);
+  const standIns = others === 'mine' ? readSkippedStages(workspacePaths) : [];
   const files: Lineup = {};
   for (const stage of stages) {
-    const owner = standIns.includes(stage.name) ? 'reference' : defaultOwner;
-    files[stage.name] = submissionFile(selectedFiles[stage.name] ?? fileOf(stage, owner), attempt);
+    const owner = standIns.includes(stage.name) ? 'reference' : others;
+    files[stage.name] = submissionFile(named[stage.name] ?? fileOf(stage, owner), attempt);
   }
   return files;
 }
@@ -36,10 +39,11 @@ export interface SubmissionOptions {
 
 /** Returns the submission to use. Default: the student's own file. */
 export function findSubmission(stage: Stage, { submission, lineup }: SubmissionOptions, attempt: string): string {
-  const fromLineup = lineup === undefined ? undefined : chosenFrom(lineup, attempt)[stage.name];
+  const { named, others = 'mine' } = parseChoices(lineup, attempt);
+  const fromLineup = named[stage.name];
   if (submission !== undefined && fromLineup !== undefined)
     throw new UserError(t('lineup-and-submission', { attempt, stage: stage.name }));
-  return submissionFile(submission ?? fromLineup ?? stubFile(stage), attempt);
+  return submissionFile(submission ?? fromLineup ?? fileOf(stage, others), attempt);
 }
 
 /**
@@ -47,26 +51,34 @@ export function findSubmission(stage: Stage, { submission, lineup }: SubmissionO
  * names of those stages.
  */
 export function otherStageFiles(stage: Stage, { lineup }: SubmissionOptions, attempt: string): Lineup {
-  const selectedFiles = lineup === undefined ? {} : chosenFrom(lineup, attempt);
+  const { named, others } = parseChoices(lineup, attempt);
   const requiredStages = (stage.runsWith ?? []).flatMap((name) => {
-    const file = selectedFiles[name];
+    const file = named[name] ?? (others && fileOf(findStage(name, attempt), others));
     return file === undefined ? [] : [[name, submissionFile(file, attempt)] as const];
   });
   return Object.fromEntries(requiredStages);
 }
 
-function chosenFrom(text: string, attempt: string): Lineup {
-  const selectedFiles: Lineup = {};
-  for (const part of text.split(',')) {
+/** Returns the files of the stages that `--lineup` names, and its choice for the other stages. */
+export function parseChoices(
+  text: string | undefined,
+  attempt: string,
+): { named: Lineup; others: DefaultOwner | undefined } {
+  const parts = text?.split(',').map((part) => part.trim()) ?? [];
+  const others = parts.find(isOwner);
+  const named: Lineup = {};
+  for (const part of parts.filter((each) => each !== others)) {
     const equals = part.indexOf('=');
     const owner = part.slice(equals + 1).trim();
     if (equals < 1 || owner === '') throw new UserError(t('lineup-part', { attempt, part }));
     const stage = findStage(part.slice(0, equals).trim(), attempt);
-    if (selectedFiles[stage.name]) throw new UserError(t('lineup-twice', { attempt, stage: stage.name }));
-    selectedFiles[stage.name] = owner === 'mine' || owner === 'reference' ? fileOf(stage, owner) : owner;
+    if (named[stage.name]) throw new UserError(t('lineup-twice', { attempt, stage: stage.name }));
+    named[stage.name] = isOwner(owner) ? fileOf(stage, owner) : owner;
   }
-  return selectedFiles;
+  return { named, others };
 }
+
+const isOwner = (word: string): word is DefaultOwner => word === 'mine' || word === 'reference';
 
 const fileOf = (stage: Stage, owner: DefaultOwner): string =>
   owner === 'mine' ? stubFile(stage) : referenceFile(stage);

@@ -4,7 +4,7 @@ import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
-import { root } from './paths.ts';
+import { displayPath, root } from './paths.ts';
 
 export { type Stage, stages } from '@weekend/grading/stages';
 
@@ -16,6 +16,10 @@ export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercis
 
 /** Returns the file of the reference solution. */
 export const referenceFile = ({ folder, name }: Stage): string => join(root, 'solutions', folder, `${name}.ts`);
+
+/** Returns the stage whose folder in `exercises` is or contains this folder. */
+export const stageOfFolder = (path: string): Stage | undefined =>
+  stages.find(({ folder }) => `${displayPath(path)}/`.startsWith(`exercises/${folder}/`));
 
 /**
  * Finds a stage by `election`, `03-election`, `03` or `3`. `attempt` describes the command for the error message, in the user's

@@ -5,6 +5,7 @@ import { hasSealedFiles } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
+import { stageArgument } from '../stage-argument.ts';
 import type { KitOptions } from './kit.ts';
 
 type End = (code: ExitCode) => void;
@@ -27,7 +28,7 @@ export function registerBoardCommands(program: Command, end: End): void {
   program
     .command('unlock')
     .description(t('help-unlock'))
-    .argument('<stage>', t('arg-stage'))
+    .addArgument(stageArgument('<stage>'))
     .argument('<key>', t('arg-key'))
     .action(async (stage: string, key: string) =>
       end((await import('../encrypted-references/unlock.ts')).unlock(stage, key)),

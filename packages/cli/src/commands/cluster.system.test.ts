@@ -6,7 +6,6 @@ import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 
 test.for([
-  ['up', 'the number of nodes is missing', 'a whole number from 1 to 253'],
   ['up 0', 'the number of nodes is "0"', 'Expected: a whole number from 1 to 253'],
   ['up 254', 'the number of nodes is "254"', 'Expected: a whole number from 1 to 253'],
   ['up 2.5', 'the number of nodes is "2.5"', 'Expected: a whole number from 1 to 253'],

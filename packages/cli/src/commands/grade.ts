@@ -2,6 +2,8 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { findMilestone } from '@weekend/grading/stages';
+import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { UserError } from '@weekend/workshop/errors';
@@ -18,6 +20,7 @@ import { findGradeFormat } from '../grade-formats/grade-format.ts';
 import { formatGrade } from '../grade-report.ts';
 
 export interface GradeOptions extends SubmissionOptions {
+  milestone?: string;
   seed?: number;
   seeds?: number;
   json?: boolean;
@@ -27,24 +30,35 @@ export interface GradeOptions extends SubmissionOptions {
 
 export async function grade(stageNames: readonly string[], options: GradeOptions): Promise<ExitCode> {
   const attempt = t('do-run', { command: 'grade' });
-  const selectedStages = findStages(stageNames, attempt);
+  const { milestone } = options;
+  const selectedStages = withMilestone(findStages(stageNames, attempt), milestone);
   const format = findGradeFormat(options.format);
   const isForPeople = !options.json && !format;
   const requests =
     (await requestsFromFolder(selectedStages, options, attempt)) ?? createRequests(selectedStages, options, attempt);
   const grades: Grade[] = [];
-  for await (const { request, graded } of gradeInOrder(requests)) {
-    const isStudentFile = isSameFile(request.file, stubFile(request.stage));
-    if (isStudentFile) graded.note ??= saveGrade(graded, request.text);
+  for await (const { request, graded } of gradeInOrder(requests.map((each) => ({ ...each, milestone })))) {
+    // The grade of one milestone must not replace the progress of the whole stage.
+    const isProgress = milestone === undefined && isSameFile(request.file, stubFile(request.stage));
+    if (isProgress) graded.note ??= saveGrade(graded, request.text);
     if (isForPeople) print(separateGrades(formatGrade(graded, request.stage, request.file), grades.length));
     grades.push(graded);
-    const boardIsSilent = isStudentFile && (await reportProgress(graded.stage));
+    const boardIsSilent = isProgress && (await reportProgress(graded.stage));
     if (boardIsSilent) process.stderr.write(`${boardIsSilent}\n`);
   }
   if (!isForPeople) printJson(format?.(grades) ?? documentOf(grades));
   // With `--format`, returns 0 even if milestones failed. The teaching system reads the points from the output, and
   // treats any other exit code as a failure of the grader.
   return format ? exitCodes.passed : exitCodeOf(grades);
+}
+
+/** Returns the stages that have the milestone `word`. Throws if there is none. */
+function withMilestone(candidates: readonly Stage[], word: string | undefined): readonly Stage[] {
+  if (word === undefined) return candidates;
+  const found = candidates.filter((stage) => findMilestone(stage, word));
+  if (found.length > 0) return found;
+  const ids = [...new Set(candidates.flatMap(({ milestones }) => milestones.map(({ id }) => id)))];
+  throw new UserError(t('grade-no-milestone', { word, meant: didYouMean(word, ids), ids: ids.join(', ') }));
 }
 
 const documentOf = (grades: readonly Grade[]): object => (grades.length === 1 ? (grades[0] as Grade) : grades);

@@ -3,6 +3,7 @@
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
+import { stageArgument } from '../stage-argument.ts';
 import type { CatchUpOptions } from './catch-up.ts';
 import type { DiffOptions } from './diff.ts';
 import type { HintOptions } from './hint.ts';
@@ -14,7 +15,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('watch')
     .description(t('help-watch'))
-    .argument('[stage]', t('arg-stage-in-work'))
+    .addArgument(stageArgument('[stage]', t('arg-stage-in-work')))
     .option('--submission <file>', t('opt-submission'))
     .action(async (stage: string | undefined, options: WatchOptions) =>
       end(await (await import('./watch.ts')).watch(stage, options)),
@@ -23,7 +24,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('hint')
     .description(t('help-hint'))
-    .argument('[stage]', t('arg-stage-in-work'))
+    .addArgument(stageArgument('[stage]', t('arg-stage-in-work')))
     .argument('[milestone]', t('arg-milestone'))
     .option('--all', t('opt-all-hints'))
     .option('--json', t('opt-json'))
@@ -34,7 +35,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('diff')
     .description(t('help-diff'))
-    .argument('<stage>', t('arg-stage'))
+    .addArgument(stageArgument('<stage>'))
     .option('--against <side>', t('opt-against'), 'stub')
     .option('--json', t('opt-json'))
     .action(async (stage: string, options: DiffOptions) => end((await import('./diff.ts')).diff(stage, options)));
@@ -42,7 +43,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('reset')
     .description(t('help-reset'))
-    .argument('<stage>', t('arg-stage'))
+    .addArgument(stageArgument('<stage>'))
     .option('--json', t('opt-json'))
     .action(async (stage: string, options: { json?: boolean }) =>
       end((await import('./reset.ts')).reset(stage, options)),
@@ -51,7 +52,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('catch-up')
     .description(t('help-catch-up'))
-    .argument('<stage...>', t('arg-stage'))
+    .addArgument(stageArgument('<stage...>'))
     .option('--mine', t('opt-mine'))
     .option('--json', t('opt-json'))
     .action(async (stages: string[], options: CatchUpOptions) =>

@@ -99,7 +99,7 @@ function createConfig(
   { runtime, lineup, basePort }: UpOptions,
   attempt: string,
 ): ClusterConfig & { key: string } {
-  const count = parseNodeCount(nodes, 1, attempt);
+  const count = parseNodeCount(nodes ?? '5', 1, attempt);
   return {
     name: defaultClusterName,
     runtime: parseRuntime(runtime, attempt),

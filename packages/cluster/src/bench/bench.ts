@@ -3,12 +3,11 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { root } from '@weekend/workshop/paths';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printJson } from '@weekend/workshop/terminal/output';
-import { clusterLineup, hasClients, lineupLines } from '../cluster-lineup.ts';
+import { clusterLineup, lineupLines } from '../cluster-lineup.ts';
 import { parseNumber } from '../parse-arguments.ts';
 import { compare } from './compare.ts';
 import { syncsPerSecond } from './disk-rate.ts';
@@ -32,7 +31,6 @@ export async function bench(options: BenchOptions): Promise<ExitCode> {
   const seconds = parseNumber('--seconds', options.seconds, 1, 600, attempt);
   const failOvers = parseNumber('--fail-overs', options.failOvers, 0, 1000, attempt);
   const lineup = clusterLineup(options.lineup, 'reference', attempt);
-  if (!hasClients(lineup)) throw new UserError(t('bench-no-clients', { attempt }));
   const printProgress = options.json ? () => {} : (line: string) => print(`  ${line}`);
   for (const line of lineupLines(lineup)) printProgress(line);
 

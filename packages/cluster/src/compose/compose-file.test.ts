@@ -72,7 +72,7 @@ test('--lineup chooses the reference solutions or the student’s own files', ()
   const stages = (...args: string[]) => JSON.parse(read('1', ...args).services.node1?.environment.WEEKEND_STAGES ?? '');
   expect(stages()).toMatchObject({ election: '/app/solutions/03-election/election.ts' });
   expect(stages('--lineup', 'solutions')).toEqual(stages());
-  expect(stages('--lineup', 'mine')).toMatchObject({ election: '/app/exercises/03-election/election.ts' });
+  expect(stages('--lineup', 'election=mine')).toMatchObject({ election: '/app/exercises/03-election/election.ts' });
   expect(stages('--lineup', 'election=mine')).toEqual({
     ...stages(),
     election: '/app/exercises/03-election/election.ts',

@@ -172,13 +172,9 @@ function machinesFrom(text: string): string[] {
 }
 
 function lineupFor(text: string): Lineup {
-  const fixedLineups = { solutions: 'reference', reference: 'reference', mine: 'mine' } as const;
-  const defaultOwner = fixedLineups[text as keyof typeof fixedLineups];
-  if (!defaultOwner && !text.includes('='))
+  if (!/^(solutions|reference|mine)$|=/.test(text))
     throw new UserError(t('compose-lineup', { attempt: commandDescription(), text }));
-  const files = defaultOwner
-    ? clusterLineup(undefined, defaultOwner, commandDescription())
-    : clusterLineup(text, 'reference', commandDescription());
+  const files = clusterLineup(text === 'solutions' ? undefined : text, 'reference', commandDescription());
   return insideImage(files, commandDescription());
 }
 

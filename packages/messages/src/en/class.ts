@@ -18,8 +18,6 @@ export const classWords = {
   'class-locked':
     'Cannot write results to {folder}: process {pid} is already writing results there. Wait until it has finished, or choose another folder with --out.',
 
-  'bench-no-clients':
-    'Cannot {attempt}: a cluster without log-replication and kv-store accepts no requests. Name both in --lineup.',
   'bench-interrupted': 'Measurement interrupted. Nothing is left running.',
   'bench-watch-ended': 'Cannot measure watch: it exited with {code} after {count} saves.',
   'bench-watch':
@@ -44,8 +42,6 @@ export const classWords = {
     'Time from killing the leader to the next acknowledged write, {times} times, with election timeouts of {min} to {max} ms:',
   'bench-times': 'median {median} s, maximum {worst} s',
 
-  'soak-no-clients':
-    'Cannot {attempt}: a cluster without log-replication and kv-store accepts no requests. Name both in --lineup.',
   'soak-stopped': 'The soak test stopped: {why}',
   'soak-usage': 'Cannot {attempt}: {why}',
   'report-no-compile': '{score}, does not compile',

@@ -10,8 +10,6 @@ export const clusterWords = {
   'role-candidate': 'candidate',
   'role-leader': 'leader',
 
-  'cluster-no-count':
-    'Cannot {attempt}: the number of nodes is missing. Add a whole number from {least} to {most}, for example "{command}".',
   'cluster-count':
     'Cannot {attempt}: the number of nodes is "{text}". Expected: a whole number from {least} to {most}.',
   'cluster-number': 'Cannot {attempt}: {flag} is "{text}". Expected: a whole number from {least} to {most}.',
@@ -32,8 +30,6 @@ export const clusterWords = {
   'cluster-late':
     'Cannot start {node}: it is running, but its status page has not responded for {seconds} s. See "{command}".',
   'cluster-ended-at-once': 'Cannot start {node}: it exited at once and printed "{reason}"',
-  'cluster-on-loose-end':
-    'Cannot {attempt}: --lineup contains kv-store, but log-replication is not written yet. Add log-replication=reference.',
   'cluster-not-in-image': 'Cannot {attempt}: {file} is not in the Docker image. Use a file in exercises or solutions.',
   'cluster-one-network':
     'Cannot {attempt}: these nodes are processes that share one network. Start the cluster with --runtime docker, or run the scenario partition.',
@@ -59,10 +55,7 @@ export const clusterWords = {
   'starting-one-container': 'starting 1 container',
   'starting-containers': 'starting {count} containers',
 
-  'lineup-no-log': 'not written yet: leaders send heartbeats, and logs stay empty',
-  'lineup-no-clients': 'not written yet: no client requests',
-  'lineup-no-snapshots': 'not used without kv-store: there is no data to compact',
-  'lineup-no-membership': 'not used without kv-store: nodes cannot be added or removed',
+  'lineup-replaced': 'reference solution (yours is not finished)',
   'cluster-interrupted': 'Interrupted. Nothing is left running.',
   'cluster-table-only': 'Ctrl-C closes this table. The cluster continues to run.',
   'cluster-goes-on': 'The cluster continues to run. Stop it with: {command}',

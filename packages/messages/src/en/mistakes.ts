@@ -50,6 +50,7 @@ export const mistakesWords = {
   'lineup-part':
     'Cannot {attempt}: "{part}" in --lineup is invalid. Expected: STAGE=mine, STAGE=reference or STAGE=FILE, separated by commas.',
   'lineup-twice': 'Cannot {attempt}: --lineup names the stage {stage} twice.',
+  'grade-no-milestone': 'Cannot grade: milestone "{word}" does not exist{meant}. Milestones: {ids}.',
   'grade-no-format': 'Cannot grade: the format "{word}" does not exist{meant}. Expected: {names}.',
   'grade-one-stage':
     'Cannot grade {file}: you named {count} stages. Name only the stage of this file, for example "grade {stage} --submission FILE".',

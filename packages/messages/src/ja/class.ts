@@ -20,8 +20,6 @@ export const classWords = {
   'class-locked':
     '{folder} に採点結果を書けません：プロセス {pid} が採点結果を書いています。終わるのを待つか、--out で別のフォルダーを指定してください。',
 
-  'bench-no-clients':
-    '{attempt}できません：log-replication と kv-store がなければ、要求できるものがありません。両方を含む --lineup を指定してください。',
   'bench-interrupted': '計測を中断しました。動いたままのものはありません。',
   'bench-watch-ended':
     'watch を計測できません：{count} 回の保存のあと {code} で終わりました。続いている必要があります。',
@@ -46,8 +44,6 @@ export const classWords = {
     'リーダーを止めてから次の書き込みが確認応答されるまで、{times} 回、選挙タイムアウトは {min} から {max} ms：',
   'bench-times': '中央値 {median} 秒、最悪 {worst} 秒',
 
-  'soak-no-clients':
-    '{attempt}できません：log-replication と kv-store がなければ、クライアントがいません。両方を含む --lineup を指定してください。',
   'soak-stopped': '耐久試験を続けられません：{why}',
   'soak-usage': '{attempt}できません：{why}',
   'report-no-compile': '{score}、コンパイルできません',

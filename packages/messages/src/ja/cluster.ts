@@ -10,8 +10,6 @@ export const clusterWords = {
   'role-candidate': '候補者',
   'role-leader': 'リーダー',
 
-  'cluster-no-count':
-    '{attempt}できません：ノードの数がありません。"{command}" のように、{least} から {most} までの整数を指定してください。',
   'cluster-count':
     '{attempt}できません：ノードの数が "{text}" です。{least} から {most} までの整数を指定してください。',
   'cluster-number': '{attempt}できません：{flag} が "{text}" です。{least} から {most} までの整数を指定してください。',
@@ -33,8 +31,6 @@ export const clusterWords = {
   'cluster-late':
     '{node} を起動できません：動いていますが、ステータスページが {seconds} 秒間応答していません。"{command}" を確認してください。',
   'cluster-ended-at-once': '{node} を起動できません：すぐに終了し、"{reason}" と出力しました。',
-  'cluster-on-loose-end':
-    '{attempt}できません：--lineup に kv-store がありますが、log-replication がまだ書かれていません。log-replication=reference を追加してください。',
   'cluster-not-in-image':
     '{attempt}できません：{file} はイメージに入っていません。exercises か solutions の下のファイルを指定してください。',
   'cluster-one-network':
@@ -60,10 +56,7 @@ export const clusterWords = {
   'starting-one-container': 'コンテナーを 1 つ起動しています',
   'starting-containers': 'コンテナーを {count} 個起動しています',
 
-  'lineup-no-log': 'まだ書かれていません：リーダーはハートビートを送り、ログは空のままです',
-  'lineup-no-clients': 'まだ書かれていません：クライアントの要求を受け付けません',
-  'lineup-no-snapshots': 'kv-store がないため使いません：まとめるデータがありません',
-  'lineup-no-membership': 'kv-store がないため使いません：ノードの追加や削除はできません',
+  'lineup-replaced': '模範解答（あなたのファイルは未完成です）',
   'cluster-interrupted': '中断しました。残っているプロセスはありません。',
   'cluster-table-only': 'Ctrl-C で表を閉じます。クラスターは動き続けます。',
   'cluster-goes-on': 'クラスターは動き続けます。停止するには：{command}',

@@ -60,7 +60,7 @@ export const helpWords = {
   'arg-stage-in-work': '例：election、03-election、03（省略時：現在のステージ）',
   'arg-milestone': '省略時：まだ合格していない最初のもの',
   'arg-history': 'EDN か JSON の履歴、または Jepsen か Maelstrom のログ',
-  'arg-nodes': 'ノードの数、1 から 253',
+  'arg-nodes': 'ノードの数、1 から 253（省略時：5）',
   'arg-node': '例：n1。leader は現在のリーダー',
   'arg-node-or-all': '例：n1（省略時：すべてのノード）',
   'arg-groups': '例：n1,n2。残りのノードは互いに接続されたままです',
@@ -70,13 +70,15 @@ export const helpWords = {
   'arg-zip': '書き出す zip ファイル',
   'arg-submissions': '提出物のフォルダー',
 
+  'opt-version': 'バージョンを表示します',
   'opt-json': 'JSON 文書を一つ出力します',
   'opt-submission': '自分のファイルの代わりに、このファイルを使います。`grade` ではフォルダーも指定できます',
-  'opt-lineup': '使うファイルを選びます。STAGE=mine|reference|FILE をコンマで区切って指定します',
+  'opt-lineup':
+    '使うファイルを選びます。mine、reference、または STAGE=mine|reference|FILE をコンマで区切って指定します',
   'opt-lineup-mine':
-    '使うファイルを選びます。STAGE=mine|reference|FILE をコンマで区切って指定します（省略時：自分のファイル）',
+    '使うファイルを選びます。mine、reference、または STAGE=mine|reference|FILE をコンマで区切って指定します（省略時：自分のファイル）',
   'opt-lineup-reference':
-    '使うファイルを選びます。STAGE=mine|reference|FILE をコンマで区切って指定します（省略時：模範解答）',
+    '使うファイルを選びます。mine、reference、または STAGE=mine|reference|FILE をコンマで区切って指定します（省略時：模範解答）',
   'opt-seed': '乱数による実行の最初のシード',
   'opt-format': '採点システム用の結果を出力：gradescope または classroom（Classroom 50）',
   'opt-roster': 'Canvas か Moodle から書き出した評定表。点数を入れたコピーをレポートと同じ場所に書きます',

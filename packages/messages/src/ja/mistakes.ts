@@ -50,6 +50,8 @@ export const mistakesWords = {
   'lineup-part':
     '{attempt}できません：--lineup の "{part}" はステージとファイルの指定ではありません。STAGE=mine、STAGE=reference、STAGE=FILE をコンマで区切って指定してください。',
   'lineup-twice': '{attempt}できません：--lineup がステージ {stage} を二度指定しています。一度だけ指定してください。',
+  'grade-no-milestone':
+    '採点できません："{word}" というマイルストーンはありません{meant}。次のどれかを指定してください：{ids}',
   'grade-no-format': '採点できません："{word}" という形式はありません{meant}。次のどれかを指定してください：{names}。',
   'grade-one-stage':
     '{file} を採点できません：ステージが {count} 個指定されています。"grade {stage} --submission FILE" のように、そのファイルのステージを一つだけ指定してください。',

@@ -83,7 +83,7 @@ testStudentWalk(
 test('a cluster runs in Docker, started by `weekend` and by Docker Compose', {
   timeout: 300_000,
   tags: ['docker', 'compose'],
-}, async () => {
+}, async (context) => {
   const port = await findFreePorts(1, 'test the kit');
   const project = `weekend-kit-${process.pid}`;
   const run = (script: string) =>
