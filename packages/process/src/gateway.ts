@@ -33,6 +33,8 @@ export interface NodeHandle<S extends Shape> {
   readonly id: Address;
   /** Returns all nodes and their addresses, this node first. */
   nodes(): readonly (readonly [Address, HostPort])[];
+  /** Returns whether this node can send to `peer` now. */
+  isConnected(peer: Address): boolean;
   /** Sends a message for a client. It may be lost, like every message. */
   post(client: Address, to: Address, message: S['Message']): void;
   /** Returns the description of the state after the last handler call whose saves are on the disk. */

@@ -12,21 +12,15 @@ import {
 import type { Address, Protocol, Shape } from '@weekend/protocol';
 import { addPeers } from './add-peers.ts';
 import { formatHostPort, type HostPort } from './addresses.ts';
-import { ChunkFiles, moveChunksToFiles } from './chunk-files.ts';
 import { nodeOfClient, routedText } from './client-address.ts';
-import { realClock } from './clock.ts';
 import { decode, encode } from './codec.ts';
 import { createCounters } from './counters.ts';
-import { checkDataFormat } from './data-format.ts';
-import { checkDataOwner } from './data-owner.ts';
 import type { EarlySends } from './early-sends.ts';
 import type { EncodedSend } from './encoding-turn.ts';
 import type { Failure } from './failure.ts';
 import type { Gateway, NodeHandle } from './gateway.ts';
-import { StatusServer } from './http.ts';
-import { LevelStore } from './level-store.ts';
-import { Network } from './network.ts';
 import { type NodeEvent, NodeEvents } from './node-events.ts';
+import { type DataFolder, type Platform, realPlatform } from './platform.ts';
 import { StartError } from './start-error.ts';
 import { type StateSummary, type Status, sameDescription, summarizeState } from './status.ts';
 import { Timers } from './timers.ts';
@@ -90,25 +84,29 @@ export interface RunningNode {
 }
 
 /** Throws a `StartError` if the data folder cannot be opened or an address is in use. */
-export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise<RunningNode> {
+export async function runNode<S extends Shape>(
+  options: NodeOptions<S>,
+  platform: Platform = realPlatform,
+): Promise<RunningNode> {
+  const { clock } = platform;
   const { id, protocol, clusterKey } = options;
   const peers = options.peers as Record<Address, HostPort>;
   const counters = createCounters();
   const nodeEvents = new NodeEvents();
-  const startedAt = realClock();
+  const startedAt = clock();
   let description: StateSummary = {};
   let listen = options.listen;
   let crashed = false;
 
-  const store = await LevelStore.open(options.data, counters);
-  const log = await openLog(options, store);
+  const folder = await platform.openFolder(options.data, counters);
+  const log = await openLog(options, folder);
   const loop = new TurnLoop<S>({
     me: id,
     peers: Object.keys(peers),
     protocol,
     log,
-    clock: realClock,
-    timers: (onDue) => new Timers(realClock, (timer) => afterEarlierChunks(timer, () => onDue(timer))),
+    clock,
+    timers: (onDue) => new Timers(clock, (timer) => afterEarlierChunks(timer, () => onDue(timer))),
     counters,
     earlySends: options.earlySends,
     describe(state) {
@@ -132,7 +130,7 @@ export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise
   });
   const receive = (from: Address, message: S['Message']) => loop.post({ kind: 'message', from, message });
   const isValid = options.isValidMessage ?? (() => true);
-  const network = new Network({
+  const network = platform.createNetwork({
     me: id,
     peers,
     clusterKey,
@@ -146,13 +144,16 @@ export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise
     id,
     nodes: () => [[id, options.advertised ?? listen], ...Object.entries(peers)],
     post(client, to, message) {
-      if (to === id) receive(client, message);
+      // A leader must not append a command that its followers would refuse.
+      if (!isValid(message)) counters.refused.malformed++;
+      else if (to === id) receive(client, message);
       else network.send([{ to, text: routedText(client, encode(message)) }]);
     },
+    isConnected: (peer) => network.connected(peer),
     description: () => description,
     onChange: (listener) => nodeEvents.watch(({ kind }) => kind === 'changed' && listener()),
   });
-  const statusServer = options.http && new StatusServer(status, nodeEvents, gateway as Gateway<Shape> | undefined);
+  const statusServer = options.http && platform.createServer(status, nodeEvents, gateway as Gateway<Shape> | undefined);
 
   /** Creates the next chunk of a large save only when the disk has written the earlier ones. Other timers are not delayed. */
   function afterEarlierChunks(timer: S['Timer'], fire: () => void): void {
@@ -178,7 +179,8 @@ export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise
     );
     return {
       id,
-      uptimeMs: Math.round(realClock() - startedAt),
+      uptimeMs: Math.round(clock() - startedAt),
+      diskWaitMs: Math.round(loop.diskWait),
       state: description,
       peers: Object.fromEntries(seen),
       counters: structuredClone(counters),
@@ -190,7 +192,7 @@ export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise
     statusServer?.close();
     gateway?.close();
     if (!failure && !crashed) await closed(log);
-    await store.close();
+    await folder.close();
     return failure;
   });
 
@@ -225,33 +227,26 @@ export async function runNode<S extends Shape>(options: NodeOptions<S>): Promise
 }
 
 async function openLog<S extends Shape>(
-  { id, logStore, data: folder, chunkedField }: NodeOptions<S>,
-  store: LevelStore,
+  { id, logStore, data, chunkedField }: NodeOptions<S>,
+  folder: DataFolder,
 ): Promise<OpenedLog & Partial<ChunkedLog>> {
   try {
-    await checkDataFormat(folder);
-    await checkDataOwner(folder, id);
+    await folder.check(id);
     const compacting = compactingLogStore(logStore);
     const whole = chunkedField
-      ? chunkedLogStore(compacting, chunkedField, await openChunks(folder, chunkedField.field, store))
+      ? chunkedLogStore(compacting, chunkedField, await folder.openChunks(chunkedField.field))
       : compacting;
-    const log = await whole.open(store);
+    const log = await whole.open(folder.store);
     if (!log?.saved || !log.save) throw new Error('the log store returned no object with `saved` and `save`');
     return log;
   } catch (error) {
-    await store.close();
+    await folder.close();
     if (error instanceof StartError) throw error;
     const reason = error instanceof Error ? error.message : String(error);
     throw new StartError(
-      `Cannot restore what was saved in ${folder}: ${reason}; a node that has lost its data must not restart with the same name`,
+      `Cannot restore what was saved in ${data}: ${reason}; a node that has lost its data must not restart with the same name`,
     );
   }
-}
-
-async function openChunks(folder: string, name: string, store: LevelStore): Promise<ChunkFiles> {
-  const files = await ChunkFiles.open(folder, name);
-  await moveChunksToFiles(store, files);
-  return files;
 }
 
 async function closed(log: OpenedLog): Promise<void> {

@@ -21,6 +21,8 @@ export function scalarFields(description: StateSummary): Record<string, Scalar> 
 export interface Status {
   id: Address;
   uptimeMs: number;
+  /** How long the oldest unfinished save has waited for the disk, or 0. Missing while the node is sealed. */
+  diskWaitMs?: number;
   /** The state after the last handler call whose saves are on the disk. */
   state: StateSummary;
   /** `connected`: the handshake with this peer is complete, and this node can send to it. */

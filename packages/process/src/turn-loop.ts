@@ -84,6 +84,12 @@ const maxUnsavedTurns = 20_000;
  */
 const keepAliveInterval: Millis = 50;
 
+/**
+ * The time after which a disk counts as stalled. The node then sends nothing until its saves are durable, so that the
+ * other nodes replace it as their leader.
+ */
+const stallTimeout: Millis = 2_000;
+
 export class TurnLoop<S extends Shape> {
   readonly #options: TurnLoopOptions<S>;
   readonly #timers: NodeTimers<S>;
@@ -122,6 +128,12 @@ export class TurnLoop<S extends Shape> {
    */
   get ended(): Promise<Failure | undefined> {
     return this.#ended.promise;
+  }
+
+  /** How long the oldest unfinished save has waited for the disk, or 0. */
+  get diskWait(): Millis {
+    const [oldest] = this.#closed;
+    return oldest ? this.#options.clock() - oldest.closedAt : 0;
   }
 
   /** Starts the protocol. Calls that were posted before are dropped. */
@@ -200,7 +212,10 @@ export class TurnLoop<S extends Shape> {
     this.#addSaves(turn.saves);
     counters.turns++;
     this.#group.turns++;
-    const canSendEarly = turn.early.size > 0 && ![...this.#closed, this.#group].some((group) => group.blocksEarly);
+    const canSendEarly =
+      turn.early.size > 0 &&
+      this.diskWait < stallTimeout &&
+      ![...this.#closed, this.#group].some((group) => group.blocksEarly);
     for (const send of turn.encodedSends)
       if (canSendEarly && turn.early.has(send)) this.#earlySends.push(send);
       else this.#group.sends.push(send);
@@ -279,7 +294,7 @@ export class TurnLoop<S extends Shape> {
   #keepAlive(): void {
     const { clock, protocol, release } = this.#options;
     const [oldest] = this.#closed;
-    if (!oldest || !this.#isRunning || !protocol.keepAlive) return;
+    if (!oldest || !this.#isRunning || !protocol.keepAlive || this.diskWait >= stallTimeout) return;
     if (clock() - Math.max(oldest.closedAt, this.#lastKeepAlive) < keepAliveInterval) return;
     this.#lastKeepAlive = clock();
     const messages = protocol.keepAlive(this.#state as S['State']);

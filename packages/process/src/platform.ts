@@ -1,0 +1,57 @@
+/** What a node needs from its computer: a clock, a disk, a network and an HTTP server. A simulation replaces all four. */
+import type { ChunkStore, ClearableStore } from '@weekend/log-store';
+import type { Address, Shape } from '@weekend/protocol';
+import { ChunkFiles, moveChunksToFiles } from './chunk-files.ts';
+import { type Clock, realClock } from './clock.ts';
+import type { Counters } from './counters.ts';
+import { checkDataFormat } from './data-format.ts';
+import { checkDataOwner } from './data-owner.ts';
+import type { Gateway } from './gateway.ts';
+import { StatusServer } from './http.ts';
+import { LevelStore } from './level-store.ts';
+import { Network, type NetworkOptions } from './network.ts';
+import type { NodeEvents } from './node-events.ts';
+import type { Status } from './status.ts';
+
+export interface Platform {
+  clock: Clock;
+  openFolder(path: string, counters: Counters): Promise<DataFolder>;
+  createNetwork(options: NetworkOptions): NodeNetwork;
+  createServer(
+    status: () => Status,
+    nodeEvents: NodeEvents,
+    gateway: Gateway<Shape> | undefined,
+  ): Pick<StatusServer, 'listen' | 'close'>;
+}
+
+export type NodeNetwork = Pick<Network, keyof Network>;
+
+export interface DataFolder {
+  store: ClearableStore;
+  /** Throws if the folder has an unknown format or belongs to another node. */
+  check(id: Address): Promise<void>;
+  openChunks(name: string): Promise<ChunkStore>;
+  close(): Promise<void>;
+}
+
+export const realPlatform: Platform = {
+  clock: realClock,
+  async openFolder(path, counters) {
+    const store = await LevelStore.open(path, counters);
+    return {
+      store,
+      async check(id) {
+        await checkDataFormat(path);
+        await checkDataOwner(path, id);
+      },
+      async openChunks(name) {
+        const files = await ChunkFiles.open(path, name);
+        await moveChunksToFiles(store, files);
+        return files;
+      },
+      close: () => store.close(),
+    };
+  },
+  createNetwork: (options) => new Network(options),
+  createServer: (status, nodeEvents, gateway) => new StatusServer(status, nodeEvents, gateway),
+};
