@@ -3,6 +3,7 @@ import { classWords } from './en/class.ts';
 import { clusterWords } from './en/cluster.ts';
 import { clusterErrors } from './en/cluster-errors.ts';
 import { composeWords } from './en/compose.ts';
+import { courseWords } from './en/course.ts';
 import { gossipWords } from './en/gossip.ts';
 import { handInsWords } from './en/hand-ins.ts';
 import { helpWords } from './en/help.ts';
@@ -20,6 +21,7 @@ export const en = {
   ...scenariosWords,
   ...composeWords,
   ...classWords,
+  ...courseWords,
   ...handInsWords,
   ...pagesWords,
   ...secretsWords,

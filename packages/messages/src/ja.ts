@@ -5,6 +5,7 @@ import { classWords } from './ja/class.ts';
 import { clusterWords } from './ja/cluster.ts';
 import { clusterErrors } from './ja/cluster-errors.ts';
 import { composeWords } from './ja/compose.ts';
+import { courseWords } from './ja/course.ts';
 import { gossipWords } from './ja/gossip.ts';
 import { handInsWords } from './ja/hand-ins.ts';
 import { helpWords } from './ja/help.ts';
@@ -22,6 +23,7 @@ const words = {
   ...scenariosWords,
   ...composeWords,
   ...classWords,
+  ...courseWords,
   ...handInsWords,
   ...pagesWords,
   ...secretsWords,

@@ -1,0 +1,97 @@
+/** One value of `course.yaml`. Each method returns it as one type, or throws a `UserError` with its line. */
+import { didYouMean } from '@weekend/messages/did-you-mean';
+import { t } from '@weekend/messages/t';
+import { isMap, isNode, isScalar, isSeq, type LineCounter } from 'yaml';
+import { UserError } from '../errors.ts';
+import { findStage, type Stage, stages } from '../stages.ts';
+
+interface Source {
+  file: string;
+  lines: LineCounter;
+}
+
+export class CourseValue {
+  readonly line: number;
+  readonly #node: unknown;
+  readonly #source: Source;
+
+  /** `line` is used if the node is empty and has no position. */
+  constructor(node: unknown, source: Source, line = 1) {
+    this.#node = node;
+    this.#source = source;
+    this.line = isNode(node) && node.range ? source.lines.linePos(node.range[0]).line : line;
+  }
+
+  get isMap(): boolean {
+    return isMap(this.#node);
+  }
+
+  fail(why: string): never {
+    throw new UserError(t('course-mistake', { file: this.#source.file, line: this.line, why }));
+  }
+
+  missing(key: string): never {
+    return this.fail(t('course-missing', { key }));
+  }
+
+  text(): string {
+    return (isScalar(this.#node) && String(this.#node.value ?? '').trim()) || this.fail(t('course-no-text'));
+  }
+
+  number(min: number, max: number): number {
+    const text = this.text();
+    const value = Number(/^(\d+(?:\.\d+)?)$/.exec(text)?.[1]);
+    return value >= min && value <= max ? value : this.fail(t('course-no-number', { text, min, max }));
+  }
+
+  /** Returns the items of a list. Any other value is a list of one item. */
+  items(): CourseValue[] {
+    if (this.#isEmpty()) return [];
+    return isSeq(this.#node) ? this.#node.items.map((item) => this.#child(item)) : [this];
+  }
+
+  pairs(): [key: CourseValue, value: CourseValue][] {
+    if (this.#isEmpty()) return [];
+    if (!isMap(this.#node)) return this.fail(t('course-no-map'));
+    return this.#node.items.map(({ key, value }) => [this.#child(key), this.#child(value)]);
+  }
+
+  fields<Key extends string>(keys: readonly Key[]): Partial<Record<Key, CourseValue>> {
+    const fields: Partial<Record<Key, CourseValue>> = {};
+    for (const [key, value] of this.pairs()) {
+      const word = key.text();
+      fields[keys.find((each) => each === word) ?? key.#unknown(word, keys)] = value;
+    }
+    return fields;
+  }
+
+  /** Reads one stage, or a range such as `07-12` or `07 to 12`. */
+  stages(): Stage[] {
+    const [, first, last] = /^(\d+)\s*(?:-|to)\s*(\d+)$/.exec(this.text()) ?? [];
+    const ends = [this.stage(first), this.stage(last)].map((stage) => stages.indexOf(stage));
+    return stages.slice(Math.min(...ends), Math.max(...ends) + 1);
+  }
+
+  stage(word: string = this.text()): Stage {
+    try {
+      return findStage(word, '');
+    } catch {
+      return this.#unknown(
+        word,
+        stages.map(({ name }) => name),
+      );
+    }
+  }
+
+  #unknown(word: string, names: readonly string[]): never {
+    return this.fail(t('course-unknown', { word, meant: didYouMean(word, names), names: names.join(', ') }));
+  }
+
+  #isEmpty(): boolean {
+    return this.#node === null || (isScalar(this.#node) && !this.#node.value);
+  }
+
+  #child(node: unknown): CourseValue {
+    return new CourseValue(node, this.#source, this.line);
+  }
+}

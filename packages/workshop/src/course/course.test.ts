@@ -1,0 +1,99 @@
+/** Tests the parser of `course.yaml` and the calculation of marks. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { UserError } from '../errors.ts';
+import { findStage } from '../stages.ts';
+import { calculateMark, type HandIn, type Work } from './mark.ts';
+import { parseCourse } from './parse-course.ts';
+import { parseSubmissionTime } from './time.ts';
+
+const text = `stages:
+  election: 2
+  04: 1
+best: { count: 2, of: 07 to 12 }
+scale: 20
+deadline: 2026-12-01 23:59
+timezone: Asia/Tokyo
+late: { percent-per-day: 10, at-most: 50 } # Ask Ada.
+extensions:
+  0047: 2026-12-03
+overrides:
+  - { student: ben, stage: 4, points: 50, reason: oral exam }
+  - { student: cy, mark: 3, reason: copied }
+  - { student: dan, days-late: 3, reason: see Canvas }
+`;
+const course = parseCourse(text, 'course.yaml');
+
+const passed: Work['passed'] = new Map(
+  ['election', 'gossip', 'coordinates', 'scheduling'].map((name) => [
+    name,
+    findStage(name, '').milestones.map(({ id }) => id),
+  ]),
+);
+
+test.for<[string, Partial<HandIn>, number]>([
+  ['ada', {}, 16],
+  ['ada', { at: Date.parse('2026-12-01T14:59:59Z') }, 16],
+  ['ada', { at: Date.parse('2026-12-01T15:00:00Z') }, 14.4],
+  ['ada', { at: Date.parse('2027-01-01T00:00:00Z') }, 8],
+  ['ada', { isLate: true }, 14.4],
+  ['0047', { isLate: true }, 16],
+  ['0047', { at: Date.parse('2026-12-03T14:00:00Z') }, 16],
+  ['ben', {}, 18],
+  ['cy', { isLate: true }, 3],
+  ['dan', { isLate: true }, 11.2],
+])('%s with %j gets %d', ([student, handIn, value]) => {
+  expect(calculateMark(course, { passed, handIn: { ...handIn, isStudent: (name) => name === student } }).value).toBe(
+    value,
+  );
+});
+
+test('a stage that could not be graded leaves the mark blank', () => {
+  expect(calculateMark(course, { passed: new Map([['gossip', 'not-graded']]) })).toEqual({
+    scale: 20,
+    steps: [expect.stringContaining('gossip')],
+  });
+});
+
+test('the file for students has the same rules and names no student', () => {
+  expect(course.publicText).not.toMatch(/Ada|0047|ben|copied/);
+  expect(parseCourse(course.publicText, 'course.yaml')).toEqual({ ...course, extensions: [], overrides: [] });
+});
+
+test.for<[string, string, RegExp]>([
+  ['election', 'elektion', /line 2:.*"election"/],
+  ['04: 1', '04: -1', /line 3:.*"-1"/],
+  ['07 to', '04 to', /line 4:.*log-replication/],
+  ['count: 2', 'count: 7', /line 4:.*1 to 6/],
+  ['scale', 'stages', /line 5:.*unique/],
+  ['12-01', '02-30', /line 6:/],
+  ['timezone: Asia/Tokyo', '', /line 6:.*timezone/],
+  ['Asia/Tokyo', 'BST', /line 7:/],
+  [', reason: copied', '', /line 13:.*reason/],
+])('%s as "%s" is reported with its line', ([right, wrong, message]) => {
+  expect(() => parseCourse(text.replace(right, wrong), 'course.yaml')).toThrow(message);
+});
+
+test('an edited file is refused with a message, or gives a mark on its scale', () => {
+  const check = (at: number, removed: number, added: string): boolean => {
+    try {
+      const { value = -1, scale } = calculateMark(
+        parseCourse(text.slice(0, at) + added + text.slice(at + removed), ''),
+        { passed },
+      );
+      return value >= 0 && value <= scale;
+    } catch (error) {
+      return error instanceof UserError;
+    }
+  };
+  fc.assert(fc.property(fc.nat(text.length), fc.nat(30), fc.string({ maxLength: 2 }), check), { seed: 1 });
+});
+
+test.for([
+  '2026-12-01-22-00-00',
+  'Tuesday, 1 December 2026, 10:00 PM',
+  'Dienstag, 1. Dezember 2026, 22:00',
+  '2026年 12月 1日(火曜日) 22:00',
+])('reads the time %s', (time) => {
+  expect(parseSubmissionTime(time, 'Asia/Tokyo')).toBe(Date.parse('2026-12-01T13:00:00Z'));
+});

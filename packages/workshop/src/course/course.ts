@@ -1,0 +1,35 @@
+/** Finds and reads `course.yaml`, the optional file with the rules of a course. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { UserError } from '../errors.ts';
+import { root } from '../paths.ts';
+import { type Stage, stages } from '../stages.ts';
+import type { Course } from './rules.ts';
+
+export type { Course } from './rules.ts';
+
+export const courseFileName = 'course.yaml';
+
+/** Reads the given file, or the one in the current folder, or the one in the root. Returns `undefined` if there is none. */
+export async function loadCourse(given?: string): Promise<Course | undefined> {
+  const file = given ?? [resolve(courseFileName), join(root, courseFileName)].find((each) => existsSync(each));
+  if (file === undefined) return undefined;
+  // Loaded late, so that its libraries do not slow down commands without a course.
+  const { parseCourse } = await import('./parse-course.ts');
+  return parseCourse(readText(file), file);
+}
+
+/** Returns the stages that can count, in their order. */
+export const courseStages = (course: Course): Stage[] =>
+  stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));
+
+function readText(file: string): string {
+  try {
+    const bytes = readFileSync(file);
+    // Windows PowerShell writes UTF-16.
+    return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8', { fatal: true }).decode(bytes);
+  } catch (error) {
+    throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
+  }
+}

@@ -1,0 +1,109 @@
+/** Parses `course.yaml`. A mistake is a `UserError` with its line. */
+import { t } from '@weekend/messages/t';
+import { IANAZone } from 'luxon';
+import { LineCounter, parseDocument, stringify } from 'yaml';
+import { stages as allStages, isCore, type Stage } from '../stages.ts';
+import { CourseValue } from './course-value.ts';
+import type { Course, Deadline, Override } from './rules.ts';
+import { parseDeadline } from './time.ts';
+
+const keys = ['stages', 'best', 'scale', 'deadline', 'timezone', 'late', 'extensions', 'overrides'] as const;
+type Fields = Partial<Record<(typeof keys)[number], CourseValue>>;
+
+/** With this schema, all values are strings, so that the student 0047 does not become 47. */
+const schema = 'failsafe';
+
+export function parseCourse(text: string, file: string): Course {
+  const source = { file, lines: new LineCounter() };
+  const document = parseDocument(text, { schema, lineCounter: source.lines, prettyErrors: false });
+  const [error] = document.errors;
+  if (error) new CourseValue(null, source, source.lines.linePos(error.pos[0]).line).fail(error.message);
+  const fields = new CourseValue(document.contents, source).fields(keys);
+  const counted = new Set<Stage>();
+  const stages = readStages(fields, counted);
+  const best = fields.best && readBest(fields.best, counted);
+  if (counted.size === 0) fields.stages?.fail(t('course-no-text'));
+  const scale = fields.scale?.number(1, 100_000) ?? 100;
+  const overrides = (fields.overrides?.items() ?? []).map((each) => readOverride(each, scale, counted));
+  const times = readTimes(fields);
+  const { extensions: _, overrides: __, ...forStudents } = document.toJS() ?? {};
+  return { file, stages, best, scale, overrides, ...times, publicText: stringify(forStudents, { schema }) };
+}
+
+/** Reads a list of stages, or a map from stages to weights. Default: the core stages. */
+function readStages({ stages }: Fields, counted: Set<Stage>): Course['stages'] {
+  if (!stages) {
+    for (const stage of allStages.filter(isCore)) counted.add(stage);
+    return [...counted].map((stage) => ({ stage, weight: 1 }));
+  }
+  const pairs = stages.isMap ? stages.pairs() : stages.items().map((item) => [item, undefined] as const);
+  return pairs.flatMap(([name, weight]) =>
+    addStages(name, counted).map((stage) => ({ stage, weight: readWeight(weight) })),
+  );
+}
+
+function readBest(value: CourseValue, counted: Set<Stage>): Course['best'] {
+  const { count = value.missing('count'), of = value.missing('of'), weight } = value.fields(['count', 'of', 'weight']);
+  const stages = of.items().flatMap((item) => addStages(item, counted));
+  const number = count.number(1, stages.length);
+  if (!Number.isInteger(number)) count.fail(t('course-not-whole'));
+  return { count: number, of: stages, weight: readWeight(weight) };
+}
+
+const readWeight = (value: CourseValue | undefined): number => value?.number(0.01, 1_000) ?? 1;
+
+function addStages(value: CourseValue, counted: Set<Stage>): Stage[] {
+  const stages = value.stages();
+  for (const stage of stages) {
+    if (counted.has(stage)) value.fail(t('course-twice', { stage: stage.name }));
+    counted.add(stage);
+  }
+  return stages;
+}
+
+function readTimes({
+  deadline,
+  timezone,
+  late,
+  extensions,
+}: Fields): Pick<Course, 'deadline' | 'timezone' | 'late' | 'extensions'> {
+  if (!deadline) (late ?? extensions)?.missing('deadline');
+  if (!timezone) deadline?.missing('timezone');
+  const zone = timezone?.text() ?? 'UTC';
+  // Refuses abbreviations, because some have several meanings: BST is read as the time of Bangladesh.
+  if (!IANAZone.isValidZone(zone) || !/\/|^UTC$/.test(zone)) timezone?.fail(t('course-no-zone', { text: zone }));
+  const readDeadline = (value: CourseValue): Deadline => {
+    const text = value.text();
+    return { at: parseDeadline(text, zone) ?? value.fail(t('course-no-time', { text })), text: `${text} (${zone})` };
+  };
+  return {
+    timezone: zone,
+    deadline: deadline && readDeadline(deadline),
+    late: late && readLate(late),
+    extensions: (extensions?.pairs() ?? []).map(([key, value]) => ({
+      student: key.text(),
+      line: key.line,
+      deadline: readDeadline(value),
+    })),
+  };
+}
+
+function readLate(value: CourseValue): Course['late'] {
+  const { 'percent-per-day': perDay = value.missing('percent-per-day'), 'at-most': atMost } = value.fields([
+    'percent-per-day',
+    'at-most',
+  ]);
+  return { perDay: perDay.number(0, 100), atMost: atMost?.number(0, 100) ?? 100 };
+}
+
+function readOverride(value: CourseValue, scale: number, counted: ReadonlySet<Stage>): Override {
+  const fields = value.fields(['student', 'reason', 'mark', 'days-late', 'stage', 'points']);
+  const { student = value.missing('student'), reason = value.missing('reason'), mark, 'days-late': days } = fields;
+  if ([mark, days, fields.stage ?? fields.points].filter(Boolean).length !== 1) value.fail(t('course-one-target'));
+  const rule = { student: student.text(), reason: reason.text(), line: value.line };
+  if (mark) return { ...rule, target: 'mark', value: mark.number(0, scale) };
+  if (days) return { ...rule, target: 'days-late', value: days.number(0, 1_000) };
+  const { stage = value.missing('stage'), points = value.missing('points') } = fields;
+  if (!counted.has(stage.stage())) stage.fail(t('course-not-counted', { stage: stage.text() }));
+  return { ...rule, target: stage.stage(), value: points.number(0, 100) };
+}

@@ -1,0 +1,40 @@
+/** The rules of a course, as `course.yaml` states them. Times are milliseconds since 1970. */
+import type { Stage } from '../stages.ts';
+
+export interface Course {
+  file: string;
+  /** The stages that count for every student. */
+  stages: readonly { stage: Stage; weight: number }[];
+  /** Of these stages, a student's best `count` count, each with `weight`. */
+  best: { count: number; of: readonly Stage[]; weight: number } | undefined;
+  /** The highest mark. */
+  scale: number;
+  timezone: string;
+  deadline: Deadline | undefined;
+  /** The deduction in percent of the mark: for each day that has begun, and in total. */
+  late: { perDay: number; atMost: number } | undefined;
+  extensions: readonly (StudentRule & { deadline: Deadline })[];
+  overrides: readonly Override[];
+  /** The file for students: without extensions, overrides and comments. */
+  publicText: string;
+}
+
+export interface Deadline {
+  /** The last moment that is on time. */
+  at: number;
+  text: string;
+}
+
+export interface StudentRule {
+  /** A name, number, login or mail address. */
+  student: string;
+  /** The rule's line in the file. */
+  line: number;
+}
+
+export interface Override extends StudentRule {
+  /** What `value` replaces: the mark, the number of late days, or the points of a stage. */
+  target: 'mark' | 'days-late' | Stage;
+  value: number;
+  reason: string;
+}
