@@ -25,3 +25,6 @@ export const remoteOf = ({ remoteAddress, remotePort }: Socket): string =>
 
 export const formatHostPort = ({ host, port }: HostPort): string =>
   host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+
+/** Returns whether a node can have this name. Names are keys of objects, so `constructor` and the like are not allowed. */
+export const isNodeName = (name: string): boolean => /^[\w.-]{1,64}$/.test(name) && !(name in {});

@@ -7,3 +7,14 @@ export const encode = (value: unknown): string => JSON.stringify(value);
 
 /** Decodes a text that `encode` has written. Throws an error for other texts. */
 export const decode = (text: string): unknown => JSON.parse(text);
+
+/** Returns undefined if `text` is not the JSON of an object. */
+export function parseObject(text: string): Record<string, unknown> | undefined {
+  try {
+    const value = decode(text);
+    const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
+    return isObject ? (value as Record<string, unknown>) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -3,15 +3,17 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Address } from '@weekend/protocol';
 import type { HostPort } from './addresses.ts';
 import type { RejectionReason } from './counters.ts';
+import type { DiskHistory } from './disk-history.ts';
 import { InboundConnection } from './inbound-connection.ts';
 import { maxUnauthenticatedConnections } from './limits.ts';
 import { listen } from './listen.ts';
 
 export interface ConnectionListenerOptions {
   me: Address;
-  peers: readonly Address[];
+  accepts(from: Address): boolean;
+  disk: DiskHistory;
   clusterKey: string;
-  onAuthenticated(from: Address): void;
+  onAuthenticated(from: Address, address: HostPort | undefined): void;
   isValid(message: { kind: string }): boolean;
   onMessage(from: Address, message: { kind: string }): void;
   onReply(client: Address, text: string): void;
@@ -50,10 +52,11 @@ export class ConnectionListener {
   }
 
   #accept(socket: Socket): void {
-    const { me, peers, clusterKey, isValid, onMessage, onReply, onRefused } = this.#options;
+    const { me, accepts, disk, clusterKey, isValid, onMessage, onReply, onRefused } = this.#options;
     const connection = new InboundConnection(socket, {
       me,
-      peers,
+      accepts,
+      disk,
       clusterKey,
       isValid,
       onMessage,
@@ -76,7 +79,7 @@ export class ConnectionListener {
     this.#authenticated.get(from)?.close();
     this.#authenticated.set(from, connection);
     if (this.#isPaused) connection.pause();
-    this.#options.onAuthenticated(from);
+    this.#options.onAuthenticated(from, connection.address);
   }
 
   #removeConnection(connection: InboundConnection): void {

@@ -4,7 +4,7 @@
  */
 import { parseArgs } from 'node:util';
 import type { Address } from '@weekend/protocol';
-import { type HostPort, parseHostPort } from './addresses.ts';
+import { type HostPort, isNodeName, parseHostPort } from './addresses.ts';
 import { type NodeSeal, parseSeal } from './seal/parse-seal.ts';
 import { StartError } from './start-error.ts';
 
@@ -26,6 +26,8 @@ export interface Flags {
   api: string | undefined;
   /** The initial members of the cluster, if they differ from `peers` and this node. */
   voters: string[] | undefined;
+  /** The generation that an empty data folder gets. See `DiskPosition`. */
+  generation: number | undefined;
   keyFile: string | undefined;
   /** The data that a sealed node has instead of the key. The node uses it to check the shares of the key. */
   seal: NodeSeal | undefined;
@@ -45,6 +47,7 @@ export const usage = `Runs one node of a protocol as a process.
   --key-file FILE                            holds the cluster key; or set WEEKEND_CLUSTER_KEY
   --seal JSON                                instead of a key: the node waits on --http until its shares arrive
   --voters n1,n2,n3                          the nodes with which the cluster started, if this one joined later
+  --generation 1                             for a removed node that joins again with an empty folder: higher than before
 
 Each may be given as an environment variable instead: WEEKEND_ID, WEEKEND_DATA, …, WEEKEND_KEY_FILE.
 `;
@@ -62,6 +65,7 @@ const names = [
   'key-file',
   'seal',
   'voters',
+  'generation',
 ] as const;
 type Name = (typeof names)[number];
 
@@ -74,6 +78,8 @@ export function readFlags(args: readonly string[], env: NodeJS.ProcessEnv): Flag
   const id = validateName(expected('id'));
   const http = value('http');
   const { [id]: advertised, ...peers } = readPeers(value('peers') ?? '');
+  const generation = readGeneration(value('generation'));
+  const voters = value('voters')?.split(',').filter(Boolean).map(validateName);
   return {
     id,
     data: expected('data'),
@@ -85,7 +91,9 @@ export function readFlags(args: readonly string[], env: NodeJS.ProcessEnv): Flag
     stages: readStages(value('stages') ?? '{}'),
     store: expected('store'),
     api: value('api'),
-    voters: value('voters')?.split(',').map(validateName),
+    // A node with a new disk must not count as a voter until the leader has added it.
+    voters: generation ? (voters ?? Object.keys(peers)).filter((voter) => voter !== id) : voters,
+    generation,
     keyFile: value('key-file'),
     seal: parseSeal(value('seal')),
   };
@@ -113,6 +121,12 @@ function readPeers(text: string): Record<Address, HostPort> {
   return peers;
 }
 
+function readGeneration(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new StartError(`Cannot read --generation: "${text}" is not a whole number of at most 15 digits`);
+}
+
 function readStages(text: string): Record<string, string> {
   const expected = 'Expected a JSON object of stages and files, such as {"election":"election.ts"}';
   const stages = parsedJson(text);
@@ -132,7 +146,7 @@ function parsedJson(text: string): unknown {
 }
 
 function validateName(name: Address): Address {
-  if (/^[\w.-]{1,64}$/.test(name)) return name;
+  if (isNodeName(name)) return name;
   throw new StartError(`Cannot use the node name "${name}". Expected at most 64 letters, digits, ".", "_" and "-"`);
 }
 

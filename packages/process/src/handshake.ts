@@ -7,6 +7,8 @@
  *     dialer -> acceptor   proof      hash of "dialer", version, both names, both nonces
  *     acceptor -> dialer   proof      hash of "acceptor", version, both names, both nonces
  *
+ * Each proof also carries the position of the receiver's disk that the sender has seen (see disk-history.ts).
+ *
  * Both nonces are new each time, so a recorded handshake cannot be replayed. The hash includes the role and both names,
  * so a proof cannot be sent back to its author or to a third node. The dialer sends the first proof, so that a node
  * gives no proof to an unknown caller, which could use it to test keys.
@@ -17,7 +19,8 @@
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Address } from '@weekend/protocol';
-import { decode } from './codec.ts';
+import { parseObject } from './codec.ts';
+import { type DiskPosition, parseDiskPosition } from './disk-history.ts';
 
 export const version = 1;
 
@@ -30,6 +33,8 @@ export interface Hello {
   from: Address;
   to: Address;
   nonce: string;
+  /** The dialer's HOST:PORT, for an acceptor that does not know the dialer yet. Earlier releases do not send it. */
+  address?: string;
 }
 
 export interface Challenge {
@@ -40,7 +45,12 @@ export interface Challenge {
 export interface Proof {
   kind: 'proof';
   proof: string;
+  /** Null if the sender has never seen the receiver. Missing if the sender is an earlier release, which records no positions. */
+  seen?: DiskPosition | null;
 }
+
+/** The kind of the message with which a dialer announces the position of its disk, after the handshake and with its pings. */
+export const positionKind = 'weekend/disk-position';
 
 /** The data that a proof covers. */
 export interface Conversation {
@@ -72,21 +82,13 @@ export function verifyProof(
 /** Parses a frame of the handshake. Returns undefined if it is invalid. */
 export function readHandshake(frame: Buffer): Hello | Challenge | Proof | undefined {
   const message = parseObject(frame.toString());
-  if (message?.kind === 'proof' && typeof message.proof === 'string') return { kind: 'proof', proof: message.proof };
+  if (message?.kind === 'proof' && typeof message.proof === 'string')
+    return { kind: 'proof', proof: message.proof, ...('seen' in message && { seen: parseDiskPosition(message.seen) }) };
   if (typeof message?.nonce !== 'string') return undefined;
-  const { kind, nonce, version, from, to } = message;
+  const { kind, nonce, version, from, to, address } = message;
   if (kind === 'challenge') return { kind, nonce };
   const hasNames = typeof version === 'number' && typeof from === 'string' && typeof to === 'string';
-  return kind === 'hello' && hasNames ? { kind, nonce, version, from, to } : undefined;
-}
-
-/** Returns undefined if `text` is not the JSON of an object. */
-export function parseObject(text: string): Record<string, unknown> | undefined {
-  try {
-    const value = decode(text);
-    const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
-    return isObject ? (value as Record<string, unknown>) : undefined;
-  } catch {
-    return undefined;
-  }
+  return kind === 'hello' && hasNames
+    ? { kind, nonce, version, from, to, ...(typeof address === 'string' && { address }) }
+    : undefined;
 }

@@ -1,26 +1,29 @@
 /** An incoming connection. Until the handshake is complete its sender is unknown; after that it belongs to one peer. */
 import type { Socket } from 'node:net';
 import type { Address } from '@weekend/protocol';
-import { remoteOf } from './addresses.ts';
+import { type HostPort, parseHostPort, remoteOf } from './addresses.ts';
 import { nodeOfClient, splitRouted } from './client-address.ts';
-import { encode } from './codec.ts';
+import { encode, parseObject } from './codec.ts';
 import type { RejectionReason } from './counters.ts';
+import { type DiskHistory, parseDiskPosition } from './disk-history.ts';
 import { emptyFrame, FrameReader, framesOf, OversizedFrame } from './frames.ts';
 import {
   type Conversation,
   createProof,
   handshakeFrameLimit,
   newNonce,
-  parseObject,
+  positionKind,
   readHandshake,
   verifyProof,
   version,
 } from './handshake.ts';
-import { frameLimit, handshakeTimeout, silenceTimeout } from './limits.ts';
+import { frameLimit, handshakeTimeout, pingInterval, silenceTimeout } from './limits.ts';
 
 export interface InboundConnectionOptions {
   me: Address;
-  peers: readonly Address[];
+  /** Returns whether a node with this name may connect, if it knows the key. */
+  accepts(from: Address): boolean;
+  disk: DiskHistory;
   clusterKey: string;
   onAuthenticated(connection: InboundConnection, from: Address): void;
   /** Returns whether the protocol can handle this message. If not, the message is refused and the connection stays open. */
@@ -44,11 +47,14 @@ export class InboundConnection {
   readonly remote: string;
   /** The name that the other node has given, not yet proved. */
   claims: Address | null = null;
+  /** The address at which the other node listens, if it has given one. */
+  address: HostPort | undefined;
   readonly #socket: Socket;
   readonly #options: InboundConnectionOptions;
   readonly #reader = new FrameReader(handshakeFrameLimit);
   readonly #patience: NodeJS.Timeout;
   #stage: Stage = { kind: 'unknown' };
+  #lastPong = performance.now();
 
   constructor(socket: Socket, options: InboundConnectionOptions) {
     this.#socket = socket;
@@ -91,6 +97,14 @@ export class InboundConnection {
       if (!(error instanceof OversizedFrame)) throw error;
       this.refuse('oversized');
     }
+    // On a slow network, pings wait behind large messages. The peer needs a reply as long as any bytes arrive.
+    if (this.#stage.kind === 'proven' && performance.now() - this.#lastPong > pingInterval) this.#pong();
+  }
+
+  #pong(): undefined {
+    this.#lastPong = performance.now();
+    // Replies only if the peer reads the replies. Otherwise, unread replies would fill the memory.
+    if (!this.#socket.writableNeedDrain) this.#socket.write(emptyFrame);
   }
 
   #onFrame(frame: Buffer): undefined {
@@ -110,13 +124,17 @@ export class InboundConnection {
   }
 
   #challenge(frame: Buffer): undefined {
-    const { me, peers } = this.#options;
+    const { me, accepts } = this.#options;
     const hello = readHandshake(frame);
     if (hello?.kind !== 'hello') return this.refuse('garbled');
     this.claims = hello.from;
     if (hello.version !== version) return this.refuse('other-version');
     if (hello.to !== me) return this.refuse('wrong-receiver');
-    if (!peers.includes(hello.from)) return this.refuse('unknown-sender');
+    if (!accepts(hello.from)) return this.refuse('unknown-sender');
+    this.address = parseHostPort(hello.address ?? '');
+    // A node that listens on all interfaces is reachable at the address from which it connects.
+    if (this.address && ['0.0.0.0', '::'].includes(this.address.host))
+      this.address.host = this.#socket.remoteAddress ?? this.address.host;
     const acceptorNonce = newNonce();
     this.#stage = {
       kind: 'challenged',
@@ -126,33 +144,41 @@ export class InboundConnection {
   }
 
   #verifyProof(frame: Buffer, conversation: Conversation): undefined {
-    const { clusterKey } = this.#options;
+    const { clusterKey, disk } = this.#options;
     const answer = readHandshake(frame);
     if (answer?.kind !== 'proof') return this.refuse('garbled');
     if (!verifyProof(clusterKey, 'dialer', conversation, answer.proof)) return this.refuse('wrong-key');
+    if (!disk.check(conversation.dialer, answer.seen)) return this.close();
     clearTimeout(this.#patience);
     this.#reader.limit = frameLimit;
     this.#stage = { kind: 'proven', from: conversation.dialer };
     // A connected peer sends a ping every second. If no pings arrive, the connection is lost.
     this.#socket.setTimeout(silenceTimeout, () => this.close());
-    this.#write({ kind: 'proof', proof: createProof(clusterKey, 'acceptor', conversation) });
+    this.#write({
+      kind: 'proof',
+      proof: createProof(clusterKey, 'acceptor', conversation),
+      seen: disk.positionOf(conversation.dialer),
+    });
     this.#options.onAuthenticated(this, conversation.dialer);
   }
 
   #receive(frame: Buffer, from: Address): undefined {
-    if (frame.length === 0) {
-      // Replies to a ping only if the peer reads the replies. Otherwise, unread replies would fill the memory.
-      if (!this.#socket.writableNeedDrain) this.#socket.write(emptyFrame);
-      return;
-    }
+    if (frame.length === 0) return this.#pong();
     const [client, text] = splitRouted(frame.toString());
     const node = client === '' ? from : nodeOfClient(client);
     const message = parseObject(text);
     if (!isMessage(message)) return this.refuse('garbled');
+    if (message.kind === positionKind) return this.#rememberPosition(from, message);
     if (!this.#options.isValid(message)) this.#options.onRefused(this, 'malformed');
     else if (node === this.#options.me) this.#options.onReply(client, text);
     // A peer may send only for its own clients.
     else if (node === from) this.#options.onMessage(client || from, message);
+    else this.refuse('garbled');
+  }
+
+  #rememberPosition(from: Address, message: object): undefined {
+    const position = parseDiskPosition(message);
+    if (position) this.#options.disk.remember(from, position);
     else this.refuse('garbled');
   }
 

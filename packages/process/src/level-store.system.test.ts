@@ -28,7 +28,7 @@ test('entries are returned in the order of their keys, in ranges and backwards',
   expect(await all(store)).toEqual(['B=', 'a=1', 'b=4', 'c=3']);
   expect(await all(store, { gte: 'a', lt: 'c' })).toEqual(['a=1', 'b=4']);
   expect(await all(store, { gte: 'b', reverse: true })).toEqual(['c=3', 'b=4']);
-  await store.batch([{ type: 'del', key: 'a' }, put('a', '5'), { type: 'del', key: 'c' }], { sync: true });
+  await store.batch([{ type: 'del', key: 'a' }, put('a', '5'), { type: 'del', key: 'c' }]);
   expect(await all(store)).toEqual(['B=', 'a=5', 'b=4']);
 });
 
@@ -40,28 +40,21 @@ test('entries are still there when the folder is opened again', async () => {
   expect(await all(await open(folder))).toEqual(['a=ü漢\0😀']);
 });
 
-test('a sync is passed on to LevelDB, because a power failure could lose data without it', async () => {
+test('every batch is synced, because a power failure could lose data without it', async () => {
   const batch = vi.spyOn(ClassicLevel.prototype, 'batch');
   onTestFinished(() => batch.mockRestore());
   const counters = { syncs: 0 };
   const store = await open(temporaryFolder(), counters);
-  await store.batch([put('a', '1')]);
-  await store.batch([put('a', '2')], { sync: true });
-  // LevelDB ignores a batch without operations.
-  await store.batch([], { sync: true });
+  await Promise.all([store.batch([put('a', '1')]), store.batch([put('b', '2')]), store.batch([])]);
   const calls = batch.mock.calls as unknown as [operations: unknown[], options: { sync: boolean }][];
-  expect(calls.map(([operations, { sync }]) => [operations.length, sync])).toEqual([
-    [1, false],
-    [1, true],
-    [1, true],
-  ]);
-  expect([counters.syncs, await all(store)]).toEqual([2, ['a=2']]);
+  expect(calls.map(([, { sync }]) => sync)).toEqual([true, true]);
+  expect([counters.syncs, await all(store)]).toEqual([2, ['a=1', 'b=2']]);
 });
 
 test('a folder that another process uses is refused, even while that process writes', async () => {
   const folder = temporaryFolder();
   const other = await open(folder);
-  await other.batch([put('a', '1')], { sync: true });
+  await other.batch([put('a', '1')]);
   await expect(open(folder)).rejects.toThrow(
     new StartError(`Cannot open the data folder ${folder}: another process is using it. Stop that process first.`),
   );
@@ -70,8 +63,8 @@ test('a folder that another process uses is refused, even while that process wri
 test('a damaged folder is refused, and stays as it is', async () => {
   const folder = temporaryFolder();
   const store = await LevelStore.open(folder, { syncs: 0 });
-  await store.batch([put('a', '1'), put('b', '2')], { sync: true });
-  await store.batch([put('c', '3')], { sync: true });
+  await store.batch([put('a', '1'), put('b', '2')]);
+  await store.batch([put('c', '3')]);
   await store.close();
   const name = readdirSync(folder).find((each) => each.endsWith('.log')) as string;
   const file = readFileSync(join(folder, name));

@@ -3,6 +3,12 @@
 /** The maximum size of a message. */
 export const frameLimit = 64 * 1024 * 1024;
 
+/** From this length on, a message is not queued a second time while the connection is congested. */
+export const largeMessage = 64 * 1024;
+
+/** The interval at which a node saves the position of its disk and those of its peers. */
+export const checkpointInterval = 1_000;
+
 /** The time limit for the handshake, from the opening of the connection. */
 export const handshakeTimeout = 3_000;
 

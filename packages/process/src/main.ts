@@ -2,13 +2,15 @@
  * The executable: runs one node of a protocol from start to shutdown. `--help` describes the flags.
  *
  * Exit codes: 0 after SIGTERM or SIGINT; 2 if the node could not start; 70 if the protocol's code threw an error; 74 if
- * the disk failed.
+ * the disk failed or has lost data.
  */
 import { formatHostPort } from './addresses.ts';
 import { readClusterKey } from './cluster-key.ts';
 import { loadApi, loadDeployment, loadLogStore } from './deployment.ts';
-import type { Failure } from './failure.ts';
+import { LostDiskError } from './disk-history.ts';
+import { diskFailure, type Failure } from './failure.ts';
 import { type Flags, readFlags, usage } from './flags.ts';
+import { serveLostDisk } from './lost-disk-server.ts';
 import { runNode } from './node.ts';
 import { NodeLog } from './node-log.ts';
 import { receiveClusterKey } from './seal/unseal-server.ts';
@@ -28,10 +30,14 @@ async function main(): Promise<void> {
   }
   // Ignores errors: the reader of the log may end before this process.
   process.stdout.on('error', () => {});
-  const failure = await run(flags);
+  const failure = await run(flags).catch((error) => {
+    if (error instanceof LostDiskError) return diskFailure(flags.id, error);
+    throw error;
+  });
   if (!failure) return;
   process.stderr.write(`${failure.message}\n`);
   process.exitCode = failure.kind === 'handler' ? 70 : 74;
+  if (failure.kind === 'lost-disk' && flags.http) await serveLostDisk(flags.id, flags.http, failure.message);
 }
 
 async function run(flags: Flags): Promise<Failure | undefined> {
@@ -50,6 +56,7 @@ async function run(flags: Flags): Promise<Failure | undefined> {
     listen,
     peers,
     advertised,
+    generation: flags.generation,
     clusterKey,
     ...(http && { http }),
     ...(gateway && { gateway }),

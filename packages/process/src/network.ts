@@ -1,15 +1,22 @@
 /** The network of a node: one outgoing and one incoming connection per peer. */
 import type { Address } from '@weekend/protocol';
-import type { HostPort } from './addresses.ts';
+import { type HostPort, isNodeName } from './addresses.ts';
 import { ConnectionListener } from './connection-listener.ts';
 import type { Counters, RejectionReason } from './counters.ts';
+import type { DiskHistory } from './disk-history.ts';
 import type { EncodedSend } from './encoding-turn.ts';
 import type { NodeEvents } from './node-events.ts';
 import { OutboundConnection } from './outbound-connection.ts';
 
 export interface NetworkOptions {
   me: Address;
-  peers: Readonly<Record<Address, HostPort>>;
+  /** The other nodes. The network adds those that it accepts because of `dynamicMembers`. */
+  peers: Record<Address, HostPort>;
+  /** Whether every node with the key may connect. A node that was down while members were added does not know their names. */
+  dynamicMembers: boolean | undefined;
+  /** Returns the address at which other nodes reach this one. */
+  ownAddress(): HostPort;
+  disk: DiskHistory;
   clusterKey: string;
   counters: Counters;
   nodeEvents: NodeEvents;
@@ -23,18 +30,18 @@ export class Network {
   readonly #options: NetworkOptions;
   readonly #incoming: ConnectionListener;
   readonly #links = new Map<Address, OutboundConnection>();
-  /** The nodes that may connect to this one. */
-  readonly #members: Address[];
+  /** The address that each peer has given in its last handshake. */
+  readonly #announced = new Map<Address, HostPort>();
 
   constructor(options: NetworkOptions) {
     this.#options = options;
-    this.#members = Object.keys(options.peers);
-    const { me, clusterKey, counters, isValid, onMessage, onReply } = options;
+    const { me, peers, dynamicMembers, disk, clusterKey, counters, isValid, onMessage, onReply } = options;
     this.#incoming = new ConnectionListener({
       me,
-      peers: this.#members,
+      accepts: (from) => (dynamicMembers ? from !== me && isNodeName(from) : Object.hasOwn(peers, from)),
+      disk,
       clusterKey,
-      onAuthenticated: (from) => this.#links.get(from)?.retryNow(),
+      onAuthenticated: (from, address) => this.#dialBack(from, address),
       isValid,
       onMessage(from, message) {
         counters.messagesReceived++;
@@ -58,13 +65,14 @@ export class Network {
 
   /** Connects to a peer, also to one that was added to `peers` later. */
   dial(peer: Address): void {
-    const { me, peers, clusterKey, counters, nodeEvents } = this.#options;
+    const { me, ownAddress, disk, clusterKey, counters, nodeEvents } = this.#options;
     if (this.#links.has(peer)) return;
-    if (!this.#members.includes(peer)) this.#members.push(peer);
     const link = new OutboundConnection({
       me,
       peer,
-      currentAddress: () => peers[peer] as HostPort,
+      currentAddress: () => this.#addressOf(peer),
+      ownAddress: ownAddress(),
+      disk,
       clusterKey,
       counters,
       onConnected: () => nodeEvents.tell({ kind: 'connected', peer }),
@@ -97,6 +105,21 @@ export class Network {
   closeConnections(): void {
     this.#incoming.close();
     for (const link of this.#links.values()) link.cut();
+  }
+
+  #dialBack(peer: Address, address: HostPort | undefined): void {
+    this.#links.get(peer)?.retryNow();
+    if (!address) return;
+    this.#announced.set(peer, address);
+    this.#options.peers[peer] ??= address;
+    this.dial(peer);
+  }
+
+  /** A node that was added can have the name of an earlier node. This node may know only the address of the earlier one. */
+  #addressOf(peer: Address): HostPort {
+    const { peers, disk } = this.#options;
+    const wasAdded = (disk.positionOf(peer)?.generation ?? 0) > 0;
+    return (wasAdded && this.#announced.get(peer)) || (peers[peer] as HostPort);
   }
 
   #onRejected(remote: string, reason: RejectionReason, claims: Address | null): void {

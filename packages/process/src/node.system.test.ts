@@ -56,7 +56,7 @@ test('a node whose handler throws stops with an error, and releases its folder a
   const [n1, n2] = await startTwoNodes({ protocol, data }, { protocol: sendingProtocol });
   const failure = await n1.stopped;
   expect(failure?.message).toMatch(
-    /^n1 crashed in onMessage, handling vote from n2: TypeError: .*push.*\n +at .*node\.test\.ts:\d+:\d+/,
+    /^n1 crashed in onMessage, handling vote from n2: TypeError: .*push.*\n +at .*node\.system\.test\.ts:\d+:\d+/,
   );
   await until(n2, ({ peers }) => peers.n1?.connected === false);
   await startNode({ data });

@@ -2,26 +2,22 @@
  * Runs one node of a protocol in this process: opens its log, connects it to the network, calls its handlers and serves
  * its status pages.
  */
-import {
-  type ChunkedLog,
-  chunkedLogStore,
-  compactingLogStore,
-  type LogStore,
-  type OpenedLog,
-} from '@weekend/log-store';
+import type { LogStore, OpenedLog } from '@weekend/log-store';
 import type { Address, Protocol, Shape } from '@weekend/protocol';
 import { addPeers } from './add-peers.ts';
 import { formatHostPort, type HostPort } from './addresses.ts';
 import { nodeOfClient, routedText } from './client-address.ts';
 import { decode, encode } from './codec.ts';
 import { createCounters } from './counters.ts';
+import { DiskHistory } from './disk-history.ts';
 import type { EarlySends } from './early-sends.ts';
 import type { EncodedSend } from './encoding-turn.ts';
-import type { Failure } from './failure.ts';
+import { diskFailure, type Failure } from './failure.ts';
 import type { Gateway, NodeHandle } from './gateway.ts';
+import { checkpointInterval } from './limits.ts';
 import { type NodeEvent, NodeEvents } from './node-events.ts';
-import { type DataFolder, type Platform, realPlatform } from './platform.ts';
-import { StartError } from './start-error.ts';
+import { openLog } from './open-log.ts';
+import { type Platform, realPlatform } from './platform.ts';
 import { type StateSummary, type Status, sameDescription, summarizeState } from './status.ts';
 import { Timers } from './timers.ts';
 import { TurnLoop } from './turn-loop.ts';
@@ -41,6 +37,8 @@ export interface NodeOptions<S extends Shape> {
   http?: HostPort;
   /** The data folder. It belongs to this node alone and is created if necessary. */
   data: string;
+  /** The generation that an empty data folder gets. It must be higher than that of the folder that it replaces. */
+  generation?: number | undefined;
   /** Writes the saved data to the data folder, and reads it after a restart. */
   logStore: LogStore;
   /** The secret that all nodes of the cluster share. */
@@ -99,7 +97,7 @@ export async function runNode<S extends Shape>(
   let crashed = false;
 
   const folder = await platform.openFolder(options.data, counters);
-  const log = await openLog(options, folder);
+  const { log, disk } = await openLog(options, folder);
   const loop = new TurnLoop<S>({
     me: id,
     peers: Object.keys(peers),
@@ -133,6 +131,9 @@ export async function runNode<S extends Shape>(
   const network = platform.createNetwork({
     me: id,
     peers,
+    dynamicMembers: protocol.dynamicMembers,
+    ownAddress: () => options.advertised ?? listen,
+    disk,
     clusterKey,
     counters,
     nodeEvents,
@@ -187,11 +188,16 @@ export async function runNode<S extends Shape>(
     };
   }
 
-  const stopped = loop.ended.then(async (failure) => {
+  const checkpoints = setInterval(() => disk.checkpoint(counters.turnsSynced), checkpointInterval);
+  const diskFailed = disk.failed.then((error) => diskFailure(id, error));
+  const stopped = Promise.race([loop.ended, diskFailed]).then(async (failure) => {
+    loop.cut();
+    clearInterval(checkpoints);
     network.close();
     statusServer?.close();
     gateway?.close();
     if (!failure && !crashed) await closed(log);
+    if (!crashed) await disk.flush();
     await folder.close();
     return failure;
   });
@@ -223,29 +229,6 @@ export async function runNode<S extends Shape>(
     loop.cut();
     await stopped;
     throw error;
-  }
-}
-
-async function openLog<S extends Shape>(
-  { id, logStore, data, chunkedField }: NodeOptions<S>,
-  folder: DataFolder,
-): Promise<OpenedLog & Partial<ChunkedLog>> {
-  try {
-    await folder.check(id);
-    const compacting = compactingLogStore(logStore);
-    const whole = chunkedField
-      ? chunkedLogStore(compacting, chunkedField, await folder.openChunks(chunkedField.field))
-      : compacting;
-    const log = await whole.open(folder.store);
-    if (!log?.saved || !log.save) throw new Error('the log store returned no object with `saved` and `save`');
-    return log;
-  } catch (error) {
-    await folder.close();
-    if (error instanceof StartError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new StartError(
-      `Cannot restore what was saved in ${data}: ${reason}; a node that has lost its data must not restart with the same name`,
-    );
   }
 }
 

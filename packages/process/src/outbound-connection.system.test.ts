@@ -5,8 +5,10 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import type { World } from '@weekend/protocol';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { clusterKey, type Probe, probe, startNode, startTwoNodes, until } from '../test/test-nodes.ts';
+import { mapStore } from '../test/map-store.ts';
+import { clusterKey, type Probe, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
 import { createCounters } from './counters.ts';
+import { DiskHistory } from './disk-history.ts';
 import { emptyFrame, FrameReader, framesOf } from './frames.ts';
 import { createProof, newNonce } from './handshake.ts';
 import type { RunningNode } from './index.ts';
@@ -69,8 +71,9 @@ test('a node reconnects to a restarted peer, also at another port', async () => 
   const speaker = createSpeaker();
   const n2At = { host: '127.0.0.1', port: 0 };
   const n1 = await startNode({ id: 'n1', protocol: speaker.protocol, peers: { n2: n2At } });
+  const data = temporaryFolder();
   for (const life of ['first', 'second', 'third']) {
-    const n2 = await startNode({ id: 'n2', ...createListener(), peers: { n1: n1.listen } });
+    const n2 = await startNode({ id: 'n2', data, ...createListener(), peers: { n1: n1.listen } });
     n2At.port = n2.listen.port;
     await until(n1, ({ peers }) => peers.n2?.connected === true);
     await speaker.say(life);
@@ -94,12 +97,14 @@ test('messages to a disconnected peer are limited in number: the oldest ones are
   expect(listener.heard).toEqual(kinds.slice(50));
 });
 
-test('messages that wait for one peer are limited in size', () => {
+test('messages that wait for one peer are limited in size', async () => {
   const counters = createCounters();
   const link = new OutboundConnection({
     me: 'n1',
     peer: 'n2',
     currentAddress: () => ({ host: '127.0.0.1', port: 0 }),
+    ownAddress: { host: '127.0.0.1', port: 0 },
+    disk: await DiskHistory.open('n1', mapStore()),
     clusterKey,
     counters,
     onConnected() {},

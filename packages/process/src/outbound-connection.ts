@@ -4,15 +4,17 @@
  */
 import { connect, type Socket } from 'node:net';
 import type { Address } from '@weekend/protocol';
-import { type HostPort, remoteOf } from './addresses.ts';
+import { formatHostPort, type HostPort, remoteOf } from './addresses.ts';
 import { encode } from './codec.ts';
 import type { Counters, RejectionReason } from './counters.ts';
+import type { DiskHistory } from './disk-history.ts';
 import { emptyFrame, FrameReader, framesOf, OversizedFrame } from './frames.ts';
 import {
   type Conversation,
   createProof,
   handshakeFrameLimit,
   newNonce,
+  positionKind,
   readHandshake,
   verifyProof,
   version,
@@ -20,6 +22,7 @@ import {
 import {
   frameLimit,
   handshakeTimeout,
+  largeMessage,
   maxQueuedBytes,
   maxQueuedMessages,
   maxRetryDelay,
@@ -33,6 +36,9 @@ export interface OutboundConnectionOptions {
   peer: Address;
   /** Returns the peer's address. Called before each attempt, because the peer may have moved. */
   currentAddress(): HostPort;
+  /** The address at which the peer can reach this node. */
+  ownAddress: HostPort;
+  disk: DiskHistory;
   clusterKey: string;
   counters: Counters;
   onConnected(): void;
@@ -45,7 +51,7 @@ export interface OutboundConnectionOptions {
 type Stage =
   | { kind: 'resting'; until: NodeJS.Timeout }
   | { kind: 'dialing'; socket: Socket; deadline: NodeJS.Timeout; conversation?: Conversation; nonce: string }
-  | { kind: 'open'; socket: Socket; pings: NodeJS.Timeout; unanswered: number }
+  | { kind: 'open'; socket: Socket; pings: NodeJS.Timeout; unanswered: number; recordsPositions: boolean }
   | { kind: 'closed' };
 
 export class OutboundConnection {
@@ -54,6 +60,7 @@ export class OutboundConnection {
   #failedAttempts = 0;
   #queue: string[] = [];
   #queuedCharacters = 0;
+  #lastLargeMessage = '';
 
   constructor(options: OutboundConnectionOptions) {
     this.#options = options;
@@ -72,6 +79,15 @@ export class OutboundConnection {
       counters.messagesDropped++;
       this.#options.onDropped(size);
       return;
+    }
+    if (text.length >= largeMessage) {
+      // A protocol repeats a message until it gets a reply. On a slow network, the copies would delay all later messages.
+      const isCongested = this.#stage.kind === 'open' && this.#stage.socket.writableNeedDrain;
+      if (isCongested && text === this.#lastLargeMessage) {
+        counters.messagesDropped++;
+        return;
+      }
+      this.#lastLargeMessage = text;
     }
     this.#queue.push(text);
     this.#queuedCharacters += text.length;
@@ -133,8 +149,9 @@ export class OutboundConnection {
     const socket = connect({ ...this.#options.currentAddress(), noDelay: true });
     const reader = new FrameReader(handshakeFrameLimit);
     const nonce = newNonce();
-    const { me: from, peer: to } = this.#options;
-    socket.on('connect', () => write(socket, { kind: 'hello', version, from, to, nonce }));
+    const { me: from, peer: to, ownAddress } = this.#options;
+    const address = formatHostPort(ownAddress);
+    socket.on('connect', () => write(socket, { kind: 'hello', version, from, to, nonce, address }));
     socket.on('data', (chunk) => this.#read(socket, reader, chunk));
     socket.on('drain', () => this.flush());
     // The error itself is not needed, because `close` always follows.
@@ -174,7 +191,7 @@ export class OutboundConnection {
   }
 
   #answer(socket: Socket, frame: Buffer, stage: Extract<Stage, { kind: 'dialing' }>): undefined {
-    const { me, peer, clusterKey } = this.#options;
+    const { me, peer, clusterKey, disk } = this.#options;
     const challenge = readHandshake(frame);
     if (challenge?.kind !== 'challenge') return this.#rejectConnection(socket, 'garbled');
     stage.conversation = {
@@ -183,7 +200,11 @@ export class OutboundConnection {
       dialerNonce: stage.nonce,
       acceptorNonce: challenge.nonce,
     };
-    write(socket, { kind: 'proof', proof: createProof(clusterKey, 'dialer', stage.conversation) });
+    write(socket, {
+      kind: 'proof',
+      proof: createProof(clusterKey, 'dialer', stage.conversation),
+      seen: disk.positionOf(peer),
+    });
   }
 
   #verifyProof(socket: Socket, frame: Buffer, conversation: Conversation): undefined {
@@ -191,9 +212,12 @@ export class OutboundConnection {
     if (answer?.kind !== 'proof') return this.#rejectConnection(socket, 'garbled');
     if (!verifyProof(this.#options.clusterKey, 'acceptor', conversation, answer.proof))
       return this.#rejectConnection(socket, 'wrong-key');
+    if (!this.#options.disk.check(this.#options.peer, answer.seen)) return this.close();
     this.#leaveStage();
     this.#failedAttempts = 0;
-    this.#stage = { kind: 'open', socket, unanswered: 0, pings: setInterval(() => this.#ping(), pingInterval) };
+    const pings = setInterval(() => this.#ping(), pingInterval);
+    this.#stage = { kind: 'open', socket, unanswered: 0, pings, recordsPositions: answer.seen !== undefined };
+    this.#announcePosition();
     this.#options.onConnected();
     this.flush();
   }
@@ -204,8 +228,14 @@ export class OutboundConnection {
    */
   #ping(): void {
     if (this.#stage.kind !== 'open') return;
+    this.#announcePosition();
     if (this.#stage.unanswered++ >= maxUnansweredPings) this.#stage.socket.destroy();
     else this.#stage.socket.write(emptyFrame);
+  }
+
+  #announcePosition(): void {
+    if (this.#stage.kind === 'open' && this.#stage.recordsPositions)
+      write(this.#stage.socket, { kind: positionKind, ...this.#options.disk.position });
   }
 
   #rejectConnection(socket: Socket, reason: RejectionReason): undefined {

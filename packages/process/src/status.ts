@@ -32,6 +32,12 @@ export interface Status {
   sealed?: { given: number; threshold: number };
 }
 
+/** The status of a node that has lost data and runs no protocol. `lostDisk` is the error message. */
+export interface LostDiskStatus {
+  id: Address;
+  lostDisk: string;
+}
+
 export function sameDescription(a: StateSummary, b: StateSummary): boolean {
   if (a === b) return true;
   const fields = Object.keys(a);

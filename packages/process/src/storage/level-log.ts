@@ -1,8 +1,8 @@
 /**
  * Reads a file of LevelDB's log format: its write-ahead logs and its manifest (leveldb/doc/log_format.md).
  *
- * A crash can cut off the last record, or leave a disk sector of it empty. This is not damage, because nothing that was
- * acknowledged is in that record. Every other wrong checksum is reported as damage.
+ * A crash can cut off the records that were not synced, or leave disk sectors of them empty. These are reported as gaps, and the
+ * caller decides whether they can contain synced data. Every other wrong checksum is reported as damage.
  */
 import { initial, masked, update } from './crc32c.ts';
 import { DamagedFile } from './damage.ts';
@@ -16,23 +16,29 @@ const sectorSize = 512;
 
 const types = { full: 1, first: 2, middle: 3, last: 4 };
 
-export interface LevelLog {
+/** Complete records that follow each other. */
+export interface LogSection {
   records: Buffer[];
-  /** The position of an incomplete record that a crash has left at the end, if any. */
-  tornAt: number | undefined;
+  /** The position of the incomplete record after them, if any. */
+  gapAt: number | undefined;
 }
 
-/** Reads the records of a log file. Throws a `DamagedFile` if a checksum is wrong. */
-export function readLevelLog(file: Buffer): LevelLog {
-  const records: Buffer[] = [];
+export const recordsFollow = 'wrong checksum, and complete records follow';
+
+/** Reads the records of a log file, divided at its gaps. Throws a `DamagedFile` if a checksum is wrong. */
+export function readLevelLog(file: Buffer): LogSection[] {
+  const sections: LogSection[] = [];
+  let records: Buffer[] = [];
   /** The fragments of the current record, which is not complete yet, and its position. */
   let fragments: Buffer[] = [];
   let begin: number | undefined;
   for (let at = nextHeader(0); at < file.length; ) {
     const fragment = fragmentAt(file, at);
     if (!fragment) {
-      refuseUnlessTorn(file, at);
-      return { records, tornAt: begin ?? at };
+      sections.push({ records, gapAt: begin ?? at });
+      [records, fragments, begin] = [[], [], undefined];
+      at = skipGap(file, at);
+      continue;
     }
     const { type, data, end } = fragment;
     const starts = type === types.full || type === types.first;
@@ -46,7 +52,7 @@ export function readLevelLog(file: Buffer): LevelLog {
     }
     at = nextHeader(end);
   }
-  return { records, tornAt: begin };
+  return records.length > 0 || begin !== undefined ? [...sections, { records, gapAt: begin }] : sections;
 }
 
 /** Fewer than 7 bytes at the end of a block stay empty. */
@@ -67,8 +73,15 @@ function fragmentAt(file: Buffer, at: number): { type: number; data: Buffer; end
   return { type, data: file.subarray(at + headerSize, end), end };
 }
 
+/** Returns the position of the next valid record, or the end of the file. Throws if a crash cannot have left this gap. */
+function skipGap(file: Buffer, at: number): number {
+  const next = findNextRecord(file, at);
+  if (next === undefined) refuseUnlessTorn(file, at);
+  else if (!hasEmptySector(file.subarray(0, next - (next % sectorSize)), at)) throw new DamagedFile(at, recordsFollow);
+  return next ?? file.length;
+}
+
 function refuseUnlessTorn(file: Buffer, at: number): void {
-  if (isFollowedByRecord(file, at)) throw new DamagedFile(at, 'wrong checksum, and complete records follow');
   if (at + headerSize > file.length) return;
   const end = at + headerSize + file.readUInt16LE(at + 4);
   if (end <= file.length) {
@@ -77,15 +90,23 @@ function refuseUnlessTorn(file: Buffer, at: number): void {
 }
 
 /**
- * Returns whether a valid record follows the damaged one. It can begin at any later byte, because the length of the
+ * Returns the position of the next valid record. It can begin at any later byte, because the length of the
  * damaged record may be wrong.
  */
-function isFollowedByRecord(file: Buffer, damagedAt: number): boolean {
+function findNextRecord(file: Buffer, damagedAt: number): number | undefined {
   for (let at = damagedAt + 1; at + headerSize <= file.length; at++) {
     const type = file[at + 6];
-    if ((type === types.full || type === types.first) && fragmentAt(file, at)) return true;
+    if ((type === types.full || type === types.first) && fragmentAt(file, at)) return at;
   }
-  return false;
+  return undefined;
+}
+
+/** Returns the data of the torn record at `at` if the file continues after it, so that it was not the last write. */
+export function readOvertakenRecord(file: Buffer, at: number): Buffer | undefined {
+  if (file[at + 6] !== types.full) return undefined;
+  const end = at + headerSize + file.readUInt16LE(at + 4);
+  const hasLength = !hasEmptySector(file.subarray(0, at + headerSize), at);
+  return hasLength && end < file.length ? file.subarray(at + headerSize, end) : undefined;
 }
 
 function hasEmptySector(file: Buffer, from: number): boolean {
