@@ -4,6 +4,7 @@ import { clusterWords } from './en/cluster.ts';
 import { clusterErrors } from './en/cluster-errors.ts';
 import { composeWords } from './en/compose.ts';
 import { courseWords } from './en/course.ts';
+import { debuggingWords } from './en/debugging.ts';
 import { gossipWords } from './en/gossip.ts';
 import { handInsWords } from './en/hand-ins.ts';
 import { helpWords } from './en/help.ts';
@@ -15,6 +16,7 @@ import { secretsWords } from './en/secrets.ts';
 export const en = {
   ...helpWords,
   ...gossipWords,
+  ...debuggingWords,
   ...mistakesWords,
   ...clusterWords,
   ...clusterErrors,

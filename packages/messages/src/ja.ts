@@ -6,6 +6,7 @@ import { clusterWords } from './ja/cluster.ts';
 import { clusterErrors } from './ja/cluster-errors.ts';
 import { composeWords } from './ja/compose.ts';
 import { courseWords } from './ja/course.ts';
+import { debuggingWords } from './ja/debugging.ts';
 import { gossipWords } from './ja/gossip.ts';
 import { handInsWords } from './ja/hand-ins.ts';
 import { helpWords } from './ja/help.ts';
@@ -17,6 +18,7 @@ import { secretsWords } from './ja/secrets.ts';
 const words = {
   ...helpWords,
   ...gossipWords,
+  ...debuggingWords,
   ...mistakesWords,
   ...clusterWords,
   ...clusterErrors,

@@ -5,6 +5,7 @@
  */
 import type { Address, Changes, Protocol, Shape, World } from './contract.ts';
 import { ContractViolation } from './contract-violation.ts';
+import { discardCalls, nextCallNumber } from './execution.ts';
 import { isEqual, isPlain } from './fast-checks.ts';
 import { copyPlainData, findDifference, findNonPlainValue, findSharedObject } from './plain-data.ts';
 import { type Call, runHandler, Turn } from './turn.ts';
@@ -36,7 +37,9 @@ function inspect<S extends Shape>(
     drawn.push(draw);
     return draw;
   });
+  const firstCall = nextCallNumber();
   const rehearsed = runHandler(protocol, copyPlainData(state), copyPlainData(call), rehearsal);
+  discardCalls(firstCall);
 
   let next = 0;
   const turn = new Turn<S>(world.now, (options) => Math.min(drawn[next++] ?? 0, options - 1));

@@ -8,5 +8,14 @@ export { applyChanges, applySaves, isTail } from './disk.ts';
 export { NotWritten, notWritten } from './not-written.ts';
 export { copyPlainData, findDifference, findNonPlainValue } from './plain-data.ts';
 export { stageExportName } from './stage-export-name.ts';
-export type { EffectEvent, FaultEvent, Trace, TracedMessage, TraceEvent, TurnEvent, UntimedEvent } from './trace.ts';
+export type {
+  EffectEvent,
+  FaultEvent,
+  RecordedCall,
+  Trace,
+  TracedMessage,
+  TraceEvent,
+  TurnEvent,
+  UntimedEvent,
+} from './trace.ts';
 export { type Call, runHandler, type Sent, type TimerChange, Turn } from './turn.ts';

@@ -80,7 +80,7 @@ export function copyPlainData<T>(value: T): T {
  * fields does not matter, and `undefined` equals a missing field.
  */
 export function findDifference(a: unknown, b: unknown, path: string): string | undefined {
-  if (Object.is(a, b)) return undefined;
+  if (isIdentical(a, b)) return undefined;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return path;
   if (Array.isArray(a) !== Array.isArray(b)) return path;
   if (Array.isArray(a) && Array.isArray(b)) {
@@ -97,6 +97,20 @@ export function findDifference(a: unknown, b: unknown, path: string): string | u
     if (found) return found;
   }
   return undefined;
+}
+
+/** Returns whether two values have the same content in the same order. It is fast, because it builds no paths. */
+function isIdentical(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && areIdenticalLists(a, b);
+  return areIdenticalLists(keys(a), keys(b)) && areIdenticalLists(Object.values(a), Object.values(b));
+}
+
+function areIdenticalLists(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (!isIdentical(a[i], b[i])) return false;
+  return true;
 }
 
 /** Returns the path of an object that a value contains twice, or undefined. A copy would contain two separate objects. */

@@ -11,11 +11,32 @@ export type TraceEvent<S extends Shape> = { readonly at: Millis } & UntimedEvent
 
 export type UntimedEvent<S extends Shape> = TurnEvent<S> | EffectEvent<S> | FaultEvent<S>;
 
-/** A handler call. `state` is the node's state afterwards, or missing if the node crashed during the call. */
-export type TurnEvent<S extends Shape> =
-  | { readonly kind: 'boot'; readonly node: Address; readonly saved: Partial<S['Durable']>; state?: S['State'] }
-  | ({ readonly kind: 'deliver'; state?: S['State'] } & TracedMessage<S>)
-  | { readonly kind: 'timer'; readonly node: Address; readonly timer: S['Timer']; state?: S['State'] };
+/** A handler call. */
+export type TurnEvent<S extends Shape> = TurnDetails<S> &
+  (
+    | { readonly kind: 'boot'; readonly node: Address; readonly saved: Partial<S['Durable']> }
+    | ({ readonly kind: 'deliver' } & TracedMessage<S>)
+    | { readonly kind: 'timer'; readonly node: Address; readonly timer: S['Timer'] }
+  );
+
+interface TurnDetails<S extends Shape> {
+  /** The node's state afterwards. Missing if the node crashed during the call. */
+  state?: S['State'];
+  /** The node's state before the call, if a test has changed it since the node's last event. */
+  setUp?: S['State'];
+  /** The calls of the student's functions, if they were recorded. */
+  calls?: readonly RecordedCall[];
+}
+
+/** One call of a student's function. */
+export interface RecordedCall {
+  /** The position among all calls of the recording. */
+  readonly number: number;
+  readonly name: string;
+  /** The numbers of the lines that ran, by file. */
+  readonly lines: Record<string, number[]>;
+  readonly printed: string[];
+}
 
 /** The effects of a handler call. */
 export type EffectEvent<S extends Shape> =

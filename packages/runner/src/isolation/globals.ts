@@ -1,10 +1,12 @@
 /**
  * Removes all globals that Node adds to the language. Using one throws an error that names the alternative. `console` can only
- * print. `structuredClone` remains, because it has no side effects.
+ * print. `structuredClone` remains, because it has no side effects. The built-in objects are frozen.
  */
 
 import { format } from 'node:util';
 import { runInNewContext } from 'node:vm';
+import { isRecording, recordOutput } from '@weekend/protocol/execution';
+import { freezeIntrinsics } from './freeze-intrinsics.ts';
 import { RestrictionError } from './problem-text.ts';
 import { explainMissingApi } from './suggested-api.ts';
 import { writeAll } from './write-all.ts';
@@ -20,6 +22,7 @@ const stays = ['console', 'globalThis', 'global', 'structuredClone'];
 
 export function removeGlobals(): void {
   const language: string[] = runInNewContext('Object.getOwnPropertyNames(globalThis)');
+  freezeIntrinsics(language);
   for (const name of Object.getOwnPropertyNames(globalThis)) {
     if (!language.includes(name) && !stays.includes(name)) replace(name, substitute(name));
   }
@@ -57,7 +60,8 @@ function substitute(name: string): unknown {
 function printing(): object {
   let printed = 0;
   const print = (...args: unknown[]): void => {
-    if (printed > maxPrintedBytes) return;
+    if (isRecording()) recordOutput(format(...args));
+    if (isRecording() || printed > maxPrintedBytes) return;
     const text = `${format(...args)}\n`;
     printed += text.length;
     writeAll(stdout, text);

@@ -46,8 +46,8 @@ export type RunEnd =
   | { kind: 'our-mistake'; told: string }
   /** The sandbox of the class grader sent an impossible message, so the student's code controls the sandbox. */
   | { kind: 'tampered'; told: string }
-  /** The caller cancelled the run. */
-  | { kind: 'called-off' };
+  /** The caller cancelled the run, or the process got too little CPU time for a verdict. */
+  | { kind: 'called-off'; isComputerBusy?: true };
 
 const maxOutputLength = 64 * 1024;
 
@@ -123,12 +123,11 @@ export function runSubmission(
     child.pid as number,
     limits,
     {
-      outOfTime: async (limit) =>
-        end(
-          limit === 'total'
-            ? { kind: 'too-slow', calls }
-            : { kind: 'out-of-time', frames: await findEndlessLoop(child) },
-        ),
+      async outOfTime(limit) {
+        if (limit === 'busy') end({ kind: 'called-off', isComputerBusy: true });
+        else if (limit === 'total') end({ kind: 'too-slow', calls });
+        else end({ kind: 'out-of-time', frames: await findEndlessLoop(child) });
+      },
       outOfMemory: () => end({ kind: 'out-of-memory' }),
     },
     waits,

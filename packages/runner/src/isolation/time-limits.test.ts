@@ -18,9 +18,12 @@ test.each([
   expect(exceededLimit(limits, now, { began, progressed, computed: now })).toBe(exceeded);
 });
 
-test('a sleeping process is stuck, but a process that waits for a free processor is not', () => {
-  const now = { at: 10_000, cpuMs: 500 };
-  const progressed = { at: 1_000, cpuMs: 450 };
-  expect(exceededLimit(limits, now, { began, progressed, computed: { at: 1_500, cpuMs: 500 } })).toBe('call');
-  expect(exceededLimit(limits, now, { began, progressed, computed: { at: 9_500, cpuMs: 500 } })).toBeUndefined();
+test.each([
+  ['a sleeping process is stuck', { at: 10_000, cpuMs: 500, isSleeping: true }, 'call'],
+  ['a process that waits for a processor gets more time', { at: 60_000, cpuMs: 500 }, undefined],
+  ['a process that gets no processor has no verdict', { at: 130_000, cpuMs: 500 }, 'busy'],
+  ['a process with unknown CPU time has no verdict', { at: 130_000, cpuMs: undefined }, 'busy'],
+] as const)('%s', (_what, now, exceeded) => {
+  const progressed = { at: 1_000, cpuMs: 500 };
+  expect(exceededLimit(limits, now, { began, progressed, computed: progressed })).toBe(exceeded);
 });

@@ -21,13 +21,21 @@ export const totalMsOf = ({ timeMs, totalMs = 10 * timeMs }: Limits): number => 
 export interface Moment {
   readonly at: number;
   readonly cpuMs: number | undefined;
+  /** Whether the process waits for an event, and not for a free processor or the disk. */
+  readonly isSleeping?: boolean | undefined;
 }
 
-/** The time without CPU use after which a process counts as asleep, and not as waiting for a free processor. */
+/**
+ * `call`: one call of the student's code did not return. `total`: the calls return, but take too long together. `busy`: the
+ * process got too little CPU time to decide.
+ */
+export type ExceededLimit = 'call' | 'total' | 'busy';
+
+/** The time without CPU use after which a sleeping process counts as stuck. */
 const asleepMs = 2000;
 
 /** The maximum ratio of wall-clock time to CPU time for a running process. */
-const busyComputer = 6;
+const busyComputer = 20;
 
 /**
  * Returns the exceeded limit, if any. `began`: when the student's code was loaded. `progressed`: its last progress. `computed`:
@@ -37,14 +45,13 @@ export function exceededLimit(
   limits: Limits,
   now: Moment,
   { began, progressed, computed }: { began: Moment; progressed: Moment; computed: Moment },
-): 'call' | 'total' | undefined {
+): ExceededLimit | undefined {
   const { timeMs } = limits;
   const waitedMs = now.at - progressed.at;
-  const since = ({ cpuMs }: Moment): number | undefined =>
-    now.cpuMs === undefined || cpuMs === undefined ? undefined : now.cpuMs - cpuMs;
-  const computedMs = since(progressed);
-  if (computedMs === undefined) return waitedMs >= timeMs ? 'call' : undefined;
-  const isAsleep = waitedMs >= timeMs && now.at - computed.at > asleepMs;
-  if (computedMs >= timeMs || isAsleep || waitedMs >= busyComputer * timeMs) return 'call';
-  return (since(began) ?? 0) >= totalMsOf(limits) ? 'total' : undefined;
+  const cpuMsSince = ({ cpuMs }: Moment): number =>
+    now.cpuMs === undefined || cpuMs === undefined ? 0 : now.cpuMs - cpuMs;
+  const isStuck = now.isSleeping && waitedMs >= timeMs && now.at - computed.at > asleepMs;
+  if (cpuMsSince(progressed) >= timeMs || isStuck) return 'call';
+  if (waitedMs >= busyComputer * timeMs) return 'busy';
+  return cpuMsSince(began) >= totalMsOf(limits) ? 'total' : undefined;
 }

@@ -5,6 +5,8 @@ export interface Usage {
   cpuMs: number;
   /** All memory of the process, not only the heap. */
   residentMb: number;
+  /** Whether the process waits for an event, and not for a free processor or the disk. */
+  isSleeping?: boolean;
 }
 
 /** Returns undefined on other systems, or if the process no longer exists. */
@@ -15,7 +17,11 @@ export function usageOf(pid: number): Usage | undefined {
     // 15 of the file contain the CPU time in ticks.
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ') ?? [];
     const pages = Number(readFileSync(`/proc/${pid}/statm`, 'utf8').split(' ')[1]);
-    return { cpuMs: (Number(fields[11]) + Number(fields[12])) * tickMs, residentMb: (pages * pageBytes) / 2 ** 20 };
+    return {
+      cpuMs: (Number(fields[11]) + Number(fields[12])) * tickMs,
+      residentMb: (pages * pageBytes) / 2 ** 20,
+      isSleeping: fields[0] === 'S',
+    };
   } catch {
     return undefined;
   }

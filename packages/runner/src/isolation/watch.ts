@@ -1,16 +1,13 @@
 /** Watches the time and memory of a child process. */
 import { performance } from 'node:perf_hooks';
-import { exceededLimit, type Limits, type Moment } from './time-limits.ts';
+import { queryCpuTime } from './query-cpu-time.ts';
+import { type ExceededLimit, exceededLimit, type Limits, type Moment } from './time-limits.ts';
 import { usageOf } from './usage.ts';
 
 export type { Limits } from './time-limits.ts';
 
 interface Alarms {
-  /**
-   * Reports an exceeded time limit. `call`: one call of the student's code did not return. `total`: the calls return, but the
-   * run takes too long.
-   */
-  outOfTime(limit: 'call' | 'total'): void;
+  outOfTime(limit: ExceededLimit): void;
   outOfMemory(): void;
 }
 
@@ -27,27 +24,42 @@ const startUpMs = 60_000;
 
 const everyMs = 100;
 
+/** Without /proc, the CPU time is read at this interval, and only while the process reports no progress. */
+const queryEveryMs = 1000;
+
 /**
  * Reports the first limit that the process exceeds, then stops watching. If `waits` is true, the process may wait for
  * its job before `begin`, for any length of time.
  */
 export function watch(pid: number, limits: Limits, alarms: Alarms, waits = false): Watch {
-  const moment = (): Moment => ({ at: performance.now(), cpuMs: usageOf(pid)?.cpuMs });
+  const moment = (): Moment => ({ at: performance.now(), cpuMs: undefined, ...usageOf(pid) });
   const started = performance.now();
   let began: Moment | undefined;
   let progressed: Moment = { at: started, cpuMs: 0 };
   let computed = progressed;
+  let queried = progressed;
+  let wasExceeded = false;
 
-  const exceeded = (): 'call' | 'total' | undefined => {
+  const measure = (): Moment => {
     const now = moment();
+    if (now.cpuMs !== undefined || now.at - progressed.at < queryEveryMs) return now;
+    if (now.at - queried.at >= queryEveryMs) queried = { ...queryCpuTime(pid), at: performance.now() };
+    if (progressed.cpuMs === undefined) progressed = { ...progressed, cpuMs: queried.cpuMs };
+    return queried;
+  };
+  const exceeded = (): ExceededLimit | undefined => {
+    if (began === undefined) return !waits && performance.now() - started > startUpMs ? 'busy' : undefined;
+    const now = measure();
     if (now.cpuMs !== undefined && now.cpuMs > (computed.cpuMs ?? 0)) computed = now;
-    if (began !== undefined) return exceededLimit(limits, now, { began, progressed, computed });
-    return !waits && now.at - started > startUpMs ? 'call' : undefined;
+    return exceededLimit(limits, now, { began, progressed, computed });
   };
   const check = (): void => {
     const isOutOfMemory = (usageOf(pid)?.residentMb ?? 0) > 2 * limits.heapMb;
     const limit = exceeded();
-    if (!isOutOfMemory && limit === undefined) return;
+    // Two checks must agree. If this process was delayed, it reads the waiting progress reports between them.
+    const isOutOfTime = wasExceeded && limit !== undefined;
+    wasExceeded = limit !== undefined;
+    if (!isOutOfMemory && !isOutOfTime) return;
     clearInterval(timer);
     if (isOutOfMemory || limit === undefined) alarms.outOfMemory();
     else alarms.outOfTime(limit);

@@ -1,0 +1,108 @@
+/**
+ * Records the calls of a stage's functions, with the lines that they ran and the text that they printed. Recording is off
+ * while a file is graded, and on while a failure is repeated. Uses no API of Node.js.
+ */
+import type { RecordedCall } from './trace.ts';
+
+interface Recording {
+  /** The latest calls of the current run. */
+  calls: RecordedCall[];
+  /** The call that receives lines and output. It remains after the function returns, because async code continues later. */
+  current: RecordedCall | undefined;
+  count: number;
+}
+
+let recording: Recording | undefined;
+
+const maxCalls = 1000;
+const maxPrintsPerCall = 100;
+const maxPrintLength = 2000;
+
+/** The name of the global function that an instrumented file calls with its name, to get its line recorder. */
+export const lineRecorderName = '__weekendLineRecorder';
+
+/** Starts a new recording. Call this before an instrumented file loads. */
+export function startRecording(): void {
+  Reflect.set(globalThis, lineRecorderName, createLineRecorder);
+  recording = { calls: [], current: undefined, count: 0 };
+}
+
+export function stopRecording(): void {
+  recording = undefined;
+}
+
+export const isRecording = (): boolean => recording !== undefined;
+
+/** Marks the start of an independent example. Earlier calls do not belong to its failure. */
+export function startRun(): void {
+  if (recording) recording.calls = [];
+}
+
+/** Returns the number that the next call will get. */
+export const nextCallNumber = (): number => recording?.count ?? 0;
+
+/** Returns the calls of the current run so far, or undefined if recording is off. */
+export function callsOfRun(): RecordedCall[] | undefined {
+  // Copies the current call, because it can still receive lines.
+  return recording?.calls.map((call) => (call === recording?.current ? JSON.parse(JSON.stringify(call)) : call));
+}
+
+/** Stores the calls from number `first` on in the event that caused them. */
+export function attachCalls(event: { calls?: readonly RecordedCall[] } | undefined, first: number): void {
+  if (event && recording && recording.count > first) event.calls = recording.calls.slice(positionOf(recording, first));
+}
+
+/** Removes the calls from number `first` on, so that a handler that runs twice is recorded once. */
+export function discardCalls(first: number): void {
+  recording?.calls.splice(positionOf(recording, first));
+}
+
+const positionOf = ({ calls }: Recording, first: number): number =>
+  calls.findLastIndex(({ number }) => number < first) + 1;
+
+export function recordOutput(text: string): void {
+  const printed = recording?.current?.printed;
+  if (!printed || printed.length > maxPrintsPerCall) return;
+  if (printed.length === maxPrintsPerCall) printed.push('…');
+  else printed.push(text.length > maxPrintLength ? `${text.slice(0, maxPrintLength)}…` : text);
+}
+
+/** Returns a stage whose calls are recorded. `onCall` sees each call before it runs, and may return another stage to run it. */
+export function recordCalls<Stage extends object>(
+  stage: Stage,
+  onCall?: (call: RecordedCall, args: unknown[]) => Stage | undefined,
+): Stage {
+  let outer: RecordedCall | undefined;
+  const run = (name: string, args: unknown[]): unknown => {
+    const caller = outer;
+    outer = recording && addCall(recording, name);
+    const target = (outer && onCall?.(outer, args)) ?? stage;
+    try {
+      return Reflect.apply(Reflect.get(target, name) as () => unknown, target, args);
+    } finally {
+      outer = caller;
+      if (recording && caller) recording.current = caller;
+    }
+  };
+  const names = Object.keys(stage).filter((name) => typeof Reflect.get(stage, name) === 'function');
+  return Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => run(name, args)])) as Stage;
+}
+
+function addCall(to: Recording, name: string): RecordedCall {
+  to.current = { number: to.count++, name, lines: {}, printed: [] };
+  if (to.calls.push(to.current) > 2 * maxCalls) to.calls.splice(0, maxCalls);
+  return to.current;
+}
+
+function createLineRecorder(file: string): (...lines: number[]) => void {
+  const lastCallByLine = new Map<number, RecordedCall>();
+  return (...lines) => {
+    const call = recording?.current;
+    for (const line of lines) {
+      if (!call || lastCallByLine.get(line) === call) continue;
+      lastCallByLine.set(line, call);
+      call.lines[file] ??= [];
+      call.lines[file].push(line);
+    }
+  };
+}

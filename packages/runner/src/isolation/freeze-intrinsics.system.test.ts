@@ -1,0 +1,31 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+
+/** Runs code in a restricted process and returns its output. */
+function runRestricted(code: string): string {
+  const module = JSON.stringify(new URL('./globals.ts', import.meta.url).href);
+  const program = `import { removeGlobals } from ${module}; import vm from 'node:vm'; removeGlobals(); ${code}`;
+  return execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' }).trim();
+}
+
+test('every built-in object that a stage can reach is frozen', () => {
+  const output = runRestricted(`
+    const names = vm.runInNewContext('Object.getOwnPropertyNames(globalThis)');
+    const samples = [[].keys(), [].keys().drop(1), Iterator.from({ next() {} }), ''[Symbol.iterator](), ''.matchAll(/a/g),
+      new Map().values(), new Set().values(), function* () {}, async function () {}, async function* () {}];
+    const globals = names.filter((name) => !['globalThis', 'console', 'Proxy'].includes(name));
+    const all = new Set([...globals.map((name) => globalThis[name]), ...samples.map(Object.getPrototypeOf), ({}).toString]);
+    for (const each of all) {
+      if (Object(each) !== each) continue;
+      all.add(Object.getPrototypeOf(each));
+      for (const key of Reflect.ownKeys(each))
+        for (const part of Object.values(Object.getOwnPropertyDescriptor(each, key))) all.add(part);
+    }
+    console.log(all.size > 1000, [...all].filter((each) => !Object.isFrozen(each)));`);
+  expect(output).toBe('true []');
+});
+
+test('an object can still override inherited fields', () => {
+  const code = `console.log(Object.assign(new TypeError(), { name: 'a' }).name, Object.assign({}, { constructor: 1 }).constructor)`;
+  expect(runRestricted(code)).toBe('a 1');
+});
