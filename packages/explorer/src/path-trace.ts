@@ -85,18 +85,19 @@ class TraceRecorder<S extends Shape, Past extends object> {
   #turn({ node, turn, crash, injected, problem }: Turn<S>): void {
     const name = this.#name(node);
     const state = crash || problem ? {} : { state: copyPlainData(this.#model.nodeStates.at(turn.after) as S['State']) };
+    const details = { ...state, ...this.#model.turns.recordedCalls(turn) };
     const { input } = turn;
     switch (input.kind) {
       case 'start':
-        this.#record({ kind: 'boot', node: name, saved: copyPlainData(this.#model.disks.at(input.disk)), ...state });
+        this.#record({ kind: 'boot', node: name, saved: copyPlainData(this.#model.disks.at(input.disk)), ...details });
         break;
       case 'message':
         if (injected) this.#record({ kind: 'inject', ...this.#recordSend(input.packet) });
         else if (!this.#idsInFlight.get(input.packet)?.length) this.#repeat(input.packet);
-        this.#record({ kind: 'deliver', ...this.#recordDelivery(input.packet), ...state });
+        this.#record({ kind: 'deliver', ...this.#recordDelivery(input.packet), ...details });
         break;
       case 'timer':
-        this.#record({ kind: 'timer', node: name, timer: input.timer, ...state });
+        this.#record({ kind: 'timer', node: name, timer: input.timer, ...details });
         break;
       default:
         input satisfies never;

@@ -7,9 +7,11 @@ import {
   type Call,
   type Changes,
   ContractViolation,
+  type RecordedCall,
   type Shape,
   type TimerChange,
 } from '@weekend/protocol';
+import { attachCalls, isRecording, nextCallNumber } from '@weekend/protocol/execution';
 import { callHandler, callHandlerAgain, type HandlerRequest, isSame, messageOf } from './call-handler.ts';
 import { isEqual } from './canonical.ts';
 import type { MessageSets } from './message-sets.ts';
@@ -127,6 +129,15 @@ export class Turns<S extends Shape> {
     return isSame(callHandlerAgain(this.#handlerRequest(node, before, input, choices)), recorded)
       ? undefined
       : outside(input.kind);
+  }
+
+  /** Repeats a handler call to record the student's lines. Does nothing if recording is off. */
+  recordedCalls({ node, before, input, choices }: TurnOutcome<S>): { calls?: readonly RecordedCall[] } {
+    const details = {};
+    const firstCall = nextCallNumber();
+    if (isRecording()) callHandlerAgain(this.#handlerRequest(node, before, input, choices));
+    attachCalls(details, firstCall);
+    return details;
   }
 
   get bytes(): number {

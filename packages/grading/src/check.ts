@@ -1,4 +1,6 @@
 /** Reports a mistake in the student's code. A scenario or a random run throws `CheckFailed` and ends there. */
+import type { RecordedCall } from '@weekend/protocol';
+import { callsOfRun } from '@weekend/protocol/execution';
 import { formatMistake, type Mistake, type MistakeTexts } from './texts/texts.ts';
 
 /** Replaces the milestone's rule or hint in a report if they do not fit the mistake. */
@@ -13,12 +15,21 @@ export class CheckFailed extends Error {
   /** The mistake as data, for texts in other languages. */
   readonly mistake: Mistake | undefined;
   readonly hint: string | undefined;
+  readonly calls: readonly RecordedCall[] | undefined = callsOfRun();
+  /** The event of the scenario that broke the rule, if it is not the node's last one. */
+  event: object | undefined;
 
   constructor(message: string, { rule, hint }: Overrides = {}, mistake?: Mistake) {
     super(message);
     this.rule = rule;
     this.hint = hint;
     this.mistake = mistake;
+  }
+
+  /** Names the event that broke the rule: `throw failure(…).at(event)`. */
+  at(event: object): this {
+    this.event = event;
+    return this;
   }
 }
 

@@ -10,6 +10,8 @@ import { traceTail } from './trace-tail.ts';
 export interface RecordedFailure<S extends Shape> extends FailureDetails {
   story: string[];
   trace: Trace<S>;
+  /** Null if the run failed as a whole, for example because an expected event never happened. */
+  event?: null;
 }
 
 /** The maximum number of messages in a run that is repeated. Repeating a longer run would be too slow. */
@@ -41,13 +43,9 @@ function smaller<S extends Shape>(
     const whole = recorded(seed, make, simulate, as, first);
     return followed(seed, make, as, whole.trace, budget) ?? whole;
   }
-  return recorded(
-    seed,
-    make,
-    isLong ? simulate : shrinkLivenessFailure(seed, make, failureKind(as), budget),
-    as,
-    first,
-  );
+  const simplified = isLong ? simulate : shrinkLivenessFailure(seed, make, failureKind(as), budget);
+  const endedAtEvent = first.sim.broken !== undefined || isBrokenByThen;
+  return { ...recorded(seed, make, simplified, as, first), ...(!endedAtEvent && { event: null }) };
 }
 
 /** Leaves out every event that the failure does not need. */

@@ -6,6 +6,7 @@
 import { decodeText } from '@weekend/protocol/encoded-text';
 import { CheckFailed } from './check.ts';
 import { contractFailure, describeContractViolation } from './contract-violation.ts';
+import { withDecidingEvent } from './deciding-event.ts';
 import { failureDetails } from './run.ts';
 import { maxEventLines, maxTraceLines, shortenTrace } from './shorten-trace.ts';
 import { isNotWritten, StageError } from './stage-errors.ts';
@@ -32,7 +33,9 @@ export async function runMilestone<Stage>(
 ): Promise<Outcome> {
   try {
     const broken = await milestone.prove(stage, randomOptions, environment);
-    return broken ? { kind: 'broken', broken: ending(broken, broken.rule ?? milestone.rule) } : { kind: 'passed' };
+    return broken
+      ? { kind: 'broken', broken: ending(withDecidingEvent(broken), broken.rule ?? milestone.rule) }
+      : { kind: 'passed' };
   } catch (error) {
     return fromThrown(error);
   }
@@ -81,7 +84,7 @@ function fromThrown(thrown: unknown): Outcome {
   if (!(thrown instanceof StageError)) throw thrown;
   const { cause } = thrown;
   if (isNotWritten(cause)) return { kind: 'not-written', message: cause.message };
-  const told = { ...thrown.told, ...decodeStory(shortenTrace(thrown.told.story, maxTraceLines)) };
+  const told = { ...withDecidingEvent(thrown.told), ...decodeStory(shortenTrace(thrown.told.story, maxTraceLines)) };
   const violation =
     cause instanceof CheckFailed ? failureDetails(cause) : cause instanceof Error && describeContractViolation(cause);
   if (violation) return { kind: 'broken', broken: { ...violation, ...told } };

@@ -51,11 +51,12 @@ function caught(verdict: () => CheckFailed | undefined): CheckFailed | undefined
 }
 
 /** Returns the fields of a failed check that the report needs. */
-export const failureDetails = ({ rule, hint, message, mistake }: CheckFailed) => ({
+export const failureDetails = ({ rule, hint, message, mistake, calls }: CheckFailed) => ({
   message,
   ...(rule !== undefined && { rule }),
   ...(hint !== undefined && { hint }),
   ...(mistake && { mistake }),
+  ...(calls && { calls }),
 });
 
 const messageOf = (error: unknown): string =>

@@ -126,7 +126,10 @@ function play<S extends Shape>(
     return undefined;
   } catch (error) {
     const { trace } = scenario;
-    if (error instanceof CheckFailed) return { ...failureDetails(error), story: tell(trace), trace };
+    if (error instanceof CheckFailed) {
+      const event = trace.indexOf(error.event as TraceEvent<S>);
+      return { ...failureDetails(error), story: tell(trace), trace, ...(event >= 0 && { event }) };
+    }
     if (!(error instanceof StageError) || isNotWritten(error.cause)) throw error;
     throw new StageError(error.cause, { story: tell(trace), trace });
   }

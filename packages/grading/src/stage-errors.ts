@@ -1,5 +1,6 @@
 /** The two kinds of errors from a stage: a part that is not written yet, and an error in the code. */
 import { NotWritten } from '@weekend/protocol';
+import { callsOfRun } from '@weekend/protocol/execution';
 import type { FailureReport } from './suite.ts';
 
 /** Also checks the name of the error, because a submission may have loaded its own copy of the class `NotWritten`. */
@@ -14,6 +15,7 @@ export class StageError extends Error {
 
   constructor(cause: unknown, told: FailureReport = { story: [] }) {
     super('the stage threw', { cause });
-    this.told = told;
+    const calls = callsOfRun();
+    this.told = { ...(calls && { calls }), ...told };
   }
 }

@@ -1,6 +1,6 @@
 /** A hidden suite: the tests of a stage, one per milestone, in the order in which students reach them. */
 
-import type { Shape, Trace } from '@weekend/protocol';
+import type { RecordedCall, Shape, Trace } from '@weekend/protocol';
 import type { JobRunner } from './concurrency/thread-jobs.ts';
 import type { Mistake, StageTexts } from './texts/texts.ts';
 
@@ -92,6 +92,10 @@ export interface FailureReport {
   encodedStory?: readonly string[];
   /** The events of `story` as data, with the state of each node. */
   trace?: Trace<Shape>;
+  /** The index of the event in `trace` that broke the rule. Null if no single event did. `runMilestone` fills in a default. */
+  event?: number | null;
+  /** The calls of the student's functions until the failure, if they were recorded. Used if there is no `trace`. */
+  calls?: readonly RecordedCall[];
   /** The seed of a random run. */
   seed?: number | undefined;
   /** The share of seeds that fail, if the failure depends on chance. */

@@ -7,6 +7,7 @@ import {
   applySaves,
   type Call,
   copyPlainData,
+  findDifference,
   type Millis,
   type Protocol,
   runHandler,
@@ -14,7 +15,9 @@ import {
   type Shape,
   type TraceEvent,
   Turn,
+  type TurnEvent,
 } from '@weekend/protocol';
+import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
 import { longSleep } from './long-sleep.ts';
 import { StageError } from './stage-errors.ts';
 
@@ -56,6 +59,8 @@ export class TestNode<S extends Shape> {
   /** The messages that the node sent in its last handler call. */
   sent: readonly Sent<S>[] = [];
   state!: S['State'];
+  /** The event of the last handler call. */
+  lastEvent!: TraceEvent<S> & TurnEvent<S>;
   now: Millis = 10_000;
   readonly #protocol: Protocol<S>;
   readonly #luck: RandomChoices;
@@ -137,21 +142,27 @@ export class TestNode<S extends Shape> {
   }
 
   #perform(call: Call<S>, turn: Turn<S>): void {
+    const firstCall = nextCallNumber();
     try {
       this.state = runHandler(this.#protocol, this.state, copyPlainData(call), turn);
     } catch (error) {
       throw new StageError(error);
+    } finally {
+      attachCalls(this.lastEvent, firstCall);
     }
   }
 
   /** Reports the event before the handler runs, so that it is recorded even if the handler throws. */
   #announce(call: Call<S>): { state?: S['State'] } {
     const event = this.#asEvent(call);
+    const wasChangedByTest = call.kind !== 'start' && findDifference(this.lastEvent.state, this.state, 'state');
+    if (wasChangedByTest) event.setUp = copyPlainData(this.state);
+    this.lastEvent = event;
     this.#note(event);
     return event;
   }
 
-  #asEvent(call: Call<S>): TraceEvent<S> & { state?: S['State'] } {
+  #asEvent(call: Call<S>): TraceEvent<S> & TurnEvent<S> {
     const { me, now } = this;
     switch (call.kind) {
       case 'start':

@@ -11,6 +11,7 @@ import {
   Turn,
   type TurnEvent,
 } from '@weekend/protocol';
+import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
 import { micros, microsNotBefore, millis } from './clock.ts';
 import { toTracedMessage } from './message-network.ts';
 import type { Node, Timer } from './node.ts';
@@ -109,6 +110,7 @@ export class Cluster<S extends Shape> {
   #turn(node: Node<S>, call: Call<S>, event: TurnEvent<S> | undefined): void {
     this.turns++;
     const turn = new Turn<S>(millis(node.clock.at(this.#timeline.now)), node.draw);
+    const firstCall = nextCallNumber();
     try {
       const state = runHandler(node.protocol, node.state, call, turn);
       this.#checkReceivers(node, turn);
@@ -117,6 +119,8 @@ export class Cluster<S extends Shape> {
     } catch (error) {
       this.#fail(node, error);
       return;
+    } finally {
+      attachCalls(event, firstCall);
     }
     if (!this.#send(node, turn)) return;
     for (const change of turn.timers) this.#setTimer(node, change);

@@ -52,6 +52,8 @@ export interface Failure {
   chance?: FailureRate & { first: number };
   /** The events of the run, if requested. */
   trace?: Trace<Shape>;
+  /** The index of the event in `trace` that broke the rule. Missing if no single event did. */
+  event?: number;
 }
 
 /**

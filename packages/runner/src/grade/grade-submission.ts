@@ -80,6 +80,8 @@ export async function gradeSubmission(request: GradeRequest): Promise<Grade> {
   };
   const callbacks = { signal: calling.signal, go, onEvent: onEvent && listener(request, onEvent) };
   const [compiled, run] = await Promise.all([compiling, runSubmission(job, limits, callbacks)]);
+  if (run.ending.kind === 'called-off' && run.ending.isComputerBusy)
+    throw new UserError(t('computer-too-busy', { stage: stage.name }));
   if (run.milestones.length === 0 || run.ending.kind === 'our-mistake') throw graderError(request, run);
   return createGrade(request, compiled, run, limits, Math.round(performance.now() - startTime));
 }
@@ -243,10 +245,11 @@ function withSourceLocations(violation: RuleViolation, stage: string, file: stri
   return { ...violation, mistake, ...(text && { message: formatMistake(text, 'en') }) };
 }
 
-const furtherTold = ({ chance, seed, trace, encodedStory }: FailureReport): Partial<Failure> => ({
+const furtherTold = ({ chance, seed, trace, event, encodedStory }: FailureReport): Partial<Failure> => ({
   ...(encodedStory && { encoded: { story: encodedStory } }),
   ...(chance && seed !== undefined && { chance: { ...chance, first: seed } }),
   ...(trace && { trace }),
+  ...(typeof event === 'number' && { event }),
 });
 
 /** Adds the line of the student's code. If the stack has none, the framework threw the error. */

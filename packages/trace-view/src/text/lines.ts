@@ -1,5 +1,6 @@
 /** Converts each event of a trace to a line. An event that another line already shows gets no line. */
 import type { Address, FaultEvent, Millis, Shape, Trace, TracedMessage, TraceEvent } from '@weekend/protocol';
+import { type Change, changes } from './changes.ts';
 import type { MessageFormatter } from './message-formatter.ts';
 
 export interface Line {
@@ -13,12 +14,18 @@ export interface Line {
   weight: 'routine' | 'plain' | 'matters';
 }
 
-export function lines<S extends Shape>(trace: Trace<S>, teller: MessageFormatter<S>): Line[] {
-  const narrator = new Narrator(trace, safeFormatter(teller));
-  return trace.flatMap((event, i) => {
-    const formatted = narrator.tell(event);
-    return formatted ? [{ event: i, at: event.at, ...formatted }] : [];
-  });
+/** `dependsOn`: the paths of the state's fields whose changes must be shown. */
+export function lines<S extends Shape>(
+  trace: Trace<S>,
+  teller: MessageFormatter<S>,
+  dependsOn: readonly string[] = [],
+): Line[] {
+  const narrator = new Narrator(trace, safeFormatter(teller), dependsOn);
+  return trace.flatMap((event, i) =>
+    [narrator.describeSetUp(event), narrator.tell(event)].flatMap((line) =>
+      line ? [{ event: i, at: event.at, ...line }] : [],
+    ),
+  );
 }
 
 type Told = Omit<Line, 'event' | 'at'> | undefined;
@@ -33,14 +40,46 @@ class Narrator<S extends Shape> {
   /** For each message, the id of the original. A duplicate has an id of its own. */
   readonly #originals = new Map<number, number>();
   readonly #arrived = new Set<number>();
+  readonly #states = new Map<Address, S['State']>();
+  readonly #dependsOn: readonly string[];
 
-  constructor(trace: Trace<S>, teller: Required<MessageFormatter<S>>) {
+  constructor(trace: Trace<S>, teller: Required<MessageFormatter<S>>, dependsOn: readonly string[]) {
     this.#teller = teller;
+    this.#dependsOn = dependsOn;
     const ends = trace.filter((event) => event.kind === 'deliver' || event.kind === 'drop');
     this.#settled = new Set(ends.map(({ id }) => id));
   }
 
+  /** Returns a line for the changes that a test made to the node's state before this event. */
+  describeSetUp(event: TraceEvent<S>): Told {
+    if ((event.kind !== 'deliver' && event.kind !== 'timer') || !event.setUp) return undefined;
+    const node = event.kind === 'deliver' ? event.to : event.node;
+    const changed = this.#changedFields(node, event.setUp);
+    const text = this.#change(node, event.setUp).replace(' => ', '') || formatChanges(changed);
+    return { text: `set-up ${node}: ${text}`, weight: 'matters' };
+  }
+
   tell(event: TraceEvent<S>): Told {
+    const line = this.#describe(event);
+    if (!('state' in event) || !event.state) return line;
+    const changed = this.#changedFields(event.kind === 'deliver' ? event.to : event.node, event.state).filter(
+      ({ path }) => this.#dependsOn.some((field) => `${path.replaceAll('[', '.')}.`.startsWith(`${field}.`)),
+    );
+    if (!line || changed.length === 0) return line;
+    if (line.weight !== 'routine') return { ...line, weight: 'matters' };
+    // A reader does not expect a routine event to change anything, so the line names the change.
+    const note = ` => ${formatChanges(changed)}`;
+    const message = line.message && { ...line.message, tail: line.message.tail + note };
+    return { text: line.text + note, weight: 'matters', ...(message && { message }) };
+  }
+
+  #changedFields(node: Address, state: S['State']): Change[] {
+    const before = this.#states.get(node);
+    this.#states.set(node, state);
+    return before ? changes(before, state) : [];
+  }
+
+  #describe(event: TraceEvent<S>): Told {
     switch (event.kind) {
       case 'boot':
         return this.#boot(event.node, event.state);
@@ -129,6 +168,18 @@ export function safeFormatter<S extends Shape>(teller: MessageFormatter<S>): Req
     timer: or(teller.timer, (timer) => timer),
     isRoutine: or(teller.isRoutine, () => false),
   };
+}
+
+const maxChanges = 3;
+const maxValueLength = 24;
+
+/** Returns, for example, `votedFor=null commitIndex=2`. */
+function formatChanges(changed: readonly Change[]): string {
+  const texts = changed.slice(0, maxChanges).map(({ path, after }) => {
+    const value = typeof after === 'bigint' ? String(after) : String(JSON.stringify(after));
+    return `${path}=${value.length > maxValueLength ? `${value.slice(0, maxValueLength)}…` : value}`;
+  });
+  return [...texts, ...(changed.length > maxChanges ? ['…'] : [])].join(' ');
 }
 
 function weigh(change: string, isRoutine: boolean): Line['weight'] {

@@ -1,5 +1,5 @@
 /** Shows a trace step by step: each line of the full transcript, with the changes to the node's state and its effects. */
-import type { Address, Millis, Shape, Trace, TraceEvent } from '@weekend/protocol';
+import type { Address, Millis, RecordedCall, Shape, Trace, TraceEvent, TurnEvent } from '@weekend/protocol';
 import { type Change, changes } from './changes.ts';
 import { lines, safeFormatter } from './lines.ts';
 import type { MessageFormatter } from './message-formatter.ts';
@@ -18,16 +18,24 @@ export interface Step<S extends Shape> {
   changes: Change[];
   /** What the node saved and sent, in order: `saves votedFor="n2"`, `sends n2 RequestVoteReply granted`. */
   effects: string[];
+  /** The line that describes what the test changed in the node's state before this step. */
+  setUp?: string;
+  /** The calls of the student's functions, if they were recorded. */
+  calls?: readonly RecordedCall[];
 }
 
 export function steps<S extends Shape>(trace: Trace<S>, teller: MessageFormatter<S>): Step<S>[] {
   const known = new Map<Address, S['State']>();
-  const linesByEvent = new Map(lines(trace, teller).map((line) => [line.event, line]));
+  const all = lines(trace, teller);
+  // An event with a set-up has two lines. The set-up comes first.
+  const firstTexts = new Map(all.toReversed().map((line) => [line.event, line.text]));
+  const linesByEvent = new Map(all.map((line) => [line.event, line]));
   return trace.flatMap((event, i) => {
     const node = whose(event);
-    const before = node === undefined ? undefined : known.get(node);
+    const { setUp, calls } = event as Partial<TurnEvent<S>>;
+    const before = setUp ?? known.get(node ?? '');
     const state = stateAfter(event, before);
-    if (node !== undefined) remember(known, node, state);
+    remember(known, node, state);
     const line = linesByEvent.get(i);
     if (!line || event.kind === 'send' || event.kind === 'inject') return [];
     return [
@@ -37,6 +45,8 @@ export function steps<S extends Shape>(trace: Trace<S>, teller: MessageFormatter
         text: line.text,
         ...(node !== undefined && { node }),
         ...(state && { state }),
+        ...(setUp && { setUp: firstTexts.get(i) }),
+        ...(calls && { calls }),
         changes: before && state ? changes(before, state) : [],
         effects: node === undefined ? [] : effectsOf(trace, i, node, safeFormatter(teller)),
       },
@@ -44,7 +54,8 @@ export function steps<S extends Shape>(trace: Trace<S>, teller: MessageFormatter
   });
 }
 
-function remember<Known>(known: Map<Address, Known>, node: Address, state: Known | undefined): void {
+function remember<Known>(known: Map<Address, Known>, node: Address | undefined, state: Known | undefined): void {
+  if (node === undefined) return;
   if (state) known.set(node, state);
   else known.delete(node);
 }

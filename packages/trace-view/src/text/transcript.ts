@@ -11,6 +11,8 @@ export interface TranscriptOptions {
   times?: boolean;
   /** Whether to show routine events one by one. */
   routine?: boolean;
+  /** The fields on which the broken rule depends, such as `role.matchIndex`. An event that changes one is not folded. */
+  dependsOn?: readonly string[];
 }
 
 /** Formats a trace. The last event is always shown in full, because it is the result of the run. */
@@ -20,7 +22,7 @@ export function formatTranscript<S extends Shape>(
   telling: TranscriptOptions = {},
 ): string[] {
   const maxLines = telling.lines ?? Number.POSITIVE_INFINITY;
-  const all = withoutRepetitions(lines(trace, teller));
+  const all = withoutRepetitions(lines(trace, teller, telling.dependsOn));
   let story = telling.routine ? all.map(whole) : fold(all, (line) => line.weight === 'routine', 'routine event');
   if (story.length > maxLines) story = inRounds(story);
   if (story.length > maxLines) story = foldedFromTheStart(all, maxLines);
@@ -40,12 +42,17 @@ function withoutRepetitions(all: readonly Line[]): Line[] {
   return merged;
 }
 
-function joinedTo(before: Line, { message }: Line): Line | undefined {
+function joinedTo(before: Line, { message, weight }: Line): Line | undefined {
   const { head, to, tail } = before.message ?? {};
   if (to === undefined || message?.head !== head || message?.tail !== tail || to.split(' ').includes(message?.to ?? ''))
     return undefined;
   const all = `${to} ${message?.to}`;
-  return { ...before, text: `${head}${all}${tail}`, message: { head: head ?? '', to: all, tail: tail ?? '' } };
+  return {
+    ...before,
+    ...(weight === 'matters' && { weight }),
+    text: `${head}${all}${tail}`,
+    message: { head: head ?? '', to: all, tail: tail ?? '' },
+  };
 }
 
 /** A line, or a number of lines that are left out. */
