@@ -1021,6 +1021,9 @@ importers:
       '@weekend/sealed':
         specifier: workspace:*
         version: link:../sealed
+      '@weekend/secret-sharing':
+        specifier: workspace:*
+        version: link:../secret-sharing
       '@weekend/simulator':
         specifier: workspace:*
         version: link:../simulator

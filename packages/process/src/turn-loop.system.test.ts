@@ -218,7 +218,7 @@ test('a turn that throws stops the node: earlier turns are saved, this one and l
   const failure = await loop.ended;
   expect(failure?.kind).toBe('handler');
   expect(failure?.message).toMatch(
-    /^n1 crashed in onMessage, handling do from n2: Error: no such vote\n +at .*turn-loop\.test\.ts:\d+/,
+    /^n1 crashed in onMessage, handling do from n2: Error: no such vote\n +at .*turn-loop\.system\.test\.ts:\d+/,
   );
   expect(sent).toEqual(['a']);
 });

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 
-export const pageNames = ['playground', 'grade', 'cluster', 'gossip', 'scheduling', 'book'] as const;
+export const pageNames = ['playground', 'grade', 'cluster', 'book'] as const;
 export type PageName = (typeof pageNames)[number];
 
 export interface Route {
@@ -23,6 +23,8 @@ export const route = computed<Route>(() => parse(hash.value));
 function parse(text: string): Route {
   const [path = '', query = ''] = text.replace(/^#\/?/, '').split(/\?(.*)/s);
   const [name = '', ...rest] = path.split('/').map(decodeURIComponent);
+  // These two stages had pages of their own in earlier releases.
+  if (name === 'gossip' || name === 'scheduling') return parse(`#/grade/${name}`);
   const page = pageNames.find((each) => each === name) ?? 'playground';
   return { page, rest, query: new URLSearchParams(query) };
 }

@@ -11,8 +11,6 @@ const pages: Record<PageName, () => Promise<ComponentType>> = {
   playground: async () => (await import('./pages/playground/page.tsx')).Playground,
   grade: async () => (await import('./pages/grade/page.tsx')).Grade,
   cluster: async () => (await import('./pages/cluster/page.tsx')).Cluster,
-  gossip: async () => (await import('./pages/gossip/page.tsx')).GossipPage,
-  scheduling: async () => (await import('./pages/scheduling/page.tsx')).SchedulingPage,
   book: async () => (await import('./pages/book/page.tsx')).Book,
 };
 

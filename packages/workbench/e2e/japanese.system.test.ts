@@ -5,6 +5,7 @@ import { pagesOf } from '../server/dist.ts';
 import type { WorkbenchBackend } from '../server/index.ts';
 import { leftInEnglish } from './left-in-english.ts';
 import { openBench } from './repository.ts';
+import { story } from './story.ts';
 import { axeFinds, pictured, type Visit, visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -35,6 +36,7 @@ function commandIn(language: 'ja' | undefined): { hands: Partial<WorkbenchBacken
   ];
   const hands: Partial<WorkbenchBackend> = {
     language: () => language,
+    story: async () => story(),
     speak: async (chosen) => void spoken.push(chosen),
     stages: () => [
       {
@@ -125,7 +127,7 @@ test('the pages are in Japanese if the command is', longTimeout, async (context)
   expect(await leftInEnglish(page)).toEqual([]);
   await page.keyboard.press('Escape');
 
-  await page.getByRole('link', { name: '採点' }).click();
+  await page.getByRole('link', { name: 'ステージ' }).click();
   await page.getByRole('button', { name: '採点する' }).click();
   await page.getByRole('region', { name: '失敗したところ' }).waitFor();
   await isJapanese(walk, 'grade');

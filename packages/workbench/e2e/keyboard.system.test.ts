@@ -115,7 +115,7 @@ test(
     const { page, complaints } = await visit(context, whole.link);
     await page.locator('.node').first().waitFor(waiting);
 
-    await press(page, /^Grade$/);
+    await press(page, /^Stages$/);
     await press(page, /^Grade now$/);
     await page.getByRole('heading', { name: /^Next: / }).waitFor(waiting);
     // With reduced motion, nothing moves, not even progress indicators.

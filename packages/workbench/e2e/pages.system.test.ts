@@ -30,9 +30,13 @@ test(
     save('election', (text) => text.replace(/(onRequestVote\([^{]*\{\n)/, '$1    state.votedFor = null;\n'));
     const letter = page.getByRole('region', { name: 'What failed' });
     await letter.waitFor(waiting);
-    expect(
-      await letter.getByRole('region', { name: 'Events, one per line' }).getByRole('listitem').count(),
-    ).toBeGreaterThan(0);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const plantedLine = page.locator('.source .ran', { hasText: 'state.votedFor = null' }).first();
+    for (const part of [letter, plantedLine, page.locator('.log-rows'), page.locator('.event.now:has(.deciding)')]) {
+      const isOnScreen = () => part.boundingBox().then((box) => box && box.y >= 0 && box.y + box.height <= 768);
+      await expect.poll(isOnScreen, waiting).toBe(true);
+    }
+    expect(await letter.textContent()).not.toContain('`');
     expect(await letter.textContent()).toContain('weekend replay election --seed');
     const link = await letter.getByRole('link', { name: 'Open this run in the playground' }).getAttribute('href');
     expect(link).toMatch(/^#\/playground\?story=election\.[a-z-]+\.\d+$/);
@@ -54,6 +58,15 @@ test(
     await page.locator('.notice strong').getByText('RequestVote RPC').waitFor(waiting);
     await page.goto(`${origin}/#/grade/election`);
     await letter.waitFor(waiting);
+
+    // Another language shows the same grade, and starts no new one.
+    await page.getByText(/^Graded in/).waitFor(waiting);
+    const run = () => page.evaluate(async () => (await (await fetch('/api/grade/election')).json()).run);
+    const runBefore = await run();
+    await page.getByRole('button', { name: '日本語で表示' }).click();
+    await page.locator('.letter-text[lang=ja]').waitFor(waiting);
+    expect(await run()).toBe(runBefore);
+    await page.getByRole('button', { name: 'Show in English' }).click();
 
     save('election');
     await page.getByRole('region', { name: 'All required milestones passed' }).waitFor(waiting);
@@ -89,6 +102,10 @@ test(
     const leader = page.locator('.member.is-leader');
     await leader.waitFor(waiting);
     await leader.getByRole('list', { name: /^The last entries of/ }).waitFor(waiting);
+    await page.getByRole('button', { name: 'Put', exact: true }).click();
+    await page.getByText('city was written at index').waitFor(waiting);
+    await page.getByRole('button', { name: 'Get', exact: true }).click();
+    await page.getByText('city = Kyoto').waitFor(waiting);
     await page.getByRole('button', { name: 'Start clients' }).click();
     await page.getByRole('img', { name: /^Requests per second/ }).waitFor(waiting);
     expect(await axeFinds(walk)).toEqual([]);

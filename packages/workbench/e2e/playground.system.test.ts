@@ -140,7 +140,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await leader().click();
     await page.getByLabel('Key', { exact: true }).fill('cat');
     await page.getByLabel('Value', { exact: true }).fill('meow');
-    await page.getByRole('button', { name: /^Ask n/ }).click();
+    await page.getByRole('button', { name: /^Write to n/ }).click();
     await page.locator('.event', { hasText: 'put cat=meow' }).first().waitFor();
     await page.locator('#main').click({ position: { x: 2, y: 2 } });
     await playUntil(() => page.locator('.entry.applied', { hasText: 'cat=meow' }).first().waitFor());

@@ -65,6 +65,7 @@ const readReference = (folder: string, stage: string): string =>
 const nobody: WorkbenchBackend = {
   language: () => undefined,
   speak: async () => {},
+  translateGrade: (grade) => grade,
   told: (_stage, sentence) => sentence,
   stages: () => [],
   grade: () => Promise.reject(new Error('nobody grades here')),

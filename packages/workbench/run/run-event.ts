@@ -1,7 +1,8 @@
 /** Describes one event of a run: a line of the transcript, and an announcement for important events. */
 import type { Address, Millis, Trace, TraceEvent } from '@weekend/protocol';
-import { formatRaft, type Raft, type State, type Term } from '@weekend/raft';
+import { type Answer, formatRaft, type Raft, type State, type Term } from '@weekend/raft';
 import { type Change, changes, formatTranscript } from '@weekend/trace-view/text';
+import { client } from './action.ts';
 import { formatManualAction, type ManualAction } from './format-action.ts';
 import type { Taken } from './frame.ts';
 import { type LostView, lostIn } from './view.ts';
@@ -22,6 +23,10 @@ export interface RunEvent {
   node?: Address;
   /** The changes to the state of `node`. */
   changes: Change[];
+  /** The reply to the user's request, if this event has sent it. */
+  reply?: { from: Address; answer: Answer };
+  /** The lines of the student's files that ran. Only failed runs record them. */
+  lines?: readonly { file: string; line: number }[];
   /** The messages that were lost. */
   lost: LostView[];
 }
@@ -35,8 +40,14 @@ export type RunUpdate =
 /** The last known state of each node. */
 export type Known = Map<Address, State>;
 
-/** Describes an event by its entries in the trace (`marks`), and updates `known`. */
-export function toRunEvent(index: number, at: Millis, taken: Taken, marks: Trace<Raft>, known: Known): RunEvent {
+/** Describes an event by its entries in the trace, and updates `known`. */
+export function toRunEvent(index: number, at: Millis, taken: Taken, recorded: Trace<Raft>, known: Known): RunEvent {
+  const marks = recorded.map(deliverToClient);
+  const [reply] = marks.flatMap((event) =>
+    event.kind === 'send' && event.to === client && event.message.kind === 'Reply'
+      ? [{ from: event.from, answer: event.message.answer }]
+      : [],
+  );
   const mainEvent = marks.find(isTold);
   const node = mainEvent && nodeOf(mainEvent);
   const before = node === undefined ? undefined : known.get(node);
@@ -50,6 +61,7 @@ export function toRunEvent(index: number, at: Millis, taken: Taken, marks: Trace
     index,
     at,
     text: withThrown(byHand ? formatManualAction(byHand) : line, marks),
+    ...(reply && { reply }),
     ...(news && { news }),
     weight: news || byHand ? 'matters' : weigh(mainEvent),
     ...(byHand && { byHand }),
@@ -57,6 +69,11 @@ export function toRunEvent(index: number, at: Millis, taken: Taken, marks: Trace
     changes: before && after ? changes(before, after) : [],
     lost: lostIn(marks),
   };
+}
+
+/** The client is no node, so the simulator drops its messages. For the user, they have arrived. */
+function deliverToClient(event: TraceEvent<Raft>): TraceEvent<Raft> {
+  return event.kind === 'drop' && event.to === client && event.why === 'down' ? { ...event, kind: 'deliver' } : event;
 }
 
 function withThrown(text: string, marks: Trace<Raft>): string {

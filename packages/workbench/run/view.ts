@@ -171,7 +171,7 @@ function logView(log: readonly Entry[], { leader, committed }: Judgement): LogVi
   return { length: log.length, first: first + 1, entries };
 }
 
-function commandLabel(command: Command | undefined): string {
+export function commandLabel(command: Command | undefined): string {
   if (command?.kind !== 'write') return '·';
   const { write } = command;
   switch (write.kind) {

@@ -2,7 +2,7 @@
 import type { HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { isRefusal, type WorkbenchBackend } from './backend.ts';
-import { bookOf } from './book/chapters.ts';
+import { bookOf, taskOf } from './book/chapters.ts';
 import { Pieces } from './book/pieces.ts';
 import { findCodeVersions } from './code/code-versions.ts';
 import { inTheBrowser } from './code/framework.ts';
@@ -76,6 +76,7 @@ function addCode(app: App, { library, hub }: Parts): void {
   // Sends the current code first, because a file may have been saved before the page connected.
   app.get('/api/events', () => hub.open([['code', code()]]));
   app.get('/api/code', (c) => c.json(code()));
+  app.get('/api/source/:stage', (c) => c.json(library.sources(c.req.param('stage'))));
   app.get('/code/*', (c) => {
     const text = library.text(decodeURIComponent(c.req.path.slice('/code/'.length)));
     if (text === undefined) return c.text('This code is not available, or no longer available.\n', 404);
@@ -93,6 +94,10 @@ const module = (c: Context, text: string): Response =>
 function addBook(app: App, { root, library }: Parts): void {
   const pieces = new Pieces(inTheBrowser, (name) => library.lead(name));
   app.get('/api/book/:language', (c) => c.json(bookOf(root, c.req.param('language'), pieces)));
+  app.get('/api/task/:stage/:language', (c) => {
+    const task = taskOf(root, c.req.param('stage'), c.req.param('language'), pieces);
+    return task ? c.json(task) : c.notFound();
+  });
   app.get('/code/book/:name{[0-9a-f]+.js}', (c) => {
     const text = pieces.text(c.req.param('name').replace('.js', ''));
     return text === undefined ? c.text('Code example not found.\n', 404) : module(c, text);
@@ -106,7 +111,8 @@ function addGrades(app: App, { backend, grades }: Parts): void {
   app.get('/api/grade/:stage', (c) => {
     const stage = stageOf(c);
     if (!stage) return c.json(refused(words().noStage), 404);
-    return c.json(grades.standing(stage.stage));
+    const { grade, ...standing } = grades.standing(stage.stage);
+    return c.json({ ...standing, grade: grade && backend.translateGrade(grade) });
   });
   app.post('/api/grade/:stage', (c) => {
     const stage = stageOf(c);

@@ -22,6 +22,8 @@ export interface WorkbenchBackend {
   stages(): StageCard[];
   /** Grades the student's own file. If `signal` is aborted, rejects with its reason. */
   grade(stage: string, hear: (event: GradeStep) => void, signal: AbortSignal): Promise<WireGrade>;
+  /** Returns an earlier result of `grade` in the current language. */
+  translateGrade(grade: WireGrade): WireGrade;
   /** Shows one more hint and returns all shown hints. Returns `undefined` if there is no such milestone. */
   hint(stage: string, milestone: string): Hints | undefined;
   /** Repeats a failing run for the playground. Returns `undefined` if there is no such stage, milestone or failure. */

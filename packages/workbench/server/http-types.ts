@@ -19,6 +19,9 @@ export interface Module {
   isWritten?: boolean;
 }
 
+/** The texts of the student's file and its helper files, by their paths from the repository's root. */
+export type SourceFiles = Readonly<Record<string, string>>;
+
 /** An error in a student's file. */
 export interface CodeProblem {
   message: string;
@@ -115,6 +118,8 @@ export interface WireFailure {
   hint: string;
   /** The address of the failed run in the playground, relative to the server. */
   link?: string;
+  /** The lines of the student's files that the deciding event has executed. */
+  lines?: readonly { file: string; line: number }[];
 }
 
 /** The current state of the cluster. */
@@ -184,6 +189,8 @@ export type ClusterCommand =
   | { kind: 'kill' | 'start' | 'pause' | 'resume'; node: string }
   | { kind: 'partition'; groups: readonly (readonly string[])[] }
   | { kind: 'heal' }
+  | { kind: 'put'; key: string; value: string }
+  | { kind: 'get'; key: string }
   | { kind: 'load'; on: boolean }
   | { kind: 'scenario'; name: string; nodes: number; runtime: 'process' | 'docker'; lineup: 'mine' | 'reference' }
   | { kind: 'stop-scenario' };

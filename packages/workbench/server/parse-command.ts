@@ -17,6 +17,9 @@ export function parseCommand(value: unknown): ClusterCommand | undefined {
       return isNode(value.node) ? { kind, node: value.node } : undefined;
     case 'load':
       return typeof value.on === 'boolean' ? { kind, on: value.on } : undefined;
+    case 'put':
+    case 'get':
+      return keyCommand(kind, value);
     case 'unseal':
       return isShare(value.share) ? { kind, share: value.share } : undefined;
     case 'partition':
@@ -49,6 +52,12 @@ function wishesFrom({ nodes, runtime, lineup }: Record<string, unknown>, least: 
   const isRuntime = runtime === 'process' || runtime === 'docker';
   const isLineup = lineup === 'mine' || lineup === 'reference';
   return isCount && isRuntime && isLineup ? { nodes, runtime, lineup } : undefined;
+}
+
+function keyCommand(kind: 'put' | 'get', { key, value }: Record<string, unknown>): ClusterCommand | undefined {
+  if (typeof key !== 'string' || key === '') return undefined;
+  if (kind === 'get') return { kind, key };
+  return typeof value === 'string' ? { kind, key, value } : undefined;
 }
 
 const isNode = (value: unknown): value is string => typeof value === 'string' && /^n\d{1,3}$/.test(value);

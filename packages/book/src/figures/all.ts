@@ -1,11 +1,12 @@
 /** Draws all generated figures into docs/figures. Two runs write identical files. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { coordinates } from '@solutions/10-coordinates/coordinates.ts';
 import { languages } from '../languages.ts';
 import { docs } from '../paths.ts';
 import { amdahl } from './amdahl.ts';
 import { candidates } from './candidates.ts';
-import { cloudMap } from './cloud-map.ts';
+import { drawCloudMap, placeRegions } from './cloud-map.ts';
 import { failOver } from './fail-over.ts';
 import { fiveNodes } from './five-nodes.ts';
 import { logs } from './logs.ts';
@@ -14,7 +15,18 @@ import { shares } from './shares.ts';
 import { sparrow } from './sparrow.ts';
 import { splitVotes } from './split-votes.ts';
 
-const allFigures = [amdahl, candidates, cloudMap, failOver, fiveNodes, logs, roles, shares, sparrow, splitVotes];
+const allFigures = [
+  amdahl,
+  candidates,
+  { name: 'cloud-map', draw: (language) => drawCloudMap(placeRegions(coordinates), language) },
+  failOver,
+  fiveNodes,
+  logs,
+  roles,
+  shares,
+  sparrow,
+  splitVotes,
+];
 
 export interface Drawing {
   file: string;

@@ -22,6 +22,9 @@ svg { --diagram-background: #fff; --diagram-text: #1f2937; --diagram-accent: #1d
 @media (prefers-color-scheme: dark) { svg { --diagram-background: #1b1b1f; --diagram-text: #e5e7eb; --diagram-accent: #93b4ff; --diagram-muted: #a3acba; --diagram-faint: #3a3f49; --diagram-series-1: #7aa2ff; --diagram-series-2: #34d399; --diagram-series-3: #fbbf24; } }
 </style>`;
 
+/** Removes the colours of a figure, for a page that defines its own. */
+export const withoutStyle = (figure: string): string => figure.replace(standaloneStyle, '');
+
 export const text = (x: number, y: number, content: string | number, attributes = ''): string =>
   `<text x="${round(x)}" y="${round(y)}" font-size="13" fill="var(--diagram-text)" ${attributes}>${String(content).replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
 

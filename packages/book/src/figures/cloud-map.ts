@@ -1,12 +1,11 @@
 /**
- * Draws a map of Google Cloud's regions. The reference solution of stage 10 calculates the positions only from round-trip times.
+ * Draws a map of Google Cloud's regions. The code of stage 10 calculates the positions only from round-trip times.
  */
-import { coordinates } from '@solutions/10-coordinates/coordinates.ts';
-import { type CoordinateState, initialCoordinates } from '@weekend/gossip';
+import { type CoordinateState, type Coordinates, initialCoordinates } from '@weekend/gossip';
 import { regionTimes } from '@weekend/grading/region-times';
 import { Random } from '@weekend/simulator';
 import type { Language } from '../languages.ts';
-import { type Figure, line, quiet, series, svg, text } from './chart.ts';
+import { line, quiet, series, svg, text } from './chart.ts';
 
 interface Region {
   translations: Record<Language, string>;
@@ -43,11 +42,13 @@ const regions: readonly (Region | 'in Europe')[] = [
   { translations: { en: 'Los Angeles', ja: 'ロサンゼルス' }, colour: 3, label: [-10, 5, 'end'] },
 ];
 
+export type Position = readonly [x: number, y: number];
+
 const dimensions = 2;
 const rounds = 1000;
 
 /** Simulates rounds in which every region pings a random other region. Returns the positions of the regions in milliseconds. */
-function placeRegions(): [x: number, y: number][] {
+export function placeRegions(coordinates: Coordinates): Position[] {
   const random = new Random(1, 'map');
   const states = regionTimes.map((): CoordinateState => {
     const state = initialCoordinates();
@@ -63,25 +64,27 @@ function placeRegions(): [x: number, y: number][] {
   return states.map(({ own: { vector } }) => [(vector[0] as number) * 1000, (vector[1] as number) * 1000]);
 }
 
-const scale = 1.6;
-const left = 320;
-const top = 160;
+export function drawCloudMap(positions: readonly Position[], language: Language): string {
+  const [across, down] = [extent(positions.map(([x]) => x)), extent(positions.map(([, y]) => y))];
+  const scale = Math.min(1.6, 520 / across.size, 360 / down.size);
+  const points = positions.map(
+    ([x, y]) => [330 + (x - across.middle) * scale, 210 + (y - down.middle) * scale] as const,
+  );
+  return svg(680, 420, [
+    ...points.flatMap(([x, y], i) => {
+      const region = regions[i] as Region | 'in Europe';
+      const colour = series(region === 'in Europe' ? 2 : region.colour);
+      const point = `<circle cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="4.5" fill="${colour}"/>`;
+      if (region === 'in Europe') return [point];
+      const [dx, dy, anchor = 'start'] = region.label;
+      return [point, text(x + dx, y + dy, region.translations[language], `text-anchor="${anchor}"`)];
+    }),
+    line(40, 390, 40 + 50 * scale, 390, 'stroke="var(--diagram-muted)" stroke-width="2"'),
+    quiet(50 + 50 * scale, 394, '50 ms'),
+  ]);
+}
 
-export const cloudMap: Figure = {
-  name: 'cloud-map',
-  draw(language) {
-    const points = placeRegions().map(([x, y]) => [left + x * scale, top + y * scale] as const);
-    return svg(680, 420, [
-      ...points.flatMap(([x, y], i) => {
-        const region = regions[i] as Region | 'in Europe';
-        const colour = series(region === 'in Europe' ? 2 : region.colour);
-        const point = `<circle cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="4.5" fill="${colour}"/>`;
-        if (region === 'in Europe') return [point];
-        const [dx, dy, anchor = 'start'] = region.label;
-        return [point, text(x + dx, y + dy, region.translations[language], `text-anchor="${anchor}"`)];
-      }),
-      line(40, 390, 40 + 50 * scale, 390, 'stroke="var(--diagram-muted)" stroke-width="2"'),
-      quiet(50 + 50 * scale, 394, '50 ms'),
-    ]);
-  },
-};
+function extent(values: readonly number[]): { middle: number; size: number } {
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  return { middle: (min + max) / 2, size: max - min };
+}

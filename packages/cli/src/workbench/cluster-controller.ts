@@ -13,6 +13,7 @@ import { t } from '@weekend/messages/t';
 import type { ClusterCommand, ClusterController, ClusterListener, ClusterView } from '@weekend/workbench/server';
 import { UserError } from '@weekend/workshop/errors';
 import { stripControlCharacters } from '@weekend/workshop/terminal/text';
+import { requestKey } from './key-request.ts';
 import { type Load, startLoad } from './load.ts';
 import { ManagedCluster } from './managed-cluster.ts';
 
@@ -54,6 +55,9 @@ export function clusterController(): ClusterController {
         await (await requireCluster(t('do-heal'))).heal();
         groups = [];
         return t('cluster-healed');
+      case 'put':
+      case 'get':
+        return requestKey(await requireCluster(t('do-send')), command);
       case 'load':
         load?.close();
         load = command.on ? await loadOn(await requireCluster(t('do-send')), listener) : undefined;

@@ -7,7 +7,7 @@ import { translate } from '@weekend/messages/translate';
 import { type GradeProgress, gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { translateFailure } from '@weekend/runner/grade/translate-grade';
 import type { GradeStep, WireGrade, WireResult } from '@weekend/workbench/server';
-import type { Result } from '@weekend/workshop/grade';
+import type { Grade, Result } from '@weekend/workshop/grade';
 import { findStage, type Stage, stubFile } from '@weekend/workshop/stages';
 import { submissionFile } from '@weekend/workshop/submission-file';
 import { recordGrade } from '@weekend/workshop/workspace/progress';
@@ -32,11 +32,25 @@ export async function gradeStudentFile(
   signal.throwIfAborted();
   const note = recordGrade(grade);
   void reportProgress(stage.name);
+  const original = { ...grade, ...(note !== undefined && { note }) };
+  const translated = toWireGrade(stage, original);
+  originals.set(translated, { stage, original });
+  return translated;
+}
+
+const originals = new WeakMap<WireGrade, { stage: Stage; original: Grade }>();
+
+/** Returns a result of `gradeStudentFile` in the current language. */
+export function translateGrade(grade: WireGrade): WireGrade {
+  const known = originals.get(grade);
+  return known ? toWireGrade(known.stage, known.original) : grade;
+}
+
+function toWireGrade(stage: Stage, grade: Grade): WireGrade {
   return {
     ...grade,
     ...(grade.problem !== undefined && { problem: translate(grade.encodedProblem ?? grade.problem) }),
     milestones: grade.milestones.map((result) => withLink(stage, result)),
-    ...(note === undefined ? {} : { note }),
   };
 }
 

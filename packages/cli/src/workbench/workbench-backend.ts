@@ -15,7 +15,7 @@ import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
 import { lastMistake, readProgress } from '@weekend/workshop/workspace/progress';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { clusterController } from './cluster-controller.ts';
-import { gradeStudentFile } from './grade-student-file.ts';
+import { gradeStudentFile, translateGrade } from './grade-student-file.ts';
 import { isPlayable } from './playground-link.ts';
 import { recordFailure } from './recorded-failure.ts';
 
@@ -27,6 +27,7 @@ export const createWorkbenchBackend = (): WorkbenchBackend => ({
   told: translateSentence,
   stages: stageCards,
   grade: gradeStudentFile,
+  translateGrade,
   hint: showNextHint,
   story: recordFailure,
   cluster: clusterController(),

@@ -91,6 +91,9 @@ export const clusterWords = {
 
   'page-cut': 'The network is partitioned. Nodes reach only the nodes on their own side.',
   'page-load': 'Four clients now write and read.',
+  'page-key-written': '{key} was written at index {index} of the log.',
+  'page-key-missing': 'The key {key} does not exist.',
+  'page-key-unknown': 'No majority has confirmed the write. It may still be applied later.',
   'page-rest': 'The clients have stopped.',
   'page-stopped': 'The scenario was stopped. Nothing is left running.',
   'page-stopped-by-you': 'stopped by you',

@@ -93,6 +93,9 @@ export const clusterWords = {
 
   'page-cut': 'ネットワークを分断しました。ノードは同じ側のノードとだけ通信できます。',
   'page-load': '4 つのクライアントが読み書きしています。',
+  'page-key-written': '{key} をログのインデックス {index} に書き込みました。',
+  'page-key-missing': 'キー {key} はありません。',
+  'page-key-unknown': '書き込みを過半数が確認していません。後で適用される可能性はあります。',
   'page-rest': 'クライアントは停止しました。',
   'page-stopped': 'シナリオを停止しました。残っているプロセスはありません。',
   'page-stopped-by-you': 'あなたが止めました',

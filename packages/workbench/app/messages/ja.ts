@@ -5,9 +5,11 @@ import { book } from './ja/book.ts';
 import { cluster } from './ja/cluster.ts';
 import { gossip } from './ja/gossip.ts';
 import { grade } from './ja/grade.ts';
+import { pictures } from './ja/pictures.ts';
 import { playground } from './ja/playground.ts';
 import { run } from './ja/run.ts';
 import { scheduling } from './ja/scheduling.ts';
 import { shell } from './ja/shell.ts';
+import { tour } from './ja/tour.ts';
 
-export const ja: Words = { shell, playground, run, beside, grade, cluster, gossip, scheduling, book };
+export const ja: Words = { shell, playground, run, beside, grade, tour, cluster, pictures, gossip, scheduling, book };

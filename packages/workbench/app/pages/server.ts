@@ -33,10 +33,24 @@ export function listen<Events extends object>(
   ears: { [Name in keyof Events]: (event: Events[Name]) => void },
   onLine: (isThere: boolean) => void,
 ): () => void {
-  const source = new EventSource(path);
+  const stream = streams.get(path) ?? { source: new EventSource(path), users: 0 };
+  streams.set(path, stream);
+  stream.users++;
+  const { source } = stream;
+  const subscription = new AbortController();
+  const { signal } = subscription;
   for (const [name, ear] of Object.entries(ears) as [string, (event: unknown) => void][])
-    source.addEventListener(name, ({ data }: MessageEvent<string>) => ear(JSON.parse(data)));
-  source.addEventListener('open', () => onLine(true));
-  source.addEventListener('error', () => onLine(false));
-  return () => source.close();
+    source.addEventListener(name, ({ data }: MessageEvent<string>) => ear(JSON.parse(data)), { signal });
+  source.addEventListener('open', () => onLine(true), { signal });
+  source.addEventListener('error', () => onLine(false), { signal });
+  if (source.readyState === EventSource.OPEN) onLine(true);
+  return () => {
+    subscription.abort();
+    if (--stream.users > 0) return;
+    source.close();
+    streams.delete(path);
+  };
 }
+
+/** The parts of a page share one connection per path, because a browser allows only six for all of its tabs. */
+const streams = new Map<string, { source: EventSource; users: number }>();

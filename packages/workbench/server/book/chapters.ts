@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { draw } from '@weekend/book/draw';
 import { joinWrappedLines } from '@weekend/book/joined-lines';
-import { type Page, pages, readPage } from '@weekend/book/pages';
+import { type Page, pages, readPage, taskPages } from '@weekend/book/pages';
 import { slug as anchor } from '@weekend/book/slug';
 import MarkdownIt from 'markdown-it';
 import type { BookIndex, Chapter, Section } from '../http-types.ts';
@@ -18,6 +18,13 @@ export function bookOf(root: string, language: string, pieces: Pieces): BookInde
   const chapters = all.filter((page) => page.language === chosen).map((page) => chapterOf(root, page, pieces));
   return { language: chosen, languages, chapters };
 }
+
+export function taskOf(root: string, stage: string, language: string, pieces: Pieces): Chapter | undefined {
+  const page = taskPages().find((each) => stageOf(each) === stage && each.language === language);
+  return page && chapterOf(root, page, pieces);
+}
+
+const stageOf = ({ route }: Page): string => posix.basename(route, '.md').replace(/^\d+-/, '');
 
 const idOf = ({ source }: Pick<Page, 'source'>): string => posix.basename(source, '.md');
 
@@ -70,9 +77,10 @@ function rendererFor(root: string, page: Page, pieces: Pieces, sections: Section
   };
   markdown.renderer.rules.link_open = (tokens, index, options, _env, self) => {
     const token = tokens[index] as (typeof tokens)[number];
-    const href = target(page, String(token.attrGet('href') ?? ''));
-    token.attrSet('href', href);
-    if (/^https?:/.test(href)) token.attrSet('rel', 'noreferrer');
+    const written = String(token.attrGet('href') ?? '');
+    const href = target(page, written);
+    token.attrs = [href ? ['href', href] : ['title', posix.join('docs', posix.dirname(page.source), written)]];
+    if (/^https?:/.test(written)) token.attrSet('rel', 'noreferrer');
     return self.renderToken(tokens, index, options);
   };
   return markdown;
@@ -102,17 +110,16 @@ function sayNothing(open: Tokens[number], close: Tokens[number] | undefined): vo
   if (close) close.tag = 'td';
 }
 
-/**
- * Returns the address of a link. Links between chapters stay in the page. Links to files of the repository lead to the current
- * chapter, because a browser cannot show the files.
- */
-function target(page: Page, href: string): string {
+/** Returns the address of a link, or undefined for a file that the workbench does not show. */
+function target(page: Page, href: string): string | undefined {
   if (/^https?:/.test(href)) return href;
-  if (href.startsWith('#')) return `#/book/${idOf(page)}/${href.slice(1)}`;
   const [path = '', anchor] = href.split('#');
-  const source = posix.join(posix.dirname(page.source), path);
-  const found = pages().find((each) => each.source === source);
-  return found ? `#/book/${idOf(found)}${anchor ? `/${anchor}` : ''}` : `#/book/${idOf(page)}`;
+  const file = posix.join('docs', posix.dirname(page.source), path);
+  const found =
+    path === '' ? page : [...pages(), ...taskPages()].find(({ source }) => posix.join('docs', source) === file);
+  if (!found || found.part === 'mentor') return undefined;
+  if (found.part === 'task') return found === page ? undefined : `#/grade/${stageOf(found)}`;
+  return `#/book/${idOf(found)}${anchor ? `/${anchor}` : ''}`;
 }
 
 function firstOf(sections: Section[], { title }: Page): Section {

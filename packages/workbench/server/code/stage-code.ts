@@ -1,9 +1,9 @@
 /**
  * Provides all implementations of a stage as browser modules: the student's file, the reference, mutants and variants.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Module } from '../http-types.ts';
+import type { Module, SourceFiles } from '../http-types.ts';
 import { CodeCache } from './code-cache.ts';
 import { type Framework, frameworkOf } from './framework.ts';
 import { type ImportRules, type Snapshot, takeSnapshot } from './snapshot.ts';
@@ -27,6 +27,8 @@ export interface StageOfCode {
 const maxKept = 2000;
 /** The maximum number of stored solutions. Old versions are kept because a page may still run them. */
 const maxCachedModules = 50;
+/** The number of characters of a file that the page of its stage shows. */
+const maxShownCharacters = 200_000;
 
 export class StageCodeLoader {
   readonly #root: string;
@@ -69,6 +71,17 @@ export class StageCodeLoader {
     const { hash } = taken.snapshot;
     keep(this.#kept, hash, taken.snapshot, maxKept);
     return { ...about, url: `/code/${hash}/${file}` };
+  }
+
+  /** Returns the student's file of a stage, and the files that it imports. */
+  sources(name: string): SourceFiles {
+    const stage = this.#stages.find((each) => each.name === name);
+    if (!stage) return {};
+    const { files } = takeSnapshot(`exercises/${stage.folder}/${name}.ts`, this.#fence(stage, 'exercises'));
+    const existing = files.filter((file) => existsSync(join(this.#root, file)));
+    return Object.fromEntries(
+      existing.map((file) => [file, readFileSync(join(this.#root, file), 'utf8').slice(0, maxShownCharacters)]),
+    );
   }
 
   /** Returns whether the student has changed the file. */

@@ -59,6 +59,7 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
     backend: {
       language: () => undefined,
       speak: async () => {},
+      translateGrade: (grade) => grade,
       told: (_stage, sentence) => sentence,
       stages: () => [stageCard],
       grade: async () => grade,

@@ -9,6 +9,9 @@ export const cluster = {
   sealedText: (given: number, threshold: number) =>
     `${given} of the ${threshold} required shares of the key were entered. Each person enters their own share.`,
   share: 'Your share',
+  keyForm: 'Write or read a key',
+  put: 'Put',
+  get: 'Get',
   giveShare: 'Enter the share',
   about: (count: number, runtime: 'process' | 'docker', ours: boolean) =>
     `${count === 1 ? 'One node' : `${count} nodes`}, started ${runtime === 'docker' ? 'with Docker' : 'without Docker'}. ${ours ? 'The cluster stops when you close the workbench.' : 'The cluster was started in the terminal.'}`,

@@ -1,4 +1,5 @@
 /** Texts of the playground in English: time, nodes, messages, logs and events. */
+import type { Answer } from '@weekend/raft';
 
 export const playground = {
   title: 'Playground',
@@ -58,7 +59,14 @@ export const playground = {
   clientOf: 'Client',
   key: 'Key',
   value: 'Value',
-  ask: (node: string) => `Ask ${node}`,
+  ask: (node: string) => `Write to ${node}`,
+  noReplyYet: 'No reply yet. Let the run continue.',
+  replied(node: string, answer: Answer): string {
+    if (answer.kind === 'written') return `${node} has confirmed the write at index ${answer.index}.`;
+    if (answer.kind !== 'not-leader') return `${node} has not confirmed the write.`;
+    return `${node} refused, because it is not the leader. ${answer.leader ? `Select ${answer.leader} and write again.` : 'Wait for an election.'}`;
+  },
+  clusterRuns: (who: string[]) => `This cluster runs ${who.join(' and ')}`,
   onlyMessages: 'The test controls this node. It has no state, only messages.',
   role: 'role',
   leader: 'leader',
@@ -66,9 +74,6 @@ export const playground = {
   changedNow: 'Changed by this event',
   changedBy: (index: number) => `Changed by event ${index}`,
   nothingChanged: 'This event did not change the state of the node.',
-  where: 'Where',
-  before: 'Before',
-  after: 'After',
   wholeState: 'The complete state of the node',
   stateAsJson: 'State as JSON',
   onlyDisk: 'The node has stopped. This is the content of its disk.',

@@ -5,10 +5,8 @@ export const shell = {
   pages: 'Pages',
   titles: {
     playground: 'Playground',
-    grade: 'Grade',
+    grade: 'Stages',
     cluster: 'Cluster',
-    gossip: 'Gossip',
-    scheduling: 'Scheduling',
     book: 'Book',
   },
   useLight: 'Use the light theme',

@@ -10,6 +10,9 @@ export const cluster: Words['cluster'] = {
   sealedText: (given, threshold) =>
     `鍵のシェアが ${threshold} 個のうち ${given} 個入力されました。それぞれの人が自分のシェアを入力します。`,
   share: 'あなたのシェア',
+  keyForm: 'キーの読み書き',
+  put: '書き込む',
+  get: '読み取る',
   giveShare: 'シェアを入力',
   about: (count, runtime, ours) =>
     `${count} ノードを${runtime === 'docker' ? ' Docker で' : ' Docker を使わずに'}起動しました。${ours ? 'クラスターは、ワークベンチを終了すると停止します。' : 'クラスターはターミナルで起動されました。'}`,

@@ -58,7 +58,14 @@ export const playground: Words['playground'] = {
   clientOf: 'クライアント',
   key: 'キー',
   value: '値',
-  ask: (node) => `${node} に要求`,
+  ask: (node) => `${node} に書き込む`,
+  noReplyYet: 'まだ応答がありません。実行を進めてください。',
+  replied(node, answer) {
+    if (answer.kind === 'written') return `${node} が、インデックス ${answer.index} への書き込みを確認しました。`;
+    if (answer.kind !== 'not-leader') return `${node} は書き込みを確認できませんでした。`;
+    return `${node} はリーダーではないので、断りました。${answer.leader ? `${answer.leader} を選んで、もう一度書き込んでください。` : '選挙を待ってください。'}`;
+  },
+  clusterRuns: (who) => `${who.join('と')}で動くクラスター`,
   onlyMessages: 'このノードはテストが制御しています。状態はなく、メッセージだけがあります。',
   role: '役割',
   leader: 'リーダー',
@@ -66,9 +73,6 @@ export const playground: Words['playground'] = {
   changedNow: 'この出来事による変化',
   changedBy: (index) => `出来事 ${index} による変化`,
   nothingChanged: 'この出来事では、ノードの状態は変わっていません。',
-  where: '場所',
-  before: '前',
-  after: '後',
   wholeState: '状態のすべて',
   stateAsJson: '状態（JSON）',
   onlyDisk: 'ノードは停止しています。これはディスクの内容です。',

@@ -6,10 +6,8 @@ export const shell: Words['shell'] = {
   pages: 'ページ',
   titles: {
     playground: 'プレイグラウンド',
-    grade: '採点',
+    grade: 'ステージ',
     cluster: 'クラスター',
-    gossip: 'ゴシップ',
-    scheduling: 'スケジューリング',
     book: '本',
   },
   useLight: 'ライトテーマに切り替え',

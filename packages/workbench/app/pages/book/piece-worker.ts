@@ -1,4 +1,5 @@
 /** Runs a code example of the book and returns its output. */
+import '../set-immediate.ts';
 
 export type FromPiece = { kind: 'printed'; text: string } | { kind: 'done' };
 
@@ -6,17 +7,6 @@ const report = (message: FromPiece): void => postMessage(message);
 
 for (const method of ['log', 'info', 'warn', 'error'] as const)
   console[method] = (...values: unknown[]) => report({ kind: 'printed', text: values.map(shown).join(' ') });
-
-// Browsers have no `setImmediate`, but the coroutines of stage 01 need it.
-const after = new MessageChannel();
-const waiting: (() => void)[] = [];
-after.port1.onmessage = () => waiting.shift()?.();
-Object.assign(globalThis, {
-  setImmediate(act: (...values: unknown[]) => void, ...values: unknown[]) {
-    waiting.push(() => act(...values));
-    after.port2.postMessage(undefined);
-  },
-});
 
 addEventListener('unhandledrejection', (event) => {
   event.preventDefault();

@@ -8,6 +8,7 @@ import { Charts } from './charts.tsx';
 import './choices.css';
 import './cluster.css';
 import './members.css';
+import { KeyForm } from './key-form.tsx';
 import { Network } from './network.tsx';
 import { NodeCard } from './node-card.tsx';
 import { Scenarios } from './scenarios.tsx';
@@ -68,6 +69,7 @@ const Running = () => {
         </div>
       </header>
       <Unseal />
+      {hasClients && !now.sealed && <KeyForm />}
       <ul class="members" aria-label={w.nodes}>
         {nodes.map((node) => (
           <NodeCard key={node.id} node={node} state={states.value[node.id]} isLeader={node === leader} />

@@ -3,6 +3,7 @@ import type { StageCard, WireFailure, WireResult } from '../../../server/http-ty
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
+import { InlineCode } from '../parts/inline-code.tsx';
 import { Hints } from './hints.tsx';
 
 export const FailureView = ({
@@ -20,8 +21,12 @@ export const FailureView = ({
   if (failure.kind === 'not-written')
     return (
       <section class="card letter" aria-label={w.whatIsNext}>
-        <h2>{w.next(result.title)}</h2>
-        <p lang={failure.language}>{sentence(failure.message)}</p>
+        <h2>
+          <InlineCode text={w.next(result.title)} />
+        </h2>
+        <p lang={failure.language}>
+          <InlineCode text={sentence(failure.message)} />
+        </p>
         <p class="quiet">
           {w.writeIt.before}
           <code>{card.stub}</code>
@@ -30,28 +35,30 @@ export const FailureView = ({
       </section>
     );
   return (
-    <section class="card letter" aria-label={w.whatBroke}>
+    <section class="card pane letter" aria-label={w.whatBroke}>
       <p class="kicker" lang={failure.language}>
-        {problem === undefined ? failure.rule : w.notToItsEnd}
+        <InlineCode text={problem === undefined ? failure.rule : w.notToItsEnd} />
       </p>
-      <h2>{problem === undefined ? result.title : failure.rule}</h2>
+      <h2>
+        <InlineCode text={problem === undefined ? result.title : failure.rule} />
+      </h2>
       <p class="letter-text" lang={failure.language}>
-        {sentence(failure.message)}
+        <InlineCode text={sentence(failure.message)} />
       </p>
-      {failure.link && (
-        <p>
-          <a class="button primary" href={failure.link.replace(/^\//, '')}>
-            {w.seeIt}
-          </a>
-        </p>
-      )}
-      <Story failure={failure} />
-      <Again failure={failure} />
-      {problem === undefined ? (
-        <Hints stage={card.stage} milestone={result.id} title={result.title} first={failure.hint} />
-      ) : (
-        failure.hint && <p class="hint">{failure.hint}</p>
-      )}
+      {!failure.link && <Story failure={failure} />}
+      <div class="row">
+        {problem === undefined ? (
+          <Hints stage={card.stage} milestone={result.id} title={result.title} first={failure.hint} />
+        ) : (
+          failure.hint && (
+            <p class="hint">
+              <InlineCode text={failure.hint} />
+            </p>
+          )
+        )}
+        {failure.link && <a href={failure.link.replace(/^\//, '')}>{w.seeIt}</a>}
+        <Again failure={failure} />
+      </div>
     </section>
   );
 };
@@ -64,7 +71,7 @@ const Story = ({ failure: { story, kind } }: { failure: WireFailure }) => {
       <Scroller class="scroll story" label={words.value.grade.storyLines}>
         <ol>
           {story.map((line, i) => (
-            <li key={`${i} ${line}`} class={i === story.length - 1 ? 'last' : undefined}>
+            <li key={`${i} ${line}`}>
               <code>{line}</code>
             </li>
           ))}
@@ -82,8 +89,8 @@ const Again = ({ failure: { replay } }: { failure: WireFailure }) => {
       () => announce(w.notCopied),
     );
   return (
-    <>
-      <h3>{w.inTheTerminal}</h3>
+    <details>
+      <summary>{w.inTheTerminal}</summary>
       <div class="command">
         <code>{replay}</code>
         <button type="button" class="small" onClick={copy}>
@@ -91,7 +98,7 @@ const Again = ({ failure: { replay } }: { failure: WireFailure }) => {
           <span class="visually-hidden">{w.copyWhat}</span>
         </button>
       </div>
-    </>
+    </details>
   );
 };
 

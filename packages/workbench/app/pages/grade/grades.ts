@@ -1,6 +1,7 @@
 /** The state of the grade page, and its connection to the server. */
 import { computed, signal } from '@preact/signals';
 import { hasFailed } from '@weekend/workshop/grade';
+import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { GradeEvent, GradeStanding, StageCard, WireGrade, WireResult } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
@@ -22,6 +23,7 @@ export interface Shown {
 
 export const stages = signal<readonly StageCard[]>([]);
 export const shown = signal<Readonly<Record<string, Shown>>>({});
+export const code = signal<CodeVersions | undefined>(undefined);
 export const isThere = signal(true);
 export const trouble = signal('');
 
@@ -35,17 +37,20 @@ export const chosen = computed<StageCard | undefined>(() => {
 
 /** Subscribes to results. Returns a function that unsubscribes. */
 export function watchGrades(): () => void {
-  const deafen = listen<{ grade: GradeEvent }>('/api/events', { grade: take }, (there) => {
-    isThere.value = there;
-    if (there) void look();
-  });
-  // Loads the stages again in the new language.
+  const deafen = listen<{ grade: GradeEvent; code: CodeVersions }>(
+    '/api/events',
+    { grade: take, code: (saved) => (code.value = saved) },
+    (there) => {
+      isThere.value = there;
+      if (there) void look();
+    },
+  );
+  // Loads the stages and their grades again in the new language.
   let known = language.peek();
   const stop = language.subscribe((now) => {
     if (now === known) return;
     known = now;
     void look();
-    gradeAgain();
   });
   return () => {
     deafen();
@@ -53,16 +58,12 @@ export function watchGrades(): () => void {
   };
 }
 
-/** Grades these stages again, because the texts of their finished grades are in the previous language. */
-function gradeAgain(): void {
-  for (const [stage, { grade }] of Object.entries(shown.peek())) if (grade) void gradeNow(stage);
-}
-
 async function look(): Promise<void> {
   try {
     const cards = await getJson<StageCard[]>('/api/stages');
     stages.value = cards;
     await Promise.all(cards.map(catchUp));
+    code.value = await getJson<CodeVersions>('/api/code');
   } catch (error) {
     trouble.value = String(error);
   }
@@ -77,7 +78,7 @@ export async function gradeNow(stage: string): Promise<void> {
 async function catchUp({ stage }: StageCard): Promise<void> {
   const standing = await getJson<GradeStanding>(`/api/grade/${stage}`).catch(() => undefined);
   const now = shown.value[stage];
-  if (!standing || (now?.run === standing.run && now.running === standing.running)) return;
+  if (!standing || (now?.run === standing.run && standing.running)) return;
   const { run, running, grade } = standing;
   if (grade && !running) put(stage, { run, running, why: 'saved', results: byId(grade), errors: [], grade });
   else if (running) put(stage, { run, running, why: 'saved', results: {}, errors: [] });

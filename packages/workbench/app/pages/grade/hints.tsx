@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { Hints as Told } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
 import { isAnswer, post } from '../server.ts';
 
 /**
@@ -32,7 +33,7 @@ export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
         <ol aria-label={w.hintsFor(title)} lang={now.language}>
           {now.hints.map((text, i) => (
             <li key={text} class="hint">
-              <strong>{w.hint(i + 1)}</strong> {text}
+              <strong>{w.hint(i + 1)}</strong> <InlineCode text={text} />
             </li>
           ))}
         </ol>

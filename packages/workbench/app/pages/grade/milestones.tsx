@@ -1,6 +1,9 @@
 /** The milestones of a stage in order. Each opens to show its rule, and then its hints. */
+
+import { useEffect, useRef } from 'preact/hooks';
 import type { MilestoneCard, StageCard, WireResult } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
 import type { Shown } from './grades.ts';
 import { Hints } from './hints.tsx';
 
@@ -14,19 +17,35 @@ const marks: Record<State, string> = {
   waiting: '…',
 };
 
-export const Milestones = ({ card, now }: { card: StageCard; now: Shown | undefined }) => (
-  <ol class="milestones" aria-label={words.value.grade.milestones}>
-    {card.milestones.map((milestone) => (
-      <Milestone
-        key={milestone.id}
-        stage={card.stage}
-        milestone={milestone}
-        state={stateOf(milestone, now)}
-        result={now?.results[milestone.id]}
-      />
-    ))}
-  </ol>
-);
+/** `current`: the id of the milestone to which the list scrolls. */
+export const Milestones = ({
+  card,
+  now,
+  current,
+}: {
+  card: StageCard;
+  now: Shown | undefined;
+  current: string | undefined;
+}) => {
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const item = list.current?.children[card.milestones.findIndex(({ id }) => id === current)];
+    if (item instanceof HTMLElement) list.current?.scrollTo({ top: item.offsetTop - 70 });
+  }, [current]);
+  return (
+    <ol ref={list} class="milestones pane goals" aria-label={words.value.grade.milestones}>
+      {card.milestones.map((milestone) => (
+        <Milestone
+          key={milestone.id}
+          stage={card.stage}
+          milestone={milestone}
+          state={stateOf(milestone, now)}
+          result={now?.results[milestone.id]}
+        />
+      ))}
+    </ol>
+  );
+};
 
 const Milestone = ({
   stage,
@@ -47,15 +66,21 @@ const Milestone = ({
           <span class="state-sign" aria-hidden="true">
             {marks[state]}
           </span>
-          <span class="what">{milestone.title}</span>
+          <span class="what">
+            <InlineCode text={milestone.title} />
+          </span>
           <span class="visually-hidden">, {w[state]}, </span>
           <span class="points">{milestone.points > 0 ? w.points(milestone.points) : ''}</span>
         </summary>
         <div class="inside">
           <p>
-            <strong>{w.rule}</strong> {milestone.rule}
+            <strong>{w.rule}</strong> <InlineCode text={milestone.rule} />
           </p>
-          {result?.failure && result.failure.kind !== 'not-written' && <p>{result.failure.message}</p>}
+          {result?.failure && result.failure.kind !== 'not-written' && (
+            <p>
+              <InlineCode text={result.failure.message} />
+            </p>
+          )}
           <Hints stage={stage} milestone={milestone.id} title={milestone.title} first={result?.failure?.hint} />
         </div>
       </details>

@@ -1,4 +1,4 @@
-/** The grade page: the milestones of a stage, updated whenever the student saves. */
+/** The screen of a stage: its task, its milestones, the first failure, a picture, and the student's file. */
 import { hasFailed } from '@weekend/workshop/grade';
 import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
@@ -7,7 +7,15 @@ import { useCompleteAddress } from '../../router.ts';
 import { Scroller } from '../../scroller.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import '../parts/parts.css';
+import { stageNames } from '../../../run/index.ts';
+import { Pictures } from '../pictures/pictures.tsx';
+import { Changes } from '../playground/changes.tsx';
+import { currentEvent, story } from '../playground/model.ts';
+import { Run } from './run.tsx';
+import { Source } from './source.tsx';
+import { Task } from './task.tsx';
 import './grade.css';
+import './layout.css';
 import { FailureView } from './failure.tsx';
 import { chosen, gradeNow, isThere, type Shown, shown, stages, trouble, watchGrades } from './grades.ts';
 import { Milestones } from './milestones.tsx';
@@ -17,17 +25,14 @@ export const Grade = () => {
   const stage = chosen.value;
   useCompleteAddress('grade', stage?.stage);
   return (
-    <div class="two-columns grade">
-      <StageList />
-      <div class="column">
-        {!isThere.value && <Gone />}
-        {trouble.value && (
-          <p class="notice bad" role="alert">
-            {trouble.value}
-          </p>
-        )}
-        {stage ? <StageView key={stage.stage} card={stage} /> : <p class="quiet">{words.value.grade.looking}</p>}
-      </div>
+    <div class="grade">
+      {!isThere.value && <Gone />}
+      {trouble.value && (
+        <p class="notice bad" role="alert">
+          {trouble.value}
+        </p>
+      )}
+      {stage ? <StageView key={stage.stage} card={stage} /> : <p class="quiet">{words.value.grade.looking}</p>}
     </div>
   );
 };
@@ -39,18 +44,18 @@ const Gone = () => (
 );
 
 const StageList = () => (
-  <nav class="beside" aria-label={words.value.grade.stages}>
+  <nav aria-label={words.value.grade.stages}>
     <ul class="stage-list">
       {stages.value.map(({ stage, number, title, passed, points }) => (
         <li key={stage}>
-          <a href={`#/grade/${stage}`} aria-current={chosen.value?.stage === stage ? 'page' : undefined}>
-            <span class="number">{number}</span>
-            <span class="title">{title}</span>
-            <span class={passed ? 'score good' : 'score'}>
-              {passed ? '✔ ' : ''}
-              {points.earned}
-              <span class="visually-hidden">{words.value.grade.ofPoints(points.possible)}</span>
-            </span>
+          <a
+            href={`#/grade/${stage}`}
+            class={passed ? 'good' : undefined}
+            title={`${title}: ${words.value.grade.score(points.earned, points.possible)}`}
+            aria-current={chosen.value?.stage === stage ? 'page' : undefined}
+          >
+            {number}
+            {passed && ' ✔'}
           </a>
         </li>
       ))}
@@ -63,33 +68,33 @@ const StageView = ({ card }: { card: StageCard }) => {
   const points = pointsOf(card, now);
   const w = words.value.grade;
   const first = card.milestones.map(({ id }) => now?.results[id]).find((result) => result && hasFailed(result));
+  const storyId = first?.failure?.link?.split('story=')[1];
+  const hasRun = storyId !== undefined || (!now?.running && stageNames.some((name) => name === card.stage));
+  const event = storyId !== undefined && story.value ? currentEvent.value : undefined;
+  const executed = (event ?? first?.failure)?.lines ?? [];
   return (
     <>
-      <header class="page-head">
-        <div>
-          <h1>
-            {card.number} · {card.title}
-          </h1>
-          <p class="quiet">
-            {w.gradedOnSave.before}
-            <code>{card.stub}</code>
-            {w.gradedOnSave.after}
-          </p>
-        </div>
+      <header class="stage-head">
+        <h1>
+          {card.number} · {card.title}
+        </h1>
+        <StageList />
+        <ProgressBar label={w.score(points.earned, points.possible)} value={points.earned} most={points.possible} />
         <button type="button" class="primary" onClick={() => gradeNow(card.stage)}>
           {now?.running ? w.again : w.now}
         </button>
       </header>
-      <ProgressBar label={w.score(points.earned, points.possible)} value={points.earned} most={points.possible} />
-      <Status now={now} count={card.milestones.length} />
       {now?.trouble && (
         <p class="notice bad" role="alert">
           {now.trouble}
         </p>
       )}
-      <div class="grade-columns">
-        <Milestones card={card} now={now} />
-        <div class="letter-place">
+      <div class="panes">
+        <div>
+          <Milestones current={first?.id} card={card} now={now} />
+          <Task stage={card.stage} />
+        </div>
+        <div class="result">
           {first?.failure ? (
             <FailureView
               key={`${first.id} ${first.failure.message}`}
@@ -100,6 +105,17 @@ const StageView = ({ card }: { card: StageCard }) => {
           ) : (
             <NoLetter card={card} now={now} />
           )}
+          {hasRun && <Run key={now?.run} storyId={storyId} />}
+          {!card.playable && <Pictures stage={card.stage} />}
+        </div>
+        <div>
+          <Source stage={card.stage} executed={executed} />
+          {event && (
+            <Scroller class="card event-changes" label={words.value.playground.changedNow}>
+              <Changes event={event} />
+            </Scroller>
+          )}
+          <Status now={now} count={card.milestones.length} />
           {now?.grade?.printed && (
             <details class="card">
               <summary>{w.yourCodePrinted}</summary>

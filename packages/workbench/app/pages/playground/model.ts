@@ -6,6 +6,7 @@ import {
   keyOf,
   type Lineup,
   needed,
+  Recording,
   type RunAddress,
   type RunEvent,
   type Setup,
@@ -17,7 +18,7 @@ import {
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { replaceAddress } from '../../router.ts';
-import { type Code, fetchCode, fetchStory, onCodeChange } from './api.ts';
+import { type Code, fetchCode, fetchStory, onCodeChange, type Story } from './api.ts';
 import { formatEvents } from './format-event.ts';
 import { addLostMessage, forgetLost } from './lost-messages.ts';
 import { chosenMessage } from './message-choice.ts';
@@ -40,9 +41,7 @@ export const busy = signal(false);
 /** Whether the complete state of the selected node is visible. */
 export const stateOpen = signal(false);
 /** The recorded run of a failed grade, if one is open. It cannot be changed. */
-export const story = signal<{ id: string; rule: string; message: string; hint?: string; replay: string } | undefined>(
-  undefined,
-);
+export const story = signal<(Story & { events: readonly RunEvent[]; decidingStep: number }) | undefined>(undefined);
 /** The duration of the last reload in milliseconds. */
 export const news = signal<number | undefined>(undefined);
 
@@ -50,6 +49,7 @@ export const length = computed(() => {
   const now = scene.value;
   return now?.branches.find(({ id }) => id === now.branch)?.length ?? 0;
 });
+export const currentEvent = computed(() => told.value.find(({ index }) => index === scene.value?.index));
 export const canAct = computed(() => story.value === undefined && scene.value?.broken === undefined);
 
 /** The number of events in the list. */
@@ -80,29 +80,31 @@ function newHost(): WorkerHost {
 
 export async function open(query: URLSearchParams): Promise<void> {
   const mine = startAgain();
-  story.value = undefined;
   const fetched = await fetchCode().catch(tell);
   if (mine !== opened || !fetched) return;
   code.value = fetched;
   stopListening = onCodeChange((changed) => void reload(changed));
   await openRun(decode(query, ownLineup('kv-store')));
+  // An address with parameters shows a certain moment, so its run stays paused.
+  const mayMove = !matchMedia('(prefers-reduced-motion: reduce)').matches;
+  if (mine === opened && query.size === 0 && mayMove && !trouble.peek()) play(true);
 }
 
-/**
- * Opens the recorded run of a failed milestone, just before its last step. In this step, a node breaks the milestone's
- * rule.
- */
-export async function openStory(id: string): Promise<void> {
+/** Opens the recorded run of a failed milestone, `stepsBefore` steps before the moment in which the rule is broken. */
+export async function openStory(id: string, stepsBefore: number): Promise<void> {
   const mine = startAgain();
   const fetched = await fetchStory(id).catch(tell);
   if (mine !== opened || !fetched) return;
-  const { trace, rule, message, hint, replay } = fetched;
-  story.value = { id, rule, message, replay, ...(hint !== undefined && { hint }) };
   replaceAddress('playground', new URLSearchParams({ story: id }).toString());
-  await ask({ kind: 'open-story', trace });
-  await ask({ kind: 'seek', index: Math.max(0, length.peek() - 1) });
-  const next = latest.scene?.next;
-  await select(next?.kind === 'timer' ? next.node : next?.kind === 'message' ? next.to : 'n1');
+  await ask({ kind: 'open-story', trace: fetched.trace });
+  const recording = new Recording(fetched.trace);
+  const decidingStep = recording.eventOf(fetched.event ?? fetched.trace.length);
+  if (mine !== opened) return;
+  await ask({ kind: 'seek', index: Math.max(0, decidingStep - stepsBefore) });
+  if (mine !== opened) return;
+  recording.seek(decidingStep + listed / 2);
+  story.value = { ...fetched, events: recording.happenings, decidingStep };
+  await select(recording.happenings.find(({ index }) => index === decidingStep)?.node ?? 'n1');
 }
 
 /** The number of runs that were opened. Used to ignore a response of the server that belongs to an earlier run. */
@@ -111,6 +113,10 @@ let opened = 0;
 function startAgain(): number {
   close();
   forgetLost();
+  story.value = undefined;
+  events = [];
+  latest.scene = undefined;
+  showInPanels();
   // The previous worker was ended and will not respond, so no command is waiting.
   waiting = 0;
   busy.value = false;
@@ -126,6 +132,7 @@ function tell(error: unknown): undefined {
 }
 
 export function close(): void {
+  opened++;
   stopListening?.();
   stopListening = undefined;
   host.close();

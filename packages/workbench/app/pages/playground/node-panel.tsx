@@ -4,12 +4,13 @@ import { type NodeView, stageNames } from '../../../run/index.ts';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { termColour } from '../../term-colour.ts';
+import { Changes } from './changes.tsx';
 import { act, canAct, openState, scene, selected, setup, stateOpen, story, told } from './model.ts';
-import { lineOf, valueText } from './words.ts';
 
 export const NodePanel = () => {
   const node = scene.value?.view.nodes.find(({ address }) => address === selected.value);
   if (!node) return null;
+  const lastEvent = told.value.findLast((event) => event.node === node.address);
   const w = words.value.playground;
   return (
     <section class="card node-panel" aria-label={w.node(node.address)}>
@@ -17,23 +18,24 @@ export const NodePanel = () => {
         <h2>
           {node.address} <span class={`chip term-${termColour(node.term)}`}>{w.term(node.term)}</span>
         </h2>
-        <span class="quiet">{story.value ? '' : whoRuns(node)}</span>
+        <span class="quiet">{story.value ? '' : w.runs(whoRuns(node.address))}</span>
       </header>
       {story.value ? null : <Deeds node={node} />}
       {node.role === 'played' ? <Played /> : <Facts node={node} />}
-      <Changes node={node} />
+      {lastEvent && <Changes event={lastEvent} />}
       <State />
     </section>
   );
 };
 
-function whoRuns({ address }: NodeView): string {
+/** Returns whose code a node runs. */
+export function whoRuns(address: string): string[] {
   const lineup = setup.value.lineups[Number(address.slice(1)) - 1];
-  if (!lineup) return '';
+  if (!lineup) return [];
   const all = stageNames.map((stage) => lineup[stage]).filter((who) => who !== 'absent');
   const { playground: w, shell } = words.value;
   const named = all.map((who) => (who.startsWith('mutant') ? w.mystery : who === 'mine' ? shell.mine : w.whoReference));
-  return w.runs([...new Set(named)]);
+  return [...new Set(named)];
 }
 
 const Deeds = ({ node }: { node: NodeView }) => {
@@ -70,6 +72,7 @@ const Deeds = ({ node }: { node: NodeView }) => {
       </div>
       <Links node={node} />
       <Ask node={node} />
+      <Reply />
     </div>
   );
 };
@@ -210,44 +213,12 @@ function stateWords({ role, condition }: NodeView): string {
   return condition === 'paused' ? rolePaused(roles[role]) : roles[role];
 }
 
-const Changes = ({ node }: { node: NodeView }) => {
-  const last = told.value.findLast((event) => event.node === node.address);
+/** Shows the reply to the user's last request. */
+const Reply = () => {
+  const last = told.value.findLast(({ reply, byHand }) => reply || byHand?.deed.kind === 'ask');
   if (!last) return null;
   const w = words.value.playground;
-  const isNow = last.index === scene.value?.index;
-  return (
-    <div class="changes">
-      <h3>
-        {isNow ? w.changedNow : w.changedBy(last.index)} <span class="quiet mono">{lineOf(last)}</span>
-      </h3>
-      {last.changes.length === 0 ? (
-        <p class="quiet">{w.nothingChanged}</p>
-      ) : (
-        <table>
-          <thead class="visually-hidden">
-            <tr>
-              <th scope="col">{w.where}</th>
-              <th scope="col">{w.before}</th>
-              <th scope="col">{w.after}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {last.changes.slice(0, 12).map(({ path, before, after }) => (
-              <tr key={path}>
-                <th scope="row">{path}</th>
-                <td>
-                  <del>{valueText(before)}</del>
-                </td>
-                <td>
-                  <ins>{valueText(after)}</ins>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-    </div>
-  );
+  return <output class="reply">{last.reply ? w.replied(last.reply.from, last.reply.answer) : w.noReplyYet}</output>;
 };
 
 const State = () => {

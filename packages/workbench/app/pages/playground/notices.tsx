@@ -1,7 +1,9 @@
 /**
  * Explains why a run has stopped: a broken invariant, an error or an endless loop in a handler, or a file that cannot be loaded.
  */
+
 import { words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
 import { formatEvent } from './format-event.ts';
 import { again, back, busy, news, scene, story, trouble, useReference } from './model.ts';
 import type { PlaygroundError } from './playground-error.ts';
@@ -19,9 +21,17 @@ export const Notices = () => (
   <div class="notices">
     {current().map(({ key, tone, title, lines, button }) => (
       <div key={key} class={`notice ${tone}`} role={tone === 'bad' && key !== 'story' ? 'alert' : 'status'}>
-        <strong>{title}</strong>
+        <strong>
+          <InlineCode text={title} />
+        </strong>
         {lines.map((line, i) =>
-          typeof line === 'string' ? <span key={i}>{line}</span> : <code key={i}>{line.code}</code>,
+          typeof line === 'string' ? (
+            <span key={i}>
+              <InlineCode text={line} />
+            </span>
+          ) : (
+            <code key={i}>{line.code}</code>
+          ),
         )}
         {button ? (
           <button type="button" onClick={button.press}>

@@ -14,6 +14,7 @@ import { Notices } from './notices.tsx';
 import { Ring } from './ring.tsx';
 import { SetupBar } from './setup-bar.tsx';
 import { SpaceTime } from './space-time.tsx';
+import { Tour } from './tour.tsx';
 import { Transport } from './transport.tsx';
 import './style.css';
 
@@ -21,7 +22,7 @@ export const Playground = () => {
   const { query } = route.value;
   useEffect(() => {
     const id = query.get('story');
-    void (id === null ? open(query) : openStory(id));
+    void (id === null ? open(query) : openStory(id, 1));
   }, [query]);
   useEffect(() => {
     const deafen = listenToKeys();
@@ -34,6 +35,7 @@ export const Playground = () => {
     <div class={scene.value ? 'playground' : 'playground opening'}>
       <h1 class="visually-hidden">{words.value.playground.title}</h1>
       {story.value ? null : <SetupBar />}
+      {query.size === 0 && <Tour />}
       <Notices />
       <div class="stage">
         <section class="card ring-card" aria-label={words.value.playground.cluster}>

@@ -71,7 +71,9 @@ export const SetupBar = () => {
           <span class="field-name">{w.code}</span>
           <select value={whoOfAll(lineups)} onChange={(event) => choose(event.currentTarget.value)}>
             <option value="reference">{w.reference}</option>
-            <option value="mine">{w.yours}</option>
+            <option value="mine" disabled={!Object.values(ownLineup(stage)).includes('mine')}>
+              {w.yours}
+            </option>
             <option value="mixed">{w.nodeByNode}</option>
           </select>
         </label>
@@ -145,8 +147,8 @@ function whoOfAll(lineups: readonly Lineup[]): 'mine' | 'reference' | 'mixed' {
   if (lineupOpen.value) return 'mixed';
   const stage = stageOfCode(setup.value);
   const isEvery = (expected: Lineup): boolean => lineups.every((lineup) => isSameLineup(lineup, expected));
-  if (isEvery(evenLineup(stage, 'mine')) || isEvery(ownLineup(stage))) return 'mine';
-  return isEvery(evenLineup(stage, 'reference')) ? 'reference' : 'mixed';
+  if (isEvery(evenLineup(stage, 'reference'))) return 'reference';
+  return isEvery(evenLineup(stage, 'mine')) || isEvery(ownLineup(stage)) ? 'mine' : 'mixed';
 }
 
 function all(who: 'mine' | 'reference'): Setup {

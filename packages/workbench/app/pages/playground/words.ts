@@ -1,5 +1,8 @@
 /** Formats times, speeds, values and events. */
+
+import type { Entry } from '@weekend/raft';
 import type { RunEvent } from '../../../run/index.ts';
+import { commandLabel } from '../../../run/view.ts';
 import { words } from '../../messages/words.ts';
 
 /** Returns a time such as `1 234.6 ms`. */
@@ -19,6 +22,19 @@ export const speedText = (speed: number): string => (speed < 1 ? `1/${Math.round
 /** Returns a value of a state in one line. */
 export function valueText(value: unknown): string {
   if (value === undefined) return '—';
-  const text = JSON.stringify(value);
+  const text = formatValue(value);
   return text.length > 160 ? `${text.slice(0, 159)}…` : text;
+}
+
+/** Returns a value without quotes and with spaces, at which a line can break: `candidate (votes: [n1, n2])`. */
+function formatValue(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return value === '' ? '""' : String(value);
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if ('command' in value) return `${'term' in value ? `T${value.term} ` : ''}${commandLabel((value as Entry).command)}`;
+  const { kind, ...rest } = value as Record<string, unknown>;
+  const fields = Object.entries(rest)
+    .map(([name, each]) => `${name}: ${formatValue(each)}`)
+    .join(', ');
+  if (kind === undefined) return `{${fields}}`;
+  return fields === '' ? String(kind) : `${kind} (${fields})`;
 }

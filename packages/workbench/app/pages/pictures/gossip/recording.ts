@@ -4,8 +4,7 @@
  */
 import type { Status } from '@weekend/gossip';
 
-export const stories = ['crash', 'pause'] as const;
-export type Story = (typeof stories)[number];
+export type Story = 'crash' | 'pause';
 
 export interface Frame {
   /** For each member, the status that it assigns to the observed member. */
@@ -24,8 +23,3 @@ export const memberCount = 30;
 /** The time between two frames, and the time before the member crashes or pauses, in milliseconds. */
 export const frameTime = 100;
 export const quietTime = 2_000;
-
-export type FromWorker =
-  | { kind: 'recording'; story: Story; recording: Recording }
-  | { kind: 'failed'; message: string }
-  | { kind: 'done' };

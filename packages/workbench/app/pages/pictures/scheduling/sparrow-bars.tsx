@@ -1,5 +1,5 @@
 /** Shows the mean response time of a job under each of Sparrow's policies, at 80 % load. */
-import { words } from '../../messages/words.ts';
+import { words } from '../../../messages/words.ts';
 import { type SparrowPicture, sparrowPolicies } from './pictures.ts';
 
 export const SparrowBars = ({ times }: { times: SparrowPicture }) => {

@@ -4,7 +4,7 @@
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { words } from '../../messages/words.ts';
+import { words } from '../../../messages/words.ts';
 import { type Frame, frameTime, memberCount, quietTime, type Recording } from './recording.ts';
 
 const size = 420;

@@ -1,5 +1,5 @@
 /** Shows how many machines are in use, depending on the number of machines that `select` compares for each task. */
-import { words } from '../../messages/words.ts';
+import { words } from '../../../messages/words.ts';
 import type { CandidatesPicture } from './pictures.ts';
 
 const width = 560;

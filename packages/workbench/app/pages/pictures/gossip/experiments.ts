@@ -1,39 +1,12 @@
-/**
- * Runs a stage 09 file in a simulated cluster. It runs in a worker, so that an endless loop can be stopped without blocking the
- * page.
- */
-import * as gossipPackage from '@weekend/gossip';
-import { type Gossip, gossipNode, type Membership } from '@weekend/gossip';
-import * as protocol from '@weekend/protocol';
+/** Runs a stage 09 file in a simulated cluster in which one member crashes or pauses. */
+import { type Gossip, gossipNode, type Membership, pushPullInterval } from '@weekend/gossip';
+import type { Protocol } from '@weekend/protocol';
 import { type Simulation, simulate } from '@weekend/simulator';
-import {
-  type Frame,
-  type FromWorker,
-  frameTime,
-  memberCount,
-  quietTime,
-  type Recording,
-  type Story,
-  stories,
-} from './recording.ts';
+import { type Frame, frameTime, memberCount, quietTime, type Recording, type Story } from './recording.ts';
 
-// The student's module uses these packages instead of loading a second copy.
-Object.assign(globalThis, {
-  [Symbol.for('weekend')]: { '@weekend/gossip': gossipPackage, '@weekend/protocol': protocol },
-});
+export const recordCrash = (gossip: Membership): Recording => record(gossip, 'crash');
 
-const send = (message: FromWorker): void => postMessage(message);
-
-/** The message contains the address of the file. */
-addEventListener('message', async ({ data: url }: MessageEvent<string>) => {
-  try {
-    const { gossip } = (await import(/* @vite-ignore */ url)) as { gossip: Membership };
-    for (const story of stories) send({ kind: 'recording', story, recording: record(gossip, story) });
-  } catch (error) {
-    send({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
-  }
-  send({ kind: 'done' });
-});
+export const recordPause = (gossip: Membership): Recording => record(gossip, 'pause');
 
 const names = Array.from({ length: memberCount }, (_, i) => `n${i + 1}`);
 const subject = 8;
@@ -70,14 +43,14 @@ function record(gossip: Membership, story: Story): Recording {
 }
 
 /** Returns a node that knows all other members from the start. */
-function acquainted(gossip: Membership): protocol.Protocol<Gossip> {
+function acquainted(gossip: Membership): Protocol<Gossip> {
   const node = gossipNode(gossip);
   return {
     ...node,
     start(me, peers, saved, world) {
       const state = node.start(me, [], saved, world);
       for (const peer of peers) state.members[peer] = { status: 'alive', incarnation: 1, accusers: [] };
-      world.setTimer('push-pull', gossipPackage.pushPullInterval);
+      world.setTimer('push-pull', pushPullInterval);
       return state;
     },
   };

@@ -1,7 +1,7 @@
 /**
  * Shows how many members know about a crash after each round, and the curve of Serf's own convergence simulator for comparison.
  */
-import { words } from '../../messages/words.ts';
+import { words } from '../../../messages/words.ts';
 import { frameTime, memberCount, type Recording } from './recording.ts';
 
 const width = 560;

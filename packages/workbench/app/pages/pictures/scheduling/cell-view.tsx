@@ -1,7 +1,7 @@
 /** Shows how the machines fill up under three policies. A slider moves through the tasks in order of arrival. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { words } from '../../messages/words.ts';
+import { words } from '../../../messages/words.ts';
 import { type CellPicture, type CellPolicy, cellPolicies } from './pictures.ts';
 
 /** The duration of the whole animation and of one step, in milliseconds. */

@@ -21,18 +21,3 @@ type SparrowPolicy = (typeof sparrowPolicies)[number];
 
 /** The mean response times in milliseconds. */
 export type SparrowPicture = Record<SparrowPolicy, number>;
-
-export interface Pictures {
-  cell: CellPicture;
-  candidates: CandidatesPicture;
-  sparrow: SparrowPicture;
-}
-
-/**
- * The worker sends the data of each diagram when it is ready. `failed` means that the student's code threw an error or is not
- * written yet.
- */
-export type FromWorker =
-  | { [Name in keyof Pictures]: { kind: 'picture'; name: Name; picture: Pictures[Name] } }[keyof Pictures]
-  | { kind: 'failed'; name: keyof Pictures; message: string }
-  | { kind: 'done' };

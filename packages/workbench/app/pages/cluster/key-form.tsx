@@ -1,0 +1,40 @@
+/** Writes and reads one key of the real cluster. */
+import { useSignal } from '@preact/signals';
+import type { FunctionComponent } from 'preact';
+import type { ClusterCommand } from '../../../server/http-types.ts';
+import { words } from '../../messages/words.ts';
+import { postCommand } from '../server.ts';
+
+export const KeyForm: FunctionComponent = () => {
+  const key = useSignal('city');
+  const value = useSignal('Kyoto');
+  const result = useSignal('');
+  const send = async (command: ClusterCommand): Promise<void> => {
+    result.value = '…';
+    result.value = (await postCommand('/api/cluster', command)).message;
+  };
+  const put = (event: Event): void => {
+    event.preventDefault();
+    void send({ kind: 'put', key: key.value, value: value.value });
+  };
+  const { playground, cluster: w } = words.value;
+  return (
+    <form class="card row" aria-label={w.keyForm} onSubmit={put}>
+      <label>
+        {playground.key}{' '}
+        <input value={key} maxLength={200} onInput={(event) => (key.value = event.currentTarget.value)} />
+      </label>
+      <label>
+        {playground.value}{' '}
+        <input value={value} maxLength={2000} onInput={(event) => (value.value = event.currentTarget.value)} />
+      </label>
+      <button type="submit" disabled={key.value === ''}>
+        {w.put}
+      </button>
+      <button type="button" disabled={key.value === ''} onClick={() => send({ kind: 'get', key: key.value })}>
+        {w.get}
+      </button>
+      <output>{result}</output>
+    </form>
+  );
+};

@@ -1,0 +1,37 @@
+/** A small playground on the page of a Raft stage. It shows the failed run, or a running cluster if there is none. */
+import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { words } from '../../messages/words.ts';
+import { Events } from '../playground/events.tsx';
+import { Logs } from '../playground/logs.tsx';
+import { close, open, openStory, play, playing, trouble } from '../playground/model.ts';
+import { whoRuns } from '../playground/node-panel.tsx';
+import { Notices } from '../playground/notices.tsx';
+import { Ring } from '../playground/ring.tsx';
+import '../playground/style.css';
+
+export const Run: FunctionComponent<{ storyId: string | undefined }> = ({ storyId }) => {
+  useEffect(() => {
+    void (storyId === undefined ? open(new URLSearchParams()) : openStory(storyId, 0));
+    return close;
+  }, [storyId]);
+  const w = words.value.playground;
+  return (
+    <section class="card pane run" aria-label={w.cluster}>
+      {(storyId === undefined || trouble.value) && <Notices />}
+      {storyId === undefined && (
+        <header>
+          <h2>{w.clusterRuns(whoRuns('n1'))}</h2>
+          <button type="button" class="small" onClick={() => play()}>
+            {playing.value ? w.pause : w.play}
+          </button>
+        </header>
+      )}
+      <div class="run-picture">
+        <Ring />
+        <Logs />
+      </div>
+      <Events />
+    </section>
+  );
+};
