@@ -60,6 +60,8 @@ export const membership: Membership = {
   onMembersCommitted(state, members, _world) {
     // stub: make a leader step down when its own removal is committed
     if (state.role.kind !== 'leader' || members.voters.includes(state.me)) return;
+    // After a restart, a node also applies the configurations from before it became a voter.
+    if (members.version !== membersAt(state).members.version) return;
     state.role = { kind: 'follower', leader: null };
   },
 

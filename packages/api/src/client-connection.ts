@@ -28,6 +28,7 @@ export class ClientConnection {
   readonly #options: ClientConnectionOptions;
   readonly #reader = new FrameReader(clientFrameLimit);
   #replies: string[] = [];
+  #repliesLength = 0;
   /** The number of this client's requests that the node is processing. */
   #requestsInFlight = 0;
   #queuedRequests: Request[] = [];
@@ -53,12 +54,16 @@ export class ClientConnection {
   /** Queues the text of a reply. `flush` sends all queued replies. */
   reply(text: string): void {
     this.#requestsInFlight = Math.max(0, this.#requestsInFlight - 1);
+    // Many large replies together could be longer than the longest possible text.
+    if (this.#repliesLength > maxUnreadBytes) this.flush();
     this.#replies.push(text);
+    this.#repliesLength += text.length;
   }
 
   flush(): void {
     this.#write(`{"kind":"replies","replies":[${this.#replies.join(',')}]}`);
     this.#replies = [];
+    this.#repliesLength = 0;
     this.#postQueued();
   }
 

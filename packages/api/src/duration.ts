@@ -10,10 +10,14 @@ const units: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** Returns the duration in milliseconds, or `undefined` if the text is invalid. */
+/** Returns the duration in whole milliseconds, or `undefined` if the text is invalid. */
 export function parseDuration(text: string): number | undefined {
   if (text === '0') return 0;
   if (!/^(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+$/.test(text)) return undefined;
   const parts = text.matchAll(/(\d+(?:\.\d+)?)(ns|us|µs|ms|s|m|h)/g);
-  return [...parts].reduce((sum, [, count, unit]) => sum + Number(count) * (units[unit as string] as number), 0);
+  const exact = [...parts].reduce((sum, [, count, unit]) => sum + Number(count) * (units[unit as string] as number), 0);
+  return wholeMillis(exact);
 }
+
+/** Rounds up to whole milliseconds. Rounds to nanoseconds first, because 16.1 × 1000 is slightly more than 16,100. */
+export const wholeMillis = (millis: number): number => Math.ceil(Math.round(millis * 1e6) / 1e6);

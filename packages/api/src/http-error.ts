@@ -3,7 +3,7 @@ import { RequestFailed, RequestRefused, WriteOutcomeUnknown } from '@weekend/cli
 
 export class HttpError extends Error {
   override name = 'HttpError';
-  readonly status: 400 | 404 | 405 | 413 | 500;
+  readonly status: 400 | 404 | 405 | 409 | 413 | 500;
   /** The allowed methods, for status 405. */
   readonly allow: readonly string[];
 

@@ -15,6 +15,7 @@ async function clientAddresses(): Promise<string[]> {
     id: 'n1',
     nodes: () => [],
     post: (client) => requests.push(client),
+    isConnected: () => true,
     description: () => ({}),
     onChange: () => () => {},
   };

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { Gateway, NodeHandle } from '@weekend/process';
 import type { Raft } from '@weekend/raft';
 import { ClientConnections } from './client-connections.ts';
+import { refuseForeignPages } from './foreign-pages.ts';
 import { InternalClient } from './internal-client.ts';
 import { KeyWatchers } from './key-watchers.ts';
 import { kvRoutes } from './kv-routes.ts';
@@ -25,6 +26,7 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000 }: Api
   return {
     mount(app) {
       const store = internalClient.retryingClient;
+      refuseForeignPages(app, node);
       kvRoutes(app, { store, watchers, holdTimeout });
       sessionRoutes(app, { store, holdTimeout, node: node.id, nodes: () => node.nodes().map(([id]) => id) });
       transactionRoutes(app, { store, holdTimeout });

@@ -1,5 +1,5 @@
 /** Tests that a write wakes only the requests whose data may have changed. */
-import type { Entry, Read, State, Write } from '@weekend/raft';
+import type { Entry, LockOperation, Read, State, Write } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { KeyWatchers } from './key-watchers.ts';
 
@@ -72,4 +72,34 @@ test('aborting the signal ends the watch', async () => {
   const waiting = new KeyWatchers().change(get('a'), abort.signal);
   abort.abort();
   await waiting;
+});
+
+test('sessions and transactions wake only the queries for the keys that they change', async () => {
+  const watches = new KeyWatchers();
+  const woken: string[] = [];
+  for (const key of ['set', 'get', 'released', 'other'])
+    void watches.change(get(key), forever).then(() => woken.push(key));
+  const operations = (['set', 'get'] as const).map((verb) => ({
+    verb,
+    key: verb,
+    value: '',
+    flags: 0,
+    index: 0,
+    session: '',
+  }));
+  const asks: LockOperation[] = [
+    { kind: 'session-renew', session: 's' },
+    { kind: 'transaction', operations },
+    { kind: 'session-expire' },
+  ];
+  const id = { session: null, seq: 0 };
+  const log = asks.map((ask): Entry => ({ term: 1, command: { kind: 'no-op', lock: { at: 0, id, ask } } }));
+  watches.onTurns({
+    ...written(),
+    log,
+    lastApplied: 3,
+    releasedKeys: { since: 0, entries: [{ index: 3, keys: ['released'] }] },
+  });
+  await Promise.resolve();
+  expect(woken).toEqual(['set', 'released']);
 });

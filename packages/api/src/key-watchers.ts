@@ -2,56 +2,77 @@
  * Wakes blocking queries when a key may have changed. The watchers read the applied entries in the log, so they work with every
  * student's state machine. A woken query reads the data again, and may find that nothing has changed.
  */
-import { entriesAfter, type Index, type Read, type State, type Write } from '@weekend/raft';
+import { type Command, entriesAfter, type Index, isReadVerb, type Read, type State } from '@weekend/raft';
 
 type WatchedRead =
   | Pick<Extract<Read, { kind: 'get' }>, 'kind' | 'key'>
   | Pick<Extract<Read, { kind: 'list' }>, 'kind' | 'prefix'>;
 
-interface Watch {
-  read: WatchedRead;
-  wake(): void;
-}
+/** The functions that wake the waiting queries, by the key or prefix that they read. */
+type Watches = Map<string, Set<() => void>>;
 
 export class KeyWatchers {
-  readonly #watches = new Set<Watch>();
+  readonly #byKey: Watches = new Map();
+  readonly #byPrefix: Watches = new Map();
   #lastCheckedIndex: Index = 0;
 
   /** Resolves when the result of this read may have changed, or when `signal` is aborted. */
   change(read: WatchedRead, signal: AbortSignal): Promise<void> {
+    const [watches, name] = read.kind === 'get' ? [this.#byKey, read.key] : [this.#byPrefix, read.prefix];
+    const waiting = watches.get(name) ?? new Set();
+    watches.set(name, waiting);
     return new Promise((resolve) => {
       const wake = () => {
-        this.#watches.delete(watch);
+        waiting.delete(wake);
+        if (waiting.size === 0) watches.delete(name);
         signal.removeEventListener('abort', wake);
         resolve();
       };
-      const watch = { read, wake };
-      this.#watches.add(watch);
+      waiting.add(wake);
       signal.addEventListener('abort', wake);
       if (signal.aborted) wake();
     });
   }
 
-  onTurns({ log, lastApplied, snapshot }: State): void {
-    // Some entries were replaced by a snapshot before they could be checked, so any key may have changed.
-    if (snapshot && snapshot.lastIndex > this.#lastCheckedIndex) for (const { wake } of this.#watches) wake();
-    else if (this.#watches.size > 0)
-      for (const { command } of entriesAfter(log, this.#lastCheckedIndex, lastApplied - this.#lastCheckedIndex))
-        if (command.kind === 'write') this.#wake(command.write);
-        // A transaction or the end of a session can change any key.
-        else if (command.lock) this.#wake({ kind: 'delete-tree', prefix: '' });
+  onTurns({ log, lastApplied, snapshot, releasedKeys }: State): void {
+    const checked = this.#lastCheckedIndex;
     this.#lastCheckedIndex = lastApplied;
+    if (lastApplied === checked || this.#byKey.size + this.#byPrefix.size === 0) return;
+    const { since = 0, entries: releases = [] } = releasedKeys ?? {};
+    // Some entries were removed before they could be checked, so any key may have changed.
+    if (Math.max(snapshot?.lastIndex ?? 0, since) > checked) {
+      this.#onTreeChanged('');
+      return;
+    }
+    for (const { command } of entriesAfter(log, checked, lastApplied - checked)) this.#onCommand(command);
+    const newReleases = releases.slice(releases.findLastIndex(({ index }) => index <= checked) + 1);
+    for (const key of newReleases.flatMap(({ keys }) => keys)) this.#onKeyChanged(key);
   }
 
-  #wake(write: Write): void {
-    for (const { read, wake } of this.#watches) if (changesResult(write, read)) wake();
+  #onCommand(command: Command): void {
+    if (command.kind === 'write') {
+      if (command.write.kind === 'delete-tree') this.#onTreeChanged(command.write.prefix);
+      else this.#onKeyChanged(command.write.key);
+      return;
+    }
+    const ask = command.lock?.ask;
+    for (const { verb, key } of ask?.kind === 'transaction' ? ask.operations : [])
+      if (verb === 'delete-tree') this.#onTreeChanged(key);
+      else if (!isReadVerb(verb)) this.#onKeyChanged(key);
+  }
+
+  #onKeyChanged(key: string): void {
+    wakeAll(this.#byKey.get(key));
+    for (let end = 0; end <= key.length && this.#byPrefix.size > 0; end++)
+      wakeAll(this.#byPrefix.get(key.slice(0, end)));
+  }
+
+  #onTreeChanged(prefix: string): void {
+    this.#onKeyChanged(prefix);
+    for (const [name, waiting] of [...this.#byKey, ...this.#byPrefix]) if (name.startsWith(prefix)) wakeAll(waiting);
   }
 }
 
-function changesResult(write: Write, read: WatchedRead): boolean {
-  if (write.kind === 'delete-tree')
-    return read.kind === 'get'
-      ? read.key.startsWith(write.prefix)
-      : read.prefix.startsWith(write.prefix) || write.prefix.startsWith(read.prefix);
-  return read.kind === 'get' ? write.key === read.key : write.key.startsWith(read.prefix);
+function wakeAll(waiting: Iterable<() => void> = []): void {
+  for (const wake of waiting) wake();
 }

@@ -15,6 +15,7 @@ test('the list of peers contains the current members', async () => {
   const peers = async (): Promise<string[]> => JSON.parse((await send('GET', 'status/peers')).text);
   expect(await peers()).toHaveLength(3);
   await cluster.until(leader, ({ commitIndex }) => Number(commitIndex) > 0);
+  await cluster.until(leader, () => Object.values(cluster.node(leader).status().peers).every((peer) => peer.connected));
 
   expect(await send('DELETE', `${path}?id=${other}`)).toMatchObject({ status: 200 });
   await cluster.until(leader, ({ voters }) => voters === cluster.ids.filter((id) => id !== other).join());
@@ -27,4 +28,27 @@ test('the list of peers contains the current members', async () => {
 
   expect(await send('PUT', path)).toMatchObject({ status: 400 });
   expect(await send('PUT', `${path}?id=n9&version=new`)).toMatchObject({ status: 400 });
+});
+
+test('refuses unusable names and addresses, and a removal that leaves no majority', async () => {
+  const cluster = await startTestCluster();
+  await cluster.leader();
+  await cluster.crash('n3');
+  await cluster.until('n1', () => !cluster.node('n1').status().peers.n3?.connected);
+  await cluster.leader();
+  const send = requestFrom(cluster, 'n1');
+  for (const query of [
+    'n4',
+    'n4&address=x',
+    'n4&address=localhost:0',
+    'n4&address=0.0.0.0:1',
+    '__proto__&address=localhost:1',
+  ])
+    expect((await send('PUT', `${path}?id=${query}`)).status, query).toBe(400);
+  expect((await send('PUT', `${path}?id=n4&address=localhost:${cluster.node('n2').listen.port}`)).status).toBe(409);
+  expect(await send('DELETE', `${path}?id=n2`)).toMatchObject({
+    status: 409,
+    text: expect.stringContaining('n3 first'),
+  });
+  expect((await send('DELETE', `${path}?id=n3`)).status).toBe(200);
 });

@@ -61,7 +61,8 @@ function readValue(text: string, label: string): string {
 }
 
 function readNumber(fields: Fields, name: string, label: string): number {
-  const number = parseFlags(String(fields[name.toLowerCase()] ?? 0));
+  const value = fields[name.toLowerCase()] ?? 0;
+  const number = typeof value === 'object' ? undefined : parseFlags(String(value));
   if (number !== undefined) return number;
   throw badRequest(`Invalid ${name} in ${label}. Expected: a whole number from 0 to 2^64 - 1.`);
 }

@@ -1,6 +1,6 @@
 /** Parses the body of `/v1/session/create`, with Consul's defaults and limits. */
 import type { NewLockSession } from '@weekend/raft';
-import { parseDuration } from './duration.ts';
+import { parseDuration, wholeMillis } from './duration.ts';
 import { badRequest } from './http-error.ts';
 import { type Fields, readFields, readText } from './read-json.ts';
 
@@ -37,9 +37,10 @@ function readTtl(text: string): number {
 /** Parses the lock delay. As in Consul, a number below 1,000 means seconds; larger numbers mean nanoseconds. */
 function readLockDelay(value: unknown): number {
   if (value === undefined || value === null) return defaultLockDelay;
-  const delay = typeof value === 'number' ? value / (value < 1_000 ? 1e-3 : 1e6) : parseDuration(String(value));
-  if (delay !== undefined && delay >= 0) return delay;
-  throw badRequest(`Invalid LockDelay "${value}". Expected: a duration such as 15s.`);
+  if (typeof value === 'number' && value >= 0) return wholeMillis(value < 1_000 ? value * 1_000 : value / 1e6);
+  const delay = typeof value === 'string' ? parseDuration(value) : undefined;
+  if (delay !== undefined) return delay;
+  throw badRequest(`Invalid LockDelay ${JSON.stringify(value)}. Expected: a duration such as 15s.`);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Implements Consul's `/v1/session/…`: create, renew, destroy, info, list, node. */
 import { randomUUID } from 'node:crypto';
 import type { RetryingClient } from '@weekend/client/gateway';
-import type { LockOperation, LockSession } from '@weekend/raft';
+import { isLockRead, type LockOperation, type LockSession } from '@weekend/raft';
 import type { Hono } from 'hono';
 import { readBody } from './body.ts';
 import { type Exchange, respond } from './exchange.ts';
@@ -23,13 +23,18 @@ export function sessionRoutes(app: Hono, options: SessionOptions): void {
   const { store, holdTimeout, node, nodes } = options;
 
   const sessions = async (ask: LockOperation) => {
-    const result = await store.lock(ask, holdTimeout);
+    const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
     return result.kind === 'sessions' ? result : { sessions: [], index: result.index };
   };
 
-  const listSessions = async (exchange: Exchange, filter: (session: LockSession) => boolean) => {
-    const { pretty } = readRequest(exchange, 'GET');
-    const { sessions: allSessions, index } = await sessions({ kind: 'session-list' });
+  /** Lists the sessions in which `field` is the last part of the path, or all sessions. */
+  const listSessions = async (exchange: Exchange, field?: 'key' | 'node') => {
+    const { pretty, name } = readRequest(exchange, 'GET');
+    const filter = (session: LockSession) => !field || session[field] === name;
+    const { sessions: allSessions, index } = await sessions({
+      kind: 'session-list',
+      ...(field === 'key' && { session: name }),
+    });
     const headers = { 'X-Consul-Index': String(index), 'X-Consul-KnownLeader': 'true', 'X-Consul-LastContact': '0' };
     return jsonResponse(allSessions.filter(filter).map(sessionAsJson), { pretty, headers });
   };
@@ -64,15 +69,15 @@ export function sessionRoutes(app: Hono, options: SessionOptions): void {
   );
   app.all(
     '/v1/session/info/*',
-    respond((exchange) => listSessions(exchange, ({ key }) => key === readRequest(exchange, 'GET').name)),
+    respond((exchange) => listSessions(exchange, 'key')),
   );
   app.all(
     '/v1/session/node/*',
-    respond((exchange) => listSessions(exchange, (session) => session.node === readRequest(exchange, 'GET').name)),
+    respond((exchange) => listSessions(exchange, 'node')),
   );
   app.all(
     '/v1/session/list',
-    respond((exchange) => listSessions(exchange, () => true)),
+    respond((exchange) => listSessions(exchange)),
   );
 }
 

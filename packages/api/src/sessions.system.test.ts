@@ -124,16 +124,15 @@ test('a transaction returns its results, or its errors with status 409', async (
     expect((await request('PUT', 'txn', body)).status, body.slice(0, 60)).toBe(status);
 });
 
-test('the first session needs all nodes, because an earlier version would ignore it; later ones need a majority', async () => {
-  const { cluster, request, create } = await startStore(3);
+test('a majority is enough for the first session, also with fractions of a millisecond; reads add no entry', async () => {
+  const { cluster, request } = await startStore(3);
   const follower = cluster.ids.find((id) => cluster.node(id).status().state.role === 'follower') as string;
   await cluster.crash(follower);
-  expect(await request('PUT', 'session/create')).toMatchObject({
-    status: 500,
-    text: expect.stringContaining(`every node must support sessions first, and ${follower} did not reply`),
-  });
-  await cluster.start(follower);
-  expect(await create()).toMatch(/^[0-9a-f-]{36}$/);
-  await cluster.crash(follower);
-  expect(await create()).toMatch(/^[0-9a-f-]{36}$/);
+  const { ID } = JSON.parse((await request('PUT', 'session/create', '{"TTL":"16.1s","LockDelay":15000}')).text);
+  const leader = cluster.node(await cluster.leader());
+  const { lastIndex } = leader.status().state;
+  for (const path of ['session/list', `session/info/${ID}`])
+    expect(JSON.parse((await request('GET', path)).text)).toMatchObject([{ ID, TTL: '16.1s', LockDelay: 1e6 }]);
+  expect((await request('PUT', 'txn', '[{"KV":{"Verb":"get-tree"}}]')).status).toBe(200);
+  expect(leader.status().state.lastIndex).toBe(lastIndex);
 });

@@ -1,5 +1,6 @@
 /** Implements Consul's `/v1/txn`: executes either all of several operations on keys, or none of them. */
 import type { RetryingClient } from '@weekend/client/gateway';
+import { isLockRead } from '@weekend/raft';
 import type { Hono } from 'hono';
 import { readBody } from './body.ts';
 import { respond } from './exchange.ts';
@@ -22,7 +23,8 @@ export function transactionRoutes(
       const query = (incoming.url ?? '').split(/\?(.*)/s)[1] ?? '';
       const pretty = parseQuery(query, ['stale', 'consistent'], 'a transaction').has('pretty');
       const operations = parseOperations(parseJsonBody(await readBody(incoming, maxTransactionBytes)));
-      const result = await store.lock({ kind: 'transaction', operations }, holdTimeout);
+      const ask = { kind: 'transaction', operations } as const;
+      const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
       const { errors, results } = result.kind === 'transaction' ? result : { errors: [], results: [] };
       if (errors.length === 0)
         return jsonResponse({ Results: results.map((pair) => ({ KV: pairAsJson(pair) })), Errors: null }, { pretty });

@@ -36,6 +36,7 @@ test.each([
   [{ ...put, cas: -1 }, 'its cas is not a whole number from 0 to 9007199254740991'],
   [{ kind: 'get', key: 'k', mode: 'fresh' }, 'there is no mode "fresh"'],
   [{ kind: 'list', prefix: null, mode: 'stale' }, 'its key is not text'],
+  [{ kind: { toString: 1 } }, 'there is no "object"'],
   [{ kind: 'no-op' }, 'there is no "no-op"'],
 ])('%#: an invalid request is refused with an error message', (ask, message) => {
   expect(validateRequest(request(ask))).toEqual({ kind: 'refused', id, why: message });

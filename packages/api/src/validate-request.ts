@@ -42,7 +42,7 @@ function findError(ask: Record<string, unknown>): string | undefined {
     case 'delete-tree':
       return findNameError(ask.prefix);
     default:
-      return `there is no "${ask.kind}"`;
+      return `there is no "${nameOf(ask.kind)}"`;
   }
 }
 
@@ -71,7 +71,7 @@ function findNumberError(ask: Record<string, unknown>, ...expected: string[]): s
 
 function findModeError(mode: unknown): string | undefined {
   const modes: unknown[] = ['default', 'consistent', 'stale'] satisfies ReadMode[];
-  return modes.includes(mode) ? undefined : `there is no mode "${mode}"`;
+  return modes.includes(mode) ? undefined : `there is no mode "${nameOf(mode)}"`;
 }
 
 function removeUnknownFields(ask: ClientOperation): ClientOperation {
@@ -94,5 +94,8 @@ function removeUnknownFields(ask: ClientOperation): ClientOperation {
 }
 
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+/** Returns a value as text. `String` would throw for an object with a field `toString`. */
+const nameOf = (value: unknown): string => (isObject(value) ? 'object' : String(value));
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;

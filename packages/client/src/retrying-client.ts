@@ -92,6 +92,15 @@ export class RetryingClient {
     return (await this.#ask({ kind: 'LockRequest', id: this.#lockSessions.take(), ask }, timeout)) as LockResult;
   }
 
+  /** Sends a lock operation that changes nothing. Rejects with `RequestFailed`, as `read` does. */
+  async readLocks(ask: LockOperation, timeout: number): Promise<LockResult> {
+    this.#readCount += 1;
+    return (await this.#ask(
+      { kind: 'LockRequest', id: { session: null, seq: this.#readCount }, ask },
+      timeout,
+    )) as LockResult;
+  }
+
   /** Call this when the leader changes; null if it is unknown. Waiting requests are sent to the new leader. */
   onLeader(leader: string | null): void {
     this.#leader = leader;
@@ -212,7 +221,7 @@ export class RetryingClient {
     if (pending.mayBeApplied) {
       pending.reject(
         new WriteOutcomeUnknown(
-          `Cannot tell whether the ${describeRequest(pending)} was done: its session has expired`,
+          `Cannot tell whether the ${describeRequest(pending)} was done: its session has expired, or its result was too large to store`,
         ),
       );
       return;
@@ -240,11 +249,11 @@ export class RetryingClient {
   /** Rejects a request. Its session is not used again, because the write may still be applied. */
   #fail(pending: Pending, reason: string): void {
     this.#removePending(pending);
-    if (pending.nodesWithoutSessions && !pending.attempt) {
+    if (pending.nodesWithoutSessions && !pending.attempt && !pending.mayBeApplied) {
       const nodes = pending.nodesWithoutSessions.join(', ');
       pending.reject(
         new RequestRefused(
-          `Cannot do the ${describeRequest(pending)}: every node must support sessions first, and ${nodes} did not reply or runs an earlier version`,
+          `Cannot do the ${describeRequest(pending)}: a majority and all running nodes must support sessions first, and ${nodes} did not reply or runs an earlier version`,
         ),
       );
       return;

@@ -11,3 +11,6 @@ export const writePartInterval = 10;
 
 /** The minimum time between two parts of 1 MB that a leader sends to a node which needs its snapshot or is not a voter yet. */
 export const catchUpInterval = 50;
+
+/** The time without a reply after which a leader sends only heartbeats to a node. */
+export const silenceTimeout = 200;

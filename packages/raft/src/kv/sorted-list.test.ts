@@ -1,6 +1,6 @@
 /** Compares sorted lists with the results of sorting and filtering. */
 import { expect, test } from 'vitest';
-import { find, findByPrefix, findPosition, put, remove } from './sorted-list.ts';
+import { find, findByPrefix, findPosition, put, putAll, remove } from './sorted-list.ts';
 
 const listOf = (...keys: string[]) => keys.map((key) => ({ key }));
 
@@ -37,4 +37,15 @@ test('a prefix finds only the keys that begin with it', () => {
   expect(findByPrefix(list, '')).toEqual(list);
   expect(findByPrefix(list, 'a/c')).toEqual([]);
   expect(findPosition(list, 'a/c')).toBe(3);
+});
+
+test('putAll has the same result as putting each item, for all subsets of four keys', () => {
+  const subset = (bits: number, value: string) =>
+    [...'abcd'].filter((_, i) => bits & (1 << i)).map((key) => ({ key, value }));
+  for (let bits = 0; bits < 256; bits++) {
+    const [list, expected, items] = [subset(bits, 'old'), subset(bits, 'old'), subset(bits >> 4, 'new')];
+    putAll(list, items);
+    for (const item of items) put(expected, item);
+    expect(list).toEqual(expected);
+  }
 });

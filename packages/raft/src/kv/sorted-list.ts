@@ -24,6 +24,19 @@ export function put<T extends { key: string }>(list: T[], item: T): void {
   else list.splice(place, 0, item);
 }
 
+/** Adds or replaces many items, which must be sorted. Moves each item of the list once at most. */
+export function putAll<T extends { key: string }>(list: T[], items: readonly T[]): void {
+  const [first] = items;
+  if (!first) return;
+  const later = list.splice(findPosition(list, first.key));
+  let next = 0;
+  for (const item of items) {
+    for (let old = later[next]; old && old.key <= item.key; old = later[++next]) if (old.key < item.key) list.push(old);
+    list.push(item);
+  }
+  for (const old of later.slice(next)) list.push(old);
+}
+
 /** Removes the item with this key. Returns whether there was one. */
 export function remove(list: { key: string }[], key: string): boolean {
   const place = findPosition(list, key);

@@ -1,0 +1,38 @@
+/**
+ * Refuses requests that a foreign web page sends through the user's browser. Such a page has another origin, or it has
+ * pointed its own host name at this computer (DNS rebinding). Other programs may use any host name.
+ */
+import type { IncomingHttpHeaders } from 'node:http';
+import { isIP } from 'node:net';
+import type { NodeHandle } from '@weekend/process';
+import type { Raft } from '@weekend/raft';
+import type { Hono } from 'hono';
+import type { Exchange } from './exchange.ts';
+
+export function refuseForeignPages(app: Hono, node: NodeHandle<Raft>): void {
+  app.use(async ({ env, text }, next) => {
+    const { headers } = (env as Exchange).incoming;
+    if (!isFromBrowser(headers) || isFromOwnPage(headers, node)) return next();
+    return text(
+      'Cannot serve a request of another web page. In a browser, open this node by its IP address or as localhost.',
+      403,
+    );
+  });
+}
+
+function isFromBrowser(headers: IncomingHttpHeaders): boolean {
+  // PowerShell also calls itself Mozilla.
+  const hasBrowserName = /^Mozilla\/(?!.*PowerShell)/.test(headers['user-agent'] ?? '');
+  return hasBrowserName || (headers.origin ?? headers.referer ?? headers['sec-fetch-site']) !== undefined;
+}
+
+function isFromOwnPage(headers: IncomingHttpHeaders, node: NodeHandle<Raft>): boolean {
+  const url = URL.parse(`http://${headers.host}`);
+  if (!url) return false;
+  const name = url.hostname.replace(/^\[|\]$/g, '');
+  const isOwnName = isIP(name) !== 0 || name === 'localhost' || node.nodes().some(([, { host }]) => host === name);
+  const isOwnOrigin = headers.origin === undefined || headers.origin === url.origin;
+  // Requests for images and scripts have no `Origin`. A link that the user follows is allowed.
+  const isEmbedded = /-site$/.test(String(headers['sec-fetch-site'])) && headers['sec-fetch-dest'] !== 'document';
+  return isOwnName && isOwnOrigin && !isEmbedded;
+}
