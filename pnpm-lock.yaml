@@ -33,6 +33,12 @@ catalogs:
     '@types/yauzl':
       specifier: 3.4.0
       version: 3.4.0
+    acorn:
+      specifier: 8.19.0
+      version: 8.19.0
+    acorn-walk:
+      specifier: 8.3.5
+      version: 8.3.5
     amaro:
       specifier: 1.2.1
       version: 1.2.1
@@ -835,6 +841,12 @@ importers:
       '@weekend/workshop':
         specifier: workspace:*
         version: link:../workshop
+      acorn:
+        specifier: 'catalog:'
+        version: 8.19.0
+      acorn-walk:
+        specifier: 'catalog:'
+        version: 8.3.5
     devDependencies:
       '@weekend/raft':
         specifier: workspace:*

@@ -28,7 +28,7 @@ export function withFilePaths(grade: Grade, file: string): Grade {
   };
 }
 
-function pathFromHere(file: string): string {
+export function pathFromHere(file: string): string {
   const path = relative(process.cwd(), file);
   return path.startsWith('..') ? file : path.split(sep).join('/');
 }

@@ -18,6 +18,7 @@ import {
 } from '@weekend/workshop/terminal/text';
 import { withFilePaths } from './clickable-paths.ts';
 import { passedSummary } from './passed-summary.ts';
+import { executedLines, printedLines } from './replay/execution-lines.ts';
 import { findPlaygroundLink } from './workbench/playground-link.ts';
 
 /** The largest number of lines for events and for the student's own output. `replay` and `--json` show all of them. */
@@ -37,7 +38,7 @@ export function formatGrade(given: Grade, stage: Stage, file: string): string {
       grade,
       failed.filter((each) => each !== main),
     ),
-    printed(grade.printed),
+    main?.failure?.printed?.length ? [] : printed(grade.printed),
     grade.note ? wrapText(grade.note, `${t('note')}: `) : [],
     next(grade, stage, file),
   ];
@@ -54,6 +55,8 @@ export function formatFailure(failure: Failure): string[] {
     '',
     ...wrapText(sentence(failure.message)),
     ...(failure.story.length > 0 ? ['', ...storyLines(failure.story)] : []),
+    ...executedLines(failure),
+    ...printedLines(failure),
     ...(failure.hint ? ['', ...wrapText(failure.hint, `${t('letter-hint')}  `)] : []),
   ];
 }
@@ -101,18 +104,27 @@ function firstFailure(grade: Grade, stage: Stage, first: Result | undefined): st
   if (failure.story.length > 1) lines.push('', ...storyLines(failure.story.slice(0, maxTraceLines)));
   const hiddenLines = failure.story.length - maxTraceLines;
   if (hiddenLines > 0) lines.push(colorize('dim', `      ${t('letter-more', { count: hiddenLines })}`));
-  lines.push('');
+  lines.push(...executedLines(failure), ...printedLines(failure, maxTraceLines), '');
   // The replay command is not wrapped, so that it can be copied. It is omitted if the file failed while it was loaded,
   // because there is no run to replay.
   const hasRun = isOwnFailure || grade.milestones.some(({ failure: each }) => each?.kind === 'not-reached');
   if (failure.chance) lines.push(`  ${t('letter-luck', failure.chance)}`);
   if (hasRun) lines.push(`${label(t('letter-again'))}${colorize('cyan', failure.replay)}`);
-  if (hasRun && stage.hasNodeHandlers && failure.story.length > 1)
-    lines.push(colorize('dim', `${label('')}${t('letter-ways')}`));
+  if (hasRun) lines.push(...replayOptions(stage, failure).map((text) => colorize('dim', `${label('')}${text}`)));
   const playgroundLink = findPlaygroundLink(grade, stage, first);
   if (playgroundLink) lines.push(`${label(t('letter-watch'))}${colorize('cyan', playgroundLink)}`);
   if (failure.hint) lines.push(...wrapText(failure.hint, label(t('letter-hint'))));
   return lines;
+}
+
+/** Returns the options of `replay` that help with this failure. */
+function replayOptions(stage: Stage, { story, executed = [] }: Failure): string[] {
+  const functions = new Set(executed.flatMap((step) => step.functions));
+  return [
+    ...(stage.hasNodeHandlers && story.length > 1 ? [t('letter-ways')] : []),
+    t('letter-inspect'),
+    ...(functions.size > 1 ? [t('letter-blame')] : []),
+  ];
 }
 
 const label = (text: string): string => `  ${text}${' '.repeat(Math.max(1, 14 - displayWidth(text)))}`;

@@ -81,7 +81,6 @@ test.for([
   ['grade --seed', "オプション '--seed <n>' に値が必要です。"],
   ['grade --seed -1', '0 から 4294967295 までの整数を指定してください'],
   ['replay --seed 1', "引数 'stage' が必要です。"],
-  ['replay election', "オプション '--seed <n>' が必要です。"],
   ['status extra', "'status' の引数が多すぎます。0 個のところに 1 個あります：extra。"],
   ['cluster', 'コマンドが足りません。'],
   ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。.ts'],

@@ -14,7 +14,6 @@ test.for([
   ['grade election --submission /nowhere.ts', 'Cannot grade: /nowhere.ts does not exist', 'Expected: a file'],
   ['grade election --lineup election', 'is invalid', 'Expected: STAGE=mine'],
   ['replay --seed 1', "missing required argument 'stage'", 'weekend replay --help'],
-  ['replay election', "required option '--seed <n>' not specified", 'weekend replay --help'],
   ['replay election --seed 1 --milestone majorty', 'milestone "majorty" does not exist', 'did you mean "majority"?'],
   ['test 3 --milestone majorty', 'milestone "majorty" does not exist', 'did you mean "majority"?'],
   ['status extra', 'too many arguments', 'weekend status --help'],

@@ -73,12 +73,15 @@ export async function createProgram(args: readonly string[], end: End): Promise<
   withSubmission(program.command('replay'))
     .description(t('help-replay'))
     .addArgument(stageArgument('<stage>'))
-    .requiredOption('--seed <n>', t('opt-failed-seed'), parseWholeNumber)
+    .option('--seed <n>', t('opt-failed-seed'), parseWholeNumber)
     .option('--milestone <id>', t('opt-milestone'))
     .option('--steps', t('opt-steps'))
     .option('--plain', t('opt-plain-steps'))
     .option('--html <file>', t('opt-html'))
     .option('--blame', t('opt-blame'))
+    .option('--inspect', t('opt-inspect'))
+    .option('--inspect-port <n>', t('opt-inspect-port'), parseWholeNumber)
+    .option('--test <file>', t('opt-test'))
     .action(async (stage: string, options: ReplayOptions) =>
       end(await (await import('./commands/replay.ts')).replay(stage, options)),
     );

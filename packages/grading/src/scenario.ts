@@ -10,6 +10,7 @@ import {
   type Shape,
   type TraceEvent,
 } from '@weekend/protocol';
+import { startRun } from '@weekend/protocol/execution';
 import { minimizeList } from '@weekend/simulator/shrink';
 import { CheckFailed, createFailure } from './check.ts';
 import { failureKind } from './failure-kind.ts';
@@ -120,6 +121,7 @@ function play<S extends Shape>(
   tell: (trace: readonly TraceEvent<S>[]) => string[],
   act: (scenario: Scenario<S>) => void,
 ): RuleViolation | undefined {
+  startRun();
   const scenario = new Scenario<S>();
   try {
     act(scenario);

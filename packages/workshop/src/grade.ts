@@ -1,6 +1,7 @@
 /** The result of grading one stage. `grade --json` prints it. */
 
 import type { FailureRate } from '@weekend/grading';
+import type { Execution } from '@weekend/grading/executed-lines';
 import type { Mistake } from '@weekend/grading/texts';
 import type { Shape, Trace } from '@weekend/protocol';
 
@@ -34,7 +35,7 @@ export interface Result {
   failure?: Failure;
 }
 
-export interface Failure {
+export interface Failure extends Execution {
   kind: FailureKind;
   rule: string;
   /** What the code did and what was expected, in English. */

@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import process from 'node:process';
+import { defaultRandomOptions } from '@weekend/grading';
 import { findMilestone } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { translateMilestone } from '@weekend/messages/milestones';
@@ -14,20 +15,22 @@ import { translateGrade } from '@weekend/runner/grade/translate-grade';
 import { type Step, steps } from '@weekend/trace-view/text';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import type { Failure, Grade, Result } from '@weekend/workshop/grade';
+import { type Failure, type Grade, hasFailed, type Result } from '@weekend/workshop/grade';
 import { findSubmission, otherStageFiles, type SubmissionOptions } from '@weekend/workshop/lineup';
 import { findStage, type Stage } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize, isPlain, wrapText } from '@weekend/workshop/terminal/text';
 import { formatFailure } from '../grade-report.ts';
-import { blameFor, blameLines } from '../replay/blame.ts';
+import { type Blame, blameFor, blameLines } from '../replay/blame.ts';
+import { checkDebugOptions, type DebugOptions, debugFailure } from '../replay/debug.ts';
 import { page } from '../replay/page.ts';
 import { findRunFormatter } from '../replay/run-formatter.ts';
 import { stateLines, stepLines } from '../replay/step-lines.ts';
 import { showSteps } from '../replay/step-viewer.ts';
 
-export interface ReplayOptions extends SubmissionOptions {
-  seed: number;
+export interface ReplayOptions extends SubmissionOptions, DebugOptions {
+  /** Default: the seeds of `weekend grade`. */
+  seed?: number;
   milestone?: string;
   /** Shows the run step by step. */
   steps?: boolean;
@@ -45,24 +48,44 @@ export async function replay(word: string, options: ReplayOptions): Promise<Exit
   const stage = findStage(word, attempt);
   const file = findSubmission(stage, options, attempt);
   const { seed } = options;
-  const milestone = options.milestone === undefined ? undefined : milestoneId(stage, options.milestone);
-  // Uses only one seed, so that exactly the failing run is repeated.
+  const milestone = milestoneId(stage, options.milestone);
+  checkDebugOptions(stage, options);
   const otherStages = otherStageFiles(stage, options, attempt);
-  const request = { stage, file, otherStages, milestone, randomOptions: { seed, seeds: 1 }, trace: true };
+  // Uses only one seed, so that exactly the failing run is repeated.
+  const randomOptions = seed === undefined ? defaultRandomOptions : { seed, seeds: 1 };
+  const request = { stage, file, otherStages, milestone, randomOptions, trace: true };
   const grade = await gradeSubmission(request);
   // The output of --json stays English.
-  const failed = translateGrade(grade).milestones.filter(isFailed);
+  const { milestones } = translateGrade(grade);
+  const isDebugging = options.inspect || options.test !== undefined;
+  const failed = isDebugging || seed === undefined ? firstFailure(milestones) : milestones.filter(isFailed);
   const [first] = failed;
-  const blame = options.blame && first ? await blameFor({ ...request, milestone: first.id }, seed) : undefined;
+  const blame =
+    options.blame && first ? await blameFor({ ...request, milestone: first.id }, randomOptions.seed) : undefined;
   if (options.html !== undefined) writePage(stage, options.html, failed);
   if (options.json) printJson({ ...withSteps(stage, grade), ...(blame && { blame }) });
-  else if (failed.length === 0) print(formatPassed(grade, seed));
-  else if (options.steps) await printSteps(stage, failed, options.plain === true || isPlain());
-  else print(failed.map(told).join('\n\n'));
-  if (blame && !options.json) print(`\n${blameLines(blame).join('\n')}`);
-  if (options.html !== undefined && !options.json && failed.length > 0)
-    print(`\n${t('replay-drawn', { file: options.html })}`);
+  else if (first) await printFailures(stage, failed, blame, options);
+  else print(formatPassed(grade, randomOptions.seed));
+  if (isDebugging) await debugFailure(request, first, options);
   return grade.passed ? exitCodes.passed : exitCodes.failed;
+}
+
+/** Returns at most one failure. Prefers a mistake to a function that is not written yet. */
+function firstFailure(milestones: readonly Result[]): Failed[] {
+  const failed = milestones.filter(hasFailed).filter(isFailed);
+  return [...failed.filter(({ failure }) => failure.kind !== 'not-written'), ...failed].slice(0, 1);
+}
+
+async function printFailures(
+  stage: Stage,
+  failed: readonly Failed[],
+  blame: Blame | undefined,
+  options: ReplayOptions,
+): Promise<void> {
+  if (options.steps) await printSteps(stage, failed, options.plain === true || isPlain());
+  else print(failed.map(told).join('\n\n'));
+  if (blame) print(`\n${blameLines(blame).join('\n')}`);
+  if (options.html !== undefined) print(`\n${t('replay-drawn', { file: options.html })}`);
 }
 
 type Failed = Result & { failure: Failure };
@@ -93,7 +116,7 @@ async function printSteps(stage: Stage, failed: readonly Failed[], plain: boolea
       await showSteps(all, [colorize('red', `✘ ${result.failure.rule}`), ...wrapText(result.failure.message)]);
     else {
       const lines = all.flatMap((step, i) => [...stepLines(step, i, all.length), ...stateLines(step), '']);
-      print([...lines, told({ ...result, failure: { ...result.failure, story: [] } })].join('\n'));
+      print([...lines, told({ ...result, failure: { ...result.failure, story: [], printed: [] } })].join('\n'));
     }
   }
 }
@@ -126,7 +149,8 @@ function writePage(stage: Stage, file: string, failed: readonly Failed[]): void 
   }
 }
 
-function milestoneId(stage: Stage, word: string): string {
+function milestoneId(stage: Stage, word: string | undefined): string | undefined {
+  if (word === undefined) return undefined;
   const found = findMilestone(stage, word);
   if (found) return found.id;
   const ids = stage.milestones.map(({ id }) => id);

@@ -27,7 +27,13 @@ const seeds = 100;
 export async function blameFor(request: GradeRequest & { milestone: string }, seed: number): Promise<Blame> {
   const { stage, otherStages = {} } = request;
   const passesWith = async (changes: Partial<GradeRequest>): Promise<boolean> => {
-    const grade = await gradeSubmission({ ...request, ...changes, randomOptions: { seed, seeds }, trace: false });
+    const grade = await gradeSubmission({
+      ...request,
+      ...changes,
+      randomOptions: { seed, seeds },
+      trace: false,
+      lines: false,
+    });
     return grade.passed;
   };
   const stages: string[] = [];

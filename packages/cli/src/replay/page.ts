@@ -10,6 +10,7 @@ import type { Failure } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
 import { script, style } from './page-parts.ts';
 import { findRunFormatter } from './run-formatter.ts';
+import { formatCall } from './step-lines.ts';
 
 /** The maximum number of steps. A longer diagram would be unreadable. */
 const maxSteps = 400;
@@ -17,9 +18,12 @@ const maxSteps = 400;
 export function page(stage: Stage, title: string, failure: Failure, trace: Trace<Shape>): string {
   const artist = findRunFormatter(stage);
   const all = steps(trace, artist);
-  const shownSteps = all.slice(-maxSteps);
+  const shownSteps = all.slice(-maxSteps).map(withRecordedDetails);
   const diagram = layout(trace, artist, { from: all.length - shownSteps.length });
-  const drawing = renderSvg(diagram, { title: t('run-diagram', { title }), broken: shownSteps.length - 1 });
+  const drawing = renderSvg(diagram, {
+    title: t('run-diagram', { title }),
+    broken: shownSteps.findIndex(({ event }) => event === failure.event),
+  });
   const legend = diagram.epochs.map(({ epoch, name }) => `<li class="e${epoch % 8}">${text(name)}</li>`).join('');
   return `<!doctype html>
 <html lang="${language()}">
@@ -49,6 +53,12 @@ ${drawing}
 <script>${script(shownSteps.map((step, i) => toPageStep(step, i, shownSteps.length)))}</script>
 </html>
 `;
+}
+
+/** Lists the set-up, the lines that ran and the printed text before the effects of a step. */
+function withRecordedDetails(step: Step<Shape>): Step<Shape> {
+  const calls = (step.calls ?? []).flatMap((call) => [...formatCall(call), ...call.printed.map((line) => `│ ${line}`)]);
+  return { ...step, effects: [...(step.setUp === undefined ? [] : [step.setUp]), ...calls, ...step.effects] };
 }
 
 const signs = (): string =>

@@ -1,9 +1,10 @@
 /** Formats one step of a run: the event, the changes to the node's state, and its effects. */
 
+import { basename } from 'node:path';
 import { t } from '@weekend/messages/t';
-import type { Shape } from '@weekend/protocol';
+import type { RecordedCall, Shape } from '@weekend/protocol';
 import type { Change, Step } from '@weekend/trace-view/text';
-import { colorize, fitLine, wrapText } from '@weekend/workshop/terminal/text';
+import { colorize, fitLine, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
 
 /** The maximum number of changes that are listed. For the others, only their number is shown. */
 const maxChanges = 12;
@@ -11,15 +12,32 @@ const maxChanges = 12;
 export function stepLines(step: Step<Shape>, index: number, stepCount: number): string[] {
   const number = `${String(index + 1).padStart(String(stepCount).length)}/${stepCount}  `;
   const time = colorize('dim', `${step.at.toFixed(1)} ms`);
-  const changes = step.changes.slice(0, maxChanges).map((change) => fitLine(formatChange(change), '        '));
-  const hiddenChanges = step.changes.length - changes.length;
+  const calls = step.calls ?? [];
   return [
+    ...(step.setUp === undefined ? [] : [colorize('dim', fitLine(step.setUp, ' '.repeat(number.length)))]),
     ...wrapText(step.text, number).map((line) => colorize('bold', line)),
     `        ${time}`,
-    ...changes,
-    ...(hiddenChanges > 0 ? [`        ${t('step-more', { count: hiddenChanges })}`] : []),
+    ...calls.flatMap((call) => [
+      ...formatCall(call).flatMap((text) => wrapText(text, '        ')),
+      ...outputLines(call.printed, '        '),
+    ]),
+    ...changeLines(step.changes, maxChanges, '        '),
     ...step.effects.map((effect) => fitLine(effect, '        ')),
   ];
+}
+
+/** Returns one text per file, for example `onRequestVote ran election.ts:31, 32, 36`. */
+export const formatCall = ({ name, lines }: RecordedCall): string[] =>
+  Object.entries(lines).map(([file, numbers]) =>
+    t('lines-of-call', { name, lines: `${basename(file)}:${numbers.toSorted((a, b) => a - b).join(', ')}` }),
+  );
+
+export const outputLines = (output: readonly string[], indent: string): string[] =>
+  output.flatMap((text) => stripControlCharacters(text).split('\n')).map((line) => `${indent}│ ${line}`);
+
+export function changeLines(changes: readonly Change[], max: number, prefix: string): string[] {
+  const more = changes.length > max ? [t('step-more', { count: changes.length - max })] : [];
+  return [...changes.slice(0, max).map(formatChange), ...more].map((text) => fitLine(text, prefix));
 }
 
 /** Returns the node's state, one field per line. */

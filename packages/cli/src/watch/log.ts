@@ -9,6 +9,7 @@ import { displayPath } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { fitLine, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { withFilePath } from '../clickable-paths.ts';
+import { executedLines } from '../replay/execution-lines.ts';
 import { firstFailure, points, type Round, typeErrors } from './round.ts';
 
 export const begunLine = ({ stage, file, at }: Round): string =>
@@ -53,7 +54,9 @@ export function endLines(round: Round, shownMilestones: ReadonlySet<string>): st
             .map((line) => `  │ ${line}`),
         ]
       : []),
-    ...(failed?.failure && failed.failure.kind !== 'not-written' ? [failed.failure.replay] : []),
+    ...(failed?.failure && failed.failure.kind !== 'not-written'
+      ? [...executedLines(failed.failure), failed.failure.replay]
+      : []),
     t('watch-score', { earned, possible, first: round.firstMs ?? 0 }),
   ];
 }

@@ -18,6 +18,7 @@ import {
 } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
 import { passedSummary } from '../passed-summary.ts';
+import { executedLines, printedLines } from '../replay/execution-lines.ts';
 import { firstFailure, points, type Round, typeErrors } from './round.ts';
 
 export interface View {
@@ -88,6 +89,7 @@ function sections(state: View): string[] {
         return problem satisfies never;
     }
   }
+  const failure = firstFailure(round)?.failure;
   const unknown = round.compiled?.kind === 'unknown' ? round.compiled.why : undefined;
   return [
     ...compilerSection(typeErrors(round).map(translate)),
@@ -95,8 +97,10 @@ function sections(state: View): string[] {
     ...(unknown === undefined
       ? []
       : section('yellow', t('whose-machine'), wrapText(t('types-unknown', { why: translate(unknown) }), '  '))),
-    ...printedSection(round.grade?.printed),
+    ...(failure?.printed?.length ? printedLines(failure, maxPrintedLines) : printedSection(round.grade?.printed)),
     ...passedSection(round),
+    // The lines come last, because a small window cuts off the end.
+    ...(failure ? executedLines(failure) : []),
   ];
 }
 

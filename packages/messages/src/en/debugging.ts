@@ -2,4 +2,33 @@
 export const debuggingWords = {
   'computer-too-busy':
     'Cannot grade {stage}: this computer is too busy, so the tests got almost no processor time. This says nothing about your code. Close other programs and grade again.',
+  'lines-ran': 'These lines ran: {event}',
+  'lines-ran-earlier': 'Other lines that ran earlier: {event}',
+  'lines-changed': 'changed',
+  'lines-printed': 'Your code printed in this run',
+  'lines-omitted': '… {count} earlier lines. The replay command shows them',
+  'lines-of-call': '{name} ran {lines}',
+  'letter-inspect': 'add --inspect to stop at your breakpoints',
+  'letter-blame': 'add --blame to find the function that causes the failure',
+  'opt-inspect': 'Wait for a debugger, then repeat the first failure without a time limit',
+  'opt-inspect-port': 'The port for --inspect (default: 9229; 0 chooses a free port)',
+  'opt-test': 'Write the first failure as a vitest test',
+  'inspect-run': 'Your breakpoints stop only in the run above.',
+  'inspect-milestone': 'Your breakpoints stop in all tests of this milestone.',
+  'inspect-waiting':
+    'Attach your editor, or open chrome://inspect. Without a breakpoint or a `debugger;` statement, the run ends at once. Ctrl-C cancels. Waiting for a debugger at',
+  'inspect-no-port':
+    'Cannot wait for a debugger: port {port} is not available. Stop the other debug session, or choose another port with --inspect-port.',
+  'debug-no-failure': 'Cannot use --inspect or --test: they need a file that loads and fails a milestone.',
+  'test-written': 'Wrote the test. Run it with',
+  'test-comment':
+    'This test repeats one call of the failing run. The expected values come from the reference solution. Another correct solution can give other values, so change the test as you like.',
+  'test-world': 'Records saves, sends and timers.',
+  'test-no-example':
+    'Cannot write {file}: no single call of this run shows the failure. Use --steps or --inspect instead.',
+  'test-no-handlers':
+    'Cannot write {file}: --test needs a stage with message handlers, and {stage} has none. Use --inspect instead.',
+  'test-wrong-name': 'Cannot write {file}: the name must end with .test.ts, so that vitest finds it.',
+  'test-exists': 'Cannot write {file}: the file already exists. Delete it, or choose another name.',
+  'test-not-written': 'Cannot write {file}: {why}',
 } as const;

@@ -82,7 +82,7 @@ export const helpWords = {
   'opt-format': 'Print the result for a grading system: gradescope or classroom (Classroom 50)',
   'opt-roster': 'Gradebook exported from Canvas or Moodle; a copy with the points is written beside the reports',
   'opt-seeds': 'Number of random runs',
-  'opt-failed-seed': 'The seed from the failure message',
+  'opt-failed-seed': 'The seed from the failure message. Without it, shows your first failure',
   'opt-milestone': 'Run only this milestone',
   'opt-steps': 'Go step by step and show the state of each node',
   'opt-plain-steps': 'Print all steps at once',

@@ -2,4 +2,34 @@
 export const debuggingWords = {
   'computer-too-busy':
     '{stage} を採点できません：コンピューターの負荷が高く、テストに CPU 時間がほとんど割り当てられませんでした。コードの正誤とは関係ありません。ほかのプログラムを終了して、もう一度採点してください。',
+  'lines-ran': '実行された行：{event}',
+  'lines-ran-earlier': 'その前に実行されたほかの行：{event}',
+  'lines-changed': '変更',
+  'lines-printed': 'この実行でのコードの出力',
+  'lines-omitted': '… この前に {count} 行あります。replay コマンドで表示できます',
+  'lines-of-call': '{name} が実行した行：{lines}',
+  'letter-inspect': '--inspect を付けるとブレークポイントで止められます',
+  'letter-blame': '--blame を付けると失敗の原因の関数を探せます',
+  'opt-inspect': 'デバッガーの接続を待ち、最初の失敗を時間制限なしで再現します',
+  'opt-inspect-port': '--inspect のポート（既定は 9229、0 なら空いているポート）',
+  'opt-test': '最初の失敗を vitest のテストとして書き出します',
+  'inspect-run': 'ブレークポイントは上の実行の中でだけ止まります。',
+  'inspect-milestone': 'ブレークポイントはこのマイルストーンのすべてのテストで止まります。',
+  'inspect-waiting':
+    'エディターで接続するか chrome://inspect を開いてください。ブレークポイントも `debugger;` 文もなければ、実行はすぐに終わります。Ctrl-C で中止します。次のアドレスでデバッガーを待っています。',
+  'inspect-no-port':
+    'デバッガーを待てません：ポート {port} を使えません。ほかのデバッグを終了するか、--inspect-port で別のポートを指定してください。',
+  'debug-no-failure':
+    '--inspect と --test を使えません：読み込みに成功し、マイルストーンで失敗するファイルが必要です。',
+  'test-written': 'テストを書き出しました。次のコマンドで実行できます。',
+  'test-comment':
+    'このテストは、失敗した実行の中の呼び出しを 1 つ再現します。期待値は模範解答の結果です。別の正しい解では値が違うこともあるので、自由に書き換えてください。',
+  'test-world': '保存、送信、タイマーを記録します。',
+  'test-no-example':
+    '{file} を書き出せません：1 回の呼び出しではこの失敗を再現できません。--steps か --inspect を使ってください。',
+  'test-no-handlers':
+    '{file} を書き出せません：--test はメッセージのハンドラーがあるステージ用で、{stage} にはありません。--inspect を使ってください。',
+  'test-wrong-name': '{file} を書き出せません：vitest が見つけられるように、名前の最後を .test.ts にしてください。',
+  'test-exists': '{file} を書き出せません：ファイルがすでにあります。削除するか、別の名前を指定してください。',
+  'test-not-written': '{file} を書き出せません：{why}',
 } as const;

@@ -83,7 +83,7 @@ export const helpWords = {
   'opt-format': '採点システム用の結果を出力：gradescope または classroom（Classroom 50）',
   'opt-roster': 'Canvas か Moodle から書き出した評定表。点数を入れたコピーをレポートと同じ場所に書きます',
   'opt-seeds': '乱数による実行の回数',
-  'opt-failed-seed': '失敗メッセージに表示されたシード',
+  'opt-failed-seed': '失敗メッセージに表示されたシード。省略すると最初の失敗を表示します',
   'opt-milestone': 'このマイルストーンだけを実行します',
   'opt-steps': '1 ステップずつ進み、各ノードの状態を表示します',
   'opt-plain-steps': 'すべてのステップを一度に表示します',

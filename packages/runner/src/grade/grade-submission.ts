@@ -12,7 +12,7 @@ import type { Failure, Grade, Result } from '@weekend/workshop/grade';
 import { displayPath, isSameFile } from '@weekend/workshop/paths';
 import { findStage, referenceFile, type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
-import type { Event, Job, MilestoneInfo, StartSignal } from '../isolation/events.ts';
+import type { ChildEvent, Job, MilestoneInfo, StartSignal } from '../isolation/events.ts';
 import { inEnglish, problemText } from '../isolation/problem-text.ts';
 import { type Run, runSubmission } from '../isolation/run.ts';
 import { defaultLimits, type Limits, totalMsOf } from '../isolation/time-limits.ts';
@@ -36,6 +36,8 @@ export interface GradeRequest {
   heal?: { handler: string; file: string };
   /** Whether to include the events of failing runs. */
   trace?: boolean;
+  /** Whether to repeat each failure and record the lines that ran. Default: true. */
+  lines?: boolean;
   /** Prepares the grader immediately, and reads the submission only when this promise resolves. */
   go?: Promise<StartSignal>;
   /** Called for each result when it arrives. If this is set, all milestones run even if the code does not compile. */
@@ -74,6 +76,7 @@ export async function gradeSubmission(request: GradeRequest): Promise<Grade> {
     imports: stage.imports,
     randomOptions,
     trace: request.trace === true,
+    lines: request.lines ?? true,
     ...(request.otherStages && { otherStages: request.otherStages }),
     ...(request.heal && { heal: request.heal }),
     ...(milestone ? { milestone } : {}),
@@ -92,7 +95,7 @@ function limitsFor(seeds: number): Limits {
 }
 
 /** Converts events of the child process to partial results. */
-function listener(request: GradeRequest, onEvent: (progress: GradeProgress) => void): (event: Event) => void {
+function listener(request: GradeRequest, onEvent: (progress: GradeProgress) => void): (event: ChildEvent) => void {
   let milestones: readonly MilestoneInfo[] = [];
   let seed = 0;
   return (event) => {
@@ -146,11 +149,18 @@ function resultOfProof(
   request: GradeRequest,
   milestone: MilestoneInfo,
   seed: number,
-  { outcome, ms }: { outcome: Outcome; ms: number },
+  { outcome, ms, details }: Run['proofs'][number],
 ): Result {
   const { id, title, points } = milestone;
   const failure = failureFrom(request, milestone, seed, outcome);
-  return { id, title, passed: failure === undefined, points, ms, ...(failure ? { failure } : {}) };
+  return {
+    id,
+    title,
+    passed: failure === undefined,
+    points,
+    ms,
+    ...(failure && { failure: { ...failure, ...details } }),
+  };
 }
 
 /**

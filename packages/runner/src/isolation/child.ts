@@ -13,18 +13,19 @@ import { findStage, type Handlers } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
 import { stageExportName } from '@weekend/protocol';
 import { deepFreeze } from './deep-freeze.ts';
-import { type Event, eventChannel, type Job, type StartSignal } from './events.ts';
+import { type ChildEvent, eventChannel, type Job, type StartSignal } from './events.ts';
 import { describeLoadError, inEnglish } from './problem-text.ts';
 import { withProgress } from './progress.ts';
 import { readLine } from './read-line.ts';
 import { applyRestrictions, toFileUrl, toModuleUrl } from './restrictions.ts';
+import type { Session } from './session.ts';
 import { findMissingExport, isSafeToInspect, rejectAsyncHandlers } from './validate-stage.ts';
 import { withoutTrace } from './without-trace.ts';
 import { writeAll } from './write-all.ts';
 
 const job: Job = JSON.parse(process.argv[2] as string);
 
-const report = (event: Event): void => {
+const report = (event: ChildEvent): void => {
   writeAll(eventChannel, `${JSON.stringify(event)}\n`);
 };
 
@@ -39,7 +40,6 @@ const seats: Readonly<Record<string, string>> = { 'log-replication': 'replicatio
 
 try {
   await grade(await loadSuite(job.stage));
-  report({ kind: 'done' });
 } catch (error) {
   // This is an error of the grader. Errors of the student's code are reported as results and do not arrive here.
   report({ kind: 'our-mistake', told: error instanceof Error ? `${error.stack}` : String(error) });
@@ -64,7 +64,32 @@ async function grade(suite: grading.Suite<Handlers>): Promise<void> {
   if (submitted === undefined) return;
   const stage = await healed(suite, submitted);
   await seatNeighbours();
-  for (const milestone of [...milestones].sort((a, b) => Number(b.id === first) - Number(a.id === first))) {
+  const session: Session = {
+    job,
+    stage,
+    randomOptions,
+    environment,
+    report,
+    stageOf: (module) => checkedStage(suite, module),
+  };
+  // The modules for repeating a failure are loaded late, because a correct file does not need them.
+  if (job.debug && milestones[0])
+    return (await import('../debug/run-debug-task.ts')).runDebugTask(session, milestones[0], job.debug);
+  const failures = await runMilestones(
+    session,
+    milestones.toSorted((a, b) => Number(b.id === first) - Number(a.id === first)),
+  );
+  report({ kind: 'done' });
+  if (job.lines && failures.size > 0) await (await import('../lines/report-lines.ts')).reportLines(session, failures);
+}
+
+/** Reports the result of each milestone, and returns the failures. */
+async function runMilestones(
+  { stage, randomOptions }: Session,
+  milestones: readonly grading.Milestone<Handlers>[],
+): Promise<Map<grading.Milestone<Handlers>, grading.Outcome>> {
+  const failures = new Map<grading.Milestone<Handlers>, grading.Outcome>();
+  for (const milestone of milestones) {
     report({ kind: 'proving', id: milestone.id });
     const startTime = performance.now();
     const outcome = await grading.runMilestoneSafely(milestone, stage, randomOptions, environment);
@@ -81,7 +106,9 @@ async function grade(suite: grading.Suite<Handlers>): Promise<void> {
       outcome: job.trace ? reportedOutcome : withoutTrace(reportedOutcome),
       ms,
     });
+    if (outcome.kind === 'broken' || outcome.kind === 'threw') failures.set(milestone, outcome);
   }
+  return failures;
 }
 
 /** Replaces one handler with that of another file. */
@@ -131,14 +158,17 @@ async function load(suite: grading.Suite<Handlers>): Promise<Handlers | undefine
       report({ kind: 'refused', message: why, frames: [] });
       return undefined;
     }
-    const stage = module[stageExportName(suite.stage)] as Handlers;
-    const checked = suite.async ? stage : rejectAsyncHandlers(stage);
-    return withProgress(checked, (calls) => report({ kind: 'progress', calls }));
+    return checkedStage(suite, module);
   } catch (error) {
     const { message, frames } = described(error);
     report({ kind: 'refused', message: describeLoadError(error, message), frames });
     return undefined;
   }
+}
+
+function checkedStage(suite: grading.Suite<Handlers>, module: Handlers): Handlers {
+  const stage = module[stageExportName(suite.stage)] as Handlers;
+  return withProgress(suite.async ? stage : rejectAsyncHandlers(stage), (calls) => report({ kind: 'progress', calls }));
 }
 
 function leftBehind(reason: unknown): grading.Outcome {

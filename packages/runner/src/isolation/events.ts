@@ -1,5 +1,7 @@
 /** The events that the child process sends to its parent, one JSON document per line, in this order. */
 import type { Outcome, RandomOptions } from '@weekend/grading';
+import type { Failure } from '@weekend/workshop/grade';
+import type { Example } from '../debug/find-example.ts';
 
 export type Event =
   /** The grader has started. The student's code is not loaded yet. */
@@ -12,7 +14,23 @@ export type Event =
   | { kind: 'proved'; id: string; outcome: Outcome; ms: number }
   /** The grader itself failed. */
   | { kind: 'our-mistake'; told: string }
+  /** All verdicts are final. */
   | { kind: 'done' };
+
+/** All events of the child process, including those about a repeated failure. */
+export type ChildEvent =
+  | Event
+  /** The process waits for a debugger at this address. */
+  | { kind: 'debugger'; url: string }
+  | { kind: 'example'; example: Example }
+  /** A failed milestone was repeated to record its lines. */
+  | { kind: 'executed'; id: string; details: ExecutionDetails };
+
+export type ExecutionDetails = Pick<Failure, 'executed' | 'printed' | 'trace'>;
+
+export type DebugTask =
+  /** With `wholeMilestone`, the debugger sees all calls, and not only those of the failing run. */
+  { kind: 'inspect'; port: number; wholeMilestone: boolean } | { kind: 'example'; reference: string };
 
 /** The texts and points of a milestone, without the function that tests it. */
 export interface MilestoneInfo {
@@ -41,6 +59,10 @@ export interface Job {
   heal?: { handler: string; file: string };
   /** Whether to include the events of failing runs, which can be large. */
   trace?: boolean;
+  /** Whether to repeat each failure and record its lines. */
+  lines?: boolean;
+  /** Runs this task for `milestone` instead of grading. */
+  debug?: DebugTask;
   /** If true, the child prepares everything, and loads the submission when a `StartSignal` arrives on stdin. */
   waits?: boolean;
 }

@@ -5,7 +5,14 @@
 import { realpathSync } from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import type { Outcome, RandomOptions } from '@weekend/grading';
-import { type Event, eventChannel, type Job, type MilestoneInfo, type StartSignal } from './events.ts';
+import {
+  type ChildEvent,
+  type ExecutionDetails,
+  eventChannel,
+  type Job,
+  type MilestoneInfo,
+  type StartSignal,
+} from './events.ts';
 import { findEndlessLoop } from './find-endless-loop.ts';
 import { killWithParent } from './kill-with-parent.ts';
 import { start } from './start.ts';
@@ -29,6 +36,7 @@ interface Proof {
   id: string;
   outcome: Outcome;
   ms: number;
+  details?: ExecutionDetails;
 }
 
 export type RunEnd =
@@ -55,7 +63,7 @@ const maxOutputLength = 64 * 1024;
 export interface RunCallbacks {
   signal?: AbortSignal | undefined;
   /** Called for each event. */
-  onEvent?: ((event: Event) => void) | undefined;
+  onEvent?: ((event: ChildEvent) => void) | undefined;
   /** The child prepares everything now, and loads the submission when this promise resolves. */
   go?: Promise<StartSignal> | undefined;
 }
@@ -78,7 +86,7 @@ export function runSubmission(
     child.kill('SIGKILL');
   };
 
-  const handleEvent = (event: Event): void => {
+  const handleEvent = (event: ChildEvent): void => {
     switch (event.kind) {
       case 'suite':
         milestones = event.milestones;
@@ -101,6 +109,14 @@ export function runSubmission(
         proofs.push({ id: event.id, outcome: event.outcome, ms: event.ms });
         proving = undefined;
         return;
+      case 'executed':
+        for (const proof of proofs) if (proof.id === event.id) proof.details = event.details;
+        return;
+      case 'debugger':
+        watching.stop();
+        return;
+      case 'example':
+        return;
       case 'our-mistake':
         ending ??= { kind: 'our-mistake', told: event.told };
         return;
@@ -113,7 +129,7 @@ export function runSubmission(
   };
 
   onLines(child.stdio[eventChannel] as Readable, (line) => {
-    const event: Event = JSON.parse(line);
+    const event: ChildEvent = JSON.parse(line);
     handleEvent(event);
     onEvent?.(event);
   });

@@ -25,7 +25,7 @@ export function start(job: Job, limits: Limits): ChildProcess {
   const args = [...flags, `--max-old-space-size=${limits.heapMb}`, entry, JSON.stringify(job)];
   const stdio = [job.waits ? 'pipe' : 'ignore', 'pipe', 'pipe', 'pipe'] as const;
   const options = { cwd: root, stdio: [...stdio], env: environment() };
-  if (process.platform === 'win32') return spawn(process.execPath, args, options);
+  if (process.platform === 'win32' || job.debug?.kind === 'inspect') return spawn(process.execPath, args, options);
   // A limit of the operating system, in case this process is killed and cannot stop the child. No core dump is written.
   const cpuSeconds = Math.ceil((2 * totalMsOf(limits)) / 1000) + ourOwn;
   return spawn(

@@ -1,0 +1,47 @@
+/** Formats what the student's code did in a failing run: the lines that ran, the changed fields, and the printed text. */
+import { resolve } from 'node:path';
+import type { ExecutedStep } from '@weekend/grading/executed-lines';
+import { t } from '@weekend/messages/t';
+import type { Failure } from '@weekend/workshop/grade';
+import { root } from '@weekend/workshop/paths';
+import { colorize, fitLine, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import { pathFromHere } from '../clickable-paths.ts';
+import { changeLines, outputLines } from './step-lines.ts';
+
+const maxChanges = 4;
+const maxIndent = 24;
+
+/** Returns the section "These lines ran" after an empty line, or nothing if no lines were recorded. */
+export function executedLines({ executed = [] }: Failure): string[] {
+  return executed.flatMap((step, i) => {
+    const heading = t(i === 0 ? 'lines-ran' : 'lines-ran-earlier', { event: stripControlCharacters(step.text) });
+    return [
+      '',
+      ...wrapText(heading, '  ').map((line) => colorize('bold', line)),
+      ...sourceLines(step.lines),
+      ...changeLines(step.changes, maxChanges, `    ${t('lines-changed')}  `),
+    ];
+  });
+}
+
+/** Returns the output of the failing run below its events, after an empty line. Keeps the last `maxLines` lines. */
+export function printedLines({ printed = [] }: Failure, maxLines = Number.POSITIVE_INFINITY): string[] {
+  const lines = printed.flatMap(({ text, output }) => [
+    colorize('dim', fitLine(stripControlCharacters(text), '    ')),
+    ...outputLines(output, '    '),
+  ]);
+  if (lines.length === 0) return [];
+  const omitted = lines.length > maxLines ? [`    ${t('lines-omitted', { count: lines.length - maxLines })}`] : [];
+  return ['', colorize('bold', `  ${t('lines-printed')}`), ...omitted, ...lines.slice(-maxLines)];
+}
+
+function sourceLines(lines: ExecutedStep['lines']): string[] {
+  const indent = Math.min(...lines.map(({ text }) => text.length - text.trimStart().length));
+  return lines.flatMap(({ file, line, text }, i) => {
+    const code = stripControlCharacters(text.slice(indent)).replaceAll('\t', '  ');
+    const number = `${colorize('dim', String(line).padStart(7))}  `;
+    const numbered = wrapText(code, number + ' '.repeat(Math.min(maxIndent, code.length - code.trimStart().length)));
+    if (file === lines[i - 1]?.file) return numbered;
+    return [`    ${colorize('cyan', `${pathFromHere(resolve(root, file))}:${line}`)}`, ...numbered];
+  });
+}

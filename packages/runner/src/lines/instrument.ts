@@ -1,0 +1,77 @@
+/** Inserts calls into JavaScript that record which lines run. All line numbers stay the same. Uses no API of Node.js. */
+import { lineRecorderName } from '@weekend/protocol/execution';
+import { type AnyNode, parse } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+
+/** A statement or a function. Its lines are recorded together. */
+interface Unit {
+  node: AnyNode;
+  parent: AnyNode;
+  depth: number;
+  lines: Set<number>;
+}
+
+/** A text to insert. Texts at the same position are sorted by `order`. */
+type Insertion = [at: number, order: number, text: string];
+
+/** Returns the instrumented module. `file` is the name under which its lines are recorded. */
+export function instrument(javaScript: string, file: string): string {
+  const source = javaScript.replace(/^#!/, '//');
+  const insertions = findUnits(source).flatMap(insertionsFor);
+  let output = `const __ran = ${lineRecorderName}(${JSON.stringify(file)});`;
+  let position = 0;
+  for (const [at, , text] of insertions.sort((a, b) => a[0] - b[0] || a[1] - b[1])) {
+    output += source.slice(position, at) + text;
+    position = at;
+  }
+  return output + source.slice(position);
+}
+
+/** Assigns the first line of each syntax node to the innermost unit around it. */
+function findUnits(source: string): Unit[] {
+  const units = new Map<AnyNode, Unit>();
+  fullAncestor(parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true }), (part, _, above) => {
+    const path = above as AnyNode[];
+    const depth = path.findLastIndex((each, i) => isUnit(each, path[i - 1]));
+    const [parent, node] = [path[depth - 1], path[depth]];
+    // The line of `} else {` does not run with the statement that it belongs to.
+    if (!node || !parent || !part.loc || part.type === 'BlockStatement') return;
+    const unit = units.get(node) ?? { node, parent, depth, lines: new Set<number>() };
+    unit.lines.add(part.loc.start.line);
+    units.set(node, unit);
+  });
+  return [...units.values()];
+}
+
+function isUnit(node: AnyNode, parent: AnyNode | undefined): boolean {
+  if (/Function|SwitchCase|CatchClause/.test(node.type)) return true;
+  // `continue label` needs the label directly before its loop.
+  if (!parent || parent.type === 'LabeledStatement') return false;
+  if (node.type === 'VariableDeclaration') return isStatementList(parent);
+  return node.type.endsWith('Statement') && node.type !== 'BlockStatement';
+}
+
+const isStatementList = ({ type }: AnyNode): boolean => /^(BlockStatement|StaticBlock|SwitchCase|Program)$/.test(type);
+
+function insertionsFor({ node, parent, depth, lines }: Unit): Insertion[] {
+  const probe = `__ran(${[...lines]})`;
+  const around = ({ start, end }: AnyNode, before: string, after: string): Insertion[] => [
+    [start, depth, before],
+    [end, -depth, after],
+  ];
+  switch (node.type) {
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+    case 'ArrowFunctionExpression':
+    case 'CatchClause':
+      if (node.body.type !== 'BlockStatement') return around(node.body, `(${probe},`, ')');
+      return [[node.body.start + 1, depth, `${probe};`]];
+    case 'SwitchCase':
+      return node.consequent.slice(0, 1).map(({ start }) => [start, depth, `${probe};`]);
+    case 'DebuggerStatement':
+      // A debugger must stop only in the original file.
+      return around(node, '{if(false)', '}');
+    default:
+      return isStatementList(parent) ? [[node.start, depth, `;${probe};`]] : around(node, `{${probe};`, '}');
+  }
+}

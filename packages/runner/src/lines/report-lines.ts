@@ -1,0 +1,22 @@
+/** Repeats the failed milestones in the child process, and reports the lines that ran. */
+import type { Milestone, Outcome } from '@weekend/grading';
+import { describeExecution } from '@weekend/grading/executed-lines';
+import { repeatFailure } from '@weekend/grading/repeat-failure';
+import type { Handlers } from '@weekend/grading/stages';
+import type { Session } from '../isolation/session.ts';
+import { loadInstrumented } from './load-instrumented.ts';
+
+export async function reportLines(
+  session: Session,
+  failures: ReadonlyMap<Milestone<Handlers>, Outcome>,
+): Promise<void> {
+  const { job, randomOptions, environment } = session;
+  const { module, sources } = await loadInstrumented(job.file);
+  for (const [milestone, outcome] of failures) {
+    const repeated = await repeatFailure(outcome, milestone, session.stageOf(module), randomOptions, environment);
+    if (!repeated) continue;
+    const { report } = repeated;
+    const details = { ...describeExecution(job.stage, report, sources), ...(job.trace && { trace: report.trace }) };
+    session.report({ kind: 'executed', id: milestone.id, details });
+  }
+}
