@@ -47,7 +47,7 @@ test('the next grader removes the containers of a grader that was killed, and co
   const docker = await engine('test a class');
   const folder = classFolder();
   const before = await containersOf(docker);
-  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, unwritten);
+  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
   await stoppedAfter(1, 'SIGKILL', folder, '--jobs', '2');
   const { stderr, points } = await gradedClass(folder);
   expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);

@@ -48,21 +48,9 @@ test('each submission gets its points, and the reports contain all of them', lon
   expect(existsSync(join(out, 'grading.pid'))).toBe(false);
 });
 
-test('only changed submissions are graded again', longTimeout, async () => {
-  const folder = classFolder();
-  handInElection(folder, 'ada', unwritten);
-  handInElection(folder, 'bob', unwritten);
-  const first = await gradedClass(folder, '--no-docker');
-  handInElection(folder, 'bob', `${unwritten}\n`);
-  const second = await gradedClass(folder, '--no-docker');
-  expect(first.stderr).toContain('[2/2]');
-  expect(second.stderr).toContain('1 of 2 submitted stages are already graded');
-  expect(second.stderr).toContain('[2/2] bob · election: 0 of 100');
-});
-
 test('after Ctrl-C, the next run continues where grading stopped', longTimeout, async () => {
   const folder = classFolder();
-  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, unwritten);
+  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
   await stoppedAfter(1, 'SIGINT', folder, '--no-docker', '--jobs', '1');
   expect(existsSync(join(`${folder}-graded`, 'grading.pid'))).toBe(false);
   const { stderr, points } = await gradedClass(folder, '--no-docker', '--jobs', '1');

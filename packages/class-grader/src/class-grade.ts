@@ -1,26 +1,31 @@
 /** Runs `weekend class grade DIR`: grades the submissions of a class, each in its own sandbox, and writes the reports. */
+
 import { createHash } from 'node:crypto';
 import { mkdirSync, realpathSync, rmSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, release } from 'node:os';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { findEngine } from '@weekend/cluster/docker/engine';
 import { toDockerError } from '@weekend/cluster/docker/errors';
 import { t } from '@weekend/messages/t';
+import { type Course, courseStages, loadCourse } from '@weekend/workshop/course/course';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { findStages } from '@weekend/workshop/stages';
+import { findStages, type Stage } from '@weekend/workshop/stages';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printJson } from '@weekend/workshop/terminal/output';
+import { stripControlCharacters } from '@weekend/workshop/terminal/text';
 import type Docker from 'dockerode';
 import { readClassFolder } from './collect/students.ts';
 import { gradeClass } from './grade-class.ts';
 import { gradeInContainers, gradeInProcesses, type SubmissionGrader } from './graders.ts';
 import { lock } from './lock.ts';
+import { createMarker } from './marks.ts';
 import { classTable } from './report/table.ts';
 import { writeReports } from './report/write.ts';
-import { openGradebook } from './report/write-gradebook.ts';
+import { readRoster } from './roster/roster.ts';
 import { type DockerContext, removeLeftovers } from './sandbox/container.ts';
 import { ensureImage, sandboxImage, swarmImage } from './sandbox/image.ts';
+import { gradeInOneContainer } from './swarm/grade-in-one-container.ts';
 import { gradeInSwarm, isolatedNetwork, removeSwarmLeftovers } from './swarm/grade-in-swarm.ts';
 
 export interface ClassGradeOptions {
@@ -31,6 +36,12 @@ export interface ClassGradeOptions {
   html?: string;
   /** The gradebook file that Canvas or Moodle exported. */
   roster?: string;
+  /** The path of `course.yaml`. */
+  course?: string;
+  /** Ignores stored results. */
+  regrade?: boolean;
+  /** Runs judge and sandbox in one container, without mounts. */
+  oneContainer?: boolean;
   docker: boolean;
   swarm?: boolean;
   /** Number of submissions graded in parallel. Default: the number of CPU cores. */
@@ -43,36 +54,47 @@ const attemptedAction = (): string => t('do-grade-class');
 export async function classGrade(dir: string, options: ClassGradeOptions): Promise<ExitCode> {
   const folder = resolve(dir);
   const out = resolve(options.out ?? join(dirname(folder), `${basename(folder)}-graded`));
-  const stages = options.stage ? findStages(options.stage, attemptedAction()) : [];
+  const { stages, course } = await selectStages(options);
   // The results folder is overwritten, so it must not contain the submissions.
   if (isInside(folder, out)) throw new UserError(t('class-out-around', { attempt: attemptedAction(), folder, out }));
-  const { students: allStudents, ignored } = readClassFolder(folder);
-  const students = allStudents.filter(({ handIns }) => handIns.every(({ path }) => path !== out));
+  const { students, ignored } = await readClassFolder(folder, out);
   if (students.length === 0) throw new UserError(t('class-no-students', { attempt: attemptedAction(), folder }));
   if (ignored.length > 0) printLine(t('hand-in-ignored', { files: ignored.join(', ') }));
-  const writeGradebook = options.roster === undefined ? undefined : openGradebook(options.roster);
+  const marker = createMarker(students, course, options.roster === undefined ? undefined : readRoster(options.roster));
   mkdirSync(out, { recursive: true });
   const releaseLock = lock(out);
   try {
-    const report = await interruptible(t('class-interrupted'), async (signal) => {
+    const graded = await interruptible(t('class-interrupted'), async (signal) => {
       const { grader, cores, cleanUp } = await createGraderSetup(options, out);
-      const { jobs = cores, seed } = options;
+      const { jobs = cores, seed, regrade } = options;
       try {
-        return await gradeClass({ students, out, stages, jobs, seed, grader, signal, printLine });
+        return await gradeClass({ students, out, stages, jobs, seed, regrade, grader, signal, printLine });
       } finally {
         await cleanUp();
         // After Ctrl-C, the process ends before the outer `finally` block could unlock the folder.
         if (signal.aborted) releaseLock();
       }
     });
-    const reportPaths = writeReports(report, basename(folder), { out, csv: options.csv, html: options.html });
+    const { report, gradebook } = marker(graded);
+    const files = writeReports(report, basename(folder), { out, csv: options.csv, html: options.html }, gradebook);
     if (options.json) printJson(report);
-    else print(`${classTable(report)}\n\n  ${reportPaths.html}\n  ${reportPaths.csv}\n  ${reportPaths.json}`);
-    for (const line of writeGradebook?.(report, out) ?? []) printLine(`  ${line}`);
+    else print(`${classTable(report)}\n\n  ${files.join('\n  ')}`);
+    for (const line of report.warnings ?? []) printLine(line);
     return report.students.every(({ passed }) => passed) ? exitCodes.passed : exitCodes.failed;
   } finally {
     releaseLock();
   }
+}
+
+/** Returns the stages to grade, and the course if they include all of its stages. */
+async function selectStages(options: ClassGradeOptions): Promise<{ stages: readonly Stage[]; course?: Course }> {
+  const course = await loadCourse(options.course);
+  const counted = course ? courseStages(course) : [];
+  const stages = options.stage ? findStages(options.stage, attemptedAction()) : counted;
+  if (!course) return { stages };
+  if (counted.every((stage) => stages.includes(stage))) return { stages, course };
+  printLine(t('course-partial', { file: course.file }));
+  return { stages };
 }
 
 const isInside = (folder: string, parent: string): boolean => `${folder}${sep}`.startsWith(`${parent}${sep}`);
@@ -85,8 +107,13 @@ interface GraderSetup {
   cleanUp(): Promise<void>;
 }
 
-async function createGraderSetup({ docker: expected, swarm }: ClassGradeOptions, out: string): Promise<GraderSetup> {
+async function createGraderSetup(
+  { docker: expected, swarm, oneContainer }: ClassGradeOptions,
+  out: string,
+): Promise<GraderSetup> {
   if (process.platform === 'win32') throw new UserError(t('class-system', { attempt: attemptedAction() }));
+  if (oneContainer && (swarm || !expected))
+    throw new UserError(t('class-one-container-alone', { attempt: attemptedAction() }));
   if (!expected) {
     if (swarm) throw new UserError(t('class-swarm-or-not', { attempt: attemptedAction() }));
     printLine(t('class-no-docker'));
@@ -96,16 +123,28 @@ async function createGraderSetup({ docker: expected, swarm }: ClassGradeOptions,
   if (!docker) throw new UserError(t('class-engine', { attempt: attemptedAction() }));
   const label = labelOf(out);
   const dockerContext = { docker, label, scratch: join(out, 'under-way') };
-  return (swarm ? withSwarm(docker, label) : withContainers(dockerContext)).catch(toDockerError(attemptedAction()));
+  return (swarm ? withSwarm(docker, label) : withContainers(dockerContext, oneContainer)).catch(
+    toDockerError(attemptedAction()),
+  );
 }
 
-async function withContainers(dockerContext: DockerContext): Promise<GraderSetup> {
+async function withContainers(dockerContext: DockerContext, oneContainer = false): Promise<GraderSetup> {
   const { docker, label, scratch } = dockerContext;
   const cleanUp = async () => {
     await removeLeftovers(docker, label);
     rmSync(scratch, { recursive: true, force: true });
   };
   await cleanUp();
+  // Named pipes in a bind mount do not cross the border of a virtual machine, such as that of Docker Desktop.
+  const { KernelVersion, OperatingSystem, NCPU } = await docker.info();
+  if (oneContainer || KernelVersion !== release() || /Desktop/.test(OperatingSystem)) {
+    const image = await ensureImage(docker, swarmImage, attemptedAction(), printLine);
+    return {
+      grader: gradeInOneContainer(docker, image, label),
+      cores: Math.min(NCPU, availableParallelism()),
+      cleanUp,
+    };
+  }
   const image = await ensureImage(docker, sandboxImage, attemptedAction(), printLine);
   return { grader: gradeInContainers(dockerContext, image), cores: availableParallelism(), cleanUp };
 }
@@ -127,7 +166,7 @@ async function coresOf(docker: Docker): Promise<number> {
 }
 
 const printLine = (line: string): void => {
-  process.stderr.write(`${line}\n`);
+  process.stderr.write(`${stripControlCharacters(line)}\n`);
 };
 
 /** Returns a label that is unique for the results folder. It is short because a swarm limits the length of labels. */

@@ -1,7 +1,7 @@
 /** Builds the report of a class from the results of all students. */
-import { groupByMistake } from './report/common-mistakes.ts';
+import { findCommonMistakes, groupByMistake } from './report/common-mistakes.ts';
 import type { ClassReport, Outline, Source, StageRow, StudentRow } from './report/document.ts';
-import { findSimilarPairs } from './report/similarity.ts';
+import { findSimilarCode } from './report/similarity.ts';
 
 export function classReport(
   outlines: readonly Outline[],
@@ -15,7 +15,13 @@ export function classReport(
     const passed = row.stages.length > 0 && row.stages.every((each) => each.kind === 'graded' && each.grade.passed);
     return { ...row, passed, points: { earned, possible } };
   });
-  return { stages, students, clusters: groupByMistake(students), similar: findSimilarPairs(sources) };
+  return {
+    stages,
+    students,
+    clusters: groupByMistake(students),
+    mistakes: findCommonMistakes(students),
+    ...findSimilarCode(sources),
+  };
 }
 
 function stageRow({ stage, milestones }: Outline, rows: readonly Pick<StudentRow, 'stages'>[]): StageRow {

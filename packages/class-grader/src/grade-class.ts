@@ -1,16 +1,17 @@
-/** Grades a class: copies all submissions, chooses the seed, and grades each stage in its own sandbox. */
-import { randomInt } from 'node:crypto';
-import { join } from 'node:path';
+/** Grades a class: copies all submissions, and grades each distinct file in its own sandbox. */
+
 import { defaultRandomOptions } from '@weekend/grading';
 import { t } from '@weekend/messages/t';
 import { stages as allStages, type Stage } from '@weekend/workshop/stages';
 import { classReport } from './class-report.ts';
-import type { SubmissionSnapshot } from './collect/snapshot.ts';
+import { copiesFolder, type SubmissionSnapshot } from './collect/snapshot.ts';
 import type { Student } from './collect/students.ts';
 import { collectSubmission, type Submission, type SubmittedStage } from './collect/submission.ts';
 import type { SubmissionGrader } from './graders.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
-import type { ClassReport, Outline, Source, StageResult, StudentRow } from './report/document.ts';
+import { relocateGrade } from './relocate-grade.ts';
+import { RemainingTime } from './remaining-time.ts';
+import type { ClassReport, Outline, StageResult } from './report/document.ts';
 import { gradeLine } from './report/format-result.ts';
 import { graderFingerprint, Results } from './results.ts';
 
@@ -22,62 +23,85 @@ export interface ClassOrder {
   stages: readonly Stage[];
   /** Number of submissions graded in parallel. */
   jobs: number;
-  /** The seed of the random runs. Default: a random seed. */
+  /** The seed of the random runs. Default: that of `weekend grade`. */
   seed?: number | undefined;
+  /** Ignores stored results. */
+  regrade?: boolean | undefined;
   grader: SubmissionGrader;
   signal: AbortSignal;
   printLine(line: string): void;
 }
 
-interface Row {
-  submission: Submission;
-  results: StageResult[];
+/** One stage of one student. */
+interface Copy {
+  student: string;
+  snapshot: SubmissionSnapshot;
 }
 
+type StageResults = Map<SubmissionSnapshot, StageResult>;
+
 export async function gradeClass(options: ClassOrder): Promise<ClassReport> {
-  const { students, out, signal } = options;
   const expected = options.stages.length > 0 ? options.stages : allStages;
-  const rows: Row[] = [];
-  for (const student of students)
-    rows.push({ submission: await collectSubmission(student, expected, join(out, 'submissions')), results: [] });
-  // Chosen after the submissions were copied, so that no submission can be written for this seed.
-  const seed = options.seed ?? randomInt(1, 2 ** 31);
-  const graded =
-    options.stages.length > 0 ? expected : expected.filter((stage) => rows.some((row) => hasSubmitted(row, stage)));
-
-  const results = new Results(out);
-  const graders = new Map(graded.map((stage) => [stage, graderFingerprint(stage, defaultIsolatedLimits)]));
-  const jobs = rows.flatMap((row) =>
-    row.submission.stages.flatMap((submitted) => {
-      const grader = graders.get(submitted.stage);
-      if (grader === undefined) return [];
-      const resultIndex = row.results.push(initialResult(submitted)) - 1;
-      if (submitted.kind !== 'copied') return [];
-      const { snapshot } = submitted;
-      const key = { student: row.submission.student, stage: submitted.stage.name, hash: snapshot.hash, grader };
-      const knownResult = results.find(key);
-      if (knownResult) row.results[resultIndex] = gradedStage(snapshot, knownResult.seed, knownResult.grade);
-      return knownResult ? [] : [{ row, at: resultIndex, snapshot, key }];
-    }),
+  const submissions: Submission[] = [];
+  for (const student of options.students)
+    submissions.push(await collectSubmission(student, expected, copiesFolder(options.out)));
+  const stages = options.stages.length > 0 ? expected : submittedStages(submissions);
+  const copies = submissions.flatMap(({ student, stages: own }) =>
+    own.flatMap((each) => (each.kind === 'copied' ? [{ student, snapshot: each.snapshot }] : [])),
   );
-  const total = rows
-    .flatMap((row) => row.results)
-    .filter(({ kind }) => kind === 'graded' || kind === 'not-graded').length;
-  if (total > jobs.length) options.printLine(t('class-known', { known: total - jobs.length, all: total }));
+  const results = await gradeCopies(copies, options);
+  const rows = submissions.map((submission) => ({
+    ...submission,
+    stages: submission.stages.filter(({ stage }) => stages.includes(stage)).map((each) => resultOf(each, results)),
+  }));
+  const sources = copies.map(({ student, snapshot: { stage, file } }) => ({ student, stage, file }));
+  return classReport(stages.map(outline), rows, sources);
+}
 
-  let finishedCount = total - jobs.length;
-  await inParallel(jobs, options.jobs, async ({ row, at: resultIndex, snapshot, key }) => {
+/** Returns the stages that a student has worked on. If the class handed in only stubs, returns their stages. */
+function submittedStages(submissions: readonly Submission[]): Stage[] {
+  const all = submissions.flatMap(({ stages }) => stages);
+  const started = all.filter(({ kind }) => kind !== 'missing');
+  const counted = started.length > 0 ? started : all.filter((each) => 'untouched' in each);
+  return allStages.filter((stage) => counted.some((each) => each.stage === stage));
+}
+
+async function gradeCopies(copies: readonly Copy[], options: ClassOrder): Promise<StageResults> {
+  const { signal, printLine, seed = defaultRandomOptions.seed } = options;
+  const stored = new Results(options.out);
+  const results: StageResults = new Map();
+  const keyOf = ({ student, snapshot: { stage, hash } }: Copy) => ({
+    student,
+    stage: stage.name,
+    hash,
+    seed,
+    grader: graderFingerprint(stage, defaultIsolatedLimits),
+  });
+  const pending: Copy[][] = [];
+  for (const equal of Map.groupBy(copies, ({ snapshot }) => snapshot.hash).values()) {
+    // Deletes first, so that an interrupted run continues without the old results.
+    if (options.regrade) for (const { student, snapshot } of equal) stored.delete(student, snapshot.stage.name);
+    const known = equal.map((copy) => stored.find(keyOf(copy))).find(Boolean);
+    if (known) for (const { snapshot } of equal) results.set(snapshot, gradedStage(snapshot, seed, known.grade));
+    else pending.push(equal);
+  }
+  if (results.size > 0) printLine(t('class-known', { known: results.size, all: copies.length }));
+
+  const remaining = new RemainingTime(pending.length, performance.now());
+  await inParallel(pending, options.jobs, async (equal) => {
     if (signal.aborted) return;
-    const result = await gradeSnapshot(options, snapshot, seed);
+    const first = await gradeSnapshot(options, (equal[0] as Copy).snapshot, seed);
     if (signal.aborted) return;
-    row.results[resultIndex] = result;
-    if (result.kind === 'graded') results.save({ ...key, seed, grade: result.grade });
-    finishedCount += 1;
-    options.printLine(`[${finishedCount}/${total}] ${key.student} · ${key.stage}: ${gradeLine(result)}`);
+    const time = remaining.finishOne(performance.now());
+    for (const copy of equal) {
+      const result = first.kind === 'graded' ? gradedStage(copy.snapshot, seed, first.grade) : first;
+      results.set(copy.snapshot, result);
+      if (result.kind === 'graded') stored.save({ ...keyOf(copy), grade: result.grade });
+      printLine(`[${results.size}/${copies.length}] ${copy.student} · ${result.stage}: ${gradeLine(result)}${time}`);
+    }
   });
   signal.throwIfAborted();
-
-  return classReport(graded.map(outline), rows.map(studentRow), sourcesOf(rows, graded));
+  return results;
 }
 
 async function gradeSnapshot(options: ClassOrder, snapshot: SubmissionSnapshot, seed: number): Promise<StageResult> {
@@ -92,44 +116,27 @@ async function gradeSnapshot(options: ClassOrder, snapshot: SubmissionSnapshot, 
 }
 
 const gradedStage = (
-  { stage, source }: SubmissionSnapshot,
+  { stage, source, file }: SubmissionSnapshot,
   seed: number,
   grade: Extract<StageResult, { kind: 'graded' }>['grade'],
-): StageResult => ({ stage: stage.name, kind: 'graded', seed, grade, source });
+): StageResult => ({ stage: stage.name, kind: 'graded', seed, grade: relocateGrade(grade, file), source });
 
 /** A tenth of the steps that `weekend grade` spends on shortening a failure, because each step here is a request to a sandbox. */
 const maxReportedTurns = 6_000;
 
-function initialResult(submitted: SubmittedStage): StageResult {
+function resultOf(submitted: SubmittedStage, results: StageResults): StageResult {
   const stage = submitted.stage.name;
   switch (submitted.kind) {
     case 'copied':
-      return { stage, kind: 'not-graded', why: 'grading was interrupted before this submission' };
+      return results.get(submitted.snapshot) as StageResult;
     case 'refused':
       return { stage, kind: 'refused', why: submitted.reason };
     case 'missing':
-      return { stage, kind: 'missing' };
+      return { ...submitted, stage };
     default:
       return submitted satisfies never;
   }
 }
-
-const hasSubmitted = ({ submission }: Row, stage: Stage): boolean =>
-  submission.stages.some((each) => each.stage === stage && each.kind !== 'missing');
-
-const studentRow = ({ submission, results }: Row): Omit<StudentRow, 'passed' | 'points'> => {
-  const { stages: _, ...identity } = submission;
-  return { ...identity, stages: results };
-};
-
-const sourcesOf = (rows: readonly Row[], graded: readonly Stage[]): Source[] =>
-  rows.flatMap(({ submission: { student, stages } }) =>
-    stages.flatMap((each) =>
-      each.kind === 'copied' && graded.includes(each.stage)
-        ? [{ student, stage: each.stage, file: each.snapshot.file }]
-        : [],
-    ),
-  );
 
 const outline = (stage: Stage): Outline => ({
   stage,

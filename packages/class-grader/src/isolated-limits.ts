@@ -1,4 +1,5 @@
 /** The limits of one submission that runs in a sandbox. */
+import { defaultLimits, totalMsOf } from '@weekend/runner/isolation/time-limits';
 import type { SandboxLimits } from './sandbox/sandbox.ts';
 
 export interface IsolatedLimits extends SandboxLimits {
@@ -11,7 +12,7 @@ export interface IsolatedLimits extends SandboxLimits {
    * code.
    */
   judgeMs: number;
-  /** Maximum wall-clock time of the whole run. */
+  /** Maximum wall-clock time of the whole run. Exceeding it leaves the stage without a grade. */
   wallMs: number;
   /**
    * Maximum time without any CPU use of sandbox and judge. Exceeding it means that the code waits for something that never
@@ -20,13 +21,13 @@ export interface IsolatedLimits extends SandboxLimits {
   asleepMs: number;
 }
 
-/** The default limits are several times what a correct submission needs on a busy machine. */
+/** The default limits are at least those of `weekend grade`. The total time also covers the messages to the judge. */
 export const defaultIsolatedLimits: IsolatedLimits = {
-  heapMb: 256,
-  memoryMb: 512,
-  handlerMs: 4_000,
-  timeMs: 60_000,
+  heapMb: defaultLimits.heapMb,
+  memoryMb: 2 * defaultLimits.heapMb,
+  handlerMs: defaultLimits.timeMs,
+  timeMs: 2 * totalMsOf(defaultLimits),
   judgeMs: 60_000,
-  wallMs: 600_000,
+  wallMs: 3_600_000,
   asleepMs: 10_000,
 };

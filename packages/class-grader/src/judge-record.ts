@@ -1,5 +1,4 @@
 /** Collects the events of a judge for one submission, and the reason why the run ended. */
-import { performance } from 'node:perf_hooks';
 import type { RandomOptions } from '@weekend/grading';
 import type { MilestoneInfo } from '@weekend/runner/isolation/events';
 import type { Run, RunEnd } from '@weekend/runner/isolation/run';
@@ -12,8 +11,6 @@ export class JudgeRecord {
   ending: RunEnd | undefined;
   /** The sandbox ended before the judge. */
   isGone = false;
-  /** The time of the judge's last event. */
-  lastEventAt = performance.now();
   hasStarted = false;
   onEvent = (): void => {};
   onSuite = (): unknown => undefined;
@@ -24,7 +21,6 @@ export class JudgeRecord {
   }
 
   addEvent(event: JudgeEvent): void {
-    this.lastEventAt = performance.now();
     this.onEvent();
     switch (event.kind) {
       case 'suite':

@@ -1,7 +1,9 @@
 /** Grades one submission in a sandbox. Combines the compiler's errors with the judge's results. */
+
 import { performance } from 'node:perf_hooks';
 import { createGrade } from '@weekend/runner/grade/grade-submission';
 import { type TypeCheckResult, typeCheck } from '@weekend/runner/grade/type-check';
+import { inEnglish } from '@weekend/runner/isolation/problem-text';
 import type { Grade } from '@weekend/workshop/grade';
 import { defaultIsolatedLimits, type IsolatedLimits } from './isolated-limits.ts';
 import { type IsolatedRun, runIsolated } from './run-isolated.ts';
@@ -43,6 +45,7 @@ export function gradeOf(
 ): Grade {
   const { run, limits } = isolatedRun;
   if (run.ending.kind === 'our-mistake') throw new NotGraded(run.ending.told);
+  if (compiled.kind === 'unknown') throw new NotGraded(inEnglish(compiled.why));
   if (run.milestones.length === 0) throw new NotGraded('the grading process did not start');
   return createGrade({ stage, file, milestone, randomOptions }, compiled, run, limits, ms);
 }

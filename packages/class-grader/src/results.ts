@@ -17,7 +17,7 @@ export interface Result {
   hash: string;
   /** The fingerprint of the grader. */
   grader: string;
-  /** The first seed of the random runs. Chosen after the submission was copied. */
+  /** The first seed of the random runs. */
   seed: number;
   grade: Grade;
 }
@@ -29,11 +29,11 @@ export class Results {
     this.#folder = join(out, 'results');
   }
 
-  /** Returns the stored result if neither the submission nor the grader has changed. */
-  find({ student, stage, hash, grader }: Omit<Result, 'seed' | 'grade'>): Result | undefined {
+  /** Returns the stored result if the submission, the grader and the seed are the same. */
+  find({ student, stage, hash, grader, seed }: Omit<Result, 'grade'>): Result | undefined {
     try {
       const result: Result = JSON.parse(readFileSync(this.#file(student, stage), 'utf8'));
-      return result.hash === hash && result.grader === grader ? result : undefined;
+      return result.hash === hash && result.grader === grader && result.seed === seed ? result : undefined;
     } catch {
       // The file is missing or damaged, so the stage is graded again.
       return undefined;
@@ -86,7 +86,10 @@ export function fingerprintOf(folders: readonly string[]): string {
 }
 
 const codeBelow = (folder: string): string[] =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith('.ts') && !entry.name.endsWith('.test.ts'))
-    .map((entry) => join(entry.parentPath, entry.name))
+  readdirSync(folder, { withFileTypes: true })
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : codeBelow(path);
+      return entry.isFile() && path.endsWith('.ts') && !path.endsWith('.test.ts') ? [path] : [];
+    })
     .sort();

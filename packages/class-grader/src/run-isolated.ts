@@ -63,5 +63,8 @@ const graceMs = 5_000;
 function fromEnd({ code, signal, outOfMemory, stderr }: SandboxExit): RunEnd {
   if (outOfMemory) return { kind: 'out-of-memory' };
   if (signal === 'SIGXCPU') return { kind: 'out-of-time', frames: [] };
+  // Student code cannot send signals. A container reports them as exit code 128 plus their number.
+  const wasStopped = ['SIGKILL', 'SIGTERM', 'SIGHUP', 'SIGINT'].includes(signal ?? '') || code === 137 || code === 143;
+  if (wasStopped) return { kind: 'our-mistake', told: 'another program or the system stopped the sandbox' };
   return { kind: 'ended', code, signal, stderr };
 }

@@ -1,9 +1,10 @@
 /**
- * Watches the limits of a sandbox and its judge. Most limits count CPU time, so that correct code on a busy machine is not
- * mistaken for an endless loop. Wall-clock time counts only if neither process uses the CPU, or if the run takes far too long.
+ * Watches the limits of a sandbox and its judge. Only CPU time and sleep cost points. If the computer is too busy to
+ * decide, the stage gets no grade.
  */
-import { performance } from 'node:perf_hooks';
+
 import type { RunEnd } from '@weekend/runner/isolation/run';
+import type { Usage } from '@weekend/runner/isolation/usage';
 import type { IsolatedLimits } from './isolated-limits.ts';
 import type { JudgeRecord } from './judge-record.ts';
 import type { OpenSandbox } from './sandbox/sandbox.ts';
@@ -24,36 +25,39 @@ export function watchLimits(
   limits: IsolatedLimits,
   onExceeded: (exceeded: LimitExceeded) => void,
 ): () => void {
-  const started = performance.now();
   const cpuNow = () => ({ sandbox: sandbox.usage()?.cpuMs, judge: sandbox.judgeUsage?.()?.cpuMs ?? 0 });
   let cpuAtLastEvent = cpuNow();
   record.onEvent = () => {
     cpuAtLastEvent = cpuNow();
+    silentMs = 0;
   };
-  let lastActivity = { at: started, cpuMs: 0 };
-  /** If the system does not report CPU time, the judge counts as active when it has sent an event recently. */
-  const asleepMs = (now: number, cpu: ReturnType<typeof cpuNow>): number => {
-    if (cpu.sandbox === undefined) return now - record.lastEventAt;
-    const cpuMs = cpu.sandbox + cpu.judge;
-    if (cpuMs !== lastActivity.cpuMs) lastActivity = { at: now, cpuMs };
-    return now - lastActivity.at;
-  };
+  // Counts checks and not wall-clock time, so that the time in which a laptop is closed does not count.
+  let [totalMs, silentMs, asleepMs, lastCpuMs] = [0, 0, 0, 0];
 
   const findExceededLimit = (): LimitExceeded | undefined => {
-    const now = performance.now();
-    const cpu = cpuNow();
-    const sandboxCpuMs = cpu.sandbox ?? 0;
-    if (cpu.judge - cpuAtLastEvent.judge > limits.judgeMs) return { ending: suiteTimeout, ms: limits.judgeMs };
-    if ((sandbox.usage()?.residentMb ?? 0) > limits.memoryMb) return { ending: { kind: 'out-of-memory' }, ms: 0 };
-    const sleepingMs = asleepMs(now, cpu);
+    const [usage, judge] = [sandbox.usage(), sandbox.judgeUsage?.()];
+    totalMs += checkIntervalMs;
+    silentMs += checkIntervalMs;
+    if (totalMs > limits.wallMs) return notGraded('the computer was too busy to finish grading');
+    if (judge && judge.cpuMs - cpuAtLastEvent.judge > limits.judgeMs)
+      return notGraded('the test suite ran too long without calling the student’s code');
+    // Loading the grader's own code may take long on a slow machine.
+    if (!record.hasStarted) return undefined;
+    if (usage) return findStudentLimit(usage, judge);
+    if (silentMs <= limits.judgeMs) return undefined;
+    return notGraded('the code did not return, and this system does not report CPU time. Grade it with Docker');
+  };
+
+  const findStudentLimit = (usage: Usage, judge: Usage | undefined): LimitExceeded | undefined => {
+    if (usage.residentMb > limits.memoryMb) return { ending: { kind: 'out-of-memory' }, ms: 0 };
+    const cpuMs = usage.cpuMs + (judge?.cpuMs ?? 0);
+    asleepMs = cpuMs === lastCpuMs && usage.isSleeping && judge?.isSleeping ? asleepMs + checkIntervalMs : 0;
+    lastCpuMs = cpuMs;
     const times: [ms: number, most: number][] = [
-      [now - started, limits.wallMs],
-      [sandboxCpuMs, limits.timeMs],
+      [usage.cpuMs, limits.timeMs],
+      [asleepMs, limits.asleepMs],
+      [usage.cpuMs - (cpuAtLastEvent.sandbox ?? 0), limits.handlerMs],
     ];
-    // These limits apply only after the student's code has started. Loading the grader's own code may take long on a
-    // slow machine.
-    if (record.hasStarted)
-      times.push([sleepingMs, limits.asleepMs], [sandboxCpuMs - (cpuAtLastEvent.sandbox ?? 0), limits.handlerMs]);
     const passed = times.find(([ms, most]) => ms > most);
     return passed && { ending: { kind: 'out-of-time', frames: [] }, ms: passed[1] };
   };
@@ -67,7 +71,4 @@ export function watchLimits(
   return () => clearInterval(timer);
 }
 
-const suiteTimeout: RunEnd = {
-  kind: 'our-mistake',
-  told: 'the test suite did not finish: it ran too long without calling the student’s code',
-};
+const notGraded = (why: string): LimitExceeded => ({ ending: { kind: 'our-mistake', told: why }, ms: 0 });

@@ -2,3 +2,6 @@
 export class UserError extends Error {
   override name = 'UserError';
 }
+
+/** A submission cannot be graded because of its own files, and not because of the computer. */
+export class InvalidSubmission extends UserError {}

@@ -5,6 +5,7 @@ import {
   formatSize,
   maxArchiveBytes,
   maxEntries,
+  reasonOf,
   SubmissionError,
   shorten,
   tooManyFiles,
@@ -41,18 +42,18 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
       const innerEntries = await openArchive(entry, depth, bytes);
       queue.push(...innerEntries.map((each) => ({ entry: each, depth: depth + 1 })));
     } catch (error) {
-      problems.push(t('hand-in-archive', { file: shorten(entry.path), why: (error as Error).message }));
+      problems.push(t('hand-in-archive', { file: shorten(entry.path), why: reasonOf(error) }));
     }
   }
   return { entries, problems };
 }
 
 /** Lists an archive. `bytes`: the size of all archives so far. */
-async function openArchive({ path, read }: Entry, depth: number, bytes: number): Promise<Entry[]> {
+async function openArchive({ path, read, upload }: Entry, depth: number, bytes: number): Promise<Entry[]> {
   if (bytes > maxArchiveBytes) throw new SubmissionError(t('hand-in-large-archive', sizes(bytes)));
   if (depth === maxDepth) throw new SubmissionError(t('hand-in-deep', { most: maxDepth }));
   const innerEntries = await entriesOfArchive(await read());
-  return innerEntries.map((entry) => ({ ...entry, path: `${path}/${entry.path}` }));
+  return innerEntries.map((entry) => ({ ...entry, upload, path: `${path}/${entry.path}` }));
 }
 
 const sizes = (bytes: number) => ({ size: formatSize(bytes), most: formatSize(maxArchiveBytes) });
@@ -65,7 +66,7 @@ const unsupported = [
   { name: 'bzip2', magic: '425a68' },
 ];
 
-async function entriesOfArchive(data: Buffer): Promise<Entry[]> {
+export async function entriesOfArchive(data: Buffer): Promise<Entry[]> {
   const start = data.subarray(0, 6).toString('hex');
   const format = unsupported.find(({ magic: signature }) => start.startsWith(signature));
   if (format) throw new SubmissionError(t('hand-in-format', { format: format.name }));

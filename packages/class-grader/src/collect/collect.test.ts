@@ -1,5 +1,5 @@
 /**
- * Tests which files of a submission are copied and which are refused. `forty-hand-ins.system.test.ts` tests the usual forms of
+ * Tests which files of a submission are copied and which are refused. `forty-hand-ins.test.ts` tests the usual forms of
  * submissions.
  */
 import { once } from 'node:events';
@@ -27,7 +27,7 @@ function classWith(files: Record<string, string | Buffer>): string {
 
 /** Returns the first student's election stage, and the archives and links that were refused. */
 async function collect(folder: string) {
-  const [student] = readClassFolder(folder).students;
+  const [student] = (await readClassFolder(folder)).students;
   if (!student) throw new Error('the class has no student');
   const { entries, problems } = await readSubmission(student);
   const found = await findStageFiles(election, entries);
@@ -51,10 +51,10 @@ test('a file of another stage is not this stage, even if its name contains this 
   expect(await collect(classWith({ 'ada/solutions/election.ts': code }))).toEqual({ problems: [] });
 });
 
-test('two students with the same name stay apart', () => {
+test('two students with the same name stay apart', async () => {
   const looseFiles = { 'lee_1_5_election.ts': code, 'lee_2_6_election.ts': code, 'lee_2_7_kv-store.ts': code };
   const folder = classWith({ 'ada/election.ts': code, 'Ada.zip': '', ...looseFiles });
-  expect(readClassFolder(folder).students.map(({ name, handIns }) => [name, handIns.length])).toEqual([
+  expect((await readClassFolder(folder)).students.map(({ name, handIns }) => [name, handIns.length])).toEqual([
     ['Ada.zip', 1],
     ['ada', 1],
     ['lee (1)', 1],
@@ -87,7 +87,7 @@ test('links are refused, in folders and in archives', async () => {
 test('a file of 2 GB is refused before it is read', async () => {
   const folder = classWith({ 'ada/election.ts': '' });
   truncateSync(join(folder, 'ada', 'election.ts'), 2 * 2 ** 30);
-  await expect(collect(folder)).rejects.toThrow('election.ts has 2.0 GB. Expected: at most 256 kB');
+  await expect(collect(folder)).rejects.toThrow('election.ts has 2.0 GB. Expected: at most 1.0 MB');
 });
 
 test('an archive that unpacks to more than 256 MB is refused', async () => {
@@ -95,7 +95,7 @@ test('an archive that unpacks to more than 256 MB is refused', async () => {
   archive.entry({ name: 'ballast.bin', size: 300 * 2 ** 20 });
   await once(archive, 'readable');
   const parts = [archive.read() as Buffer, ...Array<Buffer>(300).fill(Buffer.alloc(2 ** 20))];
-  const members = new Map(parts.map((part) => [part, gzipSync(part)]));
+  const members = new Map([...new Set(parts)].map((part) => [part, gzipSync(part)]));
   const archived = Buffer.concat(parts.map((part) => members.get(part) as Buffer));
   const { problems } = await collect(classWith({ 'ada.tar.gz': archived }));
   expect(problems).toEqual([expect.stringContaining('it unpacks to more than 256 MB')]);
@@ -113,4 +113,52 @@ test('archives can be nested three deep', async () => {
 test('a damaged archive is reported, and the other files of the student are still read', async () => {
   const { paths, problems } = await collect(classWith({ 'ada/new.zip': 'no archive', 'ada/election.ts': code }));
   expect([paths, problems]).toEqual([['election.ts'], [expect.stringContaining('cannot open new.zip')]]);
+});
+
+const zipOf = (...names: string[]): Buffer => zip(names.map((name) => ({ name, data: code })));
+const attempt = '_attempt_2026-12-01-10-00-00';
+
+test.for<[Record<string, string | Buffer>, string[]]>([
+  [{ 'submissions.zip': zipOf('lee_1_5_election.ts', 'de_la_LATE_2_6_election.ts') }, ['de_la late', 'lee']],
+  [{ 'CS-Raft-9.zip': zipOf('Jo_1_assignsubmission_file/election.ts'), 'list.csv': '' }, ['Jo']],
+  [{ 'submissions.zip': zipOf('submissions/ada/election.ts', 'submissions/ben/election.ts') }, ['ada', 'ben']],
+  [{ 'unpacked/lee_1_5_election.ts': code, 'unpacked/kim_2_6_election.ts': code }, ['kim', 'lee']],
+  [{ 'eve_3_7_submissions.zip': zipOf('lee_1_9_election.ts', 'kim_2_9_election.ts') }, ['eve']],
+  [
+    { 'anon_a1B2c_5_election.ts': code, 'anon_a1B2c_6_gossip.ts': code, 'LATE_anon_12345_7_a.ts': code },
+    ['anon_12345 late', 'anon_a1B2c'],
+  ],
+  [
+    {
+      [`HW_1_a_lee${attempt}_election.ts`]: code,
+      [`HW_1_a_lee${attempt}.txt`]: '',
+      [`HW_1_b_lee${attempt}_a.ts`]: code,
+    },
+    ['a_lee', 'b_lee'],
+  ],
+])('finds the students of download %#', async ([files, expected]) => {
+  const { students } = await readClassFolder(classWith(files));
+  expect(students.map(({ name, late }) => (late ? `${name} late` : name))).toEqual(expected);
+});
+
+test.for<[string, number, string]>([
+  ['election-v1.ts', 0, 'election.ts'],
+  ['election (2).ts', 10, 'election.ts'],
+  ['election (2).ts', 600, 'election (2).ts'],
+  ['election.ts.bak', 600, 'election.ts'],
+])('with %s, which is %d s newer, %s is graded', async ([name, seconds, expected]) => {
+  const archive = zip([
+    { name, data: code, modified: new Date(2026, 0, 1, 0, 0, seconds) },
+    { name: 'election.ts', data: code },
+  ]);
+  expect((await collect(classWith({ 'ada.zip': archive }))).source?.file).toBe(`ada.zip/${expected}`);
+});
+
+test('a second upload to Canvas is graded, with its renamed helper file', async () => {
+  const files = {
+    'lee_1_5_election.ts': code,
+    'lee_1_8_election-1.ts': `import './roles.ts';${code}`,
+    'lee_1_9_roles-1.ts': '',
+  };
+  expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'roles.ts']);
 });

@@ -1,4 +1,5 @@
-/** Decodes a source file in any encoding that common editors write. */
+/** Decodes a text file in any encoding that common editors and spreadsheets write. */
+import { isUtf8 } from 'node:buffer';
 import chardet from 'chardet';
 
 export function decodeText(bytes: Buffer): string {
@@ -13,17 +14,18 @@ function encodingOf(bytes: Buffer): string {
   if (firstZero >= 0) return firstZero % 2 === 1 ? 'utf-16le' : 'utf-16be';
   const hasEscapes = bytes.includes(0x1b);
   if (isUtf8(bytes) && !hasEscapes) return 'utf-8';
-  const detectedEncoding = chardet.detect(bytes) ?? 'windows-1252';
-  return isSupported(detectedEncoding) ? detectedEncoding : 'windows-1252';
+  if (isShiftJis(bytes)) return 'shift_jis';
+  // With a few names in a table, the library cannot distinguish the Latin encodings.
+  const [best] = chardet.analyse(bytes);
+  const isCertain =
+    best && (best.confidence >= 50 || (!/^(ISO-8859-[129]|windows-125[024])$/.test(best.name) && best.confidence > 10));
+  return isCertain && isSupported(best.name) ? best.name : 'windows-1252';
 }
 
-function isUtf8(bytes: Buffer): boolean {
-  try {
-    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
+/** Recognizes even one Japanese name. Other encodings give errors, half-width katakana or isolated characters. */
+function isShiftJis(bytes: Buffer): boolean {
+  const text = new TextDecoder('shift_jis').decode(bytes);
+  return !/[\ufffd\uff61-\uff9f]/.test(text) && /(?<![a-z])[\u3041-\u9fff] ?[\u3041-\u9fff]/i.test(text);
 }
 
 function isSupported(encoding: string): boolean {

@@ -9,6 +9,8 @@ export interface Entry {
   bytes: number;
   /** When the file was last changed, if the folder or archive says so. */
   modified?: Date | undefined;
+  /** The order of the upload in the learning system. A later upload has a higher number. */
+  upload?: number | undefined;
   read(): Promise<Buffer>;
 }
 
@@ -20,7 +22,7 @@ export class SubmissionError extends Error {
 export const maxEntries = 20_000;
 
 /** The maximum size of a stage's file, and of each file that it imports. */
-export const maxFileBytes = 256 * 1024;
+export const maxFileBytes = 2 ** 20;
 
 /** The maximum size of an archive, including all archives inside it. */
 export const maxArchiveBytes = 64 * 2 ** 20;
@@ -48,4 +50,10 @@ export function formatSize(bytes: number): string {
   const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), units.length - 1);
   const value = bytes / 2 ** (10 * unit);
   return `${value >= 10 || unit === 0 ? Math.round(value) : value.toFixed(1)} ${units[unit]}`;
+}
+
+/** Describes an error for a student. A system error has only its code, because its message contains the mentor's path. */
+export function reasonOf(error: unknown): string {
+  const { path, code, message } = error as NodeJS.ErrnoException;
+  return path !== undefined && code !== undefined ? code : message;
 }

@@ -1,35 +1,69 @@
 /** Reads the student and the original file name from the names that learning systems give to downloaded submissions. */
 import { copyNumber, isArchiveName, isCodeName, stageOfName, stagePattern } from './file-names.ts';
 
-export interface HandInName {
-  student: string;
-  /** The student's number in the learning system. */
+/** What a learning system states about a submission in its name. */
+export interface Origin {
+  system?: 'canvas' | 'moodle' | 'blackboard';
+  /** The student's number in that system. */
   id?: string;
+  /** Whether the system marks the submission as late. */
+  late?: true;
+  /** The time of submission, as the system wrote it. */
+  submitted?: string;
+}
+
+export interface HandInName extends Origin {
+  /** For Blackboard, this begins with the name of the assignment. */
+  student: string;
   /** The name that the student gave to the file. */
   file: string;
   /** Identifies the student: all submissions of one student have the same `owner`. */
   owner: string;
+  /** A later upload has a higher number. */
+  upload?: number;
 }
 
 const learningSystems = [
-  // Moodle: `Lisa Lee_4711_assignsubmission_file_election.ts`. The name of a folder ends with `file` or `file_`.
-  /^(?<student>.+?)_(?<id>\d+)_assignsubmission_(?:file|onlinetext)_?(?<file>.*)$/,
-  // Canvas: `leelisa_4711_99_election.ts`, and `leelisa_LATE_4711_99_election.ts` after the deadline.
-  /^(?<student>[^_]+)(?:_LATE)?_(?<id>\d+)_\d+_(?<file>.+)$/,
-  // Blackboard: `Weekend_lisa.lee_attempt_2026-12-18-10-30-00_election.ts`.
-  /^.+?_(?<student>[^_]+)_attempt_[\d-]+_(?<file>.+)$/,
-];
+  // `Lisa Lee_4711_assignsubmission_file_election.ts`. The name of a folder ends with `file` or `file_`.
+  ['moodle', /^(?<student>.+?)_(?<id>\d+)_assignsubmission_(?:file|onlinetext)_?(?<file>.*)$/],
+  // `Weekend_lisa.lee_attempt_2026-12-18-10-30-00_election.ts`. The word `attempt` may be translated.
+  ['blackboard', /^(?<student>.+?_.+?)_\p{L}+_(?<submitted>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)$/u],
+  // `anon_kQ7xb_99_election.ts`. Source: `get_filename` in Canvas's lib/content_zipper.rb.
+  ['canvas', /^(?<late>LATE_)?(?<student>anon_[A-Za-z\d]{5})_(?<upload>\d+)_(?<file>.+)$/],
+  // `leelisa_4711_99_election.ts`, and `leelisa_LATE_4711_99_election.ts` after the deadline.
+  ['canvas', /^(?<student>[^\p{Lu}]+?|[^_]+)(?<late>_LATE|_late)?_(?<id>\d+)_(?<upload>\d+)_(?<file>.+)$/u],
+] as const;
+
+function parseDownloadName(name: string): HandInName | undefined {
+  const [system, pattern] = learningSystems.find(([, each]) => each.test(name)) ?? [];
+  if (!system) return undefined;
+  const {
+    student = '',
+    id,
+    file,
+    late,
+    submitted,
+    upload = submitted?.replaceAll('-', ''),
+  } = pattern?.exec(name)?.groups ?? {};
+  return {
+    system,
+    student,
+    file: file || name,
+    owner: `${student}\0${id}`,
+    ...(id && { id }),
+    ...(late && { late: true }),
+    ...(submitted && { submitted }),
+    ...(upload && { upload: Number(upload) }),
+  };
+}
 
 /**
  * Parses the name of a submitted file or folder. Returns `undefined` if the name contains no student, such as
  * `roster.xlsx`.
  */
 export function parseHandInName(name: string, isFile: boolean): HandInName | undefined {
-  for (const system of learningSystems) {
-    const { student, id, file } = system.exec(name)?.groups ?? {};
-    if (student !== undefined)
-      return { student, file: file || name, owner: `${student}\0${id}`, ...(id !== undefined && { id }) };
-  }
+  const downloaded = parseDownloadName(name);
+  if (downloaded) return downloaded;
   if (!isFile) return { student: name, file: name, owner: name };
   if (isArchiveName(name)) return { student: name.replace(/(\.tar)?\.[^.]+$/i, ''), file: name, owner: name };
   return isCodeName(name) ? parseCodeName(name) : undefined;

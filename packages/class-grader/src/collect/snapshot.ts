@@ -27,3 +27,6 @@ export function takeSnapshot(stage: Stage, { files, source }: StageFiles, folder
   }
   return { stage, file: join(realpathSync(stageFolder), `${stage.name}.ts`), source, hash: hash.digest('hex') };
 }
+
+/** Returns the folder that contains the copies, as `STUDENT/03-election/election.ts`. */
+export const copiesFolder = (out: string): string => join(out, 'submissions');

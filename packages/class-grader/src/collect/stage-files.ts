@@ -2,17 +2,21 @@
  * Collects the files of one stage from a submission: the stage's own file and the files that it imports from its folder. No other
  * files are copied.
  */
+
 import { posix } from 'node:path';
 import { t } from '@weekend/messages/t';
 import type { Stage } from '@weekend/workshop/stages';
 import { decodeText } from './decode-text.ts';
 import { type Entry, formatSize, maxFileBytes, SubmissionError, shorten } from './entry.ts';
+import { copyNumber } from './file-names.ts';
 import { findVersions } from './versions.ts';
 
 export interface StageFiles {
   /** Paths are relative to the stage's folder. The stage's own file comes first. */
   files: readonly { path: string; text: string }[];
   source: StageSource;
+  /** Whether the student has not changed the stub. */
+  isStub: boolean;
 }
 
 /** Which file of a submission was graded. The report shows it. */
@@ -35,7 +39,7 @@ export async function findStageFiles(stage: Stage, entries: readonly Entry[]): P
   if (!newest) return undefined;
   const folder = posix.dirname(newest.entry.path) === '.' ? '' : `${posix.dirname(newest.entry.path)}/`;
   const fileName = `${folder}${stage.name}.ts`;
-  const find = finderOf(entries);
+  const find = finderOf(entries, newest.entry);
   const texts = new Map<string, string>();
   const queue = [fileName];
   for (let path = queue.shift(); path !== undefined; path = queue.shift()) {
@@ -54,14 +58,27 @@ export async function findStageFiles(stage: Stage, entries: readonly Entry[]): P
   return {
     files: [...texts].map(([path, text]) => ({ path: path.slice(folder.length), text })),
     source: { file: shorten(newest.entry.path), others },
+    isStub: newest.isStub,
   };
 }
 
-function finderOf(entries: readonly Entry[]): (path: string) => Entry | undefined {
+/** Matches what Canvas and browsers add to a name that they have seen before: `roles-1.ts`, `roles (1).ts`. */
+const copySuffix = /(?:-\d+| ?\(\d+\))(?=\.[cm]?[jt]s$)/;
+
+/** Returns a function that finds an imported file. `main`: the stage's own file. */
+function finderOf(entries: readonly Entry[], main: Entry): (path: string) => Entry | undefined {
   const byPath = new Map(entries.map((entry) => [entry.path, entry]));
   // On Windows and macOS, `./votes.ts` also imports `Votes.ts`.
   const byLowerCase = new Map(entries.map((entry) => [entry.path.toLowerCase(), entry]));
-  return (path) => byPath.get(path) ?? byLowerCase.get(path.toLowerCase());
+  const copies = Map.groupBy(
+    entries.filter(({ path }) => copySuffix.test(path)).sort((a, b) => copyNumber(b.path) - copyNumber(a.path)),
+    ({ path }) => path.replace(copySuffix, '').toLowerCase(),
+  );
+  return (path) => {
+    const renamed = copies.get(path.toLowerCase()) ?? [];
+    const fromSameUpload = renamed.find((each) => copyNumber(each.path) === copyNumber(main.path));
+    return fromSameUpload ?? byPath.get(path) ?? byLowerCase.get(path.toLowerCase()) ?? renamed[0];
+  };
 }
 
 async function readSource({ path, kind, bytes, read }: Entry): Promise<string> {

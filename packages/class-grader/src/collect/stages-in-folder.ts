@@ -1,10 +1,12 @@
 /** Finds the stages in one student's submission folder, for `grade --submission FOLDER`. */
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { InvalidSubmission, UserError } from '@weekend/workshop/errors';
 import type { Stage } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { itemOnDisk } from './class-items.ts';
 import { collectSubmission, type SubmittedStage } from './submission.ts';
 
 /**
@@ -16,17 +18,20 @@ export async function findStagesInFolder(
   stages: readonly Stage[],
   copies: string,
 ): Promise<ReadonlyMap<string, string>> {
-  const type = readdirSync(dirname(folder), { withFileTypes: true }).find(({ name }) => name === basename(folder));
-  const handIns = type ? [{ path: folder, file: type.name, type }] : [];
-  const submission = await collectSubmission({ name: 'submission', handIns }, stages, copies);
+  const handIns = [{ item: itemOnDisk(folder, statSync(folder)), file: '' }];
+  const submission = await collectSubmission({ name: 'submission', labels: [], handIns }, stages, copies);
   const fail = (why: string): never => {
-    throw new UserError(t('grade-folder', { folder, why }));
+    const message = t('grade-folder', { folder, why });
+    throw isSystemError(why) ? new UserError(message) : new InvalidSubmission(message);
   };
   if (submission.refused !== undefined) fail(submission.refused);
-  if (submission.stages.every(({ kind }) => kind === 'missing'))
+  if (submission.stages.every((each) => each.kind === 'missing' && !each.untouched))
     fail(t('class-nothing', { names: stages.map(({ name }) => `${name}.ts`).join(', ') }));
   return new Map(submission.stages.map((submitted) => [submitted.stage.name, fileOf(submitted, copies, fail)]));
 }
+
+/** Returns whether the reason contains a code such as `ENOSPC`, which is a problem of this computer. */
+const isSystemError = (why: string): boolean => /\bE[A-Z]{2,}\b(?![.\w])/.test(why);
 
 function fileOf(submitted: SubmittedStage, copies: string, fail: (why: string) => never): string {
   switch (submitted.kind) {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import type { Stage } from '@weekend/workshop/stages';
-import { type Entry, SubmissionError } from './entry.ts';
+import { type Entry, reasonOf, SubmissionError } from './entry.ts';
 import { type SubmissionSnapshot, takeSnapshot } from './snapshot.ts';
 import { findStageFiles } from './stage-files.ts';
 import { readSubmission, type Student } from './students.ts';
@@ -10,6 +10,7 @@ import { readSubmission, type Student } from './students.ts';
 export interface Submission {
   student: string;
   id?: string;
+  late?: true;
   /** The reason why nothing of the submission can be graded. */
   refused?: string;
   /** Files that could not be opened. The other files are graded. */
@@ -20,7 +21,7 @@ export interface Submission {
 export type SubmittedStage = { stage: Stage } & (
   | { kind: 'copied'; snapshot: SubmissionSnapshot }
   | { kind: 'refused'; reason: string }
-  | { kind: 'missing' }
+  | { kind: 'missing'; untouched?: true }
 );
 
 /** Copies a submission into `folder`. */
@@ -29,8 +30,8 @@ export async function collectSubmission(
   stages: readonly Stage[],
   folder: string,
 ): Promise<Submission> {
-  const { name, id } = student;
-  const identity = { student: name, ...(id !== undefined && { id }) };
+  const { name, id, late } = student;
+  const identity = { student: name, ...(id !== undefined && { id }), ...(late && { late }) };
   try {
     const { entries, problems } = await readSubmission(student);
     const submitted: SubmittedStage[] = [];
@@ -40,7 +41,7 @@ export async function collectSubmission(
       return { ...identity, refused: problems.join('; '), warnings: [], stages: submitted };
     return { ...identity, warnings: problems, stages: submitted };
   } catch (error) {
-    const reason = (error as Error).message;
+    const reason = reasonOf(error);
     const refused = error instanceof SubmissionError ? reason : t('hand-in-unreadable', { why: reason });
     return { ...identity, refused, warnings: [], stages: [] };
   }
@@ -49,9 +50,10 @@ export async function collectSubmission(
 async function collectStage(stage: Stage, entries: readonly Entry[], folder: string): Promise<SubmittedStage> {
   try {
     const found = await findStageFiles(stage, entries);
+    if (found?.isStub) return { stage, kind: 'missing', untouched: true };
     return found ? { stage, kind: 'copied', snapshot: takeSnapshot(stage, found, folder) } : { stage, kind: 'missing' };
   } catch (error) {
     // A damaged file affects only its own stage.
-    return { stage, kind: 'refused', reason: (error as Error).message };
+    return { stage, kind: 'refused', reason: reasonOf(error) };
   }
 }

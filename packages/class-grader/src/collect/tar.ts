@@ -42,7 +42,12 @@ export async function entriesOfTar(data: Buffer): Promise<Entry[]> {
     stream.resume();
   });
   const isCompressed = data[0] === 0x1f && data[1] === 0x8b;
-  const steps = [Readable.from([data]), ...(isCompressed ? [createGunzip()] : []), limitBytes(maxUnpackedBytes), tar];
+  const steps = [
+    Readable.from([data]),
+    ...(isCompressed ? [createGunzip({ chunkSize: 2 ** 20 })] : []),
+    limitBytes(maxUnpackedBytes),
+    tar,
+  ];
   await pipeline(steps as never);
   return entries;
 }

@@ -1,8 +1,7 @@
-/** Finds all versions of a stage's file in a submission, by name and by content, and sorts the newest first. */
-import { posix } from 'node:path';
+/** Finds all versions of a stage's file in a submission, by name and by content, and chooses the one to grade. */
 import { stageExportName } from '@weekend/protocol';
 import type { Stage } from '@weekend/workshop/stages';
-import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { isUntouched } from '@weekend/workshop/untouched-stub';
 import { decodeText } from './decode-text.ts';
 import { type Entry, maxFileBytes } from './entry.ts';
 import { copyNumber, isCodeName, isIgnoredPath, stageOfName } from './file-names.ts';
@@ -11,23 +10,27 @@ interface Version {
   entry: Entry;
   /** Whether the file exports all functions of the stage, as the stub does. */
   isComplete: boolean;
-  /** Whether the file differs from the stub. */
+  isStub: boolean;
+  /** Whether the file is readable, not empty, and differs from the stub. */
   isChanged: boolean;
 }
 
 /** The maximum number of files of a submission that are searched by content. */
 const maxSearched = 500;
 
+/** Returns the versions. The first one is graded. */
 export async function findVersions(stage: Stage, entries: readonly Entry[]): Promise<Version[]> {
   const code = entries.filter(({ path }) => isCodeName(path) && !isIgnoredPath(path));
   const namedVersions = await readVersions(
     stage,
     code.filter(({ path }) => stageOfName(path) === stage),
   );
-  if (namedVersions.some(({ isComplete }) => isComplete)) return namedVersions.sort(newestFirst(stage));
+  if (namedVersions.some(({ isComplete, isChanged }) => isComplete && isChanged)) return inOrder(stage, namedVersions);
   const unnamedFiles = code.filter(({ path }) => !stageOfName(path)).slice(0, maxSearched);
-  const completeVersions = (await readVersions(stage, unnamedFiles)).filter(({ isComplete }) => isComplete);
-  return [...completeVersions.sort(newestFirst(stage)), ...namedVersions.sort(newestFirst(stage))];
+  const completeVersions = (await readVersions(stage, unnamedFiles)).filter(
+    ({ isComplete, isChanged }) => isComplete && isChanged,
+  );
+  return [...inOrder(stage, completeVersions), ...inOrder(stage, namedVersions)];
 }
 
 async function readVersions(stage: Stage, entries: readonly Entry[]): Promise<Version[]> {
@@ -35,39 +38,58 @@ async function readVersions(stage: Stage, entries: readonly Entry[]): Promise<Ve
   const exportsStage = new RegExp(
     `\\bexport\\s+(const|let|var|function|class)\\s+${exported}\\b|\\bexport\\s*\\{[^}]*\\b${exported}\\b`,
   );
-  const unwritten = countUnwritten(workspacePaths.originalStub(stage));
   const versions: Version[] = [];
   for (const entry of entries) {
     const text = entry.kind === 'file' && entry.bytes <= maxFileBytes ? decodeText(await entry.read()) : '';
-    versions.push({
-      entry,
-      isComplete: exportsStage.test(text),
-      isChanged: text.trim() !== '' && countUnwritten(text) < unwritten,
-    });
+    const isStub = isUntouched(stage, text);
+    versions.push({ isStub, entry, isComplete: exportsStage.test(text), isChanged: text.trim() !== '' && !isStub });
   }
   return versions;
 }
 
-const countUnwritten = (text: string): number => text.match(/\bnotWritten\(/g)?.length ?? 0;
+/** Copying, unpacking and `git clone` give files times that differ by less than this. */
+const clearlyNewerMs = 60_000;
 
-/**
- * Sorts changed files before unchanged stubs, complete files before incomplete ones, and newer files before older ones. Archives
- * and `git clone` can give all files the same time. Then a higher copy number comes first, and after that the file in the stage's
- * own folder.
- */
-const newestFirst =
-  (stage: Stage) =>
-  (a: Version, b: Version): number => {
-    const isPlaced = ({ entry }: Version) => posix.basename(posix.dirname(entry.path)) === stage.folder;
-    return (
-      Number(b.isChanged) - Number(a.isChanged) ||
-      Number(b.isComplete) - Number(a.isComplete) ||
-      seconds(b) - seconds(a) ||
-      copyNumber(b.entry.path) - copyNumber(a.entry.path) ||
-      Number(isPlaced(b)) - Number(isPlaced(a)) ||
-      a.entry.path.length - b.entry.path.length
-    );
-  };
+/** Puts the file that `weekend grade` reads first, unless another one is clearly newer. */
+function inOrder(stage: Stage, versions: readonly Version[]): Version[] {
+  const sorted = versions
+    .map((version) => ({ version, rank: rankOf(stage, version) }))
+    .sort((a, b) => a.rank.map((value, i) => (b.rank[i] as number) - value).find((difference) => difference !== 0) ?? 0)
+    .map(({ version }) => version);
+  const [usual] = sorted;
+  if (!usual) return [];
+  const rivals = sorted.filter(
+    (each) =>
+      each === usual ||
+      (each.isChanged &&
+        each.isComplete &&
+        !isBackup(each.entry) &&
+        (each.entry.upload ?? 0) >= (usual.entry.upload ?? 0)),
+  );
+  const newest = Math.max(...rivals.map(timeOf));
+  const chosen = rivals.find((each) => newest - timeOf(each) < clearlyNewerMs) ?? usual;
+  return [chosen, ...sorted.filter((each) => each !== chosen)];
+}
 
-/** Returns the time of the last change in steps of two seconds, because zip archives store times with this precision. */
-const seconds = ({ entry }: Version): number => Math.floor((entry.modified?.getTime() ?? 0) / 2_000);
+/** Returns the reasons to prefer a version, the strongest first. */
+function rankOf(stage: Stage, { entry, isChanged, isComplete }: Version): number[] {
+  const path = `/${entry.path.toLowerCase()}`;
+  const name = `/${stage.name}.ts`;
+  // Canvas adds `-1` to the name when a student uploads a file again.
+  const isUpload = path.replace(/-\d+\.ts$/, '.ts').endsWith(name);
+  return [
+    isChanged,
+    isComplete || path.endsWith(name),
+    isUpload ? (entry.upload ?? 0) : 0,
+    !isBackup(entry),
+    path.endsWith(name),
+    path.endsWith(`/exercises/${stage.folder}${name}`),
+    path.endsWith(`/${stage.folder}${name}`),
+    copyNumber(path),
+    -path.length,
+  ].map(Number);
+}
+
+const isBackup = ({ path }: Entry): boolean => /(?<!\p{L})(old|bak|backups?|orig)(?!\p{L})|~$/iu.test(path);
+
+const timeOf = ({ entry }: Version): number => entry.modified?.getTime() ?? 0;

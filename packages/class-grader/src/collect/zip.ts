@@ -1,4 +1,5 @@
 /** Lists the files of a zip archive. Unpacks a file only when it is read. */
+import { isAscii, isUtf8 } from 'node:buffer';
 import { buffer } from 'node:stream/consumers';
 import { fromBufferPromise } from 'yauzl';
 import { type Entry, maxEntries, outsidePath, relativePath, tooManyFiles } from './entry.ts';
@@ -15,7 +16,9 @@ export async function entriesOfZip(data: Buffer): Promise<Entry[]> {
   try {
     for await (const zipEntry of zip.eachEntry()) {
       if (entries.length >= maxEntries) throw tooManyFiles();
-      const path = relativePath(zipEntry.fileName);
+      // Some programs write names in UTF-8 without setting the flag for it.
+      const { fileName, fileNameRaw } = zipEntry;
+      const path = relativePath(isUtf8(fileNameRaw) && !isAscii(fileNameRaw) ? fileNameRaw.toString() : fileName);
       if (/[\\/]$/.test(zipEntry.fileName)) continue;
       const isLink = ((zipEntry.externalFileAttributes >>> 16) & typeMask) === linkType;
       entries.push({

@@ -35,7 +35,7 @@ export function translateFrames(frames: readonly string[], { inside, here }: Fol
 }
 
 const framePattern =
-  /^\s*at (?:async )?(?:([\w.$<> ]{1,100}) \()?(file:\/\/\/[\w./%@+~-]{1,1000}):(\d{1,7}:\d{1,7})\)?$/;
+  /^\s*at (?:async )?(?:([\w.$<> ]{1,100}) \()?(file:\/\/\/[\w./%@+~:,()'&=!-]{1,1000}):(\d{1,7}:\d{1,7})\)?$/;
 
 /** Replaces control characters, so that a message cannot move the cursor, change colours or reverse the text direction. */
 const removeControlCharacters = (text: string): string => text.replaceAll(/[^\P{C}\n\t]/gu, '\ufffd');

@@ -5,7 +5,7 @@ import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import type { ClassReport, StageResult, StageRow, StudentRow } from './document.ts';
-import { gradeLine, points } from './format-result.ts';
+import { gradeLine, markCell, points } from './format-result.ts';
 import { type Html, html, page } from './html.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
 
@@ -15,6 +15,7 @@ export function classPage(report: ClassReport, name: string, linkTo: (student: s
     `Raft Weekend · ${name}`,
     html`<h1>${name}</h1>
 ${summary(report)}
+${report.warnings?.map((warning) => html`<p class="bad">${warning}</p>`)}
 ${studentTable(report, linkTo)}
 ${report.stages.map((stage) => stageSection(stage))}
 ${trustNote()}
@@ -31,11 +32,11 @@ function summary({ students }: ClassReport): Html {
 function studentTable({ stages, students }: ClassReport, linkTo: (student: string) => string): Html {
   return html`<h2>${t('class-students')}</h2>
 <div class="wide"><table>
-<tr><th>${t('class-student')}</th>${stages.map((stage) => html`<th class="n">${stageLabel(stage)}</th>`)}<th class="n">${t('class-points')}</th></tr>
+<tr><th>${t('class-student')}</th>${stages.map((stage) => html`<th class="n">${stageLabel(stage)}</th>`)}<th class="n">${t('class-points')}</th>${students.some(({ mark }) => mark) && html`<th class="n">${t('mark-column')}</th>`}</tr>
 ${students.map(
   (
     row,
-  ) => html`<tr><td><a href="${linkTo(row.student)}">${row.student}</a></td>${stages.map(({ stage }) => stageCell(row, stage))}<td class="n">${isFullyGraded(row) && t('class-worth', row.points)}</td></tr>
+  ) => html`<tr><td><a href="${linkTo(row.student)}">${row.student}</a></td>${stages.map(({ stage }) => stageCell(row, stage))}<td class="n">${isFullyGraded(row) && t('class-worth', row.points)}</td>${row.mark && html`<td class="n" title="${row.mark.steps.join(' ')}">${markCell(row.mark)}</td>`}</tr>
 `,
 )}</table></div>
 ${notes(students, linkTo)}`;
@@ -96,7 +97,11 @@ ${mistakeGroups.map(
 )}</table>`;
 }
 
-function similar({ similar: pairs }: ClassReport): Html {
+function similar(report: ClassReport): Html {
+  const pairs = [
+    ...report.likeReference.map((each) => ({ ...each, students: [each.student, t('class-reference')] })),
+    ...report.similar,
+  ];
   return html`<h2>${t('class-similar')}</h2>
 <p>${t('class-similar-is')}</p>
 ${

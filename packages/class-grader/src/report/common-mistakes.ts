@@ -1,8 +1,8 @@
-/** Groups students whose code fails exactly the same milestones of a stage. */
+/** Groups students by their mistakes. */
 import type { Failure } from '@weekend/workshop/grade';
-import type { MistakeGroup, StudentRow } from './document.ts';
+import type { CommonMistake, MistakeGroup, StudentRow } from './document.ts';
 
-/** Returns the largest groups first. Leaves out stages that were not started, and groups of one student. */
+/** Groups students that fail exactly the same milestones, the largest group first. Leaves out groups of one student. */
 export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] {
   const groups = new Map<string, { stage: string; milestones: string[]; students: string[]; failures: Failure[] }>();
   for (const { student, stages } of students)
@@ -30,4 +30,29 @@ function mostFrequent(failures: readonly Failure[]): Pick<MistakeGroup, 'message
   const [message = ''] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? [];
   const mistake = failures.find((each) => each.message === message)?.mistake;
   return { message, ...(mistake && { mistake }) };
+}
+
+const maxCommonMistakes = 10;
+
+/** Counts each kind of mistake once per student, in whichever milestones it appears. */
+export function findCommonMistakes(students: readonly StudentRow[]): CommonMistake[] {
+  const failures = students.flatMap(({ student, stages }) =>
+    stages.flatMap((result) =>
+      (result.kind === 'graded' ? result.grade.milestones : []).flatMap(({ id, failure }) =>
+        failure?.kind === 'broken' || failure?.kind === 'threw'
+          ? [{ student, stage: result.stage, milestone: id, failure }]
+          : [],
+      ),
+    ),
+  );
+  const groups = Map.groupBy(failures, ({ stage, failure }) => `${stage} ${failure.mistake?.id ?? failure.rule}`);
+  return [...groups.values()]
+    .map((group) => {
+      const { stage, student, milestone } = group.reduce((a, b) =>
+        b.failure.story.length < a.failure.story.length ? b : a,
+      );
+      return { stage, students: [...new Set(group.map((each) => each.student))], example: { student, milestone } };
+    })
+    .sort((a, b) => b.students.length - a.students.length)
+    .slice(0, maxCommonMistakes);
 }

@@ -7,10 +7,12 @@ import type { ClassReport, StageResult } from './document.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
 
 export function classCsv({ stages, students }: ClassReport): string {
+  const hasMarks = students.some(({ mark }) => mark);
   const head = [
     'student',
     'points',
     'possible',
+    ...(hasMarks ? ['mark', 'scale', 'calculation'] : []),
     ...stages.flatMap(({ stage, milestones }) => [stage, ...milestones.map(({ id }) => `${stage}/${id}`)]),
     'note',
   ];
@@ -18,6 +20,7 @@ export function classCsv({ stages, students }: ClassReport): string {
     asText(row.student),
     isFullyGraded(row) ? String(row.points.earned) : '',
     String(row.points.possible),
+    ...(row.mark ? [String(row.mark.value ?? ''), String(row.mark.scale), row.mark.steps.join(' ')] : []),
     ...stages.flatMap(({ stage, milestones }) => {
       const result = row.stages.find((each) => each.stage === stage);
       const earned = result?.kind === 'graded' ? String(result.grade.points.earned) : '';

@@ -1,5 +1,7 @@
 /** The data of all reports of a class, and the output of `class grade --json`. */
+
 import type { Mistake } from '@weekend/grading/texts';
+import type { Mark } from '@weekend/workshop/course/mark';
 import type { Grade } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
 import type { StageSource } from '../collect/stage-files.ts';
@@ -9,6 +11,12 @@ export interface ClassReport {
   students: readonly StudentRow[];
   clusters: readonly MistakeGroup[];
   similar: readonly SimilarPair[];
+  /** The most common mistakes, the most frequent first. */
+  mistakes: readonly CommonMistake[];
+  /** Submissions that are similar to the reference solution. */
+  likeReference: readonly ReferenceMatch[];
+  /** Submissions, rows of the roster and rules of the course that could not be matched. */
+  warnings?: readonly string[];
 }
 
 export interface StageRow {
@@ -26,6 +34,10 @@ export interface StudentRow {
   points: { earned: number; possible: number };
   /** The student's number in the learning system, if the names of the files contain it. */
   id?: string;
+  /** Whether the learning system marks the submission as late. */
+  late?: true;
+  /** The mark by the rules of `course.yaml`, if there is one. */
+  mark?: Mark;
   /** The reason why nothing of the submission can be graded. */
   refused?: string;
   /** Files that could not be opened. The other files were graded. */
@@ -37,7 +49,8 @@ export type StageResult = { stage: string } & (
   | { kind: 'graded'; seed: number; grade: Grade; source?: StageSource }
   /** The student submitted a file for this stage, but it cannot be read. */
   | { kind: 'refused'; why: string }
-  | { kind: 'missing' }
+  /** `untouched`: the student submitted the unchanged stub. */
+  | { kind: 'missing'; untouched?: true }
   /** The grader or its computer had a problem. The next run tries again. */
   | { kind: 'not-graded'; why: string }
 );
@@ -75,4 +88,18 @@ export interface SimilarPair {
   similarity: number;
   /** The number of fingerprints of each submission. With few fingerprints, the similarity says little. */
   sizes: readonly [number, number];
+}
+
+export interface ReferenceMatch {
+  stage: string;
+  student: string;
+  similarity: number;
+  sizes: readonly [student: number, reference: number];
+}
+
+export interface CommonMistake {
+  stage: string;
+  students: readonly string[];
+  /** The failure with the fewest events. */
+  example: { student: string; milestone: string };
 }

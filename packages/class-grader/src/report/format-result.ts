@@ -1,6 +1,7 @@
 /** Formats a result in a few words, for a progress line or a table cell. */
 
 import { t } from '@weekend/messages/t';
+import type { Mark } from '@weekend/workshop/course/mark';
 import type { StageResult } from './document.ts';
 
 export function gradeLine(result: StageResult): string {
@@ -39,3 +40,7 @@ export function points(result: StageResult): string {
       return result satisfies never;
   }
 }
+
+/** Formats a mark for a table cell. */
+export const markCell = ({ value, scale }: Mark): string =>
+  value === undefined ? '' : t('class-of', { earned: value, possible: scale });

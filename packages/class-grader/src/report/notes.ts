@@ -6,7 +6,9 @@ import { stages as allStages } from '@weekend/workshop/stages';
 import type { StageResult, StudentRow } from './document.ts';
 import { gradeLine } from './format-result.ts';
 
-export function notesOf(row: StudentRow): string[] {
+export const notesOf = (row: StudentRow): string[] => [...(row.late ? [t('hand-in-late')] : []), ...fileNotes(row)];
+
+function fileNotes(row: StudentRow): string[] {
   const { refused, warnings = [], stages } = row;
   if (refused !== undefined) return [refused];
   if (isEmpty(row)) return [t('class-nothing', { names: allStages.map(({ name }) => `${name}.ts`).join(', ') })];
@@ -38,4 +40,6 @@ function stageNotes(result: StageResult): string[] {
 export const isFullyGraded = (row: StudentRow): boolean =>
   row.refused === undefined && !isEmpty(row) && row.stages.every(({ kind }) => kind === 'graded' || kind === 'missing');
 
-const isEmpty = ({ stages }: StudentRow): boolean => stages.every(({ kind }) => kind === 'missing');
+/** Returns whether no file of a stage was found, not even a stub. */
+export const isEmpty = ({ stages }: StudentRow): boolean =>
+  stages.every((each) => each.kind === 'missing' && !each.untouched);

@@ -7,7 +7,7 @@ import { classReport } from '../class-report.ts';
 import { classPage } from './class-page.ts';
 import { classCsv } from './csv.ts';
 import type { StudentRow } from './document.ts';
-import { findSimilarPairs } from './similarity.ts';
+import { findSimilarCode } from './similarity.ts';
 import { studentPage } from './student-page.ts';
 import { classTable } from './table.ts';
 
@@ -75,7 +75,7 @@ test('points are added up, and who fails alike is found together', () => {
 test('pages hold no script and nothing that a student made into HTML', () => {
   const pages = [
     classPage(report, `class ${maliciousText}`, () => 'students/x.html'),
-    ...report.students.map((student) => studentPage(student, report.stages, 'class', '../class.html')),
+    ...report.students.map((student) => studentPage(student, report.stages)),
   ];
   for (const text of pages) {
     expect(text).not.toMatch(/<img|<script|onerror="|\u202e/);
@@ -114,6 +114,7 @@ test('the same code under other names is alike, other code is not, and the stub 
     stage: election,
     file: submission(text),
   }));
-  const pairs = findSimilarPairs(sources);
+  const { similar: pairs, likeReference } = findSimilarCode(sources);
+  expect(likeReference.map(({ student }) => student)).toEqual(['ada', 'bob']);
   expect(pairs.map(({ students, similarity }) => [students, similarity])).toEqual([[['ada', 'bob'], 1]]);
 });

@@ -4,8 +4,8 @@
  * layout do not count, and all names that a student chose count as the same token.
  */
 import { readFileSync } from 'node:fs';
-import { stubFile } from '@weekend/workshop/stages';
-import type { SimilarPair, Source } from './document.ts';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import type { ClassReport, ReferenceMatch, SimilarPair, Source } from './document.ts';
 
 const pieceLength = 8;
 const windowLength = 4;
@@ -14,16 +14,25 @@ const windowLength = 4;
 const minReportedSimilarity = 0.6;
 const maxPairs = 50;
 
-/** Returns the most similar pairs first. */
-export function findSimilarPairs(sources: readonly Source[]): SimilarPair[] {
+/** Compares the submissions with each other and with the reference solutions. The most similar come first. */
+export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
+  const matches: ReferenceMatch[] = [];
   const pairs: SimilarPair[] = [];
   for (const stage of new Set(sources.map((source) => source.stage))) {
-    const stubText = read(stubFile(stage));
+    const stubText = workspacePaths.originalStub(stage);
     const knownWords = new Set(stubText.match(word) ?? []);
     const commonPieces = new Set(pieces(tokens(stubText, knownWords)));
     const fingerprintSets = sources
       .filter((source) => source.stage === stage)
       .map(({ student, file }) => ({ student, prints: fingerprints(tokens(read(file), knownWords), commonPieces) }));
+    const reference = fingerprints(tokens(read(workspacePaths.reference(stage)), knownWords), commonPieces);
+    for (const { student, prints } of fingerprintSets)
+      matches.push({
+        stage: stage.name,
+        student,
+        similarity: jaccard(prints, reference),
+        sizes: [prints.size, reference.size],
+      });
     fingerprintSets.forEach((one, i) => {
       for (const other of fingerprintSets.slice(i + 1)) {
         const similarity = jaccard(one.prints, other.prints);
@@ -33,7 +42,12 @@ export function findSimilarPairs(sources: readonly Source[]): SimilarPair[] {
       }
     });
   }
-  return pairs.sort((a, b) => b.similarity - a.similarity).slice(0, maxPairs);
+  return {
+    similar: pairs.sort((a, b) => b.similarity - a.similarity).slice(0, maxPairs),
+    likeReference: matches
+      .filter(({ similarity }) => similarity >= minReportedSimilarity)
+      .sort((a, b) => b.similarity - a.similarity),
+  };
 }
 
 function read(file: string): string {

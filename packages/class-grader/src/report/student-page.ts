@@ -8,25 +8,34 @@ import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { translateGrade } from '@weekend/runner/grade/translate-grade';
 import type { Grade, Result } from '@weekend/workshop/grade';
+import { replayAtHome } from '../relocate-grade.ts';
 import type { StageResult, StageRow, StudentRow } from './document.ts';
 import { type Html, html, page } from './html.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
 
-export function studentPage(row: StudentRow, stages: readonly StageRow[], className: string, linkBack: string): string {
-  const { student, points } = row;
-  return page(
-    `Raft Weekend · ${student}`,
-    html`<p class="dim"><a href="${linkBack}">${className}</a></p>
-<h1>${student}</h1>
-${isFullyGraded(row) && html`<p>${t('class-points-of', points)}</p>`}
-${notesOf(row).map((note) => html`<p class="bad">${note}</p>`)}
-${stages.map((stage) =>
-  stageSection(
-    stage,
-    row.stages.find((each) => each.stage === stage.stage),
-  ),
-)}`,
+/** Returns a page that a mentor can send to the student. It contains no reference solution, path or other student. */
+export function studentPage(row: StudentRow, stages: readonly StageRow[]): string {
+  // The error of the mentor's computer can contain paths. The stage's section has a general sentence instead.
+  const withoutErrors = row.stages.map(
+    (each): StageResult => (each.kind === 'not-graded' ? { ...each, why: '–' } : each),
   );
+  const sections = stages.map((stage) =>
+    stageSection(
+      stage,
+      row.stages.find((each) => each.stage === stage.stage),
+    ),
+  );
+  return page(`Raft Weekend · ${row.student}`, html`${summarySection({ ...row, stages: withoutErrors })}${sections}`);
+}
+
+/** Shows the student's name, points and notes, and how the mark was calculated. */
+export function summarySection(row: StudentRow): Html {
+  const { mark } = row;
+  return html`<h1>${row.student}</h1>
+${!mark && isFullyGraded(row) && html`<p>${t('class-points-of', row.points)}</p>`}
+${mark?.value !== undefined && html`<p><b>${t('mark-total', { value: mark.value, scale: mark.scale })}</b></p>`}
+${mark && html`<ul>${mark.steps.map((step) => html`<li>${step}</li>`)}</ul>`}
+${notesOf(row).map((note) => html`<p class="bad">${note}</p>`)}`;
 }
 
 function stageSection({ number, stage, title }: StageRow, result: StageResult | undefined): Html {
@@ -73,7 +82,7 @@ function failureSections(milestones: readonly Result[]): Html[] {
 ${failure.story.length > 0 && html`<pre>${shorten(failure.story.join('\n'))}</pre>`}
 ${failure.chance && html`<p class="dim">${t('letter-luck', failure.chance)}</p>`}
 ${failure.hint !== '' && html`<p><b>${t('letter-hint')}</b> ${failure.hint}</p>`}
-<p class="dim">${t('run-again')} <code>${failure.replay}</code></p></section>`,
+<p class="dim">${t('run-again')} <code>${replayAtHome(failure.replay)}</code></p></section>`,
     ];
   });
 }

@@ -5,15 +5,17 @@ import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import { stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
 import stringWidth from 'string-width';
 import type { ClassReport, StudentRow } from './document.ts';
-import { points } from './format-result.ts';
+import { markCell, points } from './format-result.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
 
 export function classTable({ stages, students, clusters }: ClassReport): string {
   const head = [t('class-student'), ...stages.map(({ number, stage }) => `${number} ${stage}`), t('class-points')];
+  if (students.some(({ mark }) => mark)) head.push(t('mark-column'));
   const rows = students.map((row) => [
     stripControlCharacters(row.student),
     ...stages.map(({ stage }) => cell(row, stage)),
     isFullyGraded(row) ? t('class-of', row.points) : '',
+    ...(row.mark ? [markCell(row.mark)] : []),
   ]);
   const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => stringWidth(row[column] as string))));
   const line = (row: readonly string[]) =>

@@ -14,13 +14,8 @@ export interface ReportPaths {
   html?: string | undefined;
 }
 
-export interface WrittenReports {
-  html: string;
-  csv: string;
-  json: string;
-}
-
-export function writeReports(report: ClassReport, name: string, paths: ReportPaths): WrittenReports {
+/** Writes all reports, and returns the files that a mentor opens. `gradebook`: the filled roster. */
+export function writeReports(report: ClassReport, name: string, paths: ReportPaths, gradebook?: string): string[] {
   const reportPaths = {
     html: paths.html ?? join(paths.out, 'class.html'),
     csv: paths.csv ?? join(paths.out, 'class.csv'),
@@ -43,9 +38,12 @@ export function writeReports(report: ClassReport, name: string, paths: ReportPat
   );
   for (const row of report.students) {
     const file = fileOf(row.student);
-    replaceFile(file, studentPage(row, report.stages, name, from(file, reportPaths.html)));
+    replaceFile(file, studentPage(row, report.stages));
   }
-  return reportPaths;
+  const gradebookFile = join(paths.out, 'gradebook.csv');
+  if (gradebook === undefined) return Object.values(reportPaths);
+  replaceFile(gradebookFile, gradebook);
+  return [...Object.values(reportPaths), gradebookFile];
 }
 
 /** Converts a student's name to a text that is valid in file names on every system. */

@@ -98,7 +98,7 @@ function settings({
       ReadonlyRootfs: true,
       CapDrop: ['ALL'],
       SecurityOpt: ['no-new-privileges'],
-      Binds: [`${folder}:${submissionFolder}:ro`],
+      Mounts: [{ Type: 'bind', Source: folder, Target: submissionFolder, ReadOnly: true }],
       Memory: memory,
       MemorySwap: memory,
       PidsLimit: 64,
@@ -117,7 +117,7 @@ function settings({
  * Splits Docker's combined output into stdout and stderr. Each part has a header of 8 bytes: 1 for the stream, 3 zeros, 4 for the
  * length.
  */
-function splitOutput(output: Buffer): { stdout: string; stderr: string } {
+export function splitOutput(output: Buffer): { stdout: string; stderr: string } {
   const heading = 8;
   const texts: [Buffer[], Buffer[]] = [[], []];
   for (let at = 0; at + heading <= output.length; ) {

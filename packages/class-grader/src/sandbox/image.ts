@@ -2,6 +2,7 @@
  * Builds the Docker images for grading a class. They contain only the files that student code or the judge needs. Each image is
  * built once.
  */
+
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +13,7 @@ import { t } from '@weekend/messages/t';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import type Docker from 'dockerode';
+import { defaultIsolatedLimits } from '../isolated-limits.ts';
 import { appFolder, compileCacheFolder, judgeFlags, judgeFolder, sandboxFlags } from './programs.ts';
 import { judgeProgramFiles, packageFolders, sandboxProgramFiles } from './source-files.ts';
 
@@ -70,7 +72,7 @@ const judgeSteps = [
 const sandboxCompiled = `RUN ${asJson('node', '-e', `fs.mkdirSync('${compileCacheFolder}'); fs.chownSync('${compileCacheFolder}', 65534, 65534)`)}
 USER 65534:65534
 ENV NODE_COMPILE_CACHE=${compileCacheFolder}
-RUN ${asJson('node', ...sandboxFlags(256), '-e', compileStep(appFolder, sandboxSteps))}`;
+RUN ${asJson('node', ...sandboxFlags(defaultIsolatedLimits.heapMb), '-e', compileStep(appFolder, sandboxSteps))}`;
 
 export const sandboxImage: ImageDefinition = {
   name: 'raft-weekend-sandbox',
@@ -88,7 +90,7 @@ ENTRYPOINT ["node"]
 const removeSetuidBits =
   "for (const folder of ['/bin', '/sbin', '/usr/bin', '/usr/sbin', '/usr/lib', '/usr/local/bin']) if (fs.existsSync(folder)) for (const each of fs.readdirSync(folder, { recursive: true, withFileTypes: true })) if (each.isFile()) { const file = each.parentPath + '/' + each.name; const { mode } = fs.statSync(file); if (mode & 0o6000) fs.chmodSync(file, mode & 0o1777) }";
 
-/** The image for a swarm: judge and sandbox run in the same container, as different users. */
+/** The image for a swarm and for Docker Desktop: judge and sandbox run in the same container, as different users. */
 export const swarmImage: ImageDefinition = {
   name: 'raft-weekend-swarm',
   contents: [

@@ -1,6 +1,6 @@
 /** Creates the folder that a container can see: a copy of one submission, and the named pipes to the judge. */
 import { execFile } from 'node:child_process';
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 
@@ -21,7 +21,9 @@ export async function submissionFolder(file: string, scratch: string): Promise<S
   try {
     const path = join(outer, 'submission');
     cpSync(dirname(file), path, { recursive: true });
-    chmodSync(path, 0o755);
+    // The container's user must be able to read the copy, whatever the mentor's umask is.
+    for (const name of ['', ...readdirSync(path, { recursive: true, encoding: 'utf8' })])
+      chmodSync(join(path, name), 0o755);
     const [questions, answers] = [join(path, 'questions'), join(path, 'answers')];
     await promisify(execFile)('mkfifo', [questions, answers]);
     // The container runs as another user, which must be able to open the pipes.

@@ -1,34 +1,22 @@
 /** Grades a submission as a job of a Docker swarm: a service that runs once, on any machine with free resources. */
 import { randomBytes } from 'node:crypto';
-import { basename, dirname } from 'node:path';
+import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { PassThrough, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { ignoreNotFound } from '@weekend/cluster/docker/errors';
-import { typeCheck } from '@weekend/runner/grade/type-check';
-import { toFileUrl } from '@weekend/runner/isolation/restrictions';
 import type Docker from 'dockerode';
 import type { SubmissionGrader } from '../graders.ts';
 import { defaultIsolatedLimits } from '../isolated-limits.ts';
-import { gradeOf, NotGraded } from '../judge-submission.ts';
-import type { IsolatedRun } from '../run-isolated.ts';
+import { NotGraded } from '../judge-submission.ts';
 import { classLabel, removeLeftovers } from '../sandbox/container.ts';
-import { commonNodeFlags, judgeFolder } from '../sandbox/programs.ts';
 import type { GradingJob } from '../sandbox/sandbox.ts';
-import { unpackResult } from './result.ts';
-import { jobFile, maxJobBytes, packJob, scratchFolder, unpackedFolder } from './swarm-job.ts';
+import { remoteGrader, taskContainer } from './remote-grader.ts';
+import { jobFile, maxJobBytes, packJob } from './swarm-job.ts';
 
-export const gradeInSwarm =
-  (docker: Docker, image: string, label: string): SubmissionGrader =>
-  async (job, signal) => {
-    const startTime = performance.now();
-    const [compiled, isolatedRun] = await Promise.all([
-      typeCheck(job.file, job.stage.imports),
-      runJob(docker, image, label, job, signal),
-    ]);
-    return gradeOf(job, compiled, isolatedRun, Math.round(performance.now() - startTime));
-  };
+export const gradeInSwarm = (docker: Docker, image: string, label: string): SubmissionGrader =>
+  remoteGrader((job, signal) => runJob(docker, image, label, job, signal));
 
 async function runJob(
   docker: Docker,
@@ -36,7 +24,7 @@ async function runJob(
   label: string,
   job: GradingJob,
   signal: AbortSignal,
-): Promise<IsolatedRun> {
+): Promise<string> {
   const data = Buffer.from(JSON.stringify(packJob(job)));
   if (data.length > maxJobBytes)
     throw new NotGraded(
@@ -50,9 +38,7 @@ async function runJob(
     const service = await docker.createService(serviceOf(name, labels, configId, image, networkOf(label)) as never);
     try {
       await waitUntilFinished(docker, service.id, signal);
-      const output = unpackResult(await printedBy(docker, service));
-      if (output === undefined) throw new NotGraded('the output of the swarm job is incomplete');
-      return JSON.parse(output.replaceAll(`file://${unpackedFolder}/`, `${toFileUrl(dirname(job.file))}/`));
+      return await printedBy(docker, service);
     } finally {
       await service.remove().catch(ignoreNotFound);
     }
@@ -61,7 +47,6 @@ async function runJob(
   }
 }
 
-/** The task runs as root, but only with the capabilities to change its user and to end processes of other users. */
 function serviceOf(name: string, labels: object, configId: string, image: string, network: string) {
   return {
     Name: name,
@@ -71,15 +56,21 @@ function serviceOf(name: string, labels: object, configId: string, image: string
       ContainerSpec: {
         Image: image,
         Labels: labels,
-        Command: ['node', ...commonNodeFlags, `${judgeFolder}/packages/class-grader/src/swarm/swarm-task.ts`],
+        Command: ['node', ...taskContainer.nodeArguments],
         User: '0:0',
         ReadOnly: true,
         CapabilityDrop: ['ALL'],
-        CapabilityAdd: ['CAP_SETUID', 'CAP_SETGID', 'CAP_KILL'],
-        Mounts: [{ Type: 'tmpfs', Target: scratchFolder, TmpfsOptions: { SizeBytes: 4 * 2 ** 20, Mode: 0o755 } }],
+        CapabilityAdd: taskContainer.capabilities,
+        Mounts: [taskContainer.scratch],
         Configs: [{ ConfigID: configId, ConfigName: name, File: { Name: jobFile, UID: '0', GID: '0', Mode: 0o400 } }],
       },
-      Resources: { Limits: { MemoryBytes: 1536 * 2 ** 20, NanoCPUs: 2_000_000_000, Pids: 128 } },
+      Resources: {
+        Limits: {
+          MemoryBytes: taskContainer.memoryBytes,
+          NanoCPUs: taskContainer.nanoCpus,
+          Pids: taskContainer.processes,
+        },
+      },
       RestartPolicy: { Condition: 'none' },
       Networks: [{ Target: network }],
       LogDriver: { Name: 'json-file', Options: { 'max-size': '8m', 'max-file': '1' } },

@@ -20,4 +20,21 @@ export const handInsWords = {
   'roster-unreadable': 'Cannot read the gradebook {file}: {why}. Expected: the CSV file that Canvas or Moodle exports.',
   'roster-unknown': 'Not in the gradebook: {names}',
   'roster-missing': 'In the gradebook, but without a submission: {names}',
+  'opt-regrade': 'Grade all submissions again, without the stored results',
+  'opt-one-container': 'Use one container without mounts for each file (default with Docker Desktop)',
+  'class-one-container-alone': 'Cannot {attempt}: --one-container excludes --swarm and --no-docker.',
+  'class-remaining': 'about {minutes} min left',
+  'class-reference': 'reference solution',
+  'hand-in-late': 'marked as late by the learning system',
+  'roster-ambiguous':
+    'No grade was entered for "{student}": it fits several rows, or another submission fits the same row: {names}. Keep one submission per student, named with the login or number.',
+  'roster-workbook': 'it is a workbook (.xlsx, .xls or .ods). Save it as CSV',
+  'roster-no-head':
+    'no row names the columns, such as Student and ID (Canvas), Identifier and Grade (Moodle), or Name and Email',
+  'roster-no-grade': 'the column Identifier or Grade is missing',
+  'roster-long-row': 'the row "{row}" has more cells than the header. Put names with a comma in quotes',
+  'roster-empty': 'it contains no students',
+  'roster-bad-number': '"{value}" in the column {column} is not a plain number such as 100',
+  'roster-scale': 'the assignment uses a scale of words. Set its grade type to Point in Moodle',
+  'roster-scaled': '{earned} of {possible} is {value} of {maximum}.',
 } as const;

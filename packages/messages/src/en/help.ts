@@ -117,7 +117,6 @@ export const helpWords = {
   'opt-no-docker': 'Use child processes instead of containers. Only for code that you trust',
   'opt-swarm': 'Run the grades as jobs of a Docker Swarm',
   'opt-jobs': 'Number of grades at the same time',
-  'opt-class-seed': 'First seed of the random runs (default: random)',
   'opt-board-port': 'Port to listen on',
   'opt-lan': 'Accept connections from the local network, not only from this machine',
 
@@ -142,4 +141,5 @@ export const helpWords = {
   or: '{some} or {last}',
   'help-one-scenario': '{name}: {summary}',
   'help-between-scenarios': '; ',
+  'opt-class-seed': 'First seed of the random runs (default: the same as in grade)',
 } as const;

@@ -22,4 +22,22 @@ export const handInsWords = {
     '評定表 {file} を読めません：{why}。Canvas か Moodle が書き出した CSV ファイルを指定してください。',
   'roster-unknown': '評定表にいない学生：{names}',
   'roster-missing': '評定表にいるが、提出のない学生：{names}',
+  'opt-regrade': '保存された結果を使わず、すべて採点し直します',
+  'opt-one-container': 'ファイルごとに、マウントのないコンテナーを 1 つ使います（Docker Desktop では既定）',
+  'class-one-container-alone':
+    '{attempt}できません：--one-container は --swarm や --no-docker と同時に指定できません。',
+  'class-remaining': '残り約 {minutes} 分',
+  'class-reference': '模範解答',
+  'hand-in-late': '学習管理システムで遅延提出（late）と記録されています',
+  'roster-ambiguous':
+    '"{student}" の成績は記入していません。複数の行に当てはまるか、同じ行に別の提出物も当てはまります：{names}。提出物を 1 人 1 つにし、ログイン名か番号を名前にしてください。',
+  'roster-workbook': '表計算ソフトのブック（.xlsx、.xls、.ods）です。CSV で保存してください',
+  'roster-no-head':
+    '列の名前（Canvas の Student と ID、Moodle の ID と評点、氏名とメールアドレスなど）の行がありません',
+  'roster-no-grade': 'ID または評点の列がありません',
+  'roster-long-row': '行 "{row}" のセルが見出しより多くあります。コンマを含む名前は引用符で囲んでください',
+  'roster-empty': '学生がいません',
+  'roster-bad-number': '列 {column} の "{value}" は、100 のような単純な数ではありません',
+  'roster-scale': 'この課題は評価尺度を使っています。Moodle で評定のタイプを評点にしてください',
+  'roster-scaled': '{possible} 点中 {earned} 点は、{maximum} 点中 {value} 点です。',
 } as const;

@@ -118,7 +118,6 @@ export const helpWords = {
   'opt-no-docker': 'コンテナーの代わりに子プロセスを使います：信頼できるコードだけに',
   'opt-swarm': 'Docker Swarm のジョブとして実行します',
   'opt-jobs': '同時に採点する数',
-  'opt-class-seed': '乱数による実行の最初のシード。省略すると無作為に選びます',
   'opt-board-port': '待ち受けるポート',
   'opt-lan': 'このマシンだけでなく、ローカルネットワークからも開けるようにします',
 
@@ -144,4 +143,5 @@ export const helpWords = {
   or: '{some} か {last}',
   'help-one-scenario': '{name}：{summary}',
   'help-between-scenarios': '。',
+  'opt-class-seed': 'ランダムな実行の最初のシード（既定：grade と同じ）',
 } as const;

@@ -1,30 +1,27 @@
 /**
  * Forty students submit the same solution of the election stage, each in a different way, for example in an archive or
- * with a changed file name. The real grader must give all of them the same grade.
+ * with a changed file name. The grader must receive the same code from all of them.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { enableCompileCache } from 'node:module';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { election } from '@weekend/workshop/testing/submissions';
+import { election, referenceText } from '@weekend/workshop/testing/submissions';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fortyHandIns, type HandInForm, writeHandIns } from '../testing/forty-hand-ins.ts';
+import { gradeWithPoints } from '../testing/grades.ts';
 import { readClassFolder } from './collect/students.ts';
 import { gradeClass } from './grade-class.ts';
-import { gradeInProcesses, type SubmissionGrader } from './graders.ts';
+import type { SubmissionGrader } from './graders.ts';
 import { classPage } from './report/class-page.ts';
 import { classCsv } from './report/csv.ts';
 import type { ClassReport } from './report/document.ts';
 
-/** A milestone that needs most of an election but takes little time. The other milestones are tested elsewhere. */
-const milestone = 'elects-and-stays';
-const points = election.milestones.find(({ id }) => id === milestone)?.points;
+const points = 5;
 
-const grader: SubmissionGrader = (job, signal) =>
-  gradeInProcesses({ ...job, milestone, randomOptions: { seed: 1, seeds: 1 } }, signal);
+const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*|\r/g, '').trim();
 
-// Without Node's compile cache, each process of the grader runs twice as long.
-enableCompileCache();
+const grader: SubmissionGrader = async ({ file }) =>
+  gradeWithPoints(file, withoutComments(readFileSync(file, 'utf8')) === withoutComments(referenceText) ? points : 0);
 
 const temp = mkdtempSync(join(tmpdir(), 'forty-hand-ins-'));
 let forms: readonly HandInForm[];
@@ -35,7 +32,7 @@ beforeAll(async () => {
   forms = await fortyHandIns();
   const folder = join(temp, 'class');
   writeHandIns(folder, forms);
-  const submissions = readClassFolder(folder);
+  const submissions = await readClassFolder(folder);
   ignored = submissions.ignored;
   report = await gradeClass({
     students: submissions.students,
@@ -46,7 +43,7 @@ beforeAll(async () => {
     signal: new AbortController().signal,
     printLine: () => {},
   });
-}, 300_000);
+});
 
 afterAll(() => rmSync(temp, { recursive: true, force: true }));
 

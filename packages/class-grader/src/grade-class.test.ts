@@ -1,0 +1,76 @@
+/** Tests which files of a class are sent to a grader, and what the reports contain. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadCourse } from '@weekend/workshop/course/course';
+import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, test, vi } from 'vitest';
+import { handInElection } from '../testing/class-command.ts';
+import { gradeWithPoints } from '../testing/grades.ts';
+import { readClassFolder } from './collect/students.ts';
+import { type ClassOrder, gradeClass } from './grade-class.ts';
+import type { SubmissionGrader } from './graders.ts';
+import { createMarker } from './marks.ts';
+import { RemainingTime } from './remaining-time.ts';
+import { classCsv } from './report/csv.ts';
+import { writeReports } from './report/write.ts';
+
+async function classOf(files: Record<string, string>) {
+  const [folder, out] = [temporaryFolder(), temporaryFolder()];
+  for (const [student, text] of Object.entries(files)) handInElection(folder, student, text);
+  const { students } = await readClassFolder(folder);
+  const grader = vi.fn<SubmissionGrader>(async ({ file }) => gradeWithPoints(file, 10));
+  const { signal } = new AbortController();
+  const grade = (more: Partial<ClassOrder> = {}) =>
+    gradeClass({ students, out, stages: [], jobs: 1, grader, signal, printLine: () => {}, ...more });
+  return { folder, out, students, grader, grade };
+}
+
+test('equal files are graded once, stubs never, and stored results only after a change', async () => {
+  const stub = workspacePaths.originalStub(election).replaceAll('\n', '\r\n');
+  const { folder, grader, grade } = await classOf({ ada: referenceText, ben: referenceText, cy: stub });
+  expect(classCsv(await grade())).toMatch(/ada,10,100.*ben,10,100.*cy,0,100/s);
+  await grade();
+  expect(grader).toHaveBeenCalledTimes(1);
+  await grade({ regrade: true });
+  await grade({ seed: 7 });
+  handInElection(folder, 'ben', `${referenceText}\n`);
+  await grade({ seed: 7 });
+  expect(grader.mock.calls.map(([job]) => job.randomOptions.seed)).toEqual([1, 1, 7, 7]);
+});
+
+test('a problem of the computer leaves the points blank and is not stored', async () => {
+  const { grader, grade } = await classOf({ ada: referenceText });
+  grader.mockRejectedValueOnce(new Error('no memory'));
+  expect(classCsv(await grade())).toMatch(/ada,,100.*no memory/);
+  expect(classCsv(await grade())).toContain('ada,10,100');
+});
+
+test('a student’s page contains no path, no other student and no reference solution', async () => {
+  const text = "export const election = { onNewerTerm() { return '</script><script>'; } };";
+  const { out, grader, grade } = await classOf({ abe: `${text}\n`, adalbert: text, ben: text });
+  grader.mockRejectedValueOnce(new Error(`${out} is full`));
+  writeReports(await grade(), 'class', { out });
+  const read = (file: string): string => readFileSync(join(out, file), 'utf8');
+  for (const secret of [out, 'adalbert', 'leadIfElected', 'href'])
+    expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);
+  //MENTOR
+});
+
+test('a rule of the course applies to exactly one student', async () => {
+  const { students, grade } = await classOf({
+    'Jo Lee_1_assignsubmission_file': referenceText,
+    'Jo Lee_2_assignsubmission_file': referenceText,
+  });
+  const reportFor = async (student: string) => {
+    const file = submission(`stages: 3\noverrides: { student: ${student}, mark: 7, reason: ill }`, 'course.yaml');
+    return createMarker(students, await loadCourse(file))(await grade()).report;
+  };
+  expect((await reportFor('2')).students.map(({ mark }) => mark?.value)).toEqual([0, 7]);
+  expect((await reportFor('Kim')).warnings).toEqual([expect.stringContaining('line 2')]);
+  await expect(reportFor('Lee Jo')).rejects.toThrow(/line 2.*several/);
+});
+
+test('the remaining time follows from the finished files', () => {
+  expect(new RemainingTime(11, 0).finishOne(30_000)).toContain('about 5 min');
+});

@@ -1,0 +1,52 @@
+/** Finds the columns of a roster by their names. Moodle's worksheet is also recognized by its form, in any language. */
+import type { Row } from './parse-csv.ts';
+
+/** The names in lower case, without spaces and punctuation. */
+const names = {
+  id: /^(id|identifier|識別子)$/,
+  key: /^(sis(user|login)id|integrationid|(user|login)(name|id)|login|e?mail(address|adresse)?|student(id|number)|id(number|nummer|ナンバー)|matrikelnummer|メールアドレス|学籍番号|ユーザー?名)$/,
+  name: /^(student|(full|student)?name|vollständigername|nomcomplet|nombrecompleto|氏名|フルネーム|名前|受講者|受講生|学生)$/,
+  lastName: /^(lastname|surname|familyname|nachname|姓)$/,
+  firstName: /^(firstname|givenname|vorname|名)$/,
+  grade: /^(grade|bewertung|評点|評定)$/,
+  maximum: /^(maximumgrade|bestwertung|最大評点)$/,
+  scale: /^(scale|skala|尺度|評価尺度)$/,
+  status: /^(status|ステータス)$/,
+  submitted: /^(lastmodifiedsubmission|zuletztgeändertabgabe|最終更新日時提出)$/,
+  feedback: /^(?=.*(feedback|フィードバック|retroalimentación|rétroaction)).*(comm?ent|kommentar|コメント)/,
+};
+
+export const plainName = (name: string): string =>
+  name
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]/gu, '');
+
+export const findColumns = (head: Row, kind: keyof typeof names): number[] =>
+  head.flatMap((name, i) => (names[kind].test(plainName(name)) ? [i] : []));
+
+/** Returns the index of a column, or -1. */
+export const findColumn = (head: Row, kind: keyof typeof names): number => findColumns(head, kind)[0] ?? -1;
+
+export interface MoodleColumns {
+  id: number;
+  grade: number;
+  maximum: number;
+}
+
+/**
+ * Returns the columns of Moodle's grading worksheet, or `undefined` for another table. In each language, a row begins with
+ * a text such as `Participant 101`, the maximum follows the grade, and `Last modified (grade)` comes later. Source:
+ * Moodle's mod/assign/gradingtable.php.
+ */
+export function findMoodleColumns(head: Row, first: Row): MoodleColumns | undefined {
+  const [id, grade, maximum] = [findColumn(head, 'id'), findColumn(head, 'grade'), findColumn(head, 'maximum')];
+  const isParticipant = /^\D{3,}\d+\s*$/.test(first[Math.max(id, 0)] ?? '');
+  if (id >= 0 && grade >= 0 && (isParticipant || maximum >= 0)) return { id, grade, maximum };
+  const modified = head.findIndex((name) => /\(\D+\)\s*$/.test(name.normalize('NFKC')));
+  const lastNumber = first.findLastIndex((cell, i) => i < modified && /^\d+([.,]\d+)?\s*$/.test(cell));
+  const followsGrade = lastNumber > 1 && /^[\d.,\s]*$/.test(first[lastNumber - 1] ?? '');
+  return isParticipant && followsGrade
+    ? { id: Math.max(id, 0), grade: lastNumber - 1, maximum: lastNumber }
+    : undefined;
+}

@@ -1,0 +1,120 @@
+/** Tests that rosters, as people save them, get the grades of the right students. */
+
+import { election } from '@weekend/workshop/testing/submissions';
+import { stringify } from 'csv-stringify/sync';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { gradeWithPoints } from '../../testing/grades.ts';
+import { classReport } from '../class-report.ts';
+import { type HandInName, parseHandInName } from '../collect/hand-in-name.ts';
+import type { StageResult } from '../report/document.ts';
+import { describeUnmatched, fillGradebook } from './gradebook.ts';
+import { matchStudents } from './match.ts';
+import { parseRoster } from './roster.ts';
+
+/** Fills the roster. Each submission has 90 of 100 points. */
+function fill(file: string | Buffer, ...submissions: string[]): { lines: string[]; warnings: string[] } {
+  const roster = parseRoster(Buffer.from(file));
+  const students = submissions.map((name) => {
+    const parsed = parseHandInName(name, false) as HandInName;
+    return { ...parsed, name, labels: [parsed.student], handIns: [] };
+  });
+  const stages: StageResult[] = [{ stage: 'election', kind: 'graded', seed: 1, grade: gradeWithPoints('', 90) }];
+  const report = classReport(
+    [{ stage: election, milestones: election.milestones }],
+    submissions.map((student) => ({ student, stages })),
+    [],
+  );
+  const matching = matchStudents(students, roster);
+  return {
+    lines: fillGradebook(report, roster, matching).trim().split('\r\n'),
+    warnings: describeUnmatched(roster, matching),
+  };
+}
+
+const canvas = [
+  ['LastName', 'FirstName', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', 'Old (1)'],
+  ['', '', '', '', '', '', 'Manual Posting'],
+  ['    Points Possible', '', '', '', '', '', '10'],
+  ['Lee', 'Lisa', '1', 's11', 'lisa@example.org', 'A', '7'],
+  ['Lee', 'Lisa', '2', 's12', 'lee2', 'A', ''],
+  ['Müller', 'Jörg', '3', 's13', 'jm', 'A', ''],
+];
+
+test.for<[string[], string[]]>([
+  [['leelisa_2_9_a'], ['', '90', '']],
+  [['müllerjörg_7_9_a'], ['', '', '']],
+  [['Lisa Lee'], ['', '', '']],
+  [
+    ['lisa', 'S12', 'Jörg Müller'],
+    ['90', '90', '90'],
+  ],
+  [['s12_Lisa_Lee'], ['', '90', '']],
+  [
+    ['jm', 'jörgmüller'],
+    ['', '', ''],
+  ],
+  [['Jörg Müller_1_assignsubmission_file'], ['', '', '90']],
+])('Canvas: %j get %j', ([submissions, grades]) => {
+  const [head, possible, ...rows] = fill(stringify(canvas), ...submissions).lines;
+  expect([head, possible]).toEqual([
+    'Student,ID,SIS User ID,SIS Login ID,Section,Raft Weekend',
+    '    Points Possible,,,,,100',
+  ]);
+  expect(rows.map((row) => row.split(',').at(-1))).toEqual(grades);
+});
+
+test('ambiguous, unknown and missing students are listed', () => {
+  expect(fill(stringify(canvas), 'Lisa Lee', 'stranger').warnings.join('\n')).toMatch(
+    /Lisa \(1\); Lee, Lisa \(2\).*\n.*stranger\n.*Jörg \(3\)$/,
+  );
+});
+
+test('the way in which a roster was saved does not change the result', () => {
+  const forms = fc.record({
+    delimiter: fc.constantFrom(',', ';', '\t'),
+    record_delimiter: fc.constantFrom('\n', '\r\n', '\r'),
+    quoted: fc.boolean(),
+    eof: fc.boolean(),
+  });
+  const encodings = fc.constantFrom<BufferEncoding>('utf8', 'utf16le', 'latin1');
+  const clean = fill(stringify(canvas), 'Jörg Müller');
+  const property = fc.property(
+    forms,
+    encodings,
+    fc.constantFrom('', 'sep=;\n', 'Grades, 2026\n\n'),
+    (form, encoding, title) => {
+      expect(fill(Buffer.from(title + stringify(canvas, form), encoding), 'Jörg Müller')).toEqual(clean);
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 50 });
+});
+
+test.for([
+  'identifier;full name;grade;maximum grade;last modified (grade);feedback comments',
+  'Identifiant;Nom complet;Note;Note maximale;Dernière modification (note);Feedback par commentaires',
+])('Moodle gets a scaled grade and feedback: %s', (head) => {
+  const { lines } = fill(
+    `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. Raft Weekend: old`,
+    'Jo_1_assignsubmission_file',
+  );
+  expect(lines.slice(1)).toEqual([
+    'Participant 9,Jo,5,20,-,',
+    'Participant 1,Jo,18,"20,00",-,"Good. Raft Weekend: election: 90 of 100, 1 milestone fails. 90 of 100 is 18 of 20."',
+  ]);
+});
+
+test('a list in Shift_JIS with one Japanese name gets a new column', () => {
+  const bytes = Buffer.concat([Buffer.from('Username,Name\nhs,'), Buffer.from('8db293a12089d48e71', 'hex')]);
+  expect(fill(bytes, '花子 佐藤').lines).toEqual(['Username,Name,Raft Weekend', 'hs,佐藤 花子,90']);
+});
+
+test.for<[string, RegExp]>([
+  ['name,points\na,1', /Student and ID/],
+  ['PK\u0003\u0004', /xlsx/],
+  ['Student,ID\nLee, Lisa,1', /more cells/],
+  ['Student,ID\nLee,1.2E+11', /1.2E\+11/],
+  ['Identifier,Grade,Scale\nParticipant 1,,good', /scale/],
+])('%j is refused with its cause', ([text, cause]) => {
+  expect(() => fill(text)).toThrow(cause);
+});

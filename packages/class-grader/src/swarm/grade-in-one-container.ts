@@ -1,0 +1,53 @@
+/** Runs a swarm's task as a plain container. It shares no folder with this machine: the job arrives on its stdin. */
+import { buffer } from 'node:stream/consumers';
+import { ignoreNotFound } from '@weekend/cluster/docker/errors';
+import type Docker from 'dockerode';
+import type { SubmissionGrader } from '../graders.ts';
+import { NotGraded } from '../judge-submission.ts';
+import { classLabel, splitOutput } from '../sandbox/container.ts';
+import { remoteGrader, taskContainer } from './remote-grader.ts';
+import { packJob } from './swarm-job.ts';
+
+export const gradeInOneContainer = (docker: Docker, image: string, label: string): SubmissionGrader =>
+  remoteGrader(async (job, signal) => {
+    const container = await docker.createContainer(settings(image, label));
+    const kill = (): void => void container.kill().catch(() => {});
+    signal.addEventListener('abort', kill);
+    try {
+      const stream = await container.attach({ stream: true, hijack: true, stdin: true, stdout: true, stderr: true });
+      await container.start();
+      signal.throwIfAborted();
+      // The job has its own line, because the library can send its options to stdin first.
+      stream.write(`\n${JSON.stringify(packJob(job))}\n`);
+      const { stdout, stderr } = splitOutput(await buffer(stream));
+      if (stdout === '') throw new NotGraded(`the container ended without a result\n${stderr}`);
+      return stdout;
+    } finally {
+      signal.removeEventListener('abort', kill);
+      await container.remove({ force: true }).catch(ignoreNotFound);
+    }
+  });
+
+const settings = (image: string, label: string): Docker.ContainerCreateOptions => ({
+  Image: image,
+  Cmd: taskContainer.nodeArguments,
+  Labels: { [classLabel]: label },
+  User: '0:0',
+  OpenStdin: true,
+  StdinOnce: true,
+  NetworkDisabled: true,
+  HostConfig: {
+    NetworkMode: 'none',
+    IpcMode: 'none',
+    ReadonlyRootfs: true,
+    CapDrop: ['ALL'],
+    CapAdd: taskContainer.capabilities,
+    SecurityOpt: ['no-new-privileges'],
+    Mounts: [taskContainer.scratch],
+    Memory: taskContainer.memoryBytes,
+    MemorySwap: taskContainer.memoryBytes,
+    NanoCpus: taskContainer.nanoCpus,
+    PidsLimit: taskContainer.processes,
+    LogConfig: { Type: 'none', Config: {} },
+  },
+});
