@@ -70,7 +70,7 @@ function insertionsFor({ node, parent, depth, lines }: Unit): Insertion[] {
       return node.consequent.slice(0, 1).map(({ start }) => [start, depth, `${probe};`]);
     case 'DebuggerStatement':
       // A debugger must stop only in the original file.
-      return around(node, '{if(false)', '}');
+      return around(node, `{${probe};if(false)`, '}');
     default:
       return isStatementList(parent) ? [[node.start, depth, `;${probe};`]] : around(node, `{${probe};`, '}');
   }

@@ -1,10 +1,8 @@
 /** Loads a second copy of a submission, which records the lines that it runs. The import restrictions apply to it too. */
-import { readFileSync } from 'node:fs';
 import { registerHooks, stripTypeScriptTypes } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Handlers } from '@weekend/grading/stages';
 import { startRecording } from '@weekend/protocol/execution';
-import { isSealed } from '@weekend/sealed/file';
 import { displayPath } from '@weekend/workshop/paths';
 import { instrument } from './instrument.ts';
 
@@ -28,8 +26,8 @@ export async function loadInstrumented(submission: string): Promise<Instrumented
     load(url, context, next) {
       if (!url.endsWith(marker)) return next(url, context);
       const loaded = next(url.slice(0, -marker.length), context);
-      // The lines of an encrypted reference solution are never shown.
-      if (isSealed(readFileSync(fileURLToPath(url), 'utf8'))) return loaded;
+      // The lines of an encrypted reference solution are never shown. Its loader returns JavaScript for a `.ts` file.
+      if (loaded.format === 'module' && url.endsWith(`.ts${marker}`)) return loaded;
       const [name, text] = [displayPath(fileURLToPath(url)), String(loaded.source)];
       sources[name] = text.split(/\r\n|[\r\n\u2028\u2029]/);
       const javaScript = loaded.format === 'module' ? text : stripTypeScriptTypes(text);
