@@ -69,7 +69,7 @@ describe('the picture', () => {
   test('is well-formed XML for all values', () => {
     const svg = draw([put(1, `<script>"&'\u0000\u001b`, 0), stale(9)]);
     expect(svg).not.toContain('<script');
-    expect(svg).not.toMatch(/&(?!#\d+;)/);
+    expect(svg).not.toMatch(/&(?!(#\d+|amp|lt|gt|quot);)/);
     const tags = [...svg.matchAll(/<(\/?)(\w+)[^>]*?(\/?)>/g)];
     const open: string[] = [];
     for (const [, closing, name = '', alone] of tags) {

@@ -4,6 +4,7 @@
  * parts: a small overview of all operations, and below it the proof and the operations near it, large and labelled.
  */
 
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import { formatCall, formatOperation } from './format.ts';
 import { deadline, type History, type Operation } from './history.ts';
 import { type Bar, type Layout, layOut } from './layout.ts';
@@ -32,11 +33,11 @@ export function picture<State, Input, Output>(
   const note = isWhole ? '' : ` Shown large: ${shown.length} of ${history.length} operations.`;
   const bars = layout.bars.map((bar) => renderBar(bar, proof, formatOperation(history, model, bar.index), width));
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">
-<title>${escaped(`${verdict.kind}: ${history.length} operations.${note}`)}</title>
-<desc>${escaped(words.join(' '))}</desc>
+<title>${escapeHtml(`${verdict.kind}: ${history.length} operations.${note}`)}</title>
+<desc>${escapeHtml(words.join(' '))}</desc>
 <style>${style}</style>
 <rect class="paper" width="${width}" height="${height}"/>
-${words.map((line, at) => `<text xml:space="preserve" x="12" y="${20 + at * lineHeight}">${escaped(line)}</text>`).join('\n')}
+${words.map((line, at) => `<text xml:space="preserve" x="12" y="${20 + at * lineHeight}">${escapeHtml(line)}</text>`).join('\n')}
 <g transform="translate(0 ${16 + words.length * lineHeight})">${strip.svg}</g>
 <g transform="translate(0 ${detailTop})">
 ${rows(layout, width)}
@@ -102,7 +103,7 @@ function rows({ names, rowHeight }: Layout, width: number): string {
   return names
     .map((name, row) => {
       const y = row * rowHeight + rowHeight / 2;
-      return `<line class="row" x1="0" x2="${width}" y1="${y}" y2="${y}"/><text class="name" x="4" y="${y - 10}">${escaped(name)}</text>`;
+      return `<line class="row" x1="0" x2="${width}" y1="${y}" y2="${y}"/><text class="name" x="4" y="${y - 10}">${escapeHtml(name)}</text>`;
     })
     .join('\n');
 }
@@ -115,10 +116,5 @@ function renderBar(bar: Bar, proof: readonly number[], fullLabel: string, right:
     kind === 'info' ? `<line class="tail" x1="${x + width}" x2="${right}" y1="${middle}" y2="${middle}"/>` : '';
   const number = nth < 0 ? '' : `<text class="number" x="${x}" y="${y - 3}">${nth + 1}</text>`;
   const box = `<rect class="${nth < 0 ? kind : 'proof'}" x="${x}" y="${y}" width="${width}" height="${height}" rx="4"/>`;
-  return `<g><title>${escaped(fullLabel)}</title>${tail}${box}<text x="${x + 6}" y="${y + 15}">${escaped(label)}</text>${number}</g>`;
-}
-
-/** XML cannot contain control characters, so they are shown as boxes. */
-function escaped(text: string): string {
-  return text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/\p{Cc}/gu, '\u25a1');
+  return `<g><title>${escapeHtml(fullLabel)}</title>${tail}${box}<text x="${x + 6}" y="${y + 15}">${escapeHtml(label)}</text>${number}</g>`;
 }

@@ -1,5 +1,5 @@
 /** Tests `weekend class grade` without Docker. Each student gets their own points, whatever the other students submit. */
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { referenceText, replaceInReference, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
@@ -45,14 +45,12 @@ test('each submission gets its points, and the reports contain all of them', lon
   expect(readdirSync(join(out, 'students'))).toHaveLength(5);
   expect(readFileSync(join(out, 'class.html'), 'utf8')).toContain('bob');
   expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,100,100,100,passed');
-  expect(existsSync(join(out, 'grading.pid'))).toBe(false);
 });
 
 test('after Ctrl-C, the next run continues where grading stopped', longTimeout, async () => {
   const folder = classFolder();
   for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
   await stoppedAfter(1, 'SIGINT', folder, '--no-docker', '--jobs', '1');
-  expect(existsSync(join(`${folder}-graded`, 'grading.pid'))).toBe(false);
   const { stderr, points } = await gradedClass(folder, '--no-docker', '--jobs', '1');
   expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });

@@ -3,8 +3,8 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { freePort } from '@weekend/process/free-ports';
 import { LineLog, SerfAgent } from '@weekend/serf';
-import { freePort } from '@weekend/serf/testing/free-port';
 import { root } from '@weekend/workshop/paths';
 import { onTestFinished } from 'vitest';
 

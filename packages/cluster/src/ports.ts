@@ -1,8 +1,9 @@
 /** Checks whether ports are free, finds the process that uses a port, and finds free blocks of ports. */
+
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { t } from '@weekend/messages/t';
+import { checkPort, freePort, portRange } from '@weekend/process/free-ports';
 import { UserError } from '@weekend/workshop/errors';
 
 export async function checkPortsAreFree(ports: readonly number[], attempt: string): Promise<void> {
@@ -14,30 +15,10 @@ export async function checkPortsAreFree(ports: readonly number[], attempt: strin
   }
 }
 
-/**
- * Returns the first of `count` consecutive free ports. Searches below the range from which systems choose ports automatically.
- */
-export async function findFreePorts(count: number, attempt: string): Promise<number> {
-  const [lowest, highest] = [20_000, 32_000];
-  for (let attempts = 0; attempts < 20; attempts++) {
-    const first = lowest + Math.floor(Math.random() * (highest - lowest - count));
-    const ports = Array.from({ length: count }, (_, i) => first + i);
-    if (await areFree(ports)) return first;
-  }
-  throw new UserError(t('cluster-no-ports', { attempt, count, lowest, highest }));
-}
-
-export async function areFree(ports: readonly number[]): Promise<boolean> {
-  const problems = await Promise.all(ports.map(checkPort));
-  return problems.every((problem) => problem === undefined);
-}
-
-/** Returns the system's error code if the local port cannot be opened, otherwise `undefined`. */
-const checkPort = (port: number): Promise<string | undefined> =>
-  new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
-    server.listen({ port, host: '127.0.0.1', exclusive: true }, () => server.close(() => resolve(undefined)));
+/** Returns the first of `count` consecutive free ports. */
+export const findFreePorts = (count: number, attempt: string): Promise<number> =>
+  freePort(count).catch(() => {
+    throw new UserError(t('cluster-no-ports', { attempt, count, ...portRange }));
   });
 
 /** Describes the process that uses a port, as part of a sentence. */

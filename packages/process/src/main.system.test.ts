@@ -2,11 +2,13 @@
  * Tests real processes: they elect a leader, are killed and restart. Also tests the messages and exit codes of the
  * executable.
  */
+
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { follow, freePorts, healthcheck, raft, referenceElection, type Started, start } from '../test/processes.ts';
+import { follow, healthcheck, raft, referenceElection, type Started, start } from '../test/processes.ts';
 import { clusterKey, startNode, temporaryFolder } from '../test/test-nodes.ts';
+import { freePort } from './free-ports.ts';
 import type { StateSummary } from './index.ts';
 
 /** A long timeout, because processes start slowly on a busy machine. */
@@ -19,7 +21,7 @@ const protocol = ['--protocol', raft, '--stages', stages];
 async function startCluster() {
   const folder = temporaryFolder();
   const ids = ['n1', 'n2', 'n3'];
-  const ports = await freePorts(2 * ids.length);
+  const ports = await Promise.all([...ids, ...ids].map(() => freePort()));
   const listen = (id: string) => `127.0.0.1:${ports[ids.indexOf(id)]}`;
   const http = (id: string) => `127.0.0.1:${ports[ids.length + ids.indexOf(id)]}`;
   const peers = ids.map((id) => `${id}=${listen(id)}`).join(',');

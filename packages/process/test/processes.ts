@@ -1,11 +1,10 @@
 /** Starts real processes of `main.ts`, follows their event streams, and stops them after the test. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import type { StateSummary } from '../src/index.ts';
-import { anyPort, clusterKey, referenceLogStore } from './test-nodes.ts';
+import { clusterKey, referenceLogStore } from './test-nodes.ts';
 
 const inRepository = (path: string) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
@@ -80,31 +79,6 @@ export async function follow(http: string, onState: (state: StateSummary) => voi
   } catch {
     // Ignores the error with which the stream of a killed node ends.
   }
-}
-
-/**
- * Returns free ports below the range from which the system assigns ports, so that they stay free until the test uses
- * them.
- */
-export async function freePorts(count: number): Promise<number[]> {
-  const servers: Server[] = [];
-  while (servers.length < count) {
-    const server = createServer();
-    const port = 15_000 + Math.floor(Math.random() * 15_000);
-    const free = await new Promise((resolve) => {
-      server.once('error', () => resolve(false));
-      server.listen(port, anyPort.host, () => resolve(true));
-    });
-    if (free) servers.push(server);
-  }
-  return Promise.all(
-    servers.map(async (server) => {
-      const { port } = server.address() as { port: number };
-      server.close();
-      await once(server, 'close');
-      return port;
-    }),
-  );
 }
 
 /** Returns the environment without the variables that would affect the node. */

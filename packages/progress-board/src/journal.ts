@@ -3,8 +3,8 @@
  * the board is killed. An incomplete last line was never acknowledged and is removed.
  */
 import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { applyEntry, changesMembers, type MemberEntry, type Members, toEntries } from './members.ts';
-import { replaceFile } from './replace-file.ts';
 import { isRecord, parseJson } from './report.ts';
 
 export interface Journal {
@@ -18,7 +18,7 @@ export interface Journal {
 export function openJournal(file: string): Journal {
   const register: Members = new Map();
   for (const entry of entriesIn(file)) if (changesMembers(register, entry)) applyEntry(register, entry);
-  replaceFile(file, [...toEntries(register)].map(asLine).join(''));
+  writeFileAtomic(file, [...toEntries(register)].map(asLine).join(''));
   const to = openSync(file, 'a', 0o600);
   return {
     register,

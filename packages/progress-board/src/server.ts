@@ -7,10 +7,10 @@ import { readFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { serve } from '@hono/node-server';
+import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { codeLength } from './identity.ts';
 import { generateCode } from './join-code.ts';
 import { openJournal } from './journal.ts';
-import { replaceFile } from './replace-file.ts';
 import { type Curriculum, isRecord, parseJson } from './report.ts';
 import { createRoutes } from './routes.ts';
 
@@ -88,7 +88,7 @@ function settled(folder: string): Settled {
     return known as unknown as Settled;
   const secret = (bytes: number): string => randomBytes(bytes).toString('base64url');
   const created = { id: secret(9), code: generateCode(codeLength), mentorKey: secret(24) };
-  replaceFile(file, `${JSON.stringify(created, null, 2)}\n`);
+  writeFileAtomic(file, `${JSON.stringify(created, null, 2)}\n`);
   return created;
 }
 

@@ -2,8 +2,8 @@
 import { createSocket } from 'node:dgram';
 import { connect } from 'node:net';
 import { gossipNode, type Membership } from '@weekend/gossip';
+import { freePort } from '@weekend/process/free-ports';
 import { afterEach, expect, test } from 'vitest';
-import { freePort } from '../testing/free-port.ts';
 import { recordedPackets } from '../testing/recorded-packets.ts';
 import { type MemberOptions, SerfMember } from './member.ts';
 import type { ClusterView } from './view.ts';

@@ -1,4 +1,5 @@
 /** Draws Mermaid's gantt charts, as far as the book uses them: sections, and bars that start at a time or after another bar. */
+import { escapeHtml } from '@weekend/protocol/escape-html';
 
 interface Bar {
   name: string;
@@ -59,7 +60,7 @@ function drawBar({ name, from, to }: Bar, top: number, x: (time: number) => numb
 }
 
 const text = (x: number, y: number, content: string, attributes: string): string =>
-  `<text x="${x}" y="${y}" font-size="13" fill="var(--diagram-text)" ${attributes}>${content.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
+  `<text x="${x}" y="${y}" font-size="13" fill="var(--diagram-text)" ${attributes}>${escapeHtml(content)}</text>`;
 
 /** Returns at most eight round numbers for the time axis. */
 function ticks(end: number): number[] {

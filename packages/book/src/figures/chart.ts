@@ -1,4 +1,5 @@
 /** SVG elements for the figures. On a page of the book, a figure uses the page's colours. Opened as a file, it uses its own. */
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import type { Language } from '../languages.ts';
 
 export interface Figure {
@@ -26,7 +27,7 @@ svg { --diagram-background: #fff; --diagram-text: #1f2937; --diagram-accent: #1d
 export const withoutStyle = (figure: string): string => figure.replace(standaloneStyle, '');
 
 export const text = (x: number, y: number, content: string | number, attributes = ''): string =>
-  `<text x="${round(x)}" y="${round(y)}" font-size="13" fill="var(--diagram-text)" ${attributes}>${String(content).replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
+  `<text x="${round(x)}" y="${round(y)}" font-size="13" fill="var(--diagram-text)" ${attributes}>${escapeHtml(String(content))}</text>`;
 
 export const quiet = (x: number, y: number, content: string | number, attributes = ''): string =>
   text(x, y, content, attributes).replace('--diagram-text', '--diagram-muted');

@@ -1,8 +1,10 @@
 /** Writes the slides as one HTML file. Marp creates the layout, and a small script turns the pages. */
+
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { Marp } from '@marp-team/marp-core';
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import { draw } from '../diagrams/draw.ts';
 import { joinWrappedLines, joinWrappedText } from '../join-wrapped-lines.ts';
 import { type Language, siteMessages } from '../languages.ts';
@@ -59,7 +61,7 @@ function isWide(svg: string): boolean {
 function shell({ language, title }: Page, slides: readonly string[], css: string, notes: readonly string[][]): string {
   const all = slides.map(
     (slide, index) =>
-      `<div class="page" id="p${index + 1}"><div class="marpit">${slide}</div><aside class="notes">${(notes[index] ?? []).map(escaped).join('\n')}</aside></div>`,
+      `<div class="page" id="p${index + 1}"><div class="marpit">${slide}</div><aside class="notes">${(notes[index] ?? []).map(escapeHtml).join('\n')}</aside></div>`,
   );
   return `<!doctype html>
 <html lang="${language satisfies Language}">
@@ -67,7 +69,7 @@ function shell({ language, title }: Page, slides: readonly string[], css: string
 <meta charset="utf-8">
 <link rel="icon" href="data:,">
 <meta name="viewport" content="width=device-width,initial-scale=1">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>${interFont()}${css}</style>
 <style>${readAsset('shell.css')}</style>
 </head>
@@ -87,5 +89,3 @@ function interFont(): string {
   const data = readFileSync(join(fonts, 'inter-roman-latin.woff2')).toString('base64');
   return `@font-face { font-family: Inter; font-weight: 100 900; src: url(data:font/woff2;base64,${data}) format('woff2'); }\n`;
 }
-
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');

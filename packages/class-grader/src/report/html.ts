@@ -2,7 +2,9 @@
  * Creates self-contained HTML pages without scripts or external resources. All text of students goes through `html`, which
  * escapes it.
  */
+
 import { language } from '@weekend/messages/language';
+import { escapeHtml } from '@weekend/protocol/escape-html';
 
 /** A text that is already HTML. Only `html` creates it. */
 export class Html {
@@ -24,14 +26,8 @@ function renderPart(part: Part): string {
   if (part === undefined || part === false) return '';
   if (part instanceof Html) return part.text;
   if (typeof part === 'object') return part.map(renderPart).join('');
-  return escaped(String(part));
+  return escapeHtml(String(part));
 }
-
-const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
-
-/** Escapes HTML, control characters and changes of the text direction. */
-const escaped = (text: string): string =>
-  text.replaceAll(/[&<>"']/g, (each) => entities[each] as string).replaceAll(/[^\P{C}\n\t]/gu, '\ufffd');
 
 export function page(title: string, body: Html): string {
   const document = html`<!doctype html>

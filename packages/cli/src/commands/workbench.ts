@@ -1,11 +1,12 @@
 /** Runs `weekend workbench`: serves the workbench on a local port until Ctrl-C. */
-import { spawn } from 'node:child_process';
+
 import { describePortOwner } from '@weekend/cluster/ports';
 import { t } from '@weekend/messages/t';
 import { NotBuilt, PortTaken, startWorkbench } from '@weekend/workbench/server';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { root } from '@weekend/workshop/paths';
+import { startProgram } from '@weekend/workshop/programs';
 import { print } from '@weekend/workshop/terminal/output';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { createWorkbenchBackend, loadStageCode } from '../workbench/workbench-backend.ts';
@@ -69,13 +70,8 @@ function listenForStop(): { stopped: Promise<void>; removeListeners(): void } {
 
 /** Opens the link in a browser. If no browser is installed, the user can copy the printed link. */
 function openBrowser(link: string): void {
-  const [command, ...args] =
-    process.platform === 'darwin'
-      ? ['open', link]
-      : process.platform === 'win32'
-        ? ['explorer', link]
-        : ['xdg-open', link];
-  spawn(command as string, args, { stdio: 'ignore', detached: true })
+  const openers: Partial<Record<NodeJS.Platform, string>> = { darwin: 'open', win32: 'explorer' };
+  startProgram(openers[process.platform] ?? 'xdg-open', [link], { stdio: 'ignore', detached: true, windowsHide: false })
     .on('error', () => print(`  ${t('workbench-no-browser')}`))
     .unref();
 }

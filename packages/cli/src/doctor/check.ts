@@ -1,6 +1,7 @@
 /** One check: what the workshop needs, whether it is available, and how to fix it. */
-import { execFile } from 'node:child_process';
+
 import { platform } from 'node:os';
+import { startProgram } from '@weekend/workshop/programs';
 
 export interface Check {
   name: string;
@@ -32,9 +33,15 @@ export function installCommand(commands: { linux: string; darwin: string; win32:
 /** Returns the first line that a program prints, or undefined if it is missing, fails or takes too long. */
 export function firstLine(command: string, args: readonly string[]): Promise<string | undefined> {
   return new Promise((resolve) => {
-    execFile(command, args, { timeout: 5000, windowsHide: true }, (error, stdout) => {
-      const line = stdout.trim().split('\n')[0];
-      resolve(error === null && line ? line : undefined);
+    const child = startProgram(command, args, {
+      stdio: ['ignore', 'pipe', 'ignore'],
+      signal: AbortSignal.timeout(5000),
     });
+    let output = '';
+    child.stdout?.on('data', (chunk) => {
+      output += chunk;
+    });
+    child.on('error', () => resolve(undefined));
+    child.on('close', (code) => resolve((code === 0 && output.trim().split(/\r?\n/)[0]) || undefined));
   });
 }

@@ -1,8 +1,9 @@
 /** Checks ports, disk space, permissions and the clock. */
+
 import { mkdirSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { checkPort } from '@weekend/process/free-ports';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { pollEvery } from '../watch/poll.ts';
@@ -12,20 +13,12 @@ import { type Check, failed, installCommand, passed } from './check.ts';
 const clusterPorts = [8080, 8081, 8082, 8083, 8084];
 
 export async function ports(): Promise<Check> {
-  const freePorts = await Promise.all(clusterPorts.map(isFree));
-  const usedPorts = clusterPorts.filter((_, i) => !freePorts[i]);
+  const problems = await Promise.all(clusterPorts.map(checkPort));
+  const usedPorts = clusterPorts.filter((_, i) => problems[i]);
   const [first, last] = [clusterPorts[0] as number, clusterPorts.at(-1) as number];
   if (usedPorts.length === 0) return passed('ports', false, t('doctor-ports-free', { first, last }));
   const mend = t('doctor-mend-ports', { command: `${weekendCommand()} cluster down` });
   return failed('ports', false, t('doctor-ports-taken', { ports: usedPorts.join(', ') }), mend);
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-  });
 }
 
 const minFreeGb = 0.5;

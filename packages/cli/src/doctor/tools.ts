@@ -31,8 +31,7 @@ export async function git(): Promise<Check> {
 }
 
 export async function pnpm(): Promise<Check> {
-  const windows = process.platform === 'win32';
-  const line = await firstLine(windows ? 'pnpm.cmd' : 'pnpm', ['--version']);
+  const line = await firstLine('pnpm', ['--version']);
   return line === undefined
     ? failed('pnpm', false, t('doctor-not-installed'), t('doctor-mend-pnpm'))
     : passed('pnpm', false, line);

@@ -1,7 +1,7 @@
 /**
  * Creates a kit: a student's folder that runs without a network and without an installed Node.js, and an archive of the folder.
  */
-import { spawnSync } from 'node:child_process';
+
 import {
   chmodSync,
   cpSync,
@@ -18,6 +18,7 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { referenceFile, stages } from '@weekend/workshop/stages';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { create } from 'tar';
 import { encryptReference, newKey } from '../encrypted-references/encrypted-reference.ts';
 import { sealedReferences } from '../encrypted-references/unlock.ts';
 import { writeJson } from '../student-folder/package-json.ts';
@@ -61,7 +62,7 @@ export async function makeKit({ folder, platforms, progress }: KitOptions): Prom
     rmSync(folder, { recursive: true, force: true });
     renameSync(kit, folder);
     progress(t('kit-packs'));
-    return { folder: folder, archive: pack(folder), keys: writeKeys(folder, keys) };
+    return { folder: folder, archive: await pack(folder), keys: writeKeys(folder, keys) };
   } catch (error) {
     rmSync(kit, { recursive: true, force: true });
     throw error;
@@ -93,12 +94,10 @@ function writeKeys(folder: string, keys: string): string {
   return file;
 }
 
-/** Creates the archive with tar, which Windows also contains. */
-function pack(folder: string): string {
+async function pack(folder: string): Promise<string> {
   const file = `${folder}.tgz`;
-  const { status, stderr } = spawnSync('tar', ['-czf', file, '-C', dirname(folder), basename(folder)], {
-    encoding: 'utf8',
+  await create({ file, cwd: dirname(folder), gzip: true, strict: true }, [basename(folder)]).catch((error: Error) => {
+    throw new UserError(t('kit-not-packed', { reason: error.message, folder }));
   });
-  if (status !== 0) throw new UserError(t('kit-not-packed', { status: String(status), output: stderr, folder }));
   return file;
 }

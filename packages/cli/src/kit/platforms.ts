@@ -2,7 +2,7 @@
  * Defines the platforms of students' computers, with Node's names for them. Adds the programs for each platform to a
  * kit, which is a student's folder that runs without a network.
  */
-import { spawnSync } from 'node:child_process';
+
 import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +10,8 @@ import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { root } from '@weekend/workshop/paths';
+import { runProgram } from '@weekend/workshop/programs';
+import { extractSync } from 'tar';
 import { parse } from 'yaml';
 import { readManifest } from '../student-folder/package-json.ts';
 
@@ -56,13 +58,15 @@ function withPackage(name: string, version: string, platform: Platform, use: (fo
     return;
   }
   const temp = mkdtempSync(join(tmpdir(), 'weekend-kit-'));
-  const run = (command: string, args: string[]) =>
-    spawnSync(command, args, { cwd: temp, encoding: 'utf8', shell: process.platform === 'win32' });
   try {
-    const packed = run('npm', ['pack', '--silent', '--prefer-offline', '--fetch-retries=0', `${name}@${version}`]);
+    const packed = runProgram(
+      'npm',
+      ['pack', '--silent', '--prefer-offline', '--fetch-retries=0', `${name}@${version}`],
+      { cwd: temp },
+    );
     const archive = readdirSync(temp).find((file) => file.endsWith('.tgz'));
     if (packed.status !== 0 || archive === undefined) throw new UserError(t('kit-download', { name, platform }));
-    run('tar', ['-xzf', archive]);
+    extractSync({ file: join(temp, archive), cwd: temp, strict: true });
     use(join(temp, 'package'));
   } finally {
     rmSync(temp, { recursive: true, force: true });

@@ -4,6 +4,7 @@ import { language } from '@weekend/messages/language';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import type { Shape, Trace } from '@weekend/protocol';
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import { layout, renderSvg } from '@weekend/trace-view/diagram';
 import { type Step, steps } from '@weekend/trace-view/text';
 import type { Failure } from '@weekend/workshop/grade';
@@ -24,29 +25,29 @@ export function page(stage: Stage, title: string, failure: Failure, trace: Trace
     title: t('run-diagram', { title }),
     broken: shownSteps.findIndex(({ event }) => event === failure.event),
   });
-  const legend = diagram.epochs.map(({ epoch, name }) => `<li class="e${epoch % 8}">${text(name)}</li>`).join('');
+  const legend = diagram.epochs.map(({ epoch, name }) => `<li class="e${epoch % 8}">${escapeHtml(name)}</li>`).join('');
   return `<!doctype html>
 <html lang="${language()}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'">
-<title>${text(`${failure.rule} – ${stageTitle(stage)}`)}</title>
+<title>${escapeHtml(`${failure.rule} – ${stageTitle(stage)}`)}</title>
 <style>${style}</style>
 <header>
-<p class="stage">${text(`${stage.number} · ${stageTitle(stage)}`)}</p>
-<h1>${text(title)}</h1>
-<p class="rule">✘ ${text(failure.rule)}</p>
-<p>${text(failure.message)}</p>
-<p class="dim">${text(t('run-again'))} <code>${text(failure.replay)}</code></p>
+<p class="stage">${escapeHtml(`${stage.number} · ${stageTitle(stage)}`)}</p>
+<h1>${escapeHtml(title)}</h1>
+<p class="rule">✘ ${escapeHtml(failure.rule)}</p>
+<p>${escapeHtml(failure.message)}</p>
+<p class="dim">${escapeHtml(t('run-again'))} <code>${escapeHtml(failure.replay)}</code></p>
 </header>
 <main>
-<section class="drawing" aria-label="${text(t('run-diagram-label'))}">
-<p class="dim">${text(t('run-how'))}</p>
+<section class="drawing" aria-label="${escapeHtml(t('run-diagram-label'))}">
+<p class="dim">${escapeHtml(t('run-how'))}</p>
 <ul class="legend run">${legend}${signs()}</ul>
 ${drawing}
 </section>
-<aside aria-live="polite"><h2 id="where">${text(t('run-step'))}</h2><div id="state"></div></aside>
-<section class="list"><h2>${text(t('run-steps'))}</h2>
+<aside aria-live="polite"><h2 id="where">${escapeHtml(t('run-step'))}</h2><div id="state"></div></aside>
+<section class="list"><h2>${escapeHtml(t('run-steps'))}</h2>
 <ol start="${all.length - shownSteps.length + 1}">${shownSteps.map(item).join('\n')}</ol>
 </section>
 </main>
@@ -63,11 +64,11 @@ function withRecordedDetails(step: Step<Shape>): Step<Shape> {
 
 const signs = (): string =>
   [`● ${t('run-receives')}`, `◷ ${t('run-timer')}`, `▲ ${t('run-boots')}`, `✕ ${t('run-lost')}`, `┄ ${t('run-never')}`]
-    .map((symbol) => `<li class="sign">${text(symbol)}</li>`)
+    .map((symbol) => `<li class="sign">${escapeHtml(symbol)}</li>`)
     .join('');
 
 const item = ({ text: words, effects }: Step<Shape>): string =>
-  `<li>${text(words)}${effects.length > 0 ? `<br><span class="dim">${text(effects.join('; '))}</span>` : ''}</li>`;
+  `<li>${escapeHtml(words)}${effects.length > 0 ? `<br><span class="dim">${escapeHtml(effects.join('; '))}</span>` : ''}</li>`;
 
 const toPageStep = ({ text: words, at, node, state, changes, effects }: Step<Shape>, i: number, all: number) => ({
   place: t('run-place', { place: i + 1, all, text: words }),
@@ -81,7 +82,3 @@ const toPageStep = ({ text: words, at, node, state, changes, effects }: Step<Sha
   })),
   effects,
 });
-
-const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-
-const text = (words: string): string => words.replaceAll(/[&<>"]/g, (symbol) => entities[symbol] as string);

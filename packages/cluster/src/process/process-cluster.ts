@@ -2,11 +2,13 @@
  * Runs a cluster as operating-system processes. They continue after the command ends, and later commands find them by process
  * id.
  */
+
 import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join, sep } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { areFree } from '@weekend/process/free-ports';
 import { UserError } from '@weekend/workshop/errors';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
@@ -14,7 +16,7 @@ import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/a
 import { type ClusterConfig, clusterFolder, deleteClusterConfig, type NodeConfig } from '../cluster-config.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { nodeMain, toFlags } from '../node-settings.ts';
-import { areFree, checkPortsAreFree } from '../ports.ts';
+import { checkPortsAreFree } from '../ports.ts';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
 import { keyFlag } from '../seal/node-key.ts';
 import { waitForNodes } from '../wait-for-nodes.ts';

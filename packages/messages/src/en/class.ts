@@ -16,7 +16,7 @@ export const classWords = {
   'class-no-swarm':
     'Cannot {attempt}: this Docker engine does not manage a swarm. Run "docker swarm init" (one machine is enough), or leave out --swarm.',
   'class-locked':
-    'Cannot write results to {folder}: process {pid} is already writing results there. Wait until it has finished, or choose another folder with --out.',
+    'Cannot write results to {folder}: another command is already writing results there. Wait until it has finished, or choose another folder with --out.',
 
   'bench-interrupted': 'Measurement interrupted. Nothing is left running.',
   'bench-watch-ended': 'Cannot measure watch: it exited with {code} after {count} saves.',

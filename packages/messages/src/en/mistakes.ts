@@ -125,8 +125,7 @@ export const mistakesWords = {
   'kit-is-one': 'Cannot make a kit here: kits are made in the repository of the workshop, not in a student’s folder.',
   'kit-not-empty': 'Cannot make a kit in {folder}: the folder is not empty. Choose another one.',
   'kit-no-platform': 'Cannot make a kit for "{word}"{meant}. Expected: some of {names}, separated by commas.',
-  'kit-not-packed':
-    'Cannot pack the kit: tar failed with exit code {status}: {output} The folder {folder} is complete.',
+  'kit-not-packed': 'Cannot pack the kit: {reason}. The folder {folder} is complete.',
   'kit-download':
     'Cannot make a kit for {platform}: npm cannot download {name}. Connect to the internet, or make the kit only for this kind of computer with --platforms.',
   'refused-name': 'a name has 1 to 30 characters',

@@ -18,7 +18,7 @@ export const classWords = {
   'class-no-swarm':
     '{attempt}できません：この Docker エンジンは Swarm を管理していません。1 台だけでも "docker swarm init" を実行するか、--swarm を外してください。',
   'class-locked':
-    '{folder} に採点結果を書けません：プロセス {pid} が採点結果を書いています。終わるのを待つか、--out で別のフォルダーを指定してください。',
+    '{folder} に採点結果を書けません：別のコマンドが採点結果を書いています。終わるのを待つか、--out で別のフォルダーを指定してください。',
 
   'bench-interrupted': '計測を中断しました。動いたままのものはありません。',
   'bench-watch-ended':

@@ -131,8 +131,7 @@ export const mistakesWords = {
   'kit-not-empty': '{folder} にキットを作れません：フォルダーが空ではありません。別のフォルダーを指定してください。',
   'kit-no-platform':
     '"{word}" のためのキットは作れません{meant}。次のどれかをコンマで区切って指定してください：{names}',
-  'kit-not-packed':
-    'キットを一つにまとめられません：tar が {status} で終わりました：{output}。フォルダー {folder} は完全です。',
+  'kit-not-packed': 'キットを一つにまとめられません：{reason}。フォルダー {folder} は完全です。',
   'kit-download':
     '{platform} 用のキットを作れません：npm が {name} をダウンロードできません。インターネットに接続するか、--platforms でこの種類のコンピューター用だけを指定してください。',
   'refused-name': '名前は 1 から 30 文字です',

@@ -1,4 +1,5 @@
 /** Draws a layout as SVG. Each step is a group that can have the focus. `data-step` contains its index. */
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import type { Arrow, Diagram, Lane, Mark, Row, Span } from './diagram.ts';
 import { style } from './style.ts';
 
@@ -12,7 +13,7 @@ export interface SvgOptions {
 export function renderSvg(diagram: Diagram, { title = 'Space-time diagram', broken }: SvgOptions = {}): string {
   const { width, height, lanes, spans, rows } = diagram;
   return [
-    `<svg class="run" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" style="min-width:${round(0.75 * width)}px" role="group" aria-label="${text(title)}">`,
+    `<svg class="run" xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" style="min-width:${round(0.75 * width)}px" role="group" aria-label="${escapeHtml(title)}">`,
     `<style>${style}</style>`,
     heads,
     ...lanes.map((lane) => headOf(lane, diagram)),
@@ -26,7 +27,7 @@ const heads = `<defs><marker id="run-head" viewBox="0 0 10 10" refX="9" refY="5"
 
 function headOf({ node, x, guest }: Lane, { height }: Diagram): string {
   const line = guest ? `<line class="guest" x1="${x}" x2="${x}" y1="44" y2="${height - 16}"/>` : '';
-  return `${line}<text class="name" x="${x}" y="28" text-anchor="middle">${text(node)}</text>`;
+  return `${line}<text class="name" x="${x}" y="28" text-anchor="middle">${escapeHtml(node)}</text>`;
 }
 
 function spanOf({ x, top, bottom, state, rank, epoch }: Span): string {
@@ -39,8 +40,8 @@ function stepOf(row: Row, diagram: Diagram, isBroken: boolean): string {
     parts.filter((part) => part.row === row.step);
   const arrows = mine(diagram.arrows);
   return [
-    `<g class="step${isBroken ? ' broken' : ''}" data-step="${row.step}" tabindex="0" role="img" aria-label="${text(row.text)}">`,
-    `<title>${text(row.text)}</title>`,
+    `<g class="step${isBroken ? ' broken' : ''}" data-step="${row.step}" tabindex="0" role="img" aria-label="${escapeHtml(row.text)}">`,
+    `<title>${escapeHtml(row.text)}</title>`,
     `<rect class="row" x="0" y="${round(row.y - 17)}" width="${width}" height="34"/>`,
     row.across ? acrossOf(row, diagram) : '',
     ...arrows.map(arrowOf),
@@ -55,14 +56,14 @@ function stepOf(row: Row, diagram: Diagram, isBroken: boolean): string {
 
 function captionOf({ y, text: words, step }: Row, x: number, isBroken: boolean): string {
   const sign = isBroken ? '✘' : `${step + 1}`;
-  return `<text class="number" x="${x + 24}" y="${round(y + 4)}" text-anchor="end">${sign}</text><text class="caption" x="${x + 34}" y="${round(y + 4)}">${text(words)}</text>`;
+  return `<text class="number" x="${x + 24}" y="${round(y + 4)}" text-anchor="end">${sign}</text><text class="caption" x="${x + 34}" y="${round(y + 4)}">${escapeHtml(words)}</text>`;
 }
 
 function acrossOf({ y, text: words }: Row, { lanes, captions, width }: Diagram): string {
   const right = captions === undefined ? width : captions;
   const label =
     captions === undefined
-      ? `<text class="label" x="${(lanes[0]?.x ?? 0) + 8}" y="${round(y - 5)}">${text(words)}</text>`
+      ? `<text class="label" x="${(lanes[0]?.x ?? 0) + 8}" y="${round(y - 5)}">${escapeHtml(words)}</text>`
       : '';
   return `<line class="across" x1="8" x2="${right}" y1="${round(y)}" y2="${round(y)}"/>${label}`;
 }
@@ -83,14 +84,14 @@ function labelOf({ start, end, fate, again, label, epoch }: Arrow): string {
   const isFromLeft = start.x <= end.x;
   const x = end.x + (isFromLeft ? -14 : 14);
   const why = fate === 'arrives' ? '' : `, ${fate}`;
-  return `<text class="label ${colour(epoch)}" x="${round(x)}" y="${round(end.y - 7)}" text-anchor="${isFromLeft ? 'end' : 'start'}">${text(`${label}${again ? ', again' : ''}${why}`)}</text>`;
+  return `<text class="label ${colour(epoch)}" x="${round(x)}" y="${round(end.y - 7)}" text-anchor="${isFromLeft ? 'end' : 'start'}">${escapeHtml(`${label}${again ? ', again' : ''}${why}`)}</text>`;
 }
 
 /** Draws an event. The new role is written on the side without an arrow. */
 function markOf({ at: { x, y }, kind, label, change, side, epoch }: Mark): string {
   const words = change === '' ? label : change;
   const isRight = side === 'right';
-  const becomes = `<text class="becomes ${colour(epoch)}" x="${x + (isRight ? 13 : -13)}" y="${round(y - 7)}" text-anchor="${isRight ? 'start' : 'end'}">${text(words)}</text>`;
+  const becomes = `<text class="becomes ${colour(epoch)}" x="${x + (isRight ? 13 : -13)}" y="${round(y - 7)}" text-anchor="${isRight ? 'start' : 'end'}">${escapeHtml(words)}</text>`;
   return `${signOf(kind, x, round(y), colour(epoch))}${words === '' ? '' : becomes}`;
 }
 
@@ -125,8 +126,3 @@ const cross = (x: number, y: number, r: number): string =>
 const colour = (epoch: number | undefined): string => (epoch === undefined ? 'none' : `e${epoch % 8}`);
 
 const round = (number: number): number => Math.round(number * 10) / 10;
-
-const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-
-const text = (words: string): string =>
-  words.replaceAll(/[&<>"]/g, (sign) => entities[sign] as string).replaceAll(/[^\P{Cc}\n\t]/gu, '');

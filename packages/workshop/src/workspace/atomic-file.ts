@@ -1,19 +1,9 @@
 /** Replaces files atomically, also if the disk is full or the power fails. Locks a folder during short changes. */
-import {
-  closeSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { t } from '@weekend/messages/t';
-
-let drafts = 0;
+import { sync as writeAtomically } from 'write-file-atomic';
+import { tryLock } from './file-lock.ts';
 
 /** Writes a file atomically. By default, only its owner can read it. Creates its folder if necessary. */
 export function writeFileAtomic(file: string, text: string, mode = 0o600): void {
@@ -28,26 +18,23 @@ export function writeFileAtomic(file: string, text: string, mode = 0o600): void 
 export function replaceFile(
   file: string,
   text: string,
-  { mode = 0o666, meanwhile }: { mode?: number; meanwhile?: () => void } = {},
+  { mode, meanwhile }: { mode?: number; meanwhile?: () => void } = {},
 ): void {
-  const draft = `${file}.${process.pid}.${Date.now()}.${drafts++}`;
-  try {
-    writeFileSync(draft, text, { mode, flag: 'wx', flush: true });
+  // The library does not notice if a nearly full disk accepts only a part of the text. `writeFileSync` does.
+  const tmpfileCreated = (draft: string): void => {
+    writeFileSync(draft, text);
     meanwhile?.();
-    renameWhenFree(draft, file);
-  } catch (error) {
-    rmSync(draft, { force: true });
-    throw error;
-  }
+  };
+  retryWhileInUse(() => writeAtomically(file, '', { mode, tmpfileCreated }));
   syncFolder(dirname(file));
 }
 
-/** Renames a file. On Windows, retries for a moment, because a virus scanner or an editor can have the file open. */
-function renameWhenFree(from: string, to: string): void {
+/** On Windows, retries for a moment, because a virus scanner or an editor can have the file open. */
+function retryWhileInUse(replace: () => void): void {
   const giveUpAt = Date.now() + longestRenameMs;
   for (;;)
     try {
-      renameSync(from, to);
+      replace();
       return;
     } catch (error) {
       const isInUse = ['EPERM', 'EACCES', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '');
@@ -85,40 +72,15 @@ export function readTextIfExists(file: string): string | undefined {
 export function withLock<T>(folder: string, act: () => T): T {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const lock = join(folder, 'lock');
-  const deadline = Date.now() + longestWaitMs;
-  while (!acquireLock(lock)) {
-    if (isLeftBehind(lock)) rmSync(lock, { force: true });
-    else if (Date.now() > deadline) throw new Error(t('lock-held', { lock, seconds: longestWaitMs / 1000 }));
-    else Atomics.wait(wake, 0, 0, 5);
-  }
+  const release = tryLock(lock, longestWaitMs);
+  if (!release) throw new Error(t('lock-held', { lock, seconds: longestWaitMs / 1000 }));
   try {
     return act();
   } finally {
-    rmSync(lock, { force: true });
+    release();
   }
 }
 
 const wake = new Int32Array(new SharedArrayBuffer(4));
 const longestWaitMs = 5_000;
 const longestRenameMs = 2_000;
-
-/** If a lock is this old (in milliseconds), its process was killed, because changes take only milliseconds. */
-const leftBehindMs = 3_000;
-
-function acquireLock(lock: string): boolean {
-  try {
-    closeSync(openSync(lock, 'wx', 0o600));
-    return true;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
-    throw error;
-  }
-}
-
-function isLeftBehind(lock: string): boolean {
-  try {
-    return Date.now() - statSync(lock).mtimeMs > leftBehindMs;
-  } catch {
-    return false;
-  }
-}

@@ -30,7 +30,7 @@ test('stores a grade, and replaces it by a later one', () => {
       stages: { election: { passed: false, points: { earned: 0, possible: 10 }, milestones: { majority: 'failed' } } },
     },
   });
-  expect(readdirSync(dirname(file))).toEqual(['progress.json']);
+  expect(readdirSync(dirname(file))).toEqual(['lock', 'progress.json']);
 });
 
 test('keeps the mistake of a milestone until the next grade', () => {

@@ -1,5 +1,5 @@
 /** Tests that `reset`, `catch-up` and `undo` never lose a student's text. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
@@ -60,7 +60,7 @@ test('undo reverts catch-up, and neither of them changes the student’s files',
 test('only the student can read the stored data, and no temporary files remain', () => {
   const workspace = createTestWorkspace();
   recordStep(workspace, 'reset election', [{ file: workspace.studentFile(election), text: 'x' }]);
-  expect(readdirSync(workspace.home)).toEqual(['history.json']);
+  expect(readdirSync(workspace.home)).toEqual(['history.json', 'lock']);
   if (process.platform !== 'win32') expect(statSync(join(workspace.home, 'history.json')).mode & 0o077).toBe(0);
 });
 
@@ -77,7 +77,6 @@ test('ignores the lock of a killed command', () => {
   const workspace = createTestWorkspace();
   mkdirSync(workspace.home);
   writeFileSync(join(workspace.home, 'lock'), '');
-  utimesSync(join(workspace.home, 'lock'), new Date(0), new Date(0));
   recordStep(workspace, 'reset election', [{ file: workspace.studentFile(election), text: 'x' }]);
   expect(readSteps(workspace)).toHaveLength(1);
 });

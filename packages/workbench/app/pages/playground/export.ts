@@ -1,4 +1,5 @@
 /** Exports a run as data, as a picture, or as a page that works without a server. */
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import { language, words } from '../../messages/words.ts';
 import { request } from './model.ts';
 import { drawNodes } from './node-picture.ts';
@@ -40,15 +41,13 @@ function pageOf({ picture, svg, json, address }: Parts): string {
 <html lang="${language.peek()}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${w.aRun}</title>
 <style>body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}img{max-width:36rem;width:100%}pre{overflow:auto;background:#8881;padding:1rem}</style>
 <h1>${w.aRun}</h1>
-<p>${w.opensAgain} <code>${escaped(address)}</code></p>
+<p>${w.opensAgain} <code>${escapeHtml(address)}</code></p>
 <img alt="${w.asRing}" src="${picture}">
 ${svg}
-<details><summary>${w.asJson}</summary><pre id="run">${escaped(json)}</pre></details>
+<details><summary>${w.asJson}</summary><pre id="run">${escapeHtml(json)}</pre></details>
 </html>
 `;
 }
-
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 /** Combines the canvas, which contains only the moving parts, with the nodes. */
 function pictureOf(): HTMLCanvasElement | undefined {
