@@ -1,10 +1,12 @@
 /** The configuration of a cluster, stored in `.weekend/cluster/NAME/cluster.json`. */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { displayPath, root } from '@weekend/workshop/paths';
+import { sendSignal } from '@weekend/workshop/programs';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { readTextIfExists, withLock, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { type ClusterConfig, type NodeConfig, parseClusterConfig } from './parse-cluster-config.ts';
@@ -49,8 +51,12 @@ export function saveNewClusterConfig(config: ClusterConfig): boolean {
   });
 }
 
+/** Returns whether the scenario or workbench that should have stopped this cluster has ended. */
+export const isAbandoned = ({ owner }: ClusterConfig): boolean => owner !== undefined && !sendSignal(owner, 0);
+
 export function deleteClusterConfig(name: string): void {
-  rmSync(clusterFolder(name), { recursive: true, force: true });
+  // On Windows, the files of a killed node stay open for a moment.
+  rmSync(clusterFolder(name), { recursive: true, force: true, maxRetries: 5 });
 }
 
 /** Returns all clusters of this repository, including those of scenarios. Omits clusters with a damaged configuration. */

@@ -2,8 +2,10 @@
  * Stores the ports of the running workbenches in `.weekend/workbench.json`, so that other commands find them. Only the owner
  * can read the file. It contains no secret.
  */
+
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { sendSignal } from '@weekend/workshop/programs';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 
 interface Running {
@@ -20,11 +22,11 @@ export const removeStateFile = (root: string): void => write(root, othersIn(root
 
 /** Returns the address of the workbench that was started last, such as `http://127.0.0.1:4711`. */
 export function runningWorkbench(root: string): string | undefined {
-  const newest = read(root).findLast(({ pid }) => isThere(pid));
+  const newest = read(root).findLast(({ pid }) => sendSignal(pid, 0));
   return newest && `http://127.0.0.1:${newest.port}`;
 }
 
-const othersIn = (root: string): Running[] => read(root).filter(({ pid }) => pid !== process.pid && isThere(pid));
+const othersIn = (root: string): Running[] => read(root).filter(({ pid }) => pid !== process.pid && sendSignal(pid, 0));
 
 function write(root: string, running: readonly Running[]): void {
   const file = fileIn(root);
@@ -43,13 +45,5 @@ function read(root: string): Running[] {
     return Array.isArray(value) ? value.filter(isRunning) : [];
   } catch {
     return [];
-  }
-}
-
-function isThere(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
   }
 }

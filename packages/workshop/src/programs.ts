@@ -26,3 +26,12 @@ export function runProgram(
   const call = normalizeSpawnCommand(program, args, { windowsHide: true, ...options });
   return spawnSync(call.command, call.args, { ...call.options, encoding: 'utf8' });
 }
+
+/** Returns false if the user has no process with this id. The signal 0 only checks this. */
+export function sendSignal(pid: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(pid, signal);
+  } catch {
+    return false;
+  }
+}

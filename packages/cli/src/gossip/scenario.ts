@@ -57,7 +57,8 @@ export async function scenario(name: string, { basePort, lineup }: ScenarioOptio
       report(t(isSerfInstalled ? 'gossip-with-agents' : 'gossip-without-agents'));
       const [{ listen: seed }] = peers as [Peer];
       const listen = { host: seed.host, port: basePort + 2 * peers.length };
-      student = new StudentProcess({ name: `student-${process.pid}`, listen, seed, lineup });
+      student = new StudentProcess(`student-${process.pid}`);
+      await student.join({ listen, seed, lineup });
       const joined = student;
       await expect(t('gossip-expects-joined', { name: joined.name }), () => allList(peers, joined.name, 'alive'));
       await scenario.run({ peers, student, printLine: report, expect });
@@ -68,8 +69,8 @@ export async function scenario(name: string, { basePort, lineup }: ScenarioOptio
       print(`\n${colorize('red', error.message)}`);
       return exitCodes.failed;
     } finally {
-      student?.end();
       for (const peer of peers) peer.kill();
+      await student?.end();
     }
   });
 }

@@ -54,10 +54,10 @@ const pause: GossipScenario = {
   summary: 'gossip-scenario-pause',
   async run({ peers, student, printLine, expect }) {
     const { name } = student;
-    student.pause();
+    await student.pause();
     printLine(t('gossip-pauses', { name }));
     await expect(t('gossip-expects-suspected', { name }), async () => peers.some((peer) => peer.hasSuspected(name)));
-    student.resume();
+    await student.resume();
     printLine(t('gossip-resumes', { name }));
     await expect(t('gossip-expects-refuted', { name }), async () => {
       const ownEntry = (await student.view())?.members.find((member) => member.name === name);

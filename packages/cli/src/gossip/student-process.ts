@@ -1,41 +1,36 @@
 /** Runs the student's member as a separate process (`weekend gossip join`), so that a scenario can pause it. */
-import { spawn } from 'node:child_process';
+
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { ControlledProcess } from '@weekend/cluster/process/controlled-process';
 import { formatHostPort, type HostPort } from '@weekend/process';
 import type { ClusterView } from '@weekend/serf';
 import { root } from '@weekend/workshop/paths';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { askMember, type ControlRequest } from './control.ts';
 
 export interface StudentOptions {
-  name: string;
   listen: HostPort;
   seed: HostPort;
   lineup?: string | undefined;
 }
 
-export class StudentProcess {
-  readonly name: string;
-  /** Resolves to the process's error output when it has ended. */
-  readonly ended: Promise<string>;
-  readonly #kill: (signal: NodeJS.Signals) => void;
+const folderOf = (name: string): string => join(workspacePaths.home, 'gossip', name);
 
-  constructor({ name, listen, seed, lineup }: StudentOptions) {
+export class StudentProcess extends ControlledProcess {
+  readonly name: string;
+
+  constructor(name: string) {
+    super(folderOf(name));
     this.name = name;
-    const flags = ['--name', name, '--listen', formatHostPort(listen), ...(lineup ? ['--lineup', lineup] : [])];
-    const command = [
-      join(root, 'packages', 'cli', 'bin', 'weekend.js'),
-      'gossip',
-      'join',
-      formatHostPort(seed),
-      ...flags,
-    ];
-    const child = spawn(process.execPath, command, { stdio: ['ignore', 'ignore', 'pipe'] });
-    this.#kill = (signal) => child.kill(signal);
-    let errors = '';
-    child.stderr.on('data', (chunk) => {
-      errors += chunk;
+  }
+
+  async join({ listen, seed, lineup }: StudentOptions): Promise<void> {
+    const flags = ['--name', this.name, '--listen', formatHostPort(listen), ...(lineup ? ['--lineup', lineup] : [])];
+    const weekend = join(root, 'packages', 'cli', 'bin', 'weekend.js');
+    await this.start([weekend, 'gossip', 'join', formatHostPort(seed), ...flags], {
+      stdio: ['ignore', 'ignore', 'inherit'],
     });
-    this.ended = new Promise((resolve) => child.once('close', () => resolve(errors)));
   }
 
   /** Returns the list of members that the student's member knows, or `undefined` while the process starts. */
@@ -47,16 +42,8 @@ export class StudentProcess {
     await askMember(this.name, request);
   }
 
-  pause(): void {
-    this.#kill('SIGSTOP');
-  }
-
-  resume(): void {
-    this.#kill('SIGCONT');
-  }
-
-  end(): void {
-    this.#kill('SIGCONT');
-    this.#kill('SIGKILL');
+  async end(): Promise<void> {
+    await this.kill();
+    rmSync(folderOf(this.name), { recursive: true, force: true, maxRetries: 5 });
   }
 }

@@ -8,6 +8,7 @@ import {
   createNodeConfigs,
   defaultClusterName,
   generateClusterKey,
+  isAbandoned,
   type Runtime,
   readClusterConfig,
   saveNewClusterConfig,
@@ -15,7 +16,6 @@ import {
 import { clusterLineup } from '@weekend/cluster/cluster-lineup';
 import { openCluster } from '@weekend/cluster/open-cluster';
 import { findFreePorts } from '@weekend/cluster/ports';
-import { canInspectProcesses, processState } from '@weekend/cluster/process/processes';
 import type { RunningCluster } from '@weekend/cluster/running-cluster';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
@@ -92,10 +92,6 @@ export class ManagedCluster {
     if (this.#isOurs) await this.down();
   }
 }
-
-/** Returns whether the workbench that started the cluster has ended. The nodes of such a cluster cannot reach each other. */
-const isAbandoned = ({ owner }: ClusterConfig): boolean =>
-  owner !== undefined && owner !== process.pid && canInspectProcesses && processState(owner, 'node') === 'stopped';
 
 /** Returns a value that identifies a cluster: its key or, if the key was split into shares, the id in its seal. */
 const identityOf = (plan: ClusterConfig | undefined): string | undefined => plan?.key ?? plan?.seal?.cluster;

@@ -3,11 +3,16 @@
 import { t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { print } from '@weekend/workshop/terminal/output';
-import { type ClusterConfig, defaultClusterName, listClusterConfigs, listDamagedClusters } from '../cluster-config.ts';
+import {
+  type ClusterConfig,
+  defaultClusterName,
+  isAbandoned,
+  listClusterConfigs,
+  listDamagedClusters,
+} from '../cluster-config.ts';
 import { withClusterLock } from '../cluster-lock.ts';
 import { openCluster, openDefaultCluster } from '../open-cluster.ts';
 import { processCluster } from '../process/process-cluster.ts';
-import { canInspectProcesses, processState } from '../process/processes.ts';
 
 export const down = (): Promise<ExitCode> => withClusterLock(endClusters);
 
@@ -42,10 +47,3 @@ async function endDamagedCluster(config: ClusterConfig): Promise<void> {
   if (docker) await dockerCluster(docker, config).down();
   await processCluster(config).down();
 }
-
-/**
- * Returns whether the process that should have stopped this cluster has ended. A new process of another program can have the same
- * process id, so only a process that runs Node counts.
- */
-const isAbandoned = ({ owner }: ClusterConfig): boolean =>
-  owner !== undefined && canInspectProcesses && processState(owner, 'node') === 'stopped';

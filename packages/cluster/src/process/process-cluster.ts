@@ -1,9 +1,5 @@
-/**
- * Runs a cluster as operating-system processes. They continue after the command ends, and later commands find them by process
- * id.
- */
+/** Runs a cluster as operating-system processes, which continue after the command ends. */
 
-import { spawn } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join, sep } from 'node:path';
@@ -11,20 +7,22 @@ import { t } from '@weekend/messages/t';
 import { areFree } from '@weekend/process/free-ports';
 import { UserError } from '@weekend/workshop/errors';
 import { displayPath, root } from '@weekend/workshop/paths';
+import { sendSignal } from '@weekend/workshop/programs';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { type ClusterConfig, clusterFolder, deleteClusterConfig, type NodeConfig } from '../cluster-config.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { nodeMain, toFlags } from '../node-settings.ts';
 import { checkPortsAreFree } from '../ports.ts';
-import type { NodeState, RunningCluster } from '../running-cluster.ts';
+import type { RunningCluster } from '../running-cluster.ts';
 import { keyFlag } from '../seal/node-key.ts';
 import { waitForNodes } from '../wait-for-nodes.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
+import { ControlledProcess } from './controlled-process.ts';
 import { printLog } from './log-file.ts';
 import { firstMembers, moveDataAside } from './member-files.ts';
 import type { NetworkProxy } from './network-proxy.ts';
-import { canInspectProcesses, findProcesses, processState, sendSignal } from './processes.ts';
+import { findProcesses, type NodeProcess, signalledProcess } from './processes.ts';
 
 const nodeOptions = [
   // A larger young generation. Messages and entries are needed only for a short time, and with this setting the garbage collector
@@ -46,29 +44,16 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
   const pidFileOf = (id: string) => join(folderOf(id), 'pid');
   const logOf = (id: string) => join(folderOf(id), 'log');
 
-  function pidOf(id: string): number | undefined {
-    const pid = Number(readTextIfExists(pidFileOf(id)) || Number.NaN);
-    // If the file with the process id is missing or damaged, searches for the process, because the node may be running.
-    return Number.isInteger(pid) ? pid : findProcesses([nodeMain, `--data=${dataOf(id)} `])[0];
+  function processOf(id: string): NodeProcess {
+    const controlled = new ControlledProcess(folderOf(id));
+    const savedPid = Number(readTextIfExists(pidFileOf(id)));
+    if (controlled.hadId(savedPid) || controlled.state() !== 'stopped') return controlled;
+    const flag = `--data=${dataOf(id)} `;
+    const pid = savedPid || findProcesses([nodeMain, flag])[0];
+    return pid ? signalledProcess(pid, flag) : controlled;
   }
 
-  function nodeState(id: string): NodeState {
-    const pid = pidOf(id);
-    return pid === undefined ? 'stopped' : processState(pid, `--data=${dataOf(id)}`);
-  }
-
-  /**
-   * Sends a signal and waits until the node has the new state. Does nothing if the process id now belongs to
-   * another program.
-   */
-  async function signalNode(id: string, signal: NodeJS.Signals, expected: NodeState, within = 5000): Promise<void> {
-    const pid = pidOf(id);
-    if (pid === undefined || nodeState(id) === 'stopped') return;
-    sendSignal(pid, signal);
-    await waitUntil(async () => nodeState(id) === expected || undefined, { within, every: 10, signal: neverAborted });
-  }
-
-  function spawnNode({ id, http, raft }: NodeConfig): void {
+  async function spawnNode({ id, http, raft }: NodeConfig): Promise<void> {
     mkdirSync(folderOf(id), { recursive: true });
     const log = openSync(logOf(id), 'a');
     const flags = toFlags(id, {
@@ -79,27 +64,16 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
       lineup: config.lineup,
       voters: firstMembers(folder, id),
     });
-    const child = spawn(process.execPath, [...nodeOptions, nodeMain, ...flags, keyFlag(config, keyFile)], {
-      cwd: root,
-      detached: true,
-      stdio: ['ignore', log, log],
-    });
-    child.unref();
-    closeSync(log);
-    if (child.pid === undefined) throw new Error(`Cannot start ${id}: the system did not start ${process.execPath}`);
+    const args = [...nodeOptions, nodeMain, ...flags, keyFlag(config, keyFile)];
+    const pid = await new ControlledProcess(folderOf(id))
+      .start(args, { cwd: root, detached: true, stdio: ['ignore', log, log] })
+      .finally(() => closeSync(log));
     try {
-      writeFileAtomic(pidFileOf(id), String(child.pid));
+      writeFileAtomic(pidFileOf(id), String(pid));
     } catch (error) {
-      // Without the saved process id, no later command could stop this process.
-      child.kill('SIGKILL');
+      await cluster.kill(id);
       throw error;
     }
-  }
-
-  async function end(id: string): Promise<void> {
-    // A paused process can only be stopped with SIGKILL.
-    if (nodeState(id) === 'running') await signalNode(id, 'SIGTERM', 'stopped', 3000);
-    await signalNode(id, 'SIGKILL', 'stopped');
   }
 
   function requireProxy(attempt: string): NetworkProxy {
@@ -135,7 +109,7 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
     });
     await checkPortsAreFree(ports, t('do-start', { node: id }));
     saveKey();
-    spawnNode(node);
+    await spawnNode(node);
     await waitUntilReady([node], neverAborted);
   }
 
@@ -143,7 +117,6 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
     config,
 
     async up(printLine, signal) {
-      if (!canInspectProcesses) throw new UserError(t('cluster-system', { system: process.platform }));
       await checkPortsAreFree(
         config.nodes.flatMap(({ http, raft }) => [http, raft]),
         t('do-start-cluster'),
@@ -152,21 +125,21 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
       await networkProxy?.open();
       const count = config.nodes.length;
       printLine(count === 1 ? t('starting-one-process') : t('starting-processes', { count }));
-      for (const node of config.nodes) spawnNode(node);
+      // Waits for all nodes even if one fails, so that `down` finds each of them.
+      const starts = config.nodes.map(spawnNode);
+      await Promise.allSettled(starts);
+      await Promise.all(starts);
       await waitUntilReady(config.nodes, signal);
     },
 
     async lives() {
-      return Object.fromEntries(ids.map((id) => [id, nodeState(id)]));
+      return Object.fromEntries(ids.map((id) => [id, processOf(id).state()]));
     },
 
-    async kill(id) {
-      await signalNode(id, 'SIGKILL', 'stopped');
-    },
-
-    async stop(id) {
-      await end(id);
-    },
+    kill: (id) => processOf(id).kill(),
+    stop: (id) => processOf(id).stop(),
+    pause: (id) => processOf(id).pause(),
+    resume: (id) => processOf(id).resume(),
 
     async start(id) {
       refuseMissingData(id);
@@ -177,14 +150,6 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
       const data = moveDataAside(folder, id);
       await restart(id);
       return data;
-    },
-
-    async pause(id) {
-      await signalNode(id, 'SIGSTOP', 'paused');
-    },
-
-    async resume(id) {
-      await signalNode(id, 'SIGCONT', 'running');
     },
 
     async partition(groups) {
@@ -198,8 +163,8 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
     logs: (id, write, until) => printLog(logOf(id), write, until),
 
     async down() {
-      await forEachParallel(ids, end);
-      // Finds nodes without a saved process id. A command leaves them behind if it is killed while it starts a node.
+      await forEachParallel(ids, cluster.stop);
+      // Finds nodes whose folder was deleted.
       for (const pid of findProcesses([nodeMain, `--data=${folder}${sep}`])) sendSignal(pid, 'SIGKILL');
       networkProxy?.close();
       deleteClusterConfig(config.name);

@@ -33,8 +33,6 @@ export const clusterWords = {
   'cluster-not-in-image': 'Cannot {attempt}: {file} is not in the Docker image. Use a file in exercises or solutions.',
   'cluster-one-network':
     'Cannot {attempt}: these nodes are processes that share one network. Start the cluster with --runtime docker, or run the scenario partition.',
-  'cluster-system':
-    'Cannot start the cluster: clusters of processes need Linux or macOS, and this is {system}. Use --runtime docker.',
   'cluster-twice': 'Cannot {attempt}: {node} is named twice. A node can be in only one group.',
   'cluster-life': 'Cannot {attempt}: it {is}. Expected: a node that {expected}.',
   'cluster-is-running': 'is running',

@@ -68,6 +68,6 @@ export const gossipWords = {
   'gossip-expects-suspected': 'another member suspects {name}',
   'gossip-expects-refuted': '{name} refutes the suspicion, and all members list it as alive',
   'gossip-kills': '{member} is killed.',
-  'gossip-pauses': '{name} is paused (SIGSTOP).',
-  'gossip-resumes': '{name} continues (SIGCONT).',
+  'gossip-pauses': '{name} is paused.',
+  'gossip-resumes': '{name} continues.',
 } as const;

@@ -43,7 +43,7 @@ export const helpWords = {
   'help-cluster-remove': 'Removes a node from the cluster permanently',
   'help-cluster-replace':
     'Replaces a node whose data is lost or damaged: it returns empty and receives everything again',
-  'help-cluster-pause': 'Pauses a node (SIGSTOP)',
+  'help-cluster-pause': 'Pauses a node',
   'help-cluster-resume': 'Resumes a paused node',
   'help-cluster-partition': 'Cuts the network between groups of nodes (Docker only)',
   'help-cluster-heal': 'Reconnects all nodes (Docker only)',

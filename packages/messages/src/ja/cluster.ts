@@ -35,8 +35,6 @@ export const clusterWords = {
     '{attempt}できません：{file} はイメージに入っていません。exercises か solutions の下のファイルを指定してください。',
   'cluster-one-network':
     '{attempt}できません：これらのノードは一台のマシンのプロセスで、そのネットワークを共有しています。--runtime docker でクラスターを起動するか、シナリオ partition を実行してください。',
-  'cluster-system':
-    'クラスターを起動できません：プロセスとして動くのは Linux と macOS で、これは {system} です。--runtime docker を指定してください。',
   'cluster-twice': '{attempt}できません：{node} が二度指定されています。ノードは片側だけに置けます。',
   'cluster-life': '{attempt}できません：{is}。{expected}ノードを指定してください。',
   'cluster-is-running': '稼働中です',

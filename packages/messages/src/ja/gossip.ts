@@ -72,6 +72,6 @@ export const gossipWords = {
   'gossip-expects-suspected': 'ほかのメンバーが {name} を疑う',
   'gossip-expects-refuted': '{name} が反論し、全員の一覧で alive になる',
   'gossip-kills': '{member} を停止しました。',
-  'gossip-pauses': '{name} を一時停止しました（SIGSTOP）。',
-  'gossip-resumes': '{name} を再開しました（SIGCONT）。',
+  'gossip-pauses': '{name} を一時停止しました。',
+  'gossip-resumes': '{name} を再開しました。',
 } as const;

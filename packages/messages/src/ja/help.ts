@@ -43,7 +43,7 @@ export const helpWords = {
   'help-cluster-remove': 'クラスターからノードを削除します',
   'help-cluster-replace':
     'データが失われた、または壊れたノードを交換します。ノードは空の状態で戻り、データをすべて受け取り直します',
-  'help-cluster-pause': 'ノードを一時停止します（SIGSTOP）',
+  'help-cluster-pause': 'ノードを一時停止します',
   'help-cluster-resume': '一時停止中のノードを再開します',
   'help-cluster-partition': 'ノードのグループの間でネットワークを分断します（Docker のみ）',
   'help-cluster-heal': 'すべてのノードを再び接続します（Docker のみ）',

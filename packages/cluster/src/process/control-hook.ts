@@ -1,0 +1,34 @@
+/** Runs inside a `ControlledProcess` before its program: holds the lock, and follows requests to pause and to stop. */
+import { existsSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { isMainThread } from 'node:worker_threads';
+import { isLocked, tryLock } from '@weekend/workshop/workspace/file-lock';
+
+/** The kinds of the files `PID.KIND`. The process renames `pause` to `paused`, and resumes when that file is deleted. */
+export type ControlFile = 'lock' | 'stop' | 'pause' | 'paused';
+
+const pollMs = 50;
+const neverNotified = new Int32Array(new SharedArrayBuffer(4));
+const fileOf = (kind: ControlFile): string => join(String(process.env.CONTROL_FOLDER), `${process.pid}.${kind}`);
+
+if (isMainThread) {
+  tryLock(fileOf('lock'), 10_000);
+  if (!isLocked(fileOf('lock'))) {
+    process.stderr.write(`Cannot lock ${fileOf('lock')}. Move the folder to a local disk.\n`);
+    process.exit(2);
+  }
+  setInterval(followRequests, pollMs).unref();
+}
+
+function followRequests(): void {
+  if (existsSync(fileOf('pause'))) {
+    renameSync(fileOf('pause'), fileOf('paused'));
+    // Blocks the thread, so that no timer fires and no message is read.
+    while (existsSync(fileOf('paused'))) Atomics.wait(neverNotified, 0, 0, pollMs);
+  }
+  if (existsSync(fileOf('stop'))) {
+    rmSync(fileOf('stop'));
+    // Calls the program's own handler. Windows cannot send this signal.
+    if (!process.emit('SIGTERM', 'SIGTERM')) process.exit();
+  }
+}
