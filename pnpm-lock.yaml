@@ -10,8 +10,8 @@ catalogs:
       specifier: 2.6.8
       version: 2.6.8
     '@hono/node-server':
-      specifier: 2.1.8
-      version: 2.1.8
+      specifier: 2.1.13
+      version: 2.1.13
     '@marp-team/marp-core':
       specifier: 5.0.2
       version: 5.0.2
@@ -79,8 +79,8 @@ catalogs:
       specifier: 5.0.1
       version: 5.0.1
     es-module-lexer:
-      specifier: 2.3.2
-      version: 2.3.2
+      specifier: 3.0.6
+      version: 3.0.6
     esbuild:
       specifier: 0.28.2
       version: 0.28.2
@@ -91,8 +91,8 @@ catalogs:
       specifier: 0.8.4
       version: 0.8.4
     hono:
-      specifier: 4.13.19
-      version: 4.13.19
+      specifier: 5.0.3
+      version: 5.0.3
     knip:
       specifier: 6.44.2
       version: 6.44.2
@@ -370,7 +370,7 @@ importers:
         version: link:../raft
       hono:
         specifier: 'catalog:'
-        version: 4.13.19
+        version: 5.0.3
     devDependencies:
       consul:
         specifier: 'catalog:'
@@ -793,7 +793,7 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.1.8(hono@4.13.19)
+        version: 2.1.13(hono@5.0.3)
       '@weekend/log-store':
         specifier: workspace:*
         version: link:../log-store
@@ -808,7 +808,7 @@ importers:
         version: 3.0.0
       hono:
         specifier: 'catalog:'
-        version: 4.13.19
+        version: 5.0.3
     devDependencies:
       vitest:
         specifier: 'catalog:'
@@ -818,13 +818,13 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.1.8(hono@4.13.19)
+        version: 2.1.13(hono@5.0.3)
       '@weekend/workshop':
         specifier: workspace:*
         version: link:../workshop
       hono:
         specifier: 'catalog:'
-        version: 4.13.19
+        version: 5.0.3
     devDependencies:
       vitest:
         specifier: 'catalog:'
@@ -1021,7 +1021,7 @@ importers:
     dependencies:
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.1.8(hono@4.13.19)
+        version: 2.1.13(hono@5.0.3)
       '@preact/signals':
         specifier: 'catalog:'
         version: 2.11.4(preact@11.2.0)
@@ -1049,6 +1049,9 @@ importers:
       '@weekend/raft':
         specifier: workspace:*
         version: link:../raft
+      '@weekend/runner':
+        specifier: workspace:*
+        version: link:../runner
       '@weekend/scheduling':
         specifier: workspace:*
         version: link:../scheduling
@@ -1072,10 +1075,10 @@ importers:
         version: 1.2.1
       es-module-lexer:
         specifier: 'catalog:'
-        version: 2.3.2
+        version: 3.0.6
       hono:
         specifier: 'catalog:'
-        version: 4.13.19
+        version: 5.0.3
       markdown-it:
         specifier: 'catalog:'
         version: 15.0.3
@@ -1916,8 +1919,8 @@ packages:
     engines: {node: '>=6'}
     hasBin: true
 
-  '@hono/node-server@2.1.8':
-    resolution: {integrity: sha512-jdf7FHh6A1lzjpHHQUgxsg2GeER2vMetnAOfeActzcoli6jamlK+NAwL6Dsr5Fl3BS3tYUQzCdtZjU8Qxv7bEA==}
+  '@hono/node-server@2.1.13':
+    resolution: {integrity: sha512-/GunSCimhJKMmv3jREzs5qk1DlWxjETtyxlqsQBSEsG7LUUeVpD2VEwrDsCqU4jdedRodnhJpOHW/64iugnQiw==}
     engines: {node: '>=20'}
     peerDependencies:
       hono: ^4 || ^5.0.0-0
@@ -3223,6 +3226,9 @@ packages:
   es-module-lexer@2.3.2:
     resolution: {integrity: sha512-poHGpORABojJJucnV9KbOavETW8lBVnphkW77ER5/BQ5Fz7oXSoCNek7IH3vR5nRjdsEz926ibFYX8KtLQmdyw==}
 
+  es-module-lexer@3.0.6:
+    resolution: {integrity: sha512-dxejjGGOnn4W1HOwgTTXHJS6aFcjtxe78wgC5RqzukY/OtlU7xkXmWN0EwNfYvMO1obVaWVrghLsyqm8ego/qw==}
+
   esbuild@0.21.5:
     resolution: {integrity: sha512-mg3OPMV4hXywwpoDxu3Qda5xCKQi+vCTZq8S9J/EpkhB2HzKXq4SNFZE3+NK93JYxc8VMSep+lOUSC/RVKaBqw==}
     engines: {node: '>=12'}
@@ -3323,9 +3329,9 @@ packages:
   hast-util-whitespace@3.0.0:
     resolution: {integrity: sha512-88JUN06ipLwsnv+dVn+OIYOvAuvBMy/Qoi6O7mQHxdPXpjy+Cd6xRkWwux7DKO+4sYILtLBRIKgsdpS2gQc7qw==}
 
-  hono@4.13.19:
-    resolution: {integrity: sha512-KmXvQAXwcAHV+muzbIwoJ23niEB5nMoDVr9WcRkU8mvjUECm/1+7v4Jgp7P7a+H6MLFrh+vXrGonGrGS+RQfkA==}
-    engines: {node: '>=16.9.0'}
+  hono@5.0.3:
+    resolution: {integrity: sha512-2xMH6gh8+aX9cAOtx+IflNZIwEHP5tvs7ENACWW07kyAIAdSqKl3XkfcTvZLfIgmAuPvhOSVcCW6toMOMpHANw==}
+    engines: {node: '>=22.12.0'}
 
   hookable@5.5.3:
     resolution: {integrity: sha512-Yc+BQe8SvoXH1643Qez1zqLRmbA5rCL+sSmk6TVos0LWVfNIB7PGncdlId77WzLGSIB5KaWgTaNTs2lNVEI6VQ==}
@@ -4570,9 +4576,9 @@ snapshots:
       protobufjs: 7.6.6
       yargs: 17.7.3
 
-  '@hono/node-server@2.1.8(hono@4.13.19)':
+  '@hono/node-server@2.1.13(hono@5.0.3)':
     dependencies:
-      hono: 4.13.19
+      hono: 5.0.3
 
   '@iconify-json/simple-icons@1.2.102':
     dependencies:
@@ -5541,6 +5547,8 @@ snapshots:
 
   es-module-lexer@2.3.2: {}
 
+  es-module-lexer@3.0.6: {}
+
   esbuild@0.21.5:
     optionalDependencies:
       '@esbuild/aix-ppc64': 0.21.5
@@ -5682,7 +5690,7 @@ snapshots:
     dependencies:
       '@types/hast': 3.0.5
 
-  hono@4.13.19: {}
+  hono@5.0.3: {}
 
   hookable@5.5.3: {}
 

@@ -25,6 +25,8 @@ export type SourceFiles = Readonly<Record<string, string>>;
 /** An error in a student's file. */
 export interface CodeProblem {
   message: string;
+  /** The message as an id with values, if it has translations. */
+  encoded?: string;
   /** A path from the repository's root. */
   file: string;
   line: number;

@@ -2,10 +2,12 @@
  * Reads a file and all files of its stage that it imports. Removes the types, checks the imports, and calculates a hash of the
  * contents.
  */
+
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { inEnglish, problemText } from '@weekend/runner/isolation/problem-text';
 import { unseal } from '@weekend/sealed/file';
 import type { CodeProblem } from '../http-types.ts';
 import { type Import, redirected, strip } from './strip.ts';
@@ -67,7 +69,13 @@ function readModule(path: string, fence: ImportRules): ReadModule {
 
 const wrongIn = (file: string, message: string, line = 1, column = 1): ReadModule => ({
   kind: 'wrong',
-  problem: { message, file, line, column },
+  problem: {
+    message: inEnglish(message),
+    ...(inEnglish(message) !== message && { encoded: message }),
+    file,
+    line,
+    column,
+  },
 });
 
 /** Returns one file as a browser module, and the files that it imports. */
@@ -92,22 +100,24 @@ export function moduleOf(path: string, source: string, fence: ImportRules): Read
 /** Returns the imported file, or the reason why the import is not allowed. Graded submissions have the same rules. */
 function siblingOf({ specifier }: Import, importer: string, fence: ImportRules): { path: string } | { why: string } {
   if (specifier.startsWith('node:') || builtinModules.includes(specifier))
-    return { why: 'which is a module of Node.js' };
-  if (!/^\.{1,2}\//.test(specifier)) return { why: 'which a stage cannot use' };
+    return { why: problemText('import-builtin') };
+  if (!/^\.{1,2}\//.test(specifier)) return { why: problemText('import-package') };
   const file = resolve(fence.root, dirname(importer), specifier);
   if (!existsSync(file))
     return {
-      why: `which does not exist${extname(specifier) === '' ? ` (write the whole name, "${specifier}.ts")` : ''}`,
+      why: extname(specifier)
+        ? problemText('import-missing')
+        : problemText('import-extension', { name: `${specifier}.ts` }),
     };
-  if (!extensions.includes(extname(file))) return { why: 'which is not a TypeScript or JavaScript module' };
+  if (!extensions.includes(extname(file))) return { why: problemText('import-format') };
   const home = realpathSync(join(fence.root, fence.home));
   // Follows symbolic links before checking the folder, because a link could lead out of it.
-  if (!realpathSync(file).startsWith(home + sep)) return { why: 'which is not in the folder of the stage' };
+  if (!realpathSync(file).startsWith(home + sep)) return { why: problemText('import-outside') };
   return { path: relative(fence.root, file).split(sep).join('/') };
 }
 
 const refusal = (path: string, { specifier }: Import, why: string, { framework }: ImportRules): string =>
-  `${path} imports "${specifier}", ${why}. A stage can import ${framework.join(', ')} and files of its own folder`;
+  problemText('import', { file: path, specifier, why, allowed: framework.join(', ') });
 
 function hashOf(files: ReadonlyMap<string, string>): string {
   const hash = createHash('sha256');

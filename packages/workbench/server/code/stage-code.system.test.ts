@@ -80,7 +80,7 @@ test.each([
   const desk = await openDesk({ [stub]: text });
   const { mine, troubles } = await codeOf(desk);
   expect(mine).toBe('');
-  expect(troubles).toEqual([
+  expect(troubles).toMatchObject([
     { stage: 'election', file: stub, message: expect.stringMatching(message), line, column: expect.any(Number) },
   ]);
 });

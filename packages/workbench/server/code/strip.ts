@@ -5,7 +5,7 @@
 import { transformSync } from 'amaro';
 import { init, parse } from 'es-module-lexer';
 
-await init;
+await init();
 
 export type Stripped =
   | { kind: 'module'; text: string; imports: readonly Import[] }
@@ -41,13 +41,16 @@ interface SyntaxTrouble {
 }
 
 function importsOf(code: string): Import[] {
-  return parse(code)[0].flatMap(({ n: specifier, s, e, d }) => {
+  return parse(code)[0].flatMap((found) => {
+    const { specifier, type } = found;
     // Skips `import.meta`, and imports whose name is calculated at run time.
-    if (specifier === undefined || d === -2) return [];
-    const quotes = d > -1 ? 1 : 0;
-    const start = s + quotes;
+    if (typeof specifier !== 'string' || (type === 'dynamic' && found.glob)) return [];
+    const quotes = type === 'dynamic' ? 1 : 0;
+    const start = found.start + quotes;
     const before = code.slice(0, start).split('\n');
-    return [{ specifier, start, end: e - quotes, line: before.length, column: (before.at(-1) as string).length + 1 }];
+    return [
+      { specifier, start, end: found.end - quotes, line: before.length, column: (before.at(-1) as string).length + 1 },
+    ];
   });
 }
 

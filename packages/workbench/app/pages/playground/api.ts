@@ -16,6 +16,7 @@ type CodeList = Record<StageName, { mine: string; isWritten: boolean; reference:
 interface CodeTrouble {
   stage: string;
   message: string;
+  encoded?: string;
   file: string;
   line: number;
   column: number;

@@ -11,22 +11,23 @@ const told = signal<Readonly<Record<string, string>>>({});
 const requests = new Map<string, Promise<string>>();
 
 /** Returns the English sentence until the translation has arrived. */
-export function formatEvent(sentence: string): string {
-  void formatEvents(sentence);
+export function formatEvent(sentence: string, encoded = sentence): string {
+  void formatEvents(sentence, encoded);
   return told.value[keyOf(sentence)] ?? sentence;
 }
 
-export function formatEvents(sentence: string): Promise<string> {
+export function formatEvents(sentence: string, encoded = sentence): Promise<string> {
   const key = keyOf(sentence);
-  const found = requests.get(key) ?? (language.value === 'en' ? Promise.resolve(sentence) : fetched(key, sentence));
+  const found =
+    requests.get(key) ?? (language.value === 'en' ? Promise.resolve(sentence) : fetched(key, sentence, encoded));
   requests.set(key, found);
   return found;
 }
 
 const keyOf = (sentence: string): string => `${language.value} ${sentence}`;
 
-async function fetched(key: string, sentence: string): Promise<string> {
-  const path = `/api/told/${stage}?${new URLSearchParams({ sentence })}`;
+async function fetched(key: string, sentence: string, encoded: string): Promise<string> {
+  const path = `/api/told/${stage}?${new URLSearchParams({ sentence: encoded })}`;
   const answer = await getJson<{ sentence: string }>(path).catch(() => ({ sentence }));
   told.value = { ...told.value, [key]: answer.sentence };
   return answer.sentence;

@@ -98,7 +98,7 @@ function whyNotLoaded(why: Extract<PlaygroundError, { kind: 'not-loaded' }>['why
     case 'no-export':
       return w.noExport(why.name);
     case 'told':
-      return w.at(formatEvent(why.message), why.place);
+      return w.at(formatEvent(why.message, why.encoded), why.place);
     default:
       return why satisfies never;
   }

@@ -13,7 +13,7 @@ export type PlaygroundError =
       kind: 'not-loaded';
       stage: string;
       who: string;
-      why: NotLoadedWhy | { kind: 'told'; message: string; place: string };
+      why: NotLoadedWhy | { kind: 'told'; message: string; encoded: string | undefined; place: string };
     }
   /** An internal error. */
   | { kind: 'broke'; message: string };
@@ -32,6 +32,11 @@ export function toPlaygroundError(
   const [who = '', stage = ''] = answer.key.split(' ');
   const known = who === 'mine' ? code?.troubles.find((each) => each.stage === stage) : undefined;
   if (!known) return { kind: 'not-loaded', stage, who, why: answer.why };
-  const { message, file, line, column } = known;
-  return { kind: 'not-loaded', stage, who, why: { kind: 'told', message, place: `${file}:${line}:${column}` } };
+  const { message, encoded, file, line, column } = known;
+  return {
+    kind: 'not-loaded',
+    stage,
+    who,
+    why: { kind: 'told', message, encoded, place: `${file}:${line}:${column}` },
+  };
 }
