@@ -1,42 +1,37 @@
 #!/usr/bin/env node
 // `npm create raft-weekend my-weekend`: writes the folder in which a student works. Runs on Node 20 and needs no other package.
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { gunzipSync } from 'node:zlib';
-
-const { WEEKEND_LANG, LC_ALL, LC_MESSAGES, LANG } = process.env;
-const readsJapanese = /^ja(?![a-z])/i.test(WEEKEND_LANG || LC_ALL || LC_MESSAGES || LANG || '');
-const choose = (english, japanese) => (readsJapanese ? japanese : english);
-
-const fail = (english, japanese) => {
-  console.error(choose(english, japanese));
-  process.exit(2);
-};
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { choose, fail } from './messages.js';
+import { formatJson, readRelease, writeFiles } from './release.js';
+import { update } from './update.js';
 
 const usage = choose(
-  'Usage: npm create raft-weekend [FOLDER]   (default: raft-weekend)',
-  '使い方：npm create raft-weekend [フォルダー]（省略時：raft-weekend）',
+  'Usage: npm create raft-weekend [FOLDER]   (default: raft-weekend)\nTo update a folder: npx create-raft-weekend --update [FOLDER]   (default: the current folder)',
+  '使い方：npm create raft-weekend [フォルダー]（省略時：raft-weekend）\n更新するには：npx create-raft-weekend --update [フォルダー]（省略時：現在のフォルダー）',
 );
+
+const isUpdate = process.argv.includes('--update');
 
 /** Returns the folder that the command line names. */
 const readArguments = () => {
-  const words = process.argv.slice(2);
+  const words = process.argv.slice(2).filter((word) => word !== '--update');
   if (words.includes('--help') || words.includes('-h')) {
     console.log(usage);
     process.exit(0);
   }
   const wrong = words.find((word) => word.startsWith('-')) ?? words[1];
   if (wrong !== undefined) fail(`Unknown argument "${wrong}". ${usage}`, `不明な引数 "${wrong}" です。${usage}`);
-  return words[0] ?? 'raft-weekend';
+  return words[0] ?? (isUpdate ? '.' : 'raft-weekend');
 };
 
 const checkIsFree = (folder) => {
   if (!existsSync(folder)) return;
   if (statSync(folder).isDirectory() && readdirSync(folder).length === 0) return;
   fail(
-    `Cannot create ${folder}: it already exists and is not empty. Choose another name.`,
-    `${folder} を作れません：すでに存在し、空ではありません。別の名前を指定してください。`,
+    `Cannot create ${folder}: it already exists and is not empty. Choose another name, or update it with --update.`,
+    `${folder} を作れません：すでに存在し、空ではありません。別の名前を指定するか、--update で更新してください。`,
   );
 };
 
@@ -47,28 +42,34 @@ const packageName = (folder) =>
     .replaceAll(/[^a-z0-9~-]+/g, '-')
     .replaceAll(/^-+|-+$/g, '') || 'raft-weekend';
 
-/** Writes the files and the package's name. `files` contains each file as Latin-1 text, by its path. */
-const writeFiles = (folder, files) => {
-  for (const [path, content] of Object.entries(files)) {
-    const file = join(folder, ...path.split('/'));
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, Buffer.from(content, 'latin1'));
-  }
-  const manifest = join(folder, 'package.json');
-  const fields = JSON.parse(readFileSync(manifest, 'utf8'));
-  writeFileSync(manifest, `${JSON.stringify({ ...fields, name: packageName(folder) }, null, 2)}\n`);
+const create = (folder, given) => {
+  checkIsFree(folder);
+  const files = readRelease();
+  files.set('package.json', formatJson({ ...JSON.parse(files.get('package.json')), name: packageName(folder) }));
+  writeFiles(folder, files);
+  const git = (...args) => spawnSync('git', args, { cwd: folder, stdio: 'ignore' }).status === 0;
+  if (!git('rev-parse', '--is-inside-work-tree')) git('init', '--quiet');
+  const next = `\n\n  cd ${/[\s&()';]/.test(given) ? `"${given}"` : given}\n  npm start\n`;
+  console.log(
+    choose(`Created ${given}. Continue with:${next}`, `${given} を作りました。次のコマンドで始めます：${next}`),
+  );
+};
+
+const updateAndInstall = (folder) => {
+  // Ctrl-C must not leave a mix of two releases. It still stops the installation, which `npm start` can repeat.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+  update(folder, readRelease());
+  const start = join(folder, 'packages/cli/bootstrap/start.js');
+  process.exitCode = spawnSync(process.execPath, [start], { cwd: folder, stdio: 'inherit' }).status ?? 130;
 };
 
 const given = readArguments();
-const folder = resolve(given);
-checkIsFree(folder);
-writeFiles(folder, JSON.parse(gunzipSync(readFileSync(new URL('./folder.json.gz', import.meta.url))).toString()));
-const git = (...args) => spawnSync('git', args, { cwd: folder, stdio: 'ignore' }).status === 0;
-if (!git('rev-parse', '--is-inside-work-tree')) git('init', '--quiet');
-
-console.log(
-  choose(
-    `Created ${given}. Continue with:\n\n  cd ${given}\n  npm start\n`,
-    `${given} を作りました。次のコマンドで始めます：\n\n  cd ${given}\n  npm start\n`,
-  ),
-);
+try {
+  if (isUpdate) updateAndInstall(resolve(given));
+  else create(resolve(given), given);
+} catch (error) {
+  fail(
+    `Cannot write ${resolve(given)}: ${error.message}. Your own files are unchanged. Fix the cause and run the command again.`,
+    `${resolve(given)} に書き込めません：${error.message}。自分のファイルは変わっていません。原因を取り除いて、もう一度実行してください。`,
+  );
+}

@@ -38,6 +38,11 @@ const handOver = (node) => {
   });
 };
 
+// npm and pnpm start a script in its package's folder. Returns to the folder in which the user typed the command.
+const { INIT_CWD, npm_lifecycle_script: script = '' } = process.env;
+if (INIT_CWD && /^"?weekend\b|bootstrap\/start\.js/.test(script)) process.chdir(INIT_CWD);
+delete process.env.INIT_CWD;
+
 if (!existsSync(modules)) {
   refuse(
     readsJapanese
@@ -53,7 +58,7 @@ if (!existsSync(modules)) {
 } else {
   refuse(
     readsJapanese
-      ? `weekend を起動できません：Node 24 以降が必要ですが、この Node は ${process.versions.node} です。https://nodejs.org からインストールしてください。`
-      : `Cannot start weekend: it needs Node 24 or newer, and this is Node ${process.versions.node}. Install it from https://nodejs.org.`,
+      ? `weekend を起動できません：Node 24 以降が必要ですが、この Node は ${process.versions.node} です。\`npm start\` でこのフォルダーにインストールするか、https://nodejs.org からインストールしてください。`
+      : `Cannot start weekend: it needs Node 24 or newer, and this is Node ${process.versions.node}. Run \`npm start\`, which installs it in this folder, or get it from https://nodejs.org.`,
   );
 }

@@ -1,7 +1,7 @@
 // Finds the Node in node_modules that runs TypeScript.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { modules } from './places.js';
+import { isKit, modules, root } from './places.js';
 
 /** The oldest major version of Node that can run the packages. */
 const wantedMajor = 24;
@@ -22,8 +22,9 @@ export const packageOf = {
 
 /** Returns the path of the installed Node, or undefined if there is none for this platform. */
 export const nodeAlong = () => {
-  const name = packageOf[`${process.platform}-${process.arch}`];
-  const file = name && join(modules, name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
+  const platform = `${process.platform}-${process.arch}`;
+  const folder = isKit ? join(root, 'kit', platform) : packageOf[platform] && join(modules, packageOf[platform], 'bin');
+  const file = folder && join(folder, process.platform === 'win32' ? 'node.exe' : 'node');
   if (file && existsSync(file)) return file;
   return thisNodeWillDo ? process.execPath : undefined;
 };

@@ -1,21 +1,20 @@
-// Installs the packages of a student's folder with npm, which is part of every Node installation. The repository uses pnpm
-// instead.
+// Installs the packages of a student's folder with npm, which is part of every Node installation.
 import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packageOf, thisNodeWillDo } from './node-along.js';
-import { readJson, root } from './places.js';
+import { modules, readJson, root } from './places.js';
 import { run } from './run.js';
-
-/** A student's folder has no pnpm-workspace.yaml, because it uses npm. */
-export const isStudentFolder = !existsSync(join(root, 'pnpm-workspace.yaml'));
 
 const flags = ['--no-save', '--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline', '--fetch-retries=0'];
 
 /** Returns the npm package of a newer Node if the installed one cannot run TypeScript. */
 const missingNode = () => {
   const name = packageOf[`${process.platform}-${process.arch}`];
-  return thisNodeWillDo || !name ? [] : [`${name}@${readJson(join(root, 'package.json')).weekend.node[name]}`];
+  // Keeps a Node that is already installed, which may be the one that runs this script.
+  return !name || (thisNodeWillDo && !existsSync(join(modules, name)))
+    ? []
+    : [`${name}@${readJson(join(root, 'package.json')).weekend.node[name]}`];
 };
 
 /** Resolves to the exit code, and to npm's output if it failed. */

@@ -3,9 +3,10 @@ import './node-version.js';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { nodeAlong } from './node-along.js';
-import { isOffline, isStudentFolder, npmInstall } from './npm.js';
-import { modules, packageFolders, root } from './places.js';
+import { isOffline, npmInstall } from './npm.js';
+import { isKit, isStudentFolder, modules, packageFolders, root } from './places.js';
 import { pnpm } from './pnpm.js';
 import { readsJapanese } from './reads-japanese.js';
 
@@ -29,7 +30,7 @@ const fingerprint = () => {
  */
 const isSetUp = () => nodeAlong() && existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint();
 
-const say = (english, japanese) => console.log(readsJapanese ? japanese : english);
+const say = (english, japanese) => console.error(readsJapanese ? japanese : english);
 
 const fail = (english, japanese) => {
   console.error(readsJapanese ? japanese : english);
@@ -52,7 +53,7 @@ const installWithNpm = async () => {
 };
 
 const installWithPnpm = async () => {
-  const code = await pnpm(['install', '--frozen-lockfile']);
+  const code = await pnpm(['install', isStudentFolder ? '--no-frozen-lockfile' : '--frozen-lockfile']);
   if (code !== 0)
     fail(
       `Cannot install the packages: pnpm failed with exit code ${code}. Its messages above name the cause.`,
@@ -62,11 +63,14 @@ const installWithPnpm = async () => {
 
 /** Ends the program with a message if the packages cannot be installed. */
 export const setup = async () => {
+  // A kit contains its packages, and only needs links to them.
+  if (isKit) return void (await import(pathToFileURL(join(root, 'kit/links.js')).href));
   if (isSetUp()) return;
   say(
     'Installing the packages. This takes up to a minute, and only the first time.',
     'パッケージをインストールしています。初回だけ、1 分ほどかかります。',
   );
-  await (isStudentFolder ? installWithNpm() : installWithPnpm());
+  const usesPnpm = !isStudentFolder || process.env.npm_config_user_agent?.startsWith('pnpm/');
+  await (usesPnpm ? installWithPnpm() : installWithNpm());
   writeFileSync(stamp, fingerprint());
 };

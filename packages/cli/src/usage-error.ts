@@ -126,6 +126,7 @@ export const commandNames = [
   'join',
   'leave',
   'unlock',
+  'update',
   'kit',
   'doctor',
 ];

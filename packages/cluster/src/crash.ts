@@ -30,6 +30,16 @@ export async function findCrash(
   return { id: stopped.id, words, ...(notWritten && { notWritten }) };
 }
 
+/** Returns the error of each node that ended by itself. A node that was killed has printed none. */
+export async function formatCrashes(cluster: RunningCluster): Promise<string[]> {
+  const nodesByError = new Map<string, string[]>();
+  for (const [id, life] of Object.entries(await cluster.lives())) {
+    const error = life === 'stopped' && stripControlCharacters(await lastLogLines(cluster, id)).trim();
+    if (error) nodesByError.set(error, [...(nodesByError.get(error) ?? []), id]);
+  }
+  return [...nodesByError].map(([error, ids]) => `\n${t('cluster-went-down', { node: ids.join(', ') })}\n${error}`);
+}
+
 /** Returns a short reason for a message: the unwritten function, or the first line of the log. */
 export const firstLine = ({ id, words, notWritten }: Crash): string =>
   notWritten ? t('cluster-met-unwritten', { node: id, what: notWritten }) : (words.split('\n')[0] as string);

@@ -12,9 +12,11 @@ import { mistakesWords } from './en/mistakes.ts';
 import { pagesWords } from './en/pages.ts';
 import { scenariosWords } from './en/scenarios.ts';
 import { secretsWords } from './en/secrets.ts';
+import { studentFolderWords } from './en/student-folder.ts';
 
 export const en = {
   ...helpWords,
+  ...studentFolderWords,
   ...gossipWords,
   ...debuggingWords,
   ...mistakesWords,

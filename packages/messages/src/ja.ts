@@ -14,9 +14,11 @@ import { mistakesWords } from './ja/mistakes.ts';
 import { pagesWords } from './ja/pages.ts';
 import { scenariosWords } from './ja/scenarios.ts';
 import { secretsWords } from './ja/secrets.ts';
+import { studentFolderWords } from './ja/student-folder.ts';
 
 const words = {
   ...helpWords,
+  ...studentFolderWords,
   ...gossipWords,
   ...debuggingWords,
   ...mistakesWords,

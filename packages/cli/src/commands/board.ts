@@ -1,4 +1,4 @@
-/** Defines `join`, `leave` and `unlock` for students, and `kit` for mentors. */
+/** Defines `join`, `leave`, `unlock` and `update` for students, and `kit` for mentors. */
 
 import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
@@ -29,10 +29,17 @@ export function registerBoardCommands(program: Command, end: End): void {
     .command('unlock')
     .description(t('help-unlock'))
     .addArgument(stageArgument('<stage>'))
-    .argument('<key>', t('arg-key'))
-    .action(async (stage: string, key: string) =>
-      end((await import('../encrypted-references/unlock.ts')).unlock(stage, key)),
+    .argument('[key]', t('arg-key'))
+    .option('-y, --yes', t('opt-unlock-yes'))
+    .action(async (stage: string, key: string | undefined, { yes = false }: { yes?: boolean }) =>
+      end(await (await import('../encrypted-references/unlock.ts')).unlock(stage, key, yes)),
     );
+
+  program
+    .command('update')
+    .description(t('help-update'))
+    .argument('[package]', t('arg-package'))
+    .action(async (source: string | undefined) => end((await import('./update.ts')).update(source)));
 
   program
     .command('kit')

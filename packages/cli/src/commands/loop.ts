@@ -38,7 +38,11 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
     .addArgument(stageArgument('<stage>'))
     .option('--against <side>', t('opt-against'), 'stub')
     .option('--json', t('opt-json'))
-    .action(async (stage: string, options: DiffOptions) => end((await import('./diff.ts')).diff(stage, options)));
+    .action(async (stage: string, options: DiffOptions) => {
+      if (options.against === 'reference')
+        await (await import('../encrypted-references/unlock.ts')).ensureUnlocked(stage);
+      end((await import('./diff.ts')).diff(stage, options));
+    });
 
   program
     .command('reset')

@@ -1,15 +1,14 @@
-/**
- * Runs `weekend unlock` in a folder that `weekend kit` created: decrypts the reference solution of a stage with a key
- * from the mentor.
- */
-import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+/** Runs `weekend unlock`, which decrypts a reference solution: in a kit with the mentor's key, in a starter after a confirmation. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { t } from '@weekend/messages/t';
-import { isSealed } from '@weekend/sealed/file';
+import { isSealed, unseal } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath, root } from '@weekend/workshop/paths';
-import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
+import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print } from '@weekend/workshop/terminal/output';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { decryptReference, type EncryptedReference } from './encrypted-reference.ts';
@@ -17,22 +16,57 @@ import { decryptReference, type EncryptedReference } from './encrypted-reference
 /** The file with the encrypted reference solutions in a kit. */
 export const sealedReferences = 'kit/references.json';
 
-export function unlock(word: string, key: string): ExitCode {
+/** The reference solutions for a person who learns alone. Git ignores this folder, so a mentor's template does not contain it. */
+export const readableReferences = 'solutions/.readable';
+
+export async function unlock(word: string, key: string | undefined, isConfirmed: boolean): Promise<ExitCode> {
   const stage = findStage(word, t('do-run', { command: 'unlock' }));
-  const file = referenceFile(stage);
-  const existing = readTextIfExists(file);
-  if (existing !== undefined && !isSealed(existing)) {
-    print(t('unlocked-already', { stage: stage.name, file: displayPath(file) }));
-    return exitCodes.passed;
+  const wasLocked = isLocked(stage);
+  if (wasLocked) await open(stage, key, isConfirmed);
+  print(t(wasLocked ? 'unlocked' : 'unlocked-already', { stage: stage.name, file: displayPath(referenceFile(stage)) }));
+  return exitCodes.passed;
+}
+
+/** Asks whether to open the reference solution, if it is locked. Throws if it stays locked. */
+export async function ensureUnlocked(word: string): Promise<void> {
+  const stage = findStage(word, t('do-run', { command: 'diff' }));
+  if (isLocked(stage)) await open(stage, undefined, false);
+}
+
+function isLocked(stage: Stage): boolean {
+  const text = readTextIfExists(referenceFile(stage));
+  return text === undefined || isSealed(text);
+}
+
+async function open(stage: Stage, key: string | undefined, isConfirmed: boolean): Promise<void> {
+  const values = { stage: stage.name, command: `${weekendCommand()} unlock ${stage.name}` };
+  if (existsSync(join(root, sealedReferences))) {
+    if (key === undefined) throw new UserError(t('unlock-needs-key', values));
+    return openWithKey(stage, key);
   }
-  const sealed = (
-    JSON.parse(readTextIfExists(join(root, sealedReferences)) ?? '{}') as Record<string, EncryptedReference>
-  )[stage.name];
+  const sealed = readTextIfExists(join(root, readableReferences, stage.name));
+  if (sealed === undefined) throw new UserError(t('unlock-in-template', values));
+  if (!isConfirmed && !(await confirm(t('unlock-question', values))))
+    throw new UserError(t('unlock-not-confirmed', values));
+  for (const [path, text] of JSON.parse(unseal(sealed)) as [string, string][])
+    writeFileAtomic(join(root, path), text, 0o644);
+}
+
+function openWithKey(stage: Stage, key: string): void {
+  const references: Record<string, EncryptedReference> = JSON.parse(
+    readTextIfExists(join(root, sealedReferences)) ?? '{}',
+  );
+  const sealed = references[stage.name];
   if (!sealed) throw new UserError(t('unlock-not-in-kit', { stage: stage.name, file: sealedReferences }));
   const text = decryptReference(sealed, key);
   if (text === undefined) throw new UserError(t('unlock-wrong-key', { stage: stage.name, key }));
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileAtomic(file, text, 0o644);
-  print(t('unlocked', { stage: stage.name, file: displayPath(file) }));
-  return exitCodes.passed;
+  writeFileAtomic(referenceFile(stage), text, 0o644);
+}
+
+async function confirm(question: string): Promise<boolean> {
+  process.stderr.write(`${question} [y/N]${process.stdin.isTTY ? ' ' : '\n'}`);
+  const lines = createInterface({ input: process.stdin });
+  const { value = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return /^(y|yes|はい)$/i.test(value.normalize('NFKC').trim());
 }

@@ -20,7 +20,7 @@ import { referenceFile, stages } from '@weekend/workshop/stages';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { create } from 'tar';
 import { encryptReference, newKey } from '../encrypted-references/encrypted-reference.ts';
-import { sealedReferences } from '../encrypted-references/unlock.ts';
+import { readableReferences, sealedReferences } from '../encrypted-references/unlock.ts';
 import { writeJson } from '../student-folder/package-json.ts';
 import { writeStudentFolder } from '../student-folder/write-student-folder.ts';
 import { copyModules } from './copy-modules.ts';
@@ -79,6 +79,7 @@ function addStarters(kit: string): void {
 
 /** Encrypts the reference solutions with their comments. The mentor can give a student the key of a stage. */
 function encryptReferences(kit: string): string {
+  rmSync(join(kit, readableReferences), { recursive: true });
   const keys = stages.map((stage) => ({ stage, key: newKey() }));
   const encrypted = keys.map(({ stage, key }) => [
     stage.name,

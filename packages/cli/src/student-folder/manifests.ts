@@ -2,10 +2,12 @@
  * Writes the `package.json` files of a student's folder. They contain versions for npm, which does not support pnpm's
  * `catalog:`.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { parse } from 'yaml';
+import { stages } from '@weekend/workshop/stages';
+import { parse, stringify } from 'yaml';
+import { version } from '../version.ts';
 import { readManifest, writeJson } from './package-json.ts';
 
 /** The version of our own packages. With `*`, npm would look for them in the registry. */
@@ -13,6 +15,9 @@ const ownVersion = '0.0.0';
 
 /** The dependencies of the files in the root: tsx runs the compose generator, and editors need the types of Node.js. */
 const rootTools = ['@types/node', 'tsx'];
+
+const start = 'packages/cli/bootstrap/start.js';
+const workspaces = ['packages/*', 'exercises/*'];
 
 /** Writes all `package.json` files. `packages`: the dependencies of each copied package. */
 export function writeManifests(targetFolder: string, packages: ReadonlyMap<string, readonly string[]>): void {
@@ -34,29 +39,37 @@ export function writeManifests(targetFolder: string, packages: ReadonlyMap<strin
       dependencies: versions(dependencies),
     });
   }
-  for (const folder of readdirSync(join(targetFolder, 'exercises')).filter((each) =>
-    isPackage(join(targetFolder, 'exercises', each)),
-  )) {
+  for (const { folder, name } of stages) {
     const {
-      scripts: _,
+      scripts,
       dependencies = {},
       devDependencies = {},
       ...manifest
     } = readManifest(join(targetFolder, 'exercises', folder));
     writeJson(join(targetFolder, 'exercises', folder, 'package.json'), {
       ...manifest,
+      scripts: { ...scripts, start: `node ../../${start}`, test: `node ../../${start} grade ${name}` },
       dependencies: versions(Object.keys(dependencies)),
       devDependencies: versions(Object.keys(devDependencies)),
     });
   }
-  const { name, version, description, license, type, engines } = readManifest(root);
+  const { name, description, license, type, engines } = readManifest(root);
   writeJson(join(targetFolder, 'package.json'), {
     ...{ name, version, private: true, description, license, type, engines },
-    scripts: { start: 'node packages/cli/bootstrap/start.js', weekend: 'weekend' },
-    workspaces: ['packages/*', 'exercises/*'],
-    devDependencies: versions(['@weekend/cli', ...rootTools]),
+    scripts: { start: `node ${start}`, test: `node ${start} grade`, weekend: 'weekend' },
+    workspaces,
+    devDependencies: versions([...[...packages.keys()].map((each) => `@weekend/${each}`), ...rootTools]),
     weekend: { node: nodePackages(catalog) },
   });
+  // Makes pnpm install the same layout as npm. It cannot add a package without saving it, so it always installs Node.js.
+  const pnpmSettings = {
+    packages: workspaces,
+    nodeLinker: 'hoisted',
+    linkWorkspacePackages: true,
+    ignoreScripts: true,
+    packageExtensions: { '@weekend/cli': { optionalDependencies: nodePackages(catalog) } },
+  };
+  writeFileSync(join(targetFolder, 'pnpm-workspace.yaml'), stringify(pnpmSettings));
 }
 
 type Versions = Record<string, string>;
@@ -74,5 +87,3 @@ function versionOf(name: string, catalog: Versions): string {
     throw new Error(`Cannot write package.json: pnpm-workspace.yaml has no version of ${name}`);
   return version;
 }
-
-const isPackage = (folder: string): boolean => existsSync(join(folder, 'package.json'));

@@ -2,9 +2,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { seal } from '@weekend/sealed/file';
-import { root } from '@weekend/workshop/paths';
+import { displayPath, root } from '@weekend/workshop/paths';
 import { referenceFile, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
+import { readableReferences } from '../encrypted-references/unlock.ts';
 import { withImports } from './module-graph.ts';
 
 /**
@@ -24,6 +25,17 @@ export async function sealSuites(targetFolder: string): Promise<void> {
 export async function sealReferences(targetFolder: string): Promise<void> {
   for (const file of withImports(stages.map(referenceFile)))
     await sealFile(file, join(targetFolder, relative(root, file)));
+}
+
+/** Adds the reference solutions with their comments, which `weekend unlock` opens without a key. */
+export function addReadableReferences(targetFolder: string): void {
+  const folder = join(targetFolder, readableReferences);
+  mkdirSync(folder);
+  writeFileSync(join(folder, '.gitignore'), '*\n');
+  for (const stage of stages) {
+    const files = withImports([referenceFile(stage)]).map((file) => [displayPath(file), readFileSync(file, 'utf8')]);
+    writeFileSync(join(folder, stage.name), seal(JSON.stringify(files), key));
+  }
 }
 
 /** Minifies and encrypts a file. Comments and names would explain the solution if a student found the decrypted text. */

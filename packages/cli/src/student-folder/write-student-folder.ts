@@ -12,7 +12,7 @@ import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { copyPackages } from './copy-packages.ts';
 import { writeManifests } from './manifests.ts';
-import { sealReferences, sealSuites } from './seal.ts';
+import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
 
 const rootFiles = ['.devcontainer', '.dockerignore', '.vscode', 'LICENSE', 'generate-compose.ts', 'tsconfig.base.json'];
 
@@ -35,6 +35,7 @@ export async function writeStudentFolder(targetFolder: string, printLine: (line:
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
   await sealReferences(targetFolder);
+  addReadableReferences(targetFolder);
   writeManifests(targetFolder, packages);
 }
 

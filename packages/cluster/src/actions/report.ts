@@ -5,6 +5,7 @@ import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { findAgreedLeader, readStatuses } from '../cluster-status.ts';
+import { formatCrashes } from '../crash.ts';
 import { showLiveTable } from '../live-table.ts';
 import { openDefaultCluster } from '../open-cluster.ts';
 import { clusterDocument, table } from '../table.ts';
@@ -17,5 +18,6 @@ export async function report({ json, follow }: { json?: boolean; follow?: boolea
   const observations = await readStatuses(cluster);
   if (json) printJson(clusterDocument(cluster, observations));
   else if (!follow) print(table(observations).join('\n'));
+  if (!json) for (const crash of await formatCrashes(cluster)) print(crash);
   return findAgreedLeader(observations) ? exitCodes.passed : exitCodes.failed;
 }

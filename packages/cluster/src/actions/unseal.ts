@@ -7,6 +7,7 @@ import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print } from '@weekend/workshop/terminal/output';
 import type { NodeConfig } from '../cluster-config.ts';
 import { findAgreedLeader, readStatuses } from '../cluster-status.ts';
+import { formatCrashes } from '../crash.ts';
 import { openDefaultCluster } from '../open-cluster.ts';
 import { parseNode } from '../parse-arguments.ts';
 import type { RunningCluster } from '../running-cluster.ts';
@@ -55,12 +56,16 @@ async function takeShares(
 
 async function printUnsealed(cluster: RunningCluster): Promise<ExitCode> {
   const lives = Object.values(await cluster.lives());
-  if (!lives.includes('running')) throw new UserError(t('unseal-none-running', { attempt: t('do-unseal') }));
+  if (!lives.includes('running'))
+    throw new UserError(
+      [t('unseal-none-running', { attempt: t('do-unseal') }), ...(await formatCrashes(cluster))].join('\n'),
+    );
   const leader = await waitUntil(async () => findAgreedLeader(await readStatuses(cluster)), {
     within: electionTimeout,
     every: 100,
     signal: neverAborted,
   });
   print(leader ? t('unseal-open', leader) : t('unseal-no-leader', { command: `${weekendCommand()} cluster status` }));
+  for (const crash of await formatCrashes(cluster)) print(crash);
   return leader ? exitCodes.passed : exitCodes.failed;
 }

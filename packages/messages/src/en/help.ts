@@ -29,7 +29,7 @@ export const helpWords = {
   'help-workbench': 'Shows your code running in the browser',
   'help-join': "Shares your progress with your mentor's board",
   'help-leave': 'Stops sharing your progress',
-  'help-unlock': 'Decrypts the reference solution of a stage (in a kit only)',
+  'help-unlock': 'Decrypts the reference solution of a stage',
   'help-kit': 'Makes the student kit: a folder and an archive for machines without a network',
   'help-doctor': 'Checks your setup and shows how to fix problems',
 
@@ -66,7 +66,7 @@ export const helpWords = {
   'arg-node-or-all': 'For example n1 (default: all nodes)',
   'arg-groups': 'For example n1,n2. The other nodes stay connected to each other',
   'arg-invitation': 'The address and code that your mentor shows',
-  'arg-key': 'The key that your mentor gives you',
+  'arg-key': 'In a kit: the key that your mentor gives you',
   'arg-new-folder': 'A folder that does not exist yet',
   'arg-zip': 'The zip file to write',
   'arg-submissions': 'The folder with the submissions',

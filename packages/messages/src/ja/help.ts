@@ -29,7 +29,7 @@ export const helpWords = {
   'help-workbench': '自分のコードが動く様子をブラウザーで表示します',
   'help-join': '進み具合をメンターのボードと共有します',
   'help-leave': '進み具合の共有をやめます',
-  'help-unlock': 'キットに暗号化して入っている模範解答を復号します',
+  'help-unlock': 'ステージの模範解答を復号します',
   'help-kit': 'ネットワークのないマシンで使う学生用キット（フォルダーとアーカイブ）を作ります',
   'help-doctor': '環境を調べ、問題の直し方を表示します',
 
@@ -65,7 +65,7 @@ export const helpWords = {
   'arg-node-or-all': '例：n1（省略時：すべてのノード）',
   'arg-groups': '例：n1,n2。残りのノードは互いに接続されたままです',
   'arg-invitation': 'メンターが示すアドレスとコード',
-  'arg-key': 'メンターから受け取った鍵',
+  'arg-key': 'キットの場合：メンターから受け取った鍵',
   'arg-new-folder': 'まだ存在しないフォルダー',
   'arg-zip': '書き出す zip ファイル',
   'arg-submissions': '提出物のフォルダー',

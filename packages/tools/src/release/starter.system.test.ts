@@ -1,12 +1,13 @@
 /**
  * Tests the package `create-raft-weekend`: it creates a student's folder, a Git clone of this folder is complete, and
- * `npm start` and a cluster work in the clone.
+ * the usual commands work in the clone.
  */
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { promisify } from 'node:util';
+import { createProgram } from '@weekend/cli/program';
+import { root } from '@weekend/workshop/paths';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Registry, startRegistry } from '../../testing/registry.ts';
 import { buildStarter } from './build-starter.ts';
@@ -14,10 +15,12 @@ import { npm, npmPack } from './npm.ts';
 
 const temp = mkdtempSync(join(tmpdir(), 'weekend-starter-'));
 const folder = join(temp, 'My-Weekend');
-const clone = join(temp, 'clone');
+const clone = join(temp, 'a clone');
 const home = join(temp, 'home');
 /** The folder with the student's Node and npm. */
 const programs = dirname(execFileSync('which', ['npm'], { encoding: 'utf8' }));
+const readable = 'solutions/.readable';
+const stageFolder = join(clone, 'exercises/03-election');
 let archive: string;
 let registry: Registry;
 
@@ -41,29 +44,82 @@ test('it writes a folder with the chosen name, and refuses to overwrite one', ()
   expect(create).toThrow();
 });
 
-test('a template repository made from the folder contains all of its files', () => {
+test('a template repository made from the folder contains all of its files except the readable references', () => {
   const git = (cwd: string, ...args: string[]) =>
     execFileSync('git', args, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
   git(folder, 'add', '.');
   git(folder, '-c', 'user.name=Test', '-c', 'user.email=test@example.org', 'commit', '--quiet', '--message=Start');
   git(temp, 'clone', '--quiet', folder, clone);
-  expect(filesIn(clone)).toEqual(filesIn(folder));
+  expect(filesIn(clone)).toEqual(filesIn(folder).filter((file) => !file.startsWith(readable)));
 });
 
-test('`npm start` installs the packages and shows the next step', { timeout: 300_000 }, async () => {
+/** Runs a command in the student's shell. Returns its output, followed by its exit code. */
+function run(command: string, cwd: string = clone): Promise<string> {
+  const env = { PATH: [programs, '/usr/bin', '/bin'].join(delimiter), HOME: home, npm_config_registry: registry.url };
+  return new Promise((resolve) => {
+    execFile('sh', ['-c', `(${command}) </dev/null 2>&1; echo "exit $?"`], { cwd, env }, (_, stdout) =>
+      resolve(stdout),
+    );
+  });
+}
+
+test('`npm test` in a stage’s folder installs the packages and grades only this stage', {
+  timeout: 300_000,
+}, async () => {
   mkdirSync(home);
-  const PATH = [programs, '/usr/bin', '/bin'].join(delimiter);
-  const env = { PATH, HOME: home, npm_config_registry: registry.url };
-  const { stdout } = await promisify(execFile)('npm', ['start'], { cwd: clone, env });
-  expect(stdout).toContain('Next: 01');
+  const output = await run('npm test -- --json', stageFolder);
+  expect(output.match(/"stage": .*/g), output).toEqual(['"stage": "election",']);
+  expect(await run('npm start')).toContain('Next: 01');
 });
 
-// Tests only one cluster. `kit.system.test.ts` tests all commands in a folder with the same files.
+test('the current folder selects the stage and resolves relative paths', async () => {
+  const drafts = join(stageFolder, 'drafts');
+  cpSync(join(root, 'solutions/03-election/election.ts'), join(drafts, 'draft.ts'));
+  expect(await run('npx weekend hint --json', drafts)).toContain('"stage": "election"');
+  const output = await run('npx weekend test --submission draft.ts --milestone majority --json', drafts);
+  expect(output.match(/"id": .*|exit \d/g), output).toEqual(['"id": "majority",', 'exit 0']);
+});
+
+test('every command shows its help', { timeout: 300_000 }, async () => {
+  const { commands } = await createProgram([], () => {});
+  const weekend = `"${process.execPath}" node_modules/.bin/weekend`;
+  for (const command of commands)
+    expect(await run(`${weekend} ${command.name()} --help`)).toMatch(/^Usage: .*exit 0\n$/s);
+  expect(await run(`${weekend} --version`)).toMatch(/^(?!0\.0\.0)\d+\.\d+\.\d+\nexit 0/);
+});
+
 test('a cluster runs in the folder', { timeout: 300_000 }, async () => {
-  const options = { cwd: clone, env: { PATH: [programs, '/usr/bin', '/bin'].join(delimiter), HOME: home } };
-  const command = ['weekend', 'cluster', 'scenario', 'leader-down', '--nodes', '3', '--lineup', 'election=reference'];
-  const { stdout } = await promisify(execFile)('npx', command, options);
-  expect(stdout).toContain('became leader');
+  expect(await run('npx weekend cluster scenario leader-down --nodes 3')).toMatch(/became leader.*exit 0/s);
+});
+
+test('an update restores the framework and keeps the student’s work, also after a failed attempt', {
+  timeout: 300_000,
+}, async () => {
+  const own = [
+    'exercises/03-election/election.ts',
+    'exercises/03-election/election.test.ts',
+    'README.md',
+    'docs/notes.md',
+  ];
+  const framework = 'packages/cli/src/commands/diff.ts';
+  for (const path of [...own, framework]) writeFileSync(join(clone, path), '// mine');
+  const read = (path: string): string => readFileSync(join(clone, path), 'utf8');
+  const readWork = (): string[] => [...own, '.weekend/progress.json'].map(read);
+  const work = readWork();
+  expect(await run(`ulimit -f 1; node "${temp}/package/create.js" --update`)).toMatch(/^Cannot write .*EFBIG.*exit 2/s);
+  expect(read(framework)).toBe('// mine');
+  expect(await run('npx weekend update missing.tgz')).toMatch(/Nothing was changed.*exit 2/s);
+  expect(await run(`npx weekend update "${archive}"`)).toMatch(/Kept your README.md.*exit 0/s);
+  expect(read(framework)).toBe(readFileSync(join(root, framework), 'utf8'));
+  expect(readWork()).toEqual(work);
+});
+
+test('a reference stays locked in a template, and opens after a confirmation in the first folder', async () => {
+  expect(await run('npx weekend unlock election --yes')).toMatch(/Ask your mentor.*exit 2/s);
+  cpSync(join(folder, readable), join(clone, readable), { recursive: true });
+  const diff = 'npx weekend diff election --against reference';
+  expect(await run(diff)).toMatch(/stays locked.*exit 2/s);
+  expect(await run(`echo y | ${diff}`)).toMatch(/\+export const election.*exit 1/s);
 });
 
 const filesIn = (path: string): string[] =>

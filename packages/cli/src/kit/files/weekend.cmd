@@ -1,7 +1,8 @@
 @echo off
 rem Starts the workshop from this folder. Needs no network and no installed Node.
 setlocal
-cd /d "%~dp0"
+set "ROOT=%~dp0"
+pushd "%ROOT%"
 set NODE=kit\win32-x64\node.exe
 
 if not exist %NODE% (
@@ -21,5 +22,7 @@ if not "%LINKED%"=="%CD%" (
   echo %CD%>node_modules\.linked
 )
 
-set WEEKEND_COMMAND=.\weekend
-%NODE% --disable-warning=ExperimentalWarning packages\cli\bin\weekend.js %*
+popd
+set WEEKEND_COMMAND=%0
+if "%CD%\"=="%ROOT%" set WEEKEND_COMMAND=.\weekend
+"%ROOT%%NODE%" --disable-warning=ExperimentalWarning "%ROOT%packages\cli\bin\weekend.js" %*

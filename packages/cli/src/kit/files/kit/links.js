@@ -1,5 +1,5 @@
 // Links the workshop's packages into node_modules. A kit has no links itself, because USB sticks and archives lose them.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -10,6 +10,7 @@ for (const home of ['packages', 'exercises'])
     const manifest = join(root, home, folder, 'package.json');
     if (!existsSync(manifest)) continue;
     const link = join(root, 'node_modules', JSON.parse(readFileSync(manifest, 'utf8')).name);
+    if (existsSync(link) && realpathSync(link) === join(root, home, folder)) continue;
     mkdirSync(dirname(link), { recursive: true });
     rmSync(link, { recursive: true, force: true });
     symlinkSync(join(root, home, folder), link, 'junction');

@@ -1,14 +1,14 @@
 /**
- * Measures the speed-up of a student's `countPrimesOn` and draws it: `node bench/speed-up.ts FILE [SVG]`. Default: the reference
+ * Measures the speed-up of a student's `countPrimesOn` and draws it: `node main.ts FILE [SVG]`. Default: the reference
  * solution.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { asSvg, asText, measure } from '../src/speed-up/index.ts';
+import { asSvg, asText, measure } from './index.ts';
 
-const [file = resolve(import.meta.dirname, '../../../solutions/01-concurrency/concurrency.ts'), svg] =
+const [file = resolve(import.meta.dirname, '../../../../solutions/01-concurrency/concurrency.ts'), svg] =
   process.argv.slice(2);
 const processors = availableParallelism();
 

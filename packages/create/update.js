@@ -1,0 +1,102 @@
+// Updates a student's folder to this release. Writes all new files to a temporary folder first, and then renames them one by one.
+// The list of hashes is replaced last, so a second run completes an interrupted update.
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { choose, fail } from './messages.js';
+import { formatJson, hashList, hashOf, writeFiles } from './release.js';
+
+const readableReferences = 'solutions/.readable';
+
+/** Matches the files that only work together with the rest of their release. */
+const framework = /^(packages|solutions)\/|^package-lock\.json$/;
+
+/** `release`: the content of each file by its path. */
+export const update = (folder, release) => {
+  const read = (path) => (existsSync(join(folder, path)) ? readFileSync(join(folder, path)) : undefined);
+  const { version } = JSON.parse(release.get('package.json'));
+  checkCanUpdate(folder, read, version);
+  const { changes, backups, kept, obsolete } = planUpdate(folder, read, release);
+  const home = join(folder, '.weekend');
+  mkdirSync(home, { recursive: true, mode: 0o700 });
+  const backupFolder = backups.size > 0 ? mkdtempSync(join(home, 'before-update-')) : undefined;
+  const drafts = mkdtempSync(join(home, 'update-'));
+  try {
+    if (backupFolder) writeFiles(backupFolder, backups);
+    writeFiles(drafts, changes);
+    for (const path of changes.keys()) mkdirSync(dirname(join(folder, path)), { recursive: true });
+    for (const path of obsolete) rmSync(join(folder, path), { force: true });
+    for (const path of changes.keys()) renameSync(join(drafts, path), join(folder, path));
+  } finally {
+    rmSync(drafts, { recursive: true, force: true });
+  }
+  console.log(choose(`The folder now has release ${version}.`, `フォルダーをリリース ${version} にしました。`));
+  for (const path of kept) console.log(choose(`  Kept your ${path}`, `  あなたの ${path} はそのままです`));
+  if (backupFolder)
+    console.log(
+      choose(
+        `  Replaced files of the framework that had local changes. Their copies are in ${backupFolder}`,
+        `  変更されていたフレームワークのファイルを置き換えました。コピーは ${backupFolder} にあります`,
+      ),
+    );
+};
+
+const checkCanUpdate = (folder, read, version) => {
+  if (!read('packages/sealed/key.txt') || !read('package.json') || read('kit/links.js'))
+    fail(
+      `Cannot update ${folder}: create-raft-weekend did not create this folder.`,
+      `${folder} を更新できません：create-raft-weekend で作ったフォルダーではありません。`,
+    );
+  const current = parseJson(read('package.json')).version ?? '';
+  if (current.localeCompare(version, 'en', { numeric: true }) > 0)
+    fail(
+      `Cannot update ${folder}: its release ${current} is newer than ${version}.`,
+      `${folder} を更新できません：このフォルダーのリリース ${current} は ${version} より新しいものです。`,
+    );
+};
+
+const planUpdate = (folder, read, release) => {
+  // Release 0.1.0 wrote no list of hashes, and no readable references. A folder without a Git remote is not from a template.
+  const hashes = read(hashList) ?? readFileSync(new URL('./released-files-0.1.0.txt', import.meta.url));
+  const learnsAlone =
+    existsSync(join(folder, readableReferences)) ||
+    (!read(hashList) && read('.git/config')?.includes('[remote ') === false);
+  const released = new Set(hashes.toString().split(/\s+/));
+  const plan = { changes: new Map(), backups: new Map(), kept: [] };
+  for (const [path, content] of release) {
+    if (path.startsWith(readableReferences) && !learnsAlone) continue;
+    const old = read(path);
+    if (old && hashOf(path, old) === hashOf(path, content)) continue;
+    if (!old || path === hashList || released.has(hashOf(path, old))) plan.changes.set(path, content);
+    else if (framework.test(path)) {
+      plan.backups.set(path, old);
+      plan.changes.set(path, content);
+    } else if (path.endsWith('package.json'))
+      plan.changes.set(path, mergeManifests(parseJson(old), parseJson(content)));
+    else plan.kept.push(path);
+  }
+  const obsolete = ['packages', 'solutions', 'docs']
+    .filter((path) => existsSync(join(folder, path)))
+    .flatMap((path) => listFiles(folder, path))
+    .filter((path) => !release.has(path) && released.has(hashOf(path, read(path) ?? '')));
+  return { ...plan, obsolete };
+};
+
+/** Keeps the student's own fields, scripts and dependencies. */
+const mergeManifests = (old, next) => {
+  const { version, engines, weekend } = next;
+  const merged = { ...next, ...old, version, engines, weekend };
+  for (const field of ['scripts', 'dependencies', 'devDependencies'].filter((each) => old[each])) {
+    const own = Object.entries(old[field]).filter(([name]) => !name.startsWith('@weekend/'));
+    merged[field] = { ...Object.fromEntries(own), ...next[field] };
+  }
+  return formatJson(merged);
+};
+
+/** `trim` removes the byte order mark that some editors add. */
+const parseJson = (content) => JSON.parse(content.toString().trim());
+
+const listFiles = (folder, path) =>
+  readdirSync(join(folder, path), { withFileTypes: true }).flatMap((entry) => {
+    if (entry.isDirectory() && entry.name !== 'node_modules') return listFiles(folder, `${path}/${entry.name}`);
+    return entry.isFile() ? [`${path}/${entry.name}`] : [];
+  });

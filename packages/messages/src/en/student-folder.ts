@@ -1,0 +1,19 @@
+/** The texts of `unlock` and `update`. */
+
+export const studentFolderWords = {
+  'opt-unlock-yes': 'Do not ask for confirmation',
+  'unlock-question': 'You learn more if you solve {stage} yourself. Open its reference solution?',
+  'unlock-not-confirmed': 'The reference solution of {stage} stays locked. To open it, run `{command} --yes`.',
+  'unlock-needs-key':
+    'Cannot open the reference solution of {stage}: it is encrypted in this kit. Ask your mentor for the key, and run `{command} KEY`.',
+  'unlock-in-template':
+    'Cannot open the reference solution of {stage}: a template or Git clone has no readable solutions. Ask your mentor. If you learn alone, run `{command}` in the folder that you first created.',
+  'help-update': 'Updates this folder to a newer release. Keeps your files and your progress',
+  'arg-package': 'A file, URL or npm name of create-raft-weekend (default: the latest release on npm)',
+  'update-in-repository':
+    'Cannot update: this is the repository, not a student’s folder. Run `git pull`, then `npm start`.',
+  'update-in-kit':
+    'Cannot update a kit. Ask your mentor for a new kit, and copy your files in exercises and the folder .weekend into it.',
+  'update-no-package':
+    'Cannot update: npm found no release of create-raft-weekend in "{source}". Nothing was changed. Check the name and your network, or ask your mentor for the .tgz file.',
+} as const;
