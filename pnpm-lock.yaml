@@ -421,9 +421,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 24.19.2
-      '@weekend/cluster':
-        specifier: workspace:*
-        version: link:../cluster
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1
@@ -945,6 +942,12 @@ importers:
       '@weekend/cli':
         specifier: workspace:*
         version: link:../cli
+      '@weekend/cluster':
+        specifier: workspace:*
+        version: link:../cluster
+      '@weekend/grading':
+        specifier: workspace:*
+        version: link:../grading
       '@weekend/messages':
         specifier: workspace:*
         version: link:../messages
@@ -985,9 +988,6 @@ importers:
       '@weekend/client':
         specifier: workspace:*
         version: link:../client
-      '@weekend/grading':
-        specifier: workspace:*
-        version: link:../grading
       dependency-cruiser:
         specifier: 'catalog:'
         version: 18.7.2

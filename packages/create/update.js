@@ -62,8 +62,7 @@ const planUpdate = (folder, read, release) => {
     (!read(hashList) && read('.git/config')?.includes('[remote ') === false);
   const released = new Set(hashes.toString().split(/\s+/));
   const plan = { changes: new Map(), backups: new Map(), kept: [] };
-  for (const [path, content] of release) {
-    if (path.startsWith(readableReferences) && !learnsAlone) continue;
+  for (const [path, content] of [...release].filter(([each]) => learnsAlone || !each.startsWith(readableReferences))) {
     const old = read(path);
     if (old && hashOf(path, old) === hashOf(path, content)) continue;
     if (!old || path === hashList || released.has(hashOf(path, old))) plan.changes.set(path, content);

@@ -40,7 +40,7 @@ const handOver = (node) => {
 
 // npm and pnpm start a script in its package's folder. Returns to the folder in which the user typed the command.
 const { INIT_CWD, npm_lifecycle_script: script = '' } = process.env;
-if (INIT_CWD && /^"?weekend\b|bootstrap\/start\.js/.test(script)) process.chdir(INIT_CWD);
+if (INIT_CWD && /^["']?weekend\b|bootstrap\/start\.js/.test(script)) process.chdir(INIT_CWD);
 delete process.env.INIT_CWD;
 
 if (!existsSync(modules)) {

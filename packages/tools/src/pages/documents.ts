@@ -1,0 +1,53 @@
+/** Finds all texts for students, mentors and contributors, and the commands in them. */
+import { globSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { findCodeBlocks } from '@weekend/book/code-blocks';
+import { root } from '@weekend/workshop/paths';
+import { stages } from '@weekend/workshop/stages';
+
+export interface Document {
+  /** The path relative to the root of the repository. */
+  path: string;
+  text: string;
+}
+
+export interface PageCommand {
+  line: string;
+  /** The code of the `sh` block that contains the command. Missing for a command in a sentence. */
+  block?: string;
+  /** The page's reason why tests do not run the command. */
+  notRun?: string | undefined;
+}
+
+const read = (pattern: string): Document[] =>
+  globSync(pattern, { cwd: root })
+    .sort()
+    .map((path) => ({ path: path.replaceAll(sep, '/'), text: readFileSync(join(root, path), 'utf8') }));
+
+export const documents: readonly Document[] = ['*.md', 'exercises/*/*.md', 'docs/**/*.md'].flatMap(read);
+
+/** The documents, the READMEs of the starter and the kit, and the hints of each stage. */
+export const pages: readonly Document[] = [
+  ...documents,
+  ...read('packages/cli/src/*/files/*.md'),
+  ...stages.map(({ folder, texts }) => ({ path: `exercises/${folder}/hints`, text: stringsIn(texts).join('\n') })),
+];
+
+function stringsIn(value: unknown): string[] {
+  return typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
+}
+
+/** Returns the commands of `sh` blocks and of sentences in reading order, without comments. */
+export function commandsIn(text: string): PageCommand[] {
+  const blockOrInline = /^( *)```.*?^\1```$|[`"]((?:npx|npm|pnpm|\.\/weekend)\s[^`"]+)[`"]/gms;
+  return [...text.matchAll(blockOrInline)].flatMap(([whole, , inline]): PageCommand[] => {
+    if (inline) return [{ line: inline.replaceAll(/\s+/g, ' ') }];
+    const [block] = findCodeBlocks(whole);
+    if (block?.language !== 'sh') return [];
+    const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/\S.*/g) ?? [];
+    return lines.map((line) => ({ line: line.trim(), block: block.code, notRun: block.notRun }));
+  });
+}
+
+/** Returns whether the reader must replace this word, such as `STAGE`, `[FILE]` or `…`. */
+export const isPlaceholder = (word: string): boolean => /^(?!PUT|GET|POST|DELETE)\[?[A-Z]+\]?$|…|^\{\w+\}$/.test(word);

@@ -1,0 +1,29 @@
+/** Checks every command of every page and message, including those that the system tests cannot run. */
+import { en } from '@weekend/messages/en';
+import { ja } from '@weekend/messages/ja';
+import { expect, test } from 'vitest';
+import { commandsIn, pages } from './documents.ts';
+import { findMistake } from './find-mistake.ts';
+
+const messages = { path: 'the messages', text: [en, ja].flatMap(Object.values).join('\n') };
+
+test.each([...pages, messages])('the commands of $path are valid', async ({ path, text }) => {
+  for (const { line, block } of commandsIn(text))
+    expect.soft(await findMistake(line, !block && !path.startsWith('exercises/')), line).toBeUndefined();
+});
+
+test.each([
+  ['npx weekend grad election', 'unknown command'],
+  ['npx weekend grade elections', 'elections'],
+  ['npx weekend hint 3 minority', 'no milestone'],
+  ['./weekend grade STAGE --quickly', 'unknown option'],
+  ['npx weekend cluster kill', 'missing required argument'],
+  ['npm --prefix exercises/01-concurrency run slow-down', 'no script'],
+])('finds the mistake in %s', async (line, mistake) => {
+  expect(await findMistake(line, false)).toContain(mistake);
+});
+
+test('finds commands in sentences and in blocks, in reading order', () => {
+  const text = 'Run `npm\nstart`.\n  ```sh\n  # first\n  a \\\n  b # why\n  ```\n```text\n`npm no`\n```\n`npm test`';
+  expect(commandsIn(text).map(({ line }) => line)).toEqual(['npm start', 'a b', 'npm test']);
+});

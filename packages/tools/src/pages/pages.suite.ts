@@ -1,0 +1,51 @@
+/** Defines one test for each command of a page, which runs it where the page's reader is. */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { findBaseImage } from '@weekend/cluster/docker/base-image';
+import { engine } from '@weekend/cluster/docker/engine';
+import { findFreePorts } from '@weekend/cluster/ports';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { PagePlan } from './plan.ts';
+import { prepareFolder } from './reader-folder.ts';
+import { ReaderShell } from './reader-shell.ts';
+
+const timeout = 300_000;
+const attempt = 'test the pages';
+
+export function testPages(plans: readonly PagePlan[]): void {
+  let temp: string;
+  beforeAll(() => {
+    temp = mkdtempSync(join(tmpdir(), 'weekend pages-'));
+    return () => rmSync(temp, { recursive: true, force: true });
+  });
+  for (const plan of plans) describe(plan.path, () => testPage(plan, () => join(temp, plan.kind)));
+}
+
+function testPage(plan: PagePlan, folder: () => string): void {
+  let shell: ReaderShell;
+  beforeAll(async () => {
+    await prepareFolder(folder(), plan);
+    shell = new ReaderShell(folder(), await findFreePorts(20, attempt));
+    // The registry of the default base image may be unreachable.
+    if (plan.commands.some(({ tags }) => tags.includes('compose')))
+      await shell.run(`export WEEKEND_BASE=${(await findBaseImage(await engine(attempt), attempt)).name}`);
+  }, timeout);
+
+  afterAll(async () => {
+    if (existsSync(join(folder(), '.weekend/cluster/default'))) await shell.run('npx weekend cluster down');
+    if (existsSync(join(folder(), 'docker-compose.yml'))) await shell.run('docker compose down -v --rmi local');
+  }, timeout);
+
+  for (const { line, tags } of plan.commands)
+    test(line, { tags, timeout }, async ({ signal }) => {
+      // Follows the commands that a hint prints: the next hints, and finally those for the reference solution.
+      const follow = async (command: string): Promise<void> => {
+        const { succeeded, output } = await shell.run(command, signal);
+        expect(succeeded, `${command}\n${output}`).toBe(true);
+        if (command.includes('weekend hint'))
+          for (const next of output.match(/(?<=^ +)npx weekend .*/gm) ?? []) await follow(next);
+      };
+      await follow(line);
+    });
+}
