@@ -608,6 +608,9 @@ importers:
 
   packages/cluster:
     dependencies:
+      '@weekend/api':
+        specifier: workspace:*
+        version: link:../api
       '@weekend/checkers':
         specifier: workspace:*
         version: link:../checkers
@@ -629,12 +632,18 @@ importers:
       '@weekend/raft':
         specifier: workspace:*
         version: link:../raft
+      '@weekend/simulator':
+        specifier: workspace:*
+        version: link:../simulator
       '@weekend/workshop':
         specifier: workspace:*
         version: link:../workshop
       dockerode:
         specifier: 'catalog:'
         version: 5.0.1(supports-color@7.2.0)
+      hono:
+        specifier: 'catalog:'
+        version: 5.0.3
       tar-stream:
         specifier: 'catalog:'
         version: 3.2.2(bare-buffer@3.7.1)

@@ -12,6 +12,7 @@ import { mistakesWords } from './en/mistakes.ts';
 import { pagesWords } from './en/pages.ts';
 import { scenariosWords } from './en/scenarios.ts';
 import { secretsWords } from './en/secrets.ts';
+import { simulateWords } from './en/simulate.ts';
 import { studentFolderWords } from './en/student-folder.ts';
 
 export const en = {
@@ -29,6 +30,7 @@ export const en = {
   ...handInsWords,
   ...pagesWords,
   ...secretsWords,
+  ...simulateWords,
 
   title: 'Raft Weekend',
   welcome: 'Build a replicated key-value store in one weekend, one file at a time.',

@@ -14,6 +14,7 @@ import { mistakesWords } from './ja/mistakes.ts';
 import { pagesWords } from './ja/pages.ts';
 import { scenariosWords } from './ja/scenarios.ts';
 import { secretsWords } from './ja/secrets.ts';
+import { simulateWords } from './ja/simulate.ts';
 import { studentFolderWords } from './ja/student-folder.ts';
 
 const words = {
@@ -31,6 +32,7 @@ const words = {
   ...handInsWords,
   ...pagesWords,
   ...secretsWords,
+  ...simulateWords,
 
   title: 'Raft Weekend',
   welcome: '複製されたキーバリューストアを、1 つの週末で、ファイルを 1 つずつ作ります。',

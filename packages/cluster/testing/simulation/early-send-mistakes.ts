@@ -1,7 +1,7 @@
 /** Faulty runtimes that send messages before the saves are durable. They show that the simulation detects such mistakes. */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
 import type { Durable, Message, Raft } from '@weekend/raft';
-import type { SendNow } from './simulated-cluster.ts';
+import type { SendNow } from '../../src/simulation/run-context.ts';
 
 interface Turn {
   sends: { to: Address; message: Message }[];
@@ -24,12 +24,13 @@ const entries = ({ sends }: Turn): Turn['sends'] =>
 const savesOnlyLog = ({ saved }: Turn): boolean => [...saved].every((field) => field === 'log');
 
 export const mistakes = {
-  'a reply does not wait for the leader’s own disk': (turn) => [
-    ...(savesOnlyLog(turn) ? entries(turn) : []),
-    ...turn.sends.filter(({ message }) => message.kind === 'Reply'),
-  ],
+  'a reply does not wait for the leader’s own disk': ({ sends }) =>
+    sends.filter(({ message }) => message.kind === 'Reply'),
   'followers learn a commitIndex that is not durable on the leader': ({ sends }) =>
-    sends.filter(({ message }) => message.kind === 'AppendEntries'),
+    sends.filter(
+      ({ message }) =>
+        message.kind === 'AppendEntries' && message.prevLogTerm === message.term && message.entries.length > 0,
+    ),
   'entries leave while an earlier turn still saves the term': (turn) => (savesOnlyLog(turn) ? entries(turn) : []),
   'entries leave although the same turn saves the term': (turn) => (savesOnlyLog(turn) ? [] : entries(turn)),
 } satisfies Record<string, Mistake>;
@@ -46,7 +47,12 @@ export const withMistake =
       ...protocol,
       onMessage: (state, from, message, world) =>
         runHandler(world, (observed) => protocol.onMessage(state, from, message, observed)),
-      onTimer: (state, timer, world) => runHandler(world, (observed) => protocol.onTimer(state, timer, observed)),
+      onTimer: (state, timer, world) =>
+        runHandler(world, (observed) => {
+          protocol.onTimer(state, timer, observed);
+          // The only voter of a cluster sends to its learners in the turn of its election, as a student's stage may.
+          return timer === 'election' ? protocol.onTimer(state, 'heartbeat', observed) : undefined;
+        }),
     };
   };
 

@@ -1,0 +1,88 @@
+/** Draws the cluster, the requests and the faults of a run from its seed. A plan is plain data. */
+import type { Millis } from '@weekend/protocol';
+import { Random } from '@weekend/simulator';
+
+const machineFaults = [
+  'crash',
+  'power-failure',
+  'blackout',
+  'partition',
+  'stalled-disk',
+  'slow-disk',
+  'pause',
+  'loss',
+  'reordering',
+] as const;
+/** These faults need stage 08. */
+const memberFaults = ['add', 'remove', 'replace', 'empty-disk', 'old-disk'] as const;
+const requestKinds = ['write', 'read', 'transaction', 'session', 'lock', 'other'] as const;
+
+export type MemberFault = (typeof memberFaults)[number];
+export type FaultKind = (typeof machineFaults)[number] | MemberFault;
+export type RequestKind = (typeof requestKinds)[number];
+
+export interface Fault {
+  kind: FaultKind;
+  at: Millis;
+  duration: Millis;
+  /** The leader at that time, or a position in the list of nodes. */
+  target: 'leader' | number;
+}
+
+export interface Plan {
+  seed: number;
+  nodes: number;
+  hasSnapshots: boolean;
+  hasMembership: boolean;
+  /** Small limits, so that a short run has snapshots and messages in several parts. */
+  limits: { compactAfter: number; chunkSize: number; maxEntriesSize: number };
+  holdTimeout: Millis;
+  maxNetworkDelay: Millis;
+  clients: number;
+  /** The maximum time between two requests of a client. */
+  maxPause: Millis;
+  keys: number;
+  requests: readonly RequestKind[];
+  /** How long the clients and the faults run. */
+  duration: Millis;
+  faults: readonly Fault[];
+}
+
+export function planOf(seed: number): Plan {
+  const random = new Random(seed, 'plan');
+  // Each kind is on in half of the seeds, because one kind of fault or request can hide the effect of another.
+  const half = <T>(kinds: readonly T[]): T[] => kinds.filter(() => random.happens(0.5));
+  const hasMembership = random.happens(0.75);
+  const kinds = half<FaultKind>([...machineFaults, ...(hasMembership ? memberFaults : [])]);
+  // A session expires after 20 seconds at the earliest.
+  const isLong = random.happens(0.02);
+  const duration = isLong ? 25_000 : random.pick([2_000, 3_000, 5_000]);
+  const maxGap = isLong ? 5_000 : random.pick([150, 400, 1_000]);
+  const faults: Fault[] = [];
+  for (let at = random.between(1, maxGap); at < duration && kinds.length > 0; at += random.between(1, maxGap))
+    faults.push({
+      kind: random.pick(kinds),
+      at,
+      duration: random.between(1, random.pick([50, 800, 4_000])),
+      target: random.happens(0.5) ? 'leader' : random.below(60),
+    });
+  return {
+    seed,
+    nodes: random.pick([1, 2, 3, 3, 3, 4, 5]),
+    hasSnapshots: random.happens(0.67),
+    hasMembership,
+    limits: {
+      compactAfter: random.pick([3, 10, 50]),
+      chunkSize: random.pick([200, 1_000, 1_000_000]),
+      maxEntriesSize: random.pick([2_000, 2 ** 20]),
+    },
+    holdTimeout: random.pick([1_000, 7_000]),
+    maxNetworkDelay: random.pick([1, 3, 15]),
+    clients: random.pick([1, 3, 5]),
+    maxPause: isLong ? 1_500 : random.pick([60, 200, 600]),
+    keys: random.pick([1, 4, 12]),
+    requests: ['write', ...(isLong ? requestKinds : half(requestKinds))],
+    duration,
+    faults,
+  };
+}

@@ -1,0 +1,73 @@
+/** What the parts of one simulated run share, and the result that they record. */
+import type { LogStore } from '@weekend/log-store';
+import type { NodeOptions, StateSummary } from '@weekend/process';
+import type { Address, Millis } from '@weekend/protocol';
+import type { Message, Raft, Stages } from '@weekend/raft';
+import type { FaultKind, Plan } from './plan.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+/** Sends a message without waiting for the node's disk. */
+export type SendNow = (to: Address, message: Message) => void;
+
+/** The code that the nodes run. */
+export interface Software {
+  stages: Stages;
+  logStore: LogStore;
+  /** Changes the provided code. Tests use it to show that the simulation finds mistakes there. */
+  change?(options: NodeOptions<Raft>, sendNow: SendNow): Partial<NodeOptions<Raft>>;
+}
+
+export type ProblemKind =
+  // Safety
+  | 'node-stops'
+  | 'invalid-message'
+  | 'unsaved-term'
+  | 'two-leaders'
+  | 'different-data'
+  | 'lost-write'
+  | 'not-linearizable'
+  | 'wrong-lock'
+  | 'lost-disk-unnoticed'
+  // Progress
+  | 'majority-stuck'
+  | 'cluster-stuck'
+  | 'change-stuck'
+  | 'node-behind'
+  | 'watch-stuck'
+  | 'too-many-events'
+  | 'no-result';
+
+export interface Problem {
+  kind: ProblemKind;
+  /** The nodes, keys, messages or errors that show the problem. */
+  detail: string;
+}
+
+export interface RunEvent {
+  at: Millis;
+  kind: FaultKind | 'elected' | 'healed';
+  nodes: readonly Address[];
+  duration?: Millis;
+}
+
+export interface RunResult {
+  /** The first violation of safety or progress. */
+  problem?: Problem;
+  /** A cost above its limit. Correct files can have one. */
+  excess?: { kind: 'saved' | 'sent' | 'elections'; amount: number; limit: number };
+  events: RunEvent[];
+  /** The last state of each node, or null if it was down. */
+  nodes: Record<Address, StateSummary | null>;
+  acknowledgedWrites: number;
+}
+
+export interface RunContext {
+  plan: Plan;
+  software: Software;
+  time: VirtualTime;
+  /** Characters that the nodes have saved to their logs and sent as entries, and the number of elected leaders. */
+  cost: { saved: number; sent: number; elections: number };
+  record(kind: RunEvent['kind'], nodes: readonly Address[], duration?: Millis): void;
+  /** Records a problem. The run ends after the current event. */
+  fail(kind: ProblemKind, detail?: string): void;
+}

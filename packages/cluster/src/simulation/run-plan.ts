@@ -1,0 +1,46 @@
+/**
+ * Simulates a whole cluster for one plan. The stages, `runNode` and the HTTP routes are real. Time, the network and the
+ * disks are simulated. A thread can run only one plan at a time, because the run replaces the global timers.
+ */
+import { Random } from '@weekend/simulator';
+import { Phases } from './phases.ts';
+import type { Plan } from './plan.ts';
+import { replaceGlobals } from './replace-globals.ts';
+import type { RunContext, RunResult, Software } from './run-context.ts';
+import { SimulatedCluster } from './simulated-cluster.ts';
+import { VirtualTime } from './virtual-time.ts';
+
+const maxEvents = 1_000_000;
+const maxDetailLength = 1_000;
+
+export async function runPlan(plan: Plan, software: Software): Promise<RunResult> {
+  const time = new VirtualTime();
+  const result: RunResult = { events: [], nodes: {}, acknowledgedWrites: 0 };
+  const run: RunContext = {
+    plan,
+    software,
+    time,
+    cost: { saved: 0, sent: 0, elections: 0 },
+    record: (kind, nodes, duration = 0) => result.events.push({ at: time.now, kind, nodes, duration }),
+    fail(kind, detail = '') {
+      result.problem ??= { kind, detail: detail.slice(0, maxDetailLength) };
+    },
+  };
+  const onError = (error: unknown) => run.fail('node-stops', String(error instanceof Error ? error.stack : error));
+  const cluster = new SimulatedCluster(run);
+  const phases = new Phases(cluster);
+  let isDone = false;
+  phases.run().then((excess) => {
+    if (excess) result.excess = excess;
+    isDone = true;
+  }, onError);
+
+  const restoreGlobals = replaceGlobals(time, new Random(plan.seed, 'globals'));
+  await time.run(() => isDone || result.problem !== undefined || time.eventCount > maxEvents).catch(onError);
+  restoreGlobals();
+
+  if (!isDone) run.fail('too-many-events');
+  for (const { id, process, state } of cluster.nodes) result.nodes[id] = process ? state : null;
+  result.acknowledgedWrites = [...phases.clients.responses.values()].filter(Boolean).length;
+  return result;
+}

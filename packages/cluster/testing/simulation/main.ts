@@ -1,0 +1,41 @@
+/**
+ * Runs many seeds of the cluster simulation, and lists all that fail: `node main.ts [--seed FIRST] [--seeds COUNT] [--variants]`.
+ * With `--variants`, each seed uses a random mix of variants, and their cost is not checked.
+ */
+import { parseArgs } from 'node:util';
+import { displayPath } from '@weekend/workshop/paths';
+import { print } from '@weekend/workshop/terminal/output';
+import { parseNumber } from '../../src/parse-arguments.ts';
+import { loadSoftware } from '../../src/simulation/load-software.ts';
+import { planOf } from '../../src/simulation/plan.ts';
+import { referenceLineup } from '../../src/simulation/reference-lineup.ts';
+import { runPlan } from '../../src/simulation/run-plan.ts';
+import { variantMix } from './variant-mix.ts';
+
+const { values } = parseArgs({
+  options: {
+    seed: { type: 'string', default: '1' },
+    seeds: { type: 'string', default: '500' },
+    variants: { type: 'boolean' },
+  },
+});
+const first = parseNumber('--seed', values.seed, 0, 2 ** 32, 'simulate');
+const last = first + parseNumber('--seeds', values.seeds, 1, 2 ** 32, 'simulate') - 1;
+const failed: number[] = [];
+let writes = 0;
+
+for (let seed = first; seed <= last; seed++) {
+  const lineup = values.variants ? variantMix(seed) : referenceLineup;
+  const { problem, excess, acknowledgedWrites } = await runPlan(planOf(seed), await loadSoftware(lineup));
+  writes += acknowledgedWrites;
+  if (problem || (excess && !values.variants)) {
+    failed.push(seed);
+    const files = Object.entries(lineup).map(([stage, file]) => `${stage}=${displayPath(file)}`);
+    print(
+      `${JSON.stringify(problem ?? excess)}\n  npx weekend cluster simulate --seed ${seed} --lineup ${values.variants ? files : 'reference'}`,
+    );
+  }
+  if (seed % 500 === 0 || seed === last)
+    print(`seeds ${first} to ${seed}: ${writes} acknowledged writes, ${failed.length} failed [${failed}]`);
+}
+process.exitCode = failed.length > 0 ? 1 : 0;

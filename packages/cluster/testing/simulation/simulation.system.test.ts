@@ -1,0 +1,147 @@
+/** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
+import { dirname, join } from 'node:path';
+import { raftNode, type Stages } from '@weekend/raft';
+import { describe, expect, test, vi } from 'vitest';
+import { loadSoftware } from '../../src/simulation/load-software.ts';
+import { type Fault, type Plan, planOf } from '../../src/simulation/plan.ts';
+import { referenceLineup } from '../../src/simulation/reference-lineup.ts';
+import type { Software } from '../../src/simulation/run-context.ts';
+import { runPlan } from '../../src/simulation/run-plan.ts';
+import { mistakes, withMistake } from './early-send-mistakes.ts';
+import { powerFailurePlan } from './power-failure-plan.ts';
+import { variantMix } from './variant-mix.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const references = await loadSoftware(referenceLineup);
+const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
+const fault = (at: number, kind: Fault['kind'], target: Fault['target'], duration = 60_000): Fault => ({
+  at,
+  kind,
+  target,
+  duration,
+});
+
+const planWith = (nodes: number, ...faults: Fault[]): Plan => ({
+  ...planOf(1),
+  ...{
+    nodes,
+    faults,
+    hasMembership: true,
+    hasSnapshots: false,
+    requests: ['write'],
+    clients: 3,
+    maxPause: 60,
+    duration: 3_000,
+  },
+  limits: { compactAfter: 50, chunkSize: 1_000, maxEntriesSize: 2 ** 20 },
+});
+
+const withHandlers = <Name extends keyof Stages>(
+  name: Name,
+  handlers: Partial<NonNullable<Stages[Name]>>,
+): Software => ({
+  ...references,
+  stages: { ...references.stages, [name]: { ...references.stages[name], ...handlers } },
+});
+
+async function expectPass(plan: Plan, software = references) {
+  const result = await runPlan(plan, software);
+  expect(result.problem ?? result.excess, `seed ${plan.seed}`).toBeUndefined();
+  expect(result.acknowledgedWrites).toBeGreaterThan(10);
+  return result;
+}
+
+test('the references pass', async () => {
+  for (const seed of seeds(process.env.CI ? 60 : 10)) await expectPass(planOf(seed));
+});
+
+test('mixes of variants are safe and make progress', async () => {
+  for (const seed of seeds(process.env.CI ? 15 : 3))
+    expect((await runPlan(planOf(seed), await loadSoftware(variantMix(seed)))).problem, `seed ${seed}`).toBeUndefined();
+});
+
+test('a seed gives the same run again, and restores the globals', async () => {
+  const globals = () => [setTimeout, Math.random, performance.now, Response];
+  const before = globals();
+  expect(await runPlan(planOf(3), references)).toEqual(await runPlan(planOf(3), references));
+  expect(globals()).toEqual(before);
+});
+
+test('another node leads within 3 seconds after the disk of the leader has stalled', async () => {
+  const { events } = await expectPass(planWith(3, fault(1_000, 'stalled-disk', 'leader')));
+  expect(events.find(({ kind, at }) => kind === 'elected' && at > 1_000)?.at).toBeLessThan(4_000);
+});
+
+test('after a fail-over, the first transaction works, and the dead node costs little', async () => {
+  const plan = planWith(3, fault(600, 'crash', 'leader'));
+  await expectPass(plan);
+  const change = () => ({ protocol: raftNode({ ...references.stages, snapshots: undefined }) });
+  expect((await runPlan(plan, { ...references, change })).excess?.kind).toBe('sent');
+});
+
+test('an added node that restarts alone leads, also if its stage steps down for old configurations', async () => {
+  const software = withHandlers('membership', {
+    onMembersCommitted(state, { voters }) {
+      if (state.role.kind === 'leader' && !voters.includes(state.me)) state.role = { kind: 'follower', leader: null };
+    },
+  });
+  const { nodes } = await expectPass(
+    planWith(1, fault(400, 'add', 0), fault(1_200, 'remove', 0), fault(2_500, 'crash', 0, 1)),
+    software,
+  );
+  expect(nodes).toEqual({ n2: expect.objectContaining({ role: 'leader', voters: 'n2' }) });
+});
+
+test.each(['empty-disk', 'old-disk'] as const)('%s: the node stays out until it is replaced', async (kind) => {
+  const { events } = await expectPass(planWith(3, fault(1_000, kind, 0)));
+  expect(events.map((event) => event.kind)).toEqual(expect.arrayContaining([kind, 'replace']));
+});
+
+test('a leader that changes its role in place is deposed', async () => {
+  const software = withHandlers('election', {
+    onNewerTerm(state, term, world) {
+      const { role } = state;
+      references.stages.election.onNewerTerm(state, term, world);
+      state.role = Object.assign(role, state.role);
+    },
+  });
+  const onDeposed = vi.fn(references.stages.keyValue.onDeposed);
+  const stages = { ...software.stages, keyValue: { ...references.stages.keyValue, onDeposed } };
+  await expectPass(planWith(3, fault(1_000, 'partition', 'leader', 1_000)), { ...software, stages });
+  expect(onDeposed).toHaveBeenCalled();
+});
+
+test('a follower whose refusals say -1 catches up', async () => {
+  const file = join(dirname(referenceLineup['log-replication'] ?? ''), 'variants/refusals-say-minus-one.ts');
+  await expectPass(
+    planWith(3, fault(1_000, 'crash', 0, 1_000)),
+    await loadSoftware({ ...referenceLineup, 'log-replication': file }),
+  );
+});
+
+describe('one voter with a learner loses its power', () => {
+  const software = withHandlers('membership', { onLearnerProgress() {} });
+
+  /** The learner never becomes a voter, so a run without a mistake ends with `change-stuck`. */
+  async function findProblem(mistake: Parameters<typeof withMistake>[0], tries: number) {
+    const change: Software['change'] = ({ protocol }, sendNow) => ({
+      protocol: withMistake(mistake)(protocol, sendNow),
+    });
+    for (const seed of seeds(tries)) {
+      const { problem } = await runPlan(powerFailurePlan(2 * seed + 1, 8), { ...software, change });
+      if (problem?.kind !== 'change-stuck') return problem?.kind;
+    }
+    return 'none';
+  }
+
+  test('the real runtime is safe', async () => {
+    expect(await findProblem(() => [], 3)).toBe('none');
+  });
+
+  test.each(Object.entries(mistakes))('finds that %s', async (name, mistake) => {
+    expect(await findProblem(mistake, 30)).toMatch(
+      name.includes('term') ? /unsaved-term/ : /lost-write|different-data|not-linearizable/,
+    );
+  });
+});

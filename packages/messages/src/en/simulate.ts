@@ -1,0 +1,66 @@
+/** The texts of `weekend cluster simulate`. */
+
+export const simulateWords = {
+  'do-simulate': 'simulate the cluster',
+  'help-cluster-simulate': 'Runs your files together in simulated clusters with random faults. Gives no points',
+  'opt-simulate-seed': 'the first seed. Without --seeds, only this seed runs',
+  'opt-simulate-seeds': 'the number of seeds (200 by default)',
+  'simulate-title': 'Simulating clusters with these files:',
+  'simulate-progress': '{done} of {count} seeds passed …',
+  'simulate-passed': '✔ No problem found. Seeds: {seeds}. Acknowledged writes: {writes}.',
+  'simulate-searching': 'Seed {seed} failed. Searching for the faults and the stage that cause this …',
+  'simulate-failed': '✘ Seed {seed}:',
+  'simulate-not-loaded':
+    'Cannot simulate the cluster: a file does not load. Fix it, or choose another one with --lineup.\n{why}',
+  'simulate-events': 'The run with the fewest faults (nodes: {nodes}, faults: {faults}):',
+  'simulate-nodes': 'The nodes at the end:',
+  'simulate-down': 'not running',
+  'simulate-again': 'Run this seed again:',
+  'simulate-cause-stage':
+    'The failure disappears with the reference solution of {stages}. Look for the mistake in that stage.',
+  'simulate-cause-any': 'The failure disappears with the reference solution of any one of these stages: {stages}.',
+  'simulate-cause-several':
+    'The failure disappears only with the reference solutions of several stages. Grade each of your files.',
+  'simulate-cause-provided':
+    'The reference solutions fail too, so this is not your mistake. Send the seed to your mentor.',
+  'simulate-excess-saved':
+    'Note: a node saved {amount} bytes per write. Expected: at most {limit}. Save only the new entries.',
+  'simulate-excess-sent':
+    'Note: the leader sent {amount} bytes per write and node. Expected: at most {limit}. Send only the missing entries.',
+  'simulate-excess-elections':
+    'Note: the leader changed without a fault. Check when your nodes restart the election timer.',
+  'simulate-problem-node-stops': 'A node stopped with an error, or could not start.',
+  'simulate-problem-invalid-message':
+    'A node sent a message that other nodes refuse. A field is missing or has an invalid value.',
+  'simulate-problem-unsaved-term': 'A leader sent AppendEntries before its term was saved.',
+  'simulate-problem-two-leaders': 'Two nodes were the leader of the same term.',
+  'simulate-problem-different-data': 'Nodes applied different entries, or have different data, at the same index.',
+  'simulate-problem-lost-write': 'The write of this value was acknowledged, but it is not in the committed log.',
+  'simulate-problem-not-linearizable': 'The responses to the clients are not linearizable.',
+  'simulate-problem-wrong-lock': 'A lock or a session does not match the committed log.',
+  'simulate-problem-lost-disk-unnoticed': 'A node that has lost data joined the cluster again.',
+  'simulate-problem-majority-stuck': 'A majority of the nodes was healthy, but this request failed for 30 seconds.',
+  'simulate-problem-cluster-stuck': 'After the faults, this request failed for 30 seconds.',
+  'simulate-problem-change-stuck': 'All nodes were healthy, but a change of the members did not finish in 30 seconds.',
+  'simulate-problem-node-behind': 'A healthy node did not catch up with the leader in 30 seconds.',
+  'simulate-problem-watch-stuck': 'A blocking query on this node did not return after its key changed.',
+  'simulate-problem-too-many-events':
+    'The run had more than a million events. Look for messages or timers that cause each other without end.',
+  'simulate-problem-no-result': 'The run exceeded its limit of time or memory. Look for an endless loop.',
+  'simulate-event-crash': '{nodes} crashes',
+  'simulate-event-power-failure': '{nodes} loses power',
+  'simulate-event-blackout': 'all nodes lose power: {nodes}',
+  'simulate-event-partition': 'a partition cuts off {nodes}',
+  'simulate-event-stalled-disk': 'the disk of {nodes} stops responding',
+  'simulate-event-slow-disk': 'the disk of {nodes} is slow',
+  'simulate-event-pause': '{nodes} is paused',
+  'simulate-event-loss': 'some messages of {nodes} are lost',
+  'simulate-event-reordering': 'some messages of {nodes} are delayed',
+  'simulate-event-add': 'the operator adds {nodes}',
+  'simulate-event-remove': 'the operator removes {nodes}',
+  'simulate-event-replace': 'the operator stops and removes {nodes} to replace it',
+  'simulate-event-empty-disk': '{nodes} restarts with an empty disk',
+  'simulate-event-old-disk': '{nodes} restarts with an old copy of its disk',
+  'simulate-event-elected': '{nodes} becomes the leader',
+  'simulate-event-healed': 'all faults of {nodes} end',
+} as const;
