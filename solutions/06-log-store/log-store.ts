@@ -1,7 +1,7 @@
 /**
  * 06 · Log store.
  *
- * `open` and the store are async, so you need what you wrote in stage 01.
+ * `open` and the store are async, like the functions of stage 01. You cannot import that file, but you can copy from it.
  *
  * This solution writes a journal. Each record contains the saves of one group and their checksum, and is never overwritten. To
  * restore the data, it applies all records in order.

@@ -17,11 +17,13 @@ type AtomicsFunction = (view: Int32Array, ...rest: never[]) => unknown;
 /** The original `Atomics`, saved before `install` replaces its functions. */
 const atomics = Atomics;
 const Watching = Proxy;
+/** Most web pages have no shared memory. `Atomics` also works with an ordinary buffer. */
+const Memory: new (bytes: number) => ArrayBufferLike = globalThis.SharedArrayBuffer ?? ArrayBuffer;
 
 export class ObservedCounter {
   /** The array that the student's code receives. */
   readonly counter: Int32Array;
-  readonly #memory = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  readonly #memory = new Int32Array(new Memory(Int32Array.BYTES_PER_ELEMENT));
   readonly #keeper: CounterObserver;
 
   constructor(keeper: CounterObserver) {

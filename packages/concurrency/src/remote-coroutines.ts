@@ -2,6 +2,7 @@
  * Coroutines in another process that share promises with this one. The class grader uses them, because the student's
  * code runs in a sandbox. A deadlock exists only if the coroutines of both processes are blocked.
  */
+import { nextTask } from './next-task.ts';
 
 export interface RemoteCoroutines {
   /**
@@ -19,15 +20,11 @@ export function registerRemoteCoroutines(other: RemoteCoroutines | undefined): v
   elsewhere = other;
 }
 
-// Saves `setImmediate`, because it is removed before the student's code runs.
-declare const setImmediate: (call: () => void) => unknown;
-const afterEverybody = setImmediate;
-
 /** Resolves once no coroutine can run any further. */
 export const allCoroutinesBlocked = (): Promise<void> => new Promise(whenAllWait);
 
 function whenAllWait(resolve: () => void): void {
-  afterEverybody(() => {
+  nextTask(() => {
     if (elsewhere?.run()) whenAllWait(resolve);
     else resolve();
   });

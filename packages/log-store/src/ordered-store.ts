@@ -23,7 +23,7 @@ export interface OrderedStore {
   iterator(range?: Range): AsyncIterable<[key: string, value: string]>;
 }
 
-/** A key has at least one ASCII character. A value is any text. */
+/** A key is not empty, and contains only ASCII characters. A value is any text. */
 export type Operation = { type: 'put'; key: string; value: string } | { type: 'del'; key: string };
 
 export interface WriteOptions {

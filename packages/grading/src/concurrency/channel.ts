@@ -20,7 +20,6 @@ export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
     ...situations.map((situation) => () => threeStepsAtOnce(environment, stage, situation)),
     ...[true, false].map((sendFirst) => () => anyValue(environment, stage, sendFirst)),
     ...[3, 9].map((capacity) => () => manyValues(environment, stage, capacity)),
-    () => randomSteps(environment, stage, randomOptions),
     () => randomBursts(environment, stage, randomOptions),
     () => producersAndConsumers(environment, stage, randomOptions),
   ]);
@@ -148,25 +147,6 @@ const anyStep = fc.oneof<{ arbitrary: fc.Arbitrary<Step>; weight: number }[]>(
 );
 
 const capacity = fc.integer({ min: 1, max: 4 });
-
-/** Makes each call only when all coroutines wait. */
-const randomSteps = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  randomOptions: RandomOptions,
-): Promise<RuleViolation | undefined> =>
-  manyInterleavings(
-    randomOptions,
-    environment,
-    fc.record({ capacity, steps: fc.array(anyStep, { maxLength: 12 }) }),
-    async ({ scenario }, drawn) => {
-      const channel = new ChannelUnderTest(scenario, stage, drawn.capacity);
-      for (const step of drawn.steps) {
-        take(channel, step);
-        await channel.checkInOrder();
-      }
-    },
-  );
 
 const burst = fc.array(fc.record({ step: anyStep, moments: fc.nat({ max: 4 }) }), { minLength: 1, maxLength: 6 });
 

@@ -42,8 +42,10 @@ export class Coroutine<T> {
     check(status.kind !== 'running', 'error-lost', { name, error, result: 'hangs' });
     check(status.kind !== 'done', 'error-lost', { name, error, result: 'succeeds' });
     if (status.error === thrown) return;
-    const isStudents = !(status.error instanceof ExpectedError) && thrown instanceof Error;
-    if (isStudents) throw new StageError(status.error);
+    const isProgrammingError =
+      status.error instanceof Error && /^(Type|Reference|BusyWait)Error$/.test(status.error.name);
+    if (isNotWritten(status.error) || (isProgrammingError && thrown instanceof Error))
+      throw new StageError(status.error);
     throw failure('error-replaced', { name, error, found: describeThrown(status.error) });
   }
 

@@ -1,8 +1,17 @@
 /** Formats the values that a student's function returned, and compares them with expected arrays. */
-import { inspect } from 'node:util';
 
-export const shown = (value: unknown): string =>
-  inspect(value, { breakLength: Number.POSITIVE_INFINITY, customInspect: false, depth: 3 });
+/** Returns a value as it would be written in code, with at most three levels and 100 items of an array. */
+export function shown(value: unknown, depth = 3): string {
+  if (typeof value === 'string') return `'${value}'`;
+  if (typeof value === 'function') return '[Function]';
+  if (value instanceof Promise) return '[Promise]';
+  if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
+  if (depth === 0) return '…';
+  if (Array.isArray(value))
+    return `[${Array.from(value.slice(0, 100), (item) => shown(item, depth - 1)).join(', ')}${value.length > 100 ? ', …' : ''}]`;
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${shown(field, depth - 1)}`);
+  return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
+}
 
 /** Returns whether the value is an array with exactly these items in this order. */
 export const isList = (value: unknown, expected: readonly unknown[]): boolean =>

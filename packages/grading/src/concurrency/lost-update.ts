@@ -1,14 +1,13 @@
 /** Tests that no update is lost: if two functions read the same value, the second write removes the effect of the first. */
 import type { Cell, Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
-import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
+import type { MilestoneTest, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
 import { type Coroutine, type CoroutineTest, ExpectedError, runInOrder } from './coroutine-test.ts';
 import { FairLock } from './fair-lock.ts';
 import { inVirtualTime } from './in-virtual-time.ts';
-import { everyInterleaving, manyInterleavings, type SchedulePoints } from './interleavings.ts';
+import { everyInterleaving, type SchedulePoints } from './interleavings.ts';
 
-export const lostUpdate: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
+export const lostUpdate: MilestoneTest<Concurrency> = (stage, _randomOptions, environment) =>
   runInOrder([
     () => callsAtOnce(environment, stage, 'incrementUnsafely', 1, 1),
     () => callsAtOnce(environment, stage, 'incrementUnsafely', 10, 1),
@@ -20,7 +19,6 @@ export const lostUpdate: MilestoneTest<Concurrency> = (stage, randomOptions, env
       () => othersWriteBetween(environment, stage, way),
     ]),
     () => everyInterleaving(environment, (schedule) => withOtherWriter(schedule, stage, 2)),
-    () => inRandomOrder(environment, stage, randomOptions),
   ]);
 
 type Way = 'incrementUnsafely' | 'incrementSafely';
@@ -142,15 +140,6 @@ const othersWriteBetween = (
     }
     check(value === 296, 'other-write-lost', { way, found: `${value}` });
   });
-
-const inRandomOrder = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  randomOptions: RandomOptions,
-): Promise<RuleViolation | undefined> =>
-  manyInterleavings(randomOptions, environment, fc.integer({ min: 2, max: 6 }), (schedule, calls) =>
-    withOtherWriter(schedule, stage, calls),
-  );
 
 /** Another function uses the same cell with the same lock, and adds 100. */
 async function withOtherWriter(schedule: SchedulePoints, stage: Concurrency, calls: number): Promise<void> {

@@ -88,4 +88,4 @@ async function checkParallel(scenario: CoroutineTest, threads: readonly JobRunne
 }
 
 const createCounter = (length = 1): Int32Array =>
-  new Int32Array(new SharedArrayBuffer(length * Int32Array.BYTES_PER_ELEMENT));
+  new Int32Array(new (globalThis.SharedArrayBuffer ?? ArrayBuffer)(length * Int32Array.BYTES_PER_ELEMENT));

@@ -1,9 +1,12 @@
 /** Starts real threads that have loaded the submission. */
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import { StageError } from '../stage-errors.ts';
 import type { TestEnvironment } from '../suite.ts';
 import { failure } from './check.ts';
 import type { Job, JobRunner, SerializedError, Start, ThreadRequest, ThreadResponse } from './thread-jobs.ts';
+
+// A browser has no such threads, and passes `instead`.
+const workerThreads = globalThis.process?.getBuiltinModule('node:worker_threads');
 
 // The file that each thread runs. Its URL is created now, because `URL` is removed before the student's code loads.
 const entry = new URL('./thread.ts', import.meta.url);
@@ -38,7 +41,7 @@ class Thread implements JobRunner {
 
   constructor({ submission, fences }: TestEnvironment) {
     const start: Start = { submission, fences };
-    this.#worker = new Worker(entry, {
+    this.#worker = new workerThreads.Worker(entry, {
       workerData: start,
       execArgv: ['--no-warnings'],
       resourceLimits: { maxOldGenerationSizeMb: 128 },

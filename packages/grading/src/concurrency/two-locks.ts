@@ -26,7 +26,7 @@ export const twoLocks: MilestoneTest<Concurrency> = (stage, randomOptions, envir
 
 type Transfer = readonly [from: number, to: number, amount: number];
 
-const oneWay: Transfer[] = [[1, 2, 30]];
+const oneWay: Transfer[] = [[1, 2, 30.5]];
 const wholeBalance: Transfer[] = [[1, 2, balance]];
 const bothWays: Transfer[] = [
   [1, 2, 30],
@@ -37,9 +37,9 @@ const toItself: Transfer[] = [
   [1, 2, 10],
 ];
 
-const randomTransfer = fc.tuple(fc.nat({ max: 3 }), fc.nat({ max: 3 }), fc.integer({ min: 1, max: 9 }));
+const randomTransfer = fc.tuple(fc.nat({ max: 3 }), fc.nat({ max: 3 }), fc.integer({ min: 0, max: 9 }));
 /** Account ids whose order is different if they are sorted as strings. */
-const ids = [9, 10, 2, 111];
+const ids = [9, 10, 0, 111];
 
 const inRandomOrder = (
   environment: TestEnvironment,

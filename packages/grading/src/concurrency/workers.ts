@@ -54,7 +54,7 @@ interface Job extends Range {
 
 const ranges: Job[] = [
   { from: 0, to: 1000, count: 4 },
-  { from: 0, to: 1000, count: 2 },
+  { from: 2 ** 32, to: 2 ** 32 + 6400, count: 32 },
   { from: 500, to: 1503, count: 4 },
   { from: 900, to: 1000, count: 4 },
   { from: 0, to: 1000, count: 1 },
@@ -167,7 +167,7 @@ const workerFails = (
 /** A real thread reports its result only after the event loop of the grader has replied to it. */
 const onRealThreads = (environment: TestEnvironment, stage: Concurrency): Promise<RuleViolation | undefined> =>
   runScenario(environment, (scenario) =>
-    withThreads(environment, 2, async (threads) => {
+    withThreads(environment, 1, async (threads) => {
       const pool = new RealWorkers(scenario, threads);
       const call = 'countPrimesOn(workers, 0, 3000)';
       const sum = scenario.start(call, () => stage.countPrimesOn(pool, 0, 3000));

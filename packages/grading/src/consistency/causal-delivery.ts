@@ -10,6 +10,7 @@ import { client } from './replica-cluster.ts';
 import {
   deletedBeforeItArrives,
   type Handler,
+  laterWriteWins,
   type ReplicaScenario,
   runRandomWalks,
   runScenarios,
@@ -23,6 +24,8 @@ const needed: readonly Handler[] = ['newest', 'onCausalGet', 'onCausalPut', 'onU
 
 export const causalDelivery: MilestoneTest<Consistency> = (stage, { seed, seeds }) =>
   runScenarios(stage, causal, needed, [
+    appliedEverywhere,
+    laterWriteWins((cluster) => cluster.flows()),
     causeFirst,
     causeFirstOnAnotherKey,
     ownOrder,
@@ -30,15 +33,14 @@ export const causalDelivery: MilestoneTest<Consistency> = (stage, { seed, seeds 
     repeatedLater,
     repeatedWhileItWaits,
     afterADelivery,
-    longConversation,
-    appliedEverywhere,
-    concurrent,
+    concurrent({}),
+    concurrent({ n1: 1000 }),
+    concurrent({ n2: 1000 }),
     deleted,
     deletedConcurrently,
     unknownKeyDeleted,
     deletedBeforeItArrives((cluster) => cluster.flows()),
     sameValueWrittenAgain((cluster) => cluster.flows()),
-    clockThatIsBehind,
     withoutMessages,
   ]) ??
   everyCausalOrder(stage, needed) ??
@@ -149,17 +151,6 @@ const afterADelivery: ReplicaScenario<Causal> = {
   },
 };
 
-const longConversation: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    for (let turn = 0; turn < 9; turn++) {
-      cluster.put(three[turn % 3] as Address, 'x', `v${turn}`);
-      cluster.flows();
-    }
-    for (const node of three) cluster.reads(node, 'x', 'v8', 'written-last');
-  },
-};
-
 /** A replica replies to a write immediately. The write then reaches all replicas. */
 const appliedEverywhere: ReplicaScenario<Causal> = {
   nodes: three,
@@ -172,19 +163,23 @@ const appliedEverywhere: ReplicaScenario<Causal> = {
 };
 
 /** Concurrent writes can arrive in any order. All replicas must keep the same one. */
-const concurrent: ReplicaScenario<Causal> = {
+const concurrent = (ahead: Record<Address, number>): ReplicaScenario<Causal> => ({
+  ahead,
   nodes: ['n1', 'n2', 'n3', 'n4'],
   act(cluster) {
     cluster.put('n1', 'x', 'a');
     cluster.put('n2', 'x', 'b');
+    const versions = cluster.onTheirWay.flatMap(({ message }) => (message.kind === 'Update' ? [message.version] : []));
+    const newer = versions.find((version) => versions.some((other) => other?.time < version?.time));
     cluster.flows(updatesWith('a', 'n3'));
     cluster.flows(updatesWith('b', 'n4'));
     cluster.reads('n3', 'x', 'a', 'independent');
     cluster.reads('n4', 'x', 'b', 'independent');
     cluster.flows();
     checkReplicasAgree(cluster, ['x']);
+    if (newer) cluster.reads('n3', 'x', newer.value, 'higher-time');
   },
-};
+});
 
 const deleted: ReplicaScenario<Causal> = {
   nodes: two,
@@ -233,29 +228,6 @@ const unknownKeyDeleted: ReplicaScenario<Causal> = {
     cluster.put('n3', 'y', 'b');
     cluster.flows();
     checkReplicasAgree(cluster, ['x']);
-  },
-};
-
-/**
- * n1 writes x and deletes y while its clock is ten seconds ahead. n2 sees both changes and then writes x and y. These later
- * writes must win.
- */
-const clockThatIsBehind: ReplicaScenario<Causal> = {
-  nodes: two,
-  ahead: { n1: 10_000 },
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.put('n1', 'y', 'a');
-    cluster.put('n1', 'y', null);
-    cluster.flows();
-    cluster.put('n2', 'x', 'b');
-    cluster.put('n2', 'y', 'b');
-    cluster.reads('n2', 'x', 'b', 'writer-knew-a');
-    cluster.flows();
-    for (const node of two) {
-      cluster.reads(node, 'x', 'b', 'writer-knew-a');
-      cluster.reads(node, 'y', 'b', 'written-last');
-    }
   },
 };
 

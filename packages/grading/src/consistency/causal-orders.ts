@@ -44,7 +44,7 @@ function search(
       irrelevantMessages: 'kept',
       injections: writes,
       past: { causes: {}, shown: {}, came: {}, end: null },
-      invariants: [causality(node), convergence(node, values)],
+      invariants: [causality(node), convergence(values)],
     },
     (trace) => formatTranscript(trace, formatCausal, { lines: 19 }),
   );
@@ -116,12 +116,12 @@ function findMissingCause(node: Address, shown: Shown, { causes }: Past): CheckF
   return undefined;
 }
 
-/** Checks only replicas that have received everything. */
-const convergence = (node: Protocol<Causal>, values: readonly string[]): ExploredRule<Causal, Past> => ({
+/** Checks only replicas that have received everything. Uses the values that `causality` has just read. */
+const convergence = (values: readonly string[]): ExploredRule<Causal, Past> => ({
   name: en.milestones['gossip-converges'].rule,
   check({ node: me, state }, past) {
     if (!state || !values.every((value) => past.came[me]?.includes(value))) return undefined;
-    const shown = shownBy(node, state);
+    const shown = { ...past.shown[me] };
     past.end ??= { node: me, shown };
     for (const key of keys) {
       const is = shown[key] ?? null;

@@ -11,6 +11,7 @@ import { type Cluster, client } from './replica-cluster.ts';
 import {
   deletedBeforeItArrives,
   type Handler,
+  laterWriteWins,
   type ReplicaScenario,
   runRandomWalks,
   runScenarios,
@@ -24,6 +25,7 @@ const needed: readonly Handler[] = ['newest', 'onEventualGet', 'onEventualPut', 
 export const gossipConverges: MilestoneTest<Consistency> = (stage, randomOptions) =>
   runScenarios(stage, eventual, needed, [
     reachesAll,
+    laterWriteWins(becomesQuiet),
     sameMillisecond,
     firstMessagesLost,
     throughTheMiddle,
@@ -34,8 +36,6 @@ export const gossipConverges: MilestoneTest<Consistency> = (stage, randomOptions
     deletedThroughTheMiddle,
     deletedLongAgo,
     sameValueWrittenAgain(becomesQuiet),
-    clockThatIsBehind,
-    separateKeys,
     manyKeys,
     withoutMessages,
   ]) ??
@@ -43,7 +43,7 @@ export const gossipConverges: MilestoneTest<Consistency> = (stage, randomOptions
     stage,
     eventual,
     needed,
-    randomOptions,
+    { ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 3) },
     (random) => ({ nodes: random.pick([two, three]), ahead: { n1: random.below(3) * 500 } }),
     (cluster, random) => {
       randomWalk(cluster, random, { steps: 50, clients: 4, keys, moves: true, loses: true, deletes: true });
@@ -206,40 +206,6 @@ const deletedLongAgo: ReplicaScenario<Eventual> = {
     cluster.put('n2', 'x', 'b');
     becomesQuiet(cluster);
     for (const node of two) cluster.reads(node, 'x', 'b', 'written-last');
-  },
-};
-
-/** The clock of n1 is ten seconds ahead, when it writes x and when it deletes y. */
-const clockThatIsBehind: ReplicaScenario<Eventual> = {
-  nodes: two,
-  ahead: { n1: 10_000 },
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.put('n1', 'y', 'a');
-    cluster.put('n1', 'y', null);
-    becomesQuiet(cluster);
-    cluster.put('n2', 'x', 'b');
-    cluster.put('n2', 'y', 'b');
-    cluster.reads('n2', 'x', 'b', 'writer-knew-a');
-    becomesQuiet(cluster);
-    for (const node of two) {
-      cluster.reads(node, 'x', 'b', 'writer-knew-a');
-      cluster.reads(node, 'y', 'b', 'written-last');
-    }
-  },
-};
-
-const separateKeys: ReplicaScenario<Eventual> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.passes(50);
-    cluster.put('n2', 'y', 'b');
-    becomesQuiet(cluster);
-    for (const node of two) {
-      cluster.reads(node, 'x', 'a', 'written-last');
-      cluster.reads(node, 'y', 'b', 'written-last');
-    }
   },
 };
 

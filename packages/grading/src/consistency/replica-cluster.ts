@@ -190,7 +190,7 @@ export class Cluster<S extends Shape> {
   answered(pendingRequest: PendingRequest, reason: Reason): Value {
     const { answer } = pendingRequest;
     check(answer !== undefined, 'no-reply', valuesOf(pendingRequest, reason));
-    check(answer.kind === 'answered', 'request-refused', valuesOf(pendingRequest, reason));
+    check(answer.kind === 'answered', 'request-refused', valuesOf(pendingRequest, 'serves-clients'));
     return answer.value;
   }
 
@@ -202,7 +202,7 @@ export class Cluster<S extends Shape> {
   }
 
   found(pendingRequest: PendingRequest, value: Value, reason: Reason): void {
-    const found = this.answered(pendingRequest, reason);
+    const found = this.answered(pendingRequest, 'client-saw-no-more');
     const { client, node, key } = pendingRequest;
     const values = { found: JSON.stringify(found), expected: JSON.stringify(value), reason };
     check(found === value, 'wrong-value', { client: client.name, node, key, ...values });
@@ -234,12 +234,9 @@ export class Cluster<S extends Shape> {
     }
     const isValue = typeof value === 'string' || value === null;
     const values = { node, request: formatRequest(pendingRequest), value: JSON.stringify(value) ?? 'undefined' };
+    check(pendingRequest.value === undefined || value === null, 'put-returned-value', values);
     check(isValue, 'invalid-value', values);
-    pendingRequest.answer = {
-      kind: 'answered',
-      at: ++this.#moment,
-      value: pendingRequest.value === undefined ? value : null,
-    };
+    pendingRequest.answer = { kind: 'answered', at: ++this.#moment, value };
     for (const [replica, count] of Object.entries(after ?? {}))
       pendingRequest.client.after[replica] = Math.max(pendingRequest.client.after[replica] ?? 0, count);
   }

@@ -1,5 +1,5 @@
 /** Runs scenarios and random runs with replicas of one kind. Only the functions in `needed` must be written. */
-import type { Causal, Consistency } from '@weekend/consistency';
+import type { Causal, Consistency, Eventual } from '@weekend/consistency';
 import type { Address, Shape } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
@@ -52,6 +52,25 @@ export const sameValueWrittenAgain = <S extends Shape>(flows: (cluster: Cluster<
     for (const node of two) {
       cluster.reads(node, 'x', 'a', 'written-last');
       cluster.reads(node, 'y', null, 'deletion-newer');
+    }
+  },
+});
+
+/** Each write replaces a version that its replica has. It must win, although the clocks are equal or one is far ahead. */
+export const laterWriteWins = <S extends Eventual | Causal>(
+  flows: (cluster: Cluster<S>) => void,
+): ReplicaScenario<S> => ({
+  nodes: two,
+  ahead: { n1: 10_000 },
+  act(cluster) {
+    for (const [i, value] of ['a', 'b', null, 'c', 'd', 'e', null].entries()) {
+      const writer = i % 2 === 0 && i < 6 ? 'n1' : 'n2';
+      const storedTime = (): number => cluster.sim.state(writer)?.entries?.x?.time ?? Number.NaN;
+      const before = storedTime();
+      cluster.put(writer, 'x', value);
+      const reason = storedTime() <= before ? 'writer-knew-a' : value === null ? 'deletion-newer' : 'written-last';
+      flows(cluster);
+      for (const node of two) cluster.reads(node, 'x', value, reason);
     }
   },
 });

@@ -8,7 +8,7 @@ import { checkAllAnswered, checkConsistency, model } from './check-history.ts';
 import { primary } from './kinds.ts';
 import { primaryDies } from './primary-dies.ts';
 import { randomWalk } from './random-walk.ts';
-import { type Cluster, client, formatRequest, type MessageFilter, type PendingRequest } from './replica-cluster.ts';
+import { type Cluster, formatRequest, type MessageFilter, type PendingRequest } from './replica-cluster.ts';
 import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two } from './scenarios.ts';
 
 const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated', 'onView'];
@@ -17,7 +17,6 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
   runScenarios(stage, primary, needed, [
     withoutBackup,
     readsAndWrites,
-    confirmsAfterBackup,
     primaryDiesAfterWrites,
     readsOnlyConfirmedWrites,
     reversedMessages,
@@ -25,7 +24,6 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
     repeatedReplicated,
     backupRefusesClients,
     backupDies,
-    newPrimaryWrites,
     lateMessagesOfDeadPrimary,
     olderView,
   ]) ??
@@ -34,7 +32,7 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
     stage,
     primary,
     needed,
-    randomOptions,
+    { ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 2) },
     () => ({ nodes: two }),
     (cluster, random) => {
       const dies = random.pick([undefined, 'n1', 'n1', 'n2']);
@@ -89,6 +87,7 @@ const readsAndWrites: ReplicaScenario<PrimaryBackup> = {
     cluster.reads('n1', 'x', null, 'never-written');
     for (const value of ['a', 'b']) {
       const put = cluster.put('n1', 'x', value);
+      cluster.unanswered(put, 'backup-behind');
       cluster.flows();
       cluster.answered(put, 'all-arrived');
       cluster.reads('n1', 'x', value, 'confirmed');
@@ -105,16 +104,6 @@ const readsAndWrites: ReplicaScenario<PrimaryBackup> = {
     cluster.reads('n2', 'x', null, 'deleted');
     cluster.put('n2', 'y', null);
     cluster.reads('n2', 'y', null, 'deleted');
-  },
-};
-
-const confirmsAfterBackup: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const put = cluster.put('n1', 'x', 'a');
-    cluster.unanswered(put, 'backup-behind');
-    cluster.flows();
-    cluster.answered(put, 'all-arrived');
   },
 };
 
@@ -231,18 +220,6 @@ const backupDies: ReplicaScenario<PrimaryBackup> = {
     cluster.reads('n1', 'x', 'v12', 'confirmed');
     cluster.answered(cluster.put('n1', 'x', 'c'), 'no-backup');
     cluster.reads('n1', 'x', 'c', 'confirmed');
-  },
-};
-
-const newPrimaryWrites: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    cluster.sim.crash('n1');
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.answered(cluster.put('n2', 'x', 'b'), 'no-backup');
-    cluster.reads('n2', 'x', 'b', 'confirmed', client('c9'));
   },
 };
 

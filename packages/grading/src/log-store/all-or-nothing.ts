@@ -26,7 +26,7 @@ export const allOrNothing: MilestoneTest<LogStore> = (stage, randomOptions, envi
       survives(sequence, newestFirst, noTornValues),
     ]),
     survives(concurrentSaves, newestFirst, noTornValues),
-    survivesRandomSaves('all or nothing', 2, noTornValues),
+    survivesRandomSaves('all or nothing', 4, noTornValues),
     checkCompaction,
   ]);
 

@@ -1,9 +1,11 @@
 /** Compares the data that `open` returned after a restart with the data that was saved before. */
+
 import type { Saved } from '@weekend/log-store';
 import { findDifference } from '@weekend/protocol';
 import type { CheckFailed } from '../check.ts';
 import { failure } from './check.ts';
 import { shown } from './shown.ts';
+import type { DataTopic } from './texts/mistakes.en.ts';
 
 /** After a crash, at least the first `least` and at most the first `most` saves exist. */
 export interface ExpectedSaves {
@@ -11,10 +13,14 @@ export interface ExpectedSaves {
   most: number;
 }
 
-export function checkSameData(restored: Saved, expected: Saved): void {
+/** `topic`: what the scenario tests. It selects the explanation. */
+export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic = 'saves'): void {
   const path = findDifference(ownFields(expected), ownFields(restored), 'saved');
   if (path === undefined) return;
-  throw failure('value-differs', { path, found: shown(at(restored, path)), expected: shown(at(expected, path)) });
+  const values = { path, found: shown(at(restored, path)), expected: shown(at(expected, path)) };
+  // A path is ambiguous if the name of a field is empty or contains a dot.
+  const whole = { path: 'saved', found: shown(restored), expected: shown(expected) };
+  throw failure('value-differs', { ...(values.found === values.expected ? whole : values), topic });
 }
 
 /** Returns the data without a prototype, so that a missing field is also missing if its name is `constructor`, for example. */

@@ -44,7 +44,7 @@ const diskFailsDuringRestart =
         const opened = await second.tryToOpen();
         if (opened.kind === 'failed') continue;
         const third = attempt.start(minimumAfterCrash(second.store), undefined, [event('power-fails')]);
-        checkSameData(await third.open(), opened.value);
+        checkSameData(await third.open(), opened.value, 'opened');
       }
     });
 
@@ -94,7 +94,7 @@ async function checkRestoredTwice(
     scenario.returnTo(second, crash.moment);
     const third = scenario.start(crash.remains, undefined, [() => formatCrash(crash)]);
     const restoredAgain = await third.open();
-    if (crash.moment > opened) checkSameData(restoredAgain, first.states[count] ?? {});
+    if (crash.moment > opened) checkSameData(restoredAgain, first.states[count] ?? {}, 'opened');
     else countRestoredSaves(restoredAgain, first.states, expected);
   }
 }

@@ -128,5 +128,5 @@ const keepsRandomSaves: ScenarioStep = async (scenario, { seed, seeds }) => {
 
 async function checkRestart(scenario: LogStoreScenario, session: Session): Promise<void> {
   const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), session.expected);
+  checkSameData(await next.open(), session.expected, 'values');
 }

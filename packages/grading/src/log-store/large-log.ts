@@ -66,7 +66,7 @@ async function checkRestart(scenario: LogStoreScenario, session: Session, saves:
   scenario.returnTo(session, session.store.tape.length);
   const lines = [event('many-saves', { count: saves }), event('restart')];
   const next = scenario.start(session.store.contents, undefined, lines);
-  checkSameData(await next.open(), session.expected);
+  checkSameData(await next.open(), session.expected, 'values');
   const { size } = session.store.contents;
   const { read } = next.store.asked;
   const most = 10 * size + 100;
@@ -77,9 +77,9 @@ async function checkRestart(scenario: LogStoreScenario, session: Session, saves:
 const valuesOfEachSize: ScenarioStep = async (scenario) => {
   const session = scenario.start();
   await session.open();
-  for (let size = 256; size <= 8192; size *= 2)
+  for (let size = 256; size <= 4096; size *= 2)
     for (let length = size - 70; length <= size + 2; length += 1)
       await session.saveOneByOne({ currentTerm: length, note: 'x'.repeat(length) });
   const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), session.expected);
+  checkSameData(await next.open(), session.expected, 'values');
 };

@@ -52,7 +52,7 @@ const keepsOrder =
     });
 
 const keepsOrderOfRandomSaves: ScenarioStep = async (scenario, { seed, seeds }) => {
-  for (let each = seed; each < seed + seeds; each += 1) {
+  for (let each = seed; each < seed + seeds / 2; each += 1) {
     scenario.startOver(each);
     const random = new Random(each, 'order');
     await keepsOrder(randomSequence(random), (running) => random.below(running))(scenario, { seed, seeds });

@@ -31,7 +31,7 @@ async function restoresAll(scenario: LogStoreScenario, sequence: SaveSequence): 
 
 async function restart(scenario: LogStoreScenario, session: Session): Promise<Session> {
   const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), session.expected);
+  checkSameData(await next.open(), session.expected, 'values');
   return next;
 }
 

@@ -34,7 +34,7 @@ const saved =
     await session.open();
     await session.saveOneByOne(...saves);
     const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-    checkSameData(await next.open(), session.expected);
+    checkSameData(await next.open(), session.expected, 'values');
   };
 
 const emptyStore: ScenarioStep = async (scenario) => {
@@ -89,7 +89,7 @@ const callerChangesObject: ScenarioStep = async (scenario) => {
   const before = [event('arguments-changed'), event('restart')];
   const next = scenario.start(session.store.contents, undefined, before);
   const expected = copyPlainData(session.expected);
-  checkSameData(await next.open(), expected);
+  checkSameData(await next.open(), expected, 'copy');
 };
 
 /** The caller has one object and one list, and saves them again after each change. */
@@ -103,7 +103,7 @@ const callerReusesObject: ScenarioStep = async (scenario) => {
     await session.saveOneByOne(changes);
   }
   const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), { currentTerm: 2, peers: ['n1', 'n2'] });
+  checkSameData(await next.open(), { currentTerm: 2, peers: ['n1', 'n2'] }, 'copy');
 };
 
 /** The caller also changes its objects while the saves still wait for the disk. */
@@ -118,7 +118,7 @@ const callerChangesWaitingObjects: ScenarioStep = async (scenario) => {
   await session.finishSaves();
   const before = [event('arguments-changed'), event('restart')];
   const next = scenario.start(session.store.contents, undefined, before);
-  checkSameData(await next.open(), { currentTerm: 3, peers: { voters: ['n1'] } });
+  checkSameData(await next.open(), { currentTerm: 3, peers: { voters: ['n1'] } }, 'copy');
 };
 
 /** A node changes the list that `open` returned, and saves the end of it. */
@@ -135,7 +135,7 @@ const callerChangesResult: ScenarioStep = async (scenario) => {
   (session.returned.log as string[]).push('x', 'y');
   await session.saveOneByOne({ votedFor: 'n1' }, { log: { from: 2, items: ['c'] } });
   const before = [event('result-changed'), event('restart')];
-  checkSameData(await scenario.start(session.store.contents, undefined, before).open(), session.expected);
+  checkSameData(await scenario.start(session.store.contents, undefined, before).open(), session.expected, 'copy');
 };
 
 const twoLogs: ScenarioStep = async (scenario) => {
@@ -167,7 +167,7 @@ const twoLogsAtOnce: ScenarioStep = async (scenario) => {
 
 async function reopenBoth(scenario: LogStoreScenario, first: Session, second: Session): Promise<void> {
   const firstAgain = scenario.start(first.store.contents, undefined, [event('first-log-again')]);
-  checkSameData(await firstAgain.open(), first.expected);
+  checkSameData(await firstAgain.open(), first.expected, 'two-logs');
   const secondAgain = scenario.start(second.store.contents, undefined, [event('second-log-again')]);
-  checkSameData(await secondAgain.open(), second.expected);
+  checkSameData(await secondAgain.open(), second.expected, 'two-logs');
 }

@@ -69,5 +69,5 @@ const callerChangesList: ScenarioStep = async (scenario) => {
   await session.finishSaves();
   const before = [event('arguments-changed'), event('restart')];
   const next = scenario.start(session.store.contents, undefined, before);
-  checkSameData(await next.open(), session.expected);
+  checkSameData(await next.open(), session.expected, 'copy');
 };

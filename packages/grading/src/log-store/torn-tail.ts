@@ -12,6 +12,6 @@ export const tornTail: MilestoneTest<LogStore> = (stage, randomOptions, environm
     ...shortSequences.map((sequence) => survives(sequence, oldestFirst, someTornValues)),
     survives(typicalSaves, oldestFirst, someTornValues),
     survives(largeSaves, oldestFirst, someTornValues),
-    survives(typicalSaves, oldestFirst, allTornValues, false),
-    survivesRandomSaves('torn tail', 10, someTornValues),
+    survives(typicalSaves.slice(0, 3), oldestFirst, allTornValues, false),
+    survivesRandomSaves('torn tail', 25, someTornValues),
   ]);

@@ -6,11 +6,24 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 
 const call = (name: string): string => `\`${name}\``;
 
+const resultHints = [
+  [
+    /^(oneAfterAnother|allAtOnce|atMost)/,
+    { hint: 'Does each result keep the position of its task, even if it arrives early or is `undefined`?' },
+  ],
+  [/^run/, { hint: 'Which value does `run` return after it has released the lock?' }],
+  [
+    /^countPrimes/,
+    { hint: 'Check 0, 1, 2 and squares such as 9 by hand. Does the range include `from`? Does it include `to`?' },
+  ],
+] as const;
+
 export const mistakes = {
   // Calls
   'wrong-result': ({ call: name, found, expected }: { call: string; found: string; expected: string }) => ({
     found: `${call(name)} returned ${found}.`,
     expected: `${expected}.`,
+    ...resultHints.find(([calls]) => calls.test(name))?.[1],
   }),
   'missing-functions': ({
     name,
@@ -165,6 +178,7 @@ export const mistakes = {
   'wrong-value': ({ call: name, found, expected }: { call: string; found: string; expected: string }) => ({
     found: `${call(name)} returned ${found}.`,
     expected: `${expected}, the value that settled this future.`,
+    hint: 'Where does each future store its value? Can a later call, or another future, overwrite it?',
   }),
 
   // Updates
@@ -200,6 +214,7 @@ export const mistakes = {
   'two-holders': ({ name, holder }: { name: string; holder: string }) => ({
     found: `${name} got the lock while ${holder} held it.`,
     expected: 'one holder at a time.',
+    hint: 'Which line marks the lock as free? Can it run too early, or twice for one holder?',
   }),
   'lock-overtaken': ({ name, first }: { name: string; first: string }) => ({
     found: `${name} got the lock, although ${first} had requested it earlier.`,

@@ -4,11 +4,24 @@ import type { mistakes as en } from './mistakes.en.ts';
 
 const call = (name: string): string => `\`${name}\``;
 
+const resultHints = [
+  [
+    /^(oneAfterAnother|allAtOnce|atMost)/,
+    { hint: '早く届いた結果や `undefined` の結果も、そのタスクと同じ位置に入りますか。' },
+  ],
+  [/^run/, { hint: 'ロックを解放した後、`run` はどの値を返しますか。' }],
+  [
+    /^countPrimes/,
+    { hint: '0、1、2 と、9 のような平方数を手で確かめてください。範囲に `from` は入りますか。`to` は入りますか。' },
+  ],
+] as const;
+
 export const mistakes: MistakesTranslation<typeof en> = {
   // Calls
   'wrong-result': ({ call: name, found, expected }) => ({
     found: `${call(name)} が ${found} を返しました。`,
     expected: `${expected} を返します。`,
+    ...resultHints.find(([calls]) => calls.test(name))?.[1],
   }),
   'missing-functions': ({ name, result, functions }) => ({
     found: `${call(name)} が ${result} を返しました。`,
@@ -149,6 +162,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-value': ({ call: name, found, expected }) => ({
     found: `${call(name)} が ${found} を返しました。`,
     expected: `このフューチャーを確定させた値 ${expected} を返します。`,
+    hint: 'フューチャーは値をどこに保存しますか。後の呼び出しや別のフューチャーが、それを上書きできますか。',
   }),
 
   // Updates
@@ -184,6 +198,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'two-holders': ({ name, holder }) => ({
     found: `${holder} がロックを持っている間に、${name} もロックを取得しました。`,
     expected: 'ロックを持つのは 1 つずつです。',
+    hint: 'ロックを空きにするのはどの行ですか。その行が早すぎる時点で、または同じ保持者のために 2 回動くことはありませんか。',
   }),
   'lock-overtaken': ({ name, first }) => ({
     found: `${first} のほうが先に要求していましたが、${name} がロックを取得しました。`,

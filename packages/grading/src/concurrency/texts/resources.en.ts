@@ -33,10 +33,12 @@ export const resources = {
   'wrong-waiting-sends': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the sends are waiting.`,
     expected: `${expected}, because the other values have a free place or a receiver.`,
+    hint: 'When is the channel full? Which line wakes a waiting sender when a place becomes free?',
   }),
   'wrong-received-values': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the receives returned a value.`,
     expected: `${expected}. A receiver must not wait while there is a value.`,
+    hint: 'Follow one value from `send` to `receive`. Can it get lost while a caller waits, at `close`, or if it is `undefined`?',
   }),
   'wrong-closed-receives': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the receives returned \`{ kind: 'closed' }\`.`,
@@ -85,6 +87,9 @@ export const resources = {
   deadlock: ({ transfers, accounts }: { transfers: readonly string[]; accounts: readonly number[] }) => ({
     found: `${transfers.map(call).join(' and ')} never ${transfers.length === 1 ? 'ends' : 'end'}. ${accounts.length === 0 ? 'No lock is held' : `The locks of these accounts are held: ${accounts.join(', ')}`}.`,
     expected: 'every transfer ends, whatever the other transfers do.',
+    ...(accounts.length === 1 && {
+      hint: 'Does a transfer request a lock that it already holds, or that an earlier transfer never released?',
+    }),
   }),
   'account-locks-not-released': ({ accounts }: { accounts: readonly number[] }) => ({
     found: `All transfers have ended, but the locks of these accounts are still held: ${accounts.join(', ')}.`,
@@ -121,6 +126,7 @@ export const resources = {
   'work-not-divided': ({ call: name, workers, found, expected }: { call: string; workers: number } & Numbers) => ({
     found: `${call(name)} took ${found} ms with ${count(workers, 'worker')}, which need a millisecond for each number.`,
     expected: `about ${expected} ms, because all workers run at the same time on parts of about equal size.`,
+    hint: 'How long is each part? Do you start all workers before you wait for the first result?',
   }),
   'number-left-out': ({ number, from, to }: { number: number; from: number; to: number }) => ({
     found: `For the range from ${from} to below ${to}, no worker received the number ${number}.`,
@@ -142,6 +148,7 @@ export const resources = {
   'wrong-counter': ({ call: name, before, added, found, expected }: Counter) => ({
     found: `The counter was ${before}. After ${call(name)}${added === 0 ? '' : `, while another thread added ${added}`}, the counter is ${found}.`,
     expected: `${expected}.`,
+    ...(added === 0 && { hint: 'Which value does your loop start from, and how often does it run?' }),
   }),
   'other-elements-changed': ({ way }: { way: string }) => ({
     found: `${call(way)} changed other elements than \`counter[0]\`.`,

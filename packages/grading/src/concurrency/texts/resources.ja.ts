@@ -39,10 +39,12 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-waiting-sends': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}待っている send は ${found} 個です。`,
     expected: `ほかの send には場所か受け手があるので、${expected} 個です。`,
+    hint: 'チャネルが満杯になるのはいつですか。空きができたとき、待っている送信者を起こすのはどの行ですか。',
   }),
   'wrong-received-values': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}値を返した receive は ${found} 個です。`,
     expected: `${expected} 個です。値があるのに、受け手が待つことはありません。`,
+    hint: '1 つの値を `send` から `receive` まで追ってください。待っている間、`close` のとき、値が `undefined` のときに失われませんか。',
   }),
   'wrong-closed-receives': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}\`{ kind: 'closed' }\` を返した receive は ${found} 個です。`,
@@ -91,6 +93,9 @@ export const resources: MistakesTranslation<typeof en> = {
   deadlock: ({ transfers, accounts }) => ({
     found: `${transfers.map(call).join('、')} が終わりません。${accounts.length === 0 ? '持たれているロックはありません' : `ロックが持たれたままの口座は ${accounts.join('、')} です`}。`,
     expected: 'ほかの送金が何をしていても、どの送金も終わります。',
+    ...(accounts.length === 1 && {
+      hint: '自分がすでに持っているロックや、前の送金が解放しなかったロックを要求していませんか。',
+    }),
   }),
   'account-locks-not-released': ({ accounts }) => ({
     found: `送金はすべて終わりましたが、口座 ${accounts.join('、')} のロックが持たれたままです。`,
@@ -127,6 +132,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'work-not-divided': ({ call: name, workers, found, expected }) => ({
     found: `ワーカーは 1 つの数に 1 ミリ秒かかります。${workers} 個のワーカーで、${call(name)} に ${found} ms かかりました。`,
     expected: `すべてのワーカーが、ほぼ同じ大きさの部分を同時に調べるので、約 ${expected} ms です。`,
+    hint: 'それぞれの部分の長さはいくつですか。最初の結果を待つ前に、すべてのワーカーを開始していますか。',
   }),
   'number-left-out': ({ number, from, to }) => ({
     found: `${from} 以上 ${to} 未満の範囲のうち、${number} がどのワーカーにも渡されませんでした。`,
@@ -148,6 +154,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-counter': ({ call: name, before, added, found, expected }) => ({
     found: `カウンターは ${before} でした。${added === 0 ? '' : `別のスレッドが ${added} を足す間に、`}${call(name)} を呼び出すと、${found} になりました。`,
     expected: `${expected} です。`,
+    ...(added === 0 && { hint: 'ループはどの値から始まり、何回動きますか。' }),
   }),
   'other-elements-changed': ({ way }) => ({
     found: `${call(way)} が \`counter[0]\` 以外の要素を変更しました。`,

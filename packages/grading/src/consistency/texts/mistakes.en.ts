@@ -2,8 +2,10 @@
  * The messages about mistakes in stage 02, in English. They write requests as `put x="a"` and `get x`, and operations
  * of a history with their times: `c1 [1, 2] put x="a"`.
  */
+
 import type { MistakeTexts } from '../../texts/texts.ts';
 import { type Reason, reasons } from './reasons.en.ts';
+import { hintFor, type TopicHints } from './topics.ts';
 import { type Violation, violations } from './violations.en.ts';
 
 /** A request that a client sent to a replica. */
@@ -13,6 +15,24 @@ interface Sent {
   request: string;
   reason: Reason;
 }
+
+const hints: TopicHints = {
+  time: 'Look at the `time` that your Put handler gives a new version. Is it always higher than the time of the stored version?',
+  empty: 'An empty string is falsy. Where does your code use `||` or `if (value)`?',
+  deletion: 'A deletion is a write of `null`. Does your code store it and send it like every other write?',
+  copy: 'A message arrived twice. How does your handler recognize the copy, even much later?',
+  merge: 'A version arrives for a key that already has one. Which function decides between the two?',
+  delivery:
+    'Follow this write through the events. Was it sent to this replica? Was it applied, dropped, or left waiting?',
+  entry: 'Compare the entry that your Put handler writes with the entry that your Get handler reads.',
+  session:
+    'Does the `after` of each reply contain all that the client has seen? Do you compare all of it with `state.applied`?',
+  reply: 'Which replica replies to a write, and what must it have applied before?',
+  view: 'Each message has the number of its view. Which of your handlers compare it with `state.view`?',
+  overlap: 'One operation ends when another one starts. Does your comparison use `<` or `<=`?',
+  outcome: 'Read the comments at `fail` and `info` in `history.ts`. When can each of these operations take effect?',
+  cas: 'When does a `cas` write? Does your code compare this with the recorded result?',
+};
 
 export const mistakes = {
   // Functions that return a result
@@ -42,6 +62,7 @@ export const mistakes = {
   'wrong-clock-order': ({ a, b, found, expected }: Record<'a' | 'b' | 'found' | 'expected', string>) => ({
     found: `\`compareClocks\` returned ${found} for the clocks ${a} and ${b}.`,
     expected: `"${expected}".`,
+    hint: 'Compare the clocks entry by entry, with 0 for a missing one. Is `a` larger anywhere? Is `b`?',
   }),
   'wrong-merge': ({ a, b, found, expected }: Record<'a' | 'b' | 'found' | 'expected', string>) => ({
     found: `\`mergeClocks\` returned ${found} for the clocks ${a} and ${b}.`,
@@ -55,6 +76,7 @@ export const mistakes = {
   'wrong-verdict': ({ found, expected, operations, reason }: Verdict) => ({
     found: `\`isLinearizable\` returned ${found} for this history of ${operations} ${operations === 1 ? 'operation' : 'operations'}.`,
     expected: `${expected}${reason === null ? '' : `, because ${reasons[reason]}`}.`,
+    ...hintFor(reason, hints),
   }),
 
   // Replies to clients
@@ -69,17 +91,28 @@ export const mistakes = {
     hint: 'Under which condition does your code send `Refused`?',
   }),
   'early-reply': ({ client, node, request, reason }: Sent) => ({
-    found: `${client} sent \`${request}\` to ${node} and received a reply at once.`,
+    found: `${client} sent \`${request}\` to ${node} and has already received a reply.`,
     expected: `the client waits, because ${reasons[reason]}.`,
+    ...hintFor(reason, hints),
   }),
   'wrong-value': ({ client, node, key, found, expected, reason }: Read) => ({
     found: `${client} read ${key} at ${node} and received ${found}.`,
     expected: `${expected}, because ${reasons[reason]}.`,
+    ...hintFor(reason, hints),
+    ...(reason === 'writer-knew-a' && {
+      rule: 'A new write wins against the stored version',
+      hintsOf: 'newest-version',
+    }),
   }),
   'invalid-value': ({ node, request, value }: { node: string; request: string; value: string }) => ({
     found: `${node} replied to \`${request}\` with the value ${value}.`,
     expected: 'a string, or `null` if there is no value.',
     hint: 'A key that was never written has no entry. What does your code send then?',
+  }),
+  'put-returned-value': ({ node, request, value }: { node: string; request: string; value: string }) => ({
+    found: `${node} replied to \`${request}\` with the value ${value}.`,
+    expected: '`null`, because a write has no result.',
+    hint: 'Which `value` does your reply to a Put contain?',
   }),
   'backup-answered': ({ request }: { request: string }) => ({
     found: `A client sent \`${request}\` to n2, the backup, and was not refused.`,

@@ -1,8 +1,28 @@
 /** The messages about mistakes in stage 02, in Japanese. */
+
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { mistakes as en } from './mistakes.en.ts';
 import { reasons } from './reasons.ja.ts';
+import { hintFor, type TopicHints } from './topics.ts';
 import { violations } from './violations.ja.ts';
+
+const hints: TopicHints = {
+  time: 'Put のハンドラーが新しいバージョンに付ける `time` を見てください。保存されているバージョンの時刻より必ず大きいですか。',
+  empty: '空の文字列は偽として扱われます。`||` や `if (value)` を使っているのはどこですか。',
+  deletion: '削除は `null` の書き込みです。ほかの書き込みと同じように保存し、送っていますか。',
+  copy: '同じメッセージが 2 回届きました。ずっと後に届いたコピーも見分けられますか。',
+  merge: 'すでにバージョンのあるキーに、別のバージョンが届きます。どちらを残すかを決めるのはどの関数ですか。',
+  delivery:
+    'この書き込みを出来事の中で追ってください。このレプリカに送られましたか。適用されましたか、捨てられましたか、待ったままですか。',
+  entry: 'Put のハンドラーが書くエントリと、Get のハンドラーが読むエントリを比べてください。',
+  session:
+    '返信の `after` には、クライアントが見たものがすべて入っていますか。そのすべてを `state.applied` と比べていますか。',
+  reply: '書き込みに返信するのはどのレプリカですか。その前に何を適用していなければなりませんか。',
+  view: 'メッセージにはビューの番号があります。それを `state.view` と比べているのはどのハンドラーですか。',
+  overlap: 'ある操作が終わる時刻に、別の操作が始まります。比較に使っているのは `<` ですか、`<=` ですか。',
+  outcome: '`history.ts` の `fail` と `info` のコメントを読んでください。それぞれの操作が効果を持てるのはいつですか。',
+  cas: '`cas` が書き込むのはどんなときですか。それを記録された結果と比べていますか。',
+};
 
 export const mistakes: MistakesTranslation<typeof en> = {
   // Functions that return a result
@@ -32,6 +52,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-clock-order': ({ a, b, found, expected }) => ({
     found: `\`compareClocks\` が、クロック ${a} と ${b} に対して ${found} を返しました。`,
     expected: `"${expected}" を返します。`,
+    hint: 'ない要素は 0 として、要素ごとに比べてください。`a` が大きい要素はありますか。`b` はどうですか。',
   }),
   'wrong-merge': ({ a, b, found, expected }) => ({
     found: `\`mergeClocks\` が、クロック ${a} と ${b} に対して ${found} を返しました。`,
@@ -45,6 +66,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-verdict': ({ found, expected, operations, reason }) => ({
     found: `\`isLinearizable\` が、操作が ${operations} 個のこの履歴に対して ${found} を返しました。`,
     expected: `${expected} を返します。${reason === null ? '' : `${reasons[reason]}。`}`,
+    ...hintFor(reason, hints),
   }),
 
   // Replies to clients
@@ -59,17 +81,25 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`Refused` を送る条件は何ですか。',
   }),
   'early-reply': ({ client, node, request, reason }) => ({
-    found: `${client} が \`${request}\` を ${node} に送ると、すぐに応答が返りました。`,
+    found: `${client} が \`${request}\` を ${node} に送り、すでに応答を受け取りました。`,
     expected: `クライアントは待ちます。${reasons[reason]}。`,
+    ...hintFor(reason, hints),
   }),
   'wrong-value': ({ client, node, key, found, expected, reason }) => ({
     found: `${client} が ${node} で ${key} を読むと、${found} でした。`,
     expected: `${expected} です。${reasons[reason]}。`,
+    ...hintFor(reason, hints),
+    ...(reason === 'writer-knew-a' && { rule: '新しい書き込みは、保存されているバージョンに勝つ' }),
   }),
   'invalid-value': ({ node, request, value }) => ({
     found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
     expected: '文字列、または値がないことを表す `null` で応答します。',
     hint: '一度も書き込まれていないキーには、エントリがありません。そのとき何を送っていますか。',
+  }),
+  'put-returned-value': ({ node, request, value }) => ({
+    found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
+    expected: '書き込みには結果がないので、`null` で応答します。',
+    hint: 'Put への返信の `value` に何を入れていますか。',
   }),
   'backup-answered': ({ request }) => ({
     found: `クライアントが \`${request}\` をバックアップの n2 に送りましたが、拒否されませんでした。`,

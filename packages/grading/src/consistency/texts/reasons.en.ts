@@ -23,7 +23,8 @@ export const reasons = {
   'passed-on': 'gossip can bring the change here through the replicas in between',
   'gossip-repeats': 'only the first messages were lost, and later ones arrived',
   'writer-knew-a':
-    'the replica that accepted "b" already had "a". So "b" is newer, whatever the clocks of the replicas show',
+    'the replica that accepted the last write already had the older version. So the last write wins, whatever the clocks show',
+  'higher-time': 'the writes are concurrent, and this version has the higher `time`',
 
   // Causality and sessions
   'cause-missing': 'the client that wrote the newer value had seen another write, which has not arrived here yet',
@@ -38,6 +39,7 @@ export const reasons = {
   disconnected: 'no message reaches n2, so it still has the old value',
 
   // Primary and backup
+  'serves-clients': 'only a backup refuses clients',
   'no-backup': 'there is no backup to wait for',
   'backup-behind': 'the backup has not confirmed this write yet, and n1 could die',
   confirmed: 'the write was confirmed',

@@ -25,7 +25,8 @@ export const reasons: Record<Reason, string> = {
   'passed-on': 'この変更は、間にあるレプリカのゴシップを通じてここに届きます',
   'gossip-repeats': '失われたのは最初のメッセージだけで、後のものは届きました',
   'writer-knew-a':
-    '"b" を書き込んだレプリカは "a" を知っていました。レプリカの時計が何を示していても、"b" のほうが新しいです',
+    '最後の書き込みを受け付けたレプリカは、古いバージョンを持っていました。時計が何を示していても、最後の書き込みが残ります',
+  'higher-time': '2 つの書き込みは並行していて、このバージョンのほうが `time` が大きいです',
 
   // Causality and sessions
   'cause-missing': '書き込んだクライアントが見ていた別の書き込みが、まだここに届いていません',
@@ -40,6 +41,7 @@ export const reasons: Record<Reason, string> = {
   disconnected: 'n2 にはメッセージが届かないので、古い値のままです',
 
   // Primary and backup
+  'serves-clients': 'クライアントを拒否するのはバックアップだけです',
   'no-backup': '待つべきバックアップがありません',
   'backup-behind': 'バックアップがこの書き込みをまだ確認しておらず、n1 が停止するかもしれません',
   confirmed: 'この書き込みは確認済みです',

@@ -4,6 +4,18 @@
  */
 import type { MistakeTexts } from '../../texts/texts.ts';
 
+const dataHints = {
+  saves: {},
+  opened: {},
+  values: {
+    hint: 'Find this field in the events. Does the store contain its last change? Does `open` read it unchanged, and in the right order?',
+  },
+  copy: { hint: 'The caller changes its objects after the call. Does your code still use one of them then?' },
+  'two-logs': { hint: 'Two logs are open. Which of your variables is declared outside `open`?' },
+};
+
+export type DataTopic = keyof typeof dataHints;
+
 export const mistakes = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }: { result: string }) => ({
@@ -54,7 +66,7 @@ export const mistakes = {
     hint: 'Which promise does `close` wait for? Is it also settled if a save has failed, or if there was none?',
   }),
   'repeated-close-hangs': () => ({
-    found: '`close` was called three times, but not every call settled.',
+    found: '`close` was called more than once, but not every call settled.',
     expected: 'every call settles, also when the log is already closed.',
     hint: 'What is different for your code when `close` is called again?',
   }),
@@ -73,9 +85,15 @@ export const mistakes = {
   }),
 
   // Data that is found when the log is opened
-  'value-differs': ({ path, found, expected }: { path: string; found: string; expected: string }) => ({
+  'value-differs': ({
+    path,
+    found,
+    expected,
+    topic,
+  }: Record<'path' | 'found' | 'expected', string> & { topic: DataTopic }) => ({
     found: `When the log was opened again, \`${path}\` was ${found}.`,
-    expected: `${expected}, because that was saved last.`,
+    expected: `${expected}, ${topic === 'opened' ? 'because the previous `open` returned this' : 'the result of all saves so far'}.`,
+    ...dataHints[topic],
   }),
   'successful-save-lost': ({ restored, first, last }: { restored: string; first: number; last: number }) => ({
     found: `\`open\` returned ${restored}. ${first === last ? `Save ${last} is missing, although it` : `Saves ${first} to ${last} are missing, although save ${last}`} had succeeded.`,

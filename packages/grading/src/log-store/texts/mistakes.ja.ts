@@ -2,6 +2,18 @@
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { mistakes as en, SavePattern } from './mistakes.en.ts';
 
+const dataHints = {
+  saves: {},
+  opened: {},
+  values: {
+    hint: 'このフィールドを出来事の中で探してください。最後の変更はストアにありますか。`open` はそれを変えずに、正しい順番で読んでいますか。',
+  },
+  copy: {
+    hint: '呼び出し側は、呼び出しの後でオブジェクトを変更します。そのとき、まだそのオブジェクトを使っていませんか。',
+  },
+  'two-logs': { hint: '2 つのログが開いています。`open` の外で宣言している変数はどれですか。' },
+};
+
 export const mistakes: MistakesTranslation<typeof en> = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }) => ({
@@ -52,7 +64,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`close` はどのプロミスを待っていますか。save が失敗したときや、save が 1 つもなかったときにも完了しますか。',
   }),
   'repeated-close-hangs': () => ({
-    found: '`close` を 3 回呼び出しましたが、完了しない呼び出しがありました。',
+    found: '`close` を複数回呼び出しましたが、完了しない呼び出しがありました。',
     expected: 'ログがすでに閉じていても、どの呼び出しも完了します。',
     hint: 'もう一度 `close` を呼び出すと、コードの中では何が変わりますか。',
   }),
@@ -71,9 +83,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
 
   // Data that is found when the log is opened
-  'value-differs': ({ path, found, expected }) => ({
+  'value-differs': ({ path, found, expected, topic }) => ({
     found: `ログを開き直すと、\`${path}\` は ${found} でした。`,
-    expected: `最後に保存された値は ${expected} です。`,
+    expected: `${topic === 'opened' ? '前回の `open` が返した値' : 'これまでのすべての保存の結果'}は ${expected} です。`,
+    ...dataHints[topic],
   }),
   'successful-save-lost': ({ restored, first, last }) => ({
     found: `\`open\` が ${restored} を返しました。save ${last} は成功していましたが、${first === last ? `save ${last}` : `save ${first} から ${last} まで`}のデータがありません。`,
