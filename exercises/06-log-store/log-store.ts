@@ -1,8 +1,8 @@
 /**
  * 06 · Log store. The task is in README.md beside this file.
  *
- * `open` and the store are async, so you need what you wrote in stage 01. Replace each `notWritten(…)` with your code;
- * helper functions of your own are welcome below.
+ * `open` and the store are async, like the functions of stage 01. You cannot import that file, but you can copy from
+ * it. Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import type { LogStore } from '@weekend/log-store';
 import { notWritten } from '@weekend/protocol';

@@ -20,8 +20,7 @@ class Scheduler implements Scheduling {
       all += Math.abs(weight);
       if (machine.labels.includes(label)) matching += weight;
     }
-    // As in Nomad: an affinity of 0 does not apply.
-    if (matching !== 0) {
+    if (all > 0) {
       total += matching / all;
       applying += 1;
     }

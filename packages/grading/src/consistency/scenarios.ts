@@ -64,7 +64,7 @@ export const laterWriteWins = <S extends Eventual | Causal>(
   ahead: { n1: 10_000 },
   act(cluster) {
     for (const [i, value] of ['a', 'b', null, 'c', 'd', 'e', null].entries()) {
-      const writer = i % 2 === 0 && i < 6 ? 'n1' : 'n2';
+      const writer = [0, 2, 4].includes(i) ? 'n1' : 'n2';
       const storedTime = (): number => cluster.sim.state(writer)?.entries?.x?.time ?? Number.NaN;
       const before = storedTime();
       cluster.put(writer, 'x', value);

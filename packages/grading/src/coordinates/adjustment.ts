@@ -7,29 +7,32 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { rawDistance } from './distance.ts';
+import { drawCoordinate, rawDistance } from './distance.ts';
 import { formatTime } from './format.ts';
 import { coordinate, Member } from './stage-calls.ts';
-
-const rounds = 40;
-const other = coordinate([]);
 
 export const adjustment: MilestoneTest<Coordinates> = (stage, { seed }) => {
   const story: string[] = [];
   return findMistake(() => {
-    // With an error of 0, the member is certain of its position, so only its adjustment can change.
-    const n1 = new Member(stage, new Random(seed, 'adjustment'), coordinate([0.1], { error: 0 }), story);
-    for (const time of [0.12, 0.08]) {
-      for (let i = 0; i < rounds; i++) n1.measures('n2', other, time);
-      const difference = time - rawDistance(n1.own, other);
+    const random = new Random(seed, 'adjustment');
+    const n1 = new Member(stage, random, coordinate([0.1]), story);
+    const differences: number[] = [];
+    for (let i = 0; i < 60; i++) {
+      // Each member is measured five times. The last round trip is slow, and the filter replaces its time.
+      const member = Math.floor(i / 5);
+      const [other, time] = [drawCoordinate(random), 0.6 - member * 0.05];
+      n1.measures(`n${member + 2}`, other, i % 5 === 4 ? 2 : time);
+      differences.push(time - rawDistance(n1.own, other));
+      const last = differences.slice(-20);
+      const sum = last.reduce((total, each) => total + each);
       const result = n1.own.adjustment;
-      check(Math.abs(result - difference / 2) < 0.001, 'wrong-adjustment', {
-        rounds,
-        time: formatTime(time),
-        distance: formatTime(rawDistance(n1.own, other)),
+      // As in Serf, differences that are still missing may count as 0.
+      const isRight = [last.length, 20].some((count) => Math.abs(result - sum / count / 2) < 0.00005);
+      check(isRight, 'wrong-adjustment', {
+        count: last.length,
+        sum: formatTime(sum),
         result: formatTime(result),
-        expected: formatTime(difference / 2),
-        isWhole: Math.abs(result - difference) < 0.001,
+        expected: formatTime(sum / last.length / 2),
       });
     }
   }, story);

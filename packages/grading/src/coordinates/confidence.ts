@@ -1,82 +1,76 @@
 /** Tests that an uncertain member moves more, and that each measurement changes its uncertainty. */
+
 import { type Coordinate, type Coordinates, maxError } from '@weekend/gossip';
 import { copyPlainData, findDifference } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { formatTime } from './format.ts';
-import { coordinate, Member } from './stage-calls.ts';
+import { drawCoordinate } from './distance.ts';
+import { formatCoordinate, formatTime } from './format.ts';
+import { gap } from './spring.ts';
+import { callApplyForce, chooseWith, coordinate, Member } from './stage-calls.ts';
 
-export const confidence: MilestoneTest<Coordinates> = (stage, { seed }) => {
+export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) => {
   const story: string[] = [];
   const member = (own: Coordinate) => {
     story.length = 0;
     return new Member(stage, new Random(seed, 'confidence'), own, story);
   };
   return findMistake(() => {
-    settles(member(coordinate([])), member(coordinate([])));
-    movesByItsError(member);
-    changesItsError(member);
+    for (const seconds of [0.2, 0.05, 0.0002])
+      compare(stage, member(coordinate([0.1])), coordinate([], { error: 0.5 }), seconds);
+    for (let i = 0; i < seeds; i++) {
+      const random = new Random(seed + i, 'confidence');
+      compare(stage, member(drawCoordinate(random)), drawCoordinate(random), random.between(10, 900) / 1000);
+    }
+    for (const [own, other] of [
+      [0, 0.3],
+      [0.3, 0],
+      [0.001, 0.002],
+    ] as const)
+      compare(stage, member(coordinate([0.1], { error: own })), coordinate([], { error: other }), 0.2);
+    // With two errors of 0, any weight is accepted. The result must still be a coordinate.
+    member(coordinate([0.1], { error: 0 })).measures('n2', coordinate([], { error: 0 }), 0.2);
     keepsAllInItsState(member);
   }, story);
 };
 
-const time = 0.05;
-const rounds = 60;
+/** Compares a first measurement with the task's formulas. Uses the student's `distance` and `applyForce`, which have their own milestones. */
+function compare(stage: Coordinates, n1: Member, other: Coordinate, time: number): void {
+  const own = copyPlainData(n1.own);
+  const estimate = n1.estimates(other);
+  const weight = own.error / (own.error + other.error);
+  const force = 0.25 * weight * (time - estimate);
+  const moved = callApplyForce(stage, own, force, other, chooseWith(new Random(1, 'confidence')));
+  const error = Math.min(
+    (Math.abs(estimate - time) / time) * 0.25 * weight + own.error * (1 - 0.25 * weight),
+    maxError,
+  );
+  n1.measures('n2', other, time);
 
-function settles(n1: Member, n2: Member): void {
-  for (let i = 0; i < rounds; i++) {
-    n1.measures('n2', n2.own, time);
-    n2.measures('n1', n1.own, time);
-  }
-  const estimate = n1.estimates(n2.own);
-  check(Math.abs(estimate - time) < time / 10, 'not-settled', {
-    rounds,
-    time: formatTime(time),
+  const values = {
+    own: formatCoordinate(own),
     estimate: formatTime(estimate),
+    time: formatTime(time),
+    weight: weight.toFixed(3),
+  };
+  const place = ({ vector, height }: Coordinate): string => formatCoordinate(coordinate(vector, { height }));
+  const isInPlace = gap(n1.own, moved) + Math.abs(n1.own.height - moved.height) < 0.0001;
+  check(isInPlace, 'wrong-move', {
+    ...values,
+    result: place(n1.own),
+    expected: place(moved),
+    force: formatTime(force),
   });
-  check(n1.own.error < 0.5, 'still-uncertain', { rounds, error: n1.own.error });
+  check(Math.abs(n1.own.error - error) < 0.001, 'wrong-error', {
+    ...values,
+    result: n1.own.error.toFixed(3),
+    expected: error.toFixed(3),
+  });
 }
 
 type CreateMember = (own: Coordinate) => Member;
-
-const certain = 0.05;
-
-function movesByItsError(member: CreateMember): void {
-  const place = 0.1;
-  const moveOf = (own: number, other: number): number => {
-    const n1 = member(coordinate([place], { error: own }));
-    n1.measures('n2', coordinate([], { error: other }), 2 * place);
-    const move = (n1.own.vector[0] as number) - place;
-    check(move > 0, 'wrong-way', {
-      time: formatTime(2 * place),
-      before: formatTime(place),
-      after: formatTime(place + move),
-    });
-    return move;
-  };
-  const little = moveOf(certain, maxError);
-  const much = moveOf(maxError, certain);
-  check(much > 4 * little, 'moves-equally', { little: formatTime(little), much: formatTime(much) });
-}
-
-function changesItsError(member: CreateMember): void {
-  const errorAfter = (error: number, seconds: number, { place = 0.1, others = error } = {}): number => {
-    const n1 = member(coordinate([place], { error }));
-    n1.measures('n2', coordinate([], { error: others }), seconds);
-    return n1.own.error;
-  };
-  const surprised = errorAfter(certain, 0.5);
-  check(surprised > certain, 'still-certain', { before: certain, after: surprised });
-  const near = errorAfter(certain, 0.05, { place: 0.01 });
-  check(Math.abs(near - surprised) < surprised / 10, 'error-not-relative', { near, far: surprised });
-  const doubtful = errorAfter(certain, 0.5, { others: maxError });
-  check(doubtful < 2 * certain, 'error-of-uncertain', { before: certain, others: maxError, after: doubtful });
-  const worst = errorAfter(maxError, 0.0001);
-  check(worst <= maxError, 'error-too-large', { error: worst, largest: maxError });
-  errorAfter(0, 0.2);
-}
 
 /** Fails if the student's code keeps the data of a member in global variables, because all members of a test share these. */
 function keepsAllInItsState(member: CreateMember): void {

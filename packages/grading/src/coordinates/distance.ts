@@ -12,7 +12,7 @@ export const distance: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =>
     for (const [a, b] of examples) compare(stage, a, b);
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'distance');
-      compare(stage, draw(random), draw(random));
+      compare(stage, drawCoordinate(random), drawCoordinate(random));
     }
   });
 
@@ -21,14 +21,16 @@ const examples: readonly (readonly [Coordinate, Coordinate])[] = [
   [coordinate([-0.5, 1.3, 2.4], { height: 0 }), coordinate([1.2, -2.3, 3.4], { height: 0 })],
   [coordinate([0.03], { height: 0.005 }), coordinate([0, 0.04], { height: 0.002 })],
   [coordinate([0.03], { adjustment: 0.01 }), coordinate([0, 0.04], { adjustment: -0.004 })],
-  // The adjustments are so low that the sum would be negative.
+  [coordinate([0.03], { height: 0.005, adjustment: 0.002 }), coordinate([0.03], { height: 0.002 })],
+  // The adjustments are so low that the sum would be 0, or negative.
+  [coordinate([0.5], { height: 0.25, adjustment: -1 }), coordinate([], { height: 0.25 })],
   [coordinate([0.03], { adjustment: -0.1 }), coordinate([0, 0.04], { adjustment: 0.004 })],
 ];
 
-function draw(random: Random): Coordinate {
+export function drawCoordinate(random: Random): Coordinate {
   const time = (min: number, max: number) => random.between(min, max) / 1000;
   const position = Array.from({ length: 8 }, () => time(-200, 200));
-  return coordinate(position, { height: time(1, 50), adjustment: time(-20, 20) });
+  return coordinate(position, { height: time(1, 50), adjustment: time(-20, 20), error: time(10, 1500) });
 }
 
 function compare(stage: Coordinates, a: Coordinate, b: Coordinate): void {
@@ -39,7 +41,7 @@ function compare(stage: Coordinates, a: Coordinate, b: Coordinate): void {
     b: formatCoordinate(b),
     result: formatTime(result),
     expected: formatTime(expected),
-    isNegative: a.adjustment + b.adjustment < -rawDistance(a, b),
+    isNegative: a.adjustment + b.adjustment <= -rawDistance(a, b),
   });
 }
 

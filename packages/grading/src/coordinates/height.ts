@@ -2,11 +2,13 @@
  * Tests the height, which represents the access link of a member. This link is part of every path, so the height never falls below
  * a minimum.
  */
+
 import { type Coordinate, type Coordinates, minHeight } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
+import { drawCoordinate } from './distance.ts';
 import { formatTime } from './format.ts';
 import { callApplyForce, chooseWith, coordinate, forceCall } from './stage-calls.ts';
 
@@ -17,9 +19,7 @@ export const height: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =>
     for (const force of [0.01, -0.01, -0.05]) compare(stage, own, force, other);
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'height');
-      const draw = () => coordinate([random.between(1, 99) / 1000], { height: random.between(1, 50) / 1000 });
-      const [a, b] = [draw(), draw()];
-      if (a.vector[0] !== b.vector[0]) compare(stage, a, random.between(-50, 50) / 1000, b);
+      compare(stage, drawCoordinate(random), random.between(-200, 200) / 1000, drawCoordinate(random));
     }
   });
 
@@ -32,10 +32,13 @@ function compare(stage: Coordinates, own: Coordinate, force: number, other: Coor
   const after = (length: number) => Math.max(own.height + (force * heights) / length, minHeight);
   // Accepts two results: Serf divides by the distance of the positions alone, and the paper by this distance plus both
   // heights.
-  const [low, high] = [after(flat), after(flat + heights)].sort((a, b) => a - b) as [number, number];
-  check(moved.height >= low - 1e-9 && moved.height <= high + 1e-9, 'wrong-height', {
-    call,
-    result: formatTime(moved.height),
-    expected: formatTime(after(flat)),
-  });
+  check(
+    [flat, flat + heights].some((length) => Math.abs(moved.height - after(length)) < 1e-9),
+    'wrong-height',
+    {
+      call,
+      result: formatTime(moved.height),
+      expected: formatTime(after(flat)),
+    },
+  );
 }

@@ -18,32 +18,29 @@ export const invalidData: MilestoneTest<Coordinates> = (stage, { seed }) =>
   findMistake(() => {
     const n1 = new Member(stage, new Random(seed, 'invalid'), coordinate([time], { error: 0.1 }));
     for (let i = 0; i < 5; i++) n1.measures('n2', other, time);
-    for (const seconds of [-0.001, -1, 11, 3600, Number.NaN, Number.POSITIVE_INFINITY]) ignores(n1, other, seconds);
+    for (const seconds of [-0.001, -1, 10.001, 3600, Number.NaN, Number.POSITIVE_INFINITY]) ignores(n1, other, seconds);
     for (const broken of brokenCoordinates) ignores(n1, broken, 0.3);
-    for (let i = 0; i < 3; i++) n1.measures('n2', other, time);
-    const estimate = n1.estimates(other);
-    check(Math.abs(estimate - time) < time / 10, 'invalid-remembered', {
-      time: formatTime(time),
-      estimate: formatTime(estimate),
-    });
-    // A measured time of 0 is valid, because clocks count whole milliseconds. The result must still be a coordinate.
-    for (let i = 0; i < 5; i++) n1.measures('n3', other, 0);
+    for (const seconds of [0, 10]) {
+      const before = copyPlainData(n1.own);
+      n1.measures(`n${3 + seconds}`, other, seconds);
+      check(findDifference(before, n1.own, '') !== undefined, 'valid-ignored', { time: formatTime(seconds) });
+    }
   });
 
 const brokenCoordinates: readonly Coordinate[] = [
-  { ...other, vector: other.vector.map(() => Number.NaN) },
-  { ...other, vector: other.vector.with(3, Number.POSITIVE_INFINITY) },
-  { ...other, height: Number.NaN },
-  { ...other, error: Number.NaN },
-  { ...other, adjustment: Number.NEGATIVE_INFINITY },
+  ...[Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY].flatMap((value) => [
+    ...[0, 3, 7].map((axis) => ({ ...other, vector: other.vector.with(axis, value) })),
+    ...['height', 'error', 'adjustment'].map((field) => ({ ...other, [field]: value })),
+  ]),
   { ...other, vector: [0, 0, 0] },
   { ...other, vector: [...other.vector, 0] },
 ];
 
 function ignores(member: Member, sent: Coordinate, seconds: number): void {
-  const before = copyPlainData(member.own);
+  const stored = (): unknown => [member.own, member.state.latencies, member.state.adjustmentSamples];
+  const before = copyPlainData(stored());
   member.measures('n2', sent, seconds);
-  check(findDifference(before, member.own, '') === undefined, 'invalid-used', {
+  check(findDifference(before, stored(), '') === undefined, 'invalid-used', {
     time: formatTime(seconds),
     vector: `[${sent.vector.join(', ')}]`,
     height: String(sent.height),

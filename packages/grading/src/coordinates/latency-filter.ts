@@ -2,7 +2,7 @@
  * Tests the latency filter. A single slow message says nothing about the path. So for each other member, a member uses the median
  * of the latest round-trip times.
  */
-import type { Coordinate, Coordinates } from '@weekend/gossip';
+import type { Coordinates } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
@@ -10,72 +10,46 @@ import { check } from './check.ts';
 import { formatTime } from './format.ts';
 import { coordinate, Member } from './stage-calls.ts';
 
-const time = 0.05;
-const slow = 2;
+const place = 0.1;
 
 export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
   const story: string[] = [];
-  // Creates a member with the same `error` as the others. With a much smaller one, measurements would hardly move the member.
-  const member = (place: number) =>
-    new Member(stage, new Random(seed, 'filter'), coordinate([place], { error: 0.2 }), story);
   return findMistake(() => {
-    ignoresSlowMessages(member(time));
-    story.length = 0;
-    keepsMembersApart(member(time));
-    story.length = 0;
-    followsChanges(member(time), member(0));
+    const random = new Random(seed, 'filter');
+    const n1 = new Member(stage, random, coordinate([place]), story);
+    const measured = new Map<string, number[]>();
+    /** The numbers of times whose median explains all moves so far. The task allows two. */
+    let windows = [3, 5];
+    for (let i = 0; i < 90; i++) {
+      const name = i < 8 ? 'n2' : random.pick(['n2', 'n3', 'n4']);
+      const seconds = random.pick([0.02, 0.05, 0.08, 0.13, 0.2, 0.3, 2, ...(i < 30 ? [] : [0, 10])]);
+      const times = [...(measured.get(name) ?? []), seconds];
+      measured.set(name, times);
+      const used = usedTime(n1, name, seconds);
+      const last = times.slice(-(windows[0] ?? 0));
+      windows = windows.filter((size) =>
+        medians(times.slice(-size)).some((time) => Math.abs(time - used) < 0.002 + time / 100),
+      );
+      check(windows.length > 0, 'wrong-median', {
+        name,
+        times: last.map(formatTime).join(', '),
+        result: formatTime(used),
+        expected: formatTime(medians(last)[0]),
+      });
+    }
   }, story);
 };
 
-const n2: Coordinate = coordinate([], { error: 0.2 });
-
-function ignoresSlowMessages(n1: Member): void {
-  for (let i = 1; i <= 60; i++) {
-    const isSlow = i % 6 === 0;
-    n1.measures('n2', n2, isSlow ? slow : time);
-    const estimate = n1.estimates(n2);
-    check(Math.abs(estimate - time) < time / 10, 'slow-message-used', {
-      time: formatTime(time),
-      slow: formatTime(slow),
-      slowMessages: Math.floor(i / 6),
-      estimate: formatTime(estimate),
-    });
-  }
+/** Returns the time that explains the move of a member, which starts at the same place each time. The weight is 0.5. */
+function usedTime(n1: Member, name: string, seconds: number): number {
+  n1.state.own = coordinate([place]);
+  n1.measures(name, coordinate([]), seconds);
+  return place + ((n1.own.vector[0] as number) - place) / (0.25 * 0.5);
 }
 
-/** The positions of all three members already fit the measured times, so no member has to move. */
-function keepsMembersApart(n1: Member): void {
-  const far = 0.2;
-  const n3 = coordinate([2 * time], { error: 0.2 });
-  const n4 = coordinate([time + far], { error: 0.2 });
-  for (let i = 0; i < 30; i++) {
-    n1.measures('n2', n2, time);
-    n1.measures('n3', n3, time);
-    n1.measures('n4', n4, far);
-  }
-  const estimate = n1.estimates(n4);
-  check(Math.abs(estimate - far) < far / 10, 'members-mixed', {
-    near: formatTime(time),
-    far: formatTime(far),
-    estimate: formatTime(estimate),
-  });
-}
-
-function followsChanges(n1: Member, other: Member): void {
-  const rounds = 50;
-  const measure = (seconds: number, count: number) => {
-    for (let i = 0; i < count; i++) {
-      n1.measures('n2', other.own, seconds);
-      other.measures('n1', n1.own, seconds);
-    }
-  };
-  measure(time, 2 * rounds);
-  measure(2 * time, rounds);
-  const estimate = n1.estimates(other.own);
-  check(Math.abs(estimate - 2 * time) < time / 2, 'change-ignored', {
-    rounds,
-    before: formatTime(time),
-    now: formatTime(2 * time),
-    estimate: formatTime(estimate),
-  });
+/** Returns the accepted medians. For an even number of times, these are both middle ones and their mean. */
+function medians(times: readonly number[]): number[] {
+  const sorted = times.toSorted((a, b) => a - b);
+  const [low = 0, high = 0] = [sorted[(times.length - 1) >> 1], sorted[times.length >> 1]];
+  return [high, low, (low + high) / 2];
 }

@@ -2,11 +2,13 @@
  * Tests that a force moves a coordinate away from another one, or towards it if the force is negative. The coordinate moves along
  * the line between the two, and the force is the length of this move.
  */
-import type { Coordinate, Coordinates } from '@weekend/gossip';
+
+import { type Coordinate, type Coordinates, minHeight } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
+import { drawCoordinate } from './distance.ts';
 import { formatCoordinate } from './format.ts';
 import { callApplyForce, chooseWith, coordinate, forceCall } from './stage-calls.ts';
 
@@ -16,9 +18,10 @@ export const spring: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =>
     compare(stage, coordinate([0.03]), 0.01, coordinate([0, 0.04]));
     compare(stage, coordinate([0.03]), -0.01, coordinate([0, 0.04]));
     compare(stage, coordinate([0.03]), 0, coordinate([0, 0.04]));
+    compare(stage, coordinate([0.0005]), -0.001, coordinate([]));
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'spring');
-      const position = () => coordinate(Array.from({ length: 8 }, () => random.between(-200, 200) / 1000));
+      const position = (): Coordinate => ({ ...drawCoordinate(random), height: minHeight });
       compare(stage, position(), random.between(-50, 50) / 1000, position());
     }
   });
@@ -35,8 +38,8 @@ function compare(stage: Coordinates, own: Coordinate, force: number, other: Coor
   const isAt = (place: Coordinate) => gap(moved, place) < tolerance;
   check(isAt(expected), 'wrong-position', {
     call: forceCall(own, force, other),
-    result: formatCoordinate({ ...moved, height: 0, adjustment: 0 }),
-    expected: formatCoordinate(expected),
+    result: formatCoordinate(coordinate(moved.vector)),
+    expected: formatCoordinate(coordinate(expected.vector)),
     cause: isAt(after(-force / length)) ? 'opposite' : isAt(after(force)) ? 'not-a-unit' : 'unknown',
   });
   check(moved.error === own.error && moved.adjustment === own.adjustment, 'other-field-changed', {
@@ -50,5 +53,5 @@ function compare(stage: Coordinates, own: Coordinate, force: number, other: Coor
  */
 const tolerance = 0.0001;
 
-const gap = (a: Coordinate, b: Coordinate): number =>
+export const gap = (a: Coordinate, b: Coordinate): number =>
   Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number)));

@@ -11,7 +11,7 @@ import {
 import { copyPlainData, findDifference } from '@weekend/protocol';
 import type { Random } from '@weekend/simulator';
 import { StageError } from '../stage-errors.ts';
-import { check } from './check.ts';
+import { failure } from './check.ts';
 import { dimensions, formatCoordinate, formatTime } from './format.ts';
 
 /** A coordinate whose vector begins with these numbers. The other ones are 0. */
@@ -29,9 +29,10 @@ export const chooseWith =
     random.pick(options);
 
 export function callDistance(stage: Coordinates, a: Coordinate, b: Coordinate): number {
-  const call = `distance(${formatCoordinate(a)}; ${formatCoordinate(b)})`;
+  const call = (): string => `distance(${formatCoordinate(a)}; ${formatCoordinate(b)})`;
   const result: unknown = unchanged(call, [a, b], (own) => stage.distance(...own));
-  check(typeof result === 'number' && Number.isFinite(result), 'not-a-time', { call, result: String(result) });
+  if (typeof result !== 'number' || !Number.isFinite(result))
+    throw failure('not-a-time', { call: call(), result: String(result) });
   return result;
 }
 
@@ -45,9 +46,9 @@ export function callApplyForce(
   other: Coordinate,
   choose: Choose,
 ): Coordinate {
-  const call = forceCall(own, force, other);
+  const call = (): string => forceCall(own, force, other);
   const result = unchanged(call, [own, other], ([a, b]) => stage.applyForce(a, force, b, choose));
-  check(isValid(result), 'not-a-coordinate', { call });
+  if (!isValid(result)) throw failure('not-a-coordinate', { call: call() });
   return result;
 }
 
@@ -56,10 +57,10 @@ export class Member {
   state: CoordinateState;
   readonly #stage: Coordinates;
   readonly #choose: Choose;
-  readonly #story: string[];
+  readonly #story: string[] | undefined;
 
   /** `story` receives a line for each measurement. */
-  constructor(stage: Coordinates, random: Random, own: Coordinate = coordinate([]), story: string[] = []) {
+  constructor(stage: Coordinates, random: Random, own: Coordinate = coordinate([]), story?: string[]) {
     this.#stage = stage;
     this.#choose = chooseWith(random);
     this.#story = story;
@@ -72,12 +73,12 @@ export class Member {
 
   /** This member pings `name`, which replies after `seconds` with the coordinate `other`. */
   measures(name: string, other: Coordinate, seconds: number): void {
-    const call = `onRoundTrip(${name}; ${formatCoordinate(other)}; ${formatTime(seconds)})`;
+    const call = (): string => `onRoundTrip(${name}; ${formatCoordinate(other)}; ${formatTime(seconds)})`;
     unchanged(call, [other], ([copy]) => {
       this.#stage.onRoundTrip(this.state, name, copy, seconds, this.#choose);
     });
-    check(isValid(this.own), 'not-a-coordinate', { call });
-    this.#story.push(`${call} → ${formatCoordinate(this.own)}`);
+    if (!isValid(this.own)) throw failure('not-a-coordinate', { call: call() });
+    this.#story?.push(`${call()} → ${formatCoordinate(this.own)}`);
   }
 
   estimates(other: Coordinate): number {
@@ -87,7 +88,7 @@ export class Member {
 
 /** The student's code gets copies, so that it cannot change the test's own data. */
 function unchanged<Given extends Coordinate[], Result>(
-  call: string,
+  call: () => string,
   given: readonly [...Given],
   act: (copies: Given) => Result,
 ): Result {
@@ -96,9 +97,9 @@ function unchanged<Given extends Coordinate[], Result>(
   try {
     result = act(copies);
   } catch (error) {
-    throw new StageError(error, { story: [call] });
+    throw new StageError(error, { story: [call()] });
   }
-  check(findDifference(given, copies, '') === undefined, 'argument-changed', { call });
+  if (findDifference(given, copies, '') !== undefined) throw failure('argument-changed', { call: call() });
   return result;
 }
 

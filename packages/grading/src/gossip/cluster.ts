@@ -52,8 +52,8 @@ export class Cluster {
    * Waits until all running members have this status for `member`. At most `exceptions` of them may have a different status for
    * it.
    */
-  agreeOn(member: Address, status: Status, within: Millis, exceptions = 0): void {
-    const end = this.sim.now + within;
+  agreeOn(member: Address, status: Status, within: Millis, exceptions = 0, since = this.sim.now): void {
+    const end = since + within;
     while (this.#dissenters(member, status).length > exceptions && this.sim.now < end) this.passes(500);
     const dissenter = this.#dissenters(member, status)[exceptions];
     if (!dissenter) return;
@@ -63,16 +63,16 @@ export class Cluster {
       member,
       status: actual,
       expected: status,
-      seconds: within / 1000,
+      seconds: Math.round((this.sim.now - since) / 1000),
     });
   }
 
   /** Waits until all running members consider each other alive. */
   allAlive(within: Millis): void {
-    const end = this.sim.now + within;
-    for (const { me } of this.states()) this.agreeOn(me, 'alive', Math.max(0, end - this.sim.now));
+    const since = this.sim.now;
+    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, 0, since);
     // Checks the first members again, because their lists can have changed while the later members were checked.
-    for (const { me } of this.states()) this.agreeOn(me, 'alive', Math.max(0, end - this.sim.now));
+    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, 0, since);
   }
 
   states(): State[] {

@@ -2,27 +2,37 @@
  * §4.1: tests that updates travel with other messages. Each update is sent about log n times, and those that were sent
  * least often go first.
  */
+
 import { type Gossip, type Membership, type Update, updatesPerMessage } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
 import { trySeeds } from '../seeds.ts';
 import type { MilestoneTest, RandomOptions, RuleViolation } from '../suite.ts';
 import { check } from './check.ts';
 import { Cluster } from './cluster.ts';
-import { type GossipScenario, hearsUpdates, type Node, names, runGossipScenarios, update } from './test-members.ts';
+import { checkSent, randomUpdates } from './random-updates.ts';
+import {
+  type GossipScenario,
+  hearsUpdates,
+  type Node,
+  names,
+  runGossipScenarios,
+  timePasses,
+  update,
+} from './test-members.ts';
 
 export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =>
   runGossipScenarios(
     stage,
     ['onPing', 'onUpdate', 'selectUpdates'],
-    [
-      sendsEachUpdateOften,
-      sendsNewUpdatesFirst,
-      keepsMessagesToASuspectSmall,
-      forwardsNoOldNews,
-      forwardsNoOverriddenNews,
-      spreadsItsRefutation,
-    ],
-  ) ?? reachesEverybody(stage, randomOptions);
+    [sendsEachUpdateOften, sendsNewUpdatesFirst, keepsMessagesToASuspectSmall, spreadsItsRefutation],
+  ) ??
+  randomUpdates(stage, ['onPing', 'onUpdate', 'selectUpdates'], randomOptions) ??
+  runGossipScenarios(
+    stage,
+    ['onPing', 'onProbe', 'onAck', 'onSuspicionTimeout', 'selectUpdates'],
+    [spreadsItsAccusations],
+  ) ??
+  reachesEverybody(stage, randomOptions);
 
 const size = 62;
 /**
@@ -58,7 +68,7 @@ const sendsEachUpdateOften: GossipScenario = (testNodes) => {
     check(times >= fewest, 'sent-too-rarely', { node: n1.me, member, times, members: size });
     check(times <= most, 'sent-too-often', { node: n1.me, member, times, members: size });
   }
-  check(nextUpdates(n1, messages).length === 0, 'never-silent', { node: n1.me, messages });
+  check(nextUpdates(n1, messages).length === 0, 'never-silent', { node: n1.me });
 };
 
 const sendsNewUpdatesFirst: GossipScenario = (testNodes) => {
@@ -80,32 +90,22 @@ const keepsMessagesToASuspectSmall: GossipScenario = (testNodes) => {
   for (let message = 0; message < size; message++) nextUpdates(n1, message);
 };
 
-const forwardsNoOldNews: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
-  const news = update('dead', 'n5', 1, 'n2');
-  hearsUpdates(n1, 'n2', news);
-  for (let message = 0; message < most && nextUpdates(n1, message).length > 0; message++);
-  hearsUpdates(n1, 'n3', news, update('alive', 'n5', 1, 'n5'));
-  const updates = nextUpdates(n1, most);
-  check(updates.length === 0, 'old-news-again', { node: n1.me, member: 'n5' });
-};
-
-/** An `alive` that the suspicion overrides contains no new information, and must not be forwarded. */
-const forwardsNoOverriddenNews: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
-  hearsUpdates(n1, 'n2', update('suspect', 'n5', 2, 'n2'));
-  for (let message = 0; message < most && nextUpdates(n1, message).length > 0; message++);
-  hearsUpdates(n1, 'n3', update('alive', 'n5', 2, 'n5'), update('suspect', 'n5', 1, 'n4'));
-  const updates = nextUpdates(n1, most);
-  check(updates.length === 0, 'old-news-again', { node: n1.me, member: 'n5' });
-};
-
 const spreadsItsRefutation: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
-  hearsUpdates(n1, 'n2', update('suspect', 'n1', 5, 'n3'));
-  const updates = nextUpdates(n1, 0);
-  const isThere = updates.some((each) => each.kind === 'alive' && each.member === 'n1' && each.incarnation > 5);
-  check(isThere, 'refutation-not-sent', { node: n1.me, accused: 5 });
+  for (const accused of [5, 500]) {
+    hearsUpdates(n1, 'n2', update('suspect', 'n1', accused, 'n3'));
+    const isThere = nextUpdates(n1, 0).some(
+      (each) => each.kind === 'alive' && each.member === 'n1' && each.incarnation > accused,
+    );
+    check(isThere, 'refutation-not-sent', { node: n1.me, accused });
+  }
+};
+
+/** A member also sends what it has found out itself: first the suspicion, then the death. */
+const spreadsItsAccusations: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(3));
+  const sent = timePasses(n1, 60_000, 'n3');
+  for (const kind of ['suspect', 'dead'] as const) checkSent(n1, sent, update(kind, 'n3', 1, 'n1'));
 };
 
 /** Pings the node from n2, n3 and n4 in turn, and returns the updates in its ack. */
@@ -132,7 +132,7 @@ function reachesEverybody(stage: Membership, { seed }: RandomOptions): RuleViola
       cluster.agreeOn('n9', 'alive', 15_000, canMiss);
       cluster.passes(60_000);
       const talkative = talkers(cluster);
-      check(talkative === undefined, 'never-silent', { node: talkative ?? 'n1', messages: clusterSize });
+      check(talkative === undefined, 'never-silent', { node: talkative ?? 'n1' });
     });
   });
 }

@@ -2,17 +2,29 @@
  * Tests that an event that arrives in several messages counts once, and that a member that leaves is not considered
  * dead.
  */
+
 import { type EventUpdate, type Gossip, type Membership, type State, statuses } from '@weekend/gossip';
 import { trySeeds } from '../seeds.ts';
 import type { MilestoneTest, RandomOptions, RuleViolation } from '../suite.ts';
 import { check, failure } from './check.ts';
 import { Cluster } from './cluster.ts';
-import { type GossipScenario, hearsUpdates, names, runGossipScenarios, statusOf, update } from './test-members.ts';
+import { checkSent, drain, randomUpdates } from './random-updates.ts';
+import {
+  type GossipScenario,
+  hearsUpdates,
+  names,
+  runGossipScenarios,
+  sentUpdates,
+  statusOf,
+  update,
+  view,
+} from './test-members.ts';
 
 const needed = ['onPing', 'onUpdate', 'selectUpdates', 'onEvent', 'onLeave'] as const;
 
 export const eventsAndLeave: MilestoneTest<Membership> = (stage, randomOptions) =>
-  runGossipScenarios(stage, needed, [receivesEachEventOnce, forwardsEvents, saysGoodbye, staysAway]) ??
+  runGossipScenarios(stage, needed, [receivesEachEventOnce, saysGoodbye, staysAway]) ??
+  randomUpdates(stage, needed, randomOptions) ??
   inACluster(stage, randomOptions);
 
 const event = (time: number, name: string, payload = ''): EventUpdate => ({ kind: 'event', time, name, payload });
@@ -25,37 +37,28 @@ const receivesEachEventOnce: GossipScenario = (testNodes) => {
     event(5, 'deploy', 'v2'),
     event(5, 'restart', 'v1'),
     event(6, 'deploy', 'v1'),
+    event(6, 'deployv', '1'),
+    ...Array.from({ length: 70 }, (_, i) => event(70 - i, 'tick')),
   ];
-  for (const from of ['n2', 'n3', 'n4']) for (const each of events) hearsUpdates(n1, from, each);
+  for (const from of ['n2', 'n3'])
+    for (let i = 0; i < events.length; i += 15) hearsUpdates(n1, from, ...events.slice(i, i + 15));
   for (const { time, name, payload } of events) {
     const times = n1.state.events.filter((e) => e.time === time && e.name === name && e.payload === payload).length;
     check(times === 1, 'event-count', { node: n1.me, name, payload, time, times });
   }
 };
 
-const forwardsEvents: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(4));
-  const events = ['deploy', 'restart', 'stop'];
-  hearsUpdates(n1, 'n2', ...events.map((name) => event(5, name)));
-  n1.hears('n3', { kind: 'ping', sequence: 1 });
-  const updates = n1.sent.flatMap(({ message }) => message.updates ?? []);
-  for (const name of events) {
-    const isForwarded = updates.some((each) => each.kind === 'event' && each.name === name);
-    check(isForwarded, 'event-not-forwarded', { node: n1.me, name });
-  }
-  n1.hears('client', { kind: 'send-event', name: 'restart', payload: 'now' });
-  const isSent = n1.sent.some(({ message }) =>
-    message.updates?.some((each) => each.kind === 'event' && each.name === 'restart' && each.payload === 'now'),
-  );
-  check(isSent, 'event-not-forwarded', { node: n1.me, name: 'restart' });
-};
-
+/** The member leaves after a refutation, and while an event still waits to be sent. */
 const saysGoodbye: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(4));
+  hearsUpdates(n1, 'n2', update('suspect', 'n1', 7, 'n2'), event(5, 'deploy'));
+  const [before, incarnation] = [sentUpdates(n1), view(n1, 'n1')?.incarnation ?? 0];
   n1.hears('client', { kind: 'leave' });
-  const updates = n1.sent.flatMap(({ message }) => message.updates ?? []);
-  const isSaid = updates.some((each) => each.kind === 'left' && each.member === 'n1');
-  check(isSaid, 'leaves-silently', { node: n1.me });
+  const isSaid = sentUpdates(n1).some(
+    (each) => each.kind === 'left' && each.member === 'n1' && each.incarnation >= incarnation,
+  );
+  check(isSaid, 'leaves-silently', { node: n1.me, incarnation });
+  checkSent(n1, [...before, ...drain(n1)], event(5, 'deploy'));
 };
 
 /** n1 has left the cluster. Its status must stay `left`, whatever updates about itself it still receives. */
@@ -86,7 +89,7 @@ function inACluster(stage: Membership, { seed }: RandomOptions): RuleViolation |
       sim.crash('n3');
       cluster.agreeOn('n3', 'left', 40_000);
       cluster.passes(40_000);
-      cluster.agreeOn('n3', 'left', 0);
+      cluster.agreeOn('n3', 'left', 0, 0, sim.now - 40_000);
       sim.restart('n3');
       cluster.agreeOn('n3', 'alive', 60_000);
     });

@@ -25,7 +25,7 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
     ['onProbe', 'onProbeTimeout', 'onPing', 'onAck', 'onIndirectPing'],
     [
       ...[0, 1, 2, 3].map((i) => asksThreeOthers(seed + i)),
-      ...[0, 1, 2, 3].map((i) => asksWhoeverIsLeft(seed + i)),
+      ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((i) => asksWhoeverIsLeft(seed + i)),
       asksNobodyAfterAnAck,
       trustsARelayedAck,
       passesAcksOn,
@@ -51,14 +51,15 @@ const asksThreeOthers =
     checkHelpers(n1, target, indirectProbes);
   };
 
-/** In a cluster of three, only one other member can ping the target. */
+/** In a small cluster, fewer than three other members can ping the target. */
 const asksWhoeverIsLeft =
   (seed: number): GossipScenario =>
   (testNodes) => {
-    const n1 = testNodes.member(names(3), randomLuck(seed));
+    const size = 2 + (seed % 3);
+    const n1 = testNodes.member(names(size), randomLuck(seed));
     const target = probes(n1).to;
     n1.fires('probe-timeout');
-    checkHelpers(n1, target, 1);
+    checkHelpers(n1, target, size - 2);
   };
 
 function checkHelpers(node: Node, target: string, expected: number): void {
@@ -99,17 +100,33 @@ const passesAcksOn: GossipScenario = (testNodes) => {
   passesOn(n1, 'n2', 'n3', 41);
 };
 
-/** Both requesters use the same sequence number for different pings. */
+/** Several requests wait at once. Some have the same requester, target or sequence number. */
 const keepsRequestersApart: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
-  const first = isAskedToPing(n1, 'n2', 'n4', 7);
-  const second = isAskedToPing(n1, 'n3', 'n5', 7);
-  n1.hears('n5', { kind: 'ack', sequence: second });
-  passesOn(n1, 'n3', 'n5', 7);
-  const wrong = sentOf(n1, 'ack').find(({ to }) => to === 'n2');
-  check(wrong === undefined, 'ack-invented', { node: n1.me, requester: 'n2', target: 'n4' });
-  n1.hears('n4', { kind: 'ack', sequence: first });
-  passesOn(n1, 'n2', 'n4', 7);
+  const n1 = testNodes.member(names(6));
+  const requests = (
+    [
+      ['n2', 'n4', 7],
+      ['n3', 'n5', 7],
+      ['n2', 'n6', 0],
+      ['n3', 'n4', 9],
+    ] as const
+  ).map(([requester, target, number]) => ({
+    requester,
+    target,
+    number,
+    ping: isAskedToPing(n1, requester, target, number),
+  }));
+  for (const at of [1, 2, 0, 0])
+    for (const { requester, target, number, ping } of requests.splice(at, 1)) {
+      n1.hears(target, { kind: 'ack', sequence: ping });
+      passesOn(n1, requester, target, number);
+      for (const other of requests.filter((each) => each.target !== target)) {
+        const isEarly = sentOf(n1, 'ack').some(
+          ({ to, message }) => to === other.requester && message.sequence === other.number,
+        );
+        check(!isEarly, 'ack-invented', { node: n1.me, requester: other.requester, target: other.target });
+      }
+    }
 };
 
 const keepsItsOwnProbeApart: GossipScenario = (testNodes) => {

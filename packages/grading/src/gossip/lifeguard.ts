@@ -2,7 +2,10 @@
  * Lifeguard (Dadgar, Phillips, Currey, 2017): tests that a slow member waits longer before it accuses others, that a
  * suspect is informed of the suspicion at once, and that more accusers give the suspect less time.
  */
+
 import { type Membership, probeInterval } from '@weekend/gossip';
+import { NotWritten } from '@weekend/protocol';
+import { StageError } from '../stage-errors.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
@@ -20,11 +23,11 @@ import {
 
 const needed = ['onProbe', 'onPing', 'onAck', 'onUpdate', 'onSuspicionTimeout', 'selectUpdates'] as const;
 
-/** Accepts a stage without Lifeguard, because it is optional. */
+/** Reports a stage that has no part of Lifeguard as not written. */
 export const lifeguard: MilestoneTest<Membership> = (stage) => {
   const parts = [doubtsItself, doubtsItselfWhenAccused, tellsTheSuspect, needsLessTimeWithMoreAccusers];
   const violations = parts.map((scenario) => runGossipScenarios(stage, needed, [scenario]));
-  if (!violations.includes(undefined)) return undefined;
+  if (!violations.includes(undefined)) throw new StageError(new NotWritten('not written yet: Lifeguard'));
   return (
     violations.find((violation) => violation !== undefined) ??
     runGossipScenarios(stage, needed, [countsEachAccuserOnce, forwardsFurtherAccusers])
@@ -34,7 +37,8 @@ export const lifeguard: MilestoneTest<Membership> = (stage) => {
 const doubtsItself: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(12));
   probesWell(n1);
-  for (let failed = 0; failed < 3; failed++) probes(n1);
+  // A probe has failed when the next one begins.
+  for (let failed = 0; failed <= 3; failed++) probes(n1);
   const slow = periodOf(n1);
   check(slow > 1, 'no-doubt', { node: n1.me, reason: 'probes-failed', periods: slow });
   for (let period = 0; period < 12; period++) probesWell(n1);

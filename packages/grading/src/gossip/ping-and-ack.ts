@@ -2,11 +2,12 @@
  * §3.1: tests that a member pings another one in each period, that an ack confirms one ping, and that a member without
  * an ack becomes a suspect.
  */
-import type { Membership } from '@weekend/gossip';
+import type { Membership, Status } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
   type GossipScenario,
+  knows,
   type Node,
   names,
   probes,
@@ -14,13 +15,22 @@ import {
   runGossipScenarios,
   sentOf,
   statusOf,
+  view,
 } from './test-members.ts';
 
 export const pingAndAck: MilestoneTest<Membership> = (stage) =>
   runGossipScenarios(
     stage,
     ['onProbe', 'onPing', 'onAck'],
-    [acknowledgesEachPing, usesNewNumbers, trustsWhoAnswers, suspectsTheSilent, ignoresLateAcks, isAlone],
+    [
+      acknowledgesEachPing,
+      usesNewNumbers,
+      trustsWhoAnswers,
+      suspectsTheSilent,
+      ignoresLateAcks,
+      isAlone,
+      ...(['alive', 'dead', 'left'] as const).map(keepsWhatItKnows),
+    ],
   );
 
 const acknowledgesEachPing: GossipScenario = (testNodes) => {
@@ -28,7 +38,8 @@ const acknowledgesEachPing: GossipScenario = (testNodes) => {
   for (const [from, sequence] of [
     ['n2', 7],
     ['n3', 7],
-    ['n2', 8],
+    ['n2', 0],
+    ['n9', 2 ** 32 - 1],
     ['n2', 7],
   ] as const) {
     n1.hears(from, { kind: 'ping', sequence });
@@ -83,12 +94,27 @@ const ignoresLateAcks: GossipScenario = (testNodes) => {
   }
 };
 
+/** A failed probe does not change the target's incarnation, and does not undo its death or departure. */
+const keepsWhatItKnows =
+  (known: Status): GossipScenario =>
+  (testNodes) => {
+    const n1 = testNodes.member(names(4));
+    for (const member of ['n2', 'n3', 'n4']) knows(n1, member, 'alive', 12);
+    const target = probes(n1).to;
+    knows(n1, target, known, 12);
+    n1.fires('probe-timeout');
+    n1.fires('probe');
+    const status = `${statusOf(n1, target)}@${view(n1, target)?.incarnation ?? 0}`;
+    const expected = `${known === 'alive' ? 'suspect' : known}@12`;
+    check(status === expected, 'wrong-accusation', { node: n1.me, target, known: `${known}@12`, status, expected });
+  };
+
 const isAlone: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(['n1']);
   for (let period = 0; period < 3; period++) {
     n1.fires('probe');
-    n1.fires('probe-timeout');
     const own = n1.sent.find(({ to }) => to === n1.me);
+    n1.fires('probe-timeout');
     check(own === undefined, 'pings-itself', { node: n1.me });
     check(statusOf(n1, 'n1') === 'alive', 'accuses-itself', { node: n1.me, status: statusOf(n1, 'n1') });
   }

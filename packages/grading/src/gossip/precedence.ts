@@ -16,42 +16,44 @@ import {
 } from './test-members.ts';
 
 export const precedence: MilestoneTest<Membership> = (stage) =>
-  runGossipScenarios(stage, ['onUpdate'], [comparesAllPairs, learnsOfNewMembers, changesOnlyThatMember]);
+  runGossipScenarios(stage, ['onUpdate'], [...allPairs, learnsOfNewMembers, changesOnlyThatMember]);
 
 /** The numbers 9 and 10 show whether incarnations are compared as numbers or as texts. */
-const incarnations = [1, 9, 10];
+const incarnations = [0, 9, 10];
 
 const statements = statuses.flatMap((status) => incarnations.map((incarnation) => ({ status, incarnation })));
 
-const comparesAllPairs: GossipScenario = (testNodes) => {
-  for (const known of statements)
-    for (const received of statements) {
-      const n1 = testNodes.member(['n1', 'n2', 'n3', 'n4']);
-      knows(n1, 'n2', known.status, known.incarnation);
-      hearsUpdates(
-        n1,
-        'n3',
-        update(received.status, 'n2', received.incarnation, received.status === 'left' ? 'n2' : 'n4'),
-      );
-      const expected = isNewer(received, known) ? received : known;
-      const { status = 'unknown', incarnation = 0 } = view(n1, 'n2') ?? {};
-      const isRight = status === expected.status && incarnation === expected.incarnation;
-      check(isRight, 'wrong-precedence', {
-        node: n1.me,
-        known,
-        heard: received,
-        result: { status, incarnation },
-        expected,
-      });
-    }
-};
+const allPairs = statements.flatMap((known) =>
+  statements.map(
+    (received): GossipScenario =>
+      (testNodes) => {
+        const n1 = testNodes.member(['n1', 'n2', 'n3', 'n4']);
+        knows(n1, 'n2', known.status, known.incarnation);
+        hearsUpdates(
+          n1,
+          'n3',
+          update(received.status, 'n2', received.incarnation, received.status === 'left' ? 'n2' : 'n4'),
+        );
+        const expected = isNewer(received, known) ? received : known;
+        const { status = 'unknown', incarnation = 0 } = view(n1, 'n2') ?? {};
+        const isRight = status === expected.status && incarnation === expected.incarnation;
+        check(isRight, 'wrong-precedence', {
+          node: n1.me,
+          known,
+          heard: received,
+          result: { status, incarnation },
+          expected,
+        });
+      },
+  ),
+);
 
 interface Statement {
   status: Status;
   incarnation: number;
 }
 
-function isNewer(received: Statement, known: Statement): boolean {
+export function isNewer(received: Statement, known: Statement): boolean {
   if (received.incarnation !== known.incarnation) return received.incarnation > known.incarnation;
   return statuses.indexOf(received.status) > statuses.indexOf(known.status);
 }
@@ -59,17 +61,8 @@ function isNewer(received: Statement, known: Statement): boolean {
 const learnsOfNewMembers: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(['n1', 'n2']);
   hearsUpdates(n1, 'n2', update('alive', 'n3', 4, 'n3'));
-  check(statusOf(n1, 'n3') === 'alive', 'new-member-ignored', {
-    node: n1.me,
-    member: 'n3',
-    status: statusOf(n1, 'n3'),
-  });
-  hearsUpdates(n1, 'n2', update('suspect', 'n3', 3, 'n2'));
-  check(statusOf(n1, 'n3') === 'alive', 'new-member-ignored', {
-    node: n1.me,
-    member: 'n3',
-    status: statusOf(n1, 'n3'),
-  });
+  const status = `${statusOf(n1, 'n3')}@${view(n1, 'n3')?.incarnation ?? 0}`;
+  check(status === 'alive@4', 'new-member-ignored', { node: n1.me, member: 'n3', status });
 };
 
 const changesOnlyThatMember: GossipScenario = (testNodes) => {

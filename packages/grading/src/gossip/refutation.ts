@@ -29,8 +29,7 @@ export const refutation: MilestoneTest<Membership> = (stage, randomOptions) =>
       accusesWithTheKnownIncarnation,
       isDeadWithoutRefutation,
       isDeadInAPair,
-      isSavedByARefutation,
-      isNotSavedByOldNews,
+      endsEachSuspicionSeparately,
       diesDespiteRepetitions,
     ],
   ) ??
@@ -44,6 +43,7 @@ const refutesEachAccusation: GossipScenario = (testNodes) => {
     ['dead', 6],
     ['suspect', 7],
     ['suspect', 20],
+    ['left', 100],
   ] as const) {
     hearsUpdates(n1, 'n2', update(kind, 'n1', incarnation, 'n3'));
     const own = view(n1, 'n1') ?? { status: 'unknown', incarnation: 0 };
@@ -67,49 +67,49 @@ const ignoresOldAccusations: GossipScenario = (testNodes) => {
   hearsUpdates(n1, 'n2', update('suspect', 'n1', 9, 'n3'));
   const before = view(n1, 'n1')?.incarnation ?? 0;
   for (const incarnation of [9, 9, 4, 1]) hearsUpdates(n1, 'n2', update('suspect', 'n1', incarnation, 'n3'));
+  hearsUpdates(n1, 'n2', update('alive', 'n1', before, 'n1'), update('alive', 'n1', 2, 'n1'));
   const after = view(n1, 'n1')?.incarnation ?? 0;
   check(after === before, 'refuted-again', { node: n1.me, accused: 9, before, after });
 };
 
+/** The member is suspected twice, with a refutation in between. It gets its full time again. */
 const isDeadWithoutRefutation: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(8));
   hearsUpdates(n1, 'n3', update('suspect', 'n2', 1, 'n3'));
+  hearsUpdates(n1, 'n4', update('alive', 'n2', 2, 'n2'));
+  timePasses(n1, mostTime, 'nobody');
+  const status = statusOf(n1, 'n2');
+  check(status === 'alive', 'dead-despite-refutation', { node: n1.me, member: 'n2', status });
+  hearsUpdates(n1, 'n3', update('suspect', 'n2', 2, 'n3'));
   timePasses(n1, leastTime, 'n2');
-  const early = statusOf(n1, 'n2');
-  check(early === 'suspect', 'no-time-to-refute', {
-    node: n1.me,
-    member: 'n2',
-    status: early,
-    periods: leastTime / probeInterval,
-  });
+  const values = { node: n1.me, member: 'n2', status: statusOf(n1, 'n2'), periods: leastTime / probeInterval };
+  check(values.status === 'suspect', 'no-time-to-refute', values);
+  // This time, the update is too old to refute anything.
+  hearsUpdates(n1, 'n4', update('alive', 'n2', 2, 'n2'));
   timePasses(n1, mostTime, 'n2');
   isDead(n1);
+};
+
+/** Of three suspects, one refutes, one leaves, and one stays silent. */
+const endsEachSuspicionSeparately: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(8));
+  hearsUpdates(n1, 'n8', ...['n3', 'n2', 'n4'].map((member) => update('suspect', member, 3, 'n8')));
+  hearsUpdates(n1, 'n8', update('alive', 'n3', 4, 'n3'), update('left', 'n4', 3, 'n4'));
+  timePasses(n1, mostTime, 'n2');
+  isDead(n1);
+  check(statusOf(n1, 'n4') === 'left', 'no-agreement', {
+    node: n1.me,
+    member: 'n4',
+    status: statusOf(n1, 'n4'),
+    expected: 'left',
+    seconds: mostTime / 1000,
+  });
 };
 
 /** In a cluster of two, no third member can confirm the suspicion. */
 const isDeadInAPair: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(2));
   hearsUpdates(n1, 'n2', update('suspect', 'n2', 1, 'n1'));
-  timePasses(n1, mostTime, 'n2');
-  isDead(n1);
-};
-
-const isSavedByARefutation: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(8));
-  hearsUpdates(n1, 'n3', update('suspect', 'n2', 1, 'n3'));
-  hearsUpdates(n1, 'n4', update('alive', 'n2', 2, 'n2'));
-  timePasses(n1, mostTime, 'nobody');
-  check(statusOf(n1, 'n2') === 'alive', 'dead-despite-refutation', {
-    node: n1.me,
-    member: 'n2',
-    status: statusOf(n1, 'n2'),
-  });
-};
-
-const isNotSavedByOldNews: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(8));
-  hearsUpdates(n1, 'n3', update('suspect', 'n2', 3, 'n3'));
-  for (const incarnation of [1, 2, 3]) hearsUpdates(n1, 'n4', update('alive', 'n2', incarnation, 'n2'));
   timePasses(n1, mostTime, 'n2');
   isDead(n1);
 };

@@ -8,13 +8,22 @@ import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
 import { earliestTimers } from '../test-node.ts';
 import { check } from './check.ts';
-import { type GossipScenario, knows, names, probesWell, runGossipScenarios } from './test-members.ts';
+import {
+  type GossipScenario,
+  hearsUpdates,
+  knows,
+  type Node,
+  names,
+  probesWell,
+  runGossipScenarios,
+  update,
+} from './test-members.ts';
 
 export const roundRobin: MilestoneTest<Membership> = (stage, { seed }) =>
   runGossipScenarios(
     stage,
     ['onProbe', 'onAck'],
-    [...Array.from({ length: 6 }, (_, i) => leavesNobodyOut(seed + i)), wastesNoPeriod(seed), spreadsOut(seed)],
+    [...Array.from({ length: 4 }, (_, i) => leavesNobodyOut(seed + i)), probesSuspects, spreadsOut(seed)],
   );
 
 const luckOf = (seed: number, name: string) => {
@@ -30,8 +39,9 @@ const leavesNobodyOut =
   (testNodes) => {
     const n1 = testNodes.member(names(size), luckOf(seed, 'n1'));
     const longest = 2 * (size - 1) - 1;
-    const probedAt = new Map<Address, number>(n1.state ? names(size).map((name) => [name, 0]) : []);
+    const probedAt = new Map<Address, number>(names(size).map((name) => [name, 0]));
     for (let period = 1; period <= periods; period++) {
+      if (period === 30) changeMembers(n1, probedAt, period);
       probedAt.set(probesWell(n1), period);
       for (const [member, last] of probedAt)
         check(member === n1.me || period - last <= longest, 'left-out', {
@@ -43,14 +53,27 @@ const leavesNobodyOut =
     }
   };
 
-const wastesNoPeriod =
-  (seed: number): GossipScenario =>
-  (testNodes) => {
-    const n1 = testNodes.member(names(size), luckOf(seed, 'n1'));
-    for (const member of ['n2', 'n3', 'n4']) knows(n1, member, 'dead', 1);
-    knows(n1, 'n5', 'left', 1);
-    for (let period = 1; period <= periods / 2; period++) probesWell(n1);
-  };
+/** In the middle of a round, one member dies, one leaves, and one joins. */
+function changeMembers(node: Node, probedAt: Map<Address, number>, period: number): void {
+  for (const [member, status] of [
+    ['n2', 'dead'],
+    ['n3', 'left'],
+    ['n9', 'alive'],
+  ] as const) {
+    // Also sends the update, for a stage that maintains its order in `onUpdate`. That handler may not be written yet.
+    hearsUpdates(node, 'n4', update(status, member, 1, member));
+    knows(node, member, status, 1);
+    if (status === 'alive') probedAt.set(member, period);
+    else probedAt.delete(member);
+  }
+}
+
+/** A suspect is still probed, so that it hears of the suspicion. */
+const probesSuspects: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(2));
+  knows(n1, 'n2', 'suspect', 1);
+  probesWell(n1);
+};
 
 /** If all members used the same order, they would all ping the same member at the same time. */
 const spreadsOut =

@@ -13,7 +13,7 @@ import {
 import { type Address, checkHandlers, type Millis, type Protocol, type Sent } from '@weekend/protocol';
 import { formatTranscript } from '@weekend/trace-view/text';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
-import { runScenarios, type Scenario } from '../scenario.ts';
+import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import type { RuleViolation } from '../suite.ts';
 import type { RandomChoices, TestNode } from '../test-node.ts';
@@ -27,7 +27,7 @@ export type GossipScenario = (testNodes: TestMembers) => void;
 export function runGossipScenarios(
   stage: Membership,
   needed: readonly (keyof Membership)[],
-  scenarios: readonly GossipScenario[],
+  scenarios: readonly (GossipScenario | RandomScenario<TestMembers>)[],
 ): RuleViolation | undefined {
   const protocol = checkHandlers(wellFormed(gossipNode(ignoreUnwrittenHandlers(stage, needed, ['selectUpdates']))));
   const format = (trace: Parameters<typeof formatTranscript<Gossip>>[0]) =>
@@ -91,18 +91,24 @@ export function probesWell(node: Node): Address {
   return to;
 }
 
-/** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. */
-export function timePasses(node: Node, time: Millis, silent: Address, eachPeriod: () => void = () => {}): void {
+/** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. Returns the sent updates. */
+export function timePasses(node: Node, time: Millis, silent: Address, eachPeriod: () => void = () => {}): Update[] {
   const end = node.now + time;
+  const sent: Update[] = [];
   while (node.now < end) {
     const [next] = [...node.timers].sort(([, a], [, b]) => a - b);
-    if (!next || next[1] > end) return;
+    if (!next || next[1] > end) break;
     if (next[0] === 'probe') eachPeriod();
     node.fires(next[0]);
+    sent.push(...sentUpdates(node));
     for (const { to, message } of sentOf(node, 'ping'))
       if (to !== silent) node.hears(to, { kind: 'ack', sequence: message.sequence });
   }
+  return sent;
 }
+
+/** Returns the updates that the node sent in its last handler call. */
+export const sentUpdates = (node: Node): Update[] => node.sent.flatMap(({ message }) => message.updates ?? []);
 
 export const hearsUpdates = (node: Node, from: Address, ...updates: Update[]): void =>
   node.hears(from, { kind: 'gossip', updates });

@@ -4,7 +4,7 @@
  */
 import { type Gossip, type State, statuses, type Update } from '@weekend/gossip';
 import type { Address, Protocol, World } from '@weekend/protocol';
-import { checkContract } from '../contract-violation.ts';
+import { contractFailure } from '../contract-violation.ts';
 
 export const wellFormed = (protocol: Protocol<Gossip>): Protocol<Gossip> => ({
   dynamicMembers: true,
@@ -69,5 +69,5 @@ function checkMembers({ members }: State): undefined {
 }
 
 function expect(holds: boolean, path: string, value: unknown, type: string): asserts holds {
-  checkContract(holds, 'wrong-type', { path, value: `${JSON.stringify(value)}`, type });
+  if (!holds) throw contractFailure('wrong-type', { path, value: `${JSON.stringify(value)}`, type });
 }

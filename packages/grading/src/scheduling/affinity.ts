@@ -3,9 +3,8 @@
  * certain labels.
  */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
-import type { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { hasRoom, machine, randomMachine, randomTask, task } from './cell.ts';
+import { hasRoom, machine, randomAffinities, randomMachine, randomTask, task } from './cell.ts';
 import { check } from './check.ts';
 import { isScore, meanScore, scoreParts } from './expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
@@ -18,12 +17,14 @@ export const affinity: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     (calls) => checkScore(calls, { ...machine('m1', 8, 8), labels: ['ssd'] }, withLabels({ ssd: 50 })),
     (calls) => checkScore(calls, { ...machine('m1', 8, 8), labels: ['ssd'] }, withLabels({ ssd: 50, gpu: 50 })),
     (calls) => checkScore(calls, { ...machine('m1', 8, 8), labels: ['old'] }, withLabels({ ssd: 50, old: -100 })),
+    (calls) => checkScore(calls, machine('m1', 8, 8), withLabels({ ssd: 50 })),
+    (calls) => checkScore(calls, { ...machine('m1', 8, 8), labels: ['ssd', 'old'] }, withLabels({ ssd: 50, old: -50 })),
+    (calls) => checkScore(calls, machine('m1', 8, 8, ['t2', 't3', 't4'].map(ofWeb)), ofWeb('t1')),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const jobs = { job: 'web', count: 8 };
-    const m1 = { ...randomMachine(random, 'm1', size, random.happens(0.7) ? jobs : {}), labels: randomLabels(random) };
-    const affinities = randomLabels(random).map((label) => ({ label, weight: random.pick([-100, -50, 50, 100]) }));
-    const t1 = randomTask(random, 't1', { ...jobs, affinities });
+    const m1 = randomMachine(random, 'm1', size, random.happens(0.7) ? jobs : { job: 'web2', count: 3 });
+    const t1 = randomTask(random, 't1', { ...jobs, affinities: randomAffinities(random) });
     if (hasRoom(m1, t1)) checkScore(calls, m1, t1);
   });
 
@@ -31,8 +32,6 @@ const ofWeb = (id: string): Task => task(id, { job: 'web', count: 4 });
 
 const withLabels = (weights: Record<string, number>): Task =>
   task('t1', { affinities: Object.entries(weights).map(([label, weight]) => ({ label, weight })) });
-
-const randomLabels = (random: Random): string[] => ['ssd', 'gpu', 'old'].filter(() => random.happens(0.5));
 
 function checkScore(calls: StageCalls, on: Machine, wanted: Task): void {
   const score = calls.score(on, wanted);

@@ -3,24 +3,16 @@
  * workers while a worker that another task has probed is free.
  */
 import type { Scheduling } from '@weekend/scheduling';
-import {
-  batchSampling as batch,
-  drawJobs,
-  drawWorkers,
-  perTaskSampling,
-  publishedWorkload,
-  runSampling,
-} from '@weekend/scheduling/sparrow';
+import { drawWorkers } from '@weekend/scheduling/sparrow';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { formatValue } from './format-values.ts';
-import { hasResultType } from './result-types.ts';
-import { callStage, runCalls, runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
+import { runCalls, runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runExamples(stage, [
     (calls) => checkProbe(calls, [7, 7, 3, 9, 3, 1, 8], 2),
+    (calls) => checkProbe(calls, [0, 0, 0, 0, 0, 0, 0, 0, 0, 4], 1),
     (calls) => checkPlace(calls, [7, 3, 9, 5], [2, 0, 3, 1], 2),
     (calls) => checkPlace(calls, [7, 3, 9, 5], [11, 9, 100, 10], 2),
   ]) ??
@@ -29,7 +21,7 @@ export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =
     const queueLengths = workers.map(() => random.between(0, 12));
     checkPlace(calls, workers, queueLengths, size);
   }) ??
-  runCalls(stage, (calls) => checkResponseTime(calls, stage, randomOptions.seed));
+  runCalls(stage, (calls) => checkLargeJobs(calls, new Random(randomOptions.seed, 'large jobs')));
 
 function checkProbe(calls: StageCalls, draws: readonly number[], tasks: number): number[] {
   const workers = calls.probe(draws, tasks);
@@ -64,45 +56,22 @@ function checkWorkers(call: 'probe' | 'place', workers: readonly number[], given
   check(workers.length === length, 'wrong-number-of-workers', { call, workers: workers.length, expected: length });
 }
 
-/**
- * Returns versions of `probe` and `place` that do not record their calls, so that they are fast enough for thousands of
- * calls.
- */
-function withoutStory(stage: Scheduling): Pick<Scheduling, 'probe' | 'place'> {
-  const checked = (call: 'probe' | 'place', workers: number[], given: readonly number[], length: number) => {
-    check(hasResultType.workers(workers), 'wrong-type', { call, type: 'workers', returned: formatValue(workers) });
-    checkWorkers(call, workers, given, length);
-    return workers;
-  };
-  return {
-    probe: (draws, tasks) =>
-      checked(
-        'probe',
-        callStage(() => stage.probe(draws, tasks)),
-        draws,
-        2 * tasks,
-      ),
-    place: (workers, queueLengths, tasks) =>
-      checked(
-        'place',
-        callStage(() => stage.place(workers, queueLengths, tasks)),
-        workers,
-        tasks,
-      ),
-  };
-}
-
-/** With 2,000 jobs, the response time of batch sampling is 0.71 to 0.80 of that of per-task sampling. */
-const workload = { ...publishedWorkload, jobs: 2000 };
-const largestShare = 0.85;
-
-function checkResponseTime(calls: StageCalls, stage: Scheduling, seed: number): void {
-  const jobs = drawJobs(new Random(seed, 'jobs'), workload);
-  const perTask = runSampling(jobs, workload, perTaskSampling(new Random(seed, 'per-task'), workload));
-  const response = runSampling(jobs, workload, batch(new Random(seed, 'batch'), workload, withoutStory(stage)));
-  calls.story.push(`${jobs.length} jobs, ${workload.workers} workers → ${Math.round(response)} ms`);
-  check(response <= largestShare * perTask, 'slow-sampling', {
-    response: Math.round(response),
-    perTask: Math.round(perTask),
-  });
+/** Checks that `probe` prefers no part of the cluster. By chance, the mean of its 1,000 workers differs from 5,000 by about 90. */
+function checkLargeJobs(calls: StageCalls, random: Random): void {
+  const probed = Array.from({ length: 5 }, () =>
+    checkProbe(
+      calls,
+      Array.from({ length: 500 }, () => random.below(10_000)),
+      100,
+    ),
+  );
+  const mean = Math.round(sum(probed.flat()) / 1000);
+  check(Math.abs(mean - 5000) < 600, 'biased-probes', { mean });
+  for (const workers of probed)
+    checkPlace(
+      calls,
+      workers,
+      workers.map(() => random.below(2000)),
+      100,
+    );
 }

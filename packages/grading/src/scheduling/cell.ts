@@ -32,14 +32,20 @@ export const hasRoom = ({ freeCpu, freeMemory }: Machine, { cpu, memory }: Pick<
   cpu <= freeCpu && memory <= freeMemory;
 
 export const randomTask = (random: Random, id: string, changes: Partial<Task> = {}): Task =>
-  task(id, { cpu: randomSize(random), memory: randomSize(random), priority: random.between(0, 3), ...changes });
+  task(id, {
+    cpu: randomSize(random),
+    memory: randomSize(random),
+    priority: random.pick([-1, 0, 2, 2, 10, 100]),
+    ...changes,
+  });
 
-/** Returns a random multiple of 0.5, because a task can need a part of a CPU. */
-const randomSize = (random: Random): number => random.between(2, 8) / 2;
+/** Returns a random multiple of 0.5, because a task can need a part of a CPU, or none. */
+const randomSize = (random: Random): number => (random.happens(0.1) ? random.below(2) : random.between(2, 8)) / 2;
 
 /** Returns a machine with up to `most` running tasks. `changes` applies to each of them. */
 export function randomMachine(random: Random, id: string, most: number, changes: Partial<Task> = {}): Machine {
   const created = machine(id, random.between(4, 12), random.between(4, 12));
+  created.labels = randomLabels(random);
   const count = random.between(0, most);
   for (let i = 1; i <= count; i++) {
     const running = randomTask(random, `${id}-t${i}`, changes);
@@ -47,6 +53,11 @@ export function randomMachine(random: Random, id: string, most: number, changes:
   }
   return created;
 }
+
+const randomLabels = (random: Random): string[] => ['ssd', 'gpu', 'gpu2'].filter(() => random.happens(0.5));
+
+export const randomAffinities = (random: Random): Task['affinities'] =>
+  randomLabels(random).map((label) => ({ label, weight: random.pick([-100, -50, 0.5, 50, 100]) }));
 
 export const copyMachine = (original: Machine): Machine => ({ ...original, tasks: [...original.tasks] });
 

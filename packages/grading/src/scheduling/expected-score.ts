@@ -31,12 +31,7 @@ export const meanScore = (parts: ScoreParts): number => {
   return scores.reduce((sum, score) => sum + score, 0) / scores.length;
 };
 
-/** Returns whether the score is correct. The mean may include an affinity of 0, or leave it out, as Nomad does. */
-export function isScore(score: number, { affinity, ...others }: ScoreParts): boolean {
-  const allowed = affinity === undefined || affinity === 0 ? [meanScore(others)] : [];
-  if (affinity !== undefined) allowed.push(meanScore({ ...others, affinity }));
-  return allowed.some((each) => Math.abs(each - score) <= 0.001);
-}
+export const isScore = (score: number, parts: ScoreParts): boolean => Math.abs(meanScore(parts) - score) <= 0.001;
 
 export const scoreOf = (machine: Machine, task: Task): number => meanScore(scoreParts(machine, task));
 

@@ -1,7 +1,7 @@
 /** Tests that only a few random machines with room are compared, as in Nomad, and that the best one is chosen. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../suite.ts';
-import { hasRoom, machine, randomMachine, randomTask, task } from './cell.ts';
+import { hasRoom, machine, randomAffinities, randomMachine, randomTask, task } from './cell.ts';
 import { check } from './check.ts';
 import { bestOf, isAsGood, scoreOf } from './expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
@@ -14,13 +14,26 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
     // Only one machine has room. The other task of the job already runs there, so the machine's score is below 0.
     (calls) => checkSelection(calls, [machine('m1', 9, 9, [ofPair('t2')])], ofPair('t1'), 2),
     ...[1, 2, 3, 100].map((limit) => (calls: StageCalls) => checkSelection(calls, mixedMachines(), task('t1'), limit)),
+    // The scores differ very little, and the best machine is the last candidate.
+    (calls) =>
+      checkSelection(
+        calls,
+        Array.from({ length: 40 }, (_, i) => machine(`m${i + 1}`, 900 - i, 900)),
+        task('t1'),
+        35,
+      ),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const job = { job: 'web', count: 8 };
     const machines = Array.from({ length: size + 1 }, (_, i) =>
       randomMachine(random, `m${i + 1}`, 4, random.happens(0.3) ? job : {}),
     );
-    checkSelection(calls, machines, randomTask(random, 't1', job), random.between(1, size + 1));
+    checkSelection(
+      calls,
+      machines,
+      randomTask(random, 't1', { ...job, affinities: randomAffinities(random) }),
+      random.between(1, size + 1),
+    );
   });
 
 const ofPair = (id: string): Task => task(id, { job: 'pair', count: 2 });

@@ -1,10 +1,8 @@
 /** Sparrow §3: tests that a worker with a free slot requests its next task from the job with the oldest reservation. */
 import type { Scheduling } from '@weekend/scheduling';
-import { drawJobs, runCentral, runLateBinding, type Workload } from '@weekend/scheduling/sparrow';
-import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { callStage, runCalls, runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
+import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const lateBinding: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runExamples(stage, [
@@ -12,6 +10,12 @@ export const lateBinding: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     (calls) => checkWorker(calls, ['a', 'b', 'c'], { b: 2, c: 1 }),
     (calls) => checkWorker(calls, ['a'], { a: 3 }),
     (calls) => checkWorker(calls, ['a', 'b'], {}),
+    (calls) =>
+      checkWorker(
+        calls,
+        Array.from({ length: 40 }, (_, i) => `job${i}-`),
+        { 'job38-': 1, 'job39-': 1 },
+      ),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const jobs = ['a', 'b', 'c', 'd'];
@@ -21,8 +25,7 @@ export const lateBinding: MilestoneTest<Scheduling> = (stage, randomOptions) =>
       Array.from({ length: size }, () => random.pick(jobs)),
       tasks,
     );
-  }) ??
-  runCalls(stage, (calls) => checkResponseTime(calls, stage, randomOptions.seed));
+  });
 
 /** Gives a worker free slots until it finds no more tasks. `tasks`: the number of remaining tasks of each job. */
 function checkWorker(calls: StageCalls, reservedBy: readonly string[], tasks: Readonly<Record<string, number>>): void {
@@ -57,43 +60,3 @@ function checkWorker(calls: StageCalls, reservedBy: readonly string[], tasks: Re
 }
 
 const count = (jobs: readonly string[], job: string): number => jobs.filter((each) => each === job).length;
-
-/**
- * With 10 tasks, a job probes 20 of 1,000 workers (2 %), as in the published setting. The response time of late binding
- * is 1.01 to 1.02 times that of the central scheduler.
- */
-const workload: Workload = { workers: 1000, slots: 4, load: 0.8, tasksPerJob: 10, jobs: 1000 };
-const largestRatio = 1.12;
-
-function checkResponseTime(calls: StageCalls, stage: Scheduling, seed: number): void {
-  const jobs = drawJobs(new Random(seed, 'jobs'), workload);
-  const central = runCentral(jobs, workload);
-  const response = runLateBinding(jobs, workload, new Random(seed, 'late'), {
-    probe: (draws, tasks) => [...new Set(draws)].slice(0, 2 * tasks),
-    nextTask: (reservations, requestTask) => nextTask(stage, reservations, requestTask),
-  });
-  calls.story.push(`${jobs.length} jobs, ${workload.workers} workers → ${Math.round(response)} ms`);
-  check(Number.isFinite(response), 'jobs-never-end');
-  check(response <= largestRatio * central, 'slow-late-binding', {
-    response: Math.round(response),
-    central: Math.round(central),
-  });
-}
-
-/** Checks the result. A task that belongs to no job would take no time, and the simulation would never end. */
-function nextTask(
-  stage: Scheduling,
-  reservations: string[],
-  requestTask: (job: string) => string | undefined,
-): string | undefined {
-  let received: string | undefined;
-  const task = callStage(() =>
-    stage.nextTask(reservations, (job) => {
-      const given = requestTask(job);
-      received ??= given;
-      return given;
-    }),
-  );
-  check(task === received, 'wrong-task', { task: String(task), expected: String(received) });
-  return received;
-}

@@ -5,7 +5,17 @@
 import type { Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { checkMachine, copyMachine, hasRoom, machine, randomMachine, randomTask, startTask, task } from './cell.ts';
+import {
+  checkMachine,
+  copyMachine,
+  hasRoom,
+  machine,
+  randomAffinities,
+  randomMachine,
+  randomTask,
+  startTask,
+  task,
+} from './cell.ts';
 import { check } from './check.ts';
 import { bestOf, isAsGood } from './expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
@@ -27,12 +37,23 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
         [...['t1', 't2', 't3', 't4'].map(ofTwo), task('t5', { cpu: 10, memory: 10 })],
         9,
       ),
+    (calls) =>
+      checkPass(
+        calls,
+        [machine('m1', 70, 70)],
+        Array.from({ length: 80 }, (_, i) => task(`t${i + 1}`)),
+        1,
+      ),
     finishesOneOfTwo,
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const machines = Array.from({ length: random.between(1, 3) }, (_, i) => randomMachine(random, `m${i + 1}`, 2));
     for (let round = 1; round <= 3; round++) {
-      const queue = Array.from({ length: size }, (_, i) => randomTask(random, `r${round}-t${i + 1}`));
+      // The ids are not in the order of arrival, and some tasks belong to one job.
+      const job = { job: `web${round}`, count: 8, affinities: randomAffinities(random) };
+      const queue = Array.from({ length: size }, (_, i) =>
+        randomTask(random, `r${round}-t${(5 * i + 3) % 7}`, random.happens(0.5) ? job : {}),
+      );
       checkPass(calls, machines, queue, random.between(1, machines.length + 1));
       finishSome(calls, machines, random);
     }
@@ -87,7 +108,7 @@ function checkPlacements(placements: readonly Placement[], queue: readonly Task[
 /** Ends one of two tasks of the same job. The other one must continue. */
 function finishesOneOfTwo(calls: StageCalls): void {
   const pair = { job: 'pair', count: 2 };
-  checkFinish(calls, machine('m1', 4, 4, [task('t1', pair), task('t2', pair)]), 't1');
+  checkFinish(calls, machine('m1', 4, 4, [task('t1', pair), task('t10', pair)]), 't1');
 }
 
 /** Ends some tasks. Reports some of them twice, and some with the wrong machine. */

@@ -42,7 +42,7 @@ const cellOf = (...machines: readonly Machine[]): Record<string, Machine> =>
 
 function randomPlan(random: Random, size: number, prefix: string): Placement[] {
   return Array.from({ length: random.between(1, size) }, (_, i) => ({
-    task: randomTask(random, `${prefix}-t${i + 1}`),
+    task: randomTask(random, `${prefix}-t${i + 1}`, random.happens(0.5) ? { job: 'web', count: 20 } : {}),
     machine: random.happens(0.05) ? 'm9' : `m${random.between(1, 3)}`,
   }));
 }
@@ -71,13 +71,10 @@ function checkCommit(
 ): void {
   const expected = cellOf(...Object.values(cell).map(copyMachine));
   const fitsWhole = startAll(cellOf(...Object.values(cell).map(copyMachine)), plan) === undefined;
-  const rejected = new Set(calls.commit(cell, plan, mode).map((each) => each.task.id));
-  for (const id of rejected)
-    check(
-      plan.some((each) => each.task.id === id),
-      'unexpected-placement',
-      { call: 'commit', task: id },
-    );
+  const returned = calls.commit(cell, plan, mode).map((each) => each.task.id);
+  const rejected = new Set(returned);
+  const unexpected = returned.find((id, i) => returned.indexOf(id) < i || !plan.some((each) => each.task.id === id));
+  check(unexpected === undefined, 'unexpected-placement', { call: 'commit', task: unexpected ?? '' });
 
   if (mode === 'all-or-nothing') {
     check(!fitsWhole || rejected.size === 0, 'needless-conflict', { tasks: [...rejected] });

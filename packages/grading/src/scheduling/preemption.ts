@@ -1,13 +1,14 @@
 /** Borg §2.5: tests that a task evicts only less important ones, and no more than necessary. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../suite.ts';
-import { hasRoom, machine, randomMachine, randomTask, task } from './cell.ts';
+import { hasRoom, machine, randomTask, task } from './cell.ts';
 import { check } from './check.ts';
 import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const preemption: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runExamples(stage, [
-    (calls) => checkEviction(calls, machine('m1', 2, 2, [withPriority(1), withPriority(5)]), withPriority(5)),
+    (calls) =>
+      checkEviction(calls, machine('m1', 2, 2, [withPriority(1), withPriority(5)]), task('t9', { priority: 5 })),
     (calls) => checkEviction(calls, machine('m1', 3, 3, [withPriority(1)]), withPriority(5)),
     // Of three tasks with equal sizes, the least important one must be evicted, wherever it is in the list.
     ...[
@@ -19,12 +20,13 @@ export const preemption: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     }),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
-    // Tries two machines per seed, because on many random machines nothing can be evicted: they have enough room, or
-    // all their tasks are too important.
-    for (let i = 0; i < 2; i++) {
-      const m1 = randomMachine(random, 'm1', size);
-      m1.tasks = m1.tasks.map((each) => ({ ...each, priority: random.between(1, 5) }));
-      checkEviction(calls, m1, randomTask(random, 't1', { priority: random.between(3, 6) }));
+    // The machines are nearly full, so that tasks must be evicted. On the first one, all tasks have the same size.
+    for (const sizes of [{ cpu: 1, memory: 1 }, {}, {}]) {
+      const tasks = Array.from({ length: size }, (_, i) => randomTask(random, `t${i + 2}`, sizes));
+      const total = (resource: 'cpu' | 'memory'): number =>
+        tasks.reduce((sum, each) => sum + each[resource], random.between(1, 4) / 2);
+      const t1 = randomTask(random, 't1', { priority: random.pick([0, 10, 100, 200]) });
+      checkEviction(calls, machine('m1', total('cpu'), total('memory'), tasks), t1);
     }
   });
 
@@ -39,9 +41,9 @@ function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
     check(!isPossible, 'gives-up-too-early', { tasks: lessImportant.map(({ id }) => id) });
     return;
   }
-  const victims = answer.map((id) => {
+  const victims = answer.map((id, i) => {
     const victim = on.tasks.find((each) => each.id === id);
-    check(victim !== undefined, 'unexpected-victim', { task: id });
+    check(victim !== undefined && answer.indexOf(id) === i, 'unexpected-victim', { task: id });
     check(victim.priority < expected.priority, 'evicts-an-important-task', {
       task: id,
       priority: victim.priority,
@@ -49,7 +51,6 @@ function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
     });
     return victim;
   });
-  check(new Set(answer).size === answer.length, 'unexpected-victim', { task: answer[0] ?? '' });
   check(hasRoom(without(on, victims), expected), 'still-no-room', { tasks: answer, isPossible });
   for (const victim of victims) {
     const others = victims.filter((each) => each !== victim);
@@ -58,8 +59,8 @@ function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
       (each) =>
         !victims.includes(each) &&
         each.priority < victim.priority &&
-        (victims.length === 1 || haveOneSize(on.tasks)) &&
-        hasRoom(without(on, [...others, each]), expected),
+        each.cpu === victim.cpu &&
+        each.memory === victim.memory,
     );
     check(instead === undefined, 'evicts-the-wrong-task', { task: victim.id, instead: instead?.id ?? '' });
   }
@@ -70,7 +71,3 @@ const without = (on: Machine, tasks: readonly Task[]): Machine => ({
   freeCpu: tasks.reduce((free, { cpu }) => free + cpu, on.freeCpu),
   freeMemory: tasks.reduce((free, { memory }) => free + memory, on.freeMemory),
 });
-
-/** With several victims of different sizes, there is more than one good choice. */
-const haveOneSize = (tasks: readonly Task[]): boolean =>
-  tasks.every(({ cpu, memory }) => cpu === tasks[0]?.cpu && memory === tasks[0]?.memory);

@@ -134,7 +134,7 @@ function withSortedTasks(value: unknown): unknown {
 }
 
 /** Calls a student's function. An error that it throws belongs to the student's code, not to the suite. */
-export function callStage<Result>(call: () => Result, story: readonly string[] = []): Result {
+function callStage<Result>(call: () => Result, story: readonly string[]): Result {
   try {
     return call();
   } catch (error) {

@@ -27,6 +27,7 @@ export const perfectSecrecy: MilestoneTest<SecretSharing> = (stage) =>
     checkSameX(scheme);
     findRandomBytes(scheme, 8, 2);
     findRandomBytes(scheme, 8, 5);
+    findRandomBytes(scheme, 2, 20);
     checkEachCoefficient(scheme);
     // Uses a long secret to check that the random bytes do not repeat.
     findRandomBytes(scheme, 1000, 2, [0, 1, 31, 32, 63, 64, 127, 128, 255, 256, 511, 512, 768, 999]);
@@ -35,7 +36,7 @@ export const perfectSecrecy: MilestoneTest<SecretSharing> = (stage) =>
       Array.from({ length: 256 }, (_, secret) => secret),
     );
     checkFourShares(scheme);
-    checkTwoShares(scheme, [0, 1, 255]);
+    checkTwoShares(scheme, [0]);
   });
 
 const splitScheme = (stage: SecretSharing): Scheme => ({

@@ -16,7 +16,7 @@ export const polynomials: MilestoneTest<SecretSharing> = (stage, { seed, seeds }
   });
 
 function comparesRandom(stage: SecretSharing, random: Random): void {
-  const coefficients = drawBytes(random, random.between(1, 8));
+  const coefficients = drawBytes(random, random.happens(0.04) ? 40 : random.between(1, 8));
   const xs = drawDifferent(random, coefficients.length + random.below(3), { min: 0 });
   // Tests any x, and also the x of one of the given points.
   for (const x of [0, 1, 255, random.below(256), random.pick(xs)]) {
@@ -25,7 +25,7 @@ function comparesRandom(stage: SecretSharing, random: Random): void {
   }
 }
 
-function interpolates(stage: SecretSharing, coefficients: readonly Byte[], xs: readonly Byte[], x: Byte): void {
+export function interpolates(stage: SecretSharing, coefficients: readonly Byte[], xs: readonly Byte[], x: Byte): void {
   const points = xs.map((own) => ({ x: own, y: evaluate(coefficients, own) }));
   compareNumber(stage, evaluate(coefficients, x), 'interpolate', [points, x]);
 }

@@ -5,7 +5,7 @@ import { split, xOf } from '@weekend/secret-sharing/field';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { callForShares, formatCall, show } from './call.ts';
+import { callForShares, formatCall } from './call.ts';
 import { check } from './check.ts';
 import { drawBytes, drawCoefficients, drawDifferent, drawSome } from './draw.ts';
 import {
@@ -26,6 +26,8 @@ export const refresh: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
     checkRepeatable(scheme);
     findRandomBytes(scheme, 8, 2);
     findRandomBytes(scheme, 8, 5);
+    findRandomBytes(scheme, 2, 20);
+    findRandomBytes(scheme, 300, 2, [0, 255, 256, 299]);
     checkEachCoefficient(scheme);
     checkOneShare(scheme, [0, 1, 83, 255]);
     checkFourShares(scheme);
@@ -48,7 +50,12 @@ function refreshed(stage: SecretSharing, old: readonly Share[], threshold: numbe
   const shares = callForShares(stage, 'refresh', old, threshold, random);
   const call = formatCall('refresh', [old, threshold, random]);
   checkShape(call, shares, old.length, (old[0]?.length ?? 0) - 1);
-  const [before, after] = [old, shares].map((list) => show(list.map(xOf).sort((a, b) => a - b))) as [string, string];
+  const [before, after] = [old, shares].map((list) =>
+    list
+      .map(xOf)
+      .sort((a, b) => a - b)
+      .join(', '),
+  ) as [string, string];
   check(before === after, 'x-changed', { call, before, after });
   return shares.toSorted((a, b) => xOf(a) - xOf(b));
 }
@@ -56,7 +63,7 @@ function refreshed(stage: SecretSharing, old: readonly Share[], threshold: numbe
 const refreshScheme = (stage: SecretSharing): Scheme => ({
   name: 'refresh',
   share(secret, threshold, random) {
-    const xs = [7, 20, 90, 131, 255].slice(0, Math.max(3, threshold));
+    const xs = Array.from({ length: Math.max(3, threshold) }, (_, i) => 255 - 13 * i);
     // Uses fixed coefficients for the old shares, so that only the random bytes of `refresh` can hide the secret.
     const coefficients = secret.map(() => [9, 50, 91, 132].slice(0, threshold - 1));
     return refreshed(stage, split(secret, coefficients, xs), threshold, random);

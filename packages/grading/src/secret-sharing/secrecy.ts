@@ -10,7 +10,7 @@ import { failure } from './check.ts';
 export interface Scheme {
   /** The student's function. */
   name: 'split' | 'refresh';
-  /** Returns 3 shares (with threshold 5: 5 shares) of this secret. They are sorted by x. */
+  /** Returns `threshold` shares of this secret, but at least 3. They are sorted by x. */
   share(secret: readonly Byte[], threshold: number, random: readonly Byte[]): Share[];
 }
 

@@ -1,28 +1,15 @@
-/** Tests that the student's `interpolate` recovers the secrets of SLIP-0039's official test cases. */
-
+/** Tests `interpolate` as SLIP-0039 uses it: up to 16 shares with x = 0 to 15, and values at x = 254 and 255. */
 import type { SecretSharing } from '@weekend/secret-sharing';
+import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { callForByte } from './call.ts';
-import { check, failure } from './check.ts';
-import { recoverMasterSecret, WrongDigest } from './mnemonics/recover.ts';
-import { vectors } from './mnemonics/words.ts';
+import { drawBytes, drawSome } from './draw.ts';
+import { interpolates } from './polynomials.ts';
 
-export const slip39: MilestoneTest<SecretSharing> = (stage) =>
+export const slip39: MilestoneTest<SecretSharing> = (stage, { seed }) =>
   findMistake(() => {
-    // Leaves out the test cases with invalid mnemonics, because they do not test the student's code.
-    for (const [vector, mnemonics, expected] of vectors.filter(([, , secret]) => secret !== '')) {
-      const result = recover(stage, vector, mnemonics, expected);
-      check(result === expected, 'backup-not-recovered', { vector, result, expected });
-    }
+    const random = new Random(seed, 'slip39');
+    const xs = Array.from({ length: 16 }, (_, x) => x);
+    for (let threshold = 2; threshold <= xs.length; threshold++)
+      for (const x of [254, 255]) interpolates(stage, drawBytes(random, threshold), drawSome(random, xs, threshold), x);
   });
-
-function recover(stage: SecretSharing, vector: string, mnemonics: readonly string[], expected: string): string {
-  try {
-    const secret = recoverMasterSecret(mnemonics, 'TREZOR', (points, x) => callForByte(stage, points, x));
-    return secret.toString('hex');
-  } catch (error) {
-    if (error instanceof WrongDigest) throw failure('backup-not-confirmed', { vector, expected });
-    throw error;
-  }
-}

@@ -18,6 +18,11 @@ export const splitAndCombine: MilestoneTest<SecretSharing> = (stage, { seed, see
     splits(stage, text, 5, 3, new Random(seed, 'text'));
     for (let i = 0; i < seeds; i++) comparesRandom(stage, new Random(seed + i, 'split and combine'));
     for (const xs of pairsOfAllDistances) combines(stage, split([0, 7, 200], [[77], [0], [255]], xs), [0, 7, 200]);
+    const random = new Random(seed, 'large');
+    combines(stage, split([9], drawCoefficients(random, 1, 255), drawDifferent(random, 255, { min: 1 })), [9]);
+    const long = drawBytes(random, 300);
+    combines(stage, split(long, drawCoefficients(random, 300, 2), [10, 9]), long);
+    splits(stage, [0, ...long, 0], 3, 2, random);
     // Special cases: shares with equal bytes, a secret with zeros at both ends, and the largest possible x.
     combines(stage, split([0, 0, 7, 0], [], [3, 255, 1]), [0, 0, 7, 0]);
     combines(stage, split([0], [[0]], [255, 254]), [0]);

@@ -3,7 +3,7 @@
  * each mistake.
  */
 import type { StageTexts } from '../../texts/texts.ts';
-import type { InvalidUsed, WrongAdjustment, WrongDistance, WrongPosition } from './values.ts';
+import type { InvalidUsed, WrongDistance, WrongPosition, WrongStep } from './values.ts';
 
 const positionHints: Record<WrongPosition['cause'], { hint?: string }> = {
   unknown: {},
@@ -104,6 +104,7 @@ export const en = {
     'argument-changed': ({ call }: { call: string }) => ({
       found: `${call} changed a coordinate that it received.`,
       expected: 'an unchanged argument, because it belongs to the caller. Return a new coordinate.',
+      hint: 'Which line assigns to an argument or to its `vector`? Copy it first.',
     }),
     'not-a-time': ({ call, result }: { call: string; result: string }) => ({
       found: `${call} returned ${result}.`,
@@ -112,13 +113,14 @@ export const en = {
     'not-a-coordinate': ({ call }: { call: string }) => ({
       found: `After ${call}, the coordinate has a value that is not a finite number, or a vector with a different number of dimensions.`,
       expected: 'a coordinate with finite numbers only.',
-      hint: 'NaN often comes from 0 / 0. Which of your divisors can be 0?',
+      hint: 'NaN comes from an invalid argument, or from 0 / 0. Which arguments do you check, and which divisors can be 0?',
     }),
     'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
       found: `The estimated time between ${a} and ${b} is ${result}.`,
       expected: isNegative
-        ? `${expected}, the distance without the adjustments, because a time is never negative.`
+        ? `${expected}, the distance without the adjustments, because the sum with them is not above 0.`
         : `${expected}.`,
+      hint: 'Calculate the three parts by hand: positions, heights, adjustments. Which one differs? When are the adjustments left out?',
     }),
     'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
       found: `${call} moved the coordinate to ${result}.`,
@@ -128,87 +130,73 @@ export const en = {
     'other-field-changed': ({ call }: { call: string }) => ({
       found: `${call} changed the error or the adjustment.`,
       expected: 'a force changes only the position and the height.',
+      hint: 'Which fields does the result take over from `own`?',
     }),
     'random-not-from-choose': () => ({
       found: 'applyForce returned two different results, although `choose` returned the same items.',
       expected: 'the same result, because all random numbers come from `choose`.',
+      hint: 'Look for `Math.random`, or for a variable outside your functions.',
     }),
     'not-pushed-apart': ({ force, moved }: { force: string; moved: string }) => ({
       found: `Two members are at the same position. A force of ${force} moved one of them by ${moved}.`,
       expected: `a move of ${force} in a random direction. Otherwise the two members never reach the correct distance.`,
+      hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
     }),
     'too-few-directions': ({ pushes, axes, dimensions }: { pushes: number; axes: number; dimensions: number }) => ({
       found: `${pushes} random pushes used ${axes} of the ${dimensions} axes.`,
       expected: 'each axis is used. Otherwise the map has fewer dimensions, and its times are less exact.',
+      hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
     }),
     'height-too-low': ({ call, height }: { call: string; height: string }) => ({
       found: `${call} returned the height ${height}.`,
       expected: 'at least `minHeight` (0.01 ms), because every access link takes some time.',
+      hint: 'Compare your height with the formula of the task. What is `length`, and what is the minimum?',
     }),
     'wrong-height': ({ call, result, expected }: { call: string; result: string; expected: string }) => ({
       found: `${call} returned the height ${result}.`,
       expected: `${expected}.`,
+      hint: 'Compare your height with the formula of the task. What is `length`, and what is the minimum?',
     }),
-    'not-settled': ({ rounds, time, estimate }: { rounds: number; time: string; estimate: string }) => ({
-      found: `Two members measured ${time} in each of ${rounds} rounds. They estimate ${estimate}.`,
-      expected: `about ${time}.`,
+    'wrong-move': ({ own, estimate, time, weight, force, result, expected }: WrongStep & { force: string }) => ({
+      found: `A member at ${own} estimated ${estimate} and measured ${time}. Now it is at ${result}.`,
+      expected: `${expected}, because the weight is ${weight} and the force is ${force}.`,
+      hint: 'Print your estimate, weight and force. Which one differs? Do you store the whole result of `applyForce`?',
     }),
-    'still-uncertain': ({ rounds, error }: { rounds: number; error: number }) => ({
-      found: `After ${rounds} equal measurements, the error of a member is still ${error.toFixed(2)}.`,
-      expected: 'a smaller error, because the estimate was right each time.',
-    }),
-    'wrong-way': ({ time, before, after }: { time: string; before: string; after: string }) => ({
-      found: `A member estimated ${before}, but measured ${time}. Then it moved, and its distance from the other member is ${after}.`,
-      expected: 'a larger distance, because the measured time is longer than the estimate.',
-    }),
-    'moves-equally': ({ little, much }: { little: string; much: string }) => ({
-      found: `For the same measurement, a member with a small error moved ${little}, and a member with a large error moved ${much}.`,
-      expected: 'the member with the large error moves much more, because its position is probably the wrong one.',
-    }),
-    'still-certain': ({ before, after }: { before: number; after: number }) => ({
-      found: `A member estimated 100 ms and measured 500 ms. Its error went from ${before.toFixed(2)} to ${after.toFixed(2)}.`,
-      expected: 'a larger error, because the estimate was wrong.',
-    }),
-    'error-not-relative': ({ near, far }: { near: number; far: number }) => ({
-      found: `A member estimated 100 ms and measured 500 ms. Its error is now ${far.toFixed(3)}. With an estimate of 10 ms and a measured time of 50 ms, the error is ${near.toFixed(3)}.`,
-      expected: 'the same error, because it is a share of the measured time and not a number of seconds.',
-    }),
-    'error-of-uncertain': ({ before, others, after }: { before: number; others: number; after: number }) => ({
-      found: `A member with the error ${before} measured the time to a member with the error ${others}. Its own error is now ${after.toFixed(2)}.`,
-      expected: 'nearly the same error as before, because the position of the other member is very uncertain.',
-    }),
-    'error-too-large': ({ error, largest }: { error: number; largest: number }) => ({
-      found: `After one measurement, the error of a member is ${error.toPrecision(3)}.`,
-      expected: `at most \`maxError\` (${largest}). Otherwise one strange measurement makes the member uncertain for a long time.`,
+    'wrong-error': ({ own, estimate, time, weight, result, expected }: WrongStep) => ({
+      found: `A member at ${own} estimated ${estimate} and measured ${time}. Now its error is ${result}.`,
+      expected: `${expected}, the result of step 4 with the weight ${weight}.`,
+      hint: 'Calculate step 4 by hand, with the estimate from before the move. Can `wrong` be negative? What is the largest error?',
     }),
     'not-repeatable': () => ({
       found: 'onRoundTrip gave two different results for equal states and measurements.',
       expected:
         'the same result. Everything that a member remembers belongs in `state`, because all members in a test share the file.',
+      hint: 'Look for `Math.random`, or for a variable outside your functions.',
     }),
     'invalid-used': ({ time, vector, height, error, adjustment }: InvalidUsed) => ({
-      found: `A round trip of ${time} to a member with vector ${vector}, height ${height}, error ${error} and adjustment ${adjustment} changed the coordinate of this member.`,
+      found: `A round trip of ${time} to a member with vector ${vector}, height ${height}, error ${error} and adjustment ${adjustment} changed \`state\`.`,
       expected: 'this measurement is ignored, because it cannot be true.',
+      hint: 'Which of these values is impossible? Do you check it before you store anything?',
     }),
-    'invalid-remembered': ({ time, estimate }: { time: string; estimate: string }) => ({
-      found: `After some invalid measurements, a member measured ${time} again. It estimates ${estimate}.`,
-      expected: `about ${time}, because invalid times are not remembered.`,
+    'valid-ignored': ({ time }: { time: string }) => ({
+      found: `A round trip of ${time} did not change the coordinate.`,
+      expected: 'a move, because every time from 0 to 10 s is possible.',
+      hint: 'Does your check accept both limits themselves?',
     }),
-    'slow-message-used': (values: { time: string; slow: string; slowMessages: number; estimate: string }) => ({
-      found: `A round trip normally takes ${values.time}. After ${values.slowMessages} slow round trips of ${values.slow}, a member estimates ${values.estimate}.`,
-      expected: `about ${values.time}, because only every sixth round trip was slow.`,
+    'wrong-median': ({ name, times, result, expected }: Record<'name' | 'times' | 'result' | 'expected', string>) => ({
+      found: `The last round trips to ${name} took ${times}. The member moved as if the time were ${result}.`,
+      expected: `their median, ${expected}. (The test puts the member back at 100 ms before each measurement.)`,
+      hint: 'Print `state.latencies`. Does it contain these times for this member, the oldest first? How do you find the middle one?',
     }),
-    'members-mixed': ({ near, far, estimate }: { near: string; far: string; estimate: string }) => ({
-      found: `Two members are ${near} away, and a third one ${far}. After 30 pings to each, the estimate for the third one is ${estimate}.`,
-      expected: `${far}, because the times of each member are filtered separately.`,
-    }),
-    'change-ignored': (values: { rounds: number; before: string; now: string; estimate: string }) => ({
-      found: `Round trips first took ${values.before}, and then ${values.now} for ${values.rounds} pings. The member estimates ${values.estimate}.`,
-      expected: `about ${values.now}, because old times are forgotten.`,
-    }),
-    'wrong-adjustment': ({ rounds, time, distance, result, expected, isWhole }: WrongAdjustment) => ({
-      found: `${rounds} measurements gave ${time}, and the coordinates are ${distance} apart. The adjustment is ${result}.`,
-      expected: isWhole ? `${expected}, because the other member adds the other half.` : `${expected}.`,
+    'wrong-adjustment': ({
+      count,
+      sum,
+      result,
+      expected,
+    }: { count: number } & Record<'sum' | 'result' | 'expected', string>) => ({
+      found: `The adjustment is ${result}.`,
+      expected: `${expected}, half of the mean of the last differences (count: ${count}, sum: ${sum}).`,
+      hint: 'Print `state.adjustmentSamples`. Is each one the filtered time minus the new distance without adjustments? By what do you divide?',
     }),
     'wrong-map': ({ rounds, error, largest }: { rounds: number; error: number; largest: number }) => ({
       found: `After ${rounds} rounds among 20 regions of a cloud, half of the estimates are wrong by more than ${error}%.`,

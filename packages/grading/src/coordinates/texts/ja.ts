@@ -1,7 +1,7 @@
 /** All texts of stage 10 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import type { InvalidUsed, WrongAdjustment, WrongDistance, WrongPosition } from './values.ts';
+import type { InvalidUsed, WrongDistance, WrongPosition } from './values.ts';
 
 const positionHints: Record<WrongPosition['cause'], { hint?: string }> = {
   unknown: {},
@@ -98,6 +98,7 @@ export const ja: Translation<typeof en> = {
     'argument-changed': ({ call }) => ({
       found: `${call} が、受け取った座標を変えました。`,
       expected: '座標は呼び出し側のものなので、変えません。新しい座標を返してください。',
+      hint: '引数やその `vector` に代入しているのはどの行ですか。先にコピーしてください。',
     }),
     'not-a-time': ({ call, result }) => ({
       found: `${call} が ${result} を返しました。`,
@@ -106,13 +107,14 @@ export const ja: Translation<typeof en> = {
     'not-a-coordinate': ({ call }) => ({
       found: `${call} のあと、座標に有限の数でない値があるか、ベクトルの次元の数が違います。`,
       expected: '座標の値は、すべて有限の数です。',
-      hint: 'NaN は、よく 0 / 0 から生まれます。あなたのコードで、0 になりうる除数はどれですか。',
+      hint: 'NaN は、不正な引数か 0 / 0 から生まれます。どの引数を確かめていますか。0 になりうる除数はどれですか。',
     }),
     'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
       found: `${a} と ${b} の間の推定時間が ${result} になりました。`,
       expected: isNegative
         ? `時間は負にならないので、補正値を含まない距離の ${expected} です。`
         : `${expected} になります。`,
+      hint: '位置、高さ、補正値の 3 つを手で計算してください。違うのはどれですか。補正値を足さないのはどんなときですか。',
     }),
     'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
       found: `${call} が、座標を ${result} に動かしました。`,
@@ -122,87 +124,68 @@ export const ja: Translation<typeof en> = {
     'other-field-changed': ({ call }) => ({
       found: `${call} が、誤差か補正値を変えました。`,
       expected: '力が変えるのは、位置と高さだけです。',
+      hint: '結果が `own` から引き継ぐフィールドはどれですか。',
     }),
     'random-not-from-choose': () => ({
       found: '`choose` が同じ要素を返したのに、applyForce の結果が 2 回で違いました。',
       expected: '乱数はすべて `choose` から得るので、同じ結果になります。',
+      hint: '`Math.random` や、関数の外の変数を探してください。',
     }),
     'not-pushed-apart': ({ force, moved }) => ({
       found: `2 つのメンバーが同じ位置にいます。${force} の力で、片方が ${moved} 動きました。`,
       expected: `ランダムな方向に ${force} 動きます。動かないと、2 つの距離がいつまでも決まりません。`,
+      hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
     }),
     'too-few-directions': ({ pushes, axes, dimensions }) => ({
       found: `${pushes} 回ランダムに押しましたが、${dimensions} 本の軸のうち ${axes} 本しか使われませんでした。`,
       expected: 'どの軸も使います。使わないと地図の次元が減り、推定が不正確になります。',
+      hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
     }),
     'height-too-low': ({ call, height }) => ({
       found: `${call} が返した高さは ${height} です。`,
       expected: 'どのアクセス回線にも時間がかかるので、`minHeight`（0.01 ms）以上になります。',
+      hint: '高さの計算を課題の式と比べてください。`length` は何ですか。最小値はいくつですか。',
     }),
     'wrong-height': ({ call, result, expected }) => ({
       found: `${call} が返した高さは ${result} です。`,
       expected: `${expected} になります。`,
+      hint: '高さの計算を課題の式と比べてください。`length` は何ですか。最小値はいくつですか。',
     }),
-    'not-settled': ({ rounds, time, estimate }) => ({
-      found: `2 つのメンバーが、${rounds} 回続けて ${time} を測りました。推定は ${estimate} です。`,
-      expected: `約 ${time} になります。`,
+    'wrong-move': ({ own, estimate, time, weight, force, result, expected }) => ({
+      found: `${own} にいるメンバーの推定は ${estimate}、測定は ${time} でした。今は ${result} にいます。`,
+      expected: `重みが ${weight}、力が ${force} なので、${expected} です。`,
+      hint: '推定、重み、力を表示してください。違うのはどれですか。`applyForce` の結果をすべて保存していますか。',
     }),
-    'still-uncertain': ({ rounds, error }) => ({
-      found: `同じ測定を ${rounds} 回しても、メンバーの誤差がまだ ${error.toFixed(2)} です。`,
-      expected: '毎回推定が合っていたので、誤差は小さくなります。',
-    }),
-    'wrong-way': ({ time, before, after }) => ({
-      found: `メンバーが ${before} と推定し、${time} を測りました。そのあと動いて、相手との距離は ${after} になりました。`,
-      expected: '測った時間が推定より長いので、相手から離れます。',
-    }),
-    'moves-equally': ({ little, much }) => ({
-      found: `同じ測定で、誤差の小さいメンバーは ${little}、誤差の大きいメンバーは ${much} 動きました。`,
-      expected: '誤差の大きいメンバーのほうが、ずっと大きく動きます。間違っているのは、おそらくその位置だからです。',
-    }),
-    'still-certain': ({ before, after }) => ({
-      found: `メンバーが 100 ms と推定し、500 ms を測りました。誤差は ${before.toFixed(2)} から ${after.toFixed(2)} になりました。`,
-      expected: '推定が外れたので、誤差は大きくなります。',
-    }),
-    'error-not-relative': ({ near, far }) => ({
-      found: `メンバーが 100 ms と推定し、500 ms を測ると、誤差は ${far.toFixed(3)} になりました。10 ms と 50 ms では ${near.toFixed(3)} になりました。`,
-      expected: 'どちらも同じ誤差になります。誤差は秒数ではなく、測った時間に対する割合だからです。',
-    }),
-    'error-of-uncertain': ({ before, others, after }) => ({
-      found: `誤差 ${before} のメンバーが、誤差 ${others} のメンバーまでの時間を測ると、自分の誤差が ${after.toFixed(2)} になりました。`,
-      expected: '誤差はほとんど変わりません。相手は自分の位置をほとんど分かっていないからです。',
-    }),
-    'error-too-large': ({ error, largest }) => ({
-      found: `1 回の測定のあと、メンバーの誤差が ${error.toPrecision(3)} になりました。`,
-      expected: `最大でも \`maxError\`（${largest}）です。超えると、おかしな測定が 1 回あるだけで、長い間不確かなままになります。`,
+    'wrong-error': ({ own, estimate, time, weight, result, expected }) => ({
+      found: `${own} にいるメンバーの推定は ${estimate}、測定は ${time} でした。今の誤差は ${result} です。`,
+      expected: `重み ${weight} で手順 4 を計算した ${expected} です。`,
+      hint: '動く前の推定を使って、手順 4 を手で計算してください。`wrong` は負になりますか。誤差の最大値はいくつですか。',
     }),
     'not-repeatable': () => ({
       found: '同じ状態と同じ測定に対して、onRoundTrip の結果が 2 回で違いました。',
       expected:
         '同じ結果になります。テストでは全メンバーが 1 つのファイルを共有するので、覚えておくことはすべて `state` に入れます。',
+      hint: '`Math.random` や、関数の外の変数を探してください。',
     }),
     'invalid-used': ({ time, vector, height, error, adjustment }: InvalidUsed) => ({
-      found: `往復時間 ${time}、相手のベクトル ${vector}、高さ ${height}、誤差 ${error}、補正値 ${adjustment} の測定で、自分の座標が変わりました。`,
+      found: `ベクトル ${vector}、高さ ${height}、誤差 ${error}、補正値 ${adjustment} のメンバーとの ${time} の往復で、\`state\` が変わりました。`,
       expected: 'ありえない測定なので、無視します。',
+      hint: 'ありえない値はどれですか。何かを保存する前に、それを確かめていますか。',
     }),
-    'invalid-remembered': ({ time, estimate }) => ({
-      found: `無効な測定が何回かあったあと、メンバーがまた ${time} を測りました。推定は ${estimate} です。`,
-      expected: `無効な時間は覚えないので、約 ${time} になります。`,
+    'valid-ignored': ({ time }) => ({
+      found: `${time} の往復で、座標が変わりませんでした。`,
+      expected: '0 から 10 秒までの時間はありえるので、座標が動きます。',
+      hint: '範囲の両端の値も受け入れていますか。',
     }),
-    'slow-message-used': ({ time, slow, slowMessages, estimate }) => ({
-      found: `この経路は ${time} かかります。${slow} かかった遅いメッセージが ${slowMessages} 回あり、推定が ${estimate} になりました。`,
-      expected: `遅いのは 6 回に 1 回だけなので、約 ${time} のままです。`,
+    'wrong-median': ({ name, times, result, expected }) => ({
+      found: `${name} との最近の往復は ${times} でした。メンバーは、時間が ${result} であるかのように動きました。`,
+      expected: `中央値の ${expected} を使います（テストは、測定のたびにメンバーを 100 ms の位置に戻します）。`,
+      hint: '`state.latencies` を表示してください。この相手の時間が古い順に入っていますか。中央の値をどう求めていますか。',
     }),
-    'members-mixed': ({ near, far, estimate }) => ({
-      found: `${near} 離れたメンバーが 2 つ、${far} 離れたメンバーが 1 つあります。それぞれに 30 回 ping を送ったあと、遠いメンバーの推定が ${estimate} になりました。`,
-      expected: `時間はメンバーごとに分けて処理するので、${far} になります。`,
-    }),
-    'change-ignored': ({ rounds, before, now, estimate }) => ({
-      found: `この経路は ${before} でしたが、そのあと ${rounds} 回の ping では ${now} でした。推定は ${estimate} です。`,
-      expected: `古い時間は忘れるので、約 ${now} になります。`,
-    }),
-    'wrong-adjustment': ({ rounds, time, distance, result, expected, isWhole }: WrongAdjustment) => ({
-      found: `${rounds} 回の測定で ${time} になり、座標の距離は ${distance} です。補正値は ${result} です。`,
-      expected: isWhole ? `残りの半分は相手が足すので、${expected} になります。` : `${expected} になります。`,
+    'wrong-adjustment': ({ count, sum, result, expected }) => ({
+      found: `補正値は ${result} でした。`,
+      expected: `最近の差（${count} 個、合計 ${sum}）の平均の半分、${expected} です。`,
+      hint: '`state.adjustmentSamples` を表示してください。どれも、フィルター後の時間から補正値を含まない新しい距離を引いた値ですか。何で割っていますか。',
     }),
     'wrong-map': ({ rounds, error, largest }) => ({
       found: `クラウドの 20 のリージョンで ${rounds} ラウンド測りました。推定の半分が、${error}% を超えて外れています。`,

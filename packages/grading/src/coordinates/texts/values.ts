@@ -28,14 +28,5 @@ export interface InvalidUsed {
   adjustment: string;
 }
 
-export interface WrongAdjustment {
-  rounds: number;
-  time: string;
-  distance: string;
-  result: string;
-  expected: string;
-  /**
-   * Whether the adjustment is the whole difference between the measured time and the distance, instead of half of it.
-   */
-  isWhole: boolean;
-}
+/** A measurement whose result differs from the formulas of the task. */
+export type WrongStep = Record<'own' | 'estimate' | 'time' | 'weight' | 'result' | 'expected', string>;

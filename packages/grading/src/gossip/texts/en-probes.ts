@@ -2,27 +2,19 @@
 import type { Accused, Relayed } from './values.ts';
 
 export const probeMistakes = {
-  'ping-without-ack': ({
-    node,
-    from,
-    sequence,
-    acks,
-  }: {
-    node: string;
-    from: string;
-    sequence: number;
-    acks: number;
-  }) => ({
-    found: `${from} sent ping #${sequence}, and ${node} replied with ${acks} acks that have this number.`,
-    expected: `one ack with number ${sequence}, to ${from}.`,
+  'ping-without-ack': (values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number>) => ({
+    found: `${values.from} sent ping #${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
+    expected: `one ack with number ${values.sequence}, to ${values.from}.`,
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began, and ${node} sent no ping to a live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
     expected: 'one ping to another member that is alive or suspect.',
+    hint: 'Which members can be the target of a probe? Their status can change during a round.',
   }),
   'number-used-twice': ({ node, sequence }: { node: string; sequence: number }) => ({
     found: `${node} used the sequence number ${sequence} for two pings.`,
     expected: 'a new number for each ping. Otherwise, an old ack confirms the wrong ping.',
+    hint: 'Which line increases `state.sequence`?',
   }),
   'accused-despite-ack': ({ node, target, status }: Accused) => ({
     found: `${target} acknowledged the ping of ${node} in time, but ${node} lists ${target} as ${status}.`,
@@ -31,22 +23,33 @@ export const probeMistakes = {
   'accused-at-once': ({ node, target, status }: Accused) => ({
     found: `${node} has just sent a ping to ${target}, but already lists it as ${status}.`,
     expected: `\`alive\`, because ${target} has until the end of the period to reply.`,
+    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
   }),
   'silence-ignored': ({ node, target, status }: Accused) => ({
     found: `${target} did not acknowledge the ping of ${node} within the period, but ${node} lists ${target} as ${status}.`,
     expected: '`suspect`.',
+    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
   }),
   'dead-at-once': ({ node, target }: { node: string; target: string }) => ({
     found: `${target} did not acknowledge one ping, and ${node} lists ${target} as dead.`,
     expected: '`suspect`. A message can be lost, so the member gets time to refute.',
+    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
+  }),
+  'wrong-accusation': ({ node, target, known, status, expected }: Accused & Record<'known' | 'expected', string>) => ({
+    found: `${node} listed ${target} as ${known} when its probe failed. Now it lists ${target} as ${status}.`,
+    expected: `${expected}. A failed probe counts as a \`suspect\` update with the known incarnation.`,
+    hint: 'Which status and incarnation can the target have at the end of the period?',
+    hintsOf: 'precedence',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({
     found: `${target} did not acknowledge the ping of ${node}. ${node} accepted ack #${sequence}, which belongs to another ping.`,
     expected: `${target} is a suspect, because an ack confirms only the ping with the same number.`,
+    hint: 'Does each ping have its own number? Where do you compare it with the number of the ack?',
   }),
   'pings-itself': ({ node }: { node: string }) => ({
     found: `${node} is the only member and sent a message to itself.`,
     expected: 'no ping.',
+    hint: 'Which members can be the target of a probe? Their status can change during a round.',
   }),
   'accuses-itself': ({ node, status }: { node: string; status: string }) => ({
     found: `${node} is the only member and lists itself as ${status}.`,
@@ -60,35 +63,31 @@ export const probeMistakes = {
         : `${node} has no ack from ${target} and asked ${helper === node ? 'itself for help' : `${helper} for help, although ${helper} is ${status}`}.`,
     expected: `only other members that are alive or suspect, and not ${target}.`,
   }),
-  'wrong-number-of-helpers': ({
-    node,
-    target,
-    helpers,
-    expected,
-  }: {
-    node: string;
-    target: string;
-    helpers: string[];
-    expected: number;
-  }) => ({
-    found: `${node} has no ack from ${target} and asked ${helpers.length} members to ping it (${helpers.join(', ') || 'none'}).`,
-    expected: `${expected}, because a member asks three others, or all others if there are fewer.`,
+  'wrong-number-of-helpers': (
+    values: Record<'node' | 'target', string> & { helpers: string[] } & { expected: number },
+  ) => ({
+    found: `${values.node} has no ack from ${values.target} and asked ${values.helpers.length} members to ping it (${values.helpers.join(', ') || 'none'}).`,
+    expected: `${values.expected}, because a member asks three others, or all others if there are fewer.`,
   }),
   'help-after-ack': ({ node, target }: { node: string; target: string }) => ({
     found: `${target} acknowledged the ping of ${node}, but ${node} still asked others to ping ${target}.`,
     expected: 'no further messages about this probe.',
+    hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
   }),
   'relayed-ack-ignored': ({ node, target, helper, status }: Accused & { helper: string }) => ({
     found: `${helper} forwarded an ack of ${target}, but ${node} lists ${target} as ${status}.`,
     expected: '`alive`. A forwarded ack counts like a direct one.',
+    hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
   }),
   'request-ignored': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}, but ${node} sent no ping.`,
     expected: `a ping from ${node} to ${target}.`,
+    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
   }),
   'ack-invented': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}. ${node} sent an ack to ${requester} before ${target} had replied.`,
     expected: `an ack only after ${target} has acknowledged the ping of ${node}.`,
+    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
   }),
   'ack-not-passed-on': ({
     node,
@@ -102,25 +101,16 @@ export const probeMistakes = {
         ? `${target} acknowledged the ping that ${node} sent for ${requester}, but ${node} did not forward the ack to ${requester}.`
         : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded it as ack #${sent}.`,
     expected: `ack #${expected} to ${requester}, because the request of ${requester} has this number.`,
+    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
     found: `${node} pinged ${target} for ${requester}, got no ack, and lists ${target} as ${status}.`,
     expected: `\`alive\`. ${requester} decides, because it also receives the replies of the other helpers.`,
   }),
 
-  'left-out': ({
-    node,
-    member,
-    periods,
-    longest,
-  }: {
-    node: string;
-    member: string;
-    periods: number;
-    longest: number;
-  }) => ({
-    found: `${node} has not probed ${member} for ${periods} periods.`,
-    expected: `at most ${longest}. If the members are probed in turn, each one is probed once per round.`,
+  'left-out': (values: Record<'node' | 'member', string> & Record<'periods' | 'longest', number>) => ({
+    found: `${values.node} has not probed ${values.member} for ${values.periods} periods.`,
+    expected: `at most ${values.longest}. If the members are probed in turn, each one is probed once per round.`,
   }),
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({
     found: `In each period, ${members} members together probed only ${targets} different members on average.`,

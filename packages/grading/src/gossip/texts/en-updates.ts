@@ -2,83 +2,43 @@
 import type { Statement, Transmitted, Waited } from './values.ts';
 
 export const updateMistakes = {
-  'wrong-precedence': ({
-    node,
-    known,
-    heard,
-    result,
-    expected,
-  }: {
-    node: string;
-    known: Statement;
-    heard: Statement;
-    result: Statement;
-    expected: Statement;
-  }) => ({
-    found: `${node} listed n2 as ${stated(known)} and received the update ${stated(heard)}. Now it lists n2 as ${stated(result)}.`,
-    expected: `${stated(expected)}.`,
+  'wrong-precedence': (values: { node: string } & Record<'known' | 'heard' | 'result' | 'expected', Statement>) => ({
+    found: `${values.node} listed n2 as ${stated(values.known)} and received the update ${stated(values.heard)}. Now it lists n2 as ${stated(values.result)}.`,
+    expected: `${stated(values.expected)}.`,
   }),
   'new-member-ignored': ({ node, member, status }: { node: string; member: string; status: string }) => ({
     found: `${node} received the update that ${member} has joined, but lists it as ${status}.`,
-    expected: '`alive`.',
+    expected: 'alive@4, as in the update.',
   }),
-  'wrong-member': ({
-    node,
-    member,
-    accused,
-    status,
-  }: {
-    node: string;
-    member: string;
-    accused: string;
-    status: string;
-  }) => ({
-    found: `${node} received the update that ${accused} is dead, and now lists ${member} as ${status}.`,
-    expected: `only the entry of ${accused} changes.`,
+  'wrong-member': (values: Record<'node' | 'member' | 'accused' | 'status', string>) => ({
+    found: `${values.node} received the update that ${values.accused} is dead, and now lists ${values.member} as ${values.status}.`,
+    expected: `only the entry of ${values.accused} changes.`,
   }),
 
-  'not-refuted': ({
-    node,
-    kind,
-    accused,
-    status,
-    incarnation,
-  }: {
-    node: string;
-    kind: string;
-    accused: number;
-    status: string;
-    incarnation: number;
-  }) => ({
-    found: `${node} received an update about itself: ${kind}@${accused}. Now it lists itself as ${status}@${incarnation}.`,
-    expected: `\`alive\` with an incarnation above ${accused}. A lower incarnation does not override the accusation.`,
+  'not-refuted': (values: Record<'node' | 'kind' | 'status', string> & Record<'accused' | 'incarnation', number>) => ({
+    found: `${values.node} received an update about itself: ${values.kind}@${values.accused}. Now it lists itself as ${values.status}@${values.incarnation}.`,
+    expected: `\`alive\` with an incarnation above ${values.accused}. A lower incarnation does not override the accusation.`,
   }),
-  'refuted-again': ({
-    node,
-    accused,
-    before,
-    after,
-  }: {
-    node: string;
-    accused: number;
-    before: number;
-    after: number;
-  }) => ({
-    found: `${node} had refuted incarnation ${accused}. It received the same accusation again and raised its incarnation from ${before} to ${after}.`,
-    expected: `incarnation ${before}, which already overrides the accusation.`,
+  'refuted-again': (values: { node: string } & Record<'accused' | 'before' | 'after', number>) => ({
+    found: `${values.node} had refuted incarnation ${values.accused}. It received only old updates about itself, and changed its incarnation from ${values.before} to ${values.after}.`,
+    expected: `incarnation ${values.before}, which already overrides the accusation.`,
+    hint: 'Compare the update with your own incarnation. Which updates need no refutation?',
   }),
   'no-time-to-refute': ({ node, member, status, periods }: Waited) => ({
     found: `${member} was suspected, and ${periods} periods later ${node} lists it as ${status}.`,
     expected: '`suspect`. A refutation takes a few periods to arrive. `remainingSuspicion` returns the right time.',
+    hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
     found: `${member} did not refute its suspicion, and ${periods} periods later ${node} lists it as ${status}.`,
     expected:
       '`dead`. The time to refute starts with the first accusation. Copies of this accusation do not restart the time.',
+    hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'dead-despite-refutation': ({ node, member, status }: { node: string; member: string; status: string }) => ({
     found: `${member} refuted the suspicion in time. When the old timer was due, ${node} listed it as ${status}.`,
     expected: '`alive`, because a refutation ends the suspicion.',
+    hint: 'Is the member still a suspect when its timer fires?',
   }),
   'incarnation-raised-by-others': ({
     node,
@@ -89,41 +49,22 @@ export const updateMistakes = {
   }: Statement & { node: string; member: string; known: number }) => ({
     found: `${node} knew ${member} with incarnation ${known}. ${member} became silent, and ${node} lists it as ${status}@${incarnation}.`,
     expected: `incarnation ${known}. Only ${member} itself raises its incarnation.`,
+    hint: 'Which incarnation does your `dead` update have?',
   }),
-  'accused-after-refutation': ({
-    node,
-    member,
-    status,
-    incarnation,
-  }: {
-    node: string;
-    member: string;
-    status: string;
-    incarnation: number;
-  }) => ({
-    found: `${member} refuted with incarnation ${incarnation}. After that, ${node} listed it as ${status}@${incarnation}.`,
+  'accused-after-refutation': (values: Record<'node' | 'member' | 'status', string> & { incarnation: number }) => ({
+    found: `${values.member} refuted with incarnation ${values.incarnation}. After that, ${values.node} listed it as ${values.status}@${values.incarnation}.`,
     expected: '`alive`, because no member has accused this incarnation.',
+    hint: 'Is the member still a suspect when its timer fires?',
   }),
   'handler-threw': () => ({ found: 'A handler threw an error.', expected: 'no error.' }),
   'endless-messages': ({ steps, seconds }: { steps: number; seconds: number }) => ({
     found: `The members did ${steps} steps within ${seconds} s.`,
     expected: 'a few messages per member and second.',
   }),
-  'no-agreement': ({
-    node,
-    member,
-    status,
-    expected,
-    seconds,
-  }: {
-    node: string;
-    member: string;
-    status: string;
-    expected: string;
-    seconds: number;
-  }) => ({
-    found: `After ${seconds} s, ${node} still lists ${member} as ${status}.`,
-    expected: `\`${expected}\` on all members.`,
+  'no-agreement': (values: Record<'node' | 'member' | 'status' | 'expected', string> & { seconds: number }) => ({
+    found: `After ${values.seconds} s, ${values.node} lists ${values.member} as ${values.status}.`,
+    expected: `\`${values.expected}\` on all members.`,
+    hint: 'Find the last update about this member in the events. Which member should have sent or accepted a newer one?',
   }),
 
   'too-many-updates': ({ node, updates, limit }: { node: string; updates: number; limit: number }) => ({
@@ -133,56 +74,53 @@ export const updateMistakes = {
   'sent-too-rarely': ({ node, member, times, members }: Transmitted) => ({
     found: `${node} sent the update about ${member} ${times} times, in a cluster of ${members}.`,
     expected: 'about log n times (see `retransmitLimit`). Otherwise, some members never receive the update.',
+    hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'sent-too-often': ({ node, member, times, members }: Transmitted) => ({
     found: `${node} sent the update about ${member} ${times} times, in a cluster of ${members}.`,
     expected: 'about log n times (see `retransmitLimit`).',
+    hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
   }),
-  'never-silent': ({ node, messages }: { node: string; messages: number }) => ({
-    found: `Nothing has changed for a long time, and ${node} still sends updates (message ${messages}).`,
+  'never-silent': ({ node }: { node: string }) => ({
+    found: `Nothing has changed for a long time, and ${node} still sends updates.`,
     expected: 'messages without updates.',
+    hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'new-update-waits': ({ node, member, updates }: { node: string; member: string; updates: number }) => ({
     found: `${node} received the update that ${member} is dead. Its next message contains ${updates} updates, but not this one.`,
     expected: 'the updates that were sent least often go first, and this one was never sent.',
   }),
-  'old-news-again': ({ node, member }: { node: string; member: string }) => ({
-    found: `${node} had sent the update about ${member} often enough. When the same update arrived again, ${node} forwarded it once more.`,
+  'old-news-again': ({ node, update }: { node: string; update: string }) => ({
+    found: `${node} had finished sending its updates. Only old updates arrived, and ${node} sent \`${update}\`.`,
     expected:
       'no further message with this update. If every member did this, the members would forward the update forever.',
+    hint: 'Does your code also forward an update that has changed nothing?',
   }),
   'refutation-not-sent': ({ node, accused }: { node: string; accused: number }) => ({
     found: `${node} received an update about itself: suspect@${accused}. Its next message does not refute the suspicion.`,
     expected: `an \`alive\` update about ${node} with a higher incarnation.`,
+    hint: 'Which update about itself does the member add to `state.outgoing`, and with which incarnation?',
   }),
 
-  'event-count': ({
-    node,
-    name,
-    payload,
-    time,
-    times,
-  }: {
-    node: string;
-    name: string;
-    payload: string;
-    time: number;
-    times: number;
-  }) => ({
-    found: `\`state.events\` of ${node} contains the event "${name}" with the payload "${payload}" and the time ${time} ${times} times.`,
+  'event-count': (values: Record<'node' | 'name' | 'payload', string> & Record<'time' | 'times', number>) => ({
+    found: `\`state.events\` of ${values.node} contains the event "${values.name}" with the payload "${values.payload}" and the time ${values.time} ${values.times} times.`,
     expected: 'once. Messages with the same time, name and payload are copies of one event.',
   }),
-  'event-not-forwarded': ({ node, name }: { node: string; name: string }) => ({
-    found: `${node} received the event "${name}" and did not send it with its next messages.`,
-    expected: 'the event is sent with other messages, like an update about a member.',
+  'update-dropped': ({ node, update, times }: { node: string; update: string; times: number }) => ({
+    found: `${node} ${times === 0 ? 'never sent' : 'sent only one message with'} the update \`${update}\`.`,
+    expected: 'each new event and each change of the member list is sent about log n times.',
+    hint: 'Which line adds this update to `state.outgoing`? Which lines remove entries, and can they remove this one too early?',
+    hintsOf: 'dissemination',
   }),
-  'leaves-silently': ({ node }: { node: string }) => ({
-    found: `${node} was asked to leave, but does not inform the others.`,
-    expected: `a \`left\` update about ${node}. Otherwise, the others consider it dead.`,
+  'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({
+    found: `${node} was asked to leave, but sent no \`left\` update with its incarnation ${incarnation}.`,
+    expected: 'this update, so that the others do not consider it dead.',
+    hint: 'Which update about itself does the member add to `state.outgoing`, and with which incarnation?',
   }),
   'comes-back': ({ node, heard, status }: { node: string; heard: string; status: string }) => ({
-    found: `${node} has left. It received the update that it is ${heard}, and now lists itself as ${status}.`,
+    found: `${node} has left. It received the update that it is ${heard}, and now lists or announces itself as ${status}.`,
     expected: '`left`. A member that leaves does not refute.',
+    hint: 'Does `onLeave` change the own status? Do you check it before you refute?',
   }),
 
   'no-doubt': ({ node, reason, periods }: { node: string; reason: 'probes-failed' | 'accused'; periods: number }) => ({
@@ -195,43 +133,28 @@ export const updateMistakes = {
   'doubts-for-ever': ({ node, periods }: { node: string; periods: number }) => ({
     found: `All probes of ${node} succeed again, but it still waits ${periods} periods until its next probe.`,
     expected: '1 period.',
+    hint: 'Which event lowers the health score?',
   }),
   'suspect-not-told': ({ node, member }: { node: string; member: string }) => ({
     found: `${node} suspects ${member}. It sent ${member} a message without this suspicion.`,
     expected: `the suspicion in each message to ${member}, so that it can refute in time.`,
+    hint: '`selectUpdates` knows the receiver. What if the receiver is a suspect?',
   }),
-  'more-accusers-change-nothing': ({
-    node,
-    member,
-    first,
-    last,
-  }: {
-    node: string;
-    member: string;
-    first: number;
-    last: number;
-  }) => ({
-    found: `With one accuser, ${node} gives ${member} ${first} s to refute; with three accusers, ${last} s.`,
+  'more-accusers-change-nothing': (values: Record<'node' | 'member', string> & Record<'first' | 'last', number>) => ({
+    found: `With one accuser, ${values.node} gives ${values.member} ${values.first} s to refute; with three accusers, ${values.last} s.`,
     expected: 'less time with more accusers.',
+    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
   }),
-  'accuser-counts-twice': ({
-    node,
-    member,
-    once,
-    repeated,
-  }: {
-    node: string;
-    member: string;
-    once: number;
-    repeated: number;
-  }) => ({
-    found: `${node} gives the suspect ${member} ${once} s to refute, and ${repeated} s if the same accuser repeats its accusation.`,
+  'accuser-counts-twice': (values: Record<'node' | 'member', string> & Record<'once' | 'repeated', number>) => ({
+    found: `${values.node} gives the suspect ${values.member} ${values.once} s to refute, and ${values.repeated} s if the same accuser repeats its accusation.`,
     expected: 'the same time. Only another accuser confirms the suspicion.',
+    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
   }),
   'accuser-not-forwarded': ({ node, member, accuser }: { node: string; member: string; accuser: string }) => ({
     found: `${node} received the update that ${accuser} also accuses the suspect ${member}, but did not forward it.`,
     expected:
       'the accusations of the second and the third accuser are forwarded too. Other members need them to shorten the time.',
+    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
   }),
 };
 

@@ -97,10 +97,12 @@ export const ja: Translation<typeof en> = {
     'no-ping': ({ node, pinged }) => ({
       found: `周期が始まりましたが、${node} は動いているメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,
       expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
+      hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
     }),
     'number-used-twice': ({ node, sequence }) => ({
       found: `${node} は、シーケンス番号 ${sequence} を 2 つの ping に使いました。`,
       expected: 'ping ごとに新しい番号を使います。そうしないと、古い ack が別の ping への応答に見えます。',
+      hint: '`state.sequence` を増やすのはどの行ですか。',
     }),
     'accused-despite-ack': ({ node, target, status }) => ({
       found: `${target} は時間内に応答しましたが、${node} の一覧では ${status} です。`,
@@ -109,22 +111,32 @@ export const ja: Translation<typeof en> = {
     'accused-at-once': ({ node, target, status }) => ({
       found: `${node} は ${target} に ping を送ったばかりですが、もう ${status} としています。`,
       expected: `\`alive\` のままです。${target} は周期の終わりまでに応答すればよいからです。`,
+      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
     }),
     'silence-ignored': ({ node, target, status }) => ({
       found: `${target} は周期の終わりまでに応答しませんでしたが、${node} の一覧では ${status} です。`,
       expected: '`suspect` にします。',
+      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
     }),
     'dead-at-once': ({ node, target }) => ({
       found: `${target} が 1 回応答しなかっただけで、${node} は dead としました。`,
       expected: '`suspect` にします。メッセージは失われることがあるので、反論する時間を与えます。',
+      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
+    }),
+    'wrong-accusation': ({ node, target, known, status, expected }) => ({
+      found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
+      expected: `${expected} です。確認の失敗は、知っているインカーネーションの \`suspect\` の更新と同じです。`,
+      hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
     }),
     'wrong-ack-counts': ({ node, target, sequence }) => ({
       found: `${target} は応答していません。${node} は、別の ping への応答である ack #${sequence} を受け入れました。`,
       expected: `${target} を \`suspect\` にします。ack は、同じ番号の ping への応答だけを意味します。`,
+      hint: 'ping ごとに別の番号を使っていますか。それを ack の番号とどこで比べていますか。',
     }),
     'pings-itself': ({ node }) => ({
       found: `メンバーは ${node} だけですが、自分自身にメッセージを送りました。`,
       expected: 'ping を送りません。',
+      hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
     }),
     'accuses-itself': ({ node, status }) => ({
       found: `メンバーは ${node} だけですが、自分を ${status} としています。`,
@@ -145,18 +157,22 @@ export const ja: Translation<typeof en> = {
     'help-after-ack': ({ node, target }) => ({
       found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,
       expected: 'この確認については、もう何も送りません。',
+      hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
     }),
     'relayed-ack-ignored': ({ node, target, helper, status }) => ({
       found: `${helper} が ${target} の ack を伝えましたが、${node} は ${target} を ${status} としています。`,
       expected: '`alive` のままです。どの経路で届いた ack も有効です。',
+      hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
     }),
     'request-ignored': ({ node, requester, target }) => ({
       found: `${requester} が ${target} への ping を頼みましたが、${node} は送りませんでした。`,
       expected: `${node} が ${target} に ping を送ります。`,
+      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
     }),
     'ack-invented': ({ node, requester, target }) => ({
       found: `${requester} が ${target} への ping を頼みました。${target} が応答する前に、${node} は ${requester} に ack を送りました。`,
       expected: `${target} が ${node} の ping に応答してから、ack を送ります。`,
+      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
     }),
     'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
       found:
@@ -164,6 +180,7 @@ export const ja: Translation<typeof en> = {
           ? `${target} は ${node} の ping に応答しましたが、${node} はそれを ${requester} に伝えませんでした。`
           : `${target} は ${node} の ping に応答しました。${node} は、それを ack #${sent} として伝えました。`,
       expected: `${requester} に ack #${expected} を送ります。頼まれたときの番号です。`,
+      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
     }),
     'accused-for-another': ({ node, requester, target, status }) => ({
       found: `${node} は ${requester} の代わりに ${target} に ping を送り、応答がなかったので ${status} としました。`,
@@ -185,7 +202,7 @@ export const ja: Translation<typeof en> = {
     }),
     'new-member-ignored': ({ node, member, status }) => ({
       found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
-      expected: '`alive` にします。',
+      expected: '更新のとおり、alive@4 です。',
     }),
     'wrong-member': ({ node, member, accused, status }) => ({
       found: `${node} は ${accused} が停止したという知らせを受け取り、${member} を ${status} としました。`,
@@ -197,28 +214,34 @@ export const ja: Translation<typeof en> = {
       expected: `${accused} より大きいインカーネーションの \`alive\` にします。そうしないと、疑いに勝てません。`,
     }),
     'refuted-again': ({ node, accused, before, after }) => ({
-      found: `${node} は、インカーネーション ${accused} の疑いに反論済みです。同じ知らせがまた届くと、自分の番号を ${before} から ${after} に上げました。`,
+      found: `${node} はインカーネーション ${accused} に反論済みです。自分についての古い更新だけが届きましたが、インカーネーションを ${before} から ${after} に変えました。`,
       expected: `${before} のままです。その番号で、もう疑いに勝っています。`,
+      hint: '更新を自分のインカーネーションと比べてください。反論しなくてよいのはどの更新ですか。',
     }),
     'no-time-to-refute': ({ node, member, status, periods }) => ({
       found: `${member} が疑われてから ${periods} 周期後に、${node} は ${status} としています。`,
       expected: '`suspect` のままです。反論が届くには数周期かかります。正しい時間は `remainingSuspicion` が返します。',
+      hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
     }),
     'never-dead': ({ node, member, status, periods }) => ({
       found: `${member} は反論しませんでした。${periods} 周期後も、${node} は ${status} としています。`,
       expected: '`dead` にします。時間は最初の疑いから数えます。同じ疑いが届いても、数え直しません。',
+      hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
     }),
     'dead-despite-refutation': ({ node, member, status }) => ({
       found: `${member} は時間内に反論しましたが、その後、${node} は ${status} としました。`,
       expected: '`alive` のままです。反論が届いたら、疑いは終わりです。',
+      hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
     }),
     'incarnation-raised-by-others': ({ node, member, known, status, incarnation }) => ({
       found: `${node} が知っていた ${member} のインカーネーションは ${known} でした。応答がなくなると、${node} は ${status}@${incarnation} としました。`,
       expected: `インカーネーションは ${known} のままです。上げてよいのは ${member} だけです。`,
+      hint: '`dead` の更新には、どのインカーネーションを入れていますか。',
     }),
     'accused-after-refutation': ({ node, member, status, incarnation }) => ({
       found: `${member} はインカーネーション ${incarnation} で反論しました。その後、${node} は ${status}@${incarnation} としました。`,
       expected: '`alive` のままです。このインカーネーションを疑ったメンバーはいません。',
+      hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
     }),
     'handler-threw': () => ({ found: 'ハンドラーがエラーを投げました。', expected: 'エラーは起きません。' }),
     'endless-messages': ({ steps, seconds }) => ({
@@ -228,6 +251,7 @@ export const ja: Translation<typeof en> = {
     'no-agreement': ({ node, member, status, expected, seconds }) => ({
       found: `${seconds} 秒たっても、${node} は ${member} を ${status} としています。`,
       expected: `全員が \`${expected}\` と認識します。`,
+      hint: 'このメンバーについての最後の更新を探してください。より新しい更新を送るか受け入れるべきだったのは、どのメンバーですか。',
     }),
 
     'too-many-updates': ({ node, updates, limit }) => ({
@@ -237,43 +261,51 @@ export const ja: Translation<typeof en> = {
     'sent-too-rarely': ({ node, member, times, members }) => ({
       found: `${members} つのメンバーがいるクラスターで、${node} は ${member} についての更新を ${times} 回だけ送りました。`,
       expected: '`retransmitLimit` の返す回数（log n 回ほど）です。少ないと、知らせの届かないメンバーが残ります。',
+      hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
     'sent-too-often': ({ node, member, times, members }) => ({
       found: `${members} つのメンバーがいるクラスターで、${node} は ${member} についての更新を ${times} 回送りました。`,
       expected: '`retransmitLimit` の返す回数（log n 回ほど）です。',
+      hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
-    'never-silent': ({ node, messages }) => ({
-      found: `長い間何も変わっていませんが、${node} はまだ更新を送っています（${messages} 番目のメッセージ）。`,
+    'never-silent': ({ node }) => ({
+      found: `長い間何も変わっていませんが、${node} はまだ更新を送っています。`,
       expected: '更新を載せずにメッセージを送ります。',
+      hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
     'new-update-waits': ({ node, member, updates }) => ({
       found: `${node} は ${member} が停止したことを知りました。次のメッセージには ${updates} 個の更新がありますが、それは入っていません。`,
       expected: '送った回数の少ない更新を先に送ります。この更新は、まだ 1 回も送っていません。',
     }),
-    'old-news-again': ({ node, member }) => ({
-      found: `${node} は ${member} についての更新を十分に送りました。同じ更新がまた届くと、もう一度送り始めました。`,
+    'old-news-again': ({ node, update }) => ({
+      found: `${node} は更新を送り終えていました。古い更新だけが届きましたが、\`${update}\` を送りました。`,
       expected: '送りません。全員がそうすると、更新はいつまでも回り続けます。',
+      hint: '何も変えなかった更新も転送していませんか。',
     }),
     'refutation-not-sent': ({ node, accused }) => ({
       found: `${node} は、自分が suspect@${accused} だという知らせを受け取りました。次のメッセージに反論が入っていません。`,
       expected: `より大きいインカーネーションで、${node} が \`alive\` だという更新を送ります。`,
+      hint: '自分についてのどの更新を、どのインカーネーションで `state.outgoing` に入れていますか。',
     }),
 
     'event-count': ({ node, name, payload, time, times }) => ({
       found: `${node} の \`state.events\` には、時刻 ${time}、内容「${payload}」のイベント「${name}」が ${times} 個あります。`,
       expected: '1 個です。時刻、名前、内容がすべて同じなら、同じイベントです。',
     }),
-    'event-not-forwarded': ({ node, name }) => ({
-      found: `${node} はイベント「${name}」を受け取りましたが、次のメッセージに載せませんでした。`,
-      expected: 'メンバーについての更新と同じように、イベントも伝えます。',
+    'update-dropped': ({ node, update, times }) => ({
+      found: `${node} が更新 \`${update}\` を送ったのは ${times} 回でした。`,
+      expected: '新しいイベントとメンバーの一覧の変更は、それぞれ約 log n 回送ります。',
+      hint: 'この更新を `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
     }),
-    'leaves-silently': ({ node }) => ({
-      found: `${node} は抜けるように頼まれましたが、メッセージでそれを伝えていません。`,
-      expected: `${node} が \`left\` だという更新を送ります。そうしないと、故障とみなされます。`,
+    'leaves-silently': ({ node, incarnation }) => ({
+      found: `${node} は抜けるように頼まれましたが、自分のインカーネーション ${incarnation} の \`left\` を送りませんでした。`,
+      expected: '停止したと思われないように、この更新を送ります。',
+      hint: '自分についてのどの更新を、どのインカーネーションで `state.outgoing` に入れていますか。',
     }),
     'comes-back': ({ node, heard, status }) => ({
       found: `${node} は抜けました。自分が ${heard} だという知らせが届くと、自分を ${status} としました。`,
       expected: '`left` のままです。抜けるメンバーは反論しません。',
+      hint: '`onLeave` は自分の状態を変えていますか。反論の前にそれを確かめていますか。',
     }),
 
     'no-doubt': ({ node, reason, periods }) => ({
@@ -286,22 +318,27 @@ export const ja: Translation<typeof en> = {
     'doubts-for-ever': ({ node, periods }) => ({
       found: `${node} の確認は、すべて成功するようになりました。それでも、次の確認まで ${periods} 周期待ちます。`,
       expected: '1 周期です。',
+      hint: 'ヘルススコアを下げるのはどの出来事ですか。',
     }),
     'suspect-not-told': ({ node, member }) => ({
       found: `${node} は ${member} を疑っています。${member} に送ったメッセージで、それを伝えていません。`,
       expected: `${member} が間に合うように反論できるよう、${member} へのメッセージには必ず疑いを載せます。`,
+      hint: '`selectUpdates` には宛先が渡されます。宛先が疑われているメンバーなら、どうしますか。',
     }),
     'more-accusers-change-nothing': ({ node, member, first, last }) => ({
       found: `${node} が ${member} に与える時間は、疑うメンバーが 1 つのとき ${first} 秒、3 つのとき ${last} 秒です。`,
       expected: '疑うメンバーが多いほど、時間を短くします。',
+      hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
     }),
     'accuser-counts-twice': ({ node, member, once, repeated }) => ({
       found: `${node} が ${member} に与える時間は ${once} 秒です。同じメンバーが疑いを繰り返すと、${repeated} 秒になりました。`,
       expected: '同じ時間です。疑いが強まるのは、別のメンバーも疑ったときだけです。',
+      hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
     }),
     'accuser-not-forwarded': ({ node, member, accuser }) => ({
       found: `${accuser} も ${member} を疑っているという知らせが届きましたが、${node} はそれを伝えませんでした。`,
       expected: '2 番目と 3 番目に疑ったメンバーも伝えます。ほかのメンバーが、その知らせを待っています。',
+      hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
     }),
   },
 };

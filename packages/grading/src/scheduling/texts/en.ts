@@ -107,6 +107,7 @@ export const en = {
     'wrong-type': ({ call, type, returned }: { call: string; type: ResultType; returned: string }) => ({
       found: `\`${call}\` returned ${returned}.`,
       expected: `${resultTypes[type]}.`,
+      hint: 'Compare your result with its type in `packages/scheduling/src/stage.ts`. Does every path return one?',
     }),
     'changed-argument': ({ call, argument }: { call: string; argument: string }) => ({
       found: `\`${call}\` changed its argument \`${argument}\`.`,
@@ -122,10 +123,12 @@ export const en = {
       expected: isExact
         ? 'true, because a task can use all of the CPU or memory that is free.'
         : 'true, because both resources are enough.',
+      hint: 'Which fields do you compare? What if they are equal, or 0?',
     }),
     'wrong-packing-score': (values: { score: number; expected: number; freeCpu: number; freeMemory: number }) => ({
       found: `\`score\` returned ${values.score.toFixed(3)}.`,
       expected: `${values.expected.toFixed(3)}, because ${share(values.freeCpu)} of the CPU and ${share(values.freeMemory)} of the memory are free after the task has started.`,
+      hint: 'Print your two shares, and compare them with these. Then compare the formula.',
     }),
     'wrong-score': ({ score, expected, parts }: { score: number; expected: number; parts: ScoreParts }) => ({
       found: `\`score\` returned ${score.toFixed(3)}.`,
@@ -134,6 +137,7 @@ export const en = {
     'machine-overlooked': ({ machine }: { machine: string }) => ({
       found: `\`select\` returned undefined, but the task fits on ${machine}.`,
       expected: 'a machine, because a low score is better than no machine.',
+      hint: 'Which machines count towards the limit, and which of them wins? A score can be 0 or negative.',
     }),
     'unknown-machine': ({ call, machine }: { call: string; machine: string }) => ({
       found: `\`${call}\` returned the machine "${machine}", which is not in the list.`,
@@ -158,10 +162,12 @@ export const en = {
     'better-candidate': (values: { machine: string; score: number; better: string; betterScore: number }) => ({
       found: `\`select\` returned ${values.machine}, which has a score of ${values.score.toFixed(3)}.`,
       expected: `${values.better}, which has a score of ${values.betterScore.toFixed(3)}.`,
+      hint: 'Which machines count towards the limit, and which of them wins? A score can be 0 or negative.',
     }),
     'left-waiting': ({ task, machine }: { task: string; machine: string }) => ({
       found: `${task} did not start, although ${machine} had enough free resources when it was the turn of ${task}.`,
       expected: 'each task that fits on a machine starts, in the order of priority and then of arrival.',
+      hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
     }),
     'started-without-room': ({ task, machine }: { task: string; machine: string }) => ({
       found: `${task} started on ${machine}, which did not have enough free resources when it was the turn of ${task}.`,
@@ -170,7 +176,8 @@ export const en = {
     }),
     'not-the-selected-machine': ({ task, machine, selected }: { task: string; machine: string; selected: string }) => ({
       found: `${task} started on ${machine}.`,
-      expected: `${selected}, because \`select\` returns it for this task and this limit.`,
+      expected: `${selected}, the best candidate after the tasks with a higher priority or an earlier arrival have started.`,
+      hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
     }),
     'unexpected-placement': ({ call, task }: { call: string; task: string }) => ({
       found: `\`${call}\` returned a placement of "${task}", which was not in the given list or was returned twice.`,
@@ -185,6 +192,7 @@ export const en = {
     }) => ({
       found: `After \`${values.call}\`, \`${values.resource}\` of ${values.machine} is ${values.free}.`,
       expected: `${values.expected}, the ${resources[values.resource]} that its running tasks do not use.`,
+      hint: '`tasks`, `freeCpu` and `freeMemory` change together, once for each task that really starts or ends. Which change is missing or extra?',
     }),
     'wrong-tasks': (values: {
       call: string;
@@ -194,6 +202,7 @@ export const en = {
     }) => ({
       found: `After \`${values.call}\`, the tasks of ${values.machine} are: ${list(values.tasks)}.`,
       expected: `${list(values.expected)}.`,
+      hint: '`tasks`, `freeCpu` and `freeMemory` change together, once for each task that really starts or ends. Which change is missing or extra?',
     }),
     'needless-conflict': ({ tasks }: { tasks: readonly string[] }) => ({
       found: `\`commit\` rejected ${list(tasks)}, but the planned machine has enough free resources.`,
@@ -201,11 +210,12 @@ export const en = {
         'a rejection only if the task no longer fits on the planned machine, or if this machine has left the cell.',
     }),
     'gang-split': ({ started, rejected }: { started: readonly string[]; rejected: readonly string[] }) => ({
-      found: `In the mode all-or-nothing, \`commit\` rejected ${list(rejected)} and started ${list(started)}.`,
+      found: `In the mode all-or-nothing, \`commit\` rejected ${list(rejected)} and accepted ${list(started)}.`,
       expected: 'one conflict rejects the whole plan, and `commit` returns all of its placements.',
+      hint: 'Which conflicts does your code notice, and what does it return in this mode?',
     }),
     'conflict-accepted': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `\`commit\` accepted ${task} on ${machine}, but the task does not fit on this machine.`,
+      found: `\`commit\` accepted ${task} on ${machine}, but the task cannot start there.`,
       expected: 'a rejection, because another task now uses the resources, or the machine has left the cell.',
     }),
     'machine-removed': ({ machine }: { machine: string }) => ({
@@ -218,6 +228,7 @@ export const en = {
         tasks.length > 0
           ? `a list of victims, because the new task fits without the less important tasks ${list(tasks)}.`
           : 'an empty list, because the new task fits already.',
+      hint: 'Add the free resources and those of the victims. Do you check both CPU and memory?',
     }),
     'unexpected-victim': ({ task }: { task: string }) => ({
       found: `\`preempt\` returned "${task}", which does not run on this machine or was returned twice.`,
@@ -232,63 +243,68 @@ export const en = {
       expected: isPossible
         ? 'enough victims for the CPU and the memory of the new task.'
         : 'undefined, because all less important tasks together are not enough.',
+      hint: 'Add the free resources and those of the victims. Do you check both CPU and memory?',
     }),
     'needless-eviction': ({ task }: { task: string }) => ({
       found: `\`preempt\` evicts ${task}, but the new task also fits if ${task} stays.`,
       expected: 'no task is evicted unnecessarily.',
+      hint: 'Go through the possible victims, the most important one first. Which of them can stay?',
     }),
     'evicts-the-wrong-task': ({ task, instead }: { task: string; instead: string }) => ({
       found: `\`preempt\` evicts ${task} and keeps ${instead}, which has a lower priority. Evicting ${instead} instead also frees enough resources.`,
       expected: 'the task with the lowest priority is evicted first.',
+      hint: 'Go through the possible victims, the most important one first. Which of them can stay?',
     }),
     'worker-twice': ({ call, worker }: { call: string; worker: number }) => ({
       found: `\`${call}\` returned worker ${worker} twice.`,
       expected: 'different workers.',
+      hint: 'How many different workers must this function return? Do you count before or after removing duplicates?',
     }),
     'unknown-worker': ({ call, worker }: { call: string; worker: number }) => ({
       found: `\`${call}\` returned worker ${worker}, which is not in the given list.`,
       expected: 'workers from the given list.',
+      hint: 'Sort all workers by the lengths of their queues, as numbers. Does each length stay with its worker?',
     }),
     'wrong-number-of-workers': (values: { call: 'probe' | 'place'; workers: number; expected: number }) => ({
       found: `\`${values.call}\` returned ${values.workers} workers.`,
       expected: `${values.expected} different workers, ${values.call === 'probe' ? 'two' : 'one'} for each task.`,
+      hint: 'How many different workers must this function return? Do you count before or after removing duplicates?',
     }),
     'long-queues': ({ waitsFor, expected }: { waitsFor: number; expected: number }) => ({
       found: `The queues that \`place\` chose contain ${waitsFor} tasks in total.`,
       expected: `at most ${expected}, in the shortest queues of all probed workers.`,
+      hint: 'Sort all workers by the lengths of their queues, as numbers. Does each length stay with its worker?',
     }),
-    'slow-sampling': ({ response, perTask }: { response: number; perTask: number }) => ({
-      found: `In a simulated cluster, jobs take ${response} ms on average. If each task probes for itself, they take ${perTask} ms.`,
-      expected: `about three quarters of ${perTask} ms. Are all workers equally likely to be probed?`,
+    'biased-probes': ({ mean }: { mean: number }) => ({
+      found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,
+      expected: 'about 5000. Otherwise some workers get most of the tasks.',
+      hint: 'Does your code keep the random order of `draws`? Sorting changes it, and so do numbers as the keys of an object.',
     }),
     'task-lost': ({ task, other }: { task: string; other: string }) => ({
       found: `\`nextTask\` requested ${task} and then ${other}, but one slot runs only one task.`,
       expected: 'no further request after the first task.',
+      hint: '`requestTask` has returned a task. What does your code do next?',
     }),
     'idle-slot': ({ job }: { job: string }) => ({
       found: `\`nextTask\` found no task, but job ${job} has a reservation on this worker and a task that waits.`,
       expected: 'the worker requests tasks until a job returns one. Unused reservations stay in the queue.',
+      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
     }),
     'wrong-task': ({ task, expected }: { task: string; expected: string }) => ({
       found: `\`nextTask\` returned ${task}.`,
       expected: `${expected}, the result of \`requestTask\`.`,
+      hint: '`requestTask` has returned a task. What does your code do next?',
     }),
     'reservation-used-twice': ({ job }: { job: string }) => ({
       found: `The worker requested more tasks from job ${job} than the job has reservations on this worker.`,
       expected:
         'one request for each reservation. A used reservation is removed from the queue, with or without a task.',
+      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
     }),
     'newer-reservation-first': ({ job, expected }: { job: string; expected: string }) => ({
       found: `\`nextTask\` took a task of job ${job}.`,
       expected: `job ${expected}, because its reservation is older.`,
-    }),
-    'jobs-never-end': () => ({
-      found: 'In a simulated cluster, some tasks never start.',
-      expected: 'a worker with a free slot uses its reservations until it finds a task.',
-    }),
-    'slow-late-binding': ({ response, central }: { response: number; central: number }) => ({
-      found: `In a simulated cluster, jobs take ${response} ms on average. An ideal scheduler, which knows all free slots, needs ${central} ms.`,
-      expected: 'nearly the same time.',
+      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
     }),
   },
 } as const satisfies StageTexts;

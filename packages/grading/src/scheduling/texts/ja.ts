@@ -107,6 +107,7 @@ export const ja: Translation<typeof en> = {
     'wrong-type': ({ call, type, returned }) => ({
       found: `\`${call}\` は ${returned} を返しました。`,
       expected: `${resultTypes[type]}。`,
+      hint: '結果を `packages/scheduling/src/stage.ts` の型と比べてください。どの分岐でも値を返していますか。',
     }),
     'changed-argument': ({ call, argument }) => ({
       found: `\`${call}\` が引数 \`${argument}\` を変更しました。`,
@@ -122,10 +123,12 @@ export const ja: Translation<typeof en> = {
       expected: isExact
         ? 'タスクはマシンの空きをちょうど使い切ってもよいので、true を返します。'
         : 'どちらの資源も足りているので、true を返します。',
+      hint: 'どのフィールドを比べていますか。値が等しいときや 0 のときはどうなりますか。',
     }),
     'wrong-packing-score': ({ score, expected, freeCpu, freeMemory }) => ({
       found: `\`score\` は ${score.toFixed(3)} を返しました。`,
       expected: `タスクが始まった後の空きは CPU が ${share(freeCpu)}、メモリーが ${share(freeMemory)} なので、${expected.toFixed(3)} を返します。`,
+      hint: '2 つの割合を表示して、この値と比べてください。次に式を比べてください。',
     }),
     'wrong-score': ({ score, expected, parts }) => ({
       found: `\`score\` は ${score.toFixed(3)} を返しました。`,
@@ -134,6 +137,7 @@ export const ja: Translation<typeof en> = {
     'machine-overlooked': ({ machine }) => ({
       found: `\`select\` は undefined を返しましたが、${machine} にはタスクの入る空きがあります。`,
       expected: 'スコアが低くても、空きのあるマシンがあればその id を返します。',
+      hint: '上限に数えるのはどのマシンで、そのうちどれを選びますか。スコアは 0 や負になることもあります。',
     }),
     'unknown-machine': ({ call, machine }) => ({
       found: `\`${call}\` が返したマシン「${machine}」は、リストにありません。`,
@@ -150,10 +154,12 @@ export const ja: Translation<typeof en> = {
     'better-candidate': ({ machine, score, better, betterScore }) => ({
       found: `\`select\` はスコア ${score.toFixed(3)} の ${machine} を返しました。`,
       expected: `スコアが ${betterScore.toFixed(3)} の ${better} を返します。`,
+      hint: '上限に数えるのはどのマシンで、そのうちどれを選びますか。スコアは 0 や負になることもあります。',
     }),
     'left-waiting': ({ task, machine }) => ({
       found: `${task} の番が来たとき ${machine} に空きがありましたが、${task} は始まりませんでした。`,
       expected: '優先度の高い順、同じ優先度なら到着順に、空きのあるタスクをすべて始めます。',
+      hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
     }),
     'started-without-room': ({ task, machine }) => ({
       found: `${task} の番が来たとき ${machine} に空きはありませんでしたが、${task} はそこで始まりました。`,
@@ -161,7 +167,8 @@ export const ja: Translation<typeof en> = {
     }),
     'not-the-selected-machine': ({ task, machine, selected }) => ({
       found: `${task} は ${machine} で始まりました。`,
-      expected: `このタスクと上限に対して \`select\` が返す ${selected} で始めます。`,
+      expected: `優先度の高いタスクと先に来たタスクが始まった後で最良の候補、${selected} です。`,
+      hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
     }),
     'unexpected-placement': ({ call, task }) => ({
       found: `\`${call}\` が返した配置のタスク「${task}」は、リストにないか、2 回返されています。`,
@@ -170,10 +177,12 @@ export const ja: Translation<typeof en> = {
     'wrong-resources': ({ call, machine, resource, free, expected }) => ({
       found: `\`${call}\` の後、${machine} の \`${resource}\` は ${free} です。`,
       expected: `動いているタスクが使う分を引くと、${expected} になります。`,
+      hint: '`tasks`、`freeCpu`、`freeMemory` は、実際に始まるか終わるタスクごとに 1 回、一緒に変わります。足りない変更や余分な変更はどれですか。',
     }),
     'wrong-tasks': ({ call, machine, tasks, expected }) => ({
       found: `\`${call}\` の後、${machine} のタスクは次のとおりです：${list(tasks)}。`,
       expected: `${machine} のタスクは次のとおりです：${list(expected)}。`,
+      hint: '`tasks`、`freeCpu`、`freeMemory` は、実際に始まるか終わるタスクごとに 1 回、一緒に変わります。足りない変更や余分な変更はどれですか。',
     }),
     'needless-conflict': ({ tasks }) => ({
       found: `\`commit\` は ${list(tasks)} を拒否しましたが、空きはあります。`,
@@ -182,6 +191,7 @@ export const ja: Translation<typeof en> = {
     'gang-split': ({ started, rejected }) => ({
       found: `all-or-nothing で、\`commit\` は ${list(rejected)} を拒否し、${list(started)} を始めました。`,
       expected: '衝突が 1 つでもあれば計画全体を拒否し、その配置をすべて返します。',
+      hint: 'どの衝突に気づきますか。このモードでは何を返しますか。',
     }),
     'conflict-accepted': ({ task, machine }) => ({
       found: `\`commit\` は ${machine} での ${task} を受け入れましたが、そこに空きはありません。`,
@@ -197,6 +207,7 @@ export const ja: Translation<typeof en> = {
         tasks.length > 0
           ? `重要度の低い ${list(tasks)} がなければ新しいタスクは入るので、追い出すタスクのリストを返します。`
           : '新しいタスクはそのまま入るので、空のリストを返します。',
+      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。',
     }),
     'unexpected-victim': ({ task }) => ({
       found: `\`preempt\` が返した「${task}」は、このマシンで動いていないか、2 回返されています。`,
@@ -211,62 +222,67 @@ export const ja: Translation<typeof en> = {
       expected: isPossible
         ? '新しいタスクの CPU とメモリーが足りるまで追い出します。'
         : '重要度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
+      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。',
     }),
     'needless-eviction': ({ task }) => ({
       found: `\`preempt\` は ${task} を追い出しますが、${task} が残っても新しいタスクは入ります。`,
       expected: '残れるタスクはすべて残します。',
+      hint: '追い出せるタスクを、重要なものから順に見てください。残れるのはどれですか。',
     }),
     'evicts-the-wrong-task': ({ task, instead }) => ({
       found: `\`preempt\` は ${task} を追い出し、優先度の低い ${instead} を残しました。${instead} を追い出すだけでも足ります。`,
       expected: '最も優先度の低いタスクから追い出します。',
+      hint: '追い出せるタスクを、重要なものから順に見てください。残れるのはどれですか。',
     }),
     'worker-twice': ({ call, worker }) => ({
       found: `\`${call}\` はワーカー ${worker} を 2 回返しました。`,
       expected: '異なるワーカーを返します。',
+      hint: 'この関数は、異なるワーカーを何台返しますか。数えるのは、重複を除く前ですか、後ですか。',
     }),
     'unknown-worker': ({ call, worker }) => ({
       found: `\`${call}\` が返したワーカー ${worker} は、リストにありません。`,
       expected: '渡されたリストのワーカーを返します。',
+      hint: 'すべてのワーカーを、キューの長さの数値で並べてください。長さとワーカーの対応は保たれていますか。',
     }),
     'wrong-number-of-workers': ({ call, workers, expected }) => ({
       found: `\`${call}\` は ${workers} 台のワーカーを返しました。`,
       expected: `タスクごとに ${call === 'probe' ? 2 : 1} 台、合わせて ${expected} 台の異なるワーカーを返します。`,
+      hint: 'この関数は、異なるワーカーを何台返しますか。数えるのは、重複を除く前ですか、後ですか。',
     }),
     'long-queues': ({ waitsFor, expected }) => ({
       found: `\`place\` が選んだキューには、合わせて ${waitsFor} 個のタスクがあります。`,
       expected: `調べたワーカーの中で最も短いキューを選べば、多くても ${expected} 個です。`,
+      hint: 'すべてのワーカーを、キューの長さの数値で並べてください。長さとワーカーの対応は保たれていますか。',
     }),
-    'slow-sampling': ({ response, perTask }) => ({
-      found: `シミュレーションしたクラスターで、ジョブは平均 ${response} ms かかりました。タスクごとに調べる方法では ${perTask} ms です。`,
-      expected: `${perTask} ms の 4 分の 3 ほどで終わります。どのワーカーも同じ確率で調べていますか。`,
+    'biased-probes': ({ mean }) => ({
+      found: `ワーカーの番号は 0 から 9999 です。調べたワーカーの番号の平均は ${mean} でした。`,
+      expected: '約 5000 です。そうでないと、一部のワーカーにタスクが集まります。',
+      hint: '`draws` のランダムな順番を保っていますか。ソートしたり、数をオブジェクトのキーにしたりすると、順番が変わります。',
     }),
     'task-lost': ({ task, other }) => ({
       found: `\`nextTask\` は ${task} に続けて ${other} も要求しましたが、1 つのスロットで動くタスクは 1 つだけです。`,
       expected: '最初のタスクを受け取ったら、もう要求しません。',
+      hint: '`requestTask` がタスクを返しました。次に何をしていますか。',
     }),
     'idle-slot': ({ job }) => ({
       found: `\`nextTask\` はタスクを見つけませんでしたが、このワーカーを予約したジョブ ${job} には、待っているタスクがあります。`,
       expected: 'どれかのジョブがタスクを返すまで要求します。使わなかった予約はキューに残します。',
+      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
     }),
     'wrong-task': ({ task, expected }) => ({
       found: `\`nextTask\` は ${task} を返しました。`,
       expected: `\`requestTask\` の結果である ${expected} を返します。`,
+      hint: '`requestTask` がタスクを返しました。次に何をしていますか。',
     }),
     'reservation-used-twice': ({ job }) => ({
       found: `ワーカーは、ジョブ ${job} が予約した回数より多く、そのジョブにタスクを要求しました。`,
       expected: '1 つの予約で要求するのは 1 回です。タスクがなくても、使った予約はキューから取り除きます。',
+      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
     }),
     'newer-reservation-first': ({ job, expected }) => ({
       found: `\`nextTask\` はジョブ ${job} のタスクを受け取りました。`,
       expected: `より古い予約を持つジョブ ${expected} のタスクを受け取ります。`,
-    }),
-    'jobs-never-end': () => ({
-      found: 'シミュレーションしたクラスターで、始まらないタスクがありました。',
-      expected: 'スロットの空いたワーカーは、タスクが見つかるまで予約を使います。',
-    }),
-    'slow-late-binding': ({ response, central }) => ({
-      found: `シミュレーションしたクラスターで、ジョブは平均 ${response} ms かかりました。すべてのスロットを知っているスケジューラーなら ${central} ms です。`,
-      expected: 'ほぼ同じ時間で終わります。',
+      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
     }),
   },
 };

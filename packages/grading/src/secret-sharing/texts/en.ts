@@ -50,6 +50,9 @@ const withEqualCoefficients: Record<RandomUse['name'], string> = {
 /** Hints for wrong results whose cause the test recognizes. Such a hint replaces the hint of the milestone. */
 const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
   unknown: {},
+  inexact: {
+    hint: 'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
+  },
   'zero-factor': {
     hint: '0 is not a power of any number, so it has no logarithm. Which two cases do you handle first?',
   },
@@ -126,7 +129,7 @@ export const en = {
       ],
     },
     slip39: {
-      title: 'The official backups of SLIP-39 are recovered',
+      title: 'Shares in the layout of SLIP-39 are recovered',
       rule: 'SLIP-0039: the secret is the value at x = 255, and the value at x = 254 confirms it',
       hints: [
         'This milestone uses only your `interpolate`. SLIP-39 numbers its shares from 0. Which x do your own shares never have?',
@@ -139,10 +142,12 @@ export const en = {
     'argument-changed': ({ call }: { call: string }) => ({
       found: `${call} changed its arguments.`,
       expected: 'unchanged arguments, because the caller still uses them.',
+      hint: '`sort`, `reverse`, `pop` and `splice` change the array itself. Which line changes an argument?',
     }),
     'wrong-type': ({ call, result, type }: { call: string; result: string; type: ResultType }) => ({
       found: `${call} returned ${result}.`,
       expected: types[type],
+      hint: 'Print your intermediate results. Which is the first one that is negative, too large, a fraction or undefined?',
     }),
     'wrong-result': ({ call, result, expected, cause }: WrongResult) => ({
       found: `${call} returned ${result}.`,
@@ -152,10 +157,12 @@ export const en = {
     'no-error': ({ call, result, reason }: { call: string; result: string; reason: ErrorReason }) => ({
       found: `${call} returned ${result}.`,
       expected: `an error, because ${errorReasons[reason]}`,
+      hint: 'Which of your checks decides about these arguments? Compare it with the rule in the task.',
     }),
     'valid-refused': ({ call, error, reason }: { call: string; error: string; reason: LimitReason }) => ({
       found: `${call} threw "${error}".`,
       expected: limitReasons[reason],
+      hint: 'Which of your checks decides about these arguments? Compare it with the rule in the task.',
     }),
     'share-count': ({ call, count, expected }: { call: string; count: number; expected: number }) => ({
       found: `${call} returned ${count} shares.`,
@@ -180,6 +187,7 @@ export const en = {
     'x-changed': ({ call, before, after }: { call: string; before: string; after: string }) => ({
       found: `${call} got shares with x = ${before} and returned shares with x = ${after}.`,
       expected: 'each share keeps its x, because it belongs to the same person as before.',
+      hint: 'The last byte of a share is its x. Does your code keep it?',
     }),
     'not-repeatable': ({ name }: { name: string }) => ({
       found: `${name} returned two different results for the same arguments.`,
@@ -189,14 +197,17 @@ export const en = {
     'random-unused': ({ name, position, threshold }: RandomUse) => ({
       found: `${name} does not use random[${position}] when the threshold is ${threshold}.`,
       expected: `each random byte is a coefficient of a polynomial. ${withoutCoefficient[name]}`,
+      hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
     }),
     'random-reused': ({ name, position, threshold, bytes }: RandomUse & { bytes: number }) => ({
       found: `${name} uses random[${position}] for ${bytes} bytes of the secret when the threshold is ${threshold}.`,
       expected: `each random byte is used once. ${withEqualCoefficients[name]}`,
+      hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
     }),
     'random-not-uniform': ({ name, position, threshold, values }: RandomUse & { values: number }) => ({
       found: `The test called ${name} 256 times with threshold ${threshold}, each time with another value of random[${position}]. One byte of a share had only ${values} different values.`,
       expected: '256 different values, because each coefficient can be any byte from 0 to 255.',
+      hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
     }),
     'x-reveals-secret': ({ name, one, other }: { name: string; one: string; other: string }) => ({
       found: `For one secret, ${name} returns shares with x = ${one}, and for another secret, shares with x = ${other}.`,
@@ -205,22 +216,16 @@ export const en = {
     'secret-excluded': ({ name, x, y, secret }: { name: string; x: number; y: number; secret: number }) => ({
       found: `${name} never gives the share [${y}, ${x}] for the secret [${secret}] when the threshold is 2. So the owner of this share knows that the secret is not ${secret}.`,
       expected: 'a share is possible with every secret, because the random coefficient can be any byte from 0 to 255.',
+      hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
     }),
     'pairs-missing': ({ name, x, pairs, secret }: PairsMissing) => ({
       found: `When the threshold is 3 and the secret ${secret}, the shares with x = ${x.join(' and ')} that ${name} returns have only ${pairs} of 65536 possible pairs of values. So two people can exclude some secrets.`,
       expected: 'all pairs are possible, because each of the two random coefficients can be any byte from 0 to 255.',
+      hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
     }),
     'too-few-are-enough': ({ name, used, threshold }: { name: string; used: number; threshold: number }) => ({
       found: `${used} of the shares that ${name} returns recover the secret.`,
       expected: `these shares reveal nothing about the secret, because the threshold is ${threshold}.`,
-    }),
-    'backup-not-recovered': ({ vector, result, expected }: { vector: string; result: string; expected: string }) => ({
-      found: `With your \`interpolate\`, the official test case "${vector}" gives ${result}.`,
-      expected: `the secret ${expected}.`,
-    }),
-    'backup-not-confirmed': ({ vector, expected }: { vector: string; expected: string }) => ({
-      found: `With your \`interpolate\`, the value at x = 254 of the official test case "${vector}" does not confirm the secret at x = 255.`,
-      expected: `the secret ${expected}.`,
     }),
   },
 } satisfies StageTexts;

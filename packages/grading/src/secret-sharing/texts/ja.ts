@@ -29,6 +29,7 @@ const limitReasons: Record<LimitReason, string> = {
 
 const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
   unknown: {},
+  inexact: { hint: '数が正確なのは 2⁵³ までで、ビット演算は 32 ビットです。掛け算のたびに余りを取っていますか。' },
   'zero-factor': { hint: '0 はどの数のべき乗でもないので、対数がありません。先に処理すべき 2 つの場合は何ですか。' },
   'other-field': {
     hint: 'この積は、QR コードが使う多項式 0x11d なら正しい値です。AES と Vault が使う多項式はどれですか。',
@@ -113,7 +114,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     slip39: {
-      title: 'SLIP-39 の公式のバックアップを復元できる',
+      title: 'SLIP-39 の形式のシェアから復元できる',
       rule: 'SLIP-0039：x = 255 での値が秘密で、x = 254 での値で確認する',
       hints: [
         'ここで使うのは、あなたの `interpolate` だけです。SLIP-39 のシェアの番号は 0 から始まります。あなたのシェアにはない x はどれですか。',
@@ -126,10 +127,12 @@ export const ja: Translation<typeof en> = {
     'argument-changed': ({ call }) => ({
       found: `${call} が引数を書き換えました。`,
       expected: '引数はそのままにします。呼び出した側がまだ使うからです。',
+      hint: '`sort`、`reverse`、`pop`、`splice` は配列そのものを変えます。引数を変えているのはどの行ですか。',
     }),
     'wrong-type': ({ call, result, type }) => ({
       found: `${call} の戻り値は ${result} でした。`,
       expected: `戻り値は、${types[type]}`,
+      hint: '途中の結果を表示してください。最初に負の数、大きすぎる数、小数、undefined になるのはどれですか。',
     }),
     'wrong-result': ({ call, result, expected, cause }) => ({
       found: `${call} の戻り値は ${result} でした。`,
@@ -139,10 +142,12 @@ export const ja: Translation<typeof en> = {
     'no-error': ({ call, result, reason }) => ({
       found: `${call} はエラーにならず、${result} を返しました。`,
       expected: `エラーにします。${errorReasons[reason]}`,
+      hint: 'この引数を判定しているのは、どの条件ですか。課題の規則と比べてください。',
     }),
     'valid-refused': ({ call, error, reason }) => ({
       found: `${call} が例外「${error}」を投げました。`,
       expected: limitReasons[reason],
+      hint: 'この引数を判定しているのは、どの条件ですか。課題の規則と比べてください。',
     }),
     'share-count': ({ call, count, expected }) => ({
       found: `${call} は ${count} 個のシェアを返しました。`,
@@ -167,6 +172,7 @@ export const ja: Translation<typeof en> = {
     'x-changed': ({ call, before, after }) => ({
       found: `${call} が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,
       expected: 'x は変わりません。新しいシェアも、前と同じ人のものだからです。',
+      hint: 'シェアの最後のバイトは x です。それを残していますか。',
     }),
     'not-repeatable': ({ name }) => ({
       found: `${name} に同じ引数を 2 回渡すと、違う結果が返りました。`,
@@ -176,14 +182,17 @@ export const ja: Translation<typeof en> = {
     'random-unused': ({ name, position, threshold }) => ({
       found: `しきい値が ${threshold} のとき、${name} は random[${position}] を使っていません。`,
       expected: `どの乱数も、多項式の係数として使います。${withoutCoefficient[name]}`,
+      hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-reused': ({ name, position, threshold, bytes }) => ({
       found: `しきい値が ${threshold} のとき、${name} は random[${position}] を秘密の ${bytes} バイトに使っています。`,
       expected: `どの乱数も 1 回だけ使います。${withEqualCoefficients[name]}`,
+      hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-not-uniform': ({ name, position, threshold, values }) => ({
       found: `しきい値が ${threshold} のとき、random[${position}] を 256 通りのすべての値に変えても、${name} のシェアの値は ${values} 通りにしかなりません。`,
       expected: 'シェアの値も 256 通りになります。どの係数も 0 から 255 までのどの値にもなるからです。',
+      hint: '乱数のバイトが 0 でも、ほかと同じ値でも、そのまま使っていますか。',
     }),
     'x-reveals-secret': ({ name, one, other }) => ({
       found: `${name} が返すシェアの x は、ある秘密では ${one}、別の秘密では ${other} でした。`,
@@ -193,22 +202,16 @@ export const ja: Translation<typeof en> = {
       found: `しきい値が 2 で秘密が [${secret}] のとき、${name} がシェア [${y}, ${x}] を返すことはありません。そのため、このシェアを持つ人には、秘密が ${secret} ではないことがわかります。`,
       expected:
         'どの秘密でも、どのシェアになる可能性もあります。乱数の係数は 0 から 255 までのどの値にもなるからです。',
+      hint: '乱数のバイトが 0 でも、ほかと同じ値でも、そのまま使っていますか。',
     }),
     'pairs-missing': ({ name, x, pairs, secret }) => ({
       found: `しきい値が 3 で秘密が ${secret} のとき、${name} が返す x = ${x.join(' と ')} のシェアの値の組は、65536 通りのうち ${pairs} 通りだけです。そのため、2 人が協力すると、一部の秘密を除外できます。`,
       expected: '65536 通りすべてになります。2 つの乱数の係数は、それぞれ 0 から 255 までのどの値にもなるからです。',
+      hint: '乱数のバイトが 0 でも、ほかと同じ値でも、そのまま使っていますか。',
     }),
     'too-few-are-enough': ({ name, used, threshold }) => ({
       found: `${name} が返したシェアのうち ${used} 個だけで、秘密を復元できました。`,
       expected: `しきい値は ${threshold} なので、${used} 個では秘密について何もわかりません。`,
-    }),
-    'backup-not-recovered': ({ vector, result, expected }) => ({
-      found: `あなたの \`interpolate\` を使うと、公式のテストケース「${vector}」の秘密は ${result} になります。`,
-      expected: `秘密は ${expected} です。`,
-    }),
-    'backup-not-confirmed': ({ vector, expected }) => ({
-      found: `あなたの \`interpolate\` を使うと、公式のテストケース「${vector}」で、確認用の値（x = 254）と秘密（x = 255）が合いません。`,
-      expected: `確認に成功し、秘密は ${expected} になります。`,
     }),
   },
 };
