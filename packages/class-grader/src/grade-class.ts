@@ -122,7 +122,7 @@ const gradedStage = (
 ): StageResult => ({ stage: stage.name, kind: 'graded', seed, grade: relocateGrade(grade, file), source });
 
 /** A tenth of the steps that `weekend grade` spends on shortening a failure, because each step here is a request to a sandbox. */
-const maxReportedTurns = 6_000;
+export const maxReportedTurns = 6_000;
 
 function resultOf(submitted: SubmittedStage, results: StageResults): StageResult {
   const stage = submitted.stage.name;

@@ -68,7 +68,7 @@ test('errors keep their type, with the stack of the student’s file', () => {
     '    at file:///app/packages/protocol/src/turn.ts:1:1',
     '    at evil (file:///submission/../../etc/passwd\u001b[2J:1:1)',
   ];
-  const { onTimer } = stageOf(['threw', { name: 'TypeError', message: 'no\u001b[2J vote', frames }]);
+  const { onTimer } = stageOf(['threw', { name: 'TypeError', message: 'no\u001b[2J vote', frames }, [], noEffects]);
   const thrown = (() => {
     try {
       return onTimer({});
@@ -78,9 +78,9 @@ test('errors keep their type, with the stack of the student’s file', () => {
   })() as Error;
   expect(thrown.message).toBe('no\ufffd[2J vote');
   expect(thrown.stack).toBe('TypeError: no\ufffd[2J vote\n    at onVote (file:///class/ada/election.ts:12:5)');
-  expect(() => stageOf(['threw', { name: 'NotWritten', message: 'later', frames: [] }]).onTimer({})).toThrow(
-    NotWritten,
-  );
+  expect(() =>
+    stageOf(['threw', { name: 'NotWritten', message: 'later', frames: [] }, [], noEffects]).onTimer({}),
+  ).toThrow(NotWritten);
   expect(() => stageOf(['broken', 'state.votes is a Set']).onTimer({})).toThrow(ContractViolation);
 });
 
@@ -113,4 +113,13 @@ test.for<[string, unknown]>([
 
 test('only a handler with a world can use it', () => {
   expect(() => stageOf(withEffects({ sends: [['n2', {}]] })).onTimer({})).toThrow(JudgeEnded);
+});
+
+test('the changes of a handler before its notWritten() count', () => {
+  const state = { term: 1 };
+  const error = { name: 'NotWritten', message: 'later', frames: [] };
+  expect(() => stageOf(['threw', error, [[2, 'fields', ['term', 2], []]], noEffects]).onTimer(state)).toThrow(
+    NotWritten,
+  );
+  expect(state).toEqual({ term: 2 });
 });

@@ -38,8 +38,9 @@ export function remoteStage(names: readonly string[], sandbox: Sandbox): Record<
 class Caller {
   readonly #sandbox: Sandbox;
   readonly #sharedData = new SharedData(0, maxStateObjects);
-  #shouldReset = false;
-  /** The maximum number of shared objects. Above it, judge and sandbox forget all of them. */
+  /** The objects that remain after a clean-up, until the sandbox has received their ids. */
+  #keptIds: readonly number[] | undefined;
+  /** The maximum number of shared objects. Above it, judge and sandbox forget the unused ones. */
   #resetThreshold = resetAfterObjects;
   /** A handler is running in the sandbox. No other handler can be called until it returns. */
   #isCalling = false;
@@ -62,7 +63,7 @@ class Caller {
   }
 
   #call(handler: number, args: readonly unknown[]): unknown {
-    if (this.#sharedData.size > this.#resetThreshold) this.#reset();
+    if (this.#sharedData.size > this.#resetThreshold) this.#keepOnly(this.#sharedData.table.recentIds());
     const world = args.find(isWorld);
     const functions = args.filter((arg) => typeof arg === 'function') as Callable[];
     const roots = args.filter((arg) => typeof arg === 'object' && arg !== null && arg !== world);
@@ -78,9 +79,9 @@ class Caller {
     });
     // Adds the number of objects in the current state to the maximum. Otherwise, a large state would exceed the maximum
     // in every call and be sent again.
-    if (this.#shouldReset) this.#resetThreshold = resetAfterObjects + this.#sharedData.size;
-    this.#send(['call', handler, writes, callArguments, world?.now ?? 0, this.#shouldReset ? 1 : 0]);
-    this.#shouldReset = false;
+    if (this.#keptIds) this.#resetThreshold = resetAfterObjects + this.#sharedData.size;
+    this.#send(['call', handler, writes, callArguments, world?.now ?? 0, this.#keptIds ?? 0]);
+    this.#keptIds = undefined;
     return this.#outcome(world, functions, roots, generation);
   }
 
@@ -92,19 +93,20 @@ class Caller {
           this.#send(['drawn', randomChoice(handlerResult[1], world)]);
           break;
         case 'ask':
-          this.#applyWrites(handlerResult[2], generation, roots);
+          this.#applyWrites(handlerResult[2], generation);
           applyEffects(handlerResult[4], world);
           this.#runRequest(functions[handlerResult[1]], handlerResult[3], roots);
           break;
         case 'done':
-          this.#applyWrites(handlerResult[1], generation, roots);
+          this.#applyWrites(handlerResult[1], generation);
           applyEffects(handlerResult[3], world);
           return this.#sharedData.decode(handlerResult[2]);
         case 'threw':
-          this.#reset();
+          this.#applyWrites(handlerResult[2], generation);
+          applyEffects(handlerResult[3], world);
           throw restoreError(handlerResult[1], this.#sandbox.folders);
         case 'broken':
-          this.#reset();
+          this.#keepOnly([]);
           throw new ContractViolation(handlerResult[1]);
         default:
           throw new ProtocolViolation(`it sent "${handlerResult[0]}" during a call`);
@@ -127,14 +129,14 @@ class Caller {
     this.#send(['gave', writes, encodedArguments.at(-1) as EncodedValue]);
   }
 
-  #applyWrites(writes: readonly ObjectChange[], generation: number, roots: readonly unknown[]): void {
-    this.#sharedData.applyChanges(writes, generation, roots);
+  #applyWrites(writes: readonly ObjectChange[], generation: number): void {
+    this.#sharedData.applyChanges(writes, generation);
     if (this.#sharedData.size > maxObjects) throw new ProtocolViolation('it created too many objects');
   }
 
-  #reset(): void {
-    this.#sharedData.clear();
-    this.#shouldReset = true;
+  #keepOnly(ids: readonly number[]): void {
+    this.#sharedData.table.keepOnly(ids);
+    this.#keptIds = ids;
   }
 
   #send(call: HandlerCall): void {

@@ -28,7 +28,7 @@ const shapes: Record<HandlerResult[0], readonly Check[]> = {
   loaded: [areNames],
   refused: [isSentence, areFrames],
   done: [isList, isAnything, areEffects],
-  threw: [isError],
+  threw: [isError, isList, areEffects],
   broken: [isSentence],
   draw: [isCount],
   ask: [isCount, isList, isList, areEffects],

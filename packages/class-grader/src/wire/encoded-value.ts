@@ -1,8 +1,8 @@
 /** How a value is written in the messages between judge and sandbox. */
 
 /**
- * An encoded value: primitives as they are, `[]` for undefined, `[id]` for an object. JSON has no `NaN` and no infinity, so the judge
- * sends `['NaN']`.
+ * An encoded value: primitives as they are, `[]` for undefined, `[id]` for an object, and a text such as `['NaN']` for a number
+ * that JSON does not have. Functions, symbols and big integers are `opaque`: they stay in the sandbox.
  */
 export type EncodedValue =
   | string
@@ -11,8 +11,28 @@ export type EncodedValue =
   | null
   | readonly []
   | readonly [id: number]
-  | readonly [number: 'NaN' | 'Infinity' | '-Infinity'];
+  | readonly [number: string]
+  | readonly [kind: 'opaque', handle: number];
 
-/** Encodes a number that the judge sends. */
-export const encodeNumber = (value: number): EncodedValue =>
-  Number.isFinite(value) ? value : [String(value) as 'NaN' | 'Infinity' | '-Infinity'];
+export function encodeNumber(value: number): EncodedValue {
+  if (Object.is(value, -0)) return ['-0'];
+  return Number.isFinite(value) ? value : [String(value)];
+}
+
+/**
+ * A new or changed object. Nested objects come before the objects that contain them. The fields of an object are a flat array of
+ * keys and values.
+ */
+export type ObjectChange =
+  | readonly [id: number, kind: 'list', items: readonly EncodedValue[]]
+  | readonly [id: number, kind: 'object', fields: readonly EncodedValue[]]
+  /** An object that is not plain data. `inherited` has the values of the getters of its class. */
+  | readonly [id: number, kind: 'instance', fields: readonly EncodedValue[], inherited: readonly EncodedValue[]]
+  /** Keeps the first `from` items of the list and replaces the rest by `items`. */
+  | readonly [id: number, kind: 'tail', from: number, items: readonly EncodedValue[]]
+  | readonly [id: number, kind: 'fields', fields: readonly EncodedValue[], gone: readonly string[]];
+
+/** The other side sent something that the protocol does not allow. */
+export class ProtocolViolation extends Error {
+  override name = 'Illegal';
+}

@@ -1,4 +1,5 @@
 /** Tests that two `SharedData` stay equal object by object, and that invalid messages are rejected. */
+import { findNonPlainValue } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { NotPlain, type ObjectChange, ProtocolViolation, SharedData } from './shared-data.ts';
 
@@ -8,7 +9,7 @@ const maxObjects = 1_000;
 function transfer(from: SharedData, to: SharedData, values: readonly unknown[]): unknown[] {
   const writes: ObjectChange[] = [];
   const encoded = from.encode(values, writes);
-  to.applyChanges(JSON.parse(JSON.stringify(writes)), 0, []);
+  to.applyChanges(JSON.parse(JSON.stringify(writes)), 0);
   return encoded.map((each) => to.decode(JSON.parse(JSON.stringify(each))));
 }
 
@@ -26,16 +27,6 @@ test('a state that changes in the sandbox comes back as the same objects', () =>
   transfer(sandbox, judge, [received]);
   expect(state).toEqual({ ...received });
   expect(state.role).toBe(role);
-});
-
-test('the judge can send numbers that are not finite, and the sandbox cannot', () => {
-  const [judge, sandbox] = pair();
-  const coordinate = { vector: [Number.NaN, 1], height: Number.POSITIVE_INFINITY };
-  const [received] = transfer(judge, sandbox, [coordinate]) as [typeof coordinate];
-  expect(received).toEqual(coordinate);
-  expect(transfer(sandbox, judge, [received])).toEqual([coordinate]);
-  received.height = Number.NEGATIVE_INFINITY;
-  expect(() => transfer(sandbox, judge, [received])).toThrow(NotPlain);
 });
 
 test('an object that replaces another one is a new object on the other side too', () => {
@@ -81,18 +72,25 @@ test('only the part of a list that changed is sent', () => {
   expect(writes).toEqual([[2, 'tail', 99, [-1, -2]]]);
 });
 
-const circle: Record<string, unknown> = {};
-circle.self = circle;
+test('the sandbox cannot send a cycle', () => {
+  const circle: Record<string, unknown> = {};
+  circle.self = circle;
+  expect(() => new SharedData(1, maxObjects).encode([circle], [])).toThrow(NotPlain);
+});
 
 test.for([
-  ['a set', new Set()],
+  ['a set', new Set([1])],
   ['a function', () => 1],
   ['a value that is not a number', Number.NaN],
   ['an array with a gap', [undefined]],
   ['an instance of a class', new (class Role {})()],
-  ['a cycle', circle],
-] as const)('the sandbox cannot send %s', ([, part]) => {
-  expect(() => new SharedData(1, maxObjects).encode([{ part }], [])).toThrow(NotPlain);
+] as const)('%s is not plain data for the judge, and returns as itself after a clean-up', ([, part]) => {
+  const [judge, sandbox] = pair();
+  const [received] = transfer(sandbox, judge, [{ part }]) as [object];
+  expect(findNonPlainValue(received, 'state')).toMatch(/^state.part/);
+  const ids = judge.table.recentIds();
+  for (const side of [judge, sandbox]) side.table.keepOnly(ids);
+  expect((transfer(judge, sandbox, [{ ...received }]) as [{ part: unknown }])[0].part).toBe(part);
 });
 
 test.for<[string, unknown]>([
@@ -122,7 +120,6 @@ test.for<[string, unknown]>([
       [3, 'tail', 5, [1]],
     ],
   ],
-  ['leaves a hole', [[3, 'list', [[]]]]],
   [
     'writes a list as an object',
     [
@@ -136,15 +133,10 @@ test.for<[string, unknown]>([
 ])('a sandbox that %s is refused', ([, writes]) => {
   const judge = new SharedData(0, maxObjects);
   judge.encode([{ term: 1 }], []);
-  const roots = () => [judge.decode([3])];
-  expect(() => {
-    judge.applyChanges(writes as ObjectChange[], 2, []);
-    judge.applyChanges([], 2, roots());
-    judge.encode(roots(), []);
-  }).toThrow(/./);
+  expect(() => judge.applyChanges(writes as ObjectChange[], 2)).toThrow(ProtocolViolation);
 });
 
 test('the error of an invalid change names the problem', () => {
   const judge = new SharedData(0, maxObjects);
-  expect(() => judge.applyChanges([[2, 'fields', ['term', 9], []]], 0, [])).toThrow(ProtocolViolation);
+  expect(() => judge.applyChanges([[2, 'fields', ['term', 9], []]], 0)).toThrow(ProtocolViolation);
 });

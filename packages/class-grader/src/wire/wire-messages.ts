@@ -8,14 +8,14 @@ import type { ObjectChange } from './shared-data.ts';
  */
 export type HandlerCall =
   | readonly ['load']
-  /** `forgetsObjects`: 1 if the judge has forgotten all shared objects, and the sandbox must forget them too. */
+  /** `keptIds`: unless it is 0, the judge has forgotten all other shared objects, and the sandbox must forget them too. */
   | readonly [
       kind: 'call',
       handler: number,
       writes: readonly ObjectChange[],
       args: readonly CallArgument[],
       now: number,
-      forgetsObjects: 0 | 1,
+      keptIds: readonly number[] | 0,
     ]
   /** The response to a request of the sandbox. */
   | readonly [kind: 'drawn', which: number]
@@ -32,8 +32,8 @@ export type HandlerResult =
   | readonly [kind: 'loaded', functions: readonly string[]]
   | readonly [kind: 'refused', why: string, frames: readonly string[]]
   | readonly [kind: 'done', writes: readonly ObjectChange[], value: EncodedValue, wishes: Effects]
-  /** The handler threw an error. Its changes to the state are discarded. Judge and sandbox forget all shared objects. */
-  | readonly [kind: 'threw', error: ThrownError]
+  /** The handler threw an error. Its earlier changes and effects count, as in a single process. */
+  | readonly [kind: 'threw', error: ThrownError, writes: readonly ObjectChange[], wishes: Effects]
   /** The result of the handler cannot be sent. Judge and sandbox forget all shared objects. */
   | readonly [kind: 'broken', why: string]
   /** Sent during a call: requests a random number below `options`. */
@@ -69,5 +69,5 @@ export const maxEffects = 10_000;
 /** The maximum number of objects in a node's state. */
 export const maxStateObjects = 100_000;
 
-/** Above this number of shared objects, judge and sandbox forget all of them, so that unused ones do not accumulate. */
+/** After this number of new shared objects, judge and sandbox forget those that the latest calls did not use. */
 export const resetAfterObjects = 20_000;

@@ -9,6 +9,7 @@ import {
   type HandlerCall,
   type HandlerResult,
   maxStateObjects,
+  type ThrownError,
 } from '../../wire/wire-messages.ts';
 import { serializeError } from './serialize-error.ts';
 import { SandboxWorld } from './world.ts';
@@ -37,9 +38,9 @@ export class HandlerServer {
 
   #answer(call: HandlerCall): void {
     if (call[0] !== 'call') throw new Error(`Cannot answer "${call[0]}" outside a call`);
-    const [, handler, writes, args, now, forgetsObjects] = call;
-    if (forgetsObjects) this.#sharedData.clear();
-    this.#sharedData.applyChanges(writes, 0, []);
+    const [, handler, writes, args, now, keptIds] = call;
+    if (keptIds) this.#sharedData.table.keepOnly(keptIds);
+    this.#sharedData.applyChanges(writes, 0);
     const world = new SandboxWorld<never>(now, (options) => this.#draw(options));
     const roots: unknown[] = [];
     const decodedArguments = args.map((arg) => this.#decodeArgument(arg, world, roots));
@@ -50,14 +51,15 @@ export class HandlerServer {
 
   #outcome(act: () => unknown, roots: readonly unknown[], world: World): HandlerResult {
     let value: unknown;
+    let thrown: ThrownError | undefined;
     try {
       value = act();
     } catch (error) {
-      return ['threw', serializeError(error)];
+      thrown = serializeError(error);
     }
     try {
       const [writes, [encodedValues], effects] = this.#encode(roots, [value], world);
-      return ['done', writes, encodedValues as EncodedValue, effects];
+      return thrown ? ['threw', thrown, writes, effects] : ['done', writes, encodedValues as EncodedValue, effects];
     } catch (error) {
       if (!(error instanceof NotSerializable)) throw error;
       return ['broken', error.message];
@@ -81,7 +83,7 @@ export class HandlerServer {
     const reply = this.#receive();
     if (reply?.[0] === 'failed') throw new Error(reply[1]);
     if (reply?.[0] !== 'gave') throw new Error('Cannot continue: the judge has ended');
-    this.#sharedData.applyChanges(reply[1], 0, []);
+    this.#sharedData.applyChanges(reply[1], 0);
     return this.#sharedData.decode(reply[2]);
   }
 
@@ -111,12 +113,10 @@ export class HandlerServer {
   }
 
   #send(answer: HandlerResult): void {
-    if (answer[0] === 'broken' || answer[0] === 'threw') this.#sharedData.clear();
     try {
       this.#line.send(answer);
     } catch (error) {
       if (!(error instanceof MessageTooLong)) throw error;
-      this.#sharedData.clear();
       this.#line.send(['broken', 'a handler must not leave too much data in its state and messages']);
     }
   }

@@ -1,0 +1,28 @@
+/** Tests with a sample that `grade` and `class grade` agree. `testing/same-results-main.ts` compares all files. */
+import { dirname } from 'node:path';
+import { findMutants, type Mutant } from '@weekend/grading/mutants';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { asyncStages } from '../testing/async-attacks.ts';
+import { gradeTwice } from '../testing/same-results.ts';
+import { stagesWithUnusualValues, withUnusualValues } from '../testing/unusual-values.ts';
+
+/** A long timeout, because the machine may be busy. */
+const longTimeout = { timeout: 300_000 };
+
+test.for(stagesWithUnusualValues)('%s with class instances passes with both graders', longTimeout, async (name) => {
+  const stage = findStage(name, 'test');
+  const milestone = name === 'secret-sharing' ? 'split-and-combine' : undefined;
+  const { atHome, inClass } = await gradeTwice(stage, submission(withUnusualValues(stage)), { milestone, seeds: 5 });
+  expect(inClass).toEqual(atHome);
+  expect(new Set(Object.values(inClass))).toEqual(new Set([true]));
+});
+
+test.for(asyncStages)('a mutant of $name fails with both graders', longTimeout, async (stage) => {
+  const { file, milestone } = findMutants(dirname(referenceFile(stage)))[0] as Mutant;
+  expect(await gradeTwice(stage, file, { milestone })).toEqual({
+    atHome: { [milestone]: false },
+    inClass: { [milestone]: false },
+  });
+});
