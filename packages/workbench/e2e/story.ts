@@ -29,5 +29,6 @@ export function story(): object {
     hint: 'How often may a node vote in one term?',
     replay: 'pnpm weekend replay election --seed 1',
     trace: sim.trace,
+    event: sim.trace.findLastIndex(({ kind }) => kind === 'deliver'),
   };
 }

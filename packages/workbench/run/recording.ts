@@ -19,6 +19,8 @@ export class Recording {
   readonly deeds: number[];
   readonly thrown = undefined;
   readonly broken = undefined;
+  /** The step that breaks the rule, if a single step does. */
+  readonly decidingStep: number | undefined;
   readonly #all: Trace<Raft>;
   readonly #steps: readonly Step<Raft>[];
   readonly #times: readonly Millis[];
@@ -26,13 +28,14 @@ export class Recording {
   readonly #flights: readonly MessageInFlight[];
   #at: Millis;
 
-  constructor(trace: Trace<Raft>) {
+  constructor(trace: Trace<Raft>, decidingEvent?: number) {
     this.#all = trace;
     this.#steps = steps(trace, formatRaft).filter(
       ({ event }) => trace[event]?.kind !== 'boot' || event > lastFirstBoot(trace),
     );
     const isAtOnce = new Set(this.#steps.map(({ at }) => at)).size < this.#steps.length / 2;
     this.#times = this.#steps.map(({ at }, i) => (isAtOnce ? (i + 1) * pace : at));
+    this.decidingStep = decidingEvent === undefined ? undefined : this.eventOf(decidingEvent);
     this.#nodes = nodesIn(trace);
     this.#at = this.#timeOf(0);
     this.#flights = messagesInFlight(trace, {
@@ -59,11 +62,6 @@ export class Recording {
   /** The first event of the next step. */
   get next(): TraceEvent<Raft> | undefined {
     return this.#all[this.#steps[this.index]?.event ?? this.#all.length];
-  }
-
-  /** Whether the run is shown up to its last step. In a failed run, this step breaks the rule. */
-  get isOver(): boolean {
-    return this.index === this.#steps.length;
   }
 
   /** Returns the step to which an event of the trace belongs. */
@@ -124,7 +122,7 @@ export class Recording {
     this.#at = this.#timeOf(this.index);
   }
 
-  #told({ text, node, changes }: Step<Raft>, i: number): RunEvent {
+  #told({ text, node, changes, calls = [] }: Step<Raft>, i: number): RunEvent {
     const matters = text.includes(' => ') || isFault(this.#all[this.#steps[i]?.event ?? 0]);
     return {
       index: i + 1,
@@ -133,6 +131,9 @@ export class Recording {
       weight: matters ? 'matters' : 'plain',
       ...(node === undefined ? {} : { node }),
       changes,
+      lines: calls.flatMap(({ lines }) =>
+        Object.entries(lines).flatMap(([file, numbers]) => numbers.map((line) => ({ file, line }))),
+      ),
       lost: lostIn(this.#all.slice(this.#steps[i]?.event, this.#endOf(i + 1))),
     };
   }

@@ -79,6 +79,16 @@ function withLink(stage: Stage, result: Result): WireResult {
   const link = playgroundLink(stage, result);
   return {
     ...rest,
-    failure: { kind, rule, message, story, replay, hint, language: language(), ...(link && { link }) },
+    failure: {
+      kind,
+      rule,
+      message,
+      story,
+      replay,
+      hint,
+      lines: failure.executed?.[0]?.lines ?? [],
+      language: language(),
+      ...(link && { link }),
+    },
   };
 }

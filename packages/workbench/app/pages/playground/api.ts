@@ -44,7 +44,7 @@ export interface Story {
   hint?: string;
   replay: string;
   trace: Trace<Raft>;
-  /** The position in `trace` of the event that broke `rule`. By default, the last event. */
+  /** The position in `trace` of the event that broke `rule`. Missing if no single event broke it. */
   event?: number;
 }
 

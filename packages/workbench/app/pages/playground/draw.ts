@@ -11,7 +11,7 @@ interface Drawn {
   readonly trace: Trace<Raft>;
   eventOf(place: number): number;
   /** Whether the run has failed and its last step is shown. This is the step that breaks the rule. */
-  readonly isOver?: boolean;
+  readonly decidingStep?: number | undefined;
 }
 
 /** The width that the texts beside the steps need, including margins. */
@@ -31,8 +31,8 @@ export function draw(
   const boots = bootsBefore(trace, cut);
   const diagram = layout<Raft>([...boots, ...trace.slice(cut)], raftRenderer, { captions, gap });
   const events = diagram.rows.map(({ event }) => run.eventOf(event - boots.length + cut));
-  const last = diagram.rows.at(-1)?.step;
-  const svg = renderSvg(diagram, { title, ...(run.isOver && last !== undefined && { broken: last }) });
+  const broken = diagram.rows[events.indexOf(run.decidingStep ?? -1)]?.step;
+  const svg = renderSvg(diagram, { title, ...(broken !== undefined && { broken }) });
   return { svg: withFixedNames(svg, diagram.width), events };
 }
 

@@ -11,7 +11,7 @@ export type CodeUrls = Record<string, string>;
 export type Command =
   /** Opens a run from its address, at event `index`. */
   | { kind: 'open'; run: RunAddress; code: CodeUrls; index?: number }
-  | { kind: 'open-story'; trace: readonly unknown[] }
+  | { kind: 'open-story'; event: number | undefined; trace: readonly unknown[] }
   | { kind: 'reload'; code: CodeUrls }
   | { kind: 'advance'; until: Millis }
   | { kind: 'step' | 'back' | 'news' }

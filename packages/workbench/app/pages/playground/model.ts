@@ -41,7 +41,9 @@ export const busy = signal(false);
 /** Whether the complete state of the selected node is visible. */
 export const stateOpen = signal(false);
 /** The recorded run of a failed grade, if one is open. It cannot be changed. */
-export const story = signal<(Story & { events: readonly RunEvent[]; decidingStep: number }) | undefined>(undefined);
+export const story = signal<(Story & { events: readonly RunEvent[]; decidingStep: number | undefined }) | undefined>(
+  undefined,
+);
 /** The duration of the last reload in milliseconds. */
 export const news = signal<number | undefined>(undefined);
 
@@ -96,15 +98,19 @@ export async function openStory(id: string, stepsBefore: number): Promise<void> 
   const fetched = await fetchStory(id).catch(tell);
   if (mine !== opened || !fetched) return;
   replaceAddress('playground', new URLSearchParams({ story: id }).toString());
-  await ask({ kind: 'open-story', trace: fetched.trace });
-  const recording = new Recording(fetched.trace);
-  const decidingStep = recording.eventOf(fetched.event ?? fetched.trace.length);
+  await ask({ kind: 'open-story', trace: fetched.trace, event: fetched.event });
+  const recording = new Recording(fetched.trace, fetched.event);
+  const step = recording.decidingStep ?? recording.eventOf(fetched.trace.length);
   if (mine !== opened) return;
-  await ask({ kind: 'seek', index: Math.max(0, decidingStep - stepsBefore) });
+  await ask({ kind: 'seek', index: Math.max(0, step - stepsBefore) });
   if (mine !== opened) return;
-  recording.seek(decidingStep + listed / 2);
-  story.value = { ...fetched, events: recording.happenings, decidingStep };
-  await select(recording.happenings.find(({ index }) => index === decidingStep)?.node ?? 'n1');
+  recording.seek(step + listed / 2);
+  story.value = {
+    ...fetched,
+    events: recording.happenings,
+    decidingStep: recording.decidingStep,
+  };
+  await select(recording.happenings.find(({ index }) => index === step)?.node ?? 'n1');
 }
 
 /** The number of runs that were opened. Used to ignore a response of the server that belongs to an earlier run. */

@@ -61,7 +61,7 @@ export class SimulationControls {
         await this.#open(command);
         break;
       case 'open-story':
-        this.#run = new Recording(command.trace as ConstructorParameters<typeof Recording>[0]);
+        this.#run = new Recording(command.trace as ConstructorParameters<typeof Recording>[0], command.event);
         this.#told = undefined;
         break;
       case 'reload':

@@ -10,7 +10,7 @@ export const Transport = () => {
   const w = words.value.playground;
   const upcoming = words.value.run.upcoming(now.next);
   const stopped = now.broken !== undefined;
-  const breaksRule = story.value !== undefined && now.index === story.value.decidingStep - 1;
+  const breaksRule = now.index + 1 === story.value?.decidingStep;
   return (
     <section class="transport card" aria-label={w.time}>
       <div class="transport-row">
