@@ -35,8 +35,19 @@ export const problems = {
   'compile-rule': 'A stage compiles',
   compile: '{name} does not compile: {first}{more}',
   'compile-more': ' (and {count} more)',
-  'compile-hint': 'Fix the first error first. It may have caused the others.',
+  'compile-hint':
+    'Fix the first error first. It may have caused the others. Missing type declarations cost nothing and are not listed.',
   'compile-async': 'A handler must not be async.',
+  'compile-enum': "Node.js cannot run an enum. Use strings instead: `type {name} = 'a' | 'b'`.",
+  'compile-parameter-property':
+    'Node.js cannot run a parameter property. Declare the field in the class, and write `this.x = x` in the constructor.',
+  'compile-assertion': 'Node.js cannot run `<Type>value`. Write `value as Type`.',
+  'compile-namespace':
+    'Node.js cannot run `namespace`, `import =` or `export =`. Use plain functions with `import` and `export`.',
+  'compile-import-type': "'{name}' is a type. Write `type {name}` in the import.",
+  'compile-role': "Check the role first, for example with `if (state.role.kind !== 'leader') return;`.",
+  'compile-field': 'Check the spelling. To add your own field, declare it as docs/DEBUGGING.md shows.',
+  'compile-null': 'Check the value with `if` first, or give a default with `??`.',
   'compile-global': "Cannot find name '{name}': {why}.",
   'compile-unknown': 'Could not check that it compiles: {why}.',
   'compiler-missing': 'TypeScript has no compiler for {system}',

@@ -34,8 +34,19 @@ export const problems = {
   'compile-rule': 'ステージがコンパイルできること',
   compile: '{name} がコンパイルできません：{first}{more}',
   'compile-more': '（ほかに {count} 件）',
-  'compile-hint': 'まず最初のエラーを直してください。ほかのエラーは、そのせいかもしれません。',
+  'compile-hint':
+    'まず最初のエラーを直してください。ほかのエラーは、そのせいかもしれません。型宣言がないだけのエラーは減点されず、ここにも表示されません。',
   'compile-async': 'ハンドラーは async にできません。',
+  'compile-enum': "Node.js は enum を実行できません。代わりに文字列を使ってください：`type {name} = 'a' | 'b'`",
+  'compile-parameter-property':
+    'Node.js はパラメータープロパティを実行できません。クラスでフィールドを宣言し、コンストラクターに `this.x = x` と書いてください。',
+  'compile-assertion': 'Node.js は `<Type>value` を実行できません。`value as Type` と書いてください。',
+  'compile-namespace':
+    'Node.js は `namespace`、`import =`、`export =` を実行できません。通常の関数と `import`、`export` を使ってください。',
+  'compile-import-type': "'{name}' は型です。import の中に `type {name}` と書いてください。",
+  'compile-role': "先に役割を確認してください。例：`if (state.role.kind !== 'leader') return;`",
+  'compile-field': 'つづりを確認してください。独自のフィールドは docs/DEBUGGING.md のとおりに宣言できます。',
+  'compile-null': '先に `if` で値を確認するか、`??` で既定値を指定してください。',
   'compile-global': "名前 '{name}' が見つかりません：{why}。",
   'compile-unknown': 'コンパイルできるかどうかを確かめられませんでした：{why}。',
   'compiler-missing': '{system} 用の TypeScript コンパイラーがありません',

@@ -1,5 +1,6 @@
 /**
- * Parses the errors that TypeScript prints, and filters out those that do not count, because the code runs correctly anyway.
+ * Parses the errors that TypeScript prints, and applies the grader's rule: a missing type declaration costs nothing, and every
+ * other error counts.
  */
 
 export interface Diagnostic {
@@ -41,7 +42,7 @@ export function countingErrors(
   const ownFields = new Set(diagnostics.flatMap((diagnostic) => ownField(diagnostic, sourceOf) ?? []));
   return diagnostics.filter((diagnostic) => {
     const { code, message } = diagnostic;
-    const isOwnField = code === 2339 && isOfState(message) && ownFields.has(quoted(message));
+    const isOwnField = code === 2339 && ownFields.has(quoted(message));
     return (
       !(isMissingType(code) || isUnusedExpectation(code) || returnsVoid(diagnostic) || isOwnField) &&
       !isExtraField(diagnostic)
@@ -66,25 +67,23 @@ const returnsVoid = ({ message, details }: Diagnostic): boolean =>
   (details.at(-1) ?? message) === "Type 'void' is not assignable to type 'undefined'.";
 
 /**
- * Returns the name of a field that the student has added to the state, which is allowed. A field counts as added if the code
+ * Returns the name of a field that the student has added to an object, which is allowed. A field counts as added if the code
  * writes it. If the code only reads an unknown field, its name is probably misspelled.
  */
 function ownField(diagnostic: Diagnostic, sourceOf: (diagnostic: Diagnostic) => string): string | undefined {
   if (isExtraField(diagnostic)) return quoted(diagnostic.message);
-  if (diagnostic.code !== 2339 || !isOfState(diagnostic.message)) return undefined;
+  if (diagnostic.code !== 2339) return undefined;
   const line = sourceOf(diagnostic).split(/\r\n|\r|\n/)[diagnostic.line - 1] ?? '';
-  return /^\w+\s*(=(?![=>])|[-+*/%&|^?]{1,2}=|\+\+|--)/.test(line.slice(diagnostic.column - 1))
-    ? quoted(diagnostic.message)
-    : undefined;
+  const isAssigned = /^\w+\s*(=(?![=>])|[-+*/%&|^?]{1,2}=|\+\+|--)/.test(line.slice(diagnostic.column - 1));
+  const isIncremented = /(\+\+|--)[\w.[\]]+$/.test(line.slice(0, diagnostic.column - 1));
+  return isAssigned || isIncremented ? quoted(diagnostic.message) : undefined;
 }
 
 /**
  * Returns whether the error is about an additional field in an object literal, for example in `state.role = { kind:
  * 'candidate', votes: [], since: world.now }`.
  */
-const isExtraField = ({ code, message }: Diagnostic): boolean => code === 2353 && isOfState(message);
-
-const isOfState = (message: string): boolean => /type '(\w*State|Follower|Candidate|Leader|Role)'/.test(message);
+const isExtraField = ({ code }: Diagnostic): boolean => code === 2353;
 
 /** Returns the first name that a compiler message contains in quotation marks. */
 const quoted = (message: string): string => /'(.+?)'/.exec(message)?.[1] ?? '';

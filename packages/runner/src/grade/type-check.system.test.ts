@@ -38,8 +38,24 @@ test('a syntax error in JavaScript is shown too', async () => {
   ]);
 });
 
-test('reports syntax that Node cannot run, such as an enum', async () => {
-  expect((await errorsOf(appendToReference('enum Role { Follower }')))[0]).toContain('erasableSyntaxOnly');
+test('an error says what to write instead', async () => {
+  const advice = {
+    'enum Colour { Red }': "type Colour = 'a' | 'b'",
+    'class Box { constructor(private size: number) {} }': 'this.x = x',
+    'const one = <number>1;': 'value as Type',
+    'namespace Tools { export const two = 2; }': 'Use plain functions',
+    "import { Snapshot } from '@weekend/raft';": '`type Snapshot`',
+    'const votesOf = (state: State) => state.role.votes;': 'Check the role first',
+    'const lengthOf = (state: State) => state.votedFor.length;': 'Check the value',
+  };
+  const errors = await errorsOf(appendToReference(Object.keys(advice).join('\n')));
+  expect(errors).toEqual(Object.values(advice).map((text) => expect.stringContaining(text)));
+});
+
+test('own fields compile on any object, with or without a declaration', async () => {
+  const code = `declare module '@weekend/raft' { interface State { elections?: number } }
+    function own(state: State) { state.kv.machine.seen = state.elections; ++state.log[0].uses; return state.kv.machine.seen; }`;
+  expect(await errorsOf(appendToReference(code))).toEqual([]);
 });
 
 test('ignores missing types, unused names and possibly undefined elements', async () => {

@@ -11,7 +11,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { isSealed } from '@weekend/sealed/file';
 import { isFrameworkFile, root } from '@weekend/workshop/paths';
 import { problemText } from '../isolation/problem-text.ts';
-import { explainMissingApi } from '../isolation/suggested-api.ts';
+import { explainDiagnostic } from './compiler-advice.ts';
 import { countingErrors, type Diagnostic, parseDiagnostics } from './diagnostics.ts';
 
 /** The result of the compiler. Its strings can contain encoded texts. */
@@ -94,9 +94,9 @@ function read({ code, text }: Output, folder: string, file: string): TypeCheckRe
     (each) => !/^Cannot find (module|name 'node:)/.test(each.message) && !isFrameworkFile(placeOf(each)),
   );
   const errors = countingErrors(studentErrors, (each) => readFileSync(placeOf(each), 'utf8')).map((each) => {
-    const { message, line, column, code: number } = each;
+    const { line, column } = each;
     const place = `${nameOf(placeOf(each), file)}:${line}:${column}`;
-    return `${place} ${inOurWords(number, message, placeOf(each), line, column)}`;
+    return `${place} ${explainDiagnostic(each, readFileSync(placeOf(each), 'utf8'))}`;
   });
   if (errors.length > 0) return { kind: 'errors', errors };
   if (code !== undefined && found.length > 0) return { kind: 'compiles' };
@@ -106,16 +106,3 @@ function read({ code, text }: Output, folder: string, file: string): TypeCheckRe
 
 const nameOf = (where: string, file: string): string =>
   where.startsWith(dirname(file) + sep) ? where.slice(dirname(file).length + 1) : basename(where);
-
-/** Adds an explanation to errors for which TypeScript's own advice would be misleading. */
-function inOurWords(number: number, message: string, file: string, line: number, column: number): string {
-  if (/=> Promise<.*is not assignable to type '.*=> undefined'/.test(message))
-    return `${message} ${problemText('compile-async')}`;
-  // For a global of Node.js such as `process`, TypeScript suggests installing types. But a stage may not use these globals.
-  const cannotFindName = [2304, 2580, 2584, 2591, 2592, 2593].includes(number);
-  const name = /^Cannot find name '(\w+)'/.exec(message)?.[1];
-  if (!cannotFindName || name === undefined || !(name in globalThis)) return message;
-  const source = readFileSync(file, 'utf8').split(/\r\n|\r|\n/)[line - 1] ?? '';
-  const used = /^\w+(\.\w+)?/.exec(source.slice(column - 1))?.[0] ?? name;
-  return problemText('compile-global', { name, why: explainMissingApi(used) });
-}
