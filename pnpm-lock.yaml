@@ -574,6 +574,9 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
+      '@weekend/mutation-tests':
+        specifier: workspace:*
+        version: link:../mutation-tests
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

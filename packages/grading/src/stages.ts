@@ -58,6 +58,12 @@ export const findStage = (name: string): Stage | undefined => byName.get(name);
 export const findMilestone = ({ milestones, oldIds }: Stage, word: string): MilestoneInfo | undefined =>
   milestones.find(({ id }) => id === (oldIds?.[word] ?? word));
 
+/** Returns the field `formerIds` for the JSON output of a milestone, or no field if its id never changed. */
+export function formerIdsOf({ oldIds = {} }: Stage, id: string): { formerIds?: string[] } {
+  const formerIds = Object.keys(oldIds).filter((old) => oldIds[old] === id);
+  return formerIds.length > 0 ? { formerIds } : {};
+}
+
 function describeStage(definition: StageDefinition<Handlers>): Stage {
   const { folder, points, texts } = definition;
   const [, number, name] = /^(\d+)-(.+)$/.exec(folder) as unknown as [string, string, string];

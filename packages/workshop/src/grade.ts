@@ -28,6 +28,8 @@ export interface Grade {
 
 export interface Result {
   id: string;
+  /** The ids that the milestone had in earlier releases. */
+  formerIds?: readonly string[];
   title: string;
   passed: boolean;
   points: number;

@@ -5,10 +5,20 @@ import { benchWatch } from '@weekend/cluster/bench/watch-bench';
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
+import { parsePositiveNumber } from '../usage-error.ts';
+import { type BenchGradeOptions, benchGrade } from './bench-grade.ts';
 
 /** Defines the subcommands of `weekend bench`. Each of them calls `end` with its exit code. */
 export function registerBench(program: Command, end: (code: ExitCode) => void): void {
   const measures = program.command('bench').description(t('help-bench-all'));
+  measures
+    .command('grade')
+    .description(t('help-bench-grade'))
+    .argument('[stage...]', t('arg-stage'))
+    .option('--runs <n>', t('opt-bench-runs'), parsePositiveNumber, 3)
+    .option('--against <folder>', t('opt-bench-against'))
+    .option('--json', t('opt-json'))
+    .action((stages: string[], options: BenchGradeOptions) => end(benchGrade(stages, options)));
   measures
     .command('watch')
     .description(t('help-bench-watch'))

@@ -1,4 +1,5 @@
 /** Runs `weekend status`, and `weekend` without arguments: shows the stages and the next step. */
+import { formerIdsOf } from '@weekend/grading/stages';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
 import { isCore, stubFile } from '@weekend/workshop/stages';
@@ -34,5 +35,11 @@ const describeStage = ({ stage, passed, graded, caughtUp, points, milestones }: 
   graded,
   ...(caughtUp ? { lineup: 'reference' } : {}),
   points,
-  milestones: milestones.map(({ id, title, points: worth, state }) => ({ id, title, points: worth, state })),
+  milestones: milestones.map(({ id, title, points: worth, state }) => ({
+    id,
+    ...formerIdsOf(stage, id),
+    title,
+    points: worth,
+    state,
+  })),
 });

@@ -31,4 +31,13 @@ export const debuggingWords = {
   'test-wrong-name': 'Cannot write {file}: the name must end with .test.ts, so that vitest finds it.',
   'test-exists': 'Cannot write {file}: the file already exists. Delete it, or choose another name.',
   'test-not-written': 'Cannot write {file}: {why}',
+  'help-bench-grade': 'Measure how long grading takes for the reference solutions',
+  'opt-bench-runs': 'The number of runs per stage',
+  'opt-bench-against': 'Compare with another installed copy of Raft Weekend',
+  'bench-grade-heading': 'Seconds per grade (median; runs: {runs})',
+  'bench-grade-compared': 'Seconds per grade (median; runs: {runs}): this copy, the other copy, ratio',
+  'bench-grade-total': 'total',
+  'bench-grade-no-copy': 'Cannot compare with {folder}: it is not a copy of Raft Weekend.',
+  'bench-grade-failed':
+    'Cannot measure {stage}: its reference solution did not pass in {folder}. Run `npx weekend doctor` there.',
 } as const;

@@ -32,4 +32,13 @@ export const debuggingWords = {
   'test-wrong-name': '{file} を書き出せません：vitest が見つけられるように、名前の最後を .test.ts にしてください。',
   'test-exists': '{file} を書き出せません：ファイルがすでにあります。削除するか、別の名前を指定してください。',
   'test-not-written': '{file} を書き出せません：{why}',
+  'help-bench-grade': '模範解答の採点にかかる時間を測ります',
+  'opt-bench-runs': 'ステージごとの実行回数',
+  'opt-bench-against': 'インストール済みの別の Raft Weekend と比較します',
+  'bench-grade-heading': '採点 1 回の秒数（{runs} 回の中央値）',
+  'bench-grade-compared': '採点 1 回の秒数（{runs} 回の中央値）：このコピー、比較対象、比率',
+  'bench-grade-total': '合計',
+  'bench-grade-no-copy': '{folder} と比較できません：Raft Weekend のコピーではありません。',
+  'bench-grade-failed':
+    '{stage} を測定できません：{folder} で模範解答が合格しませんでした。そこで `npx weekend doctor` を実行してください。',
 } as const;

@@ -4,7 +4,7 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { FailureReport, Outcome, RandomOptions, RuleViolation } from '@weekend/grading';
-import { findMilestone } from '@weekend/grading/stages';
+import { findMilestone, formerIdsOf } from '@weekend/grading/stages';
 import { formatMistake, type MistakeText, mistakeText } from '@weekend/grading/texts';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
@@ -119,7 +119,10 @@ export function createGrade(
 ): Grade {
   const { stage, file } = request;
   const problem = describeProblem(compiled, run, limits, basename(file), realpathSync(file));
-  const milestones = run.milestones.map((milestone) => resultOf(request, milestone, run, problem));
+  const milestones = run.milestones.map((milestone) => ({
+    ...resultOf(request, milestone, run, problem),
+    ...formerIdsOf(stage, milestone.id),
+  }));
   const earned = milestones.filter(({ passed }) => passed).reduce((sum, { points }) => sum + points, 0);
   const note = compiled.kind === 'unknown' && problemText('compile-unknown', { why: compiled.why });
   return {

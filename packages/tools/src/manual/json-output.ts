@@ -13,6 +13,7 @@ export const jsonOutput: Readonly<Record<string, string>> = {
   undo: '`{ undone, kept }`, or `{ steps }` with `--list`',
   doctor: '`{ healthy, checks: [{ name, ok, needed, is }] }`',
   kit: '`{ folder, archive, keys }`',
+  'bench grade': '`{ runs, stages: [{ stage, ms, againstMs }], ms, againstMs }`',
   'cluster up': '`{ name, runtime, lineup, leader, term, nodes, crash }`',
   'cluster status': '`{ name, runtime, lineup, leader, term, nodes: [{ id, life, url, … }] }`',
   'cluster scenario': '`{ scenario, runtime, lineup, passed, verdict, clients, story, nodes }`',
