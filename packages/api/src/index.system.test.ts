@@ -22,7 +22,7 @@ async function clientAddresses(): Promise<string[]> {
   const gateway = openGateway(node, { holdTimeout: 0 });
   const app = new Hono();
   gateway.mount(app);
-  const env = { incoming: { method: 'GET', url: '/v1/kv/a' }, outgoing: { once: () => {} } };
+  const env = { incoming: { method: 'GET', url: '/v1/kv/a', headers: {} }, outgoing: { once: () => {} } };
   await app.request('/v1/kv/a', {}, env);
   gateway.close();
   return requests;

@@ -112,12 +112,12 @@ test('a leader that changes its role in place is deposed', async () => {
   expect(onDeposed).toHaveBeenCalled();
 });
 
-test('a follower whose refusals say -1 catches up', async () => {
-  const file = join(dirname(referenceLineup['log-replication'] ?? ''), 'variants/refusals-say-minus-one.ts');
-  await expectPass(
-    planWith(3, fault(1_000, 'crash', 0, 1_000)),
-    await loadSoftware({ ...referenceLineup, 'log-replication': file }),
-  );
+test.each([
+  ['refusals-say-minus-one', planWith(3, fault(1_000, 'crash', 0, 1_000))],
+  ['silent-on-stale', planWith(2, fault(1_000, 'pause', 'leader', 500))],
+])('the variant %s works with the other stages', async (name, plan) => {
+  const file = join(dirname(referenceLineup['log-replication'] ?? ''), `variants/${name}.ts`);
+  await expectPass(plan, await loadSoftware({ ...referenceLineup, 'log-replication': file }));
 });
 
 describe('one voter with a learner loses its power', () => {
