@@ -85,8 +85,8 @@ catalogs:
       specifier: 0.28.2
       version: 0.28.2
     fast-check:
-      specifier: 4.10.2
-      version: 4.10.2
+      specifier: 5.0.1
+      version: 5.0.1
     fflate:
       specifier: 0.8.4
       version: 0.8.4
@@ -494,7 +494,7 @@ importers:
         version: 3.4.0
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -579,7 +579,7 @@ importers:
         version: link:../mutation-tests
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -692,7 +692,7 @@ importers:
         version: link:../trace-view
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -747,7 +747,7 @@ importers:
         version: link:../trace-view
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       slip39:
         specifier: 'catalog:'
         version: 0.1.9
@@ -931,7 +931,7 @@ importers:
     devDependencies:
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -1164,7 +1164,7 @@ importers:
         version: link:../raft
       fast-check:
         specifier: 'catalog:'
-        version: 4.10.2
+        version: 5.0.1
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1))
@@ -3268,9 +3268,9 @@ packages:
     resolution: {integrity: sha512-KfYbmpRm0VbLjEvVa9yGwCi9GI34xvi7A/HXYWQO65CSD2u3MczUJSuwXKFIxlGsgBQizV9q5J9NHj4VG0n+pA==}
     engines: {node: '>=12.0.0'}
 
-  fast-check@4.10.2:
-    resolution: {integrity: sha512-iK2f+YrcmoeGqk6fA0ea2bptcu/itMIm4NfEozq6N25+aG6h7s5HZbB/k1aV7b5w5sFLMCbbtRUsTVR+BgC3xw==}
-    engines: {node: '>=12.17.0'}
+  fast-check@5.0.1:
+    resolution: {integrity: sha512-QhqzI5HwDBlYie0+RelgFvb/M8vadSaq23nAGsVU8KDYrVAog+2xMJ7OOLLhQEsCR4hjQ+UMSNMXaBBnKjZ7fA==}
+    engines: {node: '>=22.12.0'}
 
   fast-fifo@1.3.2:
     resolution: {integrity: sha512-/d9sfos4yxzpwkDkuN7k2SqFKtYNmCTzgfEpz82x34IM9/zc8KGxQoXg1liNC/izpRM/MBdt44Nmx41ZWqk+FQ==}
@@ -5632,7 +5632,7 @@ snapshots:
 
   expect-type@1.4.0: {}
 
-  fast-check@4.10.2:
+  fast-check@5.0.1:
     dependencies:
       pure-rand: 8.4.2
 

@@ -1,6 +1,6 @@
 /** Compares the explorer with a naive one that copies every state, on randomly generated protocols. */
 import type { Protocol } from '@weekend/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { exploreNaively } from '../bench/naive.ts';
 import { explore } from './explore.ts';
@@ -128,8 +128,8 @@ const neverAllAtTwo: Invariant<TestShape> = {
 };
 
 describe('the explorer and the naive one', () => {
-  test('find the same states', () => {
-    fc.assert(
+  test('find the same states', async () => {
+    await fc.assert(
       fc.property(randomOptions, (drawn) => {
         const options = toOptions(drawn);
         const expected = exploreWithOracle(options);
@@ -142,8 +142,8 @@ describe('the explorer and the naive one', () => {
     );
   }, 60_000);
 
-  test('find the same node states, even if irrelevant messages are left out', () => {
-    fc.assert(
+  test('find the same node states, even if irrelevant messages are left out', async () => {
+    await fc.assert(
       fc.property(randomOptions, (drawn) => {
         const options = toOptions(drawn);
         const expected = exploreWithOracle(options);
@@ -157,8 +157,8 @@ describe('the explorer and the naive one', () => {
     );
   }, 60_000);
 
-  test('find the same shortest run', () => {
-    fc.assert(
+  test('find the same shortest run', async () => {
+    await fc.assert(
       fc.property(randomOptions, (drawn) => {
         // Without crashes all nodes are running, so the invariant sees each of them.
         const options = { ...toOptions(drawn), crashes: 0 };

@@ -1,5 +1,5 @@
 /** Tests packets of real agents, packets of this node, and packets that are damaged in many ways. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { recordedPackets, recordedPushPull } from '../testing/recorded-packets.ts';
 import { MalformedPacket } from './malformed-packet.ts';
@@ -114,15 +114,15 @@ describe('damaged packets are refused, whatever they contain', () => {
   };
   const settings = { seed: 1, numRuns: 2_000 };
 
-  test('in a packet', () => {
-    fc.assert(
+  test('in a packet', async () => {
+    await fc.assert(
       fc.property(fc.oneof(changed(valid), typed), (bytes) => isRefusedOrRead(() => decodePacket(bytes))),
       settings,
     );
   });
 
-  test('in a stream', () => {
-    fc.assert(
+  test('in a stream', async () => {
+    await fc.assert(
       fc.property(fc.oneof(changed(streams), typed), (bytes) => isRefusedOrRead(() => decodePushPull(bytes))),
       settings,
     );

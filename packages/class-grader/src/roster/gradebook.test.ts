@@ -2,7 +2,7 @@
 
 import { election } from '@weekend/workshop/testing/submissions';
 import { stringify } from 'csv-stringify/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gradeWithPoints } from '../../testing/grades.ts';
 import { classReport } from '../class-report.ts';
@@ -70,7 +70,7 @@ test('ambiguous, unknown and missing students are listed', () => {
   );
 });
 
-test('the way in which a roster was saved does not change the result', () => {
+test('the way in which a roster was saved does not change the result', async () => {
   const forms = fc.record({
     delimiter: fc.constantFrom(',', ';', '\t'),
     record_delimiter: fc.constantFrom('\n', '\r\n', '\r'),
@@ -87,7 +87,7 @@ test('the way in which a roster was saved does not change the result', () => {
       expect(fill(Buffer.from(title + stringify(canvas, form), encoding), 'Jörg Müller')).toEqual(clean);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 50 });
+  await fc.assert(property, { seed: 1, numRuns: 50 });
 });
 
 test.for([

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findShares } from './find-shares.ts';
 import { formatShare } from './share-file.ts';
@@ -38,8 +38,8 @@ test.each<[string, (base64: string, hex: string) => string, number | undefined]>
       }),
     4,
   ],
-])('finds a key in %s, however it was saved', (_, write, threshold) => {
-  fc.assert(
+])('finds a key in %s, however it was saved', async (_, write, threshold) => {
+  await fc.assert(
     fc.property(keys, savers, (key, save) => {
       const found = findShares(save(write(key.toString('base64'), key.toString('hex'))));
       expect(found).toMatchObject({ shares: [{ share: [...key] }], threshold });
@@ -48,8 +48,8 @@ test.each<[string, (base64: string, hex: string) => string, number | undefined]>
   );
 });
 
-test('reads a share file with any content', () => {
-  fc.assert(
+test('reads a share file with any content', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(255), { minLength: 2 }), (share) => {
       const file = Buffer.from(formatShare(share, 1, 5, { secret: '0123abcd', threshold: 3 }));
       expect(findShares(file)).toMatchObject({

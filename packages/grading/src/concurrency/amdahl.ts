@@ -1,6 +1,6 @@
 /** Tests Amdahl's law: the part of a job that cannot be divided limits the speed-up, however many workers there are. */
 import type { Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check } from './check.ts';
 import { type CoroutineTest, runInOrder, runScenario } from './coroutine-test.ts';
@@ -31,7 +31,7 @@ const randomValues = (
   { seed, seeds }: RandomOptions,
 ): Promise<RuleViolation | undefined> =>
   runScenario(environment, async (scenario) => {
-    const drawn = fc.sample(fc.tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 1, max: 1000 })), {
+    const drawn = await fc.sample(fc.tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 1, max: 1000 })), {
       seed,
       numRuns: seeds,
     });

@@ -1,6 +1,6 @@
 /** Tests a task pool: it never runs more tasks than allowed, and never fewer while some are waiting. */
 import type { Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
 import { ExpectedError, falsyValues, runInOrder, unusualErrors } from './coroutine-test.ts';

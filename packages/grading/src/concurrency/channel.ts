@@ -2,7 +2,7 @@
  * Tests a channel with a limited capacity. `send` waits for room, `receive` waits for a value, and the channel can be closed.
  */
 import type { Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { ChannelUnderTest, checkReceived, newChannel } from './channel-under-test.ts';
 import { check, event } from './check.ts';

@@ -4,7 +4,8 @@
  */
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import { flushMicrotasks } from '@weekend/concurrency/elsewhere';
-import fc, { type Arbitrary, type Scheduler } from 'fast-check';
+import type { Arbitrary, Scheduler } from 'fast-check';
+import * as fc from 'fast-check';
 import { failureDetails } from '../run.ts';
 import type { RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, failure } from './check.ts';
@@ -30,7 +31,7 @@ export async function manyInterleavings<Drawn>(
   act: RandomScenario<Drawn>,
 ): Promise<RuleViolation | undefined> {
   let last: { broken: RuleViolation } | { thrown: unknown } | undefined;
-  const holds = fc.asyncProperty(fc.scheduler(), arbitrary, async (scheduler, drawn) => {
+  const holds = fc.property(fc.scheduler(), arbitrary, async (scheduler, drawn) => {
     try {
       const broken = await runOrder(
         environment,
@@ -45,7 +46,14 @@ export async function manyInterleavings<Drawn>(
     }
     return false;
   });
-  const { counterexamplePath } = await fc.check(holds, { seed, numRuns: seeds });
+  let counterexamplePath: string | null = null;
+  const notePath: fc.UniversalPlugin = () => ({
+    onAllRunsComplete(details) {
+      counterexamplePath = details.counterexamplePath;
+    },
+  });
+  // Without its default plugins, fast-check does not throw for a counterexample.
+  await fc.assert(holds, { seed, numRuns: seeds, noDefaultPlugins: true, plugins: [notePath] });
   if (!last) return undefined;
   if ('thrown' in last) throw last.thrown;
   const where = `fast-check: seed ${seed}, path "${counterexamplePath}"`;

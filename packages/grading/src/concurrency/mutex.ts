@@ -1,6 +1,6 @@
 /** Tests a lock: one holder at a time, in the order of the requests, and always released. */
 import type { Concurrency, Mutex } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check } from './check.ts';
 import { type CoroutineTest, falsyValues, runInOrder, unusualErrors } from './coroutine-test.ts';

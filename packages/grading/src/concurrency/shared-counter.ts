@@ -3,7 +3,7 @@
  * `Atomics`.
  */
 import type { Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { type CoroutineTest, runScenario } from './coroutine-test.ts';
@@ -17,7 +17,8 @@ export const sharedCounter: MilestoneTest<Concurrency> = (stage, randomOptions, 
     await withThreads(environment, 2, async (threads) => {
       const [thread] = threads as [JobRunner];
       await checkUnsafe(scenario, thread);
-      for (const interruptions of randomInterruptions(randomOptions)) await checkSafe(scenario, thread, interruptions);
+      for (const interruptions of await randomInterruptions(randomOptions))
+        await checkSafe(scenario, thread, interruptions);
       if (!environment.instead) await checkParallel(scenario, threads);
     });
   });
@@ -50,8 +51,11 @@ async function checkUnsafe(scenario: CoroutineTest, thread: JobRunner): Promise<
 const always = Array.from({ length: 40 }, (_each, index) => index);
 
 /** Returns several lists of moments at which the other thread changes the counter: never, once, always, and at random moments. */
-function randomInterruptions({ seed, seeds }: RandomOptions): readonly (readonly number[])[] {
-  const drawn = fc.sample(fc.uniqueArray(fc.nat({ max: 4 * times }), { maxLength: times }), { seed, numRuns: seeds });
+async function randomInterruptions({ seed, seeds }: RandomOptions): Promise<number[][]> {
+  const drawn = await fc.sample(fc.uniqueArray(fc.nat({ max: 4 * times }), { maxLength: times }), {
+    seed,
+    numRuns: seeds,
+  });
   return [[], [0], [1], [2], [3], always, ...drawn];
 }
 

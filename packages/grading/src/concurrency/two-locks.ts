@@ -1,6 +1,6 @@
 /** Tests money transfers, which need the locks of two accounts. Transfers must not block each other forever. */
 import type { Concurrency } from '@weekend/concurrency';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { Bank, balance, type FailingAccess } from './bank.ts';
 import { check } from './check.ts';

@@ -1,5 +1,5 @@
 /** Tests the parser of `course.yaml` and the calculation of marks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { UserError } from '../errors.ts';
 import { findStage } from '../stages.ts';
@@ -74,7 +74,7 @@ test.for<[string, string, RegExp]>([
   expect(() => parseCourse(text.replace(right, wrong), 'course.yaml')).toThrow(message);
 });
 
-test('an edited file is refused with a message, or gives a mark on its scale', () => {
+test('an edited file is refused with a message, or gives a mark on its scale', async () => {
   const check = (at: number, removed: number, added: string): boolean => {
     try {
       const { value = -1, scale } = calculateMark(
@@ -86,7 +86,7 @@ test('an edited file is refused with a message, or gives a mark on its scale', (
       return error instanceof UserError;
     }
   };
-  fc.assert(fc.property(fc.nat(text.length), fc.nat(30), fc.string({ maxLength: 2 }), check), { seed: 1 });
+  await fc.assert(fc.property(fc.nat(text.length), fc.nat(30), fc.string({ maxLength: 2 }), check), { seed: 1 });
 });
 
 test.for([
