@@ -98,7 +98,7 @@ test('a data folder without snapshots opens completely and is compacted', async 
 
   const opened = await run(folder, { ...stages, snapshots }, []);
   expect(opened.pairs).toEqual(before.pairs);
-  expect(readFileSync(format, 'utf8')).toBe('3\n');
+  expect(readFileSync(format, 'utf8')).toBe('4\n');
 
   const written = await run(folder, { ...stages, snapshots }, [put(0)]);
   expect(written.snapshotIndex).toBeGreaterThan(100);

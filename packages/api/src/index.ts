@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Gateway, NodeHandle } from '@weekend/process';
 import type { Raft } from '@weekend/raft';
+import { BackupRoute } from './backup-route.ts';
 import { ClientConnections } from './client-connections.ts';
 import { refuseForeignPages } from './foreign-pages.ts';
 import { InternalClient } from './internal-client.ts';
@@ -23,6 +24,7 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000 }: Api
   const internalClient = new InternalClient(node, instanceId);
   const clientConnections = new ClientConnections(node, instanceId);
   const watchers = new KeyWatchers();
+  const backups = new BackupRoute();
   return {
     mount(app) {
       const store = internalClient.retryingClient;
@@ -31,6 +33,7 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000 }: Api
       sessionRoutes(app, { store, holdTimeout, node: node.id, nodes: () => node.nodes().map(([id]) => id) });
       transactionRoutes(app, { store, holdTimeout });
       membersRoutes(app, node);
+      backups.mount(app, store, holdTimeout);
       statusRoutes(app, node);
     },
     onUpgrade: (request, socket, head) => clientConnections.onUpgrade(request, socket, head),
@@ -38,7 +41,10 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000 }: Api
       for (const { to, text } of replies) if (to === internalClient.address) internalClient.deliver(text);
       clientConnections.deliver(replies);
     },
-    onTurns: (state) => watchers.onTurns(state),
+    onTurns(state) {
+      watchers.onTurns(state);
+      backups.onTurns(state);
+    },
     pause: (isPaused) => clientConnections.pause(isPaused),
     close() {
       internalClient.close();

@@ -1,53 +1,69 @@
 /** Adds and removes nodes of a running cluster, and waits until the change is committed. */
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
-import type { Lineup } from '@weekend/workshop/lineup';
+import { clusterCommand } from './cluster-command.ts';
 import type { ClusterConfig, NodeConfig } from './cluster-config.ts';
 import { hasClients } from './cluster-lineup.ts';
-import { type NodeObservation, type NodeStatus, readStatuses } from './cluster-status.ts';
+import { findLeader, isWorking, membersOf, type NodeObservation, readStatuses } from './cluster-status.ts';
+import { raftPort } from './container.ts';
 import type { RunningCluster } from './running-cluster.ts';
-import { neverAborted, waitUntil } from './wait-until.ts';
+import { waitUntil } from './wait-until.ts';
+
+type Change = 'add' | 'remove';
+
+export const canChangeMembers = ({ lineup }: ClusterConfig): boolean =>
+  lineup.membership !== undefined && hasClients(lineup);
 
 /** Throws if the members of this cluster cannot change. */
-export function checkCanChange({ runtime, lineup }: ClusterConfig, attempt: string): void {
-  // Docker assigns the containers' addresses when the cluster starts, and only to the initial nodes.
-  if (runtime !== 'process') throw new UserError(t('cluster-fixed-members', { attempt }));
-  if (!hasMembership(lineup)) throw new UserError(t('cluster-without-membership', { attempt }));
+export function checkCanChange(config: ClusterConfig, attempt: string): void {
+  if (!canChangeMembers(config)) throw new UserError(t('cluster-without-membership', { attempt }));
 }
-
-const hasMembership = (lineup: Lineup): boolean => lineup.membership !== undefined && hasClients(lineup);
-
-/** Returns whether `weekend cluster replace` works for this cluster. */
-export const canReplaceNodes = ({ runtime, lineup }: ClusterConfig): boolean =>
-  runtime === 'process' && hasMembership(lineup);
 
 /** The timeout in milliseconds. A healthy cluster needs much less, even if a new node receives a lot of data. */
 const timeout = 120_000;
 
-/** The time until the request is sent again, in milliseconds. The leader refuses it while another change is in progress. */
+/** The time until the request is sent again, in milliseconds. The leader ignores it while another change is in progress. */
 const retryDelay = 500;
 
-/** Returns when the change is committed: the added node is a voter, or the removed node is no longer a member. */
+/** The leader can refuse a correct change for a moment, while it connects to a node that has just started. */
+const maxRefusals = 10;
+
+/**
+ * Returns when the change is committed: the added node is a voter, or the removed node is no longer a member. A sealed node only
+ * becomes a learner. The leader makes it a voter after it is unsealed.
+ */
 export async function changeMember(
   cluster: RunningCluster,
-  change: 'add' | 'remove',
-  { id, raft }: Pick<NodeConfig, 'id' | 'raft'>,
+  change: Change,
+  node: Pick<NodeConfig, 'id' | 'raft'>,
   signal: AbortSignal,
 ): Promise<void> {
+  const { id } = node;
   const attempt = t(`do-${change}`, { node: id });
+  const address = cluster.config.runtime === 'docker' ? `${id}:${raftPort}` : `127.0.0.1:${node.raft}`;
   let sentAt = Number.NEGATIVE_INFINITY;
-  const isDone = async () => {
-    const leader = findLeader(await readStatuses(cluster));
+  let refusals = 0;
+
+  async function send(url: string, version: number): Promise<undefined> {
+    if (performance.now() - sentAt < retryDelay) return;
+    sentAt = performance.now();
+    const reason = await request(url, change, { id, version: String(version), address });
+    if (reason && ++refusals >= maxRefusals) throw new UserError(t('cluster-change-refused', { attempt, reason }));
+  }
+
+  async function isDone(): Promise<true | undefined> {
+    const observations = await readStatuses(cluster);
+    const observed = observations.find((each) => each.id === id);
+    if (change === 'add' && (observed?.life === 'stopped' || observed?.view?.lostDisk))
+      throw new UserError(t('cluster-change-stuck', { attempt, node: id, cluster: clusterCommand() }));
+    const leader = findLeader(observations);
     if (!leader) return undefined;
     const { voters, learners, isCommitted, version } = membersOf(leader.view);
-    const isVoter = voters.includes(id);
-    const isMember = isVoter || learners.includes(id);
-    if (isCommitted && (change === 'add' ? isVoter : !isMember)) return true;
-    if (isMember === (change === 'add') || performance.now() - sentAt < retryDelay) return undefined;
-    sentAt = performance.now();
-    await request(leader.url, change, { id, version: String(version), address: `127.0.0.1:${raft}` });
-    return undefined;
-  };
+    if ([...voters, ...learners].includes(id) !== (change === 'add')) return send(leader.url, version);
+    const isCatchingUp = learners.includes(id) && !observed?.view?.sealed;
+    return (isCommitted && !isCatchingUp) || undefined;
+  }
+
   if (await waitUntil(isDone, { within: timeout, every: 50, signal })) return;
   throw new UserError(t('cluster-change-late', { attempt, seconds: timeout / 1000 }));
 }
@@ -55,34 +71,39 @@ export async function changeMember(
 /** The maximum time for the other nodes to respond, in milliseconds. */
 const majorityTimeout = 10_000;
 
-/** Throws if the responding voters, without the node `id`, are not a majority. No change could then be committed. */
-export async function checkMajorityWithout(cluster: RunningCluster, id: string, attempt: string): Promise<void> {
-  let seen = { responding: 0, needed: 0, count: 0 };
-  const hasMajority = async () => {
-    const views = (await readStatuses(cluster)).filter(({ view }) => view);
-    const leader = findLeader(views);
-    const voters = leader ? membersOf(leader.view).voters : cluster.config.nodes.map((node) => node.id);
-    const responding = views.filter((node) => node.id !== id && voters.includes(node.id)).length;
-    seen = { responding, needed: Math.floor(voters.length / 2) + 1, count: voters.length };
-    return responding >= seen.needed || undefined;
-  };
-  if (await waitUntil(hasMajority, { within: majorityTimeout, every: 100, signal: neverAborted })) return;
-  throw new UserError(t('cluster-no-majority', { attempt, node: id, ...seen }));
+/** Returns the voters other than `id`. Throws unless there is a leader and a majority of them works, so that a change can commit. */
+export async function checkMajorityWithout(
+  cluster: RunningCluster,
+  id: string,
+  attempt: string,
+  signal: AbortSignal,
+): Promise<string[]> {
+  let problem = '';
+  function findVoters(observations: readonly NodeObservation[]): string[] | undefined {
+    const leader = findLeader(observations);
+    problem = t('cluster-change-no-leader', { attempt, cluster: clusterCommand() });
+    if (!leader) return undefined;
+    const voters = membersOf(leader.view).voters.filter((voter) => voter !== id);
+    if (voters.length === 0) throw new UserError(t('cluster-last-node', { attempt }));
+    const responding = observations.filter((node) => voters.includes(node.id) && isWorking(node)).length;
+    const needed = Math.floor(voters.length / 2) + 1;
+    problem = t('cluster-no-majority', { attempt, node: id, responding, needed, count: voters.length });
+    return responding >= needed ? voters : undefined;
+  }
+  const voters = await waitUntil(() => readStatuses(cluster).then(findVoters), {
+    within: majorityTimeout,
+    every: 100,
+    signal,
+  });
+  if (!voters) throw new UserError(problem);
+  return voters;
 }
 
-type Leader = NodeObservation & { view: NodeStatus };
-
-const findLeader = (nodes: readonly NodeObservation[]): Leader | undefined =>
-  nodes.filter((node): node is Leader => node.view?.role === 'leader').sort((a, b) => b.view.term - a.view.term)[0];
-
-function membersOf({ voters = '', learners = '', members: version = 0, membersIndex = 0, commitIndex }: NodeStatus) {
-  const names = (text: string) => text.split(',').filter((name) => name !== '');
-  return { voters: names(voters), learners: names(learners), version, isCommitted: membersIndex <= commitIndex };
-}
-
-/** Sends the change to the leader. Ignores failures: the caller checks the cluster's status and sends the request again. */
-async function request(url: string, change: 'add' | 'remove', query: Record<string, string>): Promise<void> {
+/** Sends the change to the leader, and returns the reason if it refuses. Ignores other failures, because the caller retries. */
+async function request(url: string, change: Change, query: Record<string, string>): Promise<string | undefined> {
   const method = change === 'add' ? 'PUT' : 'DELETE';
   const target = `${url}/v1/operator/raft/peer?${new URLSearchParams(query)}`;
-  await fetch(target, { method, signal: AbortSignal.timeout(1000) }).catch(() => {});
+  return fetch(target, { method, signal: AbortSignal.timeout(1000) })
+    .then((response) => (response.ok || response.status >= 500 ? undefined : response.text()))
+    .catch(() => undefined);
 }

@@ -1,5 +1,5 @@
 /** Reads the status of each node of a running cluster, and finds the leader that they agree on. */
-import type { Status } from '@weekend/process';
+import type { LostDiskStatus, Status } from '@weekend/process';
 import type { NodeState, RunningCluster } from './running-cluster.ts';
 
 export interface NodeObservation {
@@ -28,6 +28,15 @@ export interface NodeStatus {
   membersIndex?: number;
   /** Number of peers that the node has a connection to. */
   connected: number;
+  /** The peers to which it has no connection. */
+  disconnected?: string[];
+  snapshotIndex?: number;
+  /** How long the oldest unfinished save has waited for the disk. */
+  diskWaitMs?: number;
+  /** The number of messages that the node has refused as invalid. */
+  invalidMessages?: number;
+  /** The node's error message, if it has lost data. */
+  lostDisk?: string;
   /**
    * How many shares of the cluster key a sealed node has received, and how many it needs. Missing if the node has the
    * key.
@@ -61,11 +70,24 @@ export async function readStatuses(cluster: RunningCluster): Promise<NodeObserva
 export async function readNodeStatus(id: string, url: string): Promise<NodeStatus | undefined> {
   try {
     const answer = await fetch(`${url}/status`, { signal: AbortSignal.timeout(statusTimeout) });
-    const status = (await answer.json()) as Status;
+    const status = (await answer.json()) as Status | LostDiskStatus;
     if (status.id !== id) return undefined;
-    const connected = Object.values(status.peers).filter((peer) => peer.connected).length;
-    const { sealed } = status;
-    return { ...(status.state as unknown as Omit<NodeStatus, 'connected'>), connected, ...(sealed && { sealed }) };
+    if ('lostDisk' in status)
+      return {
+        role: 'lost-disk',
+        term: 0,
+        leader: null,
+        lastIndex: 0,
+        commitIndex: 0,
+        connected: 0,
+        lostDisk: status.lostDisk,
+      };
+    const { peers, sealed, diskWaitMs = 0, counters } = status;
+    const state = status.state as unknown as Omit<NodeStatus, 'connected'>;
+    if (sealed) return { ...state, connected: 0, sealed };
+    const disconnected = Object.keys(peers).filter((peer) => !peers[peer]?.connected);
+    const connected = Object.keys(peers).length - disconnected.length;
+    return { ...state, connected, disconnected, diskWaitMs, invalidMessages: counters.refused.malformed };
   } catch {
     // The node is starting, stopping or busy. Callers treat all three as "no response".
     return undefined;
@@ -80,4 +102,30 @@ export function findAgreedLeader(observations: readonly NodeObservation[]): Lead
   const { term } = leader.view;
   const agreed = running.every(({ view }) => view?.term === term && view.leader === leader.id);
   return agreed ? { leader: leader.id, term } : undefined;
+}
+
+export type RespondingNode = NodeObservation & { view: NodeStatus };
+
+/** Returns the leader with the highest term, even if other nodes do not know it. */
+export const findLeader = (nodes: readonly NodeObservation[]): RespondingNode | undefined =>
+  nodes
+    .filter((node): node is RespondingNode => node.view?.role === 'leader')
+    .sort((a, b) => b.view.term - a.view.term)[0];
+
+export const hasStalledDisk = ({ diskWaitMs = 0 }: NodeStatus): boolean => diskWaitMs >= 2_000;
+
+/** Returns whether the node can vote and store entries. */
+export const isWorking = ({ view }: NodeObservation): boolean =>
+  view !== undefined && !view.sealed && !view.lostDisk && !hasStalledDisk(view);
+
+/** Returns the latest members in the log of a node. */
+export function membersOf(view: NodeStatus): {
+  voters: string[];
+  learners: string[];
+  version: number;
+  isCommitted: boolean;
+} {
+  const { voters = '', learners = '', members: version = 0, membersIndex = 0, commitIndex } = view;
+  const names = (text: string): string[] => text.split(',').filter((name) => name !== '');
+  return { voters: names(voters), learners: names(learners), version, isCommitted: membersIndex <= commitIndex };
 }

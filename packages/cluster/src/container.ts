@@ -19,7 +19,7 @@ export const dataFolder = '/data';
 
 /** The ports inside a container. Each container has its own address, so all use the same ports. */
 export const httpPort = 8080;
-const raftPort = 7000;
+export const raftPort = 7000;
 
 const appFolder = '/app';
 

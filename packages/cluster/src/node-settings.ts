@@ -28,6 +28,8 @@ export interface NodeSettings {
   lineup: Lineup;
   /** The initial nodes of the cluster, if its members have changed since. */
   voters?: readonly string[] | undefined;
+  /** The generation of the node's disk, if the node was added or replaced. */
+  generation?: number | undefined;
 }
 
 export const toFlags = (id: string, settings: NodeSettings): string[] => [
@@ -38,7 +40,15 @@ export const toFlags = (id: string, settings: NodeSettings): string[] => [
 export const toEnvironment = (settings: NodeSettings): Record<string, string> =>
   Object.fromEntries(settingsAsText(settings).map(([name, value]) => [`WEEKEND_${name.toUpperCase()}`, value]));
 
-const settingsAsText = ({ data, listen, http, peers, lineup, voters }: NodeSettings): (readonly [string, string])[] => [
+const settingsAsText = ({
+  data,
+  listen,
+  http,
+  peers,
+  lineup,
+  voters,
+  generation,
+}: NodeSettings): (readonly [string, string])[] => [
   ['data', data],
   ['listen', listen],
   ['http', http],
@@ -47,6 +57,7 @@ const settingsAsText = ({ data, listen, http, peers, lineup, voters }: NodeSetti
   ['stages', JSON.stringify(stagesOf(lineup))],
   ['store', lineup['log-store'] ?? referenceLogStore],
   ...(voters ? [['voters', voters.join(',')] as const] : []),
+  ...(generation ? [['generation', String(generation)] as const] : []),
   // Only a cluster with a key-value stage has an HTTP API for clients.
   ...(hasClients(lineup) ? [['api', '@weekend/api'] as const] : []),
 ];

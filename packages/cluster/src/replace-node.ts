@@ -9,18 +9,18 @@ import type { RunningCluster } from './running-cluster.ts';
 
 /**
  * Replaces a node by an empty one. Throws without changes if the other nodes are not a majority. Never deletes the old
- * data; returns its new path, if there was any.
+ * data; returns its path or volume, if there was any.
  */
 export async function replaceNode(
   cluster: RunningCluster,
   node: NodeConfig,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  await checkMajorityWithout(cluster, node.id, t('do-replace', { node: node.id }));
-  await cluster.kill(node.id);
+  await checkMajorityWithout(cluster, node.id, t('do-replace', { node: node.id }), signal);
   // The removal must be committed before the empty node starts. Otherwise it would count as the old node, which has
   // acknowledged entries.
   await changeMember(cluster, 'remove', node, signal);
+  await cluster.kill(node.id);
   const data = await cluster.startEmpty(node.id);
   await changeMember(cluster, 'add', node, signal);
   return data;

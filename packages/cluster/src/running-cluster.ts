@@ -23,8 +23,11 @@ export interface RunningCluster {
   /** Restarts a stopped node with its saved data, and waits until it has responded or ended. */
   start(id: string): Promise<void>;
 
-  /** Starts a stopped node with an empty disk. Returns the new path of its old data, if there was any. */
+  /** Starts a stopped node with an empty disk. Returns the path or the volume of its old data, if there was any. */
   startEmpty(id: string): Promise<string | undefined>;
+
+  /** Copies the data of a stopped node into the folder `to`. Copies nothing if the data is missing. */
+  copyData(id: string, to: string): Promise<void>;
 
   pause(id: string): Promise<void>;
   resume(id: string): Promise<void>;

@@ -43,6 +43,7 @@ export function table(observations: readonly NodeObservation[], rows = Number.PO
 function row({ id, life, view, url }: NodeObservation, peers: number): string[] {
   if (life !== 'running') return [id, colorize('red', t(`life-${life}`)), '', '', '', '', ''];
   if (!view) return [id, colorize('yellow', t('table-no-answer')), '', '', '', '', `${url}/status`];
+  if (view.lostDisk) return [id, colorize('red', t('table-lost-disk')), '', '', '', '', `${url}/status`];
   if (view.sealed) return [id, colorize('yellow', t('table-sealed', view.sealed)), '', '', '', '', `${url}/status`];
   const { role, term, leader, commitIndex, connected } = view;
   const name = formatRole(role);

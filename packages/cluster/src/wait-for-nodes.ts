@@ -3,7 +3,7 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { canReplaceNodes } from './change-members.ts';
+import { canChangeMembers } from './change-members.ts';
 import type { NodeConfig } from './cluster-config.ts';
 import { readNodeStatus } from './cluster-status.ts';
 import type { RunningCluster } from './running-cluster.ts';
@@ -51,7 +51,7 @@ async function refuseIfNotStarted(cluster: RunningCluster, id: string): Promise<
   const reason = words.match(couldNotStart)?.at(-1);
   if (!reason) return;
   const command = `${weekendCommand()} cluster replace ${id}`;
-  const isReplaceable = /it is damaged|it belongs to/.test(reason) && canReplaceNodes(cluster.config);
+  const isReplaceable = /is damaged|is missing|it belongs to/.test(reason) && canChangeMembers(cluster.config);
   throw new UserError(
     t(isReplaceable ? 'cluster-data-damaged' : 'cluster-ended-at-once', { node: id, reason, command }),
   );

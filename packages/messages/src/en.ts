@@ -10,6 +10,7 @@ import { handInsWords } from './en/hand-ins.ts';
 import { helpWords } from './en/help.ts';
 import { mistakesWords } from './en/mistakes.ts';
 import { pagesWords } from './en/pages.ts';
+import { recoveryWords } from './en/recovery.ts';
 import { scenariosWords } from './en/scenarios.ts';
 import { secretsWords } from './en/secrets.ts';
 import { simulateWords } from './en/simulate.ts';
@@ -23,6 +24,7 @@ export const en = {
   ...mistakesWords,
   ...clusterWords,
   ...clusterErrors,
+  ...recoveryWords,
   ...scenariosWords,
   ...composeWords,
   ...classWords,

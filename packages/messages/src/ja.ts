@@ -12,6 +12,7 @@ import { handInsWords } from './ja/hand-ins.ts';
 import { helpWords } from './ja/help.ts';
 import { mistakesWords } from './ja/mistakes.ts';
 import { pagesWords } from './ja/pages.ts';
+import { recoveryWords } from './ja/recovery.ts';
 import { scenariosWords } from './ja/scenarios.ts';
 import { secretsWords } from './ja/secrets.ts';
 import { simulateWords } from './ja/simulate.ts';
@@ -25,6 +26,7 @@ const words = {
   ...mistakesWords,
   ...clusterWords,
   ...clusterErrors,
+  ...recoveryWords,
   ...scenariosWords,
   ...composeWords,
   ...classWords,

@@ -38,6 +38,10 @@ export class ConnectionListener {
     return listen(this.#server, at, 'listen for other nodes');
   }
 
+  isReceiving(peer: Address): boolean {
+    return this.#authenticated.get(peer)?.isReceiving ?? false;
+  }
+
   /** Stops or resumes reading from peers. While reading is stopped, TCP slows the senders down. */
   pause(isPaused: boolean): void {
     this.#isPaused = isPaused;

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { LogStore } from '@weekend/log-store';
 import type { Protocol, Shape } from '@weekend/protocol';
+import type { AwaitedPeer } from './awaited-peer.ts';
 import type { EarlySends } from './early-sends.ts';
 import type { Gateway, NodeHandle } from './gateway.ts';
 import { StartError } from './start-error.ts';
@@ -14,6 +15,7 @@ export interface Deployment {
   protocol: Protocol<Shape>;
   describe(state: object): StateSummary;
   isValidMessage?(message: { kind: string }): boolean;
+  awaitedPeer?: AwaitedPeer | undefined;
   earlySends?: EarlySends<Shape> | undefined;
   chunkedField?: UpcomingChunks<Shape> | undefined;
   /** Returns the addresses (HOST:PORT) of the nodes that the protocol has added to the cluster. */
@@ -25,6 +27,7 @@ interface DeploymentModule {
   deploy(stages: Record<string, string>, options: DeployOptions): Promise<Protocol<Shape>>;
   describe(state: object): StateSummary;
   isValidMessage?(message: { kind: string }): boolean;
+  awaitedPeer?: AwaitedPeer | undefined;
   earlySends?: EarlySends<Shape>;
   chunkedField?: UpcomingChunks<Shape>;
   addresses?(state: object): Readonly<Record<string, string>>;
@@ -42,13 +45,20 @@ export async function loadDeployment(
 ): Promise<Deployment> {
   const stages = Object.fromEntries(Object.entries(stageFiles).map(([stage, file]) => [stage, urlOf(file)]));
   try {
-    const { deploy, describe, isValidMessage, addresses, earlySends, chunkedField }: DeploymentModule = await import(
-      urlOfModule(module)
-    );
+    const { deploy, describe, isValidMessage, addresses, earlySends, awaitedPeer, chunkedField }: DeploymentModule =
+      await import(urlOfModule(module));
     if (typeof deploy !== 'function' || typeof describe !== 'function')
       throw new Error('it does not export the functions deploy and describe');
     const protocol = await deploy(stages, options);
-    return { protocol, describe, addresses, earlySends, chunkedField, ...(isValidMessage && { isValidMessage }) };
+    return {
+      protocol,
+      describe,
+      addresses,
+      earlySends,
+      awaitedPeer,
+      chunkedField,
+      ...(isValidMessage && { isValidMessage }),
+    };
   } catch (error) {
     throw new StartError(`Cannot load the protocol ${module}: ${describeWithLocation(error, Object.values(stages))}`);
   }

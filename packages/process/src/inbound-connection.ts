@@ -54,6 +54,7 @@ export class InboundConnection {
   readonly #reader = new FrameReader(handshakeFrameLimit);
   readonly #patience: NodeJS.Timeout;
   #stage: Stage = { kind: 'unknown' };
+  #lastRead = 0;
   #lastPong = performance.now();
 
   constructor(socket: Socket, options: InboundConnectionOptions) {
@@ -66,6 +67,11 @@ export class InboundConnection {
     // The error itself is not needed, because `close` always follows.
     socket.on('error', () => {});
     socket.on('close', () => this.#onClose());
+  }
+
+  /** Whether a part of a message has arrived a moment ago, and the rest is still missing. */
+  get isReceiving(): boolean {
+    return this.#reader.hasPartialFrame && performance.now() - this.#lastRead < pingInterval;
   }
 
   refuse(reason: RejectionReason): undefined {
@@ -91,6 +97,7 @@ export class InboundConnection {
   }
 
   #read(chunk: Buffer): void {
+    this.#lastRead = performance.now();
     try {
       for (const frame of this.#reader.frames(chunk)) this.#onFrame(frame);
     } catch (error) {
@@ -98,7 +105,7 @@ export class InboundConnection {
       this.refuse('oversized');
     }
     // On a slow network, pings wait behind large messages. The peer needs a reply as long as any bytes arrive.
-    if (this.#stage.kind === 'proven' && performance.now() - this.#lastPong > pingInterval) this.#pong();
+    if (this.#stage.kind === 'proven' && this.#lastRead - this.#lastPong > pingInterval) this.#pong();
   }
 
   #pong(): undefined {

@@ -6,6 +6,9 @@ export const frameLimit = 64 * 1024 * 1024;
 /** From this length on, a message is not queued a second time while the connection is congested. */
 export const largeMessage = 64 * 1024;
 
+/** The time after which a timer that waits for a large message is checked again. */
+export const timerDelay = 100;
+
 /** The interval at which a node saves the position of its disk and those of its peers. */
 export const checkpointInterval = 1_000;
 

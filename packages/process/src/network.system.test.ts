@@ -77,3 +77,34 @@ test('a peer whose pings wait behind a large message still gets replies', async 
     expect(await peer.bytes(frame.subarray(at, at + 100)).receive()).toBe('');
   }
 });
+
+test('a timer waits for the rest of a message of its peer', async () => {
+  const events: string[] = [];
+  const due = Promise.withResolvers<void>();
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
+  const node = await startNode({
+    peers: { n2: anyPort },
+    protocol: probe({
+      onMessage(_state, _from, { kind }, world) {
+        events.push(kind);
+        if (kind === 'first') world.setTimer('silence', 0);
+        return undefined;
+      },
+      onTimer: (_state, timer) => void events.push(timer),
+    }),
+    describe: () => ({ received: events.length }),
+    awaitedPeer() {
+      setImmediate(due.resolve);
+      return 'n2';
+    },
+  });
+  const peer = new RawConnection(node.listen);
+  await peer.shakeHands();
+  const frames = framesOf(['{"kind":"first"}', '{"kind":"second"}']);
+  peer.bytes(frames.subarray(0, -1));
+  await due.promise;
+  peer.bytes(frames.subarray(-1));
+  await hasReceived(node, 3);
+  expect(events).toEqual(['first', 'second', 'silence']);
+});

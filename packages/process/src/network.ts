@@ -87,6 +87,10 @@ export class Network {
     return this.#links.get(peer)?.connected ?? false;
   }
 
+  isReceiving(peer: Address): boolean {
+    return this.#incoming.isReceiving(peer);
+  }
+
   /** Queues all messages first, so that each peer needs only one write. */
   send(sends: readonly EncodedSend[]): void {
     for (const { to, text } of sends) this.#links.get(to)?.send(text);

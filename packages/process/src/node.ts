@@ -6,15 +6,15 @@ import type { LogStore, OpenedLog } from '@weekend/log-store';
 import type { Address, Protocol, Shape } from '@weekend/protocol';
 import { addPeers } from './add-peers.ts';
 import { formatHostPort, type HostPort } from './addresses.ts';
+import type { AwaitedPeer } from './awaited-peer.ts';
 import { nodeOfClient, routedText } from './client-address.ts';
 import { decode, encode } from './codec.ts';
 import { createCounters } from './counters.ts';
-import { DiskHistory } from './disk-history.ts';
 import type { EarlySends } from './early-sends.ts';
 import type { EncodedSend } from './encoding-turn.ts';
 import { diskFailure, type Failure } from './failure.ts';
 import type { Gateway, NodeHandle } from './gateway.ts';
-import { checkpointInterval } from './limits.ts';
+import { checkpointInterval, timerDelay } from './limits.ts';
 import { type NodeEvent, NodeEvents } from './node-events.ts';
 import { openLog } from './open-log.ts';
 import { type Platform, realPlatform } from './platform.ts';
@@ -50,6 +50,7 @@ export interface NodeOptions<S extends Shape> {
   isValidMessage?(message: { kind: string }): boolean;
   /** Selects the messages that may leave before the node's saves are durable. By default, all messages wait. */
   earlySends?: EarlySends<S> | undefined;
+  awaitedPeer?: AwaitedPeer | undefined;
   /**
    * The large field of the saved data that is written in chunks, such as a snapshot. Without this option, each save is
    * written as one record.
@@ -104,7 +105,7 @@ export async function runNode<S extends Shape>(
     protocol,
     log,
     clock,
-    timers: (onDue) => new Timers(clock, (timer) => afterEarlierChunks(timer, () => onDue(timer))),
+    timers: (onDue) => new Timers(clock, (timer) => fireWhenReady(timer, () => onDue(timer))),
     counters,
     earlySends: options.earlySends,
     describe(state) {
@@ -156,9 +157,11 @@ export async function runNode<S extends Shape>(
   });
   const statusServer = options.http && platform.createServer(status, nodeEvents, gateway as Gateway<Shape> | undefined);
 
-  /** Creates the next chunk of a large save only when the disk has written the earlier ones. Other timers are not delayed. */
-  function afterEarlierChunks(timer: S['Timer'], fire: () => void): void {
-    if (log.chunksWritten && timer === options.chunkedField?.timer) void log.chunksWritten().then(fire);
+  /** Delays a timer while a message of its peer is arriving, and the next chunk of a large save until the earlier ones are written. */
+  function fireWhenReady(timer: S['Timer'], fire: () => void): void {
+    const peer = options.awaitedPeer?.(timer, description);
+    if (peer !== undefined && network.isReceiving?.(peer)) setTimeout(() => fireWhenReady(timer, fire), timerDelay);
+    else if (log.chunksWritten && timer === options.chunkedField?.timer) void log.chunksWritten().then(fire);
     else fire();
   }
 

@@ -24,7 +24,8 @@ export interface Platform {
   ): Pick<StatusServer, 'listen' | 'close'>;
 }
 
-export type NodeNetwork = Pick<Network, keyof Network>;
+/** A network that delivers whole messages needs no `isReceiving`. */
+export type NodeNetwork = Omit<Network, 'isReceiving'> & Partial<Pick<Network, 'isReceiving'>>;
 
 export interface DataFolder {
   store: ClearableStore;

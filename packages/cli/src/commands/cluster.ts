@@ -1,5 +1,6 @@
 /** Defines the commands of `weekend cluster`. */
 
+import { backup } from '@weekend/cluster/actions/backup';
 import { down } from '@weekend/cluster/actions/down';
 import { logs } from '@weekend/cluster/actions/logs';
 import { add, remove, replace } from '@weekend/cluster/actions/members';
@@ -21,6 +22,7 @@ export function registerCluster(program: Command, end: (code: ExitCode) => void)
     .argument('[nodes]', t('arg-nodes'))
     .option('--base-port <n>', t('opt-base-port'), '8080')
     .option('--bootstrap-expect <n>', t('opt-bootstrap-expect'))
+    .option('--restore <file>', t('opt-restore'))
     .option('--sealed', t('opt-sealed'))
     .option('--shares <n>', t('opt-shares'))
     .option('--threshold <n>', t('opt-threshold'))
@@ -52,6 +54,13 @@ export function registerCluster(program: Command, end: (code: ExitCode) => void)
       .description(t(`help-cluster-${name as keyof typeof nodeActions}`))
       .argument('<node>', t('arg-node'))
       .action(async (node) => end(await act(node)));
+
+  cluster
+    .command('backup')
+    .description(t('help-cluster-backup'))
+    .argument('<file>', t('arg-backup-file'))
+    .option('--from-folder <node>', t('opt-from-folder'))
+    .action(async (file, options) => end(await backup(file, options)));
 
   cluster
     .command('unseal')

@@ -1,16 +1,17 @@
 /** Runs `weekend cluster add`, `remove NODE` and `replace NODE`. */
 import { t } from '@weekend/messages/t';
+import { areFree } from '@weekend/process/free-ports';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print } from '@weekend/workshop/terminal/output';
 import { changeMember, checkCanChange, checkMajorityWithout } from '../change-members.ts';
+import { clusterCommand } from '../cluster-command.ts';
 import { clusterFolder, type NodeConfig } from '../cluster-config.ts';
 import { withClusterLock } from '../cluster-lock.ts';
 import { findNode } from '../find-node.ts';
 import { openCluster, openDefaultCluster } from '../open-cluster.ts';
-import { findFreePorts } from '../ports.ts';
 import { noteFirstMembers } from '../process/member-files.ts';
 import { replaceNode } from '../replace-node.ts';
 import type { RunningCluster } from '../running-cluster.ts';
@@ -18,18 +19,15 @@ import { updateNodes } from '../update-nodes.ts';
 
 export const add = (): Promise<ExitCode> =>
   change(async (signal) => {
-    const { config } = await openClusterWithMembership(t('do-add-node'));
-    const id = `n${1 + Math.max(0, ...config.nodes.map((node) => Number(node.id.slice(1)) || 0))}`;
-    const attempt = t('do-add', { node: id });
-    const http = await findFreePorts(2, attempt);
-    const node: NodeConfig = { id, http, raft: http + 1 };
-    const cluster = await openCluster(updateNodes(config, [...config.nodes, node]), attempt);
-    await cluster.startEmpty(id).catch((error) => {
-      updateNodes(config, config.nodes);
-      throw error;
-    });
-    await changeMember(cluster, 'add', node, signal);
-    return t('cluster-added', { node: id, url: `http://127.0.0.1:${http}` });
+    const before = await openClusterWithMembership(t('do-add-node'));
+    const { nodes, seal } = before.config;
+    const newId = `n${1 + Math.max(0, ...nodes.map((node) => Number(node.id.slice(1)) || 0))}`;
+    const voters = await checkMajorityWithout(before, newId, t('do-add-node'), signal);
+    // Continues with the node of an interrupted command.
+    const pending = nodes.find(({ id }) => !voters.includes(id));
+    const node = pending ?? { id: newId, ...(await findNextPorts(nodes)) };
+    await changeMember(pending ? before : await startNewNode(before, node), 'add', node, signal);
+    return seal ? joinsSealed(node) : t('cluster-added', { node: node.id, url: `http://127.0.0.1:${node.http}` });
   });
 
 export const remove = (name: string): Promise<ExitCode> =>
@@ -38,7 +36,7 @@ export const remove = (name: string): Promise<ExitCode> =>
     const cluster = await openClusterWithMembership(attempt);
     const node = await findNodeConfig(name, cluster, attempt);
     if (cluster.config.nodes.length === 1) throw new UserError(t('cluster-last-node', { attempt }));
-    await checkMajorityWithout(cluster, node.id, attempt);
+    await checkMajorityWithout(cluster, node.id, attempt, signal);
     await changeMember(cluster, 'remove', node, signal);
     await cluster.stop(node.id);
     updateNodes(
@@ -54,9 +52,31 @@ export const replace = (name: string): Promise<ExitCode> =>
     const cluster = await openClusterWithMembership(attempt);
     const node = await findNodeConfig(name, cluster, attempt);
     const data = await replaceNode(cluster, node, signal);
-    const replaced = t('cluster-replaced', { node: node.id });
-    return data === undefined ? replaced : `${replaced} ${t('cluster-data-aside', { folder: displayPath(data) })}`;
+    const replaced = cluster.config.seal ? joinsSealed(node) : t('cluster-replaced', { node: node.id });
+    if (data === undefined) return replaced;
+    const folder = cluster.config.runtime === 'docker' ? t('cluster-volume', { volume: data }) : displayPath(data);
+    return `${replaced} ${t('cluster-data-aside', { folder })}`;
   });
+
+const joinsSealed = ({ id }: NodeConfig): string => t('cluster-joins-sealed', { node: id, cluster: clusterCommand() });
+
+/** Returns the first two free ports after those of the cluster, so that the new node is near its `--base-port`. */
+async function findNextPorts(nodes: readonly NodeConfig[]): Promise<Omit<NodeConfig, 'id'>> {
+  const [lowest, highest] = [1 + Math.max(...nodes.flatMap(({ http, raft }) => [http, raft])), 65_535];
+  for (let http = lowest; http < highest; http++) if (await areFree([http, http + 1])) return { http, raft: http + 1 };
+  throw new UserError(t('cluster-no-ports', { attempt: t('do-add-node'), count: 2, lowest, highest }));
+}
+
+/** Returns the cluster with the new node, which is not a member yet. */
+async function startNewNode({ config }: RunningCluster, node: NodeConfig): Promise<RunningCluster> {
+  const cluster = await openCluster(updateNodes(config, [...config.nodes, node]), t('do-add', { node: node.id }));
+  await cluster.startEmpty(node.id).catch(async (error) => {
+    await cluster.kill(node.id);
+    updateNodes(config, config.nodes);
+    throw error;
+  });
+  return cluster;
+}
 
 async function change(act: (signal: AbortSignal) => Promise<string>): Promise<ExitCode> {
   return interruptible(t('cluster-change-interrupted'), async (signal) => {

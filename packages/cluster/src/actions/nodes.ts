@@ -5,12 +5,14 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print } from '@weekend/workshop/terminal/output';
+import { clusterCommand } from '../cluster-command.ts';
 import { withClusterLock } from '../cluster-lock.ts';
-import { readStatuses } from '../cluster-status.ts';
+import { isWorking, readStatuses } from '../cluster-status.ts';
 import { findCrash } from '../crash.ts';
 import { findNode } from '../find-node.ts';
 import { openDefaultCluster } from '../open-cluster.ts';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
+import { neverAborted, waitUntil } from '../wait-until.ts';
 
 export const kill = (node: string): Promise<ExitCode> =>
   withClusterLock(async () => {
@@ -24,6 +26,7 @@ export const start = (node: string): Promise<ExitCode> =>
   withClusterLock(async () => {
     const { cluster, id } = await findNodeFor(node, 'start');
     await cluster.start(id);
+    await refuseLostDisk(cluster, id);
     const crash = await findCrash(
       cluster,
       (await readStatuses(cluster)).filter((observation) => observation.id === id),
@@ -33,6 +36,17 @@ export const start = (node: string): Promise<ExitCode> =>
       print(t('sealed-again', { node: id, command: `${weekendCommand()} cluster unseal ${id}` }));
     return crash ? exitCodes.failed : exitCodes.passed;
   });
+
+/** Waits for the handshakes with the other running nodes, and throws if they show that the node has lost data. */
+async function refuseLostDisk(cluster: RunningCluster, node: string): Promise<void> {
+  const isChecked = async (): Promise<true | undefined> => {
+    const observations = await readStatuses(cluster);
+    const view = observations.find(({ id }) => id === node)?.view;
+    if (view?.lostDisk) throw new UserError(t('diagnosis-lost-disk', { node, cluster: clusterCommand() }));
+    return (view && !observations.some((peer) => isWorking(peer) && view.disconnected?.includes(peer.id))) || undefined;
+  };
+  await waitUntil(isChecked, { within: 2_000, every: 50, signal: neverAborted });
+}
 
 export const pause = (node: string): Promise<ExitCode> =>
   withClusterLock(async () => {

@@ -4,20 +4,22 @@ import { t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printJson } from '@weekend/workshop/terminal/output';
-import { findAgreedLeader, readStatuses } from '../cluster-status.ts';
+import { findAgreedLeader } from '../cluster-status.ts';
 import { formatCrashes } from '../crash.ts';
+import { diagnose } from '../diagnose.ts';
 import { showLiveTable } from '../live-table.ts';
 import { openDefaultCluster } from '../open-cluster.ts';
 import { clusterDocument, table } from '../table.ts';
 
-/** Returns exit code 0 if all running nodes name the same leader. */
+/** Returns exit code 0 if all running nodes name the same leader, and the cluster has no problem. */
 export async function report({ json, follow }: { json?: boolean; follow?: boolean }): Promise<ExitCode> {
   const cluster = await openDefaultCluster(t('do-show-cluster'));
   if (follow && process.stdout.isTTY && !json)
     await interruptible('', (signal) => showLiveTable(cluster, t('cluster-table-only'), signal));
-  const observations = await readStatuses(cluster);
-  if (json) printJson(clusterDocument(cluster, observations));
+  const { observations, problems } = await diagnose(cluster);
+  if (json) printJson({ ...clusterDocument(cluster, observations), problems });
   else if (!follow) print(table(observations).join('\n'));
   if (!json) for (const crash of await formatCrashes(cluster)) print(crash);
-  return findAgreedLeader(observations) ? exitCodes.passed : exitCodes.failed;
+  if (!json && problems.length > 0) print(['', ...problems.map(({ message }) => message)].join('\n'));
+  return findAgreedLeader(observations) && problems.length === 0 ? exitCodes.passed : exitCodes.failed;
 }

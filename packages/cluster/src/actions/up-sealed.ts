@@ -17,17 +17,19 @@ import { parseNumber } from '../parse-arguments.ts';
 import { type SealedCluster, sealCluster } from '../seal/seal-cluster.ts';
 import { clusterDocument } from '../table.ts';
 import { alreadyUp } from './already-up.ts';
+import { restore } from './restore.ts';
 
 interface SealOptions {
   shares?: string;
   threshold?: string;
   lineup?: string;
+  restore?: string;
   json?: boolean;
 }
 
 export async function upSealed(
   config: ClusterConfig & { key: string },
-  { shares = '5', threshold = '3', lineup, json }: SealOptions,
+  { shares = '5', threshold = '3', lineup, json, restore: backupFile }: SealOptions,
   attempt: string,
 ): Promise<ExitCode> {
   const count = parseNumber('--shares', shares, 2, 255, attempt);
@@ -40,6 +42,7 @@ export async function upSealed(
     const report = json ? () => {} : (line: string) => print(`  ${line}`);
     for (const line of lineupLines(config.lineup)) report(line);
     try {
+      if (backupFile !== undefined) await restore(backupFile, config, report);
       await cluster.up(report, signal);
       // The shares are shown only if all nodes have started.
       const crash = await findCrash(cluster, await readStatuses(cluster));

@@ -27,6 +27,7 @@ import { clusterDocument, table } from '../table.ts';
 import { waitUntil } from '../wait-until.ts';
 import { alreadyUp } from './already-up.ts';
 import { addOtherNodes, parseFirstNodes, saveFirstNodes } from './bootstrap.ts';
+import { restore } from './restore.ts';
 import { upSealed } from './up-sealed.ts';
 
 export interface UpOptions {
@@ -40,6 +41,8 @@ export interface UpOptions {
   threshold?: string;
   /** How many nodes start the cluster. The others join it. */
   bootstrapExpect?: string;
+  /** The backup file with which the cluster starts. */
+  restore?: string;
 }
 
 /** The maximum time for the first election, in milliseconds: about thirty election timeouts. */
@@ -66,13 +69,13 @@ export async function up(nodes: string | undefined, options: UpOptions): Promise
 async function startNew(
   cluster: RunningCluster,
   firstNodes: readonly string[],
-  { json }: UpOptions,
+  { json, restore: backupFile }: UpOptions,
   signal: AbortSignal,
 ): Promise<StartupState> {
   if (!saveNewClusterConfig(cluster.config)) throw new UserError(alreadyUp(t('do-start-cluster')));
   const report = json ? () => {} : (line: string) => print(`  ${line}`);
   for (const line of lineupLines(cluster.config.lineup)) report(line);
-  const startupState = await startWith(firstNodes, cluster, report, signal).catch(async (error) => {
+  const startupState = await startWith(firstNodes, backupFile, cluster, report, signal).catch(async (error) => {
     await cluster.down();
     throw error;
   });
@@ -83,10 +86,12 @@ async function startNew(
 
 async function startWith(
   firstNodes: readonly string[],
+  backupFile: string | undefined,
   cluster: RunningCluster,
   report: (line: string) => void,
   signal: AbortSignal,
 ): Promise<StartupState> {
+  if (backupFile !== undefined) await restore(backupFile, cluster.config, report, firstNodes);
   saveFirstNodes(cluster.config, firstNodes);
   const startupState = await firstElection(cluster, report, signal, firstNodes);
   if (!startupState.agreed || firstNodes.length === cluster.config.nodes.length) return startupState;

@@ -9,10 +9,10 @@ export type Item =
   | { kind: 'folder'; name: string; mode: number };
 
 /** Packs the items. Owner and date are the same for all of them, so equal contents produce equal archives. */
-export function archive(items: readonly Item[]): Readable {
+export function archive(items: readonly Item[], owner = 0): Readable {
   const tar = pack();
   for (const item of items) {
-    const header = { name: item.name, uid: 0, gid: 0, mtime: new Date(0) };
+    const header = { name: item.name, uid: owner, gid: owner, mtime: new Date(0) };
     switch (item.kind) {
       case 'file':
         tar.entry({ ...header, mode: modeInside(item.from) }, readFileSync(item.from));

@@ -1,18 +1,22 @@
 /** Runs a cluster in Docker: one container and one volume per node. */
 
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import type Docker from 'dockerode';
-import { type ClusterConfig, deleteClusterConfig, type NodeConfig } from '../cluster-config.ts';
+import { type ClusterConfig, clusterFolder, deleteClusterConfig, type NodeConfig } from '../cluster-config.ts';
 import { dataFolder, httpPort, insideImage, settingsInside } from '../container.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { toEnvironment } from '../node-settings.ts';
 import { checkPortsAreFree } from '../ports.ts';
+import { memberSettings, noteNewDisk } from '../process/member-files.ts';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
 import { keyEnvironment } from '../seal/node-key.ts';
 import { waitForNodes } from '../wait-for-nodes.ts';
 import { neverAborted } from '../wait-until.ts';
+import { downloadData, uploadData } from './copy-data.ts';
 import { ignoreNotFound, toDockerError } from './errors.ts';
 import { buildImage } from './image.ts';
 import { printLog } from './log-stream.ts';
@@ -28,11 +32,20 @@ export function dockerCluster(docker: Docker, config: ClusterConfig): RunningClu
   const names = namesOf(config);
   const networks = networksOf(docker, config, names);
   const container = (id: string) => docker.getContainer(names.node(id));
+  const folder = clusterFolder(config.name);
+  const inspect = (id: string) => container(id).inspect().catch(ignoreNotFound);
+  const nodeOf = (id: string) => config.nodes.find((node) => node.id === id) as NodeConfig;
+
+  /** Each disk of a node has its own volume, so that a replacement keeps the old data. */
+  function volumeOf(id: string): string {
+    const { generation } = memberSettings(folder, id);
+    return generation === undefined ? names.node(id) : `${names.node(id)}-${generation}`;
+  }
 
   async function create(image: string, { id, http }: NodeConfig): Promise<void> {
     const hosts = config.nodes.map((node) => [node.id, node.id] as const);
-    const settings = settingsInside(hosts, insideImage(config.lineup, attempt));
-    await docker.createVolume({ Name: names.node(id), Labels: names.labels(id) });
+    const settings = { ...settingsInside(hosts, insideImage(config.lineup, attempt)), ...memberSettings(folder, id) };
+    await docker.createVolume({ Name: volumeOf(id), Labels: names.labels(id) });
     await docker.createContainer({
       name: names.node(id),
       Image: image,
@@ -45,11 +58,26 @@ export function dockerCluster(docker: Docker, config: ClusterConfig): RunningClu
       HostConfig: {
         NetworkMode: names.front,
         PortBindings: { [`${httpPort}/tcp`]: [{ HostIp: '127.0.0.1', HostPort: String(http) }] },
-        Mounts: [{ Type: 'volume', Source: names.node(id), Target: dataFolder }],
+        Mounts: [{ Type: 'volume', Source: volumeOf(id), Target: dataFolder }],
       },
     });
+    // `cluster up --restore` has prepared this folder.
+    const restored = join(folder, id, 'data');
+    if (existsSync(restored)) await uploadData(container(id), restored);
+    rmSync(restored, { recursive: true, force: true });
     await networks.join(id);
     await container(id).start();
+  }
+
+  /** Creates the container of a node again, with a new volume and the image of the other nodes. Returns the old volume. */
+  async function recreate(id: string): Promise<string | undefined> {
+    const [running] = await docker.listContainers({ filters: names.filters });
+    const image = running?.ImageID ?? (await buildImage(docker, attempt, () => {}, neverAborted));
+    const old = await docker.getVolume(volumeOf(id)).inspect().catch(ignoreNotFound);
+    await removeCompletely(() => container(id).remove({ force: true }));
+    noteNewDisk(folder, id);
+    await create(image, nodeOf(id));
+    return old?.Name;
   }
 
   async function startAll(report: (line: string) => void, signal: AbortSignal): Promise<void> {
@@ -109,28 +137,31 @@ export function dockerCluster(docker: Docker, config: ClusterConfig): RunningClu
     },
 
     async kill(id) {
+      if (!(await inspect(id))?.State.Running) return;
       await container(id).kill({ signal: 'SIGKILL' });
       await container(id).wait({ condition: 'not-running' });
     },
 
     async stop(id) {
-      await container(id).stop({ t: stopTimeoutSeconds });
+      if ((await inspect(id))?.State.Running) await container(id).stop({ t: stopTimeoutSeconds });
     },
 
     async start(id) {
+      const command = `${weekendCommand()} cluster replace ${id}`;
+      if (!(await inspect(id))) throw new UserError(t('cluster-data-missing', { node: id, command }));
       await container(id)
         .start()
         .catch(toDockerError(t('do-start', { node: id })));
-      await waitForNodes(
-        cluster,
-        config.nodes.filter((node) => node.id === id),
-        neverAborted,
-      );
+      await waitForNodes(cluster, [nodeOf(id)], neverAborted);
     },
 
     async startEmpty(id) {
-      throw new UserError(t('cluster-fixed-members', { attempt: t('do-replace', { node: id }) }));
+      const old = await recreate(id).catch(toDockerError(t('do-start', { node: id })));
+      await waitForNodes(cluster, [nodeOf(id)], neverAborted);
+      return old;
     },
+
+    copyData: (id, to) => downloadData(container(id), to).catch(ignoreNotFound),
 
     async pause(id) {
       await container(id).pause();

@@ -12,7 +12,7 @@ export interface Names {
   front: string;
   /** Returns the name of the network for one group during a partition. */
   side(group: number): string;
-  /** Returns the name of a node's container, which is also the name of its volume. */
+  /** Returns the name of a node's container, with which the names of its volumes begin. */
   node(id: string): string;
   labels(id?: string): Record<string, string>;
   /** Returns whether an object with these labels belongs to this cluster. */

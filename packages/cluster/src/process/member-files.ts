@@ -1,7 +1,8 @@
-/** Stores changes of the members of a process cluster, in files beside its `cluster.json`. */
+/** Stores changes of the members of a cluster, in files beside its `cluster.json`. */
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import type { NodeSettings } from '../node-settings.ts';
 
 /** Saves the initial nodes of the cluster. Only the first call has an effect, because every log begins with these nodes. */
 export function noteFirstMembers(cluster: string, ids: readonly string[]): void {
@@ -9,17 +10,25 @@ export function noteFirstMembers(cluster: string, ids: readonly string[]): void 
   if (!existsSync(file)) writeFileAtomic(file, ids.join(','));
 }
 
-/** Returns the initial nodes for the log of node `id`, or `undefined` if the cluster's members have never changed. */
-export function firstMembers(cluster: string, id: string): string[] | undefined {
-  const ids = readTextIfExists(join(cluster, 'voters'))?.split(',');
-  // If this node restarted with an empty disk, it cannot vote until the leader adds it again.
-  return existsSync(join(cluster, id, 'joined')) ? ids?.filter((each) => each !== id) : ids;
+/** Returns the settings of node `id` that depend on earlier changes of the members. */
+export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 'voters' | 'generation'> {
+  const voters = readTextIfExists(join(cluster, 'voters'))?.split(',');
+  const joined = readTextIfExists(join(cluster, id, 'joined'));
+  if (joined === undefined) return { voters };
+  // The node has started with an empty disk, so it is not an initial voter. Earlier releases left the file empty.
+  return { voters: voters?.filter((voter) => voter !== id), generation: Number(joined) || undefined };
+}
+
+/** Gives the next disk of a node a higher generation. It is a time, because the last one may be lost with the node's folder. */
+export function noteNewDisk(cluster: string, id: string): void {
+  const { generation = 0 } = memberSettings(cluster, id);
+  writeFileAtomic(join(cluster, id, 'joined'), String(Math.max(generation + 1, Date.now())));
 }
 
 /** Moves the data of a node aside, so that it starts as a new node. Returns the new path of the data. */
 export function moveDataAside(cluster: string, id: string): string | undefined {
   const data = join(cluster, id, 'data');
-  writeFileAtomic(join(cluster, id, 'joined'), '');
+  noteNewDisk(cluster, id);
   if (!existsSync(data)) return undefined;
   let count = 1;
   while (existsSync(`${data}.replaced-${count}`)) count += 1;

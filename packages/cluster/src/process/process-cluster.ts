@@ -1,12 +1,12 @@
 /** Runs a cluster as operating-system processes, which continue after the command ends. */
 
-import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs';
+import { closeSync, cpSync, existsSync, mkdirSync, openSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join, sep } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { areFree } from '@weekend/process/free-ports';
 import { UserError } from '@weekend/workshop/errors';
-import { displayPath, root } from '@weekend/workshop/paths';
+import { root } from '@weekend/workshop/paths';
 import { sendSignal } from '@weekend/workshop/programs';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
@@ -20,7 +20,7 @@ import { waitForNodes } from '../wait-for-nodes.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
 import { ControlledProcess } from './controlled-process.ts';
 import { printLog } from './log-file.ts';
-import { firstMembers, moveDataAside } from './member-files.ts';
+import { memberSettings, moveDataAside } from './member-files.ts';
 import type { NetworkProxy } from './network-proxy.ts';
 import { findProcesses, type NodeProcess, signalledProcess } from './processes.ts';
 
@@ -62,7 +62,7 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
       http: `127.0.0.1:${http}`,
       peers: config.nodes.map((node) => [node.id, networkProxy?.addressOf(id, node.id) ?? `127.0.0.1:${node.raft}`]),
       lineup: config.lineup,
-      voters: firstMembers(folder, id),
+      ...memberSettings(folder, id),
     });
     const args = [...nodeOptions, nodeMain, ...flags, keyFlag(config, keyFile)];
     const pid = await new ControlledProcess(folderOf(id))
@@ -88,10 +88,11 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
    * all acknowledged entries.
    */
   function refuseMissingData(id: string): void {
-    // A sealed node creates its data folder only when it is unsealed.
-    if (config.seal || existsSync(join(dataOf(id), 'CURRENT'))) return;
+    if (existsSync(join(dataOf(id), 'CURRENT'))) return;
+    // A sealed node creates its data folder only when it is unsealed for the first time.
+    if (config.seal && readTextIfExists(logOf(id))?.includes(` ${id} up `) === false) return;
     const command = `${weekendCommand()} cluster replace ${id}`;
-    throw new UserError(t('cluster-data-missing', { node: id, folder: displayPath(dataOf(id)), command }));
+    throw new UserError(t('cluster-data-missing', { node: id, command }));
   }
 
   function saveKey(): void {
@@ -138,6 +139,10 @@ export function processCluster(config: ClusterConfig, networkProxy?: NetworkProx
 
     kill: (id) => processOf(id).kill(),
     stop: (id) => processOf(id).stop(),
+    async copyData(id, to) {
+      if (existsSync(dataOf(id))) cpSync(dataOf(id), to, { recursive: true, dereference: true });
+    },
+
     pause: (id) => processOf(id).pause(),
     resume: (id) => processOf(id).resume(),
 

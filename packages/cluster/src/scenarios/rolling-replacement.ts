@@ -27,6 +27,7 @@ export const rollingReplacement: Scenario = {
     let { term } = first;
     for (const node of [...nodes].sort((a, b) => Number(a.id === first.leader) - Number(b.id === first.leader))) {
       await waitForClientResponses(stage, t('before-stop', { node: node.id }));
+      await cluster.kill(node.id);
       await replaceNode(cluster, node, signal);
       ({ term } = await waitForLeader(stage, { ...allNodes, what: t('among-the-others', { node: node.id }) }));
       printLine(t('scenario-event-replaced', { node: node.id }));

@@ -8,7 +8,7 @@ export const clusterErrors = {
   'cluster-data-damaged':
     'Cannot start {node}: its data cannot be used. To start the node without data and copy everything from the other nodes, run "{command}". The node printed "{reason}"',
   'cluster-data-missing':
-    'Cannot start {node}: its data is missing. Without it, the cluster could lose acknowledged writes. Restore {folder}, or copy everything from the other nodes with "{command}".',
+    'Cannot start {node}: its data is missing. Without it, the cluster could lose acknowledged writes. Copy everything from the other nodes with "{command}".',
   'opt-bootstrap-expect': 'Start the cluster with the first N nodes, as in Consul. The others then join it',
   'cluster-joined': '{node} has joined the cluster',
   'cluster-bootstrap-sealed':

@@ -77,8 +77,6 @@ export const clusterWords = {
   'cluster-last-node': 'Cannot {attempt}: it is the only node. To stop the cluster, use `npx weekend cluster down`.',
   'cluster-without-membership':
     'Cannot {attempt}: the nodes run without stage 08 (membership) or without a key-value store. Start the cluster with `--lineup log-replication=reference,kv-store=reference`.',
-  'cluster-fixed-members':
-    'Cannot {attempt}: the members of a cluster can change only if its nodes run as processes (`--runtime process`).',
   'cluster-started': '{node} is running again with its saved data.',
   'cluster-paused': '{node} is paused. To the other nodes, this looks like a crash.',
   'cluster-resumed': '{node} continues where it was paused.',

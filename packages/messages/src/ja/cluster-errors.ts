@@ -7,7 +7,7 @@ export const clusterErrors = {
   'cluster-data-damaged':
     '{node} を起動できません：データを使えません。空の状態で起動し、ほかのノードからすべてのデータを受け取るには "{command}" を実行してください。ノードの出力："{reason}"',
   'cluster-data-missing':
-    '{node} を起動できません：データがありません。このまま起動すると、クラスターが確定済みの書き込みを失うことがあります。{folder} を元に戻すか、"{command}" でほかのノードからすべてのデータを受け取ってください。',
+    '{node} を起動できません：データがありません。このまま起動すると、クラスターが確定済みの書き込みを失うことがあります。"{command}" でほかのノードからすべてのデータを受け取ってください。',
   'opt-bootstrap-expect': 'Consul と同じく、最初の N ノードでクラスターを始めます。残りのノードはあとから参加します',
   'cluster-joined': '{node} がクラスターに参加しました',
   'cluster-bootstrap-sealed':

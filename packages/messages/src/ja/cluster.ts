@@ -79,8 +79,6 @@ export const clusterWords = {
     '{attempt}できません：最後の 1 ノードです。クラスターを停止するには `npx weekend cluster down` を使ってください。',
   'cluster-without-membership':
     '{attempt}できません：ノードが、ステージ 08（membership）またはキーバリューストアなしで動いています。`--lineup log-replication=reference,kv-store=reference` を付けてクラスターを起動してください。',
-  'cluster-fixed-members':
-    '{attempt}できません：メンバーを変更できるのは、ノードをプロセスとして動かすクラスター（`--runtime process`）だけです。',
   'cluster-started': '{node} を、保存済みのデータで再起動しました。',
   'cluster-paused': '{node} を一時停止しました。ほかのノードにはクラッシュと区別できません。',
   'cluster-resumed': '{node} を再開しました。',

@@ -1,0 +1,44 @@
+/** Creates a backup from a data folder, and data folders from a backup. Runs the cluster's stages in this process. */
+import '../process/resolve-framework.ts';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { OpenedLog } from '@weekend/log-store';
+import { loadLogStore, withLog } from '@weekend/process';
+import { Turn } from '@weekend/protocol';
+import { type Backup, backupOf, lastIndex, type Raft, restoreBackup } from '@weekend/raft';
+import { chunkedField, deploy } from '@weekend/raft/deploy';
+import type { Lineup } from '@weekend/workshop/lineup';
+import { type ClusterConfig, clusterFolder } from '../cluster-config.ts';
+
+/** Applies the whole log in the folder `data` of node `id`. Opening a folder changes it, so pass a copy. */
+export async function readDataFolder({ lineup }: ClusterConfig, id: string, data: string): Promise<Backup> {
+  const saved = await withNodeLog(lineup, id, data, (log) => log.saved);
+  const files = Object.entries(lineup).map(([stage, file]) => [stage, pathToFileURL(file).href]);
+  const protocol = await deploy(Object.fromEntries(files));
+  const world = new Turn<Raft>(0, () => 0);
+  const state = protocol.start(id, [], saved, world);
+  state.commitIndex = lastIndex(state.log);
+  // A follower ignores this timer, and applies the committed entries as after every event.
+  protocol.onTimer(state, 'heartbeat', world);
+  return backupOf(state);
+}
+
+/** Writes the backup into the data folder of each node of a cluster that has not started yet. */
+export async function writeDataFolders(
+  { name, nodes, lineup }: ClusterConfig,
+  backup: Backup,
+  voters: readonly string[],
+): Promise<void> {
+  const saved = restoreBackup(backup, voters);
+  for (const { id } of nodes)
+    await withNodeLog(lineup, id, join(clusterFolder(name), id, 'data'), (log) => log.save({ ...saved, log: [] }));
+}
+
+async function withNodeLog<T>(
+  lineup: Lineup,
+  id: string,
+  data: string,
+  use: (log: OpenedLog) => T | Promise<T>,
+): Promise<T> {
+  return withLog({ id, data, chunkedField, logStore: await loadLogStore(lineup['log-store'] as string) }, use);
+}

@@ -1,0 +1,39 @@
+/** Tests that `cluster status` names each kind of problem, and none in a cluster that makes progress. */
+import { expect, test } from 'vitest';
+import type { NodeObservation, NodeStatus } from './cluster-status.ts';
+import { findProblems } from './diagnose.ts';
+
+/** For n1 (the leader), n2 and n3: how the node differs from a healthy one, or null if it is stopped. */
+type Nodes = (Partial<NodeStatus> | null)[];
+
+const observe = (nodes: Nodes): NodeObservation[] =>
+  ['n1', 'n2', 'n3'].map((id, i) => {
+    if (nodes[i] === null) return { id, url: '', life: 'stopped' };
+    const healthy = { term: 1, leader: 'n1', lastIndex: 9, commitIndex: 9, connected: 2, voters: 'n1,n2,n3' };
+    return { id, url: '', life: 'running', view: { ...healthy, role: i === 0 ? 'leader' : 'follower', ...nodes[i] } };
+  });
+
+const behind = { lastIndex: 3, commitIndex: 3 };
+
+test.for<[what: string, problems: string[], before: Nodes, now?: Nodes]>([
+  ['a stopped minority', [], [{}, null]],
+  ['a busy cluster', [], [{ lastIndex: 12 }], [{ lastIndex: 20, commitIndex: 15 }]],
+  ['a write that has just arrived', [], [], [{ lastIndex: 10 }]],
+  ['a follower that catches up', [], [{}, behind], [{}, { lastIndex: 5, commitIndex: 5 }]],
+  ['a leader without followers', ['no-majority'], [{}, null, { sealed: { given: 0, threshold: 2 } }]],
+  ['no leader', ['no-leader'], [null]],
+  [
+    'a refused entry',
+    ['no-commits', 'invalid-messages n2'],
+    [{ lastIndex: 10 }],
+    [{ lastIndex: 10 }, { invalidMessages: 5 }],
+  ],
+  ['a stalled disk', ['stalled-disk n1'], [{ diskWaitMs: 5_000 }]],
+  ['a lost disk', ['lost-disk n2'], [{}, { lostDisk: 'a reason' }]],
+  ['a partition', ['no-majority', 'disconnected n2'], [{ disconnected: ['n2'] }, {}, null]],
+  ['a snapshot that does not arrive', ['needs-snapshot n2'], [{ snapshotIndex: 8 }, behind]],
+  ['a follower that does not catch up', ['behind n2'], [{}, behind]],
+])('%s gives %j', ([, expected, before, now = before]) => {
+  const problems = findProblems(observe(before), observe(now));
+  expect(problems.map(({ kind, node = '' }) => `${kind} ${node}`.trim())).toEqual(expected);
+});

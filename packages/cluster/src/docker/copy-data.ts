@@ -1,0 +1,33 @@
+/** Copies a data folder into and out of the volume of a container that is not running. */
+import { mkdirSync, readdirSync, statSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { dirname, join, sep } from 'node:path';
+import type Docker from 'dockerode';
+import { extract } from 'tar-stream';
+import { dataFolder } from '../container.ts';
+import { archive, type Item } from './archive.ts';
+
+/** The user who runs the node, as in the Dockerfile. */
+const nodeUser = 1000;
+
+export async function uploadData(container: Docker.Container, folder: string): Promise<void> {
+  const items = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path): Item => {
+    const [name, from] = [path.replaceAll(sep, '/'), join(folder, path)];
+    return statSync(from).isDirectory() ? { kind: 'folder', name, mode: 0o755 } : { kind: 'file', name, from };
+  });
+  await container.putArchive(archive(items, nodeUser), { path: dataFolder });
+}
+
+/** Copies only regular files, because a link could point to a file of this computer. */
+export async function downloadData(container: Docker.Container, folder: string): Promise<void> {
+  const entries = extract();
+  const source = await container.getArchive({ path: `${dataFolder}/.` });
+  source.on('error', (error) => entries.destroy(error)).pipe(entries as unknown as NodeJS.WritableStream);
+  for await (const entry of entries) {
+    const file = join(folder, entry.header.name);
+    if (entry.header.type === 'file' && file.startsWith(folder + sep)) {
+      mkdirSync(dirname(file), { recursive: true });
+      await writeFile(file, entry as AsyncIterable<Uint8Array>);
+    } else entry.resume();
+  }
+}
