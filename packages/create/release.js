@@ -25,6 +25,7 @@ export const formatJson = (value) => `${JSON.stringify(value, null, 2)}\n`;
 export const writeFiles = (folder, files) => {
   for (const [path, content] of files) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
+    // npm makes a program executable only when it first links it, not after an update.
+    writeFileSync(join(folder, path), content, { mode: path.includes('/bin/') ? 0o777 : 0o666 });
   }
 };

@@ -3,7 +3,7 @@
  * the usual commands work in the clone.
  */
 import { execFile, execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { createProgram } from '@weekend/cli/program';
@@ -101,17 +101,18 @@ test('an update restores the framework and keeps the student’s work, also afte
     'README.md',
     'docs/notes.md',
   ];
-  const framework = 'packages/cli/src/commands/diff.ts';
-  for (const path of [...own, framework]) writeFileSync(join(clone, path), '// mine');
+  const framework = 'packages/cli/bin/weekend.js';
+  for (const path of [...own, framework]) appendFileSync(join(clone, path), '// mine');
   const read = (path: string): string => readFileSync(join(clone, path), 'utf8');
   const readWork = (): string[] => [...own, '.weekend/progress.json'].map(read);
   const work = readWork();
   expect(await run(`ulimit -f 1; node "${temp}/package/create.js" --update`)).toMatch(/^Cannot write .*EFBIG.*exit 2/s);
-  expect(read(framework)).toBe('// mine');
+  expect(read(framework)).toContain('// mine');
   expect(await run('npx weekend update missing.tgz')).toMatch(/Nothing was changed.*exit 2/s);
   expect(await run(`npx weekend update "${archive}"`)).toMatch(/Kept your README.md.*exit 0/s);
   expect(read(framework)).toBe(readFileSync(join(root, framework), 'utf8'));
   expect(readWork()).toEqual(work);
+  expect(await run('npx weekend')).toContain('exit 0');
 });
 
 test('a reference stays locked in a template, and opens after a confirmation in the first folder', async () => {
