@@ -22,7 +22,7 @@ export function canonical(value: unknown, label: string): string {
 function textOf(value: unknown, depth: number): string | undefined {
   switch (typeof value) {
     case 'string':
-      return JSON.stringify(value);
+      return quote(value);
     case 'number':
       return Number.isFinite(value) ? `${value}` : undefined;
     case 'boolean':
@@ -35,6 +35,18 @@ function textOf(value: unknown, depth: number): string | undefined {
   if (value === null) return 'null';
   if (depth > maxDepth) return undefined;
   return Array.isArray(value) ? textOfList(value, depth + 1) : textOfFields(value as Fields, depth + 1);
+}
+
+/** The same names and addresses occur in every state, so their JSON is cached. */
+const quoted = new Map<string, string>();
+const maxQuoted = 1000;
+
+function quote(text: string): string {
+  const known = quoted.get(text);
+  if (known !== undefined) return known;
+  const json = JSON.stringify(text);
+  if (quoted.size < maxQuoted) quoted.set(text, json);
+  return json;
 }
 
 function textOfList(list: readonly unknown[], depth: number): string | undefined {
@@ -58,7 +70,7 @@ function textOfFields(fields: Fields, depth: number): string | undefined {
     if (value === undefined) continue;
     const field = textOf(value, depth);
     if (field === undefined) return undefined;
-    text += `${text.length === 1 ? '' : ','}${JSON.stringify(key)}:${field}`;
+    text += `${text.length === 1 ? '' : ','}${quote(key)}:${field}`;
   }
   return `${text}}`;
 }

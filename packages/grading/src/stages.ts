@@ -48,7 +48,7 @@ const definitions: unknown[] = [
 
 export const stages: readonly Stage[] = (definitions as StageDefinition<Handlers>[])
   .map(describeStage)
-  .sort((a, b) => a.folder.localeCompare(b.folder));
+  .sort((a, b) => Number(a.number) - Number(b.number));
 
 const byName = new Map(stages.map((stage) => [stage.name, stage]));
 

@@ -104,7 +104,14 @@ function isIdentical(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && areIdenticalLists(a, b);
-  return areIdenticalLists(keys(a), keys(b)) && areIdenticalLists(Object.values(a), Object.values(b));
+  return areIdenticalFields(a as Record<string, unknown>, b as Record<string, unknown>);
+}
+
+function areIdenticalFields(a: Record<string, unknown>, b: Record<string, unknown>): boolean {
+  const names = keys(b);
+  let count = 0;
+  for (const key of keys(a)) if (key !== names[count++] || !isIdentical(a[key], b[key])) return false;
+  return count === names.length;
 }
 
 function areIdenticalLists(a: readonly unknown[], b: readonly unknown[]): boolean {

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import process from 'node:process';
-import { defaultRandomOptions } from '@weekend/grading';
+import { defaultRandomOptions } from '@weekend/grading/milestones';
 import { findMilestone } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { translateMilestone } from '@weekend/messages/milestones';

@@ -4,7 +4,7 @@
  */
 import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
-import { type Milestone, runMilestoneSafely } from '@weekend/grading';
+import { type Milestone, runMilestoneSafely } from '@weekend/grading/milestones';
 import { callsOfFailure, repeatFailure } from '@weekend/grading/repeat-failure';
 import type { Handlers } from '@weekend/grading/stages';
 import { stageExportName } from '@weekend/protocol';

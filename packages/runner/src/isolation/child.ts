@@ -8,7 +8,7 @@ import { stripTypeScriptTypes } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import { setImmediate } from 'node:timers/promises';
-import * as grading from '@weekend/grading';
+import * as grading from '@weekend/grading/milestones';
 import { findStage, type Handlers } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
 import { stageExportName } from '@weekend/protocol';

@@ -67,11 +67,11 @@ export function isSafeToInspect(thrown: unknown): boolean {
 }
 
 /**
- * The size of the state is checked after each of the first 100 calls, and then after every 16th call. A check takes as long as a
- * typical handler.
+ * The size of the state is checked after each of the first 100 calls, and then after every 128th call. A check takes as long as many
+ * handler calls.
  */
 const everyCall = 100;
-const nowAndThen = 16;
+const nowAndThen = 128;
 
 /** Returns the names of an object's properties, including the methods of its class. */
 export function handlerNames(value: object): string[] {

@@ -1,0 +1,21 @@
+/** What a grader needs to run milestones. Unlike `index.ts`, it loads no stage's tests, so that a grade starts quickly. */
+export { type OtherStages, setOtherStages } from './raft/other-stages.ts';
+export {
+  describeThrown,
+  failureTrace,
+  type Outcome,
+  runMilestone,
+  runMilestoneSafely,
+} from './run-milestone.ts';
+export { maxTraceLines } from './shorten-trace.ts';
+export { StageError } from './stage-errors.ts';
+export {
+  defaultRandomOptions,
+  type FailureRate,
+  type FailureReport,
+  type Milestone,
+  type RandomOptions,
+  type RuleViolation,
+  type Suite,
+  type TestEnvironment,
+} from './suite.ts';
