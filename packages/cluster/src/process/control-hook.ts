@@ -14,7 +14,8 @@ const fileOf = (kind: ControlFile): string => join(String(process.env.CONTROL_FO
 if (isMainThread) {
   tryLock(fileOf('lock'), 10_000);
   if (!isLocked(fileOf('lock'))) {
-    process.stderr.write(`Cannot lock ${fileOf('lock')}. Move the folder to a local disk.\n`);
+    const { t } = await import('@weekend/messages/t');
+    process.stderr.write(`${t('cluster-no-locks', { file: fileOf('lock') })}\n`);
     process.exit(2);
   }
   setInterval(followRequests, pollMs).unref();

@@ -41,7 +41,7 @@ test('a paused process runs no timer, and a stopped one runs its shutdown handle
 
 test('a process without the lock gets signals only if its command line matches', async () => {
   const folder = temporaryFolder();
-  const other = spawn(process.execPath, ['-e', 'setTimeout(() => {}, 60_000)', folder]);
+  const other = spawn(process.execPath, ['-e', 'process.stdin.resume()', folder]);
   onTestFinished(() => void other.kill('SIGKILL'));
   const exit = once(other, 'exit');
   writeFileSync(join(folder, `${other.pid}.lock`), '');

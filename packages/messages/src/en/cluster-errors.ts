@@ -26,6 +26,7 @@ export const clusterErrors = {
   'engine-silent': 'Docker at {host} closed the connection, or did not respond within {seconds} s',
   'compose-exists':
     'Cannot {attempt}: {file} already exists. Replace it with --force, or choose another file with -o FILE.',
+  'cluster-no-locks': 'Cannot lock {file}. Move the folder to a local disk.',
   'cluster-lock-unusable':
     'Cannot change the cluster: {file} cannot be used ({reason}). Delete it, then run the command again.',
   'engine-volume-used':

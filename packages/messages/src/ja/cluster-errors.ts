@@ -25,6 +25,7 @@ export const clusterErrors = {
   'engine-silent': '{host} の Docker が接続を閉じたか、{seconds} 秒以内に応答しませんでした',
   'compose-exists':
     '{attempt}できません：{file} はすでに存在します。--force で置き換えるか、-o FILE で別のファイルを指定してください。',
+  'cluster-no-locks': '{file} をロックできません。フォルダーをローカルのディスクに移してください。',
   'cluster-lock-unusable':
     'クラスターを変更できません：{file} を使えません（{reason}）。このファイルを削除してから、もう一度コマンドを実行してください。',
   'engine-volume-used':

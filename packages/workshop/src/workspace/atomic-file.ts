@@ -5,6 +5,9 @@ import { t } from '@weekend/messages/t';
 import { sync as writeAtomically } from 'write-file-atomic';
 import { tryLock } from './file-lock.ts';
 
+// Node ignores this signal, so that a write beyond the limit for file sizes throws. write-file-atomic would undo that.
+process.on('SIGXFSZ', () => {});
+
 /** Writes a file atomically. By default, only its owner can read it. Creates its folder if necessary. */
 export function writeFileAtomic(file: string, text: string, mode = 0o600): void {
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
