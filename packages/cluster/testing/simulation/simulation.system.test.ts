@@ -93,6 +93,12 @@ test('an added node that restarts alone leads, also if its stage steps down for 
   expect(nodes).toEqual({ n2: expect.objectContaining({ role: 'leader', voters: 'n2' }) });
 });
 
+test('a node that has missed two additions forms a majority with the new nodes', async () => {
+  const additions = [fault(500, 'crash', 2, 2_300), fault(600, 'add', 0), fault(1_600, 'add', 0)];
+  const { events } = await expectPass(planWith(3, ...additions, fault(2_600, 'crash', 0), fault(2_600, 'crash', 1)));
+  expect(events.find(({ kind }) => kind === 'healed')?.nodes).toEqual(['n3', 'n4', 'n5']);
+});
+
 test.each(['empty-disk', 'old-disk'] as const)('%s: the node stays out until it is replaced', async (kind) => {
   const { events } = await expectPass(planWith(3, fault(1_000, kind, 0)));
   expect(events.map((event) => event.kind)).toEqual(expect.arrayContaining([kind, 'replace']));
