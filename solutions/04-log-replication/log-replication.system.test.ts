@@ -14,7 +14,14 @@ await solutionSuite(
       [['onElected', 'onCommand'], ['leader-appends']],
       [
         ['onElected', 'onCommand', 'onAppendEntries'],
-        ['leader-appends', 'consistency-check', 'appends-what-is-new', 'follower-commits', 'unordered-messages'],
+        [
+          'leader-appends',
+          'consistency-check',
+          'appends-what-is-new',
+          'follower-commits',
+          'unordered-messages',
+          'small-saves',
+        ],
       ],
       [
         ['onElected', 'onCommand', 'onAppendEntries', 'sendEntries'],
@@ -24,6 +31,7 @@ await solutionSuite(
           'appends-what-is-new',
           'follower-commits',
           'unordered-messages',
+          'small-saves',
           'sends-what-is-missing',
         ],
       ],

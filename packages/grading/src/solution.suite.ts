@@ -119,8 +119,11 @@ export async function solutionSuite<Stage extends object>(
   describe('unusual but correct solutions', () => {
     test.each(variants.map((file) => [basename(file, '.ts'), file]))(
       '%s passes every milestone',
-      async (_name, file) => {
-        expect(await failures(await load(file), seeds.variants)).toEqual({});
+      async (variant, file) => {
+        const failed = await failures(await load(file), seeds.variants);
+        // A variant that fails an optional milestone is also a mutant of that milestone, with the same name.
+        for (const { name, milestone } of mutants) if (name === variant) delete failed[milestone];
+        expect(failed).toEqual({});
       },
     );
   });

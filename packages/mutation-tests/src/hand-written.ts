@@ -2,7 +2,7 @@
  * Runs the mutants and variants beside a reference solution. Each mutant must fail in its milestone, and each variant must pass
  * all milestones.
  */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { defaultRandomOptions } from '@weekend/grading';
 import { findMutants } from '@weekend/grading/mutants';
 import { isFound, type ProofOutcome, type Verdict } from './job.ts';
@@ -53,7 +53,10 @@ export async function handWritten(
   const variants = variantNames(stage);
   const right = [reference(stage), ...variants.map((name) => join(stage.folder, 'variants', `${name}.ts`))];
   const accused = right.map(async (file) => {
-    const failed = (await prove(file, all)).filter(
+    // A variant that fails an optional milestone is also a mutant of that milestone, with the same name.
+    const optional = found.find(({ name }) => name === basename(file, '.ts'))?.milestone;
+    const required = all.filter((id) => id !== optional);
+    const failed = (await prove(file, required)).filter(
       ({ outcome }) => outcome.kind !== 'passed' && outcome.kind !== 'not-written',
     );
     const name = file.slice(stage.folder.length + 1);

@@ -5,7 +5,7 @@
 import type { Address } from '@weekend/protocol';
 import { lastIndex, lastTerm } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
-import { heartbeat, heartbeatRefused, type LogEnd, requestVote } from '../raft/messages.ts';
+import { heartbeat, heartbeatRefused, isUpToDate, type LogEnd, requestVote } from '../raft/messages.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { logOf, names } from './node.ts';
@@ -52,9 +52,3 @@ const near = ({ lastLogIndex, lastLogTerm }: LogEnd, random: Random): LogEnd => 
   lastLogIndex: Math.max(1, lastLogIndex + random.between(-2, 2)),
   lastLogTerm: Math.max(1, lastLogTerm + random.between(-1, 1)),
 });
-
-/** Returns whether the candidate's log is at least as up to date as the voter's, according to the definition in the paper. */
-export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
-  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
-  return candidate.lastLogIndex >= voter.lastLogIndex;
-}

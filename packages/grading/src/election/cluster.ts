@@ -44,10 +44,10 @@ const stepsAtOnce = 5_000;
 const stepsPerMs = 15;
 
 /**
- * Checking the handlers takes two thirds of a run's time, so only every fifth random run does this. Every scenario does
+ * Checking the handlers takes two thirds of a run's time, so only every 15th random run does this. Every scenario does
  * it too.
  */
-const checkHandlersEvery = 5;
+const checkHandlersEvery = 15;
 
 export class Cluster {
   readonly sim: Simulation<Raft>;

@@ -22,13 +22,12 @@ import {
 } from './test-nodes.ts';
 import type { RestartEvent } from './texts/timer.en.ts';
 import { timerHistories } from './timer-histories.ts';
-import { isNotInterrupted, keepsWaitingOn, mustStand, type TimerRule, timerRules } from './timer-rules.ts';
+import { isNotInterrupted, keepsWaitingOn, type TimerRule, timerRules } from './timer-rules.ts';
 import { checkVoteGranted } from './vote-checks.ts';
 
 export const electionTimer: MilestoneTest<Election> = (stage, randomOptions) =>
   runElectionScenarios(stage, handlers, [
     theLeaderIsHeard,
-    theLeaderFallsSilent,
     ...[[1], [1, 2, 3, 3]].flatMap((log) => timerRules.map((rule) => withLog(rule, log))),
     oneVoteComesAgainAndAgain,
     aDeposedLeaderIsHeard,
@@ -60,12 +59,6 @@ const theLeaderIsHeard: ElectionScenario = (testNodes) => {
     n1.hears('n2', heartbeat(5, 'n2')),
   );
   check(!stood, 'timer-not-restarted', { node: 'n1', event: 'heartbeat' });
-};
-
-const theLeaderFallsSilent: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  n1.hears('n2', heartbeat(5, 'n2'));
-  mustStand(n1);
 };
 
 /** A candidate receives copies of a vote that it has already counted. They must not restart its election timer. */

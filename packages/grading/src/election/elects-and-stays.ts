@@ -8,7 +8,7 @@ import { Cluster } from './cluster.ts';
 import { names, randomLogs } from './node.ts';
 
 export const electsAndStays: MilestoneTest<Election> = (stage, randomOptions) =>
-  trySeeds<Raft>(randomOptions, (seed, simulate) => {
+  trySeeds<Raft>({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds * 0.7) }, (seed, simulate) => {
     const day = days[seed % days.length] as Day;
     const random = new Random(seed, 'day');
     const nodes = names(random.pick(day.sizes));

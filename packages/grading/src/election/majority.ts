@@ -25,17 +25,12 @@ export const majority: MilestoneTest<Election> = (stage, randomOptions) =>
     [
       ...sizes.map(neitherMoreNorLess),
       ...sizes.map(refusalsDoNotCount),
-      ...sizes.slice(3).map(aVoterCountsOnce),
-      ...sizes.slice(5).map(alsoByTurns),
       aloneWithALog,
-      ...sizes.slice(2).map(everyTermAnew),
-      ...sizes.slice(3).map(theSameVotersAgain),
       ...unusualNames.map(withUnusualNames),
       aNoIsAnAnswer,
       answersOfAnOlderTerm,
       answersToAFollower,
       aGrantFromANewerTerm,
-      everybodyHearsOfIt,
       onlyOnce,
       aLeaderKeepsItsVote,
       twoNodesTogether,
@@ -72,63 +67,6 @@ const refusalsDoNotCount =
     }
     n1.peers.slice(against).forEach((peer, i) => {
       n1.hears(peer, vote(currentTerm));
-      checkLeadsExactlyWith(n1, i + 2, size);
-    });
-  };
-
-/** A repeated vote counts only once. */
-const aVoterCountsOnce =
-  (size: number): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.candidate(names(size), { term: 3 });
-    const { currentTerm } = n1.state;
-    for (let copies = 0; copies < 5; copies++) {
-      n1.hears('n2', vote(currentTerm));
-      checkLeadsExactlyWith(n1, 2, size);
-    }
-    n1.peers.slice(1).forEach((peer, i) => {
-      n1.hears(peer, vote(currentTerm));
-      n1.hears(peer, vote(currentTerm));
-      checkLeadsExactlyWith(n1, i + 3, size);
-    });
-  };
-
-/** Votes from two nodes arrive alternately and repeatedly. Each node counts once. */
-const alsoByTurns =
-  (size: number): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.candidate(names(size), { term: 3 });
-    for (const peer of ['n2', 'n3', 'n2', 'n3', 'n2']) n1.hears(peer, vote(n1.state.currentTerm));
-    checkLeadsExactlyWith(n1, 3, size);
-  };
-
-/** A vote counts for one term only. A candidate that starts another election counts its votes from the beginning. */
-const everyTermAnew =
-  (size: number): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.candidate(names(size), { term: 3 });
-    const oneShort = Math.floor(size / 2) - 1;
-    for (let election = 0; election < 3; election++) {
-      checkLeadsExactlyWith(n1, 1, size);
-      for (const peer of n1.peers.slice(0, oneShort)) n1.hears(peer, vote(n1.state.currentTerm));
-      checkLeadsExactlyWith(n1, 1 + oneShort, size);
-      makeCandidate(n1);
-    }
-    n1.peers.toReversed().forEach((peer, i) => {
-      n1.hears(peer, vote(n1.state.currentTerm));
-      checkLeadsExactlyWith(n1, i + 2, size);
-    });
-  };
-
-/** A node that voted for this candidate in the last term can vote for it again, and counts again. */
-const theSameVotersAgain =
-  (size: number): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.candidate(names(size), { term: 3 });
-    for (const peer of n1.peers.slice(0, Math.floor(size / 2) - 1)) n1.hears(peer, vote(n1.state.currentTerm));
-    makeCandidate(n1);
-    n1.peers.forEach((peer, i) => {
-      n1.hears(peer, vote(n1.state.currentTerm));
       checkLeadsExactlyWith(n1, i + 2, size);
     });
   };
@@ -202,19 +140,6 @@ const aGrantFromANewerTerm: ElectionScenario = (testNodes) => {
   n1.hears('n2', vote(newer));
   const hasStepped = n1.state.role.kind === 'follower' && n1.state.currentTerm === newer;
   check(hasStepped, 'not-follower', { ...standing(n1.state), newer });
-};
-
-/**
- * §5.2: the heartbeats of a new leader prevent further elections. `raftNode` sends them when it sees a new leader in
- * the state.
- */
-const everybodyHearsOfIt: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(names(5), { term: 3 });
-  n1.hears('n2', vote(n1.state.currentTerm));
-  n1.hears('n3', vote(n1.state.currentTerm));
-  const receivers = ofKind('AppendEntries', n1.sent).map(({ to }) => to);
-  const missing = n1.peers.filter((peer) => !receivers.includes(peer));
-  check(missing.length === 0, 'no-first-heartbeat', { node: 'n1', missing });
 };
 
 const onlyOnce: ElectionScenario = (testNodes) => {

@@ -14,9 +14,9 @@ import { checkLeadsExactlyWith, isLeader, makeCandidate, type Node, type TestNod
 const eventsPerRun = 60;
 const largestCluster = 11;
 
-/** Creates one scenario for every five seeds. */
+/** Creates one scenario for every three seeds. */
 export const manyCampaigns = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] =>
-  Array.from({ length: Math.ceil(seeds / 5) }, (_, i) => ({
+  Array.from({ length: Math.ceil(seeds / 3) }, (_, i) => ({
     seed: seed + i,
     events: eventsPerRun,
     act(testNodes, events) {
@@ -37,11 +37,11 @@ interface Campaign {
 function someEvent(node: Node, campaign: Campaign, random: Random): void {
   const { currentTerm } = node.state;
   const isRunning = campaign.term === currentTerm;
-  const kind = random.below(12);
+  const kind = random.below(14);
   const peer = random.pick(node.peers);
   if (kind === 0) node.hears(peer, heartbeatRefused(currentTerm + random.between(1, 2)));
   else if (kind === 1) node.hears(peer, lateMessage(peer, currentTerm - random.between(1, 2), random));
-  else if (isRunning && kind > 1) replies(node, campaign, peer, random);
+  else if (isRunning && kind > 2) replies(node, campaign, peer, random);
   else if (!isLeader(node)) {
     makeCandidate(node);
     Object.assign(campaign, { term: node.state.currentTerm, granted: new Set(), refused: new Set() });

@@ -7,7 +7,7 @@ import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { makeCandidate, type Node, type TestNodes } from './test-nodes.ts';
-import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
+import { checkFullGrant, checkFullRefusal } from './vote-checks.ts';
 
 const eventsPerRun = 60;
 
@@ -72,15 +72,9 @@ const seesNewerTerm = (voter: Node, random: Random): void =>
 function isAsked(voter: Node, term: Term, candidate: Address, votes: Votes): void {
   const votedCandidate = votes[term];
   const free = votedCandidate === undefined || votedCandidate === candidate;
-  if (!free)
-    checkVoteRefused(voter, requestVote(term, candidate), {
-      kind: 'already-voted',
-      votedFor: votedCandidate,
-      beforeCrash: false,
-    });
-  else if (term < voter.state.currentTerm) checkVoteRefused(voter, requestVote(term, candidate));
+  if (!free || term < voter.state.currentTerm) checkFullRefusal(voter, requestVote(term, candidate));
   else {
-    checkVoteGranted(voter, requestVote(term, candidate));
+    checkFullGrant(voter, requestVote(term, candidate));
     votes[term] = candidate;
   }
 }

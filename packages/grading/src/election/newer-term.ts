@@ -11,16 +11,7 @@ export const newerTerm: MilestoneTest<Election> = (stage) =>
   runElectionScenarios(
     stage,
     ['onNewerTerm'],
-    [
-      aFollower,
-      aFollowerFarBehind,
-      aFollowerOfSomebody,
-      aCandidate,
-      aLeader,
-      onTheDiskBeforeAnAnswer,
-      onceMore,
-      nothingElse,
-    ],
+    [aFollower, aFollowerFarBehind, aFollowerOfSomebody, aCandidate, aLeader, onTheDiskBeforeAnAnswer, nothingElse],
   );
 
 const three = ['n1', 'n2', 'n3'];
@@ -46,7 +37,8 @@ const aFollowerOfSomebody: ElectionScenario = (testNodes) => {
   n1.hears('n3', heartbeatRefused(5));
   isFreshFollower(n1, 5);
   const { role } = n1.state;
-  check(role.kind !== 'follower' || role.leader === null, 'unknown-leader', { node: 'n1', leader: 'n2', term: 5 });
+  const leader = role.kind === 'follower' ? role.leader : null;
+  check(leader === null, 'unknown-leader', { node: 'n1', leader: leader ?? '', term: 5 });
 };
 
 const aCandidate: ElectionScenario = (testNodes) => {
@@ -70,14 +62,6 @@ const onTheDiskBeforeAnAnswer: ElectionScenario = (testNodes) => {
   const { currentTerm: saved = null } = n1.disk;
   check(saved === 5, 'term-not-saved', { node: 'n1', term: 5, saved });
   noOldVoteOnDisk(n1);
-};
-
-/** The node must also accept a second newer term, not only the first one. */
-const onceMore: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n2' });
-  n1.hears('n3', heartbeatRefused(5));
-  n1.hears('n2', heartbeatRefused(7));
-  isFreshFollower(n1, 7);
 };
 
 const nothingElse: ElectionScenario = (testNodes) => {

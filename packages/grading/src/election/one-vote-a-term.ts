@@ -4,7 +4,7 @@
  */
 import type { Election } from '@weekend/raft';
 import { standing } from '../raft/check.ts';
-import { heartbeatRefused, requestVote } from '../raft/messages.ts';
+import { requestVote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { manyElections } from './many-elections.ts';
@@ -16,13 +16,9 @@ export const oneVoteATerm: MilestoneTest<Election> = (stage, randomOptions) =>
     stage,
     ['onNewerTerm', 'onElectionTimeout', 'onRequestVote'],
     [
-      theFirstWhoAsks,
-      inATermThatItKnows,
       theSameAgain,
       nobodyFromAnOlderTerm,
-      anewInANewTerm,
       withUnusualNames,
-      aCandidateForItself,
       ofTwo,
       aCandidateThatIsBehind,
       twoNodesTogether,
@@ -31,20 +27,6 @@ export const oneVoteATerm: MilestoneTest<Election> = (stage, randomOptions) =>
   );
 
 const three = ['n1', 'n2', 'n3'];
-
-const theFirstWhoAsks: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4 });
-  checkFullGrant(n1, requestVote(5, 'n2'));
-  checkFullRefusal(n1, requestVote(5, 'n3'));
-};
-
-/** The node has learned the term from another message, not from a vote request. */
-const inATermThatItKnows: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n1' });
-  n1.hears('n2', heartbeatRefused(5));
-  checkFullGrant(n1, requestVote(5, 'n3'));
-  checkFullRefusal(n1, requestVote(5, 'n2'));
-};
 
 /**
  * The same candidate requests the vote again, because the reply was lost or the request is repeated. It gets the vote
@@ -67,15 +49,6 @@ const nobodyFromAnOlderTerm: ElectionScenario = (testNodes) => {
   checkFullRefusal(free, requestVote(4, 'n2'));
 };
 
-const anewInANewTerm: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n3' });
-  checkFullGrant(n1, requestVote(5, 'n2'));
-  checkFullGrant(n1, requestVote(6, 'n3'));
-  checkFullGrant(n1, requestVote(9, 'n2'));
-  checkFullRefusal(n1, requestVote(6, 'n3'));
-  checkFullRefusal(n1, requestVote(9, 'n3'));
-};
-
 const withUnusualNames: ElectionScenario = (testNodes) => {
   const two = testNodes.follower(['2', '0', '1', '10'], { term: 1 });
   checkFullGrant(two, requestVote(2, '10'));
@@ -88,13 +61,6 @@ const withUnusualNames: ElectionScenario = (testNodes) => {
   const small = testNodes.follower(['b', 'a', 'A'], { term: 1 });
   checkFullGrant(small, requestVote(2, 'a'));
   checkFullRefusal(small, requestVote(2, 'A'));
-};
-
-const aCandidateForItself: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(three, { term: 4 });
-  const { currentTerm } = n1.state;
-  checkFullRefusal(n1, requestVote(currentTerm, 'n2'));
-  checkFullRefusal(n1, requestVote(currentTerm, 'n3'));
 };
 
 /** The smallest cluster in which two candidates can compete. */

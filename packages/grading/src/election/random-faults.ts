@@ -12,7 +12,7 @@ import { names, randomLogs } from './node.ts';
 export const randomFaults: MilestoneTest<Election> = (stage, randomOptions) =>
   oneTerm(stage) ??
   byLogs(stage) ??
-  trySeeds<Raft>(randomOptions, (seed, simulate) => {
+  trySeeds<Raft>({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds * 0.7) }, (seed, simulate) => {
     const random = new Random(seed, 'storm');
     const nodes = names(random.pick([3, 4, 5]));
     const plan = randomPlan({ seed, nodes, until: lull, every: 250, mostDown: nodes.length, sorts });

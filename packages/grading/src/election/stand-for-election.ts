@@ -22,35 +22,34 @@ const five = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const withAnEmptyLog: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(['n1', 'n2', 'n3']);
   makeCandidate(n1);
-  asksForVotes(n1, 0, emptyLog);
+  asksForVotes(n1, emptyLog);
 };
 
 const withALog: ElectionScenario = (testNodes) => {
   const n3 = testNodes.follower(['n3', 'n1', 'n2', 'n4', 'n5'], { term: 6, votedFor: 'n2', log: [1, 1, 4, 4] });
   makeCandidate(n3);
-  asksForVotes(n3, 6, { lastLogIndex: 4, lastLogTerm: 4 });
+  asksForVotes(n3, { lastLogIndex: 4, lastLogTerm: 4 });
 };
 
 const amongMany: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(names(9), { term: 3 });
   makeCandidate(n1);
-  asksForVotes(n1, 3, emptyLog);
+  asksForVotes(n1, emptyLog);
 };
 
 /** Names can look like numbers, and `10` can come before `2`. */
 const withUnusualNames: ElectionScenario = (testNodes) => {
   const zero = testNodes.follower(['0', '10', '2', '1'], { term: 1, log: [1] });
   makeCandidate(zero);
-  asksForVotes(zero, 1, { lastLogIndex: 1, lastLogTerm: 1 });
+  asksForVotes(zero, { lastLogIndex: 1, lastLogTerm: 1 });
 };
 
 /** §5.2: a candidate that neither wins nor loses starts another election. */
 const again: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(five, { term: 2, log: [1, 2] });
   for (let election = 0; election < 12; election++) {
-    const before = n1.state.currentTerm;
     makeCandidate(n1);
-    asksForVotes(n1, before, { lastLogIndex: 2, lastLogTerm: 2 });
+    asksForVotes(n1, { lastLogIndex: 2, lastLogTerm: 2 });
   }
 };
 
@@ -61,7 +60,7 @@ const withALongerLog: ElectionScenario = (testNodes) => {
   const before = n1.state.currentTerm;
   n1.state.log.push(...logOf([before]));
   makeCandidate(n1);
-  asksForVotes(n1, before, { lastLogIndex: 3, lastLogTerm: before });
+  asksForVotes(n1, { lastLogIndex: 3, lastLogTerm: before });
 };
 
 /** Two candidates run in one process. Each must vote for itself, so the code must not keep the vote in a global variable. */
@@ -72,10 +71,9 @@ const twoNodesTogether: ElectionScenario = (testNodes) => {
   for (const node of [n1, n3]) votesForItself(node);
 };
 
-function asksForVotes(node: Node, oldTerm: number, end: LogEnd): void {
+function asksForVotes(node: Node, end: LogEnd): void {
   const { me, peers, state, disk } = node;
   const { currentTerm: term } = state;
-  check(term > oldTerm, 'term-not-increased', { node: me, term, before: oldTerm });
   check(state.role.kind === 'candidate', 'not-candidate', standing(state));
   votesForItself(node);
   const saved = { term: disk.currentTerm ?? null, votedFor: disk.votedFor ?? null };

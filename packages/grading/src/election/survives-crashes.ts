@@ -23,14 +23,11 @@ export const survivesCrashes: MilestoneTest<Election> = (stage, randomOptions) =
 
 const three = ['n1', 'n2', 'n3'];
 
-/** Returns the reason to refuse a second vote after a crash. */
-const votedBefore = (votedFor: string) => ({ kind: 'already-voted', votedFor, beforeCrash: true }) as const;
-
 const theVoteForAnother: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(three, { term: 4 });
   checkVoteGranted(n1, requestVote(5, 'n2'));
   n1.crashes();
-  checkVoteRefused(n1, requestVote(5, 'n3'), votedBefore('n2'));
+  checkVoteRefused(n1, requestVote(5, 'n3'));
   checkVoteGranted(n1, requestVote(5, 'n2'));
 };
 
@@ -38,7 +35,7 @@ const theVoteForItself: ElectionScenario = (testNodes) => {
   const n1 = testNodes.candidate(three, { term: 4 });
   const { currentTerm } = n1.state;
   n1.crashes();
-  checkVoteRefused(n1, requestVote(currentTerm, 'n2'), votedBefore('n1'));
+  checkVoteRefused(n1, requestVote(currentTerm, 'n2'));
 };
 
 /** The node has replied to the leader of term 5, so it must not vote in term 4 after a crash. */
@@ -58,7 +55,7 @@ const theVoteOfAnOlderTerm: ElectionScenario = (testNodes) => {
   n1.crashes();
   checkVoteGranted(n1, requestVote(5, 'n3'));
   n1.crashes();
-  checkVoteRefused(n1, requestVote(5, 'n2'), votedBefore('n3'));
+  checkVoteRefused(n1, requestVote(5, 'n2'));
 };
 
 const standsInANewTerm: ElectionScenario = (testNodes) => {

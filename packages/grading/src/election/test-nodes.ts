@@ -3,7 +3,7 @@
  * until a node is, for example, a candidate. A node may also send PreVotes first, repeat its requests or wait longer after each
  * timeout.
  */
-import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
+import { type Address, checkHandlers, type Protocol, type Trace } from '@weekend/protocol';
 import type { Election, Raft } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { standing } from '../raft/check.ts';
@@ -56,7 +56,11 @@ export class TestNodes {
   ): Node {
     if (me === undefined) throw new Error('Cannot create a test node without a name');
     const disk = { currentTerm: term, votedFor, log: logOf(log) };
-    return this.#scene.actor(this.#protocol, { me, peers, disk, ...(randomChoices && { randomChoices }) });
+    const { trace } = this.#scene;
+    const start = trace.length;
+    const node = this.#scene.actor(this.#protocol, { me, peers, disk, ...(randomChoices && { randomChoices }) });
+    histories.set(node, () => trace.slice(start));
+    return node;
   }
 
   /** Returns a node that is a candidate in a term after `term`. */
@@ -100,6 +104,16 @@ export class TestNodes {
     return node;
   }
 }
+
+const histories = new WeakMap<Node, () => Trace<Raft>>();
+
+/** Returns what happened to a node since it was created, and the messages that it sent. */
+export const eventsOf = (node: Node): Trace<Raft> =>
+  (histories.get(node)?.() ?? []).filter((event) =>
+    'message' in event
+      ? event[event.kind === 'send' ? 'from' : 'to'] === node.me
+      : 'node' in event && event.node === node.me,
+  );
 
 export const isLeader = (node: Node): boolean => node.state.role.kind === 'leader';
 

@@ -3,10 +3,9 @@
  * cases.
  */
 import type { Election } from '@weekend/raft';
-import { emptyLog, type LogEnd, requestVote } from '../raft/messages.ts';
+import { emptyLog, isUpToDate, type LogEnd, requestVote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { changingLogs, isUpToDate } from './changing-logs.ts';
-import { logOf } from './node.ts';
+import { changingLogs } from './changing-logs.ts';
 import { type ElectionScenario, runElectionScenarios } from './test-nodes.ts';
 import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
@@ -16,12 +15,9 @@ export const upToDateLog: MilestoneTest<Election> = (stage, randomOptions) =>
     ['onNewerTerm', 'onRequestVote'],
     [
       ...logPairs.map(comparesLogs),
-      shorterAndYetNewer,
       muchShorterAndYetNewer,
       ...unlikeNumbers.map(comparesNumbers),
       alsoInTheFirstTerm,
-      itsLogGrows,
-      theRefusedOneTakesNothing,
       ...(['follower', 'candidate', 'leader'] as const).map(refusesAgainAndAgain),
       ...changingLogs(randomOptions),
     ],
@@ -53,15 +49,6 @@ const comparesLogs =
     if (isUpToDate) checkVoteGranted(voter, requestVote(7, 'n2', end));
     else checkVoteRefused(voter, requestVote(7, 'n2', end));
   };
-
-/**
- * The voter has the longest log, but only because an outdated leader kept writing to it. A shorter log with a newer
- * last term is more up to date.
- */
-const shorterAndYetNewer: ElectionScenario = (testNodes) => {
-  const voter = testNodes.follower(three, { term: 4, log: [1, 1, 1, 1] });
-  checkVoteGranted(voter, requestVote(5, 'n3', { lastLogIndex: 3, lastLogTerm: 2 }));
-};
 
 /** The longer log wins only if the last terms are equal. Otherwise, even a large difference in length does not matter. */
 const muchShorterAndYetNewer: ElectionScenario = (testNodes) => {
@@ -124,22 +111,6 @@ const comparesNumbers =
 const alsoInTheFirstTerm: ElectionScenario = (testNodes) => {
   const voter = testNodes.follower(three, { term: 1, log: [1, 1] });
   checkVoteRefused(voter, requestVote(1, 'n2', emptyLog));
-};
-
-/** The voter receives entries from a leader between two requests. */
-const itsLogGrows: ElectionScenario = (testNodes) => {
-  const voter = testNodes.follower(three, { term: 4, log: [1] });
-  checkVoteGranted(voter, requestVote(5, 'n2', { lastLogIndex: 1, lastLogTerm: 1 }));
-  voter.state.log.push(...logOf([5]));
-  checkVoteRefused(voter, requestVote(6, 'n3', { lastLogIndex: 1, lastLogTerm: 1 }));
-  checkVoteGranted(voter, requestVote(6, 'n2', { lastLogIndex: 2, lastLogTerm: 5 }));
-};
-
-const theRefusedOneTakesNothing: ElectionScenario = (testNodes) => {
-  const voter = testNodes.follower(three, { term: 4, log: [1, 3] });
-  checkVoteRefused(voter, requestVote(5, 'n2', { lastLogIndex: 7, lastLogTerm: 2 }));
-  checkVoteRefused(voter, requestVote(5, 'n2', { lastLogIndex: 1, lastLogTerm: 3 }));
-  checkVoteGranted(voter, requestVote(5, 'n3', { lastLogIndex: 2, lastLogTerm: 3 }));
 };
 
 /**

@@ -1,25 +1,20 @@
 /** Requests a vote from a node and checks the reply. A node may also refuse by not replying. */
-import { lastIndex, lastTerm, type RequestVote } from '@weekend/raft';
+import { electionTimeout, type RequestVote } from '@weekend/raft';
 import { ofKind } from '../raft/messages.ts';
-import { check } from './check.ts';
+import { check, failure } from './check.ts';
 import type { Node } from './test-nodes.ts';
-import type { WhyGrant, WhyRefuse } from './texts/votes.en.ts';
+import { whyGrant, whyRefuse } from './vote-reasons.ts';
 
 export function checkVoteGranted(node: Node, request: RequestVote): void {
-  const reason = whyGrant(node, request);
   const replies = requestFrom(node, request);
-  const isGranted = replies.some(({ voteGranted }) => voteGranted === true);
-  check(isGranted, 'vote-not-granted', {
-    ...named(node, request),
-    reply: replies.length > 0 ? 'refused' : 'none',
-    reason,
-  });
+  if (replies.some(({ voteGranted }) => voteGranted)) return;
+  const reply = replies.length > 0 ? 'refused' : 'none';
+  throw failure('vote-not-granted', { ...named(node, request), reply, reason: whyGrant(node, request) });
 }
 
-/** `reason`: why the node must refuse the vote. Needed if the node's state does not show the reason, for example after a crash. */
-export function checkVoteRefused(node: Node, request: RequestVote, reason = whyRefuse(node, request)): void {
-  const isGranted = requestFrom(node, request).some(({ voteGranted }) => voteGranted);
-  check(!isGranted, 'vote-granted', { ...named(node, request), reason });
+export function checkVoteRefused(node: Node, request: RequestVote): void {
+  if (requestFrom(node, request).some(({ voteGranted }) => voteGranted))
+    throw failure('vote-granted', { ...named(node, request), reason: whyRefuse(node, request) });
 }
 
 /** Checks that the vote is granted and saved, and that all fields of the reply are correct. */
@@ -42,6 +37,8 @@ export function checkFullRefusal(node: Node, request: RequestVote): void {
 }
 
 function requestFrom(node: Node, request: RequestVote) {
+  // §6: a node may ignore candidates shortly after a heartbeat, so the request arrives later.
+  node.now = Math.max(node.now, (node.state.lastContact ?? 0) + electionTimeout.max);
   node.hears(request.candidateId, request);
   return ofKind('RequestVoteReply', node.sent).map(({ message }) => message);
 }
@@ -61,27 +58,3 @@ function checkReplies({ me, state, disk, sent }: Node, { candidateId: candidate 
 }
 
 const named = ({ me }: Node, { candidateId, term }: RequestVote) => ({ node: me, candidate: candidateId, term });
-
-function whyGrant(node: Node, request: RequestVote): WhyGrant {
-  const { term, candidateId, lastLogIndex } = request;
-  const { currentTerm, votedFor, log } = node.state;
-  const isNewer = term > currentTerm;
-  if (!isNewer && votedFor === candidateId) return { kind: 'same-candidate' };
-  const logsMatter = log.length > 0 || lastLogIndex === 0;
-  return { kind: isNewer ? 'new-term' : 'no-vote-yet', ...(logsMatter && { logs: logsOf(node, request) }) };
-}
-
-function whyRefuse(node: Node, request: RequestVote): WhyRefuse {
-  const { term, candidateId } = request;
-  const { currentTerm, votedFor } = node.state;
-  if (term < currentTerm) return { kind: 'old-term', current: currentTerm };
-  const hasVoted = term === currentTerm && votedFor !== null && votedFor !== candidateId;
-  return hasVoted
-    ? { kind: 'already-voted', votedFor, beforeCrash: false }
-    : { kind: 'outdated-log', logs: logsOf(node, request) };
-}
-
-const logsOf = ({ state: { log } }: Node, { lastLogIndex, lastLogTerm }: RequestVote) => ({
-  candidate: { lastLogIndex, lastLogTerm },
-  voter: { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) },
-});

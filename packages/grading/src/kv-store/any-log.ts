@@ -96,7 +96,7 @@ class StoreModel {
     if (isDeletion) return { id, write: trees && random.happens(0.5) ? removeTree(key) : remove(key) };
     // Half of the `cas` writes are refused.
     const cas = random.happens(0.5) ? modifyIndex : modifyIndex + 1;
-    return { id, write: put(key, value, random.happens(0.4) ? { cas } : {}) };
+    return { id, write: put(key, value, { ...(random.happens(0.4) && { cas }), flags: random.below(3) }) };
   }
 
   apply({ id, write }: Entry, index: Index): void {
@@ -146,4 +146,6 @@ function checkRead(
 }
 
 const describe = (pair: Pair | undefined): string | null =>
-  pair ? `${pair.key}=${pair.value} (createIndex ${pair.createIndex}, modifyIndex ${pair.modifyIndex})` : null;
+  pair
+    ? `${pair.key}=${pair.value} (flags ${pair.flags}, createIndex ${pair.createIndex}, modifyIndex ${pair.modifyIndex})`
+    : null;

@@ -1,9 +1,16 @@
 /** §8: tests that a consistent read is answered by a leader that a majority has confirmed after the read arrived. */
 import type { Address } from '@weekend/protocol';
-import { heartbeatInterval, type KeyValue, type Message, type Read } from '@weekend/raft';
+import {
+  electionTimeout,
+  heartbeatInterval,
+  type KeyValue,
+  type Message,
+  type Read,
+  type ReadMode,
+} from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { get, list, put } from './client-requests.ts';
+import { formatRequest, get, list, put } from './client-requests.ts';
 import {
   type ClientRequest,
   type Cluster,
@@ -25,14 +32,8 @@ export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
       askedAgainWhenLost,
       oneAfterAnother,
       leadsAgain,
-      cutOff(3, ['n1']),
-      cutOff(5, ['n1']),
-      cutOff(5, ['n1', 'n2']),
-      cutOff(7, ['n1', 'n2', 'n3']),
-      cutOff(9, names(4)),
-      cutOff(11, names(5)),
-      sameOneOftenIsOne(5, ['n1', 'n2']),
-      sameOneOftenIsOne(7, ['n1', 'n2', 'n3']),
+      cutOff,
+      ...[2, 3, 4, 5, 6, 7, 9, 11].map((size) => withoutMajority(size, 'consistent')),
       farAway,
       manyAtOnce,
       severalOfOneClient,
@@ -120,25 +121,28 @@ const oneAfterAnother = largeScenario(3, (cluster) => {
  * A leader with a minority of the nodes: the others elect another leader and write. The old one still considers itself
  * the leader.
  */
-const cutOff = (size: number, few: readonly Address[]): KvScenario =>
-  (size > 5 ? largeScenario : kvScenario)(size, (cluster) => {
-    cluster.elects('n1');
-    cluster.puts('n1', put('x', 'old'));
-    cluster.passes(60);
-    replaced(cluster, few);
-    const request = cluster.ask('n1', get('x', 'consistent'));
-    cluster.passes(400);
-    cluster.isFresh(request, 'new');
-  });
+const cutOff = kvScenario(3, (cluster) => {
+  oldStands(cluster);
+  replaced(cluster, ['n1']);
+  const request = cluster.ask('n1', get('x', 'consistent'));
+  cluster.passes(400);
+  cluster.isFresh(request, 'new');
+});
 
-const sameOneOftenIsOne = (size: number, few: readonly Address[]): KvScenario =>
-  (size > 5 ? largeScenario : kvScenario)(size, (cluster) => {
+/** The leader reaches one node too few, and every message arrives twice. An earlier read was confirmed by all nodes. */
+export const withoutMajority = (size: number, mode: ReadMode): KvScenario =>
+  largeScenario(size, (cluster) => {
     oldStands(cluster);
-    replaced(cluster, few);
-    cluster.copies(3);
-    const request = cluster.ask('n1', get('x', 'consistent'));
-    cluster.passes(120);
-    cluster.isFresh(request, 'new');
+    cluster.reads(cluster.ask('n1', get('x', mode)), 'old');
+    const reached = Math.floor(size / 2);
+    cluster.parts(names(reached));
+    cluster.copies(2);
+    if (mode === 'default') cluster.passes(electionTimeout.min + 2);
+    for (const ask of [get('x', mode), list('x', mode)]) {
+      const { answers } = cluster.ask('n1', ask);
+      const isAnswered = cluster.within(2 * heartbeatInterval + 5, () => answers.some(({ kind }) => kind === 'read'));
+      check(!isAnswered, 'read-without-majority', { request: formatRequest(ask), reached, size });
+    }
   });
 
 /** Each reply takes longer than the interval at which the leader repeats its request. */
@@ -184,6 +188,8 @@ const followerBehind = kvScenario(3, (cluster) => {
   cluster.puts('n1', put('x', 'new'));
   const request = cluster.ask('n3', get('x', 'consistent'));
   cluster.passes(50);
+  cluster.heals();
+  cluster.answered(request);
   cluster.isFresh(request, 'new');
 });
 

@@ -8,12 +8,21 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
 import { type Cluster, type KvScenario, kvScenario, runScenarios } from './cluster.ts';
+import { withoutMajority } from './confirmed-reads.ts';
 
 export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
     stage,
     ['onRequest', 'onElected', 'onDeposed', 'apply', 'onConfirmLeader', 'onConfirmLeaderReply', 'onConfirmTimeout'],
-    [...[1, 2, 3, 5].map(isAnswered), leaseEnds, neverHadOne, countsFromTheQuestion, followerBehind, deposed],
+    [
+      ...[1, 2, 3, 5].map(isAnswered),
+      leaseEnds,
+      neverHadOne,
+      countsFromTheQuestion,
+      followerBehind,
+      deposed,
+      ...[2, 4, 5].map((size) => withoutMajority(size, 'default')),
+    ],
   );
 
 const isAnswered = (size: number): KvScenario =>
@@ -77,6 +86,8 @@ const followerBehind = kvScenario(3, (cluster) => {
   cluster.puts('n1', put('x', 'new'));
   const request = cluster.ask('n3', get('x', 'default'));
   cluster.passes(50);
+  cluster.heals();
+  cluster.answered(request);
   cluster.isFresh(request, 'new');
 });
 

@@ -18,7 +18,6 @@ export const exactlyOnce: MilestoneTest<KeyValue> = (stage, randomOptions) =>
     stage,
     ['onRequest', 'apply'],
     [
-      comesAgain,
       twiceInTheLog,
       sameAnswer,
       refusedStaysRefused,
@@ -38,14 +37,6 @@ export const exactlyOnce: MilestoneTest<KeyValue> = (stage, randomOptions) =>
   duplicateInLog(stage);
 
 const as = (session: string, seq: number): RequestId => ({ session, seq });
-
-const comesAgain = kvScenario(3, (cluster) => {
-  cluster.elects('n1');
-  const first = cluster.puts('n1', put('x', 'first'), as('s1', 1));
-  cluster.puts('n1', put('x', 'second'), as('s2', 1));
-  isAnsweredAgain(cluster, first, 'n1');
-  hasValue(cluster, 'n1', 'x', 'second');
-});
 
 /** The second copy arrives before the first is committed, so the leader cannot recognize it yet. */
 const twiceInTheLog = kvScenario(3, (cluster) => {

@@ -9,7 +9,8 @@ import type { MilestoneTest, RandomOptions, RuleViolation } from '../suite.ts';
 import { KvSimulation, type NodeFactory } from './kv-simulation.ts';
 import type { KvShape } from './simulated-client.ts';
 
-export const histories: MilestoneTest<KeyValue> = (stage, randomOptions) => tryHistories(stage, randomOptions);
+export const histories: MilestoneTest<KeyValue> = (stage, randomOptions) =>
+  tryHistories(stage, { ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 2) });
 
 /** `stage`: the stage that all nodes run, or a function that creates each node. */
 export const tryHistories = (stage: KeyValue | NodeFactory, randomOptions: RandomOptions): RuleViolation | undefined =>

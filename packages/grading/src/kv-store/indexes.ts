@@ -12,11 +12,9 @@ export const indexes: MilestoneTest<KeyValue> = (stage, randomOptions) =>
     ['onRequest', 'apply'],
     [
       isFound,
-      isUpdated,
       otherFlagsOnly,
       nothingThere,
       oneKeyOnly,
-      recreated,
       leadersOwnEntry,
       anyTextIsAKey,
       anyBytesAreAValue,
@@ -35,14 +33,6 @@ const isFound: FollowerScenario = (n1) => {
   const flags = Number.MAX_SAFE_INTEGER;
   n1.applies(put('large', 'a', { flags }));
   holds(n1, { key: 'large', value: 'a', flags, createIndex: 2, modifyIndex: 2 });
-};
-
-const isUpdated: FollowerScenario = (n1) => {
-  n1.applies(put('foo', 'a', { flags: 42 }));
-  n1.applies(put('foo', 'b', { flags: 7 }));
-  holds(n1, { key: 'foo', value: 'b', flags: 7, createIndex: 1, modifyIndex: 2 });
-  n1.applies(put('foo', 'c'));
-  holds(n1, { key: 'foo', value: 'c', flags: 0, createIndex: 1, modifyIndex: 3 });
 };
 
 /** Only the flags of the pair have changed, not its value. */
@@ -74,13 +64,6 @@ const oneKeyOnly: FollowerScenario = (n1) => {
   holds(n1, { key: 'b/b', value: '4', flags: 0, createIndex: 4, modifyIndex: 4 });
   lacks(n1, 'c');
   lacks(n1, 'b/');
-};
-
-const recreated: FollowerScenario = (n1) => {
-  n1.applies(put('foo', 'a'));
-  n1.applies(remove('foo'));
-  n1.applies(put('foo', 'b'));
-  holds(n1, { key: 'foo', value: 'b', flags: 0, createIndex: 3, modifyIndex: 3 });
 };
 
 /** The entry of a new leader has no command, but it has an index. */

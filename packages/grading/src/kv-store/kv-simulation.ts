@@ -45,6 +45,9 @@ const mostEvents = 400;
 /** The time limit for the replies to all clients after the last fault, in milliseconds. */
 const patience = 3_000;
 
+/** How long the nodes get to apply the same entries before their data is compared, in milliseconds. */
+const catchUpTime = 600;
+
 export class KvSimulation {
   readonly sim: Simulation<KvShape>;
   readonly nodes: readonly Address[];
@@ -103,7 +106,8 @@ export class KvSimulation {
 
   machinesAgree(): void {
     const end = () => this.states.every(({ lastApplied }) => lastApplied === this.states[0]?.lastApplied);
-    this.within(patience, end);
+    // Waits only briefly, because a node that was removed from the cluster never catches up.
+    this.within(catchUpTime, end);
     const [first, ...others] = this.states;
     if (!first) return;
     for (const other of others) {

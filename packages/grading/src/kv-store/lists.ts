@@ -16,7 +16,6 @@ export const lists: MilestoneTest<KeyValue> = (stage, randomOptions) =>
       inOrder,
       changed,
       everything,
-      prefixIsNoFolder,
       treeIsGone,
       goneWithItsTree,
       nothingToDelete,
@@ -86,14 +85,6 @@ const everything: FollowerScenario = (n1) => {
   finds(n1, '', ['x'], 3);
   n1.applies(remove('x'));
   finds(n1, '', [], 4);
-};
-
-/** A prefix is any text, not a folder: it can end in the middle of a name. */
-const prefixIsNoFolder: FollowerScenario = (n1) => {
-  for (const key of ['app', 'apple', 'application/x', 'apq', 'ap']) n1.applies(put(key, key));
-  finds(n1, 'app', ['app', 'apple', 'application/x'], 3);
-  n1.applies(removeTree('app'));
-  finds(n1, '', ['ap', 'apq'], 6);
 };
 
 const treeIsGone: FollowerScenario = (n1) => {

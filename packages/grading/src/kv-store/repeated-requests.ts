@@ -19,7 +19,7 @@ export function agree(asked: ClientRequest): void {
 
 function checkSame({ ask, id }: ClientRequest, one: Answer | undefined, other: Answer): void {
   const [first, second] = [JSON.stringify(one ?? null), JSON.stringify(other)];
-  const values = { request: formatRequest(ask), id: `${id.session}#${id.seq}`, first, second };
+  const values = { request: formatRequest(ask), id: `${JSON.stringify(id.session)}#${id.seq}`, first, second };
   check(isSame(one, other), 'different-reply-to-copy', values);
 }
 

@@ -11,7 +11,14 @@ export const staleReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
     stage,
     ['onRequest', 'apply'],
-    [allWell, leaderGone, neverHeard, afterACrash, { ...allWell, clocks: { n1: 0.9, n2: 1.1, n3: 0.7 } }],
+    [
+      allWell,
+      leaderGone,
+      neverHeard,
+      afterACrash,
+      leaderChanges,
+      { ...allWell, clocks: { n1: 0.9, n2: 1.1, n3: 0.7 } },
+    ],
   );
 
 type Found = Extract<Answer, { kind: 'read' }>;
@@ -49,6 +56,16 @@ const leaderGone = kvScenario(3, (cluster) => {
   wasHeard('n3', reads(cluster, 'n3', 'a'), 2040 + longSleep, 2040 + longSleep + heartbeatInterval + slack);
 });
 
+/** n3 has heard from the old leader but not from the new one, which was a follower until now. */
+const leaderChanges = kvScenario(3, (cluster) => {
+  cluster.elects('n1');
+  cluster.passes(60);
+  cluster.holds(({ message }) => message.kind === 'AppendEntries');
+  cluster.elects('n2');
+  wasHeard('n2', reads(cluster, 'n2', undefined), 0);
+  knows('n3', reads(cluster, 'n3', undefined), false);
+});
+
 const neverHeard = kvScenario(3, (cluster) => {
   cluster.passes(5);
   const found = reads(cluster, 'n2', undefined);
@@ -73,9 +90,10 @@ const afterACrash = kvScenario(3, (cluster) => {
 function reads(cluster: Cluster, node: Address, value: string | undefined): Found {
   const asked = cluster.ask(node, get('x', 'stale'));
   const [answer] = asked.answers;
-  const reply = JSON.stringify(answer ?? null);
+  check(answer !== undefined, 'no-reply', { node, request: 'get x (stale)', ms: 0 });
+  const reply = JSON.stringify(answer);
   const values = { node, request: 'get x (stale)', reply, expected: 'read' as const };
-  check(answer?.kind === 'read', 'wrong-reply', values);
+  check(answer.kind === 'read', 'wrong-reply', values);
   cluster.isFresh(asked, value);
   return answer;
 }

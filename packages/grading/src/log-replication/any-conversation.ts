@@ -7,27 +7,31 @@ import { Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { entriesBetween } from './entries.ts';
-import { FollowerChecker } from './follower-checker.ts';
+import { FollowerChecker, type FollowerRule } from './follower-checker.ts';
 import { type LeaderTerm, randomLeaderTerms } from './leader-terms.ts';
 import { cluster, runReplicationScenarios, type TestNodes } from './test-nodes.ts';
 
 export const anyConversation: MilestoneTest<Replication> = (stage, randomOptions) =>
-  runReplicationScenarios(stage, ['onAppendEntries'], conversations(randomOptions));
+  runReplicationScenarios(stage, ['onAppendEntries'], conversations(randomOptions, 'commit', 2));
 
 const events = 25;
 
 /** Only every tenth scenario checks the handlers, because this check takes most of its time. */
 const inspectEvery = 10;
 
-/** Creates one scenario for every two seeds. */
-function conversations({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] {
-  return Array.from({ length: Math.ceil(seeds / 2) }, (_, i) => ({
+/** Creates one scenario for every `seedsPerRun` seeds. */
+export function conversations(
+  { seed, seeds }: RandomOptions,
+  rule: FollowerRule,
+  seedsPerRun: number,
+): RandomScenario<TestNodes>[] {
+  return Array.from({ length: Math.ceil(seeds / seedsPerRun) }, (_, i) => ({
     seed: seed + i,
     events,
     act(checkedNodes, part) {
       const testNodes = i % inspectEvery === 0 ? checkedNodes : checkedNodes.withoutHandlerChecks();
       const reigns = randomLeaderTerms(new Random(seed + i, 'reigns'), ['n2', 'n3', 'n4'], 6);
-      const n1 = new FollowerChecker(testNodes.follower(cluster(4)), 'commit');
+      const n1 = new FollowerChecker(testNodes.follower(cluster(4)), rule);
       for (const event of part) {
         const random = new Random(seed + i, `conversation, event ${event}`);
         if (random.happens(0.05)) n1.crashes();

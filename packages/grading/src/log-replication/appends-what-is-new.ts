@@ -4,6 +4,7 @@
  */
 import type { Entry, Replication } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
+import { conversations } from './any-conversation.ts';
 import { entriesBetween, logOf } from './entries.ts';
 import { FollowerChecker } from './follower-checker.ts';
 import { everyPair } from './follower-tables.ts';
@@ -15,7 +16,7 @@ import {
   withSleep,
 } from './test-nodes.ts';
 
-export const appendsWhatIsNew: MilestoneTest<Replication> = (stage) =>
+export const appendsWhatIsNew: MilestoneTest<Replication> = (stage, randomOptions) =>
   runReplicationScenarios(
     stage,
     ['onAppendEntries'],
@@ -23,16 +24,12 @@ export const appendsWhatIsNew: MilestoneTest<Replication> = (stage) =>
       oneByOne,
       anOldMessageComesLate,
       theSameAgain,
-      aHeartbeatFromFurtherBack,
-      aConflictInTheMiddle,
       aConflictOfTheSameWords,
-      aShorterLogThatIsNewer,
-      aLongTailOfItsOwn,
-      whatItSaidOutlivesIt,
       withUnusualNames,
       ...[oneByOne, anOldMessageComesLate, theSameAgain].map(withSleep),
       withoutHandlerChecks(manyEntries),
       ...everyPair('log'),
+      ...conversations(randomOptions, 'log', 10),
     ],
   );
 
@@ -63,21 +60,6 @@ const theSameAgain: ReplicationScenario = (testNodes) => {
   for (let copies = 0; copies < 3; copies++) n1.hears(message);
 };
 
-const aHeartbeatFromFurtherBack: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 1, 3, 3]) }), 'log');
-  const leader = logOf([1, 1, 3, 3, 5]);
-  for (const prev of [4, 2, 0]) n1.hears(entriesBetween(leader, { ...from, prev, count: 0 }));
-};
-
-/**
- * The follower already has the first new entry. The second one conflicts with its log, so all entries from there on
- * must be deleted.
- */
-const aConflictInTheMiddle: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 1, 2, 2, 2]) }), 'log');
-  n1.hears(entriesBetween(logOf([1, 1, 4, 5]), { ...from, prev: 0 }));
-};
-
 /**
  * The client has sent the same command to both leaders. Entries are compared by index and term, not by their command.
  */
@@ -85,34 +67,6 @@ const aConflictOfTheSameWords: ReplicationScenario = (testNodes) => {
   const [first, second] = logOf([1, 2]) as [Entry, Entry];
   const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: [first, second] }), 'log');
   n1.hears(entriesBetween([first, { ...second, term: 5 }], { ...from, prev: 1 }));
-};
-
-/** The length of a log does not show which log is right. */
-const aShorterLogThatIsNewer: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 2, 2, 2, 2]) }), 'log');
-  n1.hears(entriesBetween(logOf([1, 5]), { ...from, prev: 1 }));
-};
-
-/**
- * A successful reply confirms only the entries up to the last one in the request. The follower's later entries were not
- * compared.
- */
-const aLongTailOfItsOwn: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 1, 2, 2, 2]) }), 'log');
-  const leader = logOf([1, 1, 5]);
-  n1.hears(entriesBetween(leader, { ...from, prev: 1, count: 0 }));
-  n1.hears(entriesBetween(leader, { ...from, prev: 1, count: 1 }));
-  n1.hears(entriesBetween(leader, { ...from, prev: 2, count: 1 }));
-};
-
-const whatItSaidOutlivesIt: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 2, 2]) }), 'log');
-  const leader = logOf([1, 5, 5, 5]);
-  n1.hears(entriesBetween(leader, { ...from, prev: 1, count: 2 }));
-  n1.crashes();
-  n1.hears(entriesBetween(leader, { ...from, prev: 3 }));
-  n1.crashes();
-  n1.hears(entriesBetween(leader, { ...from, prev: 4 }));
 };
 
 /**

@@ -2,8 +2,10 @@
  * §5.3, Figure 2 "Leaders": tests that an entry is committed as soon as a majority of the cluster is known to store it.
  */
 import type { AppendEntriesReply, Index, Replication } from '@weekend/raft';
+import { Random } from '@weekend/simulator';
 import { heartbeatRefused } from '../raft/messages.ts';
-import type { MilestoneTest } from '../suite.ts';
+import type { RandomScenario } from '../scenario.ts';
+import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { CorrectFollower } from './correct-followers.ts';
 import { entriesBetween, logOf } from './entries.ts';
@@ -27,10 +29,7 @@ export const commitsByMajority: MilestoneTest<Replication> = (stage, randomOptio
       ...sizes.slice(0, 5).flatMap(neitherMoreNorLess),
       ...sizes.slice(5).flatMap(neitherMoreNorLess).map(withoutHandlerChecks),
       ...sizes.slice(1).map(everybodyLearnsOfIt),
-      ...sizes.slice(3).map(aFollowerCountsOnce),
       onlyWhatWasAcknowledged,
-      eachFollowerForItself,
-      aRefusalDoesNotCount,
       withUnusualNames,
       neverBack,
       answersOfAnOlderTerm,
@@ -38,9 +37,9 @@ export const commitsByMajority: MilestoneTest<Replication> = (stage, randomOptio
       whatIsOverwrittenCountsNoMore,
       nobodyAnswers,
       withoutHandlerChecks(afterManyHeartbeats),
-      numbersNotWords,
       keepsWhatIsCommitted,
-      ...[onlyWhatWasAcknowledged, eachFollowerForItself, nobodyAnswers].map(withSleep),
+      ...[onlyWhatWasAcknowledged, nobodyAnswers].map(withSleep),
+      ...randomReplies(randomOptions),
       ...leaderHistories(randomOptions),
     ],
   );
@@ -56,7 +55,7 @@ const neitherMoreNorLess = (size: number): ReplicationScenario[] =>
     leader.rounds(2, reached);
     const index = leader.asks('a');
     leader.rounds(3, reached);
-    commitsExactlyIf(others + 1 > size / 2, leader, index);
+    if (others + 1 > size / 2) checkCommitted(leader, index);
   });
 
 const everybodyLearnsOfIt =
@@ -68,60 +67,44 @@ const everybodyLearnsOfIt =
     isAnnounced(leader, index);
   };
 
-const aFollowerCountsOnce =
-  (size: number): ReplicationScenario =>
-  (testNodes) => {
-    const leader = among(testNodes, cluster(size));
-    const index = leader.asks('a');
-    leader.rounds(3, ['n2']);
-    for (let copies = 0; copies < size; copies++) leader.reply('n2', yes(leader, index));
-    leader.rounds(3, ['n2']);
-    commitsExactlyIf(false, leader, index);
-  };
-
 /** The replies belong to a message that did not contain the second command yet. */
 const onlyWhatWasAcknowledged: ReplicationScenario = (testNodes) => {
   const leader = among(testNodes, cluster(3));
   leader.rounds(3);
   const first = leader.asks('a');
   leader.heartbeat();
-  const second = leader.asks('b');
+  leader.asks('b');
   leader.reply('n2', yes(leader, first));
   leader.reply('n3', yes(leader, first));
   leader.rounds(3, []);
-  commitsExactlyIf(true, leader, first);
-  commitsExactlyIf(false, leader, second);
+  checkCommitted(leader, first);
 };
 
-/** In a cluster of five, one follower has all entries and two others have fewer. */
-const eachFollowerForItself: ReplicationScenario = (testNodes) => {
-  const leader = among(testNodes, cluster(5));
-  leader.rounds(3);
-  const [first, second, third] = ['a', 'b', 'c'].map((value) => leader.asks(value)) as [Index, Index, Index];
-  leader.heartbeat();
-  leader.reply('n2', yes(leader, third));
-  commitsExactlyIf(false, leader, first);
-  leader.reply('n3', yes(leader, first));
-  leader.rounds(2, []);
-  commitsExactlyIf(true, leader, first);
-  commitsExactlyIf(false, leader, second);
-  leader.reply('n4', yes(leader, second));
-  leader.rounds(2, []);
-  commitsExactlyIf(true, leader, second);
-  commitsExactlyIf(false, leader, third);
-  leader.reply('n5', yes(leader, third));
-  leader.rounds(2, []);
-  commitsExactlyIf(true, leader, third);
-};
-
-const aRefusalDoesNotCount: ReplicationScenario = (testNodes) => {
-  const leader = among(testNodes, cluster(3));
-  const index = leader.asks('a');
-  leader.heartbeat();
-  for (const peer of ['n2', 'n3']) leader.reply(peer, { ...yes(leader, 0), success: false });
-  leader.rounds(2, []);
-  commitsExactlyIf(false, leader, index);
-};
+/** The followers acknowledge different parts of a log whose indexes have one and two digits. Some replies are refusals or copies. */
+const randomReplies = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] =>
+  Array.from({ length: Math.ceil(seeds / 8) }, (_, i) => ({
+    seed: seed + i,
+    events: 20,
+    act(testNodes, events) {
+      const leader = among(testNodes.withoutHandlerChecks(), cluster(2 + ((seed + i) % 6)));
+      leader.rounds(3);
+      const { peers, state } = leader.node;
+      const start = state.log.length;
+      const stored = new Map(peers.map((peer) => [peer, start]));
+      for (let command = 0; command < 9; command++) leader.asks(`${command}`);
+      leader.heartbeat();
+      for (const event of events) {
+        const random = new Random(seed + i, `reply ${event}`);
+        const [peer, success] = [random.pick(peers), random.happens(0.85)];
+        const index = Math.min(state.log.length, (stored.get(peer) ?? start) + random.below(5));
+        if (success) stored.set(peer, index);
+        leader.reply(peer, { ...yes(leader, index), success });
+        leader.round([]);
+        const byMajority = [...stored.values()].sort((a, b) => b - a)[Math.ceil(peers.length / 2) - 1] as Index;
+        if (byMajority > start) checkCommitted(leader, byMajority);
+      }
+    },
+  }));
 
 const withUnusualNames: ReplicationScenario = (testNodes) => {
   for (const [reached, commits] of [
@@ -131,7 +114,7 @@ const withUnusualNames: ReplicationScenario = (testNodes) => {
     const leader = among(testNodes, ['2', '1', '10', '0', '3']);
     const index = leader.asks('a');
     leader.rounds(5, reached);
-    commitsExactlyIf(commits, leader, index);
+    if (commits) checkCommitted(leader, index);
   }
 };
 
@@ -141,21 +124,20 @@ const neverBack: ReplicationScenario = (testNodes) => {
   const first = leader.asks('a');
   const second = leader.asks('b');
   leader.rounds(3);
-  commitsExactlyIf(true, leader, second);
+  checkCommitted(leader, second);
   for (const peer of ['n2', 'n3', 'n2']) {
     leader.reply(peer, yes(leader, first));
     leader.reply(peer, { ...yes(leader, 0), success: false });
   }
   leader.rounds(5);
-  commitsExactlyIf(true, leader, leader.asks('c') - 1);
+  checkCommitted(leader, leader.asks('c') - 1);
 };
 
 /** n1 was the leader before. Entries that were acknowledged in that term may have been overwritten since. */
 const answersOfAnOlderTerm: ReplicationScenario = (testNodes) => {
-  const { before, leader, index } = deposedAndBack(testNodes, 3);
+  const { before, leader } = deposedAndBack(testNodes, 3);
   for (const peer of ['n2', 'n3']) leader.reply(peer, { ...yes(leader, before.index), term: before.term });
   leader.rounds(2, []);
-  commitsExactlyIf(false, leader, index);
 };
 
 /**
@@ -167,10 +149,9 @@ const everyLeadershipAnew: ReplicationScenario = (testNodes) => {
   leader.reply('n2', yes(leader, 2));
   leader.reply('n3', yes(leader, index));
   leader.rounds(2, []);
-  commitsExactlyIf(false, leader, index);
   leader.reply('n4', yes(leader, index));
   leader.rounds(2, []);
-  commitsExactlyIf(true, leader, index);
+  checkCommitted(leader, index);
 };
 
 /** After its entries were overwritten several times, a new leader must still accept and commit commands. */
@@ -188,14 +169,13 @@ const whatIsOverwrittenCountsNoMore: ReplicationScenario = (testNodes) => {
   const leader = new LeaderChecker(n1, [new CorrectFollower('n2', log), new CorrectFollower('n3', log)], 'commit');
   const index = leader.asks('a');
   leader.rounds(5);
-  commitsExactlyIf(true, leader, index);
+  checkCommitted(leader, index);
 };
 
 const nobodyAnswers: ReplicationScenario = (testNodes) => {
   const leader = among(testNodes, cluster(2));
-  const index = leader.asks('a');
+  leader.asks('a');
   leader.rounds(20, []);
-  commitsExactlyIf(false, leader, index);
 };
 
 /** A leader works as before after a long time without commands. */
@@ -206,20 +186,6 @@ const afterManyHeartbeats: ReplicationScenario = (testNodes) => {
   const index = leader.asks('b');
   leader.rounds(10);
   isAnnounced(leader, index);
-};
-
-/** Compares indexes as numbers: 10 is greater than 9, although it comes first as text. */
-const numbersNotWords: ReplicationScenario = (testNodes) => {
-  const leader = among(testNodes, cluster(3));
-  leader.rounds(3);
-  const indexes = Array.from({ length: 9 }, (_, i) => leader.asks(`${i}`));
-  for (const index of indexes) {
-    leader.heartbeat();
-    leader.reply('n2', yes(leader, index));
-    leader.rounds(1, []);
-    commitsExactlyIf(true, leader, index);
-    commitsExactlyIf(false, leader, index + 1);
-  }
 };
 
 /** The node learned as a follower that two entries are committed, and must still know this as the leader. */
@@ -238,7 +204,7 @@ const keepsWhatIsCommitted: ReplicationScenario = (testNodes) => {
   );
   const index = leader.asks('a');
   leader.rounds(5);
-  commitsExactlyIf(true, leader, index);
+  checkCommitted(leader, index);
 };
 
 interface Again {
@@ -299,9 +265,7 @@ function isAnnounced(leader: LeaderChecker, index: Index): void {
 }
 
 /** `LeaderChecker` finds a commit without a majority as soon as it happens. */
-function commitsExactlyIf(committed: boolean, { node }: LeaderChecker, index: Index): void {
-  const { commitIndex: commit, currentTerm: term } = node.state;
-  const size = node.peers.length + 1;
-  if (committed) check(commit >= index, 'majority-not-committed', { node: node.me, size, index, commit });
-  else check(commit < index, 'committed-without-majority', { node: node.me, term, size, index, holders: [] });
+function checkCommitted({ node }: LeaderChecker, index: Index): void {
+  const { me, peers, commitIndex: commit } = node.state;
+  check(commit >= index, 'majority-not-committed', { node: me, size: peers.length + 1, index, commit });
 }

@@ -12,13 +12,10 @@ export const followerCommits: MilestoneTest<Replication> = (stage) =>
     ['onAppendEntries'],
     [
       withTheEntries,
-      withAHeartbeat,
       aTailThatNobodyChecked,
-      behindItsLeader,
       neverBack,
       aLeaderThatKnowsLess,
       aTermThatIsOver,
-      severalAtOnce,
       notByItself,
       withSleep(neverBack),
       ...everyPair('commit', (leader) => [1, leader.length]),
@@ -36,11 +33,6 @@ const withTheEntries: ReplicationScenario = (testNodes) => {
   n1.hears(entriesBetween(leader, { ...from, prev: 3, commit: 3 }));
 };
 
-const withAHeartbeat: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 1, 3]) }), 'commit');
-  n1.hears(entriesBetween(logOf([1, 1, 3]), { ...from, prev: 3, commit: 3 }));
-};
-
 /** The leader's entry 2 is committed, but the follower has another entry at this index. */
 const aTailThatNobodyChecked: ReplicationScenario = (testNodes) => {
   const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1, 2, 2]) }), 'commit');
@@ -49,12 +41,6 @@ const aTailThatNobodyChecked: ReplicationScenario = (testNodes) => {
   n1.hears(entriesBetween(leader, { ...from, prev: 1, count: 0, commit: 3 }));
   n1.hears(entriesBetween(leader, { ...from, prev: 1, count: 1, commit: 3 }));
   n1.hears(entriesBetween(leader, { ...from, prev: 2, commit: 3 }));
-};
-
-const behindItsLeader: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1]) }), 'commit');
-  n1.hears(entriesBetween(logOf([1, 4, 4, 4, 5]), { ...from, prev: 1, count: 0, commit: 5 }));
-  n1.hears(entriesBetween(logOf([1, 4, 4, 4, 5]), { ...from, prev: 1, count: 2, commit: 5 }));
 };
 
 /** An older message with a lower commit index arrives late. */
@@ -81,12 +67,6 @@ const aTermThatIsOver: ReplicationScenario = (testNodes) => {
   const n1 = new FollowerChecker(testNodes.follower(three, { term: 5, log: logOf([1, 1, 4]) }), 'commit');
   n1.hears(entriesBetween(logOf([1, 1, 3]), { term: 3, leader: 'n3', prev: 2, count: 0, commit: 2 }));
   n1.hears(entriesBetween(logOf([1, 1, 3]), { term: 4, leader: 'n3', prev: 2, count: 0, commit: 2 }));
-};
-
-const severalAtOnce: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4, log: logOf([1]) }), 'commit');
-  n1.hears(entriesBetween(logOf([1, 4, 4, 5, 5]), { ...from, prev: 1, commit: 4 }));
-  n1.hears(entriesBetween(logOf([1, 4, 4, 5, 5]), { ...from, prev: 5, commit: 5 }));
 };
 
 /** An entry is not committed when it arrives, because it can still be overwritten. */

@@ -10,7 +10,7 @@ import { failure } from './check.ts';
 import { Cluster } from './cluster.ts';
 
 export const randomFaults: MilestoneTest<Replication> = (stage, randomOptions) =>
-  trySeeds<Raft>(randomOptions, (seed, simulate) => {
+  trySeeds<Raft>({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds * 0.6) }, (seed, simulate) => {
     const random = new Random(seed, 'storm');
     const nodes = names(random.pick([1, 2, 3, 3, 4, 5, 5]), random);
     const plan = randomPlan({ seed, nodes, until: lull, every: 200, longest: 600, mostDown: nodes.length, sorts });

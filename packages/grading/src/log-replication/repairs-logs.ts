@@ -48,7 +48,7 @@ const followers: readonly (readonly Term[])[] = [
   [2, 2, 2, 2],
 ];
 
-const manners: readonly FollowerBehaviour[] = [{}, { hints: true }, { matchIndexOfNo: -1 }];
+const manners: readonly FollowerBehaviour[] = [{}, { hints: true }, { matchIndexOfNo: -1 }, { matchIndexOfNo: 6 }];
 
 const catchesUp =
   (log: readonly Term[], manner: FollowerBehaviour): ReplicationScenario =>

@@ -23,6 +23,7 @@ export const logReplication = {
     'only-its-own-term': 5,
     'random-faults': 5,
     'message-overhead': 5,
+    'small-saves': 0,
     'fast-backtracking': 0,
   },
   oldIds: { storms: 'random-faults', thrift: 'message-overhead', 'any-conversation': 'unordered-messages' },

@@ -13,6 +13,7 @@ import { onlyItsOwnTerm } from './only-its-own-term.ts';
 import { randomFaults } from './random-faults.ts';
 import { repairsLogs } from './repairs-logs.ts';
 import { sendsWhatIsMissing } from './sends-what-is-missing.ts';
+import { smallSaves } from './small-saves.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Replication, typeof en> = {
@@ -27,5 +28,6 @@ export const tests: MilestoneTests<Replication, typeof en> = {
   'only-its-own-term': onlyItsOwnTerm,
   'random-faults': randomFaults,
   'message-overhead': messageOverhead,
+  'small-saves': smallSaves,
   'fast-backtracking': fastBacktracking,
 };

@@ -2,7 +2,7 @@
  * The nodes of a replication scenario: Raft nodes that run the student's stage, with a reference election and simple
  * clients.
  */
-import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
+import { type Address, checkHandlers, type Protocol, type Trace } from '@weekend/protocol';
 import { type Entry, type Raft, type Replication, raftNode, type State, type Term } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { formatRun } from '../raft/format-run.ts';
@@ -72,6 +72,10 @@ export class TestNodes {
     this.#scene = scenario;
     this.#protocol = protocol;
     this.#options = options;
+  }
+
+  get trace(): Trace<Raft> {
+    return this.#scene.trace;
   }
 
   withSleep(): TestNodes {

@@ -24,7 +24,8 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
     ['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'],
     [
       ...[followerHasLeader, leaderLeads, followerHasNone(0), followerHasNone(2 * electionTimeout.max)],
-      ...[followerHasNone(electionTimeout.max - 10), followerHasNone(2 * electionTimeout.max, 'n4')],
+      ...[followerHasNone(electionTimeout.min + 10), followerHasNone(2 * electionTimeout.max, 'n4')],
+      candidateVotes,
       ...[[], ['n4']].map(isToldOfRemoval),
     ],
   );
@@ -32,7 +33,7 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
 const followerHasLeader: MembershipScenario = (start) => {
   const node = start(logOf([1]));
   node.hears('n2', heartbeat(4, 'n2'));
-  for (const passed of [0, electionTimeout.min / 2]) {
+  for (const passed of [0, electionTimeout.min - 10]) {
     node.now += passed;
     // n3 is still a voter in the log of this node, and its own log is longer.
     for (const from of ['n5', 'n3']) {
@@ -66,6 +67,13 @@ const followerHasNone =
     node.hears(from, requestVote(5, from, { lastLogIndex: 1, lastLogTerm: 1 }));
     check(grantsVote(node), 'ignores-every-request', { node: node.me, silence });
   };
+
+const candidateVotes: MembershipScenario = (start) => {
+  const node = start(logOf([1]));
+  node.fires('election');
+  node.hears('n3', requestVote(6, 'n3'));
+  check(grantsVote(node), 'ignores-every-request', { node: node.me, silence: 0 });
+};
 
 const grantsVote = ({ sent }: Node): boolean =>
   sent.some(({ message }) => message.kind === 'RequestVoteReply' && message.voteGranted);

@@ -19,7 +19,8 @@ import {
 
 export const majorityOfVoters: MilestoneTest<Membership> = (stage) =>
   runMembershipScenarios(stage, ['members', 'majorityIndex'], [...cases, ...randomCases()].map(counts), {
-    // Replaces the student's `canStartElection`, because n1 must become leader even if it is not a voter.
+    // n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
+    onMembersCommitted() {},
     canStartElection: () => true,
   });
 
@@ -53,9 +54,7 @@ const randomCases = (): Case[] =>
     const length = random.between(8, 14);
     const others = ['n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'].slice(0, random.between(1, 7));
     const voters = others.length === 7 || random.happens(0.4) ? others : ['n1', ...others];
-    // A leader that is not a voter steps down when an entry of its own term is committed. Such entries are the last two.
-    const end = voters === others ? length - 2 : length;
-    const stored = Object.fromEntries(others.map((name) => [name, random.between(end - 5, end)]));
+    const stored = Object.fromEntries(others.map((name) => [name, random.between(length - 7, length)]));
     const sorted = voters.map((name) => stored[name] ?? length).sort((a, b) => b - a);
     return { length, voters, stored, expected: sorted[Math.floor(sorted.length / 2)] as Index };
   });

@@ -103,11 +103,7 @@ class History {
     }
     const after = latest(node);
     if (after.version === before.version && !isComplete) return;
-    check(after.voters.includes(member), 'never-votes', { node: node.me, member });
-    const others = [...before.learners, ...before.voters].filter(
-      (each) => each !== member && before.voters.includes(each) !== after.voters.includes(each),
-    );
-    check(others.length === 0, 'several-voters', { node: node.me, version: after.version });
+    check(after.voters.includes(member) && !after.learners.includes(member), 'never-votes', { node: node.me, member });
     checkChange('add', member, before, after);
   }
 

@@ -1,7 +1,7 @@
 /** Dissertation §4.2.2: tests that a removed leader continues until its removal is committed, and then steps down. */
 import type { Address } from '@weekend/protocol';
-import type { Membership } from '@weekend/raft';
-import { vote } from '../raft/messages.ts';
+import type { Members, Membership } from '@weekend/raft';
+import { heartbeat, vote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
@@ -21,7 +21,8 @@ export const removedLeader: MilestoneTest<Membership> = (stage) =>
     ['members', 'onChangeMembers', 'majorityIndex', 'onMembersCommitted', 'canStartElection'],
     [
       ...[['n2', 'n3'], ['n2'], ['n2', 'n3', 'n4'], ['n2', 'n3', 'n4', 'n5']].map(stepsDown),
-      ...[staysOtherwise, onlyVotersStand, removedFollowerStaysQuiet],
+      staysOtherwise,
+      ...changes.flatMap(([before, after]) => [0, 2, 3].map((commit) => startsElection(before, after, commit))),
     ],
   );
 
@@ -52,27 +53,30 @@ const staysOtherwise: MembershipScenario = (start) => {
   check(node.state.role.kind === 'leader', 'voter-steps-down', { node: 'n1', member: 'n3' });
 };
 
-const onlyVotersStand: MembershipScenario = (start) => {
-  const learner = start(logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) }), 'n4');
-  learner.fires('election');
-  check(learner.state.currentTerm === 4, 'non-voter-stands', { node: 'n4', kind: 'learner' });
-  // After a restart, n4 does not know yet that the change which made it a voter is committed.
-  for (const [me, voters] of [
-    ['n2', ['n1', 'n2']],
-    ['n4', ['n1', 'n2', 'n3', 'n4']],
-  ] as const) {
-    const voter = start(logOf([1, 1], { 2: members(1, voters) }), me);
-    voter.fires('election');
-    check(voter.state.currentTerm === 5, 'voter-does-not-stand', { node: me });
-  }
-};
+type Status = 'voter' | 'learner' | 'removed';
 
-const removedFollowerStaysQuiet: MembershipScenario = (start) => {
-  const node = start(logOf([1, 1], { 2: members(1, ['n2', 'n3']) }));
-  node.hears('n2', {
-    kind: 'AppendEntries',
-    ...{ term: 4, leaderId: 'n2', prevLogIndex: 2, prevLogTerm: 1, entries: [], leaderCommit: 2 },
-  });
-  node.fires('election');
-  check(node.state.currentTerm === 4, 'non-voter-stands', { node: 'n1', kind: 'removed' });
-};
+/** The status of n4 before and after the latest change. */
+const changes: readonly (readonly [Status, Status])[] = [
+  ['voter', 'voter'],
+  ['voter', 'removed'],
+  ['learner', 'voter'],
+  ['learner', 'learner'],
+  ['learner', 'removed'],
+  ['removed', 'learner'],
+  ['removed', 'removed'],
+];
+
+/** Entries 2 and 3 contain the two configurations. n4 knows that the entries up to `leaderCommit` are committed. */
+const startsElection =
+  (before: Status, after: Status, leaderCommit: number): MembershipScenario =>
+  (start) => {
+    const having = (version: number, status: Status): Members =>
+      members(version, status === 'voter' ? ['n2', 'n4'] : ['n2'], status === 'learner' ? ['n4'] : []);
+    const node = start(logOf([1, 1, 1], { 2: having(1, before), 3: having(2, after) }), 'n4');
+    if (leaderCommit > 0) node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: 3, prevLogTerm: 1, leaderCommit });
+    node.fires('election');
+    const stands = node.state.currentTerm > 4;
+    if (after === 'voter') check(stands, 'voter-does-not-stand', { node: 'n4' });
+    else if (before !== 'voter' || leaderCommit === 3) check(!stands, 'non-voter-stands', { node: 'n4', kind: after });
+    else check(stands, 'removal-stops-elections', { node: 'n4' });
+  };

@@ -3,7 +3,7 @@ import type { State, Violation } from '@weekend/raft';
 import { type CheckFailed, createFailure } from '../check.ts';
 import { raftMistakes, type Standing } from './texts/en.ts';
 
-const failure = createFailure({ mistakes: raftMistakes });
+export const failure = createFailure({ mistakes: raftMistakes });
 
 /** Returns a broken property of Figure 3 as a failed check. */
 export const raftFailure = ({ kind, ...values }: Violation): CheckFailed => failure(kind, values as never);

@@ -79,3 +79,9 @@ export function ofKind<Kind extends Message['kind']>(
     (each): each is { to: string; message: Extract<Message, { kind: Kind }> } => each.message.kind === kind,
   );
 }
+
+/** Returns whether the candidate's log is at least as up to date as the voter's, according to the definition in the paper. */
+export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
+  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
+  return candidate.lastLogIndex >= voter.lastLogIndex;
+}

@@ -4,8 +4,9 @@
  * are allowed.
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
-import type { Index, Message, Raft, Role, State } from '@weekend/raft';
+import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../contract-violation.ts';
+import { failure } from './check.ts';
 
 /** Returns the expected type in the notation of TypeScript, or undefined if the value is correct. */
 type Check = (value: unknown) => string | undefined;
@@ -52,8 +53,10 @@ class Checked implements World<Raft> {
 
   send(to: Address, message: Message): void {
     checkFields('message', { kind: text }, message ?? {});
-    const fields = messages[message.kind];
-    if (fields) checkFields(message.kind, fields, message);
+    const isValid = isValidMessage(message);
+    // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
+    if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
+    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: JSON.stringify(message).slice(0, 300) });
     this.#world.send(to, message);
   }
 
@@ -139,6 +142,8 @@ const messages: Fields = {
     leaderCommit: whole,
   },
   AppendEntriesReply: { term: whole, success: yesOrNo, matchIndex: whole, conflict },
+  InstallSnapshot: { term: whole, leaderId: text, snapshot: record, chunk: whole, chunkCount: whole, data: text },
+  InstallSnapshotReply: { term: whole, lastIndex: whole, nextChunk: whole },
   ConfirmLeader: confirming,
   ConfirmLeaderReply: confirming,
   Reply: { id: record, answer },

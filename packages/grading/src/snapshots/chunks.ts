@@ -9,11 +9,12 @@ import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { findWrongState } from './check-node.ts';
 import { history, partsOfSnapshot, term } from './history.ts';
-import { catchesUp, type Delivery } from './snapshot-receiver.ts';
+import { catchesUp, type Delivery, sendsSnapshotTo } from './snapshot-receiver.ts';
 import {
   append,
   commitUntilSnapshot,
   install,
+  makeLeader,
   type Node,
   receive,
   runSnapshotScenarios,
@@ -25,7 +26,14 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
   runSnapshotScenarios(
     stage,
     ['take', 'onWritten', 'onRestored', 'sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'],
-    [...deliveries.map(sends), interrupted, ...[1, 2, 3].map(repliesLost), ...straysFor(randomOptions)],
+    [
+      ...deliveries.map(sends),
+      twoFollowers,
+      leadsAgain,
+      interrupted,
+      ...[1, 2, 3].map(repliesLost),
+      ...straysFor(randomOptions),
+    ],
   );
 
 /** For each scenario, what happens to the parts of the snapshot that the student's leader sends, one after another. */
@@ -42,6 +50,26 @@ const sends =
   (each: readonly Delivery[]): SnapshotScenario =>
   (start) =>
     catchesUp(start(history.slice(0, 14)), each);
+
+/** Two followers receive the snapshot at the same time. */
+const twoFollowers: SnapshotScenario = (start) => {
+  const node = start();
+  install(node, partsOfSnapshot(14));
+  makeLeader(node);
+  sendsSnapshotTo(['n2', 'n3'], node, ['lost', null, 'restart']);
+};
+
+/** Replies arrive after the leader has stepped down, and after it has won again. They belong to a larger, older snapshot. */
+const leadsAgain: SnapshotScenario = (start) => {
+  const node = start();
+  const parts = partsOfSnapshot(15);
+  const late = { kind: 'InstallSnapshotReply', term: term - 1, lastIndex: 15, nextChunk: parts.length - 1 } as const;
+  install(node, partsOfSnapshot(16));
+  node.hears('n2', late);
+  makeLeader(node);
+  node.hears('n2', late);
+  sendsSnapshotTo(['n2'], node);
+};
 
 /** The leader sends the first part of a snapshot, but never the others. The follower receives the entries instead. */
 const interrupted: SnapshotScenario = (start) => {
@@ -124,7 +152,8 @@ function installs(node: Node, parts: readonly InstallSnapshot[], first = 0, deli
   const lastIndex = parts[0]?.snapshot.lastIndex ?? 0;
   const matched = install(node, parts, first, delivered ?? new Set(parts.map(({ chunk }) => chunk)));
   const { me, state } = node;
-  const isInstalled = matched !== null && matched >= lastIndex && state.lastApplied >= lastIndex;
+  // Rule 6: if the log already contains the entries, the node may apply them after the next heartbeat.
+  const isInstalled = matched !== null && matched >= lastIndex;
   check(isInstalled, 'not-installed', { node: me, lastIndex, matched, lastApplied: state.lastApplied });
 }
 

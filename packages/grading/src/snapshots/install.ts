@@ -1,5 +1,6 @@
 /** §7, Figure 13: tests that a leader sends its snapshot to a follower that needs compacted entries. */
 import type { Entry, Index, InstallSnapshot, Snapshots } from '@weekend/raft';
+import { createRequest } from '../log-replication/recording-client.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { findWrongState } from './check-node.ts';
@@ -116,13 +117,15 @@ const acknowledgesTheSnapshotOnly: SnapshotScenario = (start) => {
   append(node, 5, 12, 12);
 };
 
-/** The second follower needs the snapshot after the first one has received it. Then the leader compacts its log again. */
+/**
+ * The second follower needs the snapshot after the first one has received it.
+ * Then the leader compacts its log again, and the first follower needs the second snapshot.
+ */
 const severalFollowers: SnapshotScenario = (start) => {
   const node = start(history);
   catchesUp(node);
-  sendsSnapshotTo('n3', node);
-  commitAsLeader(node);
-  finishSnapshot(node);
+  sendsSnapshotTo(['n3'], node);
+  sendsNextSnapshot(node);
 };
 
 /** A follower installs a snapshot, and becomes the leader before it has taken one of its own. */
@@ -131,19 +134,23 @@ const sendsWhatItInstalled: SnapshotScenario = (start) => {
   sendAll(node, partsOfSnapshot(lastIndex));
   append(node, lastIndex, 12, lastIndex);
   makeLeader(node);
-  sendsSnapshotTo('n2', node);
+  sendsSnapshotTo(['n2'], node);
 };
 
 /** n3 stores the leader's whole log. n2 stores nothing, so it needs the snapshot that the leader has just taken. */
 const compactsWhileLeading: SnapshotScenario = (start) => {
   const node = start(history);
   makeLeader(node);
+  sendsNextSnapshot(node);
+};
+
+/** Lets the leader commit and compact its whole log, append one more entry, and send the new snapshot to n2. */
+function sendsNextSnapshot(node: Node): void {
   commitAsLeader(node);
   finishSnapshot(node);
-  const ask = { kind: 'put', key: 'k', value: 'v', flags: 0 } as const;
-  node.hears('client', { kind: 'Request', id: { session: null, seq: 1 }, ask });
-  sendsSnapshotTo('n2', node);
-};
+  node.hears('client', createRequest('v'));
+  sendsSnapshotTo(['n2'], node);
+}
 
 /** Returns entries of a leader of term 3 that were never committed. */
 function uncommitted(count: number): Entry[] {

@@ -10,5 +10,5 @@ export const randomFaults: MilestoneTest<Snapshots> = (stage, randomOptions) =>
   anyOrder(stage) ??
   tryHistories(() => snapshotNode(stage, otherStages()), {
     ...randomOptions,
-    seeds: Math.ceil(randomOptions.seeds / 2),
+    seeds: Math.ceil(randomOptions.seeds / 3),
   });

@@ -96,8 +96,8 @@ export function commitUntilSnapshot(node: Node): SnapshotRequest {
   const latest = before + 2 * compactAfter;
   for (let next = node.state.commitIndex + 1; next <= latest && !node.state.writing; next++) commit(node, next);
   const request = node.state.writing?.request;
-  check(request !== undefined, 'no-snapshot', { node: node.me, applied: latest - before, limit: compactAfter });
-  const applied = request.lastIndex - before;
+  const applied = node.state.lastApplied - before;
+  check(request !== undefined, 'no-snapshot', { node: node.me, applied, limit: compactAfter });
   check(!(applied < compactAfter / 2), 'too-early', { node: node.me, applied, limit: compactAfter });
   return request;
 }
@@ -127,7 +127,8 @@ export function commitAsLeader(node: Node): SnapshotRequest {
   node.hears('n3', { kind: 'AppendEntriesReply', term: currentTerm, success: true, matchIndex: log.length });
   throwIfWrong(node);
   const request = node.state.writing?.request;
-  check(request !== undefined, 'no-snapshot', { node: node.me, applied: log.length, limit: compactAfter });
+  const applied = log.length - (node.state.snapshot?.lastIndex ?? 0);
+  check(request !== undefined, 'no-snapshot', { node: node.me, applied, limit: compactAfter });
   return request;
 }
 

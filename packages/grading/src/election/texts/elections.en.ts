@@ -12,6 +12,8 @@ export const elections = {
   'not-follower': ({ newer, ...found }: Standing & { newer: number }) => ({
     found: `${found.node} received a message from term ${newer}, but is ${standing(found)}.`,
     expected: `${found.node} becomes a follower in term ${newer}.`,
+    hint: 'Read "Rules for All Servers" in Figure 2. What does a node do when it sees a newer term?',
+    hintsOf: 'newer-term',
   }),
   'old-vote-kept': ({ node, term, votedFor }: Vote) => ({
     found: `${node} moved to term ${term}, but its \`votedFor\` is still ${votedFor}.`,
@@ -26,29 +28,33 @@ export const elections = {
   'unknown-leader': ({ node, leader, term }: { node: string; leader: string; term: number }) => ({
     found: `\`role.leader\` of ${node} is ${leader}, but ${node} has received no heartbeat in term ${term}.`,
     expected: '`role.leader` is null until the leader of the term is known.',
+    hint: '`role.leader` names the leader of the current term. When do you set it, and when is it `null`?',
+    hintsOf: 'yields-to-the-leader',
   }),
   'log-changed': ({ node }: { node: string }) => ({
     found: `${node} saw a newer term and changed its log.`,
     expected: 'the log stays the same.',
+    hint: 'An election only reads the log. Which of your lines changes it?',
   }),
   'term-not-saved': ({ node, term, saved }: { node: string; term: number; saved: number | null }) => ({
     found: `${node} sent a reply in term ${term}, but ${saved === null ? 'saved no term' : `the saved term is ${saved}`}.`,
     expected: 'the node saves its term before it replies, so that a crash cannot undo it.',
     hint: 'Figure 2 lists the persistent state. When does it have to be on the disk?',
+    hintsOf: 'survives-crashes',
   }),
 
   // elections
   'no-timer': (found: Standing) => ({
     found: `${found.node} is ${standing(found)}, but its election timer is not running.`,
     expected: 'the timer is running, because only the timer can start the next election.',
+    hint: 'A timer fires only once, and a leader may have none. Do you set it for every election, and when a leader steps down?',
+    hintsOf: 'election-timer',
   }),
   'no-election': ({ node, times, term }: { node: string; times: number; term: number }) => ({
     found: `The election timer of ${node} fired ${times} times, but ${node} never became a candidate in a term after ${term}.`,
     expected: 'when the timer fires, the node increases its term and becomes a candidate.',
-  }),
-  'term-not-increased': ({ node, term, before }: { node: string; term: number; before: number }) => ({
-    found: `${node} started an election in term ${term}, but was already in term ${before}.`,
-    expected: 'every election has a new term.',
+    hint: 'Followers and candidates both start a new election when the timer fires. Does your handler change the term and the role for both?',
+    hintsOf: 'stand-for-election',
   }),
   'not-candidate': (found: Standing) => ({
     found: `${found.node} started an election and has only its own vote, but is ${standing(found)}.`,
@@ -69,12 +75,15 @@ export const elections = {
   'wrong-request': ({ node, to, kind, field, found, expected }: WrongField) => ({
     found: `${node} sent ${to} a ${kind} in which \`${field}\` is ${found}.`,
     expected: `\`${field}\` is ${expected}.`,
+    hint: 'Compare your RequestVote with its four arguments in Figure 2. Is `term` the new term? Does every other node receive the request?',
   }),
 
   // the majority
   'majority-ignored': ({ votes, size, ...found }: Standing & Count) => ({
     found: `${found.node} has ${votes} of ${size} votes in term ${found.term}, but is still ${standing(found)}.`,
     expected: `leader, because ${size === 1 ? 'its own vote is a majority of one' : `${votes} votes are a majority`}.`,
+    hint: 'Do you count the own vote and each vote of this term? Do you check for a majority after each of them, also in a cluster of one?',
+    hintsOf: 'majority',
   }),
   'leader-too-early': ({
     node,
@@ -84,35 +93,35 @@ export const elections = {
     needed,
   }: { node: string; term: number; needed: number } & Count) => ({
     found: `${node} has ${votes} of ${size} votes in term ${term}, and is already the leader.`,
-    expected: `still a candidate, because a majority needs ${needed} votes, each from a different node.`,
-    hint: 'Which replies did the candidate count? Look at their senders and their terms.',
+    expected: `not the leader, because a majority needs ${needed} votes in this term, each from a different node.`,
+    hint: 'A majority is more than half of all nodes. Which replies did you count? Look at their senders, their terms and `voteGranted`.',
   }),
   'asked-after-refusal': ({ node, refusals, requests }: { node: string; refusals: number; requests: number }) => ({
     found: `${node} received ${refusals} refusals and sent ${requests} more vote requests at once.`,
     expected: 'the candidate waits for its election timer. Otherwise each reply causes another request.',
+    hint: 'A node that refused will refuse again in this term. What does `onRequestVoteReply` send?',
   }),
   'late-votes-counted': ({ old, ...found }: Standing & { old: number }) => ({
     found: `${found.node} gave up its election in term ${old}. Then late votes for that term arrived, and now it is ${standing(found)}.`,
     expected: `${found.node} ignores the votes and stays a follower in term ${old + 1}.`,
-  }),
-  'no-first-heartbeat': ({ node, missing }: { node: string; missing: string[] }) => ({
-    found: `${node} won the election, but sent no heartbeat to ${list(missing)}.`,
-    expected:
-      'every follower receives a heartbeat. The framework sends them when you set `state.role` to a new object with kind `leader`.',
+    hint: 'Only a candidate counts votes. Does `onRequestVoteReply` check the role and the term?',
   }),
   'won-again': ({ node, messages }: { node: string; messages: number }) => ({
     found: `${node} was already the leader when another vote arrived, and sent ${messages} more messages.`,
     expected: 'a leader ignores further votes.',
+    hint: 'Only a candidate counts votes. Does `onRequestVoteReply` check the role and the term?',
   }),
 
   // Mistakes that concern the leader of the current term
   'leader-stepped-down': ({ led, event, ...found }: Standing & { led: number; event: LeaderEvent }) => ({
     found: `${found.node} was the leader of term ${led}. ${leaderEvents[event]}, and now it is ${standing(found)}.`,
     expected: `${found.node} stays the leader of term ${led}.`,
+    hint: 'A leader leads until it sees a newer term. What does the handler of the last event do on a leader?',
   }),
   'candidate-gave-up': ({ stood, ...found }: Standing & { stood: number }) => ({
     found: `${found.node} was a candidate in term ${stood}. A heartbeat from an older term arrived, and now it is ${standing(found)}.`,
     expected: `${found.node} ignores the old leader and stays a candidate.`,
+    hint: 'Compare the term of the message with `currentTerm`. What does the node do when the message is older?',
   }),
   'leader-not-followed': ({ leader, led, ...found }: Standing & { leader: string; led: number }) => ({
     found: `${leader} sent ${found.node} a heartbeat as the leader of term ${led}, but ${found.node} is ${standing(found)}.`,
@@ -131,6 +140,8 @@ export const elections = {
   }) => ({
     found: `${leader} sent ${node} a heartbeat as the leader of term ${term}, but \`role.leader\` is ${found}.`,
     expected: `\`role.leader\` is ${leader}.`,
+    hint: '`role.leader` names the leader of the current term. When do you set it, and when is it `null`?',
+    hintsOf: 'yields-to-the-leader',
   }),
 } satisfies MistakeTexts;
 

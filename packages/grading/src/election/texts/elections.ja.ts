@@ -12,6 +12,7 @@ export const elections: MistakesTranslation<typeof en> = {
   'not-follower': ({ newer, ...found }) => ({
     found: `${found.node} はターム ${newer} のメッセージを受け取りましたが、${standing(found)}です。`,
     expected: `${found.node} はターム ${newer} のフォロワーになります。`,
+    hint: '図 2 の「Rules for All Servers」を読んでください。より新しいタームを見たノードは何をしますか。',
   }),
   'old-vote-kept': ({ node, term, votedFor }) => ({
     found: `${node} はターム ${term} に移りましたが、\`votedFor\` が ${votedFor} のままです。`,
@@ -26,10 +27,12 @@ export const elections: MistakesTranslation<typeof en> = {
   'unknown-leader': ({ node, leader, term }) => ({
     found: `${node} のターム ${term} の \`role.leader\` は ${leader} ですが、このタームのハートビートはまだ届いていません。`,
     expected: 'そのタームのリーダーがわかるまで、`role.leader` は null です。',
+    hint: '`role.leader` は現在のタームのリーダーです。いつ設定しますか。`null` になるのはいつですか。',
   }),
   'log-changed': ({ node }) => ({
     found: `${node} はより新しいタームを見たときに、ログを変更しました。`,
     expected: 'ログは変わりません。',
+    hint: '選挙ではログを読むだけです。ログを変更しているのはどの行ですか。',
   }),
   'term-not-saved': ({ node, term, saved }) => ({
     found: `${node} はターム ${term} で返信しましたが、${saved === null ? 'タームが保存されていません' : `保存されているタームは ${saved} です`}。`,
@@ -39,14 +42,12 @@ export const elections: MistakesTranslation<typeof en> = {
   'no-timer': (found) => ({
     found: `${found.node} は${standing(found)}ですが、選挙タイマーが動いていません。`,
     expected: '次の選挙を始められるのはタイマーだけなので、タイマーは動いています。',
+    hint: 'タイマーは 1 回しか切れず、リーダーでは止まっていることもあります。選挙のたびと、リーダーが退くときに設定していますか。',
   }),
   'no-election': ({ node, times, term }) => ({
     found: `${node} の選挙タイマーは ${times} 回切れましたが、${node} はターム ${term} より新しいタームの候補者になりませんでした。`,
     expected: 'タイマーが切れたノードは、タームを進めて候補者になります。',
-  }),
-  'term-not-increased': ({ node, term, before }) => ({
-    found: `${node} はターム ${term} で選挙を始めましたが、すでにターム ${before} でした。`,
-    expected: '選挙のたびに新しいタームになります。',
+    hint: 'タイマーが切れると、フォロワーも候補者も新しい選挙を始めます。どちらの場合も、タームと役割を変えていますか。',
   }),
   'not-candidate': (found) => ({
     found: `${found.node} は選挙を始め、自分の票しかありませんが、${standing(found)}になっています。`,
@@ -67,6 +68,7 @@ export const elections: MistakesTranslation<typeof en> = {
   'wrong-request': ({ node, to, kind, field, found, expected }) => ({
     found: `${node} が ${to} に送った ${kind} の \`${field}\` は ${found} です。`,
     expected: `\`${field}\` は ${expected} です。`,
+    hint: '送った RequestVote を、図 2 にある 4 つの引数と比べてください。`term` は新しいタームですか。ほかのすべてのノードに届きますか。',
   }),
   'majority-ignored': ({ votes, size, ...found }) => ({
     found: `${found.node} はターム ${found.term} で ${size} 票のうち ${votes} 票を得ましたが、まだ${standing(found)}です。`,
@@ -74,36 +76,37 @@ export const elections: MistakesTranslation<typeof en> = {
       size === 1
         ? '1 ノードのクラスターでは自分の票だけで過半数なので、リーダーになります。'
         : `${votes} 票で過半数なので、リーダーになります。`,
+    hint: '自分の票と、このタームのすべての票を数えていますか。1 ノードのクラスターでも、票を数えるたびに過半数を確認していますか。',
   }),
   'leader-too-early': ({ node, term, votes, size, needed }) => ({
     found: `${node} はターム ${term} で ${size} 票のうち ${votes} 票しか得ていませんが、もうリーダーになっています。`,
-    expected: `過半数には異なるノードからの ${needed} 票が必要なので、まだ候補者です。`,
-    hint: '候補者が数えた返信はどれですか。送信元とタームを見てください。',
+    expected: `過半数には、このタームで別々のノードからの ${needed} 票が必要なので、まだリーダーではありません。`,
+    hint: '過半数とは、全ノードの半分より多い数です。どの返信を数えましたか。送信元、ターム、`voteGranted` を見てください。',
   }),
   'asked-after-refusal': ({ node, refusals, requests }) => ({
     found: `${node} は ${refusals} 回拒否され、すぐにまた投票依頼を ${requests} 通送りました。`,
     expected: '候補者は選挙タイマーが切れるまで待ちます。待たないと、返信のたびに新しい依頼が増えます。',
+    hint: '一度断ったノードは、同じタームではまた断ります。`onRequestVoteReply` は何を送っていますか。',
   }),
   'late-votes-counted': ({ old, ...found }) => ({
     found: `${found.node} はターム ${old} の選挙をやめました。その後、そのタームの票が遅れて届くと、${standing(found)}になりました。`,
     expected: `${found.node} は遅れた票を無視し、ターム ${old + 1} のフォロワーのままです。`,
-  }),
-  'no-first-heartbeat': ({ node, missing }) => ({
-    found: `${node} は当選しましたが、${list(missing)} にハートビートを送っていません。`,
-    expected:
-      'すべてのフォロワーにハートビートが届きます。`state.role` に kind が `leader` の新しいオブジェクトを入れると、フレームワークが送信します。',
+    hint: '票を数えるのは候補者だけです。`onRequestVoteReply` は役割とタームを確認していますか。',
   }),
   'won-again': ({ node, messages }) => ({
     found: `${node} がリーダーになった後でもう 1 票届くと、メッセージをさらに ${messages} 通送りました。`,
     expected: 'リーダーはその後の票を無視します。',
+    hint: '票を数えるのは候補者だけです。`onRequestVoteReply` は役割とタームを確認していますか。',
   }),
   'leader-stepped-down': ({ led, event, ...found }) => ({
     found: `${found.node} はターム ${led} のリーダーでした。${leaderEvents[event]}、${standing(found)}になりました。`,
     expected: `${found.node} はターム ${led} のリーダーのままです。`,
+    hint: 'リーダーは、新しいタームを知るまでリーダーのままです。最後の出来事のハンドラーは、リーダーでは何をしますか。',
   }),
   'candidate-gave-up': ({ stood, ...found }) => ({
     found: `${found.node} はターム ${stood} の候補者でした。古いタームのハートビートが届くと、${standing(found)}になりました。`,
     expected: `${found.node} は古いリーダーを無視し、候補者のままです。`,
+    hint: 'メッセージのタームと `currentTerm` を比べてください。メッセージのほうが古いとき、ノードはどうしますか。',
   }),
   'leader-not-followed': ({ leader, led, ...found }) => ({
     found: `${leader} がターム ${led} のリーダーとして ${found.node} にハートビートを送りましたが、${found.node} は${standing(found)}です。`,
@@ -112,6 +115,7 @@ export const elections: MistakesTranslation<typeof en> = {
   'wrong-leader': ({ node, leader, term, found }) => ({
     found: `${leader} がターム ${term} のリーダーとして ${node} にハートビートを送りましたが、\`role.leader\` は ${found} です。`,
     expected: `\`role.leader\` は ${leader} になります。`,
+    hint: '`role.leader` は現在のタームのリーダーです。いつ設定しますか。`null` になるのはいつですか。',
   }),
 };
 

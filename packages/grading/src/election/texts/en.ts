@@ -73,7 +73,7 @@ export const en = {
       hints: [
         'Read "Followers" in Figure 2. Which two events keep a follower from starting an election?',
         'List every line of your code that sets or clears the election timer. Which event runs this line, and does Figure 2 name this event?',
-        'If all nodes wait equally long, they split the votes again and again. Do you pass a range to `world.setTimer` for every election?',
+        'Write down the role and the timer after each event. Does every follower and candidate have a running timer with a random delay?',
       ],
     },
     'survives-crashes': {

@@ -7,18 +7,22 @@ export const preVote: MistakesTranslation<typeof en> = {
   'no-pre-vote': ({ node, to }) => ({
     found: `${node} の選挙タイマーが切れましたが、${to} に PreVote を送っていません。`,
     expected: 'ほかのすべてのノードに PreVote を送ります。',
+    hint: '候補者の 2 回目の選挙も、PreVote から始めます。`onElectionTimeout` は何を送っていますか。',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }) => ({
     found: `${found.node} は PreVote を送り、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取って、${standing(found)}になりました。`,
     expected: `自分を含めて ${size} 票中 ${votes} 票なので、同じタームのまま、ほかの返信を待ちます。`,
+    hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
   }),
   'pre-vote-majority-ignored': ({ votes, size, ...found }) => ({
     found: `${found.node} は PreVote を送り、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取りましたが、${standing(found)}です。`,
     expected: `自分を含めて ${size} 票中 ${votes} 票なので、次のタームで選挙を始めます。`,
+    hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
   }),
   'pre-vote-despite-leader': (found) => ({
     found: `${found.node} は PreVote を送った後、ハートビートを受け取りました。その後で返信が届くと、${standing(found)}になりました。`,
     expected: 'ノードはリーダーに従い、遅れた返信を無視します。',
+    hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
   }),
   'pre-vote-changed-state': ({ node, event, field }) => ({
     found: `${node} が${event === 'sent' ? ' PreVote を送った' : ' PreVote に返信した'}ときに、\`${field}\` が変わりました。`,
@@ -34,6 +38,7 @@ export const preVote: MistakesTranslation<typeof en> = {
   'leader-replaced': ({ leader, term, away, now }) => ({
     found: `${leader} がターム ${term} のリーダーでした。${away} の接続がしばらく切れた後、${now.leader} がターム ${now.term} のリーダーになりました。`,
     expected: `過半数のノードにはハートビートがずっと届いていたので、${leader} がリーダーのままです。`,
+    hint: 'Ongaro の博士論文 §9.6「Preventing disruptions when a server rejoins the cluster」を読んでください。ノードが反対するのはどんなときですか。',
   }),
 };
 

@@ -4,23 +4,31 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 export const timer = {
   'timer-not-restarted': ({ node, event }: { node: string; event: RestartEvent }) => ({
     found: `${node} ${restartEvents[event]}, but started an election less than one heartbeat interval later.`,
-    expected: 'the election timer starts again with a full timeout.',
+    expected:
+      event === 'newer-term'
+        ? 'the running election timer continues.'
+        : 'the election timer starts again with a full timeout.',
   }),
   'timer-restarted': ({ node, ms, only }: { node: string; ms: number; only: IrrelevantEvent }) => ({
     found: `For ${ms} ms, ${node} received only ${irrelevantEvents[only]}, and it did not start an election.`,
     expected: 'these messages do not restart the election timer.',
+    hint: 'List every line of your code that sets or clears the election timer. Which event runs this line, and does Figure 2 name this event?',
+    hintsOf: 'election-timer',
   }),
   'leader-asked-for-votes': ({ node, term }: { node: string; term: number }) => ({
     found: `${node} was the leader of term ${term}. Its election timer fired, and it asked the other nodes for votes.`,
     expected: 'a leader starts no election.',
+    hint: 'A leader leads until it sees a newer term. What does the handler of the last event do on a leader?',
   }),
   'silent-leader': ({ node, ms }: { node: string; ms: number }) => ({
     found: `${node} received no message for ${ms} ms, but did not start an election.`,
     expected: 'the election timer fires, and the node becomes a candidate.',
+    hint: 'Which delay did you last pass to `world.setTimer`, and what does `onElectionTimeout` do then?',
   }),
   'timer-without-delay': ({ node }: { node: string }) => ({
     found: `The election timer of ${node} fires again and again without a delay.`,
     expected: 'the node waits for a full timeout before each election.',
+    hint: 'Which delay did you last pass to `world.setTimer`, and what does `onElectionTimeout` do then?',
   }),
   'timeout-too-long': ({
     node,
@@ -37,6 +45,7 @@ export const timer = {
   }) => ({
     found: `${node} started ${elections} elections ${hadLeader ? 'and then received a heartbeat' : 'without a winner'}. Its election timeout is now ${timeout} ms.`,
     expected: `at most ${most} ms, because the cluster has no leader during this time.`,
+    hint: 'Which delay did you last pass to `world.setTimer`, and what does `onElectionTimeout` do then?',
   }),
   'same-timeout': ({ nodes, timeout }: { nodes: number; timeout: number }) => ({
     found: `All ${nodes} nodes used the same election timeout (${timeout} ms).`,

@@ -5,27 +5,35 @@ import type { timer as en, IrrelevantEvent, RestartEvent } from './timer.en.ts';
 export const timer: MistakesTranslation<typeof en> = {
   'timer-not-restarted': ({ node, event }) => ({
     found: `${node} は${restartEvents[event]}が、次のハートビートの間隔も待たずに選挙を始めました。`,
-    expected: '選挙タイマーを最初から動かし直します。',
+    expected:
+      event === 'newer-term'
+        ? '動いている選挙タイマーは、そのまま続きます。'
+        : '選挙タイマーを最初から動かし直します。',
   }),
   'timer-restarted': ({ node, ms, only }) => ({
     found: `${ms} ms の間、${node} に届いたのは${irrelevantEvents[only]}だけでしたが、選挙を始めませんでした。`,
     expected: 'これらのメッセージでは、選挙タイマーを動かし直しません。',
+    hint: '選挙タイマーを設定・解除する行をすべて書き出してください。それぞれ何が起きたときに実行されますか。それは図 2 に書かれていますか。',
   }),
   'leader-asked-for-votes': ({ node, term }) => ({
     found: `${node} はターム ${term} のリーダーでした。選挙タイマーが切れると、ほかのノードに投票を依頼しました。`,
     expected: 'リーダーは選挙を始めません。',
+    hint: 'リーダーは、新しいタームを知るまでリーダーのままです。最後の出来事のハンドラーは、リーダーでは何をしますか。',
   }),
   'silent-leader': ({ node, ms }) => ({
     found: `${node} には ${ms} ms の間メッセージが届きませんでしたが、選挙を始めませんでした。`,
     expected: '選挙タイマーが切れて、ノードは候補者になります。',
+    hint: '最後に `world.setTimer` に渡した時間はいくつですか。その後、`onElectionTimeout` は何をしますか。',
   }),
   'timer-without-delay': ({ node }) => ({
     found: `${node} の選挙タイマーが、間を置かずに何度も切れています。`,
     expected: '選挙の前に、毎回タイムアウトの時間だけ待ちます。',
+    hint: '最後に `world.setTimer` に渡した時間はいくつですか。その後、`onElectionTimeout` は何をしますか。',
   }),
   'timeout-too-long': ({ node, elections, hadLeader, timeout, most }) => ({
     found: `${node} は選挙を ${elections} 回始め${hadLeader ? 'た後、ハートビートを受け取りました' : 'ましたが、どのノードも勝ちませんでした'}。選挙タイムアウトは ${timeout} ms になっています。`,
     expected: `その間クラスターにはリーダーがいないので、長くても ${most} ms です。`,
+    hint: '最後に `world.setTimer` に渡した時間はいくつですか。その後、`onElectionTimeout` は何をしますか。',
   }),
   'same-timeout': ({ nodes, timeout }) => ({
     found: `${nodes} 台のノードすべてが、同じ選挙タイムアウト（${timeout} ms）を使いました。`,

@@ -12,14 +12,16 @@ export const votes = {
   }: VoteRequested & { reply: 'refused' | 'none'; reason: WhyGrant }) => ({
     found: `${candidate} requested a vote in term ${term}, and ${node} ${reply === 'refused' ? 'refused it' : 'sent no reply'}.`,
     expected: `${node} grants its vote, because ${whyGrant(reason, candidate)}.`,
-    ...(reason.kind === 'same-candidate' && {
-      hint: 'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?',
-    }),
+    hint:
+      reason.kind === 'same-candidate'
+        ? 'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?'
+        : 'A vote has three conditions: the term, `votedFor` and the log (§5.4.1). Which of them is false in your code, and why?',
   }),
   'vote-granted': ({ node, candidate, term, reason }: VoteRequested & { reason: WhyRefuse }) => ({
     found: `${candidate} requested a vote in term ${term}, and ${node} granted it.`,
     expected: `${node} refuses, because ${whyRefuse(reason, node, candidate, term)}.`,
     hint: refusalHints[reason.kind],
+    hintsOf: reason.kind === 'outdated-log' ? 'up-to-date-log' : 'one-vote-a-term',
   }),
   'vote-not-saved': ({
     node,
@@ -30,10 +32,12 @@ export const votes = {
     found: `${node} voted for ${candidate === node ? 'itself' : candidate} in term ${term}, but saved term ${saved.term} and \`votedFor\` ${saved.votedFor}.`,
     expected: 'the node saves its term and its vote, so that it cannot vote again after a crash.',
     hint: 'After a crash, a node has only the data that it saved. Where do you save the vote?',
+    hintsOf: 'survives-crashes',
   }),
   'refused-but-saved': ({ node, candidate }: { node: string; candidate: string }) => ({
     found: `${node} refused ${candidate}, but saved a vote for ${candidate}.`,
     expected: 'a refusal does not change the saved vote.',
+    hint: 'Do you change `votedFor` before you have checked all conditions?',
   }),
   'two-replies': ({ node, candidate }: { node: string; candidate: string }) => ({
     found: `${node} both granted and refused one vote request of ${candidate}.`,
@@ -43,6 +47,7 @@ export const votes = {
   'reply-to-wrong-node': ({ node, candidate, to }: { node: string; candidate: string; to: string }) => ({
     found: `${candidate} requested a vote, but ${node} sent the reply to ${to}.`,
     expected: `the reply goes to ${candidate}.`,
+    hint: 'Which address do you pass to `world.send`?',
   }),
   'reply-with-wrong-term': ({
     node,
@@ -63,6 +68,8 @@ export const votes = {
     found: `${node} voted for ${first} in term ${term}, and then for ${second === node ? 'itself' : second}.`,
     expected: 'a node votes once per term.',
     rule: 'Raft §5.2: one vote per term',
+    hint: 'What happened to `votedFor` between the two votes?',
+    hintsOf: 'one-vote-a-term',
   }),
 } satisfies MistakeTexts;
 
@@ -73,7 +80,7 @@ interface VoteRequested {
 }
 
 /** The last entries of the candidate's and of the voter's log. */
-interface Logs {
+export interface Logs {
   candidate: LogEnd;
   voter: LogEnd;
 }
@@ -81,11 +88,11 @@ interface Logs {
 export type WhyGrant =
   | { kind: 'same-candidate' }
   /** `logs` is missing if the voter's log is empty, because the voter then accepts any log. */
-  | { kind: 'new-term' | 'no-vote-yet'; logs?: Logs };
+  | { kind: 'no-vote-yet'; logs?: Logs };
 
 function whyGrant(reason: WhyGrant, candidate: string): string {
   if (reason.kind === 'same-candidate') return `it already voted for ${candidate} in this term`;
-  const first = reason.kind === 'new-term' ? 'the term is new' : 'it has not voted in this term';
+  const first = 'it has not voted in this term';
   if (!reason.logs) return first;
   return `${first} and the log of ${candidate} (${logEnd(reason.logs.candidate)}) is at least as up to date as its own (${logEnd(reason.logs.voter)})`;
 }
@@ -98,7 +105,7 @@ export type WhyRefuse =
 function whyRefuse(reason: WhyRefuse, node: string, candidate: string, term: number): string {
   switch (reason.kind) {
     case 'old-term':
-      return `term ${term} is over and ${node} is in term ${reason.current}`;
+      return `term ${term} is over and ${node} has already seen term ${reason.current}`;
     case 'already-voted':
       return `it already voted for ${reason.votedFor === node ? 'itself' : reason.votedFor} in this term${reason.beforeCrash ? ', before it crashed' : ''}`;
     case 'outdated-log':
@@ -110,7 +117,8 @@ function whyRefuse(reason: WhyRefuse, node: string, candidate: string, term: num
 
 const refusalHints: Record<WhyRefuse['kind'], string> = {
   'old-term': 'Read step 1 of the receiver under "RequestVote RPC" in Figure 2. Which two terms does it compare?',
-  'already-voted': 'The node already voted in this term. Which field shows that, and does it survive a crash?',
+  'already-voted':
+    'The node already voted in this term. Do you check `votedFor`, and save it? Does any line reset it within a term?',
   'outdated-log':
     'The last paragraph of §5.4.1 defines which of two logs is more up to date. Which number does it compare first?',
 };

@@ -7,9 +7,10 @@ export const votes: MistakesTranslation<typeof en> = {
   'vote-not-granted': ({ node, candidate, term, reply, reason }) => ({
     found: `${candidate} がターム ${term} で投票を依頼したところ、${node} は${reply === 'refused' ? '拒否しました' : '返信しませんでした'}。`,
     expected: `${node} は賛成します。${whyGrant(reason, candidate)}からです。`,
-    ...(reason.kind === 'same-candidate' && {
-      hint: '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。',
-    }),
+    hint:
+      reason.kind === 'same-candidate'
+        ? '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。'
+        : '投票の条件は、ターム、`votedFor`、ログ（§5.4.1）の 3 つです。あなたのコードで偽になるのはどれですか。それはなぜですか。',
   }),
   'vote-granted': ({ node, candidate, term, reason }) => ({
     found: `${candidate} がターム ${term} で投票を依頼したところ、${node} は賛成しました。`,
@@ -24,6 +25,7 @@ export const votes: MistakesTranslation<typeof en> = {
   'refused-but-saved': ({ node, candidate }) => ({
     found: `${node} は ${candidate} を拒否しましたが、${candidate} への投票を保存しました。`,
     expected: '拒否したときは、保存された投票先を変えません。',
+    hint: 'すべての条件を確認する前に、`votedFor` を変えていませんか。',
   }),
   'two-replies': ({ node, candidate }) => ({
     found: `${node} は ${candidate} の 1 つの投票依頼に、賛成と拒否の両方を返しました。`,
@@ -33,6 +35,7 @@ export const votes: MistakesTranslation<typeof en> = {
   'reply-to-wrong-node': ({ node, candidate, to }) => ({
     found: `${candidate} が投票を依頼しましたが、${node} は ${to} に返信しました。`,
     expected: `${candidate} に返信します。`,
+    hint: '`world.send` に渡している宛先はどれですか。',
   }),
   'reply-with-wrong-term': ({ node, to, term, current }) => ({
     found: `${node} は ${to} にターム ${term} で返信しましたが、現在のタームは ${current} です。`,
@@ -43,6 +46,7 @@ export const votes: MistakesTranslation<typeof en> = {
     found: `${node} はターム ${term} で ${first} に投票した後、${second === node ? '自分' : `${second} `}にも投票しました。`,
     expected: '1 つのタームで投票は 1 回だけです。',
     rule: 'Raft §5.2：1 つのタームで投票は 1 回だけ',
+    hint: '2 回の投票の間に、`votedFor` はどうなりましたか。',
   }),
 };
 
@@ -57,7 +61,7 @@ function whyGrant(reason: WhyGrant, candidate: string): string {
 function whyRefuse(reason: WhyRefuse, candidate: string, term: number): string {
   switch (reason.kind) {
     case 'old-term':
-      return `すでにターム ${reason.current} にいて、ターム ${term} は終わっている`;
+      return `すでにターム ${reason.current} を知っていて、ターム ${term} は終わっている`;
     case 'already-voted':
       return `${reason.beforeCrash ? 'クラッシュの前に、' : ''}このタームですでに ${reason.votedFor} に投票している`;
     case 'outdated-log':
@@ -70,7 +74,7 @@ function whyRefuse(reason: WhyRefuse, candidate: string, term: number): string {
 const refusalHints: Record<WhyRefuse['kind'], string> = {
   'old-term': '図 2 の「RequestVote RPC」で、受信側の手順 1 を読んでください。どの 2 つのタームを比べていますか。',
   'already-voted':
-    'このタームではすでに投票しています。それがわかるフィールドはどれですか。クラッシュの後も残りますか。',
+    'このタームでは投票済みです。`votedFor` を確認し、保存していますか。タームの途中で消している行はありませんか。',
   'outdated-log': '§5.4.1 の最後の段落は、2 つのログのどちらが新しいかを定めています。最初に比べる数はどれですか。',
 };
 

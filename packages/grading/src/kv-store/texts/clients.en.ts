@@ -6,22 +6,32 @@ export const clients = {
   'no-reply': ({ node, request, ms }: Asked & { ms: number }) => ({
     found: `${node} received \`${request}\` and did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
     expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
+    hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply? Does that event happen?',
   }),
   'client-without-reply': ({ client, request, ms }: { client: string; request: string; ms: number }) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
     expected: 'every client gets a reply, because a majority works again.',
+    hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply? Does that event happen?',
   }),
   'several-replies': ({ node, request, replies }: Asked & { replies: number }) => ({
     found: `${node} received \`${request}\` once and sent ${replies} replies.`,
     expected: 'one reply.',
+    hint: 'Do you stop after the reply, and remove the request from the waiting ones?',
+  }),
+  'too-many-steps': ({ steps, ms }: { steps: number; ms: number }) => ({
+    found: `The cluster took ${steps} steps within ${ms} ms.`,
+    expected: 'a few messages per request. Then the nodes wait for the next message or timer.',
+    hint: 'Which handler always sends another message, or sets a timer of 0 ms?',
   }),
   'wrong-request-id': ({ node, found, expected }: { node: string; found: string; expected: string }) => ({
     found: `${node} replied with the id ${found} to a request with the id ${expected}.`,
     expected: 'the id of the request. The client needs it to find its request.',
+    hint: 'Do you store `request.id` with the waiting client, and send it back unchanged?',
   }),
   'wrong-reply': ({ node, request, reply, expected }: Asked & { reply: string; expected: ExpectedReply }) => ({
     found: `${node} replied to \`${request}\` with ${reply}.`,
     expected: expectedReplies[expected],
+    hint: 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
   }),
   'wrong-value': ({ node, request, found, expected }: Asked & { found: string | null; expected: string | null }) => ({
     found: `${node} replied to \`${request}\` with ${found ?? 'no value'}.`,
@@ -30,6 +40,8 @@ export const clients = {
   'wrong-write-index': ({ write, index, reply }: { write: string; index: number; reply: string }) => ({
     found: `\`${write}\` is entry ${index} of the log, but the reply is ${reply}.`,
     expected: `\`index\` is ${index}.`,
+    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index?',
+    hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: { write: string; reply: string }) => ({
     found: `Only two of five nodes stored the entry of \`${write}\`, and n1 already replied with ${reply}.`,
@@ -38,14 +50,18 @@ export const clients = {
   'writes-out-of-order': ({ writes, indexes }: { writes: number; indexes: string }) => ({
     found: `${writes} writes arrived one after the other. The replies contain the indexes ${indexes}.`,
     expected: 'each reply contains the index of its own entry, in this order.',
+    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index?',
+    hintsOf: 'answered-when-applied',
   }),
   'not-refused': ({ node, role, request, reply }: Asked & { role: Role['kind']; reply: string | null }) => ({
     found: `${node} is a ${role}. It received \`${request}\` and ${reply === null ? 'did not reply' : `replied with ${reply}`}.`,
     expected: '`not-leader` immediately, so that the client can try another node.',
+    hint: '`propose` returns null on other nodes than the leader. What do you reply then, and which field names the leader?',
   }),
   'wrong-leader-named': ({ node, found, expected }: { node: string; found: string; expected: string | null }) => ({
     found: `${node} is not the leader and named ${found} as the leader.`,
     expected: expected === null ? 'null, because it does not know a leader.' : `${expected}, or null.`,
+    hint: '`propose` returns null on other nodes than the leader. What do you reply then, and which field names the leader?',
   }),
   'follower-appended': ({ node, role }: { node: string; role: Role['kind'] }) => ({
     found: `${node} is a ${role} and appended a client’s write to its log.`,
@@ -64,14 +80,19 @@ export const clients = {
   }) => ({
     found: `\`${request}\` arrived twice with the id ${id}. The replies were ${first} and ${second}.`,
     expected: 'the same reply both times, because the write is executed only once.',
+    hint: id.startsWith('""')
+      ? 'The name of this session is the empty string. Does your code treat it like `null`?'
+      : 'Which reply did the state machine store for this session, and does `apply` find it for the copy?',
   }),
   'forgotten-session': ({ request, id, others, found, expected }: Forgotten) => ({
     found: `Session s1 wrote, and then ${others} other sessions. After that, \`${request}\` arrived with the id ${id}, and now x=${found}.`,
     expected: `x=${expected}. The state machine remembers the last write of s1, because the client can still repeat it.`,
+    hint: 'When does your state machine remove a session, or consider it unknown?',
   }),
   'expired-session': ({ client, request }: { client: string; request: string }) => ({
     found: `${client} sends one write at a time and waits for its result. But the reply to \`${request}\` was \`expired\`.`,
     expected: 'the result of the write.',
+    hint: 'When does your state machine remove a session, or consider it unknown?',
   }),
   'not-linearizable': () => ({
     found: 'The replies in these events contradict each other. No order of the requests explains them.',

@@ -7,22 +7,32 @@ export const clients: MistakesTranslation<typeof en> = {
   'no-reply': ({ node, request, ms }) => ({
     found: `${node} は \`${request}\` を受け取りましたが、${ms === 0 ? '' : `${ms} ms 経っても`}返信しませんでした。`,
     expected: ms === 0 ? '自分のデータからすぐに返信します。' : '返信します。',
+    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どの出来事で返信するはずですか。その出来事は起きますか。',
   }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
     expected: '過半数がまた動いているので、すべてのクライアントに返信が届きます。',
+    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どの出来事で返信するはずですか。その出来事は起きますか。',
   }),
   'several-replies': ({ node, request, replies }) => ({
     found: `${node} は \`${request}\` を 1 回受け取り、${replies} 回返信しました。`,
     expected: '返信は 1 回です。',
+    hint: '返信した後で処理を終え、待っている依頼から取り除いていますか。',
+  }),
+  'too-many-steps': ({ steps, ms }) => ({
+    found: `クラスターは ${ms} ms の間に ${steps} ステップ動きました。`,
+    expected: '1 つの依頼に必要なメッセージは数通です。その後は、次のメッセージかタイマーを待ちます。',
+    hint: '毎回メッセージを送る、または 0 ms のタイマーを設定するハンドラーはどれですか。',
   }),
   'wrong-request-id': ({ node, found, expected }) => ({
     found: `${node} は、ID が ${expected} の依頼に、ID ${found} で返信しました。`,
     expected: '依頼と同じ ID を返します。クライアントはそれで自分の依頼を見つけます。',
+    hint: '待っているクライアントと一緒に `request.id` を保存し、そのまま返していますか。',
   }),
   'wrong-reply': ({ node, request, reply, expected }) => ({
     found: `${node} は \`${request}\` に ${reply} を返信しました。`,
     expected: expectedReplies[expected],
+    hint: '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
   }),
   'wrong-value': ({ node, request, found, expected }) => ({
     found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` ${found} `}を返信しました。`,
@@ -31,6 +41,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `\`${write}\` はログのエントリ ${index} ですが、返信は ${reply} でした。`,
     expected: `\`index\` は ${index} です。`,
+    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` のエントリを保存したのは 5 台のうち 2 台だけですが、n1 はもう ${reply} を返信しました。`,
@@ -39,14 +50,17 @@ export const clients: MistakesTranslation<typeof en> = {
   'writes-out-of-order': ({ writes, indexes }) => ({
     found: `書き込みが ${writes} 回続けて届きました。返信のインデックスは ${indexes} です。`,
     expected: 'それぞれの返信に、自分のエントリのインデックスがこの順に入ります。',
+    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。',
   }),
   'not-refused': ({ node, role, request, reply }) => ({
     found: `${roles[role]}の ${node} は \`${request}\` を受け取り${reply === null ? 'ましたが、返信しませんでした' : `、${reply} を返信しました`}。`,
     expected: 'クライアントが別のノードに尋ねられるように、すぐに `not-leader` を返信します。',
+    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。リーダーの名前はどのフィールドにありますか。',
   }),
   'wrong-leader-named': ({ node, found, expected }) => ({
     found: `リーダーではない ${node} が、リーダーは ${found} だとクライアントに伝えました。`,
     expected: expected === null ? 'リーダーを知らないので null です。' : `${expected} か null です。`,
+    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。リーダーの名前はどのフィールドにありますか。',
   }),
   'follower-appended': ({ node, role }) => ({
     found: `${roles[role]}の ${node} が、クライアントの書き込みをログに追加しました。`,
@@ -55,14 +69,19 @@ export const clients: MistakesTranslation<typeof en> = {
   'different-reply-to-copy': ({ request, id, first, second }) => ({
     found: `\`${request}\` が ID ${id} で 2 回届きました。返信は ${first} と ${second} でした。`,
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
+    hint: id.startsWith('""')
+      ? 'このセッションの名前は空文字列です。`null` と同じに扱っていませんか。'
+      : '状態機械は、このセッションのどの返信を保存しましたか。2 回目の `apply` でそれが見つかりますか。',
   }),
   'forgotten-session': ({ request, id, others, found, expected }) => ({
     found: `セッション s1 が書き込み、その後、ほかの ${others} 個のセッションが書き込みました。それから \`${request}\` が ID ${id} で届き、x=${found} になりました。`,
     expected: `x=${expected} です。クライアントは最後の書き込みをまだ送り直すことがあるので、状態機械は s1 の最後の書き込みを覚えています。`,
+    hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'expired-session': ({ client, request }) => ({
     found: `${client} は書き込みを 1 つずつ送り、結果を待っています。\`${request}\` への返信は \`expired\` でした。`,
     expected: '書き込みの結果を返信します。',
+    hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'not-linearizable': () => ({
     found: 'これらの出来事にある返信は、互いに矛盾しています。依頼をどの順に並べても説明できません。',

@@ -86,8 +86,8 @@ export const en = {
       title: 'A consistent read waits until a majority confirms the leader',
       rule: 'Raft §8; dissertation §6.4',
       hints: [
-        'Read the last paragraph of §8. What must a leader check before it answers a read?',
-        'Another leader may have been elected before the read arrived. Does your code count confirmations that were requested before the read arrived?',
+        'A majority must confirm the leader after the read arrived (§8). Which replies did you count, from which round and term?',
+        'Follow one read: which round does it wait for, when is that round sent and repeated, and which replies count for it?',
         'Count the nodes that confirmed this round in this term, including the leader. The leader stored an index with the read. Had the leader applied this index before it replied?',
       ],
     },
@@ -101,7 +101,7 @@ export const en = {
       ],
     },
     'default-reads': {
-      title: 'A default read is answered without a confirmation while the leader has a lease',
+      title: 'A default read needs a confirmation unless the leader has a valid lease',
       rule: 'Dissertation §6.4.1',
       hints: [
         'Read §6.4.1 of the dissertation. For how long can no other leader be elected?',

@@ -7,10 +7,6 @@ export const leaders = {
     expected:
       'a leader. This test uses the reference solution for the election, so your code must have changed `role`, `currentTerm` or `log`.',
   }),
-  'too-many-steps': ({ steps, ms }: { steps: number; ms: number }) => ({
-    found: `The cluster took ${steps} steps within ${ms} ms.`,
-    expected: 'a few messages per request. Then the nodes wait for the next message or timer.',
-  }),
   'unsure-write-refused': ({ write }: { write: string }) => ({
     found: `n1 appended \`${write}\`, lost its role and replied \`not-leader\`. Then n2 committed the same entry.`,
     expected: '`unknown`. `not-leader` promises that the write was not executed.',
@@ -70,6 +66,7 @@ export const leaders = {
   'wrong-known-leader': ({ node, found }: { node: string; found: boolean }) => ({
     found: `${node} answered a stale read with \`knownLeader\` ${found}.`,
     expected: `${!found}, because ${node} ${found ? 'does not know' : 'knows'} the leader of its term.`,
+    hint: 'Which part of `state.role` shows the leader of the current term? Check all three roles.',
   }),
   'wrong-last-contact': ({
     node,
@@ -86,19 +83,30 @@ export const leaders = {
     expected:
       least === null
         ? `null, because ${node} has received no message from a leader since it started.`
-        : `${least === most ? least : `${least} to ${most}`}, the milliseconds since the last message from the leader.`,
+        : `${least === most ? least : `${least} to ${most}`}, the milliseconds since the last message from the leader. The leader itself reports 0.`,
+    hint: 'Compare `lastContact` in your reply with `world.now`. What does a leader report? What does a node report that has never heard from a leader?',
   }),
   'later-reads-delay-earlier': ({ reads }: { reads: number }) => ({
     found: `${reads} consistent reads arrived at n1, the leader, one every half millisecond. The first one is still not answered.`,
     expected: 'later reads do not delay earlier ones.',
+    hint: 'Does each new read start a new round or restart the timer? Then the running round never finishes.',
   }),
   'question-for-each-read': ({ reads, questions }: { reads: number; questions: number }) => ({
     found: `${reads} consistent reads arrived at the same time, and n1 sent ${questions} ConfirmLeader messages.`,
     expected: 'one round of requests for all waiting reads.',
+    hint: 'The timer `confirm` can start one round for many reads. Where do you send ConfirmLeader?',
+  }),
+  'read-without-majority': ({ request, reached, size }: { request: string; reached: number; size: number }) => ({
+    found: `n1, the leader, could reach only ${reached} of ${size} nodes, including itself. It still answered \`${request}\`.`,
+    expected:
+      'the read waits until more than half of the nodes confirm the leader. Earlier confirmations no longer count.',
+    hint: 'Which nodes did you count for this read, and when did they reply? Each counts once, and exactly half is not a majority.',
   }),
   'lease-too-long': ({ ms, most }: { ms: number; most: number }) => ({
-    found: `n1 lost its connection, and n2 became the leader and wrote a new value. ${ms} ms later by its own clock, n1 still answered a default read with the old value.`,
+    found: `n2 became the leader and wrote a new value. n1 still answered a default read with the old value, although no majority had confirmed a request that it sent in the last ${ms} ms.`,
     expected: `the lease ends ${most} ms after the leader asked for confirmation.`,
+    hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it?',
+    hintsOf: 'default-reads',
   }),
   'deposed-leader-answered': ({ reply }: { reply: string }) => ({
     found: `n1 is no longer the leader and answered a consistent read with ${reply}.`,

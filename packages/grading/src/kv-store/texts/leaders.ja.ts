@@ -8,10 +8,6 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected:
       'リーダーが選ばれます。このテストの選挙は模範解答なので、あなたのコードが `role`、`currentTerm`、`log` のどれかを変えています。',
   }),
-  'too-many-steps': ({ steps, ms }) => ({
-    found: `クラスターは ${ms} ms の間に ${steps} 回も動作しました。`,
-    expected: '1 つの依頼に必要なメッセージは数通です。その後、ノードは次のメッセージかタイマーを待ちます。',
-  }),
   'unsure-write-refused': ({ write }) => ({
     found: `n1 は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。その後、n2 が同じエントリをコミットしました。`,
     expected: '`unknown` を返信します。`not-leader` は、書き込みが実行されなかったことを約束します。',
@@ -39,6 +35,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'wrong-known-leader': ({ node, found }) => ({
     found: `${node} は stale の読み取りに、\`knownLeader\` ${found} で答えました。`,
     expected: `現在のタームのリーダーを${found ? '知らない' : '知っている'}ので、${!found} です。`,
+    hint: '現在のタームのリーダーは、`state.role` のどこでわかりますか。3 つの役割すべてで確認してください。',
   }),
   'wrong-last-contact': ({ node, found, least, most }) => ({
     found: `${node} は stale の読み取りに、\`lastContact\` ${found} で答えました。`,
@@ -46,18 +43,27 @@ export const leaders: MistakesTranslation<typeof en> = {
       least === null
         ? '起動してからリーダーのメッセージが届いていないので、null です。'
         : `リーダーから最後にメッセージが届いてからの時間（${least === most ? least : `${least}〜${most}`} ms）です。`,
+    hint: '返信の `lastContact` を `world.now` と比べてください。リーダー自身は何を報告しますか。まだリーダーを知らないノードはどうですか。',
   }),
   'later-reads-delay-earlier': ({ reads }) => ({
     found: `リーダー n1 に consistent の読み取りが 0.5 ms ごとに ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
     expected: '後から届いた読み取りが、先の読み取りを遅らせることはありません。',
+    hint: '読み取りが届くたびに、新しいラウンドを始めたり、タイマーを動かし直したりしていませんか。それでは進行中のラウンドが終わりません。',
   }),
   'question-for-each-read': ({ reads, questions }) => ({
     found: `consistent の読み取りが同時に ${reads} 件届くと、n1 は ConfirmLeader を ${questions} 通送りました。`,
     expected: '待っている読み取り全体に対して、確認は 1 回です。',
+    hint: 'タイマー `confirm` を使うと、多くの読み取りを 1 回のラウンドにまとめられます。ConfirmLeader をどこで送っていますか。',
+  }),
+  'read-without-majority': ({ request, reached, size }) => ({
+    found: `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
+    expected: '半分より多いノードがリーダーを確認するまで待ちます。以前の確認は、もう使えません。',
+    hint: 'この読み取りで数えたノードはどれで、いつ返信しましたか。各ノードは 1 回だけ数えます。ちょうど半分は過半数ではありません。',
   }),
   'lease-too-long': ({ ms, most }) => ({
-    found: `n1 の接続が切れ、n2 がリーダーになって新しい値を書き込みました。n1 の時計で ${ms} ms 後にも、n1 は default の読み取りに古い値を返信しました。`,
+    found: `n2 がリーダーになり、新しい値を書き込みました。n1 が直近 ${ms} ms に送った確認には過半数が答えていないのに、n1 は default の読み取りに古い値を返しました。`,
     expected: `リーダーが確認を求めてから ${most} ms でリースが終わります。`,
+    hint: 'リースはラウンドを最初に送った時点から始まり、過半数が必要です。終了時刻をどこで設定し、どこで確認していますか。',
   }),
   'deposed-leader-answered': ({ reply }) => ({
     found: `もうリーダーではない n1 が、consistent の読み取りに ${reply} を返信しました。`,

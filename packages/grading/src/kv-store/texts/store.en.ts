@@ -13,6 +13,7 @@ export const store = {
   }) => ({
     found: `\`${request}\` returned ${found ?? 'no pair'}.`,
     expected: `${expected ?? 'no pair'}.`,
+    hint: 'Compare the two results field by field. Which write did `apply` handle differently, or does the read select other keys?',
   }),
   'wrong-index': ({
     request,
@@ -27,14 +28,17 @@ export const store = {
   }) => ({
     found: `\`${request}\` returned the index ${found}.`,
     expected: `${expected}, the index of ${sources[source]}.`,
+    hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
   }),
   'index-out-of-range': ({ request, found, most }: { request: string; found: number; most: number }) => ({
     found: `\`${request}\` found nothing and returned the index ${found}.`,
     expected: `the index of the last change to the store, which is at most ${most}.`,
+    hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
   }),
   'index-did-not-grow': ({ request, before, after, write }: Indexes) => ({
     found: `\`${request}\` returned the index ${before}. After \`${write}\` it returns ${after}.`,
     expected: 'a larger index, because the result changed. Clients that watch this key wait for a larger index.',
+    hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
   }),
   'index-decreased': ({ request, before, after, write }: Indexes) => ({
     found: `\`${request}\` returned the index ${before}. After \`${write}\` it returns ${after}.`,
@@ -47,6 +51,7 @@ export const store = {
   'refused-write-changed-data': ({ pairs, index }: { pairs: string; index: number }) => ({
     found: `\`put foo=a\` was applied at index 1, and then three writes were refused. A list of all keys now returns ${pairs} with the index ${index}.`,
     expected: 'the pair and the index as before. A refused write changes nothing.',
+    hint: 'Compare `state.kv.machine` before and after a refused write. What changed?',
   }),
   'data-differs': ({
     first,

@@ -110,6 +110,15 @@ export const en = {
         'Compare two consecutive messages to the same follower. Why does the second one contain the same entries?',
       ],
     },
+    'small-saves': {
+      title: 'Optional: a node saves only the entries that changed',
+      rule: 'Raft Figure 2, Persistent state on all servers',
+      hints: [
+        '`world.save({ log: state.log })` writes every entry again. Which entries are already on the disk?',
+        'What does `replaceAfter` return?',
+        'Look at each `world.save` in `onCommand` and `onAppendEntries`. How many entries does it write if the log has 10,000?',
+      ],
+    },
     'fast-backtracking': {
       title: 'Optional: find the last matching entry in a few round trips',
       rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',

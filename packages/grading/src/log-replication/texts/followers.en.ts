@@ -5,10 +5,13 @@ export const followers = {
   'no-reply': ({ node, append }: OnAppend) => ({
     found: `${node} did not reply to ${describe(append)}.`,
     expected: 'a refusal, so that the leader learns that the logs differ.',
+    hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
     found: `${node} has the log ${log} and accepted ${describe(append)}.`,
     expected: `a refusal, because ${whyNot(reason)}.`,
+    hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
+    hintsOf: 'consistency-check',
   }),
   'wrong-refusal': ({
     node,
@@ -19,10 +22,13 @@ export const followers = {
   }: OnAppend & { log: string; reply: 'refused' | 'none'; index: number }) => ({
     found: `${node} has the log ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
     expected: `success, because the two logs agree at index ${index}.`,
+    hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
+    hintsOf: 'consistency-check',
   }),
   'refusal-changed-log': ({ node, append, before, after }: OnAppend & { before: string; after: string }) => ({
     found: `${node} refused ${describe(append)}. Its log was ${before} before, and is ${after} now.`,
     expected: 'the log stays the same.',
+    hint: 'Do you change the log before both checks have passed, or continue after a refusal?',
   }),
   'wrong-log': ({
     node,
@@ -32,7 +38,9 @@ export const followers = {
     expected,
   }: OnAppend & { before: string; log: string; expected: string }) => ({
     found: `${node} had the log ${before} and received ${describe(append)}. Its log is now ${log}.`,
-    expected: `${expected}.`,
+    expected: `${expected}${log === expected ? ', with the same commands as on the leader' : ''}.`,
+    hint: 'Read steps 3 and 4 of the receiver in Figure 2. Which entries does a follower keep, delete and append?',
+    hintsOf: 'appends-what-is-new',
   }),
   'wrong-match-index': ({
     node,
@@ -69,23 +77,29 @@ export const followers = {
   }: OnAppend & { before: { log: string; commit: number }; found: number; expected: number }) => ({
     found: `${node} had the log ${before.log} and \`commitIndex\` ${before.commit}, and received ${describe(append)}. Its \`commitIndex\` is now ${found}.`,
     expected: `${expected}.`,
+    hint: 'Read step 5 of the receiver in Figure 2. For which messages does it run, and which two numbers does it compare?',
+    hintsOf: 'follower-commits',
   }),
   'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
     expected: '`commitIndex` never decreases, because committed entries stay committed.',
     rule: 'Figure 2, Volatile state on all servers',
+    hint: 'The value that you assign can be below `commitIndex`, even in step 5 of Figure 2. What keeps the larger value?',
+    hintsOf: 'follower-commits',
   }),
   'entries-not-applied': ({ node, commit, applied }: { node: string; commit: number; applied: number }) => ({
     found: `${node} committed entries up to index ${commit}, but applied only ${applied}.`,
     expected:
       'every committed entry is applied. The framework does this and counts in `state.lastApplied`, so do not change that field.',
     rule: 'Figure 2, Rules for All Servers',
+    hint: 'Which of your lines changes `state.lastApplied`?',
   }),
   'applied-out-of-order': ({ node, position, index }: { node: string; position: number; index: number }) => ({
     found: `${node} applied entry ${index} in place of entry ${position}.`,
     expected:
       'each committed entry is applied once, in the order of the log. The framework does this and counts in `state.lastApplied`, so do not change that field.',
     rule: 'Figure 2, Rules for All Servers',
+    hint: 'Which of your lines changes `state.lastApplied`?',
   }),
   'applied-entry-changed': ({ node, index }: { node: string; index: number }) => ({
     found: `${node} applied entry ${index}, and now its log has a different command there.`,
@@ -95,6 +109,7 @@ export const followers = {
   'reply-to-wrong-node': ({ node, leader, to }: { node: string; leader: string; to: string }) => ({
     found: `${leader} sent an AppendEntries, but ${node} sent the reply to ${to}.`,
     expected: `the reply goes to ${leader}.`,
+    hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
   }),
   'reply-with-wrong-term': ({
     node,
@@ -109,6 +124,7 @@ export const followers = {
   }) => ({
     found: `${node} replied to ${to} with term ${term}, but is in term ${current}.`,
     expected: 'a reply contains the current term of the node that sends it.',
+    hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
   }),
   'conflict-not-before': ({
     node,
@@ -120,6 +136,7 @@ export const followers = {
     found: `${node} has the log ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
     expected: `an index from 1 to ${most}. Otherwise the leader sends the same message again.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
+    hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
   }),
   'conflict-with-wrong-term': ({
     node,
@@ -131,6 +148,7 @@ export const followers = {
     found: `${node} has the log ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
     expected: `${expected}, the term of its own entry at that index.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
+    hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
   }),
 } satisfies MistakeTexts;
 

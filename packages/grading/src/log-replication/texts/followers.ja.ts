@@ -6,22 +6,27 @@ export const followers: MistakesTranslation<typeof en> = {
   'no-reply': ({ node, append }) => ({
     found: `${node} は${describe(append)}に返信しませんでした。`,
     expected: 'ログの食い違いがリーダーに伝わるように、拒否を返します。',
+    hint: '`onAppendEntries` のどの経路でも返信が必要です。返信せずに戻る経路はどれですか。',
   }),
   'wrong-success': ({ node, log, append, reason }) => ({
     found: `ログが ${log} の ${node} は${describe(append)}を受け入れました。`,
     expected: `拒否します。${whyNot(reason)}からです。`,
+    hint: '図 2 の「AppendEntries RPC」で、受信側の手順 1 と 2 を読んでください。フォロワーが拒否するのはどんなときですか。',
   }),
   'wrong-refusal': ({ node, log, append, reply, index }) => ({
     found: `ログが ${log} の ${node} は${describe(append)}${reply === 'refused' ? 'を拒否しました' : 'に返信しませんでした'}。`,
     expected: `インデックス ${index} で 2 つのログが一致しているので、成功を返します。`,
+    hint: '図 2 の「AppendEntries RPC」で、受信側の手順 1 と 2 を読んでください。フォロワーが拒否するのはどんなときですか。',
   }),
   'refusal-changed-log': ({ node, append, before, after }) => ({
     found: `${node} は${describe(append)}を拒否しましたが、ログが ${before} から ${after} に変わりました。`,
     expected: 'ログは変わりません。',
+    hint: '2 つの確認が済む前にログを変えたり、拒否した後も処理を続けたりしていませんか。',
   }),
   'wrong-log': ({ node, before, append, log, expected }) => ({
     found: `ログが ${before} の ${node} に${describe(append)}が届くと、ログは ${log} になりました。`,
-    expected: `${expected} になります。`,
+    expected: `${expected} になります。${log === expected ? 'コマンドもリーダーと同じです。' : ''}`,
+    hint: '図 2 の受信側の手順 3 と 4 を読んでください。フォロワーが残す、削除する、追加するエントリはどれですか。',
   }),
   'wrong-match-index': ({ node, before, append, found, expected }) => ({
     found: `ログが ${before} の ${node} は${describe(append)}に \`matchIndex\` ${found} を返しました。`,
@@ -36,23 +41,27 @@ export const followers: MistakesTranslation<typeof en> = {
   'wrong-commit-index': ({ node, before, append, found, expected }) => ({
     found: `ログが ${before.log}、\`commitIndex\` が ${before.commit} の ${node} に${describe(append)}が届くと、\`commitIndex\` は ${found} になりました。`,
     expected: `${expected} になります。`,
+    hint: '図 2 の受信側の手順 5 を読んでください。どのメッセージで実行し、どの 2 つの数を比べますか。',
   }),
   'commit-index-decreased': ({ node, before, after }) => ({
     found: `${node} の \`commitIndex\` が ${before} から ${after} に戻りました。`,
     expected: 'コミットされたエントリは取り消されないので、`commitIndex` は減りません。',
     rule: '図 2「Volatile state on all servers」',
+    hint: '図 2 の手順 5 のとおりでも、代入する値が `commitIndex` より小さいことがあります。大きいほうを残していますか。',
   }),
   'entries-not-applied': ({ node, commit, applied }) => ({
     found: `${node} はインデックス ${commit} までコミットしましたが、適用したのは ${applied} 個だけです。`,
     expected:
       'コミットされたエントリはすべて適用されます。フレームワークが `state.lastApplied` で数えながら行うので、このフィールドは変更しないでください。',
     rule: '図 2「Rules for All Servers」',
+    hint: '`state.lastApplied` を変更しているのはどの行ですか。',
   }),
   'applied-out-of-order': ({ node, position, index }) => ({
     found: `${node} は、エントリ ${position} の番でエントリ ${index} を適用しました。`,
     expected:
       'コミットされたエントリは、ログの順に 1 回ずつ適用されます。フレームワークが `state.lastApplied` で数えながら行うので、このフィールドは変更しないでください。',
     rule: '図 2「Rules for All Servers」',
+    hint: '`state.lastApplied` を変更しているのはどの行ですか。',
   }),
   'applied-entry-changed': ({ node, index }) => ({
     found: `${node} がエントリ ${index} を適用した後で、ログの同じ位置のコマンドが変わりました。`,
@@ -62,20 +71,24 @@ export const followers: MistakesTranslation<typeof en> = {
   'reply-to-wrong-node': ({ node, leader, to }) => ({
     found: `${leader} が AppendEntries を送りましたが、${node} は ${to} に返信しました。`,
     expected: `${leader} に返信します。`,
+    hint: '送っている返信を見てください。宛先と `term` はどこから取っていますか。',
   }),
   'reply-with-wrong-term': ({ node, to, term, current }) => ({
     found: `${node} は ${to} にターム ${term} で返信しましたが、現在のタームは ${current} です。`,
     expected: '返信には、送信するノードの現在のタームを入れます。',
+    hint: '送っている返信を見てください。宛先と `term` はどこから取っていますか。',
   }),
   'conflict-not-before': ({ node, log, append, index, most }) => ({
     found: `ログが ${log} の ${node} は${describe(append)}を \`conflict.index\` ${index} で拒否しました。`,
     expected: `1 から ${most} までのインデックスです。それ以外では、リーダーが同じメッセージをもう一度送ります。`,
     rule: 'Raft §5.3：任意の最適化（プロトコルの往復を減らす方法）',
+    hint: '`messages.ts` の `conflict` のコメントを読んでください。フォロワーのどのエントリを表しますか。',
   }),
   'conflict-with-wrong-term': ({ node, log, append, term, expected }) => ({
     found: `ログが ${log} の ${node} は${describe(append)}を \`conflict.term\` ${term} で拒否しました。`,
     expected: `そのインデックスにある自分のエントリのターム（${expected}）です。`,
     rule: 'Raft §5.3：任意の最適化（プロトコルの往復を減らす方法）',
+    hint: '`messages.ts` の `conflict` のコメントを読んでください。フォロワーのどのエントリを表しますか。',
   }),
 };
 

@@ -108,6 +108,15 @@ export const ja: Translation<typeof en> = {
         '同じフォロワーへの連続する 2 通のメッセージを比べてください。2 通目に同じエントリが入っているのはなぜですか。',
       ],
     },
+    'small-saves': {
+      title: '任意：変わったエントリだけを保存する',
+      rule: 'Raft 図 2、Persistent state on all servers',
+      hints: [
+        '`world.save({ log: state.log })` は、すべてのエントリを書き直します。すでにディスクにあるのはどれですか。',
+        '`replaceAfter` は何を返しますか。',
+        '`onCommand` と `onAppendEntries` の `world.save` を見てください。ログが 10,000 エントリのとき、いくつ書き込みますか。',
+      ],
+    },
     'fast-backtracking': {
       title: '任意：少ない往復で、最後に一致するエントリを見つける',
       rule: 'Raft §5.3：任意の最適化（プロトコルの往復を減らす方法）',

@@ -18,10 +18,12 @@ export const leaders = {
   'new-leader-lost-entries': ({ node, before, after }: { node: string; before: string; after: string }) => ({
     found: `${node} won an election with the log ${before}. Now its log is ${after}.`,
     expected: 'a new leader keeps all its entries, because each of them may already be committed.',
+    hint: 'Which line changes existing entries on a leader? Look for `replaceAfter`, `splice` and assignments.',
   }),
   'command-accepted': ({ node, role, index }: { node: string; role: Role['kind']; index: number }) => ({
     found: `${node} is a ${role}, but its \`onCommand\` returned ${index} for a client’s command.`,
     expected: 'null, because only a leader accepts commands.',
+    hint: '`onCommand` runs in every role. Do you check the role first?',
   }),
   'command-appended': ({
     node,
@@ -36,6 +38,7 @@ export const leaders = {
   }) => ({
     found: `${node} is a ${role}. A client sent it a command, and its log changed from ${before} to ${after}.`,
     expected: 'the log stays the same, because only a leader appends commands.',
+    hint: '`onCommand` runs in every role. Do you check the role first?',
   }),
   'command-not-appended': ({
     node,
@@ -52,6 +55,8 @@ export const leaders = {
   }) => ({
     found: `${node} is the leader of term ${term}, and its log ended at index ${end}. A client sent a command. Now \`onCommand\` returned ${returned} and the log is ${log}.`,
     expected: `the command is entry ${end + 1} with term ${term}, and \`onCommand\` returns ${end + 1}.`,
+    hint: 'Look at three things after a command: `state.log`, the log that you saved, and the index that you returned. Is the new entry the last one in both logs, and is the index its position?',
+    hintsOf: 'leader-appends',
   }),
   'leader-log-replaced': ({
     node,
@@ -67,6 +72,7 @@ export const leaders = {
     found: `${node} is the leader of term ${term}. Its log was ${before}, and is ${after} now.`,
     expected: 'a leader only appends to its log. An entry that has no majority yet may still reach one.',
     rule: 'Leader Append-Only (§5.3)',
+    hint: 'Which line changes existing entries on a leader? Look for `replaceAfter`, `splice` and assignments.',
   }),
 
   // messages
@@ -78,6 +84,7 @@ export const leaders = {
     found: `${event === 'elected' ? `${node} won the election` : `The heartbeat timer of ${node}, the leader, fired`}, but ${node} sent no AppendEntries to ${to}.`,
     expected:
       'every follower receives a message, even without new entries. Otherwise, the follower starts an election.',
+    hint: 'When does your `sendEntries` return without a message?',
   }),
   'heartbeats-delayed': ({ node, heartbeats }: { node: string; heartbeats: number }) => ({
     found: `Replies arrived at ${node}, the leader, for 10 heartbeat intervals. During this time, ${node} sent only ${heartbeats} heartbeats.`,
@@ -87,6 +94,7 @@ export const leaders = {
   'messages-without-end': ({ node, messages }: { node: string; messages: number }) => ({
     found: `${node}, the leader, sent ${messages} messages between two heartbeats.`,
     expected: 'the leader waits until it has something new to send.',
+    hint: 'Each message causes a reply. After which replies does your leader send another message?',
   }),
   'sent-to-no-peer': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
@@ -95,22 +103,30 @@ export const leaders = {
   'wrong-sender': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: `\`term\` is ${sent.term} and \`leaderId\` is ${sent.node}.`,
+    hint: 'Compare your message with the six arguments in Figure 2. Where does each value come from?',
   }),
   'wrong-previous-entry': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: '`prevLogIndex` and `prevLogTerm` are the index and the term of one entry of the log, or both are 0.',
+    hint: '`prevLogIndex` is the index before the first new entry. Where do you find the term of the entry at `prevLogIndex`?',
+    hintsOf: 'sends-what-is-missing',
   }),
   'wrong-entries': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: 'the entries that follow `prevLogIndex` in the log, without a gap.',
+    hint: 'Compare your message with the six arguments in Figure 2. Do the entries begin directly after `prevLogIndex`? Does every follower get a message, even if there is nothing new?',
+    hintsOf: 'sends-what-is-missing',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }: Sent & { commit: number }) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: `\`leaderCommit\` is at most ${commit}, the \`commitIndex\` of the leader.`,
+    hint: 'Compare your message with the six arguments in Figure 2. Where does each value come from?',
   }),
   'entries-sent-again': ({ to, ...sent }: Sent) => ({
     found: `All followers acknowledged the whole log. Then ${sent.node}, the leader, sent ${to} ${describe(sent.append)}.`,
     expected: 'a heartbeat without entries.',
+    hint: 'Which entries has the follower acknowledged? The leader does not have to send them again.',
+    hintsOf: 'message-overhead',
   }),
   'follower-stays-behind': ({
     node,
@@ -127,6 +143,8 @@ export const leaders = {
   }) => ({
     found: `${node} is the leader of term ${term} with the log ${log}. After ${heartbeats} heartbeats, the log of ${follower.name} is still ${follower.log}.`,
     expected: 'the follower has the same log as the leader. A leader repeats its messages until both logs are equal.',
+    hint: 'Follow `nextIndex` of this follower. How does it change with each message, success and refusal, and which entries do you send then?',
+    hintsOf: 'repairs-logs',
   }),
   'entry-never-sent': ({
     node,
@@ -151,10 +169,12 @@ export const leaders = {
     index,
     holders,
   }: Committed & { size: number; holders: string[] }) => ({
-    found: `${node}, the leader of term ${term}, committed entry ${index} in a cluster of ${size}. ${holders.length === 0 ? 'No node' : `Only ${list(holders)}`} stored this entry.`,
-    expected: 'a majority of the cluster stored it.',
+    found: `${node}, the leader of term ${term}, committed entry ${index} in a cluster of ${size}. It may count ${holders.length === 0 ? 'no node' : `only ${list(holders)}`} for this entry.`,
+    expected:
+      'a majority. The leader counts after it saved the entry, and a follower after it saved and acknowledged the entry in this term.',
     rule: 'Raft §5.3: an entry is committed once a majority stored it',
-    hint: 'List the nodes that acknowledged this entry, with the term of each reply. Which of them did your leader count twice, or too early?',
+    hint: 'Compare `matchIndex` with the successful replies of this term. Is a value too high? Do you require more than half of all nodes?',
+    hintsOf: 'commits-by-majority',
   }),
   'committed-older-term': ({ node, term, index, entryTerm }: Committed & { entryTerm: number }) => ({
     found: `${node}, the leader of term ${term}, committed entry ${index} of term ${entryTerm} because a majority stored it.`,
@@ -162,6 +182,7 @@ export const leaders = {
       'the leader waits until a majority stored an entry of its own term. This also commits all entries before it.',
     rule: 'Raft §5.4.2, Figure 8',
     hint: 'Play Figure 8 from (a) to (e). In (c) a majority has entry 2. Why can it still disappear in (d)?',
+    hintsOf: 'only-its-own-term',
   }),
   'entry-with-new-term': ({
     node,
@@ -192,6 +213,10 @@ export const leaders = {
   }) => ({
     found: `${size === 1 ? 'The only node' : `A majority of the ${size} nodes`} stored entry ${index}, and ${node}, the leader, knows this. But the \`commitIndex\` of ${node} is ${commit}.`,
     expected: `\`commitIndex\` is ${index}.`,
+    hint:
+      size === 1
+        ? 'A single node receives no replies. Which handler must commit its entries?'
+        : 'Which is the highest index that a majority stores, including the leader? It can differ from the index in the last reply.',
   }),
   'commit-not-announced': ({
     node,
@@ -208,10 +233,12 @@ export const leaders = {
   }) => ({
     found: `${node}, the leader, committed entry ${index}. After ${heartbeats} heartbeats, the \`commitIndex\` of ${follower} is only ${known}.`,
     expected: 'the leader announces its `commitIndex` in every message, also in heartbeats.',
+    hint: 'Which value do you send as `leaderCommit`, also in a heartbeat?',
   }),
   'older-entries-not-committed': ({ node, index, commit }: { node: string; index: number; commit: number }) => ({
     found: `A majority stored entry ${index}, which has the term of ${node}, the leader. But the \`commitIndex\` of ${node} is ${commit}.`,
     expected: `\`commitIndex\` is ${index}. This also commits the entries of older terms before it.`,
+    hint: 'Does your search for the new `commitIndex` stop before it reaches the entry of the current term?',
   }),
 } satisfies MistakeTexts;
 

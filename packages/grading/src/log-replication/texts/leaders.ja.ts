@@ -14,23 +14,28 @@ export const leaders: MistakesTranslation<typeof en> = {
   'new-leader-lost-entries': ({ node, before, after }) => ({
     found: `${node} はログが ${before} のときに当選しましたが、ログが ${after} になっています。`,
     expected: 'どのエントリもすでにコミットされているかもしれないので、新しいリーダーはすべてのエントリを残します。',
+    hint: 'リーダーで既存のエントリを変えているのはどの行ですか。`replaceAfter`、`splice`、代入を探してください。',
   }),
   'command-accepted': ({ node, role, index }) => ({
     found: `${node} は${roles[role]}ですが、クライアントのコマンドに \`onCommand\` が ${index} を返しました。`,
     expected: 'コマンドを受け付けるのはリーダーだけなので、null を返します。',
+    hint: '`onCommand` はどの役割でも呼ばれます。最初に役割を確認していますか。',
   }),
   'command-appended': ({ node, role, before, after }) => ({
     found: `${node} は${roles[role]}ですが、クライアントのコマンドが届くと、ログが ${before} から ${after} に変わりました。`,
     expected: 'コマンドを追加するのはリーダーだけなので、ログは変わりません。',
+    hint: '`onCommand` はどの役割でも呼ばれます。最初に役割を確認していますか。',
   }),
   'command-not-appended': ({ node, term, end, returned, log }) => ({
     found: `ターム ${term} のリーダー ${node} のログは、インデックス ${end} で終わっていました。クライアントのコマンドが届くと、\`onCommand\` は ${returned} を返し、ログは ${log} になりました。`,
     expected: `コマンドはターム ${term} のエントリ ${end + 1} になり、\`onCommand\` は ${end + 1} を返します。`,
+    hint: 'コマンドの後の 3 つを見てください。`state.log`、保存したログ、返したインデックスです。新しいエントリはどちらのログでも最後にありますか。インデックスはその位置ですか。',
   }),
   'leader-log-replaced': ({ node, term, before, after }) => ({
     found: `ターム ${term} のリーダー ${node} のログが、${before} から ${after} に変わりました。`,
     expected: 'リーダーは自分のログに追加するだけです。まだ過半数に届いていないエントリも、後で届くかもしれません。',
     rule: 'Leader Append-Only（§5.3）',
+    hint: 'リーダーで既存のエントリを変えているのはどの行ですか。`replaceAfter`、`splice`、代入を探してください。',
   }),
   'no-heartbeat-timer': ({ node }) => ({
     found: `リーダー ${node} のハートビートタイマーが動いていません。`,
@@ -40,6 +45,7 @@ export const leaders: MistakesTranslation<typeof en> = {
     found: `${event === 'elected' ? `${node} は当選しました` : `リーダー ${node} のハートビートタイマーが切れました`}が、${to} に AppendEntries を送っていません。`,
     expected:
       '新しいエントリがなくても、すべてのフォロワーにメッセージを送ります。届かないと、フォロワーが選挙を始めます。',
+    hint: '`sendEntries` が何も送らずに戻るのは、どんなときですか。',
   }),
   'heartbeats-delayed': ({ node, heartbeats }) => ({
     found: `ハートビート 10 回分の時間、リーダー ${node} に返信が届き続けました。その間に送ったハートビートは ${heartbeats} 回だけです。`,
@@ -49,6 +55,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'messages-without-end': ({ node, messages }) => ({
     found: `リーダー ${node} は、ハートビートとハートビートの間に ${messages} 通のメッセージを送りました。`,
     expected: 'リーダーは、新しく送るものができるまで待ちます。',
+    hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
   }),
   'sent-to-no-peer': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
@@ -57,37 +64,43 @@ export const leaders: MistakesTranslation<typeof en> = {
   'wrong-sender': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected: `\`term\` は ${sent.term}、\`leaderId\` は ${sent.node} です。`,
+    hint: 'メッセージを図 2 の 6 つの引数と比べてください。それぞれの値はどこから取っていますか。',
   }),
   'wrong-previous-entry': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected:
       '`prevLogIndex` と `prevLogTerm` は、ログにある 1 つのエントリのインデックスとタームです。または、どちらも 0 です。',
+    hint: '`prevLogIndex` は、最初の新しいエントリの 1 つ前のインデックスです。そのエントリのタームはどこにありますか。',
   }),
   'wrong-entries': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected: 'ログの中で `prevLogIndex` のすぐ後に続くエントリを、途中を抜かさずに送ります。',
+    hint: 'メッセージを、図 2 の 6 つの引数と比べてください。エントリは `prevLogIndex` のすぐ後から始まっていますか。新しいエントリがなくても、すべてのフォロワーにメッセージが届きますか。',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected: `\`leaderCommit\` は、自分の \`commitIndex\`（${commit}）以下です。`,
+    hint: 'メッセージを図 2 の 6 つの引数と比べてください。それぞれの値はどこから取っていますか。',
   }),
   'entries-sent-again': ({ to, ...sent }) => ({
     found: `すべてのフォロワーがログ全体に確認応答を返した後、リーダー ${sent.node} は ${to} に${describe(sent.append)}を送りました。`,
     expected: 'エントリのないハートビートを送ります。',
+    hint: 'フォロワーが確認応答を返したエントリはどれですか。リーダーはそれをもう一度送る必要がありません。',
   }),
   'follower-stays-behind': ({ node, term, log, follower, heartbeats }) => ({
     found: `ターム ${term} のリーダー ${node} のログは ${log} ですが、ハートビート ${heartbeats} 回の後も ${follower.name} のログは ${follower.log} のままです。`,
     expected: 'フォロワーのログがリーダーと同じになります。リーダーは、そうなるまでメッセージを送り直します。',
+    hint: 'このフォロワーの `nextIndex` を追ってください。送信、成功、拒否のたびにどう変わり、どのエントリを送りますか。',
   }),
   'entry-never-sent': ({ node, follower, index, heartbeats }) => ({
     found: `リーダー ${node} のハートビート ${heartbeats} 回の後も、${follower} にはエントリ ${index} がありません。`,
     expected: 'リーダーがそのエントリを送ります。',
   }),
   'committed-without-majority': ({ node, term, size, index, holders }) => ({
-    found: `${size} ノードのクラスターで、ターム ${term} のリーダー ${node} がエントリ ${index} をコミットしました。このエントリを保存していたのは${holders.length === 0 ? '0 台です' : `、${list(holders)} だけです`}。`,
-    expected: 'クラスターの過半数が保存してからコミットします。',
+    found: `ターム ${term} のリーダー ${node} は、${size} ノードのクラスターでエントリ ${index} をコミットしました。数えてよいノードは${holders.length === 0 ? 'ありません' : ` ${list(holders)} だけです`}。`,
+    expected: '過半数が必要です。リーダーは保存した後に、フォロワーは保存してこのタームで成功を返した後に数えます。',
     rule: 'Raft §5.3：過半数が保存したエントリをコミットする',
-    hint: 'このエントリに確認応答を返したノードを、返信のタームと一緒に書き出してください。2 回数えたノードや、早すぎる段階で数えたノードはどれですか。',
+    hint: '`matchIndex` を、このタームの成功の返信と比べてください。大きすぎる値はありませんか。全ノードの半分より多い数を求めていますか。',
   }),
   'committed-older-term': ({ node, term, index, entryTerm }) => ({
     found: `ターム ${term} のリーダー ${node} は、過半数が保存したという理由で、ターム ${entryTerm} のエントリ ${index} をコミットしました。`,
@@ -105,14 +118,20 @@ export const leaders: MistakesTranslation<typeof en> = {
   'majority-not-committed': ({ node, size, index, commit }) => ({
     found: `${size === 1 ? '1 台だけのクラスターでそのノード' : `${size} ノードの過半数`}がエントリ ${index} を保存し、リーダー ${node} もそれを知っていますが、\`commitIndex\` は ${commit} です。`,
     expected: `\`commitIndex\` は ${index} になります。`,
+    hint:
+      size === 1
+        ? 'ノードが 1 つなら、返信は届きません。どのハンドラーでコミットしますか。'
+        : 'リーダーも含めて、過半数が保存している最大のインデックスはどれですか。最後の返信のインデックスとは限りません。',
   }),
   'commit-not-announced': ({ node, index, follower, known, heartbeats }) => ({
     found: `リーダー ${node} はエントリ ${index} をコミットしましたが、ハートビート ${heartbeats} 回の後も、${follower} が知っているのは ${known} までです。`,
     expected: 'リーダーは、ハートビートも含めて、すべてのメッセージで `commitIndex` を知らせます。',
+    hint: 'ハートビートも含めて、`leaderCommit` にどの値を送っていますか。',
   }),
   'older-entries-not-committed': ({ node, index, commit }) => ({
     found: `リーダー ${node} と同じタームのエントリ ${index} を過半数が保存しましたが、\`commitIndex\` は ${commit} です。`,
     expected: `\`commitIndex\` は ${index} になります。前にある古いタームのエントリも、これでコミットされます。`,
+    hint: '新しい `commitIndex` を探す処理が、現在のタームのエントリの手前で止まっていませんか。',
   }),
 };
 

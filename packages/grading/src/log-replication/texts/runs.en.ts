@@ -13,6 +13,7 @@ export const runs = {
     found: `The cluster took ${steps} steps within ${ms} ms.`,
     expected: 'the leader waits until it has something new to send.',
     rule: liveness,
+    hint: 'Each message causes a reply. After which replies does your leader send another message?',
   }),
   'not-committed-everywhere': ({
     heartbeats,
@@ -34,6 +35,11 @@ export const runs = {
   'too-many-messages': ({ size, messages, most }: { size: number; messages: number; most: number }) => ({
     found: `The leader of ${size} nodes sent ${messages} AppendEntries.`,
     expected: `at most ${most}.`,
+    hint: 'Each message causes a reply. After which replies does your leader send another message?',
+  }),
+  'whole-log-saved': ({ node, saved }: { node: string; saved: number }) => ({
+    found: `${node} received one new entry and saved ${saved} entries.`,
+    expected: 'only the new entry is saved. Otherwise each write is slower than the last, until a real cluster stalls.',
   }),
   'slow-backtracking': ({
     behind,

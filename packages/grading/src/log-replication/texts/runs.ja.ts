@@ -14,6 +14,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `クラスターは ${ms} ms の間に ${steps} 回も動作しました。`,
     expected: 'リーダーは、新しく送るものができるまで待ちます。',
     rule: liveness,
+    hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
   }),
   'not-committed-everywhere': ({ heartbeats, nodes, applied }) => ({
     found: `ハートビート ${heartbeats} 回の間ネットワークは正常で、クライアントのコマンドも届きました。しかし、ログ全体を適用したのは${applied.length === 0 ? ' 0 台' : ` ${list(applied)} だけ`}です（${states(nodes)}）。`,
@@ -27,6 +28,12 @@ export const runs: MistakesTranslation<typeof en> = {
   'too-many-messages': ({ size, messages, most }) => ({
     found: `${size} ノードのリーダーは、AppendEntries を ${messages} 通送りました。`,
     expected: `多くても ${most} 通です。`,
+    hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
+  }),
+  'whole-log-saved': ({ node, saved }) => ({
+    found: `${node} は新しいエントリを 1 つ受け取り、${saved} 個のエントリを保存しました。`,
+    expected:
+      '新しいエントリだけを保存します。そうしないと書き込みのたびに遅くなり、実際のクラスターは止まってしまいます。',
   }),
   'slow-backtracking': ({ behind, requests, index, most }) => ({
     found: `n2 は ${behind} エントリ遅れています。リーダーの n1 は AppendEntries を ${requests} 通送り、インデックス ${index} まで戻りました。`,

@@ -110,21 +110,24 @@ export const en = {
       expected: `${list(expected)}, from ${index === 0 ? 'the start of the cluster' : `entry ${index}`}. This is the latest configuration in its log.`,
     }),
     'not-changed': ({ node, change, member }: Change) => ({
-      found: `${node} leads, all its entries are committed, and it ignored a request to ${change} ${member}.`,
+      found: `${node} had to ${change} ${member}, but ${member} is ${change === 'add' ? 'not' : 'still'} in its latest configuration.`,
       expected: `an entry with the new members, because nothing prevents this change.`,
-      hint: 'Go through your conditions one by one. Which of them is false for a leader whose log is committed?',
+      hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
     }),
     'others-changed': ({ node, member, others }: { node: string; member: string; others: readonly string[] }) => ({
-      found: `${node} received a request to add or remove only ${member}, but it also added or removed ${list(others)}.`,
+      found: `${node} had to change only ${member}, but it also changed the membership of ${list(others)}.`,
       expected: 'a change of one node. Otherwise two majorities may have no node in common.',
+      hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
     }),
     'wrong-version': ({ node, found, expected }: { node: string; found: number | null; expected: number }) => ({
       found: `${node} appended new members ${found === null ? 'without a version' : `with version ${found}`}.`,
       expected: `${expected}, one more than before, so that outdated requests can be recognized.`,
+      hint: 'Every change counts, also making a learner a voter. Which `version` do you pass to `propose`?',
     }),
     'second-change': ({ node, change, member }: Change) => ({
       found: `${node} accepted a change (${change} ${member}) before the previous one was committed.`,
       expected: 'the leader waits until the previous configuration is committed.',
+      hint: 'Before each `propose`, also for a learner: is the index of the latest configuration committed?',
     }),
     'repeated-change': ({ node, member }: { node: string; member: string }) => ({
       found: `${member} was added and removed. Then the first request arrived again, and ${node} added ${member} once more.`,
@@ -134,6 +137,7 @@ export const en = {
     'outdated-change': ({ node, change, member, read, version }: Change & { read: number; version: number }) => ({
       found: `${node} accepted a request to ${change} ${member}. The request contains version ${read} of the members, but the current version is ${version}.`,
       expected: 'no change, because the members have changed since the client read them.',
+      hint: 'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
     }),
     'needless-change': ({ node, change, member }: Change) => ({
       found: `${node} received a request to ${change} ${member}, which ${change === 'add' ? 'already belongs to the cluster' : 'does not belong to the cluster'}, but ${node} changed the members.`,
@@ -143,6 +147,7 @@ export const en = {
     'last-voter-removed': ({ node }: { node: string }) => ({
       found: `${node} was the only voter, and it accepted its own removal.`,
       expected: 'the last voter stays. Without voters, no entry can be committed again.',
+      hint: 'How many voters remain after this change? Learners do not count.',
     }),
     'follower-changes': ({ node }: { node: string }) => ({
       found: `${node} is a follower and changed its log when a client requested a new member.`,
@@ -151,6 +156,8 @@ export const en = {
     'own-term-missing': ({ node, term }: { node: string; term: number }) => ({
       found: `${node} was elected in term ${term} and changed the members before an entry of this term was committed.`,
       expected: `the change waits until an entry of term ${term} is committed. An earlier leader may have left another change.`,
+      hint: 'Before each `propose`, also for a learner: which term does the last committed entry have?',
+      hintsOf: 'own-term-first',
     }),
     'votes-too-early': ({
       node,
@@ -165,9 +172,10 @@ export const en = {
     }) => ({
       found: `${node} made ${member} a voter. ${member} stores ${stored} entries, and ${committed} are committed.`,
       expected: `${member} receives the log as a learner until it has caught up. Otherwise, writes may have to wait for ${member}.`,
+      hint: 'A new node starts as a learner. Which index must its `matchIndex` reach before it may vote?',
     }),
     'never-votes': ({ node, member }: { node: string; member: string }) => ({
-      found: `${member} is a learner and stores the whole log of ${node}, but it did not become a voter.`,
+      found: `${member} stores the whole log of ${node}, but it did not move from \`learners\` to \`voters\`.`,
       expected: `a new configuration in which ${member} is a voter.`,
       hint: '`onLearnerProgress` is called with each reply of a learner. Which condition is still false?',
     }),
@@ -215,23 +223,33 @@ export const en = {
     'stays-leader': ({ node }: { node: string }) => ({
       found: `The removal of ${node} is committed, and ${node} is still the leader.`,
       expected: 'the node steps down, so that the voters elect a new leader among themselves.',
+      hint: 'In `onMembersCommitted`, is this leader among the voters? Which role does it have afterwards?',
     }),
     'voter-steps-down': ({ node, member }: { node: string; member: string }) => ({
       found: `The removal of ${member} was committed, and the leader ${node} stepped down.`,
       expected: `${node} continues to lead, because it is still a voter.`,
+      hint: 'In `onMembersCommitted`, is this leader among the voters? Which role does it have afterwards?',
     }),
     'non-voter-stands': ({ node, kind }: { node: string; kind: 'removed' | 'learner' }) => ({
-      found: `${node} ${kind === 'removed' ? 'was removed, and this change is committed' : 'is a learner'}, and it started an election when its timer fired.`,
-      expected: 'only voters start elections.',
+      found: `${node} ${kind === 'removed' ? 'is not a member' : 'is a learner'}, and it started an election when its timer fired.`,
+      expected: 'no election. Only a voter starts one, or a former voter whose removal is not committed yet.',
       hint: 'A learner and a removed node have election timers too. What may happen when they fire?',
     }),
     'voter-does-not-stand': ({ node }: { node: string }) => ({
       found: `${node} is a voter, its election timer fired, and it did not start an election.`,
       expected: 'every voter can start an election. Otherwise the cluster stays without a leader.',
+      hint: 'Which configuration does `canStartElection` read? The latest one counts, even before it is committed.',
+    }),
+    'removal-stops-elections': ({ node }: { node: string }) => ({
+      found: `The entry that removes the voter ${node} is in its log, but after its \`commitIndex\`. Its timer fired, and it started no election.`,
+      expected:
+        'an election. The other voters may not have this entry, and then may be unable to win without this node.',
+      hint: 'Is the latest configuration committed? If not, was this node a voter just before that entry?',
     }),
     disturbed: ({ node, role, term }: { node: string; role: 'leader' | 'follower'; term: number }) => ({
-      found: `${role === 'leader' ? `${node} is a leader whose followers have just replied.` : `${node} has just received a heartbeat.`} A vote request of term ${term} arrived, and ${node} accepted the newer term.`,
+      found: `${role === 'leader' ? `${node} is a leader whose followers have just replied.` : `${node} received a heartbeat less than \`electionTimeout.min\` ago.`} A vote request of term ${term} arrived, and ${node} accepted the newer term.`,
       expected: 'the node ignores the whole request, including its term, because the cluster has a leader.',
+      hint: 'A leader, and a follower with a recent heartbeat, ignore every candidate. What does `ignoresVoteRequest` return for each?',
     }),
     'ignores-every-request': ({ node, silence }: { node: string; silence: number }) => ({
       found: `${node} ${silence === 0 ? 'has never received a heartbeat' : `has received no heartbeat for ${silence} ms`}, and it ignored the request of a candidate that should win.`,
@@ -246,10 +264,12 @@ export const en = {
     'two-open-changes': ({ node, entries }: { node: string; entries: readonly number[] }) => ({
       found: `${node} leads, and its log contains ${entries.length} changes of the members that are not committed: entries ${entries.join(', ')}.`,
       expected: 'at most one uncommitted change. Otherwise, two majorities may have no node in common.',
+      hint: 'Before each `propose`, also for a learner: is the index of the latest configuration committed?',
     }),
     'several-voters': ({ node, version }: { node: string; version: number }) => ({
       found: `In version ${version} of the members, ${node} changed more than one voter.`,
       expected: 'one voter at a time. Otherwise two majorities may have no node in common.',
+      hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
     }),
   },
 } satisfies StageTexts;

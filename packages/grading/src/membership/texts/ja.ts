@@ -93,21 +93,24 @@ export const ja: Translation<typeof en> = {
       expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログにある最新のものです。`,
     }),
     'not-changed': ({ node, change, member }) => ({
-      found: `リーダーの ${node} は、エントリがすべてコミット済みなのに、${member} を${verbs[change]}する依頼を無視しました。`,
+      found: `${node} は ${member} を${change === 'add' ? '追加' : '削除'}するはずですが、最新の構成はそうなっていません。`,
       expected: '新しいメンバーのエントリを追加します。この変更を妨げるものはありません。',
-      hint: '条件を 1 つずつ確かめてください。ログがすべてコミット済みのリーダーで、成り立たないのはどれですか。',
+      hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
     }),
     'others-changed': ({ node, member, others }) => ({
-      found: `${node} への依頼は ${member} だけを追加または削除するものでしたが、${list(others)} も追加または削除されました。`,
+      found: `${node} が変更するのは ${member} だけのはずですが、${list(others)} も変更しました。`,
       expected: '変えるノードは 1 つです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
+      hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
     }),
     'wrong-version': ({ node, found, expected }) => ({
       found: `${node} が追加した新しいメンバーの${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
       expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
+      hint: '学習者を投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
     }),
     'second-change': ({ node, change, member }) => ({
       found: `${node} は、前の変更がコミットされる前に、次の変更（${member} の${verbs[change]}）を受け付けました。`,
       expected: 'リーダーは、前の構成がコミットされるまで待ちます。',
+      hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
     }),
     'repeated-change': ({ node, member }) => ({
       found: `${member} が追加され、その後に削除されました。最初の依頼がもう一度届くと、${node} は ${member} をまた追加しました。`,
@@ -117,6 +120,7 @@ export const ja: Translation<typeof en> = {
     'outdated-change': ({ node, change, member, read, version }) => ({
       found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
       expected: '何も変わりません。クライアントが読んだ後に、メンバーが変わっているからです。',
+      hint: '同じ依頼が、ずっと後にもう一度届くことがあります。古いメンバーに基づく依頼であることは、どの数で分かりますか。',
     }),
     'needless-change': ({ node, change, member }) => ({
       found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、メンバーを変えました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
@@ -126,6 +130,7 @@ export const ja: Translation<typeof en> = {
     'last-voter-removed': ({ node }) => ({
       found: `${node} はただ 1 つの投票者ですが、自分を削除する依頼を受け入れました。`,
       expected: '最後の投票者は残ります。投票者がいなければ、もう何もコミットできません。',
+      hint: 'この変更の後、投票者はいくつ残りますか。学習者は数えません。',
     }),
     'follower-changes': ({ node }) => ({
       found: `フォロワーの ${node} が、メンバー追加の依頼を受け取ってログを変えました。`,
@@ -134,13 +139,15 @@ export const ja: Translation<typeof en> = {
     'own-term-missing': ({ node, term }) => ({
       found: `ターム ${term} で当選した ${node} は、このタームのエントリがコミットされる前にメンバーを変更しました。`,
       expected: `ターム ${term} のエントリがコミットされるまで待ちます。前のリーダーが別の変更を残しているかもしれないからです。`,
+      hint: '学習者の場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
     }),
     'votes-too-early': ({ node, member, stored, committed }) => ({
       found: `${node} は ${member} を投票者にしました。${member} が保存しているエントリは ${stored} 個で、${committed} 個がコミット済みです。`,
       expected: `${member} は、追いつくまで学習者としてログを受け取ります。そうしないと、書き込みがこのノードを待つことになります。`,
+      hint: '新しいノードは学習者から始めます。投票者にする前に、`matchIndex` はどのインデックスに達する必要がありますか。',
     }),
     'never-votes': ({ node, member }) => ({
-      found: `学習者の ${member} は ${node} のログをすべて保存しましたが、投票者になりませんでした。`,
+      found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,
       expected: `${member} を投票者にした新しい構成を追加します。`,
       hint: '`onLearnerProgress` は、学習者の返信のたびに呼ばれます。まだ成り立たない条件はどれですか。',
     }),
@@ -164,23 +171,33 @@ export const ja: Translation<typeof en> = {
     'stays-leader': ({ node }) => ({
       found: `${node} の削除はコミットされましたが、${node} はまだリーダーです。`,
       expected: 'リーダーを退きます。投票者は、自分たちの中から次のリーダーを選びます。',
+      hint: '`onMembersCommitted` で、このリーダーは投票者に含まれますか。その後の役割は何ですか。',
     }),
     'voter-steps-down': ({ node, member }) => ({
       found: `${member} の削除がコミットされると、リーダーの ${node} が退きました。`,
       expected: `${node} はまだ投票者なので、リーダーを続けます。`,
+      hint: '`onMembersCommitted` で、このリーダーは投票者に含まれますか。その後の役割は何ですか。',
     }),
     'non-voter-stands': ({ node, kind }) => ({
-      found: `${node} は${kind === 'removed' ? '削除され、それはコミット済みです' : '学習者です'}。それでも、タイマーが切れると選挙を始めました。`,
-      expected: '選挙を始めるのは投票者だけです。',
+      found: `${node} は${kind === 'removed' ? 'メンバーではない' : '学習者な'}のに、タイマーが切れると選挙を始めました。`,
+      expected: '選挙を始めるのは、投票者と、削除がまだコミットされていない元の投票者だけです。',
       hint: '学習者や削除されたノードにも選挙タイマーがあります。タイマーが切れたとき、何が起こってもよいですか。',
     }),
     'voter-does-not-stand': ({ node }) => ({
       found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
       expected: 'どの投票者も選挙を始められます。そうしないと、リーダーがいないままになります。',
+      hint: '`canStartElection` はどの構成を見ていますか。コミット前でも、最新の構成が有効です。',
+    }),
+    'removal-stops-elections': ({ node }) => ({
+      found: `投票者 ${node} を削除するエントリはログにありますが、\`commitIndex\` より後です。タイマーが切れても、選挙を始めませんでした。`,
+      expected:
+        '選挙を始めます。ほかの投票者はこのエントリを持っておらず、このノードなしでは当選できないかもしれません。',
+      hint: '最新の構成はコミット済みですか。まだなら、そのエントリの直前に、このノードは投票者でしたか。',
     }),
     disturbed: ({ node, role, term }) => ({
       found: `${role === 'leader' ? `${node} は、フォロワーから返信を受け取ったばかりのリーダーです` : `${node} はハートビートを受け取ったばかりです`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
       expected: 'タームも含めて、依頼をすべて無視します。クラスターにはリーダーがいるからです。',
+      hint: 'リーダーと、最近ハートビートを受け取ったフォロワーは、どの候補者も無視します。それぞれで `ignoresVoteRequest` は何を返しますか。',
     }),
     'ignores-every-request': ({ node, silence }) => ({
       found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
@@ -195,10 +212,12 @@ export const ja: Translation<typeof en> = {
     'two-open-changes': ({ node, entries }) => ({
       found: `リーダーの ${node} のログには、コミットされていないメンバー変更が ${entries.length} つあります（エントリ ${entries.join('、')}）。`,
       expected: '多くても 1 つです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
+      hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
     }),
     'several-voters': ({ node, version }) => ({
       found: `${node} は、メンバーのバージョン ${version} で 2 つ以上の投票者を変えました。`,
       expected: '変える投票者は 1 つずつです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
+      hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
     }),
   },
 };

@@ -79,4 +79,11 @@ export const raftMistakes = {
     expected: 'all nodes commit the same entry at the same index.',
     rule: 'State Machine Safety (§5.4.3)',
   }),
+  'invalid-message': ({ kind, json }: { kind: string; json: string }) => ({
+    found: `Your code sent a message of the kind ${kind} that a real node would drop: ${json}.`,
+    expected:
+      'all fields of its type, and no negative term or index. The `data` of an InstallSnapshot is one of `snapshot.chunks`.',
+    rule: 'Nodes validate every message',
+    hint: 'Compare the message with its type in `@weekend/raft`. Which field is missing, empty or negative?',
+  }),
 } satisfies MistakeTexts;

@@ -118,12 +118,15 @@ export const en = {
       hint: 'Which of the applied entries does the last snapshot already contain? Compare the number of the other entries with `state.compactAfter`.',
     }),
     'snapshot-data': ({ node, index, field }: At & { field: string }) => ({
-      found: `${node} took a snapshot after entry ${index}, and \`machine.${field}\` in it is missing or wrong.`,
+      found: `The snapshot of ${node} should contain the data after entry ${index}, but \`machine.${field}\` in it is missing or wrong.`,
       expected: 'all of `state.kv.machine`, because the entries that produced this data are removed.',
+      hint: 'Does the snapshot contain every field of `state.kv.machine`, as it was at `lastIndex`?',
+      hintsOf: 'content',
     }),
     'snapshot-members': ({ node, index, found, expected }: At & Numbers) => ({
-      found: `${node} took a snapshot after entry ${index}, and it contains ${found === null ? 'no members' : `version ${found} of the members`}.`,
+      found: `The snapshot of ${node} after entry ${index} contains ${found === null ? 'no members' : `wrong members (version ${found})`}.`,
       expected: `version ${expected} with all its nodes, because this version is valid at entry ${index}.`,
+      hint: 'Which voters and learners were valid at the last entry of the snapshot? Look at the second argument of `membersAt`.',
     }),
     'wrong-last-index': ({ node, found, expected }: { node: string } & Numbers) => ({
       found: `${node} applied the entries up to ${expected}, and its snapshot names ${or(found, 'no index')} as the last one.`,
@@ -132,10 +135,13 @@ export const en = {
     'wrong-last-term': ({ node, index, found, expected }: At & Numbers) => ({
       found: `The last entry in the snapshot of ${node} is ${index}, and \`lastTerm\` is ${or(found, 'missing')}.`,
       expected: `${expected}, the term of that entry.`,
+      hint: 'An entry keeps the term in which it was created. Where do you read this term?',
+      hintsOf: 'last-included',
     }),
     'snapshot-not-saved': ({ node, saved, lastIndex }: AfterSnapshot & { saved: number | null }) => ({
       found: `${node} wrote a snapshot up to entry ${lastIndex}, but its disk contains ${saved === null ? 'no snapshot' : `a snapshot up to entry ${saved}`}.`,
       expected: 'the snapshot that `onWritten` received, saved unchanged.',
+      hint: 'Do you put the same, unchanged snapshot into `state.snapshot` and into `world.save`?',
     }),
     'log-length': ({ node, found, expected, lastIndex }: AfterSnapshot & { found: number; expected: number }) => ({
       found: `${node} compacted its log up to entry ${lastIndex}, and the log now ends at ${found}.`,
@@ -157,6 +163,7 @@ export const en = {
     'snapshot-differs': ({ node, onDisk, inMemory }: { node: string; onDisk: number; inMemory: number }) => ({
       found: `The snapshot of ${node} ends at ${inMemory} in \`state.snapshot\` and at ${onDisk} on disk. 0 means that there is none.`,
       expected: 'the same snapshot in both places, because the log begins with it.',
+      hint: 'Do you put the same, unchanged snapshot into `state.snapshot` and into `world.save`?',
     }),
     'entry-on-disk-differs': ({ node, index }: At) => ({
       found: `Entry ${index} of ${node} has one term in memory and another one on disk.`,
@@ -166,10 +173,13 @@ export const en = {
     'not-restored': ({ node, field, found, expected }: { node: string; field: string } & Numbers) => ({
       found: `${node} started with a snapshot up to entry ${expected}, and \`${field}\` is ${or(found, 'missing')}.`,
       expected: `${expected}, because the data contains exactly these entries.`,
+      hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
+      hintsOf: 'restart',
     }),
     'wrong-data': ({ node, field, lastApplied }: { node: string; field: string; lastApplied: number }) => ({
       found: `\`lastApplied\` of ${node} is ${lastApplied}, and \`state.kv.machine.${field}\` is not what these entries produce.`,
       expected: 'the effect of each entry up to `lastApplied`, once, and of no other entry.',
+      hint: 'Do you set the whole `state.kv.machine` and `lastApplied` together? Does the data come from all parts of one snapshot, each once and in order?',
     }),
     'applied-uncommitted': ({
       node,
@@ -182,10 +192,13 @@ export const en = {
     }) => ({
       found: `\`lastApplied\` of ${node} is ${lastApplied}, and its \`commitIndex\` is ${commitIndex}.`,
       expected: 'a `commitIndex` that is at least as large, because only committed entries are applied.',
+      hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
+      hintsOf: 'restart',
     }),
     'wrong-entry': ({ node, index, found, expected }: At & Numbers) => ({
       found: `Entry ${index} is committed with term ${expected}, and in the log of ${node} ${found === null ? 'it is missing' : `it has term ${found}`}.`,
       expected: 'the committed entry. It must never be lost or replaced.',
+      hint: 'Which entries do you pass to `logAfter`, and when do you keep the old log?',
     }),
     'not-installed': ({
       node,
@@ -193,11 +206,12 @@ export const en = {
       matched,
       lastApplied,
     }: AfterSnapshot & { matched: number | null; lastApplied: number }) => ({
-      found: `The leader sent ${node} all parts of a snapshot up to entry ${lastIndex}. \`lastApplied\` of ${node} is ${lastApplied}, and ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
+      found: `The leader sent ${node} each requested part of a snapshot up to entry ${lastIndex}. \`lastApplied\` of ${node} is ${lastApplied}, and ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
       expected: `the data up to entry ${lastIndex}, and a successful AppendEntriesReply with this index, so that the leader continues after it.`,
+      hint: 'Follow the replies. Does each name the first missing part? What do you install and reply after the last part?',
     }),
     'conflict-kept': ({ node, lastIndex, found }: AfterSnapshot & { found: number }) => ({
-      found: `${node} installed a snapshot up to entry ${lastIndex} that conflicts with its log, and the log now ends at ${found}.`,
+      found: `${node} installed a snapshot up to entry ${lastIndex}. Its log did not contain this entry of the leader, and now ends at ${found}.`,
       expected: `the end at ${lastIndex}, because the later entries belong to another history (rule 7).`,
     }),
     'acknowledged-lost': ({
@@ -219,11 +233,12 @@ export const en = {
     }: AfterSnapshot & { received: number; count: number; rounds: number }) => ({
       found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has received ${received} of the snapshot’s ${count} parts.`,
       expected: 'each time the part that the follower needs next, until the follower has all parts.',
+      hint: 'Which part do you send after each reply? A follower may restart, or need a newer snapshot than the one in `nextChunk`.',
     }),
     'wrong-message-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} sent part ${part} of its snapshot, and the field \`${field}\` of the message is wrong.`,
       expected: 'the arguments of Figure 13, taken from `state` and from the snapshot on disk.',
-      hint: 'Compare your InstallSnapshot message with its type in `@weekend/raft`, field by field. Parts are counted from 0.',
+      hint: 'Compare your InstallSnapshot message with its type in `@weekend/raft`, field by field. Part 1 has `chunk` 0.',
     }),
     'wrong-reply-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} received part ${part} of a snapshot, and the field \`${field}\` of its reply is wrong.`,
@@ -244,12 +259,14 @@ export const en = {
       found: `${node} had applied the entries up to ${before}. Then it processed a snapshot up to entry ${lastIndex}, and \`lastApplied\` is now ${found}.`,
       expected: `at least ${before}. Otherwise clients read older data than before.`,
       rule: 'Raft Figure 2: `lastApplied` increases monotonically',
+      hint: 'The node may have applied more than the snapshot contains. Which line replaces its data anyway?',
     }),
     'vote-lost': ({ node, term, voted }: { node: string; term: number; voted: string }) => ({
       found: `${node} voted for ${voted} in term ${term}. Then it processed a snapshot, and its disk no longer contains this vote.`,
       expected:
         'the same `votedFor` until the term ends. Otherwise the node can vote twice, and the term can have two leaders.',
       rule: 'Raft Figure 2: persistent state on all servers',
+      hint: 'Which of your lines changes or saves `votedFor` or `currentTerm`?',
     }),
     'outdated-not-acknowledged': ({
       node,
@@ -263,7 +280,8 @@ export const en = {
     }),
     'outdated-changes': ({ node, field, lastIndex }: AfterSnapshot & { field: string }) => ({
       found: `${node} received an outdated snapshot up to entry ${lastIndex}, and \`state.${field}\` changed.`,
-      expected: 'no change, because the node already has newer data.',
+      expected: 'no change if the sender has an older term, or if the node has already applied these entries.',
+      hint: 'Do you check both the term of the message and its `lastIndex` before you change anything?',
     }),
     'outdated-leader-unaware': ({ node, oldTerm, term }: { node: string; oldTerm: number; term: number }) => ({
       found: `A leader of term ${oldTerm} sent ${node} a snapshot, and ${node}, which is in term ${term}, did not reply with its term.`,
@@ -273,6 +291,7 @@ export const en = {
     'acknowledged-missing': ({ node, index }: At) => ({
       found: `${node} replied that its log agrees with the leader’s up to entry ${index}, but ${node} stores a different entry there, or none.`,
       expected: 'an index up to which both logs agree. The leader counts this reply when it commits entries.',
+      hint: 'Which index do you send as `matchIndex`? Have you installed this entry, or compared its term?',
     }),
   },
 } satisfies StageTexts;

@@ -98,12 +98,14 @@ export const ja: Translation<typeof en> = {
       hint: '適用したエントリのうち、前のスナップショットに入っているのはどれですか。残りの数を `state.compactAfter` と比べてください。',
     }),
     'snapshot-data': ({ node, index, field }) => ({
-      found: `${node} がエントリ ${index} の後に作ったスナップショットで、\`machine.${field}\` がないか、間違っています。`,
+      found: `${node} のスナップショットにはエントリ ${index} の後のデータが入るはずですが、\`machine.${field}\` がないか、間違っています。`,
       expected: '`state.kv.machine` 全体が入ります。元になったエントリは削除されるからです。',
+      hint: 'スナップショットには、`lastIndex` の時点の `state.kv.machine` のフィールドがすべて入っていますか。',
     }),
     'snapshot-members': ({ node, index, found, expected }) => ({
-      found: `${node} がエントリ ${index} の後に作ったスナップショットに${found === null ? 'は、メンバーが入っていません' : `入っているメンバーは、バージョン ${found} です`}。`,
+      found: `エントリ ${index} の後の ${node} のスナップショットは、${found === null ? 'メンバーがありません' : `メンバーが間違っています（バージョン ${found}）`}。`,
       expected: `エントリ ${index} の時点で有効な、バージョン ${expected} の全メンバーが入ります。`,
+      hint: 'スナップショットの最後のエントリの時点の投票者と学習者はどれですか。`membersAt` の 2 番目の引数を見てください。',
     }),
     'wrong-last-index': ({ node, found, expected }) => ({
       found: `${node} はエントリ ${expected} まで適用しましたが、スナップショットの最後のインデックスは${found === null ? 'ありません' : ` ${found} です`}。`,
@@ -112,10 +114,12 @@ export const ja: Translation<typeof en> = {
     'wrong-last-term': ({ node, index, found, expected }) => ({
       found: `${node} のスナップショットに含まれる最後のエントリは ${index} ですが、\`lastTerm\` は${found === null ? 'ありません' : ` ${found} です`}。`,
       expected: `そのエントリのタームである ${expected} です。`,
+      hint: 'エントリのタームは、作られたときのまま変わりません。どこから読み取りますか。',
     }),
     'snapshot-not-saved': ({ node, saved, lastIndex }) => ({
       found: `${node} はエントリ ${lastIndex} までのスナップショットを書きましたが、ディスクにある${saved === null ? 'スナップショットはありません' : `のはエントリ ${saved} までのものです`}。`,
       expected: '`onWritten` が受け取ったスナップショットを、そのまま保存します。',
+      hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
     }),
     'log-length': ({ node, found, expected, lastIndex }) => ({
       found: `${node} がログをエントリ ${lastIndex} まで圧縮すると、ログの末尾は ${found} になりました。`,
@@ -137,6 +141,7 @@ export const ja: Translation<typeof en> = {
     'snapshot-differs': ({ node, onDisk, inMemory }) => ({
       found: `${node} のスナップショットの末尾は、\`state.snapshot\` では ${inMemory}、ディスクでは ${onDisk} です。0 は、スナップショットがないことを表します。`,
       expected: 'どちらも同じスナップショットです。ログはその続きから始まるからです。',
+      hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
     }),
     'entry-on-disk-differs': ({ node, index }) => ({
       found: `${node} のエントリ ${index} のタームが、メモリーとディスクで違います。`,
@@ -146,25 +151,30 @@ export const ja: Translation<typeof en> = {
     'not-restored': ({ node, field, found, expected }) => ({
       found: `${node} はエントリ ${expected} までのスナップショットから起動しましたが、\`${field}\` は${found === null ? 'ありません' : ` ${found} です`}。`,
       expected: `${expected} です。データに入っているのは、ちょうどそこまでのエントリだからです。`,
+      hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
     }),
     'wrong-data': ({ node, field, lastApplied }) => ({
       found: `${node} の \`lastApplied\` は ${lastApplied} ですが、\`state.kv.machine.${field}\` はそこまでのエントリの結果と違います。`,
       expected: '`lastApplied` までの各エントリを 1 回ずつ適用した結果です。ほかのエントリの結果は入りません。',
+      hint: '`state.kv.machine` の全体と `lastApplied` を一緒に設定していますか。データは、1 つのスナップショットの全部分を 1 回ずつ順に並べたものですか。',
     }),
     'applied-uncommitted': ({ node, lastApplied, commitIndex }) => ({
       found: `${node} の \`lastApplied\` は ${lastApplied}、\`commitIndex\` は ${commitIndex} です。`,
       expected: '`commitIndex` は `lastApplied` 以上です。適用するのはコミット済みのエントリだけだからです。',
+      hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
     }),
     'wrong-entry': ({ node, index, found, expected }) => ({
       found: `エントリ ${index} はターム ${expected} でコミット済みですが、${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
       expected: 'コミット済みのエントリです。失われたり、置き換わったりしてはいけません。',
+      hint: '`logAfter` にどのエントリを渡していますか。元のログを残すのはどんなときですか。',
     }),
     'not-installed': ({ node, lastIndex, matched, lastApplied }) => ({
-      found: `リーダーは ${node} に、エントリ ${lastIndex} までのスナップショットをすべて送りました。${node} の \`lastApplied\` は ${lastApplied} で、${matched === null ? '成功の AppendEntriesReply は返ってきません' : `返信の \`matchIndex\` は ${matched} です`}。`,
+      found: `リーダーは、エントリ ${lastIndex} までのスナップショットのうち、求められた部分を ${node} に送りました。\`lastApplied\` は ${lastApplied} で、${matched === null ? '成功の AppendEntriesReply はありません' : `返信の \`matchIndex\` は ${matched} です`}。`,
       expected: `データはエントリ ${lastIndex} までになります。リーダーがその続きを送れるように、このインデックスで成功の AppendEntriesReply を返します。`,
+      hint: '返信を追ってください。足りない最初の部分を求めていますか。最後の部分の後で、何を取り込み、何を返信しますか。',
     }),
     'conflict-kept': ({ node, lastIndex, found }) => ({
-      found: `${node} は、自分のログと矛盾するエントリ ${lastIndex} までのスナップショットを取り込みましたが、ログの末尾は ${found} です。`,
+      found: `${node} はエントリ ${lastIndex} までのスナップショットを取り込みました。リーダーのこのエントリはログになかったのに、ログは ${found} で終わっています。`,
       expected: `末尾は ${lastIndex} です。その後のエントリは別の履歴のものなので、削除します（規則 7）。`,
     }),
     'acknowledged-lost': ({ node, lastIndex, found, expected }) => ({
@@ -175,6 +185,7 @@ export const ja: Translation<typeof en> = {
     'parts-missing': ({ node, lastIndex, received, count, rounds }) => ({
       found: `リーダーの ${node} は、ログをエントリ ${lastIndex} まで圧縮しました。それを必要とするフォロワーには、ハートビート ${rounds} 回の後も、スナップショットの ${count} 個の部分のうち ${received} 個しか届いていません。`,
       expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
+      hint: '返信の後で、どの部分を送りますか。フォロワーは再起動することも、`nextChunk` のものより新しいスナップショットを必要とすることもあります。',
     }),
     'wrong-message-field': ({ node, field, part }) => ({
       found: `${node} が送ったスナップショットの ${part} 番目の部分で、メッセージの \`${field}\` が間違っています。`,
@@ -199,12 +210,14 @@ export const ja: Translation<typeof en> = {
       found: `${node} はエントリ ${before} まで適用していました。エントリ ${lastIndex} までのスナップショットを処理すると、\`lastApplied\` は ${found} になりました。`,
       expected: `${before} 以上です。そうでないと、クライアントは前より古いデータを読みます。`,
       rule: 'Raft 図 2「lastApplied」（単調に増加）',
+      hint: 'ノードは、スナップショットより先まで適用しているかもしれません。それでもデータを置き換えているのはどの行ですか。',
     }),
     'vote-lost': ({ node, term, voted }) => ({
       found: `${node} はターム ${term} で ${voted} に投票しました。スナップショットを処理すると、この投票がディスクからなくなりました。`,
       expected:
         'タームが終わるまで、同じ `votedFor` です。そうでないと、ノードが 2 回投票し、1 つのタームに 2 つのリーダーが生まれます。',
       rule: 'Raft 図 2「Persistent state on all servers」',
+      hint: '`votedFor` や `currentTerm` を変更、保存しているのはどの行ですか。',
     }),
     'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }) => ({
       found: `${node} が ${applied} 個のエントリを適用した後に、エントリ ${lastIndex} までのスナップショットが届きました。${matched === null ? '成功の AppendEntriesReply は返ってきません' : `返信の \`matchIndex\` は ${matched} です`}。`,
@@ -213,7 +226,8 @@ export const ja: Translation<typeof en> = {
     }),
     'outdated-changes': ({ node, field, lastIndex }) => ({
       found: `${node} がエントリ ${lastIndex} までの古いスナップショットを受け取ると、\`state.${field}\` が変わりました。`,
-      expected: '何も変わりません。ノードのほうが新しい内容を持っているからです。',
+      expected: '送信元のタームが古い場合と、そのエントリを適用済みの場合は、何も変えません。',
+      hint: '何かを変える前に、メッセージのタームと `lastIndex` の両方を確認していますか。',
     }),
     'outdated-leader-unaware': ({ node, oldTerm, term }) => ({
       found: `ターム ${oldTerm} のリーダーが ${node} にスナップショットを送りましたが、ターム ${term} の ${node} は自分のタームを返信しませんでした。`,
@@ -223,6 +237,7 @@ export const ja: Translation<typeof en> = {
     'acknowledged-missing': ({ node, index }) => ({
       found: `${node} は、エントリ ${index} までリーダーのログと一致すると返信しましたが、そこに別のエントリがあるか、何もありません。`,
       expected: '両方のログが一致するところまでのインデックスです。リーダーはこの返信を数えてコミットします。',
+      hint: '`matchIndex` にどのインデックスを送っていますか。そのエントリを取り込むか、タームを比べるかしましたか。',
     }),
   },
 };
