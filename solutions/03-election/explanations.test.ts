@@ -1,5 +1,7 @@
 /** Tests that a failure gives the true reason and a hint about it, even if the student's state is wrong. */
-import { loadSuite, type RuleViolation, runMilestone } from '@weekend/grading';
+
+import { type RuleViolation, runMilestone } from '@weekend/grading';
+import { loadSuite } from '@weekend/grading/suites';
 import type { Election } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { election as reference } from './election.ts';

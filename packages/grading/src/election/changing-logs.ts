@@ -38,13 +38,14 @@ function someEvent(voter: Node, ends: Record<Address, LogEnd>, random: Random): 
   else checkVoteRefused(voter, request);
 }
 
-/** A new leader replaces the end of the log with its own entries. Later, the voter learns that this leader's term is over. */
+/** A new leader replaces the end of the log and commits a part of it. Later, the voter learns that this leader's term is over. */
 function receivesEntries(voter: Node, leader: Address, random: Random): void {
   const { state } = voter;
   const term = state.currentTerm + 1;
   voter.hears(leader, heartbeat(term, leader));
-  const kept = Math.max(0, state.log.length - random.below(3));
+  const kept = Math.max(state.commitIndex, state.log.length - random.below(3));
   state.log.splice(kept, state.log.length, ...logOf(Array.from({ length: random.between(1, 2) }, () => term)));
+  state.commitIndex = random.between(state.commitIndex, kept);
   voter.hears(leader, heartbeatRefused(term + 1));
 }
 

@@ -125,10 +125,12 @@ const maxWaitWithoutLeader: Millis = 3_600_000;
  * again.
  */
 const manyElectionsLater: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
+  const n1 = testNodes.follower(three, { term: 100_000 });
   for (let election = 0; election < 100; election++) makeCandidate(n1);
   isNotTooLong(n1, false, maxWaitWithoutLeader);
   n1.hears('n2', heartbeat(n1.state.currentTerm, 'n2'));
+  isNotTooLong(n1, true, maxElectionWait);
+  makeCandidate(n1);
   isNotTooLong(n1, true, maxElectionWait);
 };
 

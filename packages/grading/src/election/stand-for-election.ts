@@ -59,6 +59,7 @@ const withALongerLog: ElectionScenario = (testNodes) => {
   makeCandidate(n1);
   const before = n1.state.currentTerm;
   n1.state.log.push(...logOf([before]));
+  n1.state.commitIndex = 1;
   makeCandidate(n1);
   asksForVotes(n1, { lastLogIndex: 3, lastLogTerm: before });
 };

@@ -71,12 +71,14 @@ const sameAnswer = kvScenario(3, (cluster) => {
  */
 const refusedStaysRefused = kvScenario(3, (cluster) => {
   cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  const refused = cluster.ask('n1', cas('x', 'new', 0), as('s1', 1));
-  cluster.written(refused, false);
-  cluster.puts('n1', remove('x'));
-  isAnsweredAgain(cluster, refused, 'n1');
-  hasValue(cluster, 'n1', 'x', undefined);
+  for (const seq of [1, 2]) {
+    cluster.puts('n1', put('x', 'old'));
+    const refused = cluster.ask('n1', cas('x', 'new', 0), as('s1', seq));
+    cluster.written(refused, false);
+    cluster.puts('n1', remove('x'));
+    isAnsweredAgain(cluster, refused, 'n1');
+    hasValue(cluster, 'n1', 'x', undefined);
+  }
 });
 
 /** The first request found no key to delete. Now x exists, but the repeated request must not delete it. */

@@ -8,7 +8,10 @@ import { formatRequest } from './client-requests.ts';
 
 /** Leaves out heartbeats and votes, but shows which node won an election. `room` is the maximum number of lines. */
 export const formatClientHistory = (trace: Trace<Raft>, room = maxEventLines): string[] =>
-  formatTranscript(withoutFurtherVotes(trace.filter(isTold)), formatter, { lines: room });
+  formatTranscript(withoutFurtherVotes(trace.filter(isTold)), formatter, {
+    lines: room,
+    dependsOn: ['commitIndex', 'kv.leaseUntil'],
+  });
 
 const formatter = {
   ...formatRaft,

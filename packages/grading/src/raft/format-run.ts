@@ -3,14 +3,18 @@
 import type { Trace } from '@weekend/protocol';
 import { type Durable, formatRaft, type Raft } from '@weekend/raft';
 import { formatTranscript } from '@weekend/trace-view/text';
+import { formatEntries } from '../log-replication/entries.ts';
 import { isLongSleep } from '../long-sleep.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import { commonEvent } from '../texts/events.ts';
 
+/** The fields on which the rules depend. An event that changes one of them is never folded. */
+const dependsOn = ['votedFor', 'role.leader', 'role.matchIndex', 'commitIndex', 'snapshot.lastIndex'];
+
 export function formatRun(trace: Trace<Raft>): string[] {
   const told = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
   const before = disks(trace);
-  return [...before, ...formatTranscript(told, formatRaft, { lines: maxEventLines - before.length })];
+  return [...before, ...formatTranscript(told, formatRaft, { lines: maxEventLines - before.length, dependsOn })];
 }
 
 /** Leaves out sent messages that never arrive, except those of the last handler call. */
@@ -40,6 +44,10 @@ function disks(trace: Trace<Raft>): string[] {
 }
 
 function disk({ currentTerm, votedFor, log = [] }: Partial<Durable>): string {
-  const entries = log.map(({ term }, i) => `${i + 1}@${term}`).join(' ');
-  return `term ${currentTerm}, vote ${votedFor ?? 'free'}, log [${entries}]`;
+  const changes = log.flatMap(({ command }, i) =>
+    command.kind === 'no-op' && command.members
+      ? `, ${i + 1}: voters=[${command.members.voters}] learners=[${command.members.learners}]`
+      : [],
+  );
+  return `term ${currentTerm}, vote ${votedFor ?? 'free'}, log ${formatEntries(log)}${changes.join('')}`;
 }

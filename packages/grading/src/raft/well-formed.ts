@@ -178,8 +178,15 @@ function checkFields(path: string, checks: Readonly<Record<string, Check>>, valu
   const wrong = findWrongField(checks, value, matters);
   if (!wrong) return;
   const { name, found, type } = wrong;
-  checkContract(false, 'wrong-type', { path: `${path}.${name}`, value: `${JSON.stringify(found)}`, type });
+  checkContract(false, 'wrong-type', { path: `${path}.${name}`, value: formatValue(found), type });
 }
+
+/** Returns JSON that also shows NaN and Infinity, which `JSON.stringify` writes as null. */
+const formatValue = (value: unknown): string =>
+  `${JSON.stringify(value, (_name, each) => (typeof each === 'number' && !Number.isFinite(each) ? `<${each}>` : each))}`.replaceAll(
+    /"<(NaN|-?Infinity)>"/g,
+    '$1',
+  );
 
 type Matters = (name: string) => boolean;
 

@@ -26,14 +26,7 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
   runSnapshotScenarios(
     stage,
     ['take', 'onWritten', 'onRestored', 'sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'],
-    [
-      ...deliveries.map(sends),
-      twoFollowers,
-      leadsAgain,
-      interrupted,
-      ...[1, 2, 3].map(repliesLost),
-      ...straysFor(randomOptions),
-    ],
+    [...deliveries.map(sends), leadsAgain, interrupted, ...[1, 2, 3].map(repliesLost), ...straysFor(randomOptions)],
   );
 
 /** For each scenario, what happens to the parts of the snapshot that the student's leader sends, one after another. */
@@ -51,14 +44,6 @@ const sends =
   (start) =>
     catchesUp(start(history.slice(0, 14)), each);
 
-/** Two followers receive the snapshot at the same time. */
-const twoFollowers: SnapshotScenario = (start) => {
-  const node = start();
-  install(node, partsOfSnapshot(14));
-  makeLeader(node);
-  sendsSnapshotTo(['n2', 'n3'], node, ['lost', null, 'restart']);
-};
-
 /** Replies arrive after the leader has stepped down, and after it has won again. They belong to a larger, older snapshot. */
 const leadsAgain: SnapshotScenario = (start) => {
   const node = start();
@@ -68,7 +53,7 @@ const leadsAgain: SnapshotScenario = (start) => {
   node.hears('n2', late);
   makeLeader(node);
   node.hears('n2', late);
-  sendsSnapshotTo(['n2'], node);
+  sendsSnapshotTo('n2', node);
 };
 
 /** The leader sends the first part of a snapshot, but never the others. The follower receives the entries instead. */

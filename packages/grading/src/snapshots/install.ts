@@ -124,7 +124,7 @@ const acknowledgesTheSnapshotOnly: SnapshotScenario = (start) => {
 const severalFollowers: SnapshotScenario = (start) => {
   const node = start(history);
   catchesUp(node);
-  sendsSnapshotTo(['n3'], node);
+  sendsSnapshotTo('n3', node);
   sendsNextSnapshot(node);
 };
 
@@ -134,7 +134,7 @@ const sendsWhatItInstalled: SnapshotScenario = (start) => {
   sendAll(node, partsOfSnapshot(lastIndex));
   append(node, lastIndex, 12, lastIndex);
   makeLeader(node);
-  sendsSnapshotTo(['n2'], node);
+  sendsSnapshotTo('n2', node);
 };
 
 /** n3 stores the leader's whole log. n2 stores nothing, so it needs the snapshot that the leader has just taken. */
@@ -149,7 +149,7 @@ function sendsNextSnapshot(node: Node): void {
   commitAsLeader(node);
   finishSnapshot(node);
   node.hears('client', createRequest('v'));
-  sendsSnapshotTo(['n2'], node);
+  sendsSnapshotTo('n2', node);
 }
 
 /** Returns entries of a leader of term 3 that were never committed. */

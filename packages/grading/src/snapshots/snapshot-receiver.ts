@@ -19,32 +19,26 @@ export function catchesUp(node: Node, deliveries: readonly Delivery[] = [], more
   finishSnapshot(node);
   commit(node, lastIndex + more);
   makeLeader(node);
-  sendsSnapshotTo(['n2'], node, deliveries);
+  sendsSnapshotTo('n2', node, deliveries);
 }
 
-/** Lets the leader send its snapshot to these followers at the same time, and then the entries after the snapshot. */
-export function sendsSnapshotTo(peers: readonly Address[], node: Node, deliveries: readonly Delivery[] = []): void {
-  // Only the first follower has faults, so the followers need different parts.
-  const followers = new Map(
-    peers.map((peer, i) => [peer, new SnapshotReceiver(peer, node, i === 0 ? deliveries : [])]),
-  );
-  const { currentTerm: term } = node.state;
-  for (const [peer, follower] of followers) {
-    const { count, lastIndex } = follower;
-    const rounds = 40 + 8 * (count + deliveries.length);
-    for (let round = 0; round < rounds && follower.received < count; round++) {
-      node.fires('heartbeat');
-      for (const { to, message } of node.sent) followers.get(to)?.hear(message);
-    }
-    const { received } = follower;
-    check(received === count, 'parts-missing', { node: node.me, lastIndex, received, count, rounds });
-    followers.delete(peer);
-    node.hears(peer, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
+/** Lets the leader send its snapshot to a follower with an empty log, and then the entries after the snapshot. */
+export function sendsSnapshotTo(peer: Address, node: Node, deliveries: readonly Delivery[] = []): void {
+  const follower = new SnapshotReceiver(peer, node, deliveries);
+  const { count, lastIndex } = follower;
+  const rounds = 40 + 8 * (count + deliveries.length);
+  for (let round = 0; round < rounds && follower.received < count; round++) {
     node.fires('heartbeat');
-    const next = node.sent.find(({ to }) => to === peer)?.message;
-    const continues = next?.kind === 'AppendEntries' && next.prevLogIndex === lastIndex && next.entries.length > 0;
-    check(continues, 'does-not-continue', { node: node.me, lastIndex, sent: next?.kind ?? null });
+    for (const { to, message } of node.sent) if (to === peer) follower.hear(message);
   }
+  const { received } = follower;
+  check(received === count, 'parts-missing', { node: node.me, lastIndex, received, count, rounds });
+  const { currentTerm: term } = node.state;
+  node.hears(peer, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
+  node.fires('heartbeat');
+  const next = node.sent.find(({ to }) => to === peer)?.message;
+  const continues = next?.kind === 'AppendEntries' && next.prevLogIndex === lastIndex && next.entries.length > 0;
+  check(continues, 'does-not-continue', { node: node.me, lastIndex, sent: next?.kind ?? null });
 }
 
 class SnapshotReceiver {

@@ -80,9 +80,9 @@ export const elections = {
 
   // the majority
   'majority-ignored': ({ votes, size, ...found }: Standing & Count) => ({
-    found: `${found.node} has ${votes} of ${size} votes in term ${found.term}, but is still ${standing(found)}.`,
+    found: `${found.node} has ${votes} of ${size} votes in term ${found.term}, but is ${standing(found)}.`,
     expected: `leader, because ${size === 1 ? 'its own vote is a majority of one' : `${votes} votes are a majority`}.`,
-    hint: 'Do you count the own vote and each vote of this term? Do you check for a majority after each of them, also in a cluster of one?',
+    hint: 'Which vote did the candidate miss or discard? It counts its own vote, keeps counting after a refusal, and may win without any reply.',
     hintsOf: 'majority',
   }),
   'leader-too-early': ({

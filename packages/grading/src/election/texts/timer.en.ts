@@ -8,6 +8,7 @@ export const timer = {
       event === 'newer-term'
         ? 'the running election timer continues.'
         : 'the election timer starts again with a full timeout.',
+    hint: 'After this event, the node must wait before it starts an election. Does its handler set the timer, and with which delay?',
   }),
   'timer-restarted': ({ node, ms, only }: { node: string; ms: number; only: IrrelevantEvent }) => ({
     found: `For ${ms} ms, ${node} received only ${irrelevantEvents[only]}, and it did not start an election.`,

@@ -9,6 +9,7 @@ export const timer: MistakesTranslation<typeof en> = {
       event === 'newer-term'
         ? '動いている選挙タイマーは、そのまま続きます。'
         : '選挙タイマーを最初から動かし直します。',
+    hint: 'この出来事の後、ノードは選挙を始める前に待つ必要があります。ハンドラーはタイマーを設定していますか。時間はいくつですか。',
   }),
   'timer-restarted': ({ node, ms, only }) => ({
     found: `${ms} ms の間、${node} に届いたのは${irrelevantEvents[only]}だけでしたが、選挙を始めませんでした。`,

@@ -52,10 +52,8 @@ export const votes: MistakesTranslation<typeof en> = {
 
 function whyGrant(reason: WhyGrant, candidate: string): string {
   if (reason.kind === 'same-candidate') return `このタームですでに ${candidate} に投票している`;
-  const isNew = reason.kind === 'new-term';
-  if (!reason.logs) return isNew ? '新しいタームだ' : 'このタームではまだ投票していない';
-  const first = isNew ? '新しいタームで' : 'このタームではまだ投票しておらず';
-  return `${first}、${candidate} のログ（${logEnd(reason.logs.candidate)}）が自分のログ（${logEnd(reason.logs.voter)}）より古くない`;
+  if (!reason.logs) return 'このタームではまだ投票していない';
+  return `このタームではまだ投票しておらず、${candidate} のログ（${logEnd(reason.logs.candidate)}）が自分のログ（${logEnd(reason.logs.voter)}）より古くない`;
 }
 
 function whyRefuse(reason: WhyRefuse, candidate: string, term: number): string {

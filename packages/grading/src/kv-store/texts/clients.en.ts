@@ -40,7 +40,7 @@ export const clients = {
   'wrong-write-index': ({ write, index, reply }: { write: string; index: number; reply: string }) => ({
     found: `\`${write}\` is entry ${index} of the log, but the reply is ${reply}.`,
     expected: `\`index\` is ${index}.`,
-    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index?',
+    hint: '`apply` receives the index of the entry. Which index do you put into the reply?',
     hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: { write: string; reply: string }) => ({

@@ -41,7 +41,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `\`${write}\` はログのエントリ ${index} ですが、返信は ${reply} でした。`,
     expected: `\`index\` は ${index} です。`,
-    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。',
+    hint: '`apply` はエントリのインデックスを受け取ります。返信にはどのインデックスを入れていますか。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` のエントリを保存したのは 5 台のうち 2 台だけですが、n1 はもう ${reply} を返信しました。`,

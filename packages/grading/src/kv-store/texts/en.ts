@@ -86,7 +86,7 @@ export const en = {
       title: 'A consistent read waits until a majority confirms the leader',
       rule: 'Raft §8; dissertation §6.4',
       hints: [
-        'A majority must confirm the leader after the read arrived (§8). Which replies did you count, from which round and term?',
+        'Only the leader answers, after a majority confirms a round that began after the read arrived. Which replies did you count, from which round and term?',
         'Follow one read: which round does it wait for, when is that round sent and repeated, and which replies count for it?',
         'Count the nodes that confirmed this round in this term, including the leader. The leader stored an index with the read. Had the leader applied this index before it replied?',
       ],
@@ -104,7 +104,7 @@ export const en = {
       title: 'A default read needs a confirmation unless the leader has a valid lease',
       rule: 'Dissertation §6.4.1',
       hints: [
-        'Read §6.4.1 of the dissertation. For how long can no other leader be elected?',
+        'Only a leader has a lease, and only while no other leader can be elected (dissertation §6.4.1). Do you check both?',
         'The lease starts when the leader asks for confirmation, not when the replies arrive. Where do you store this time?',
         'Draw a time line: request for confirmation sent, majority replied, lease ends, earliest next leader. Does the lease end before another leader can be elected?',
       ],

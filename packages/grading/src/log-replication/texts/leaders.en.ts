@@ -215,7 +215,7 @@ export const leaders = {
     expected: `\`commitIndex\` is ${index}.`,
     hint:
       size === 1
-        ? 'A single node receives no replies. Which handler must commit its entries?'
+        ? 'A single node receives no replies. Does `onCommand` commit, and is one node a majority in your count?'
         : 'Which is the highest index that a majority stores, including the leader? It can differ from the index in the last reply.',
   }),
   'commit-not-announced': ({

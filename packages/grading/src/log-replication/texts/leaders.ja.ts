@@ -120,7 +120,7 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected: `\`commitIndex\` は ${index} になります。`,
     hint:
       size === 1
-        ? 'ノードが 1 つなら、返信は届きません。どのハンドラーでコミットしますか。'
+        ? 'ノードが 1 つなら、返信は届きません。`onCommand` でコミットしていますか。1 ノードで過半数になる数え方ですか。'
         : 'リーダーも含めて、過半数が保存している最大のインデックスはどれですか。最後の返信のインデックスとは限りません。',
   }),
   'commit-not-announced': ({ node, index, follower, known, heartbeats }) => ({

@@ -82,7 +82,7 @@ export const raftMistakes = {
   'invalid-message': ({ kind, json }: { kind: string; json: string }) => ({
     found: `Your code sent a message of the kind ${kind} that a real node would drop: ${json}.`,
     expected:
-      'all fields of its type, and no negative term or index. The `data` of an InstallSnapshot is one of `snapshot.chunks`.',
+      'all fields of its type, and no negative numbers. The `data` of an InstallSnapshot is one of `snapshot.chunks`.',
     rule: 'Nodes validate every message',
     hint: 'Compare the message with its type in `@weekend/raft`. Which field is missing, empty or negative?',
   }),

@@ -46,7 +46,7 @@ export const raftMistakes: MistakesTranslation<typeof en> = {
   'invalid-message': ({ kind, json }) => ({
     found: `実際のノードなら破棄する ${kind} を送りました：${json}。`,
     expected:
-      '型のフィールドがすべてあり、タームとインデックスは 0 以上です。InstallSnapshot の `data` は `snapshot.chunks` の 1 つです。',
+      '型のフィールドがすべてあり、数はすべて 0 以上です。InstallSnapshot の `data` は `snapshot.chunks` の 1 つです。',
     rule: 'ノードはすべてのメッセージを検証する',
     hint: 'メッセージを `@weekend/raft` の型と比べてください。足りない、空、または負のフィールドはどれですか。',
   }),
