@@ -6,17 +6,14 @@ import { isLongSleep } from '../long-sleep.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import { formatRequest } from './client-requests.ts';
 
-/** Leaves out heartbeats and votes, but shows which node won an election. `room` is the maximum number of lines. */
+/** Leaves out heartbeats and votes, but shows when a leader wins or steps down. `room` is the maximum number of lines. */
 export const formatClientHistory = (trace: Trace<Raft>, room = maxEventLines): string[] =>
-  formatTranscript(withoutFurtherVotes(trace.filter(isTold)), formatter, {
-    lines: room,
-    dependsOn: ['commitIndex', 'kv.leaseUntil'],
-  });
+  formatTranscript(shownEvents(trace), formatter, { lines: room, dependsOn: ['kv.leaseUntil'] });
 
 const formatter = {
   ...formatRaft,
   message: (message: Message): string =>
-    message.kind === 'AppendEntries'
+    message.kind === 'AppendEntries' && message.entries.length > 0
       ? `AppendEntries ${message.entries.map((entry, i) => formatEntry(entry, message.prevLogIndex + 1 + i)).join(', ')}`
       : formatRaft.message(message),
   node: ({ role, currentTerm }: State): string => (role.kind === 'leader' ? `leader@${currentTerm}` : ''),
@@ -32,7 +29,7 @@ export function formatEntry({ term, command }: Entry, index: Index): string {
 function isTold(event: TraceEvent<Raft>): boolean {
   switch (event.kind) {
     case 'deliver':
-      return isAboutClients(event.message) || wins(event);
+      return isAboutClients(event.message);
     case 'send':
       // Leaves out requests that never arrived, because they change nothing.
       return !['AppendEntries', 'Request'].includes(event.message.kind) && isAboutClients(event.message);
@@ -61,17 +58,13 @@ function isAboutClients(message: Message): boolean {
   }
 }
 
-/** Leaves out votes for a leader that has already won. */
-function withoutFurtherVotes(trace: Trace<Raft>): Trace<Raft> {
-  const won = new Set<string>();
+function shownEvents(trace: Trace<Raft>): Trace<Raft> {
+  const leaders = new Map<string, boolean>();
   return trace.filter((event) => {
-    if (event.kind !== 'deliver' || event.message.kind !== 'RequestVoteReply') return true;
-    const election = `${event.to} ${event.message.term}`;
-    if (won.has(election)) return false;
-    won.add(election);
-    return true;
+    if (!('state' in event) || !event.state) return isTold(event);
+    const { me, role } = event.state;
+    const wasLeader = leaders.get(me) ?? false;
+    leaders.set(me, role.kind === 'leader');
+    return wasLeader !== leaders.get(me) || isTold(event);
   });
 }
-
-const wins = ({ message, state }: Extract<TraceEvent<Raft>, { kind: 'deliver' }>): boolean =>
-  message.kind === 'RequestVoteReply' && state?.role.kind === 'leader';

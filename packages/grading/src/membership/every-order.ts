@@ -1,10 +1,9 @@
 /**
  * Explores a leader that receives requests to change the members, in any order between the replies of the other nodes.
  */
-import type { Injection, Invariant } from '@weekend/explorer';
+import type { Injection } from '@weekend/explorer';
 import { type Members, type Membership, type Raft, type State, termAt } from '@weekend/raft';
-import type { CheckFailed } from '../check.ts';
-import { everyOrder } from '../exhaustive.ts';
+import { type ExploredRule, everyOrder } from '../exhaustive.ts';
 import { createRequest as writeRequest } from '../log-replication/recording-client.ts';
 import { formatRun } from '../raft/format-run.ts';
 import type { RuleViolation } from '../suite.ts';
@@ -29,16 +28,12 @@ const requests = changes.map(
 );
 
 export function anyOrder(stage: Membership): RuleViolation | undefined {
-  let wrong: CheckFailed | undefined;
-  const oneChange: Invariant<Raft> = {
+  const oneChange: ExploredRule<Raft, object> = {
     name: 'One change at a time (dissertation §4.1)',
-    check({ state }) {
-      wrong = state && findUnsafeChange(state);
-      return wrong?.message;
-    },
+    check: ({ state }) => state && findUnsafeChange(state),
   };
   const node = membershipNode(stage, {}, { voters });
-  const broken = everyOrder<Raft, object>(
+  return everyOrder<Raft, object>(
     {
       nodes: Object.fromEntries(voters.map((name) => [name, node])),
       // Explores only elections in which n1 is the candidate.
@@ -49,7 +44,6 @@ export function anyOrder(stage: Membership): RuleViolation | undefined {
     },
     formatRun,
   );
-  return broken && wrong?.mistake ? { ...broken, mistake: wrong.mistake } : broken;
 }
 
 /**

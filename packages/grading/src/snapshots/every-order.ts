@@ -1,8 +1,5 @@
-/** Explores a follower and a leader's messages to it: the snapshot and the entries after it, in every order. */
-import type { Invariant } from '@weekend/explorer';
 import { type Entry, type Index, type Message, type Raft, type Snapshots, termAt } from '@weekend/raft';
-import type { CheckFailed } from '../check.ts';
-import { everyOrder } from '../exhaustive.ts';
+import { type ExploredRule, everyOrder } from '../exhaustive.ts';
 import { formatRun } from '../raft/format-run.ts';
 import type { RuleViolation } from '../suite.ts';
 import { failure } from './check.ts';
@@ -19,25 +16,24 @@ export const anyOrder = (stage: Snapshots): RuleViolation | undefined =>
   explore(stage, history.slice(0, 10)) ?? explore(stage, history.slice(0, 3));
 
 function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undefined {
-  let wrong: CheckFailed | undefined;
-  const isRight: Invariant<Raft, Past> = {
+  const isRight: ExploredRule<Raft, Past> = {
     name: 'Figure 3; Figure 13, InstallSnapshot RPC, receiver',
     check({ state, sends }, past) {
       if (!state) return undefined;
       // A committed entry stays committed, even if the node's `commitIndex` decreases.
       past.committed = Math.max(past.committed, state.commitIndex);
-      wrong = findWrongState(state, past.committed);
+      let wrong = findWrongState(state, past.committed);
       for (const { message } of sends)
         if (message.kind === 'AppendEntriesReply' && message.success) {
           const { matchIndex: index } = message;
           const isStored = termAt(state.log, index) === (history[index - 1]?.term ?? 0);
           if (!isStored) wrong ??= failure('acknowledged-missing', { node: state.me, index });
         }
-      return wrong?.message;
+      return wrong;
     },
   };
   const node = snapshotNode(stage);
-  const broken = everyOrder<Raft, Past>(
+  return everyOrder<Raft, Past>(
     {
       past: { committed: 0 },
       nodes: { n1: node, n2: node },
@@ -53,7 +49,6 @@ function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undef
     },
     formatRun,
   );
-  return broken && wrong?.mistake ? { ...broken, mistake: wrong.mistake } : broken;
 }
 
 const append = (prevLogIndex: number, end: number, leaderCommit: number): Message => ({

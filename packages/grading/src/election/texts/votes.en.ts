@@ -1,5 +1,6 @@
 /** Mistakes with votes, in English. */
 import type { LogEnd } from '../../raft/messages.ts';
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const votes = {
@@ -49,17 +50,7 @@ export const votes = {
     expected: `the reply goes to ${candidate}.`,
     hint: 'Which address do you pass to `world.send`?',
   }),
-  'reply-with-wrong-term': ({
-    node,
-    to,
-    term,
-    current,
-  }: {
-    node: string;
-    to: string;
-    term: number;
-    current: number;
-  }) => ({
+  'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
     found: `${node} replied to ${to} with term ${term}, but is in term ${current}.`,
     expected: 'a reply contains the current term of the node that sends it.',
     hint: 'Read "Results" under "RequestVote RPC" in Figure 2. What does `term` contain?',

@@ -1,5 +1,6 @@
 /** Mistakes in replies to clients, in English. Requests are written as `put x=1 (cas 7)` and `get x (stale)`. */
 import type { Role } from '@weekend/raft';
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const clients = {
@@ -67,17 +68,7 @@ export const clients = {
     found: `${node} is a ${role} and appended a client’s write to its log.`,
     expected: 'only a leader appends writes.',
   }),
-  'different-reply-to-copy': ({
-    request,
-    id,
-    first,
-    second,
-  }: {
-    request: string;
-    id: string;
-    first: string;
-    second: string;
-  }) => ({
+  'different-reply-to-copy': ({ request, id, first, second }: Values<'request' | 'id' | 'first' | 'second'>) => ({
     found: `\`${request}\` arrived twice with the id ${id}. The replies were ${first} and ${second}.`,
     expected: 'the same reply both times, because the write is executed only once.',
     hint: id.startsWith('""')

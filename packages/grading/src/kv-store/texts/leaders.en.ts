@@ -1,4 +1,6 @@
 /** The messages about mistakes of leaders and clusters, in English. */
+
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const leaders = {
@@ -15,34 +17,12 @@ export const leaders = {
     found: `n1 appended \`${write}\` of ${client} without a majority, and a newer leader replaced the entry. But n1 replied with ${reply}.`,
     expected: '`unknown`, because n1 cannot know whether the write was executed.',
   }),
-  'unknown-write-confirmed': ({
-    node,
-    client,
-    id,
-    index,
-  }: {
-    node: string;
-    client: string;
-    id: string;
-    index: number;
-  }) => ({
+  'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
     expected: '`unknown`, or no reply yet.',
     rule: 'Raft §5.3, §8',
   }),
-  'copy-executed': ({
-    node,
-    client,
-    id,
-    index,
-    first,
-  }: {
-    node: string;
-    client: string;
-    id: string;
-    index: number;
-    first: number;
-  }) => ({
+  'copy-executed': ({ node, client, id, index, first }: Values<'node' | 'client' | 'id', 'index' | 'first'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but this write was already applied at index ${first}.`,
     expected: 'the first reply again, because the write is executed only once.',
     rule: 'Raft §8: exactly-once semantics',

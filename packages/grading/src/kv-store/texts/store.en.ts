@@ -1,4 +1,6 @@
 /** Mistakes of the state machine, in English. Requests are written as `put x=1 (cas 7)` and `get x (stale)`. */
+
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const store = {
@@ -53,17 +55,7 @@ export const store = {
     expected: 'the pair and the index as before. A refused write changes nothing.',
     hint: 'Compare `state.kv.machine` before and after a refused write. What changed?',
   }),
-  'data-differs': ({
-    first,
-    second,
-    applied,
-    field,
-  }: {
-    first: string;
-    second: string;
-    applied: number;
-    field: string;
-  }) => ({
+  'data-differs': ({ first, second, applied, field }: Values<'first' | 'second' | 'field', 'applied'>) => ({
     found: `${first} and ${second} applied the same ${applied} entries, but \`${field}\` differs.`,
     expected: 'the same data, because only the log decides what is in `state.kv.machine`.',
     rule: 'Raft §2: replicated state machines',

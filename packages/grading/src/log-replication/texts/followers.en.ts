@@ -1,4 +1,6 @@
 /** Mistakes of followers, in English. A log is written as `[1@1 2@4]`: index 1 of term 1, index 2 of term 4. */
+
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const followers = {
@@ -53,17 +55,7 @@ export const followers = {
     expected: `${expected}, because this message shows that the two logs agree up to this index.`,
     hint: '`matchIndex` is the index up to which the two logs agree. What does the last entry of your log have to do with it?',
   }),
-  'acknowledged-but-not-saved': ({
-    node,
-    index,
-    log,
-    saved,
-  }: {
-    node: string;
-    index: number;
-    log: string;
-    saved: string;
-  }) => ({
+  'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
     found: `${node} acknowledged its log up to index ${index} (${log}), but saved ${saved}.`,
     expected: 'the entries are saved before the reply, so that a crash cannot undo them.',
     hint: 'After a crash, a node has only the log that it saved. Do you pass the result of `replaceAfter` to `world.save`?',
@@ -111,17 +103,7 @@ export const followers = {
     expected: `the reply goes to ${leader}.`,
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
   }),
-  'reply-with-wrong-term': ({
-    node,
-    to,
-    term,
-    current,
-  }: {
-    node: string;
-    to: string;
-    term: number;
-    current: number;
-  }) => ({
+  'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
     found: `${node} replied to ${to} with term ${term}, but is in term ${current}.`,
     expected: 'a reply contains the current term of the node that sends it.',
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',

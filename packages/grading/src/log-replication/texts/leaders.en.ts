@@ -4,6 +4,7 @@
  */
 
 import type { Role } from '@weekend/raft';
+import type { Values } from '../../raft/texts/values.ts';
 import { list } from '../../texts/english.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 import { type Append, describe } from './followers.en.ts';
@@ -58,17 +59,7 @@ export const leaders = {
     hint: 'Look at three things after a command: `state.log`, the log that you saved, and the index that you returned. Is the new entry the last one in both logs, and is the index its position?',
     hintsOf: 'leader-appends',
   }),
-  'leader-log-replaced': ({
-    node,
-    term,
-    before,
-    after,
-  }: {
-    node: string;
-    term: number;
-    before: string;
-    after: string;
-  }) => ({
+  'leader-log-replaced': ({ node, term, before, after }: Values<'node' | 'before' | 'after', 'term'>) => ({
     found: `${node} is the leader of term ${term}. Its log was ${before}, and is ${after} now.`,
     expected: 'a leader only appends to its log. An entry that has no majority yet may still reach one.',
     rule: 'Leader Append-Only (§5.3)',
@@ -146,17 +137,7 @@ export const leaders = {
     hint: 'Follow `nextIndex` of this follower. How does it change with each message, success and refusal, and which entries do you send then?',
     hintsOf: 'repairs-logs',
   }),
-  'entry-never-sent': ({
-    node,
-    follower,
-    index,
-    heartbeats,
-  }: {
-    node: string;
-    follower: string;
-    index: number;
-    heartbeats: number;
-  }) => ({
+  'entry-never-sent': ({ node, follower, index, heartbeats }: Values<'node' | 'follower', 'index' | 'heartbeats'>) => ({
     found: `${node} is the leader. After ${heartbeats} heartbeats, ${follower} still does not have entry ${index}.`,
     expected: 'the leader sends this entry.',
   }),
@@ -184,33 +165,13 @@ export const leaders = {
     hint: 'Play Figure 8 from (a) to (e). In (c) a majority has entry 2. Why can it still disappear in (d)?',
     hintsOf: 'only-its-own-term',
   }),
-  'entry-with-new-term': ({
-    node,
-    index,
-    term,
-    found,
-  }: {
-    node: string;
-    index: number;
-    term: number;
-    found: number;
-  }) => ({
+  'entry-with-new-term': ({ node, index, term, found }: Values<'node', 'index' | 'term' | 'found'>) => ({
     found: `${node} became the leader with entry ${index} of term ${term}. It sent this entry with term ${found}.`,
     expected: 'an entry keeps its term. Only with the original term can nodes see which entry it is.',
     rule: 'Raft §5.4.2: entries keep their original term',
     hint: 'Where does your leader create entries, and where does it only copy them? Which of the two sets a term?',
   }),
-  'majority-not-committed': ({
-    node,
-    size,
-    index,
-    commit,
-  }: {
-    node: string;
-    size: number;
-    index: number;
-    commit: number;
-  }) => ({
+  'majority-not-committed': ({ node, size, index, commit }: Values<'node', 'size' | 'index' | 'commit'>) => ({
     found: `${size === 1 ? 'The only node' : `A majority of the ${size} nodes`} stored entry ${index}, and ${node}, the leader, knows this. But the \`commitIndex\` of ${node} is ${commit}.`,
     expected: `\`commitIndex\` is ${index}.`,
     hint:
@@ -224,13 +185,7 @@ export const leaders = {
     follower,
     known,
     heartbeats,
-  }: {
-    node: string;
-    index: number;
-    follower: string;
-    known: number;
-    heartbeats: number;
-  }) => ({
+  }: Values<'node' | 'follower', 'index' | 'known' | 'heartbeats'>) => ({
     found: `${node}, the leader, committed entry ${index}. After ${heartbeats} heartbeats, the \`commitIndex\` of ${follower} is only ${known}.`,
     expected: 'the leader announces its `commitIndex` in every message, also in heartbeats.',
     hint: 'Which value do you send as `leaderCommit`, also in a heartbeat?',

@@ -5,6 +5,7 @@
 import { clients } from '../../kv-store/texts/clients.en.ts';
 import { store } from '../../kv-store/texts/store.en.ts';
 import { raftMistakes } from '../../raft/texts/en.ts';
+import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 
 interface Change {
@@ -159,17 +160,7 @@ export const en = {
       hint: 'Before each `propose`, also for a learner: which term does the last committed entry have?',
       hintsOf: 'own-term-first',
     }),
-    'votes-too-early': ({
-      node,
-      member,
-      stored,
-      committed,
-    }: {
-      node: string;
-      member: string;
-      stored: number;
-      committed: number;
-    }) => ({
+    'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
       found: `${node} made ${member} a voter. ${member} stores ${stored} entries, and ${committed} are committed.`,
       expected: `${member} receives the log as a learner until it has caught up. Otherwise, writes may have to wait for ${member}.`,
       hint: 'A new node starts as a learner. Which index must its `matchIndex` reach before it may vote?',

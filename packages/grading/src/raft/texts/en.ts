@@ -1,6 +1,7 @@
 /** The mistakes that stages 03 to 05 share, in English: the five properties of Figure 3. */
 import type { Role } from '@weekend/raft';
 import type { MistakeTexts } from '../../texts/texts.ts';
+import type { Values } from './values.ts';
 
 /** The role and term of a node at one moment. */
 export interface Standing {
@@ -24,32 +25,12 @@ export const raftMistakes = {
     expected: 'a leader only appends to its log.',
     rule: 'Leader Append-Only (§5.3)',
   }),
-  'logs-disagree': ({
-    first,
-    second,
-    same,
-    different,
-  }: {
-    first: string;
-    second: string;
-    same: number;
-    different: number;
-  }) => ({
+  'logs-disagree': ({ first, second, same, different }: Values<'first' | 'second', 'same' | 'different'>) => ({
     found: `The logs of ${first} and ${second} have the same term at index ${same}, but different terms at index ${different}.`,
     expected: 'if two logs agree at one index, they agree at every index before it.',
     rule: 'Log Matching (§5.3)',
   }),
-  'committed-entry-missing': ({
-    node,
-    term,
-    index,
-    committed,
-  }: {
-    node: string;
-    term: number;
-    index: number;
-    committed: number;
-  }) => ({
+  'committed-entry-missing': ({ node, term, index, committed }: Values<'node', 'term' | 'index' | 'committed'>) => ({
     found: `${node} is the leader of term ${term}, but its log does not have entry ${index} of term ${committed}, which was committed before.`,
     expected: 'every leader has all committed entries.',
     rule: 'Leader Completeness (§5.4)',
@@ -59,17 +40,7 @@ export const raftMistakes = {
     expected: '`commitIndex` is never larger than the last index of the log.',
     rule: 'State Machine Safety (§5.4.3)',
   }),
-  'different-term-committed': ({
-    node,
-    index,
-    term,
-    committed,
-  }: {
-    node: string;
-    index: number;
-    term: number;
-    committed: number;
-  }) => ({
+  'different-term-committed': ({ node, index, term, committed }: Values<'node', 'index' | 'term' | 'committed'>) => ({
     found: `${node} committed an entry of term ${term} at index ${index}, but another node had committed an entry of term ${committed} there.`,
     expected: 'all nodes commit the same entry at the same index.',
     rule: 'State Machine Safety (§5.4.3)',

@@ -5,6 +5,7 @@
 import { clients } from '../../kv-store/texts/clients.en.ts';
 import { store } from '../../kv-store/texts/store.en.ts';
 import { raftMistakes } from '../../raft/texts/en.ts';
+import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 
 interface At {
@@ -181,15 +182,7 @@ export const en = {
       expected: 'the effect of each entry up to `lastApplied`, once, and of no other entry.',
       hint: 'Do you set the whole `state.kv.machine` and `lastApplied` together? Does the data come from all parts of one snapshot, each once and in order?',
     }),
-    'applied-uncommitted': ({
-      node,
-      lastApplied,
-      commitIndex,
-    }: {
-      node: string;
-      lastApplied: number;
-      commitIndex: number;
-    }) => ({
+    'applied-uncommitted': ({ node, lastApplied, commitIndex }: Values<'node', 'lastApplied' | 'commitIndex'>) => ({
       found: `\`lastApplied\` of ${node} is ${lastApplied}, and its \`commitIndex\` is ${commitIndex}.`,
       expected: 'a `commitIndex` that is at least as large, because only committed entries are applied.',
       hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
