@@ -37,8 +37,10 @@ export function checkFullRefusal(node: Node, request: RequestVote): void {
 }
 
 function requestFrom(node: Node, request: RequestVote) {
-  // §6: a node may ignore candidates shortly after a heartbeat, so the request arrives later.
-  node.now = Math.max(node.now, (node.state.lastContact ?? 0) + electionTimeout.max);
+  // §6: a node may ignore candidates shortly after a heartbeat, so the request arrives later. No timer fires until then.
+  const wait = Math.max(0, (node.state.lastContact ?? 0) + electionTimeout.max - node.now);
+  node.now += wait;
+  for (const [timer, due] of node.timers) node.timers.set(timer, due + wait);
   node.hears(request.candidateId, request);
   return ofKind('RequestVoteReply', node.sent).map(({ message }) => message);
 }
