@@ -1,12 +1,10 @@
 /** Replaces files atomically, also if the disk is full or the power fails. Locks a folder during short changes. */
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { sync as writeAtomically } from 'write-file-atomic';
 import { tryLock } from './file-lock.ts';
 
-// Node ignores this signal, so that a write beyond the limit for file sizes throws. write-file-atomic would undo that.
-process.on('SIGXFSZ', () => {});
+let drafts = 0;
 
 /** Writes a file atomically. By default, only its owner can read it. Creates its folder if necessary. */
 export function writeFileAtomic(file: string, text: string, mode = 0o600): void {
@@ -16,28 +14,32 @@ export function writeFileAtomic(file: string, text: string, mode = 0o600): void 
 
 /**
  * Writes a temporary file beside the file, then renames it. Readers see the old text or the new one, never a part. If writing
- * fails or `meanwhile` throws, the old file stays.
+ * fails or `meanwhile` throws, the old file stays. The libraries write-file-atomic and atomically do not notice a partial write
+ * on a full disk, and they change how the process handles signals.
  */
 export function replaceFile(
   file: string,
   text: string,
-  { mode, meanwhile }: { mode?: number; meanwhile?: () => void } = {},
+  { mode = 0o666, meanwhile }: { mode?: number; meanwhile?: () => void } = {},
 ): void {
-  // The library does not notice if a nearly full disk accepts only a part of the text. `writeFileSync` does.
-  const tmpfileCreated = (draft: string): void => {
-    writeFileSync(draft, text);
+  const draft = `${file}.${process.pid}.${Date.now()}.${drafts++}`;
+  try {
+    writeFileSync(draft, text, { mode, flag: 'wx', flush: true });
     meanwhile?.();
-  };
-  retryWhileInUse(() => writeAtomically(file, '', { mode, tmpfileCreated }));
+    renameWhenFree(draft, file);
+  } catch (error) {
+    rmSync(draft, { force: true });
+    throw error;
+  }
   syncFolder(dirname(file));
 }
 
-/** On Windows, retries for a moment, because a virus scanner or an editor can have the file open. */
-function retryWhileInUse(replace: () => void): void {
+/** Renames a file. On Windows, retries for a moment, because a virus scanner or an editor can have the file open. */
+function renameWhenFree(from: string, to: string): void {
   const giveUpAt = Date.now() + longestRenameMs;
   for (;;)
     try {
-      replace();
+      renameSync(from, to);
       return;
     } catch (error) {
       const isInUse = ['EPERM', 'EACCES', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '');
