@@ -96,6 +96,18 @@ export function registerCluster(program: Command, end: (code: ExitCode) => void)
     });
 
   cluster
+    .command('simulate')
+    .description(t('help-cluster-simulate'))
+    .option('--seed <n>', t('opt-simulate-seed'))
+    .option('--seeds <n>', t('opt-simulate-seeds'))
+    .option('--lineup <lineup>', t('opt-lineup-mine'))
+    .option('--json', t('opt-json'))
+    .action(async (options) => {
+      const { simulate } = await import('@weekend/cluster/actions/simulate');
+      end(await simulate(options));
+    });
+
+  cluster
     .command('down')
     .description(t('help-cluster-down'))
     .action(async () => end(await down()));
