@@ -155,7 +155,8 @@ export class TestNode<S extends Shape> {
   /** Reports the event before the handler runs, so that it is recorded even if the handler throws. */
   #announce(call: Call<S>): { state?: S['State'] } {
     const event = this.#asEvent(call);
-    const wasChangedByTest = call.kind !== 'start' && findDifference(this.lastEvent.state, this.state, 'state');
+    const lastState = call.kind === 'start' ? undefined : this.lastEvent.state;
+    const wasChangedByTest = lastState && findDifference(lastState, this.state, 'state');
     if (wasChangedByTest) event.setUp = copyPlainData(this.state);
     this.lastEvent = event;
     this.#note(event);

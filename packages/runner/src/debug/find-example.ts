@@ -44,7 +44,7 @@ export function captureCall(name: string, args: unknown[]): CapturedCall {
 export function findExample(calls: readonly CapturedCall[], stage: Handlers, reference: Handlers): Example | undefined {
   let fallback: Example | undefined;
   for (const call of calls) {
-    const parameters = parameterNames(reference[call.name], call.args);
+    const parameters = parameterNames(stage[call.name], call.args);
     const expected = observe(reference, call, parameters);
     if (!expected) continue;
     const actual = observe(stage, call, parameters);
@@ -57,8 +57,9 @@ export function findExample(calls: readonly CapturedCall[], stage: Handlers, ref
   return fallback;
 }
 
+/** Uses the student's names, because the reference solution in a student's folder is minified. */
 function parameterNames(handler: unknown, args: readonly Argument[]): string[] {
-  const declared = /\(([\w\s,]*)/.exec(String(handler))?.[1]?.match(/[a-z]\w*/gi) ?? [];
+  const declared = /^[\w\s]*\(([\w\s,]*)/.exec(String(handler))?.[1]?.match(/\w+/g) ?? [];
   return args.map(({ kind }, i) => (kind === 'world' ? 'world' : (declared[i] ?? `argument${i + 1}`)));
 }
 

@@ -39,7 +39,9 @@ async function inspect(
 
 async function reportExample(session: Session, milestone: Milestone<Handlers>, referenceFile: string): Promise<void> {
   const { job, stage, randomOptions, environment } = session;
-  const reference: Handlers = (await import(pathToFileURL(referenceFile).href))[stageExportName(job.stage)];
+  const load = async (file: string): Promise<Handlers> =>
+    (await import(pathToFileURL(file).href))[stageExportName(job.stage)];
+  const reference = await load(referenceFile);
   const calls: CapturedCall[] = [];
   const replay = await prepareReplay(session, milestone);
   await replay?.((name, args) => void calls.unshift(captureCall(name, args)));
@@ -50,7 +52,7 @@ async function reportExample(session: Session, milestone: Milestone<Handlers>, r
     if ((await runMilestoneSafely(milestone, replaced, randomOptions, environment)).kind === 'passed') causes.add(name);
   }
   const suspects = calls.filter(({ name }) => causes.size === 0 || causes.has(name));
-  const example = findExample(suspects, stage, reference);
+  const example = findExample(suspects, await load(job.file), reference);
   if (example) session.report({ kind: 'example', example });
 }
 

@@ -1,6 +1,9 @@
 /** Formats text for the terminal: 80 columns, with colours if stdout is a terminal. */
+import { createRequire } from 'node:module';
 import { stripVTControlCharacters, styleText } from 'node:util';
-import stringWidth from 'string-width';
+
+const require = createRequire(import.meta.url);
+let stringWidth: typeof import('string-width') | undefined;
 
 export const width = 80;
 
@@ -90,7 +93,11 @@ export function alignRight(text: string, first: string, right: string): string[]
 /** Returns the number of columns of a text. East Asian characters need two columns, and colours need no column. */
 export function displayWidth(text: string): number {
   // Removes links first, because string-width does not.
-  return /^[\x20-\x7e]*$/.test(text) ? text.length : stringWidth(stripVTControlCharacters(text));
+  const visible = stripVTControlCharacters(text);
+  if (/^[\x20-\x7e✔✘·§…→│○—’–]*$/.test(visible)) return visible.length;
+  // Loading string-width takes longer than formatting a grade, and English text rarely needs it.
+  stringWidth ??= require('string-width') as typeof import('string-width');
+  return stringWidth.default(visible);
 }
 
 /** Removes control characters from the output of another program. */
