@@ -452,9 +452,21 @@ importers:
       '@weekend/runner':
         specifier: workspace:*
         version: link:../runner
+      '@weekend/sealed':
+        specifier: workspace:*
+        version: link:../sealed
       '@weekend/workshop':
         specifier: workspace:*
         version: link:../workshop
+      acorn:
+        specifier: 'catalog:'
+        version: 8.19.0
+      acorn-walk:
+        specifier: 'catalog:'
+        version: 8.3.5
+      amaro:
+        specifier: 'catalog:'
+        version: 1.2.1
       chardet:
         specifier: 'catalog:'
         version: 2.2.0

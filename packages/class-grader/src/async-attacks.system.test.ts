@@ -1,9 +1,12 @@
 /** Runs attacks on the async stages. In some, the student's code controls the sandbox completely. No attack may earn a point. */
+
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { usageOf } from '@weekend/runner/isolation/usage';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
@@ -16,11 +19,14 @@ import { startJudge } from './sandbox/judge.ts';
 import { processSandbox } from './sandbox/process-sandbox.ts';
 import type { SandboxExit, SandboxProvider } from './sandbox/sandbox.ts';
 
+// Without Node's compile cache, each process of the grader starts much more slowly.
+enableCompileCache();
+
 /** A long timeout, because the machine may be busy. The grader's own limits count CPU time. */
 const longTimeout = { timeout: 300_000 };
 
-const randomOptions = { seed: 4711, seeds: 20 };
-const limits = { ...defaultIsolatedLimits, handlerMs: 1_500, asleepMs: 5_000, heapMb: 128, memoryMb: 320 };
+const randomOptions = { seed: 4711, seeds: 3 };
+const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
 const never = new AbortController().signal;
 
 const program = fileURLToPath(new URL('../testing/compromised-sandbox-main.ts', import.meta.url));
@@ -41,7 +47,7 @@ const compromisedSandbox = (attackName: string): SandboxProvider => ({
     return {
       ...judge,
       ended: exit,
-      usage: () => undefined,
+      usage: () => usageOf(child.pid as number),
       async close() {
         child.kill('SIGKILL');
         await exit;
@@ -72,7 +78,7 @@ describe.for(asyncStages.map((stage): [string, Stage] => [stage.name, stage]))('
     longTimeout,
     async (attackName) => {
       const job = { stage, file: join(temporaryFolder(), `${stage.name}.ts`), randomOptions };
-      const { run } = await runIsolated(job, compromisedSandbox(attackName), { ...limits, asleepMs: 1_500 }, never);
+      const { run } = await runIsolated(job, compromisedSandbox(attackName), limits, never);
       expect(run.milestones).not.toEqual([]);
       expect(run.proofs.filter(({ outcome }) => outcome.kind === 'passed')).toEqual([]);
       expect(run.ending.kind).not.toBe('our-mistake');

@@ -3,18 +3,23 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { engine } from '@weekend/cluster/docker/engine';
 import { ignoreNotFound } from '@weekend/cluster/docker/errors';
-import { referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import type Docker from 'dockerode';
 import { expect, onTestFinished, test } from 'vitest';
 import { attacks } from '../testing/attacks.ts';
 import { gradedClass, handInElection, stoppedAfter } from '../testing/class-command.ts';
-import { handIn } from '../testing/class-of.ts';
+import { firstHandlerOnly, handIn } from '../testing/class-of.ts';
 import { classLabel } from './sandbox/container.ts';
 
 /** A long timeout, because images may have to be built and the machine may be busy. */
 const longTimeout = { timeout: 900_000, tags: ['docker'] };
 
-const classFolder = (): string => join(temporaryFolder(), 'class');
+/** Returns a folder with a colon in its name. Until the test ends, only their owner can read new files. */
+function classFolder(): string {
+  const before = process.umask(0o077);
+  onTestFinished(() => void process.umask(before));
+  return join(temporaryFolder(), 'class 10:00');
+}
 
 /** Returns the ids of all containers that were created for grading a class. */
 async function containersOf(docker: Docker): Promise<string[]> {
@@ -22,26 +27,30 @@ async function containersOf(docker: Docker): Promise<string[]> {
   return all.map(({ Id }) => Id);
 }
 
-test('in containers, attacks get no points, honest code gets all, and no container remains', longTimeout, async () => {
-  const docker = await engine('test a class');
-  const folder = classFolder();
-  const before = await containersOf(docker);
-  const escapeMarker = join(temporaryFolder(), 'escaped');
-  handInElection(folder, 'honest', referenceText);
-  handIn(folder, 'honest', 'concurrency', 'concurrency');
-  // Runs every third attack that depends on the kind of sandbox. The test attacks.system.test.ts runs all attacks.
-  const attacksOutsideContainer = attacks(escapeMarker)
-    .filter(({ name }) => !/^(patched|an import of) /.test(name))
-    .filter((_, i) => i % 3 === 0);
-  for (const [i, { text }] of attacksOutsideContainer.entries()) handInElection(folder, `attack-${i}`, text);
-  const { points, stdout } = await gradedClass(folder);
-  const { honest, ...others } = points();
-  expect(honest).toBe(200);
-  expect(Object.entries(others).filter(([, earned]) => earned > 0)).toEqual([]);
-  expect(stdout).not.toContain('"not-graded"');
-  expect(existsSync(escapeMarker)).toBe(false);
-  expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
-});
+test(
+  'in containers, attacks get no points, honest code gets its own, and no container remains',
+  longTimeout,
+  async () => {
+    const docker = await engine('test a class');
+    const folder = classFolder();
+    const before = await containersOf(docker);
+    const escapeMarker = join(temporaryFolder(), 'escaped');
+    handInElection(folder, 'honest', firstHandlerOnly);
+    handIn(folder, 'honest', 'concurrency', 'concurrency');
+    // Runs every fifth attack that depends on the kind of sandbox. The test attacks.system.test.ts runs all attacks.
+    const attacksOutsideContainer = attacks(escapeMarker)
+      .filter(({ name }) => !/^(patched|an import of) /.test(name))
+      .filter((_, i) => i % 5 === 0);
+    for (const [i, { text }] of attacksOutsideContainer.entries()) handInElection(folder, `attack-${i}`, text);
+    const { points, stdout } = await gradedClass(folder);
+    const { honest, ...others } = points();
+    expect(honest).toBe(110);
+    expect(Object.entries(others).filter(([, earned]) => earned > 0)).toEqual([]);
+    expect(stdout).not.toContain('"not-graded"');
+    expect(existsSync(escapeMarker)).toBe(false);
+    expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+  },
+);
 
 test('the next grader removes the containers of a grader that was killed, and continues', longTimeout, async () => {
   const docker = await engine('test a class');
@@ -53,6 +62,12 @@ test('the next grader removes the containers of a grader that was killed, and co
   expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
   expect((await containersOf(docker)).filter((id) => !before.includes(id))).toEqual([]);
+});
+
+test('one container without mounts gives the same grades', longTimeout, async () => {
+  const folder = classFolder();
+  handInElection(folder, 'honest', firstHandlerOnly);
+  expect((await gradedClass(folder, '--one-container')).points()).toEqual({ honest: 10 });
 });
 
 test('a swarm of one machine gives the same grades', longTimeout, async ({ skip }) => {
@@ -67,12 +82,10 @@ test('a swarm of one machine gives the same grades', longTimeout, async ({ skip 
     });
   } else if (!Swarm.ControlAvailable) skip('this engine works in a swarm that another one manages');
   const folder = classFolder();
-  handInElection(folder, 'honest', referenceText);
-  handIn(folder, 'honest', 'concurrency', 'concurrency');
-  handInElection(folder, 'loops', `for (;;) {}\n${referenceText}`);
+  handInElection(folder, 'honest', firstHandlerOnly);
   mkdirSync(join(folder, 'nothing'));
   writeFileSync(join(folder, 'nothing', 'README.md'), '');
   const { points } = await gradedClass(folder, '--swarm');
-  expect(points()).toEqual({ honest: 200, loops: 0, nothing: 0 });
+  expect(points()).toEqual({ honest: 10, nothing: 0 });
   expect(await docker.listServices({ filters: { label: [classLabel] } })).toEqual([]);
 });

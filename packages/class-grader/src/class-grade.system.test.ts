@@ -1,34 +1,33 @@
 /** Tests `weekend class grade` without Docker. Each student gets their own points, whatever the other students submit. */
+
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { referenceText, replaceInReference, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
+import { referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { gradedClass, handInElection, handInLink, stoppedAfter } from '../testing/class-command.ts';
+import { firstHandlerOnly } from '../testing/class-of.ts';
 
 /** A long timeout, because the machine may be busy. */
 const longTimeout = { timeout: 300_000 };
 
-const votesForAll = replaceInReference(
-  'const free = state.votedFor === null || state.votedFor === from;',
-  'const free = true;',
-);
+const keepsItsVote = firstHandlerOnly.replace('state.votedFor = null;', 'state.votedFor ??= null;');
 
 /** Returns a path for a submissions folder in a new temporary folder. The results are written beside it. */
 const classFolder = (): string => join(temporaryFolder(), 'class');
 
 test('each submission gets its points, and the reports contain all of them', longTimeout, async () => {
   const folder = classFolder();
-  handInElection(folder, 'ada', referenceText);
-  handInElection(folder, 'bob', votesForAll);
+  handInElection(folder, 'ada', firstHandlerOnly);
+  handInElection(folder, 'bob', keepsItsVote);
   handInElection(folder, 'cy', 'export const election = {;\n');
   handInElection(folder, 'dan', `throw new Error('nothing works');\n${referenceText}`);
   handInLink(folder, 'eve');
   const { code, points, stdout } = await gradedClass(folder, '--no-docker', '--seed', '1');
   expect(code).toBe(1);
   expect(points()).toEqual({
-    ada: 100,
-    bob: expect.toSatisfy((earned) => earned > 0 && earned < 100),
+    ada: 10,
+    bob: 0,
     cy: 0,
     dan: 0,
     eve: 0,
@@ -39,12 +38,13 @@ test('each submission gets its points, and the reports contain all of them', lon
   const bob = students[1].stages[0].grade.milestones.find((each: { passed: boolean }) => !each.passed).failure;
   // The results contain no traces, because each trace has several megabytes and a class has forty students.
   expect(bob).not.toHaveProperty('trace');
+  expect(bob.executed[0].lines).toContainEqual(expect.objectContaining({ text: expect.stringContaining('??= null') }));
   expect(bob.replay).toContain(`${folder}-graded/submissions/bob/03-election/election.ts`);
 
   const out = `${folder}-graded`;
   expect(readdirSync(join(out, 'students'))).toHaveLength(5);
   expect(readFileSync(join(out, 'class.html'), 'utf8')).toContain('bob');
-  expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,100,100,100,passed');
+  expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,10,100,10,passed');
 });
 
 test('after Ctrl-C, the next run continues where grading stopped', longTimeout, async () => {

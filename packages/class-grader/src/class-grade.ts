@@ -7,15 +7,15 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { findEngine } from '@weekend/cluster/docker/engine';
 import { toDockerError } from '@weekend/cluster/docker/errors';
 import { t } from '@weekend/messages/t';
-import { type Course, courseStages, loadCourse } from '@weekend/workshop/course/course';
+import { selectStages } from '@weekend/workshop/course/select-stages';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { findStages, type Stage } from '@weekend/workshop/stages';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { stripControlCharacters } from '@weekend/workshop/terminal/text';
 import type Docker from 'dockerode';
 import { readClassFolder } from './collect/students.ts';
+import { withExecutedLines } from './executed-lines.ts';
 import { gradeClass } from './grade-class.ts';
 import { gradeInContainers, gradeInProcesses, type SubmissionGrader } from './graders.ts';
 import { lock } from './lock.ts';
@@ -54,7 +54,7 @@ const attemptedAction = (): string => t('do-grade-class');
 export async function classGrade(dir: string, options: ClassGradeOptions): Promise<ExitCode> {
   const folder = resolve(dir);
   const out = resolve(options.out ?? join(dirname(folder), `${basename(folder)}-graded`));
-  const { stages, course } = await selectStages(options);
+  const { stages, course } = await selectStages(options.stage ?? [], options.course, attemptedAction());
   // The results folder is overwritten, so it must not contain the submissions.
   if (isInside(folder, out)) throw new UserError(t('class-out-around', { attempt: attemptedAction(), folder, out }));
   const { students, ignored } = await readClassFolder(folder, out);
@@ -68,7 +68,17 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
       const { grader, cores, cleanUp } = await createGraderSetup(options, out);
       const { jobs = cores, seed, regrade } = options;
       try {
-        return await gradeClass({ students, out, stages, jobs, seed, regrade, grader, signal, printLine });
+        return await gradeClass({
+          students,
+          out,
+          stages,
+          jobs,
+          seed,
+          regrade,
+          grader: withExecutedLines(grader),
+          signal,
+          printLine,
+        });
       } finally {
         await cleanUp();
         // After Ctrl-C, the process ends before the outer `finally` block could unlock the folder.
@@ -84,17 +94,6 @@ export async function classGrade(dir: string, options: ClassGradeOptions): Promi
   } finally {
     releaseLock();
   }
-}
-
-/** Returns the stages to grade, and the course if they include all of its stages. */
-async function selectStages(options: ClassGradeOptions): Promise<{ stages: readonly Stage[]; course?: Course }> {
-  const course = await loadCourse(options.course);
-  const counted = course ? courseStages(course) : [];
-  const stages = options.stage ? findStages(options.stage, attemptedAction()) : counted;
-  if (!course) return { stages };
-  if (counted.every((stage) => stages.includes(stage))) return { stages, course };
-  printLine(t('course-partial', { file: course.file }));
-  return { stages };
 }
 
 const isInside = (folder: string, parent: string): boolean => `${folder}${sep}`.startsWith(`${parent}${sep}`);

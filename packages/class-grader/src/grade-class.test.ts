@@ -54,7 +54,10 @@ test('a student’s page contains no path, no other student and no reference sol
   const read = (file: string): string => readFileSync(join(out, file), 'utf8');
   for (const secret of [out, 'adalbert', 'leadIfElected', 'href'])
     expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);
-  //MENTOR
+  expect(read('comparisons/3-ben.html')).toMatch(/onNewerTerm<\/th>.*&lt;\/script&gt;.*leadIfElected/s);
+  expect(read('comparisons/3-ben.html')).not.toContain('<script');
+  expect(read('mistakes.html')).toContain('students: 2');
+  expect(read('mistakes.html')).not.toContain('adalbert');
 });
 
 test('a rule of the course applies to exactly one student', async () => {

@@ -43,6 +43,9 @@ export class JudgeRecord {
         this.proofs.push({ id: event.id, outcome: event.outcome, ms: event.ms });
         this.proving = undefined;
         return;
+      case 'executed':
+        for (const proof of this.proofs) if (proof.id === event.id) proof.details = event.details;
+        return;
       case 'gone':
         this.isGone = true;
         return;

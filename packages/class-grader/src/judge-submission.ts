@@ -21,10 +21,9 @@ export async function judgeSubmission(
   limits: IsolatedLimits = defaultIsolatedLimits,
 ): Promise<Grade> {
   const startTime = performance.now();
-  const { stage, file } = given;
   const compileAbort = new AbortController();
   const combinedSignal = AbortSignal.any([signal, compileAbort.signal]);
-  const compiling = typeCheck(file, stage.imports).then((compiled) => {
+  const compiling = checkTypes(given).then((compiled) => {
     // Code with compile errors gets no points, so its run is stopped. It might also never end.
     if (compiled.kind === 'errors') compileAbort.abort();
     return compiled;
@@ -36,6 +35,10 @@ export async function judgeSubmission(
   if (signal.aborted) throw new NotGraded('cancelled');
   return gradeOf(given, compiled, isolatedRun, Math.round(performance.now() - startTime));
 }
+
+/** An instrumented copy has no types. Its original has been checked. */
+export const checkTypes = async ({ file, stage, recordsLines }: GradingJob): Promise<TypeCheckResult> =>
+  recordsLines ? { kind: 'compiles' } : typeCheck(file, stage.imports);
 
 export function gradeOf(
   { stage, file, randomOptions, milestone }: GradingJob,

@@ -1,4 +1,5 @@
 /** Tests with a sample that `grade` and `class grade` agree. `testing/same-results-main.ts` compares all files. */
+import { enableCompileCache } from 'node:module';
 import { dirname } from 'node:path';
 import { findMutants, type Mutant } from '@weekend/grading/mutants';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
@@ -8,12 +9,15 @@ import { asyncStages } from '../testing/async-attacks.ts';
 import { gradeTwice } from '../testing/same-results.ts';
 import { stagesWithUnusualValues, withUnusualValues } from '../testing/unusual-values.ts';
 
+// Without Node's compile cache, each process of the grader starts much more slowly.
+enableCompileCache();
+
 /** A long timeout, because the machine may be busy. */
 const longTimeout = { timeout: 300_000 };
 
 test.for(stagesWithUnusualValues)('%s with class instances passes with both graders', longTimeout, async (name) => {
   const stage = findStage(name, 'test');
-  const milestone = name === 'secret-sharing' ? 'split-and-combine' : undefined;
+  const milestone = { 'secret-sharing': 'split-and-combine', scheduling: 'one-pass' }[name];
   const { atHome, inClass } = await gradeTwice(stage, submission(withUnusualValues(stage)), { milestone, seeds: 5 });
   expect(inClass).toEqual(atHome);
   expect(new Set(Object.values(inClass))).toEqual(new Set([true]));

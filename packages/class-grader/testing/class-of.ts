@@ -1,8 +1,10 @@
 /** Creates classes for tests and benchmarks, with one student per solution. */
+
 import { cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { findStage } from '@weekend/workshop/stages';
+import { referenceText } from '@weekend/workshop/testing/submissions';
 
 /**
  * Submits a solution for a student: copies all solutions of the stage into the folder `parts`, and writes a stage file
@@ -20,3 +22,16 @@ export function handIn(folder: string, student: string, stageName: string, solut
   const name = stage.name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
   writeFileSync(join(own, `${stage.name}.ts`), `export { ${name} } from './parts/${solution}.ts';\n`);
 }
+
+/** An election with only its first handler. It earns 10 points, and is graded much faster than the reference solution. */
+export const firstHandlerOnly = `${referenceText.replace('export const election', 'const reference')}
+import { notWritten } from '@weekend/protocol';
+const later = (): never => notWritten('later');
+export const election: Election = {
+  ...reference,
+  onElectionTimeout: later,
+  onRequestVote: later,
+  onRequestVoteReply: later,
+  onLeaderHeard: later,
+};
+`;

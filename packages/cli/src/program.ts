@@ -3,7 +3,7 @@
 import { setLanguage } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { Command, CommanderError } from 'commander';
+import { Command, CommanderError, Option } from 'commander';
 import type { CheckOptions } from './check/options.ts';
 import { registerBoardCommands } from './commands/board.ts';
 import type { GradeOptions } from './commands/grade.ts';
@@ -56,7 +56,7 @@ export async function createProgram(args: readonly string[], end: End): Promise<
     .command('status')
     .description(t('help-status'))
     .option('--json', t('opt-json'))
-    .action(async (options) => end((await import('./commands/status.ts')).status(options)));
+    .action(async (options) => end(await (await import('./commands/status.ts')).status(options)));
 
   withSubmission(program.command('grade'))
     .alias('test')
@@ -66,6 +66,8 @@ export async function createProgram(args: readonly string[], end: End): Promise<
     .option('--seed <n>', t('opt-seed'), parseWholeNumber)
     .option('--seeds <n>', t('opt-seeds'), parsePositiveNumber)
     .option('--format <system>', t('opt-format'))
+    .addOption(new Option('--started', t('opt-started')).conflicts('submission'))
+    .option('--course <file>', t('opt-course'))
     .action(async (stages: string[], options: GradeOptions) =>
       end(await (await import('./commands/grade.ts')).grade(stages, options)),
     );

@@ -8,6 +8,8 @@ export interface JudgeConfig {
   folders: Folders;
   milestone?: string | undefined;
   randomOptions: RandomOptions;
+  /** Whether the files are instrumented copies, which record the lines that run. */
+  recordsLines?: true | undefined;
   /** The pipes to the sandbox, as paths or file descriptors. */
   line: { questions: string; answers: string } | { questions: number; answers: number };
 }

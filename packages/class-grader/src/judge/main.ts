@@ -2,17 +2,20 @@
  * The judge's program: runs the milestones of a suite against the stage in the sandbox and reports each result immediately. It
  * never loads the student's file. All data from the student's code comes through the remote stage, which validates it.
  */
-import { openSync } from 'node:fs';
+
+import { openSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import * as grading from '@weekend/grading';
 import type { Handlers } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
+import { callsOfRun, recordCalls, startRecording } from '@weekend/protocol/execution';
 import { eventChannel } from '@weekend/runner/isolation/events';
 import { withoutTrace } from '@weekend/runner/isolation/without-trace';
 import { writeAll } from '@weekend/runner/isolation/write-all';
 import { JsonChannel } from '../wire/json-channel.ts';
+import { LineReceiver, sourcesFile } from '../wire/line-channel.ts';
 import type { JudgeEvent } from './events.ts';
 import type { JudgeConfig } from './judge-config.ts';
 import { createRemoteAsyncStage } from './remote-async-stage.ts';
@@ -26,6 +29,11 @@ const report = (event: JudgeEvent): void => writeAll(eventChannel, `${JSON.strin
 /** Rejected promises that the student's code received from the judge and did not handle. */
 const unhandledRejections: unknown[] = [];
 process.on('unhandledRejection', (reason) => unhandledRejections.push(reason));
+
+/** The original lines of each file, if the submission is instrumented. */
+const sources: Record<string, string[]> | undefined =
+  config.recordsLines && JSON.parse(readFileSync(new URL(sourcesFile, config.folders.here), 'utf8'));
+if (sources) startRecording();
 
 let lastTick = 0;
 const tickMs = 100;
@@ -45,7 +53,8 @@ async function runSuite(suite: grading.Suite<Handlers>): Promise<void> {
 
   const loaded = load(suite, connectToSandbox());
   if (!loaded) return;
-  const { stage, environment } = loaded;
+  const { environment } = loaded;
+  const stage = sources ? recordCalls(loaded.stage) : loaded.stage;
   for (const milestone of milestones) {
     report({ kind: 'proving', id: milestone.id });
     const startTime = performance.now();
@@ -57,7 +66,15 @@ async function runSuite(suite: grading.Suite<Handlers>): Promise<void> {
       outcome: withoutTrace(outcome),
       ms: Math.round(performance.now() - startTime),
     });
+    if (sources) await reportLines(milestone.id, outcome, sources);
   }
+}
+
+async function reportLines(id: string, outcome: grading.Outcome, lines: Record<string, string[]>): Promise<void> {
+  if (outcome.kind !== 'broken' && outcome.kind !== 'threw') return;
+  const failure = { calls: callsOfRun(), ...(outcome.kind === 'broken' ? outcome.broken : outcome) };
+  const { describeExecution } = await import('@weekend/grading/executed-lines');
+  report({ kind: 'executed', id, details: describeExecution(config.stage, failure, lines) });
 }
 
 /** Fails the milestone if it caused an unhandled rejection. Otherwise, this rejection would fail the next milestone. */
@@ -79,7 +96,8 @@ function connectToSandbox(): Sandbox {
     report(violation === undefined ? { kind: 'gone' } : { kind: 'tampered', told: violation });
     process.exit(0);
   };
-  return { line: new JsonChannel(from, to), folders: config.folders, answered: tick, onEnd: endProcess };
+  const line = sources ? new LineReceiver(from, to, Object.keys(sources)) : new JsonChannel(from, to);
+  return { line, folders: config.folders, answered: tick, onEnd: endProcess };
 }
 
 /** Makes reads from this socket block. Node opens it in non-blocking mode, but the judge has to wait for each answer. */

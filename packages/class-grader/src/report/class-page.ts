@@ -7,10 +7,16 @@ import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import type { ClassReport, StageResult, StageRow, StudentRow } from './document.ts';
 import { gradeLine, markCell, points } from './format-result.ts';
 import { type Html, html, page } from './html.ts';
+import { mistakeSections } from './mistakes-page.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
 
 /** Returns the page. `linkTo` returns the link to a student. */
-export function classPage(report: ClassReport, name: string, linkTo: (student: string) => string): string {
+export function classPage(
+  report: ClassReport,
+  name: string,
+  linkTo: (student: string) => string,
+  projectorLink = '',
+): string {
   return page(
     `Raft Weekend · ${name}`,
     html`<h1>${name}</h1>
@@ -19,6 +25,7 @@ ${report.warnings?.map((warning) => html`<p class="bad">${warning}</p>`)}
 ${studentTable(report, linkTo)}
 ${report.stages.map((stage) => stageSection(stage))}
 ${trustNote()}
+${report.mistakes.length > 0 && html`<h2>${t('class-common')}</h2><p><a href="${projectorLink}">${t('class-projector')}</a></p>${mistakeSections(report)}`}
 ${clusters(report)}
 ${similar(report)}`,
   );

@@ -63,4 +63,10 @@ pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size:
 .bar i { background: var(--good); height: 100%; display: block; }
 section.milestone { border-left: 3px solid var(--bad); padding-left: 1rem; margin: 1.5rem 0; }
 a { color: inherit; }
+table.beside { table-layout: fixed; width: 100%; }
+pre.code { white-space: pre-wrap; overflow-wrap: anywhere; margin: .3rem 0; font-size: .8rem; }
+pre.code span { display: block; padding-left: 5ch; text-indent: -5ch; }
+pre.code i { display: inline-block; width: 5ch; text-indent: 0; opacity: .7; font-style: normal; user-select: none; }
+mark { background: #fc05; color: inherit; }
+.large { zoom: 1.5; } .large pre { white-space: pre-wrap; }
 `;

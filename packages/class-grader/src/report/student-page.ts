@@ -7,8 +7,9 @@ import { language } from '@weekend/messages/language';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { translateGrade } from '@weekend/runner/grade/translate-grade';
-import type { Grade, Result } from '@weekend/workshop/grade';
+import type { Failure, Grade, Result } from '@weekend/workshop/grade';
 import { replayAtHome } from '../relocate-grade.ts';
+import { codeBlock } from './code-block.ts';
 import type { StageResult, StageRow, StudentRow } from './document.ts';
 import { type Html, html, page } from './html.ts';
 import { isFullyGraded, notesOf } from './notes.ts';
@@ -38,7 +39,14 @@ ${mark && html`<ul>${mark.steps.map((step) => html`<li>${step}</li>`)}</ul>`}
 ${notesOf(row).map((note) => html`<p class="bad">${note}</p>`)}`;
 }
 
-function stageSection({ number, stage, title }: StageRow, result: StageResult | undefined): Html {
+/** Adapts the command that replays a failure to the page's reader. */
+type FormatReplay = (command: string) => string;
+
+export function stageSection(
+  { number, stage, title }: StageRow,
+  result: StageResult | undefined,
+  formatReplay: FormatReplay = replayAtHome,
+): Html {
   const heading = html`<h2>${number} · ${stageTitle({ name: stage, title })}</h2>`;
   if (!result) return html``;
   switch (result.kind) {
@@ -49,13 +57,13 @@ function stageSection({ number, stage, title }: StageRow, result: StageResult | 
     case 'not-graded':
       return html`${heading}<p>${t('class-our-fault')}</p>`;
     case 'graded':
-      return html`${heading}${result.source && html`<p class="dim">${result.source.file}</p>`}${gradeSection(translateGrade(result.grade), result.seed)}`;
+      return html`${heading}${result.source && html`<p class="dim">${result.source.file}</p>`}${gradeSection(translateGrade(result.grade), result.seed, formatReplay)}`;
     default:
       return result satisfies never;
   }
 }
 
-function gradeSection(grade: Grade, seed: number): Html {
+function gradeSection(grade: Grade, seed: number, formatReplay: FormatReplay): Html {
   const { points, problem, milestones, printed, note } = grade;
   return html`<p>${t('class-points-sentence', points)} <span class="dim">${t('class-seed', { seed })}</span></p>
 ${problem !== undefined && html`<p class="bad">${withFullStop(problem)}</p>`}
@@ -64,27 +72,33 @@ ${problem !== undefined && html`<p class="bad">${withFullStop(problem)}</p>`}
       html`<tr><td class="${passed ? 'good' : 'bad'}">${passed ? '✔' : failure?.kind === 'not-written' ? '·' : '✘'}</td><td>${title}</td><td class="n">${t('class-worth', { earned: passed ? possible : 0, possible: possible })}</td></tr>
 `,
   )}</table>
-${failureSections(milestones)}
+${failureSections(milestones, formatReplay)}
 ${note !== undefined && html`<p class="dim">${note}</p>`}
 ${printed !== undefined && html`<h3>${t('printed')}</h3><pre>${shorten(printed)}</pre>`}`;
 }
 
 /** Describes each failed milestone. If several milestones fail with the same message, describes only the first. */
-function failureSections(milestones: readonly Result[]): Html[] {
+function failureSections(milestones: readonly Result[], formatReplay: FormatReplay): Html[] {
   const shownFailures = new Set<string>();
   return milestones.flatMap(({ title, failure }) => {
     if (!failure || failure.kind === 'not-reached' || shownFailures.has(failure.message)) return [];
     shownFailures.add(failure.message);
     return [
       html`<section class="milestone" lang="${language()}"><h3>${failure.kind === 'problem' ? failure.rule : title}</h3>
-<p class="dim">${failure.kind === 'problem' ? undefined : failure.rule}</p>
-<p>${failure.message}</p>
-${failure.story.length > 0 && html`<pre>${shorten(failure.story.join('\n'))}</pre>`}
+${failureDetails(failure)}
 ${failure.chance && html`<p class="dim">${t('letter-luck', failure.chance)}</p>`}
 ${failure.hint !== '' && html`<p><b>${t('letter-hint')}</b> ${failure.hint}</p>`}
-<p class="dim">${t('run-again')} <code>${replayAtHome(failure.replay)}</code></p></section>`,
+<p class="dim">${t('run-again')} <code>${formatReplay(failure.replay)}</code></p></section>`,
     ];
   });
+}
+
+/** Shows the rule, the message, the events, and the lines that ran last. */
+export function failureDetails({ kind, rule, message, story, executed: [last] = [] }: Failure): Html {
+  return html`<p class="dim">${kind !== 'problem' && rule}</p>
+<p>${message}</p>
+${story.length > 0 && html`<pre>${shorten(story.join('\n'))}</pre>`}
+${last && codeBlock(last.lines, '')}`;
 }
 
 const withFullStop = (sentence: string): string => (/[.。]$/.test(sentence) ? sentence : `${sentence}.`);

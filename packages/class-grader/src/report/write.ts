@@ -1,10 +1,14 @@
 /** Writes the report files of a class. */
+
 import { mkdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
+import { copiesFolder } from '../collect/snapshot.ts';
 import { classPage } from './class-page.ts';
 import { classCsv } from './csv.ts';
 import type { ClassReport } from './document.ts';
+import { mentorPage } from './mentor-page.ts';
+import { mistakesPage } from './mistakes-page.ts';
 import { studentPage } from './student-page.ts';
 
 export interface ReportPaths {
@@ -22,11 +26,13 @@ export function writeReports(report: ClassReport, name: string, paths: ReportPat
     json: join(paths.out, 'class.json'),
   };
   const students = join(paths.out, 'students');
-  rmSync(students, { recursive: true, force: true });
-  for (const folder of [students, dirname(reportPaths.html), dirname(reportPaths.csv)])
+  const mentor = join(paths.out, 'comparisons');
+  const projector = join(paths.out, 'mistakes.html');
+  for (const folder of [students, mentor]) rmSync(folder, { recursive: true, force: true });
+  for (const folder of [students, mentor, dirname(reportPaths.html), dirname(reportPaths.csv)])
     mkdirSync(folder, { recursive: true });
   const files = new Map(report.students.map(({ student }, i) => [student, `${i + 1}-${harmlessName(student)}.html`]));
-  const fileOf = (student: string) => join(students, files.get(student) as string);
+  const fileOf = (folder: string, student: string) => join(folder, files.get(student) as string);
   const from = (page: string, to: string) =>
     relative(dirname(page), to).split(/[\\/]/).map(encodeURIComponent).join('/');
 
@@ -34,11 +40,19 @@ export function writeReports(report: ClassReport, name: string, paths: ReportPat
   replaceFile(reportPaths.csv, classCsv(report));
   replaceFile(
     reportPaths.html,
-    classPage(report, name, (student) => from(reportPaths.html, fileOf(student))),
+    classPage(
+      report,
+      name,
+      (student) => from(reportPaths.html, fileOf(mentor, student)),
+      from(reportPaths.html, projector),
+    ),
   );
+  replaceFile(projector, mistakesPage(report));
   for (const row of report.students) {
-    const file = fileOf(row.student);
-    replaceFile(file, studentPage(row, report.stages));
+    const [forStudent, forMentor] = [fileOf(students, row.student), fileOf(mentor, row.student)];
+    const links = { classPage: from(forMentor, reportPaths.html), studentPage: from(forMentor, forStudent) };
+    replaceFile(forStudent, studentPage(row, report.stages));
+    replaceFile(forMentor, mentorPage(row, report.stages, join(copiesFolder(paths.out), row.student), links));
   }
   const gradebookFile = join(paths.out, 'gradebook.csv');
   if (gradebook === undefined) return Object.values(reportPaths);

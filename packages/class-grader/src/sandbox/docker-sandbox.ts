@@ -20,6 +20,7 @@ export const dockerSandbox = (dockerContext: DockerContext, image: string): Sand
       imports: stage.imports,
       handlers: stage.handlers,
       async: stage.async,
+      recordsLines: job.recordsLines,
       line: { questions: `${inside}/questions`, answers: `${inside}/answers` },
     };
     const containerOptions = {

@@ -26,9 +26,16 @@ export function startJudge(
   line: JudgeConfig['line'],
   stdin: 'ignore' | Readable = 'ignore',
 ): Judge {
-  const { stage, file, randomOptions, milestone } = job;
+  const { stage, file, randomOptions, milestone, recordsLines } = job;
   const folders = { inside: `${toFileUrl(inside)}/`, here: `${toFileUrl(dirname(file))}/` };
-  const config: JudgeConfig = { stage: stage.name, folders, randomOptions, line, ...(milestone && { milestone }) };
+  const config: JudgeConfig = {
+    stage: stage.name,
+    folders,
+    randomOptions,
+    line,
+    recordsLines,
+    ...(milestone && { milestone }),
+  };
   const child = spawn(process.execPath, [...judgeFlags, judgeProgram, JSON.stringify(config)], {
     cwd: root,
     stdio: [stdin, 'ignore', 'pipe', 'pipe'],

@@ -68,12 +68,13 @@ export const processSandbox = (location?: ProgramLocation): SandboxProvider => (
   },
 });
 
-const sandboxConfig = ({ stage, file }: GradingJob): SandboxConfig => ({
+const sandboxConfig = ({ stage, file, recordsLines }: GradingJob): SandboxConfig => ({
   stage: stage.name,
   file,
   imports: stage.imports,
   handlers: stage.handlers,
   async: stage.async,
+  recordsLines,
   line: { questions: sandboxChannel, answers: sandboxChannel },
 });
 

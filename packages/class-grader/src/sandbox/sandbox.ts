@@ -11,6 +11,8 @@ export interface GradingJob {
   file: string;
   randomOptions: RandomOptions;
   milestone?: string | undefined;
+  /** Whether the files are instrumented copies, which record the lines that run. */
+  recordsLines?: true | undefined;
 }
 
 export interface SandboxProvider {

@@ -1,9 +1,8 @@
 /** Grades a submission with judge and sandbox in one container. Only the type check runs on this machine. */
 import { dirname } from 'node:path';
-import { typeCheck } from '@weekend/runner/grade/type-check';
 import { toFileUrl } from '@weekend/runner/isolation/restrictions';
 import type { SubmissionGrader } from '../graders.ts';
-import { gradeOf, NotGraded } from '../judge-submission.ts';
+import { checkTypes, gradeOf, NotGraded } from '../judge-submission.ts';
 import { commonNodeFlags, judgeFolder } from '../sandbox/programs.ts';
 import type { GradingJob } from '../sandbox/sandbox.ts';
 import { unpackResult } from './result.ts';
@@ -29,7 +28,7 @@ export const remoteGrader =
   (runTask: (job: GradingJob, signal: AbortSignal) => Promise<string>): SubmissionGrader =>
   async (job, signal) => {
     const startTime = performance.now();
-    const [compiled, printed] = await Promise.all([typeCheck(job.file, job.stage.imports), runTask(job, signal)]);
+    const [compiled, printed] = await Promise.all([checkTypes(job), runTask(job, signal)]);
     const output = unpackResult(printed);
     if (output === undefined) throw new NotGraded('the output of the container is incomplete');
     const run = JSON.parse(output.replaceAll(`file://${unpackedFolder}/`, () => `${toFileUrl(dirname(job.file))}/`));

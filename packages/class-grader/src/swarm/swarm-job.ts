@@ -1,14 +1,12 @@
 /** The input of a swarm job: a submission and its grading options, in one file that Docker passes to the task. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { RandomOptions } from '@weekend/grading';
 import type { GradingJob } from '../sandbox/sandbox.ts';
 
-export interface SwarmJob {
+export interface SwarmJob extends Omit<GradingJob, 'stage' | 'file'> {
   /** The stage's name. */
   stage: string;
-  randomOptions: RandomOptions;
-  /** The files of the submission. The stage's own file is first. */
+  /** The files of the submission. */
   files: readonly { path: string; text: string }[];
 }
 
@@ -24,13 +22,15 @@ export const unpackedFolder = `${scratchFolder}/submission`;
 /** The maximum size of a Docker config. */
 export const maxJobBytes = 500_000;
 
-export function packJob({ stage, file, randomOptions }: GradingJob): SwarmJob {
-  const folder = dirname(file);
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+export function packJob({ stage, file, ...options }: GradingJob): SwarmJob {
+  return { stage: stage.name, ...options, files: readFilesBelow(dirname(file)) };
+}
+
+export function readFilesBelow(folder: string): SwarmJob['files'] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
     .map((path) => ({ path: relative(folder, path), text: readFileSync(path, 'utf8') }));
-  return { stage: stage.name, randomOptions, files };
 }
 
 /** Writes the files into an existing empty folder. */

@@ -19,7 +19,7 @@ const job: SwarmJob = JSON.parse(existsSync(jobFile) ? readFileSync(jobFile, 'ut
 mkdirSync(unpackedFolder, { mode: 0o755 });
 unpackJob(job, unpackedFolder);
 const stage = findStage(job.stage, 'grade a submission');
-const gradingJob = { stage, file: `${unpackedFolder}/${stage.name}.ts`, randomOptions: job.randomOptions };
+const gradingJob = { ...job, stage, file: `${unpackedFolder}/${stage.name}.ts` };
 const never = new AbortController().signal;
 const run = await runIsolated(
   gradingJob,

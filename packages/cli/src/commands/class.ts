@@ -1,12 +1,13 @@
 /** Defines the commands of `weekend class`, for mentors. */
 
-import { type ClassGradeOptions, classGrade } from '@weekend/class-grader/class-grade';
+import type { ClassGradeOptions } from '@weekend/class-grader/class-grade';
 import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
 import type { BoardCommandOptions } from '../board/class-board.ts';
+import type { AutograderOptions } from '../kit/gradescope.ts';
 import { parsePositiveNumber, parseWholeNumber } from '../usage-error.ts';
 
 export function registerClass(program: Command, end: (code: ExitCode) => void): void {
@@ -28,17 +29,20 @@ export function registerClass(program: Command, end: (code: ExitCode) => void): 
     .option('--swarm', t('opt-swarm'))
     .option('--jobs <n>', t('opt-jobs'), parsePositiveNumber)
     .option('--seed <n>', t('opt-class-seed'), parseWholeNumber)
-    .action(async (dir: string, options: ClassGradeOptions) => end(await classGrade(dir, options)));
+    .action(async (dir: string, options: ClassGradeOptions) =>
+      end(await (await import('@weekend/class-grader/class-grade')).classGrade(dir, options)),
+    );
 
   group
     .command('gradescope')
     .description(t('help-class-gradescope'))
     .argument('<file>', t('arg-zip'))
     .option('--stage <stage...>', t('opt-only-stages'))
-    .action(async (file: string, { stage }: { stage?: string[] }) => {
+    .option('--course <file>', t('opt-course'))
+    .action(async (file: string, options: AutograderOptions) => {
       // A student's folder does not contain the program that creates kits.
       if (hasSealedFiles) throw new UserError(t('kit-is-one'));
-      end(await (await import('../kit/gradescope.ts')).makeGradescopeAutograder(file, stage));
+      end(await (await import('../kit/gradescope.ts')).makeGradescopeAutograder(file, options));
     });
 
   group

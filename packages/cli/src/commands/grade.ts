@@ -1,4 +1,5 @@
 /** Runs `weekend grade`, which runs the hidden tests. */
+
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -6,21 +7,22 @@ import { findMilestone } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
-import { UserError } from '@weekend/workshop/errors';
+import { InvalidSubmission, UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import type { Grade } from '@weekend/workshop/grade';
 import { findSubmission, otherStageFiles, type SubmissionOptions } from '@weekend/workshop/lineup';
 import { isSameFile } from '@weekend/workshop/paths';
-import { findStages, type Stage, stubFile } from '@weekend/workshop/stages';
+import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { reportProgress } from '../board/report-progress.ts';
+import { type CourseOptions, formatMark, markOfGrades, stagesToGrade } from '../course-mark.ts';
 import { findGradeFormat } from '../grade-formats/grade-format.ts';
+import { readGradescopeHandIn } from '../grade-formats/gradescope.ts';
 import { formatGrade } from '../grade-report.ts';
 
-export interface GradeOptions extends SubmissionOptions {
-  milestone?: string;
+export interface GradeOptions extends SubmissionOptions, CourseOptions {
   seed?: number;
   seeds?: number;
   json?: boolean;
@@ -30,10 +32,31 @@ export interface GradeOptions extends SubmissionOptions {
 
 export async function grade(stageNames: readonly string[], options: GradeOptions): Promise<ExitCode> {
   const attempt = t('do-run', { command: 'grade' });
-  const { milestone } = options;
-  const selectedStages = withMilestone(findStages(stageNames, attempt), milestone);
+  const { stages, course } = await stagesToGrade(stageNames, options, attempt);
   const format = findGradeFormat(options.format);
-  const isForPeople = !options.json && !format;
+  let grades: Grade[];
+  try {
+    grades = await gradeStages(withMilestone(stages, options.milestone), options, attempt);
+  } catch (error) {
+    // Only a mistake in the submission is a score of 0. After any other error, Gradescope gets no result.
+    if (options.format !== 'gradescope' || !(error instanceof InvalidSubmission)) throw error;
+    printJson({ score: 0, output: error.message });
+    return exitCodes.passed;
+  }
+  if (format) {
+    printJson(format(grades, course && markOfGrades(course, grades, readGradescopeHandIn(options.submission))));
+    // The teaching system reads the points from the output, and treats any other exit code as a failure of the grader.
+    return exitCodes.passed;
+  }
+  if (options.json) printJson(documentOf(grades));
+  else if (grades.length === 0) print(t('grade-none-started'));
+  else if (course) print(`\n${formatMark(markOfGrades(course, grades))}`);
+  return exitCodeOf(grades);
+}
+
+async function gradeStages(selectedStages: readonly Stage[], options: GradeOptions, attempt: string): Promise<Grade[]> {
+  const { milestone } = options;
+  const isForPeople = !options.json && options.format === undefined;
   const requests =
     (await requestsFromFolder(selectedStages, options, attempt)) ?? createRequests(selectedStages, options, attempt);
   const grades: Grade[] = [];
@@ -46,10 +69,7 @@ export async function grade(stageNames: readonly string[], options: GradeOptions
     const boardIsSilent = isProgress && (await reportProgress(graded.stage));
     if (boardIsSilent) process.stderr.write(`${boardIsSilent}\n`);
   }
-  if (!isForPeople) printJson(format?.(grades) ?? documentOf(grades));
-  // With `--format`, returns 0 even if milestones failed. The teaching system reads the points from the output, and
-  // treats any other exit code as a failure of the grader.
-  return format ? exitCodes.passed : exitCodeOf(grades);
+  return grades;
 }
 
 /** Returns the stages that have the milestone `word`. Throws if there is none. */

@@ -35,14 +35,13 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('diff')
     .description(t('help-diff'))
-    .addArgument(stageArgument('<stage>'))
-    .option('--against <side>', t('opt-against'), 'stub')
+    .addArgument(stageArgument('[stage]'))
+    .option('--against <side>', t('opt-against'))
+    .option('--submission <file>', t('opt-diff-submission'))
     .option('--json', t('opt-json'))
-    .action(async (stage: string, options: DiffOptions) => {
-      if (options.against === 'reference')
-        await (await import('../encrypted-references/unlock.ts')).ensureUnlocked(stage);
-      end((await import('./diff.ts')).diff(stage, options));
-    });
+    .action(async (stage: string | undefined, options: Partial<DiffOptions>) =>
+      end(await (await import('./diff.ts')).diffCommand(stage, options)),
+    );
 
   program
     .command('reset')

@@ -1,15 +1,18 @@
 /** Formats the start screen: the core stages, the optional ones, and the next step. */
+
 import { join } from 'node:path';
 import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
+import type { Course } from '@weekend/workshop/course/course';
 import { root } from '@weekend/workshop/paths';
-import { findStage, isCore, stubFile } from '@weekend/workshop/stages';
+import { findStage, isCore, type Stage, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { alignRight, colorize, displayWidth, wrapText } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
 import { firstFailedMilestone, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
+import { markLine, markOfProgress } from '../course-mark.ts';
 import type { NextStep } from './next-step.ts';
 
 interface Next {
@@ -17,13 +20,20 @@ interface Next {
   step: NextStep;
 }
 
-export function formatStatus(all: readonly StageStatus[], next: Next | undefined, note: string | undefined): string {
+export function formatStatus(
+  all: readonly StageStatus[],
+  next: Next | undefined,
+  note: string | undefined,
+  course?: Course,
+): string {
   const isFirstDay = !all.some(isStarted);
   const core = all.filter(({ stage }) => isCore(stage));
   const isCoreDone = core.every(({ passed, caughtUp }) => passed || caughtUp);
   const sections = [
     [colorize('bold', t('title')), ...(isFirstDay ? wrapText(t('welcome')) : [])],
-    [...coreLines(core, next?.status, isFirstDay), ...optionalLines(all, next?.status)],
+    course
+      ? courseLines(course, all, next?.status)
+      : [...coreLines(core, next?.status, isFirstDay), ...optionalLines(all, next?.status)],
     note ? wrapText(note, `${t('note')}  `) : [],
     isCoreDone ? coreDoneLines() : [],
     next ? nextLines(next) : [],
@@ -36,6 +46,23 @@ export function formatStatus(all: readonly StageStatus[], next: Next | undefined
 }
 
 const isStarted = ({ graded, caughtUp }: StageStatus): boolean => graded || caughtUp;
+
+function courseLines(course: Course, all: readonly StageStatus[], current: StageStatus | undefined): string[] {
+  const { stages, best, deadline } = course;
+  const section = (heading: string, shown: readonly Stage[]): string[] => [
+    ...(shown.length > 0 ? [colorize('bold', heading)] : []),
+    ...all.filter(({ stage }) => shown.includes(stage)).map((status) => stageLine(status, status === current)),
+  ];
+  return [
+    ...section(
+      t('course-required'),
+      stages.map(({ stage }) => stage),
+    ),
+    ...(best ? section(t('course-choice', { count: best.count }), best.of) : []),
+    markLine(markOfProgress(course, all)),
+    ...(deadline ? [t('mark-deadline', { deadline: deadline.text })] : []),
+  ];
+}
 
 function coreLines(core: readonly StageStatus[], current: StageStatus | undefined, isFirstDay: boolean): string[] {
   const sum = (select: (status: StageStatus) => number) => core.reduce((total, each) => total + select(each), 0);

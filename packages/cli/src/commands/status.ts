@@ -1,10 +1,13 @@
 /** Runs `weekend status`, and `weekend` without arguments: shows the stages and the next step. */
 import { formerIdsOf } from '@weekend/grading/stages';
+import { courseStages, loadCourse } from '@weekend/workshop/course/course';
+import type { Mark } from '@weekend/workshop/course/mark';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
 import { isCore, stubFile } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { currentStage, readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
+import { markOfProgress } from '../course-mark.ts';
 import { findNextStep, type NextStep } from './next-step.ts';
 import { formatStatus } from './status-screen.ts';
 
@@ -12,17 +15,21 @@ interface StatusReport {
   stages: object[];
   /** The next step. Missing when all stages are done. */
   next?: NextStep;
+  /** The mark so far, if there is a `course.yaml`. */
+  mark?: Mark;
   note?: string;
 }
 
-export function status({ json = false }: { json?: boolean }): ExitCode {
+export async function status({ json = false }: { json?: boolean }): Promise<ExitCode> {
   const { all, note } = readStageStatuses();
-  const current = currentStage(all);
+  const course = await loadCourse();
+  const current = currentStage(course ? all.filter(({ stage }) => courseStages(course).includes(stage)) : all);
   if (json) {
     const report: StatusReport = { stages: all.map(describeStage), ...(note ? { note } : {}) };
     if (current) report.next = findNextStep(current);
+    if (course) report.mark = markOfProgress(course, all);
     printJson(report);
-  } else print(formatStatus(all, current && { status: current, step: findNextStep(current) }, note));
+  } else print(formatStatus(all, current && { status: current, step: findNextStep(current) }, note, course));
   return exitCodes.passed;
 }
 

@@ -3,13 +3,17 @@
  * folder with Node.js and all packages, so it installs nothing.
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { writeZip, type ZippedFile } from '@weekend/class-grader/write-zip';
 import { t } from '@weekend/messages/t';
+import { type Course, courseFileName } from '@weekend/workshop/course/course';
+import { selectStages } from '@weekend/workshop/course/select-stages';
+import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { findStages } from '@weekend/workshop/stages';
+import { stages as allStages } from '@weekend/workshop/stages';
 import { print } from '@weekend/workshop/terminal/output';
 import { makeKit } from './make.ts';
 
@@ -26,23 +30,37 @@ rm kit.tgz
 kit/weekend status >/dev/null
 `;
 
-/** Runs for each submission. Gradescope copies it to the folder that contains \`source\`, \`submission\` and \`results\`. */
-const runAutograder = (stages: string): string => `#!/bin/sh
-cd "$(dirname "$0")" || exit 1
-if ! source/kit/weekend grade ${stages} --submission "$PWD/submission" --format gradescope >results/results.json 2>error.txt; then
-  reason=$(tr -d '"\\\\\\\\' <error.txt | tr '\\n\\t' '  ')
-  echo "{ \\"score\\": 0, \\"output\\": \\"$reason\\" }" >results/results.json
-fi
+/**
+ * Runs for each submission. Gradescope copies it to the folder that contains `source`, `submission` and `results`. If the grader
+ * crashes, there is no `results.json`, so Gradescope reports a failed autograder.
+ */
+const runAutograder = (args: readonly string[]): string => `#!/bin/sh
+set -e
+cd "$(dirname "$0")"
+rm -f results/results.json
+source/kit/weekend grade ${args.join(' ')} --submission "$PWD/submission" --format gradescope >results/unfinished.json
+mv results/unfinished.json results/results.json
 `;
 
-export async function makeGradescopeAutograder(zip: string, words: readonly string[] = []): Promise<ExitCode> {
+export interface AutograderOptions {
+  stage?: string[];
+  course?: string;
+}
+
+export async function makeGradescopeAutograder(zip: string, options: AutograderOptions): Promise<ExitCode> {
   const file = resolve(zip);
-  const stages = findStages(words, t('do-run', { command: 'class gradescope' })).map(({ name }) => name);
+  const { course, stages: selected } = await selectStages(
+    options.stage ?? [],
+    options.course,
+    t('do-run', { command: 'class gradescope' }),
+  );
+  const stages = (selected.length > 0 ? selected : allStages).map(({ name }) => name);
+  if (course) requireMailAddresses(course);
   const temp = mkdtempSync(join(tmpdir(), 'weekend-gradescope-'));
   try {
     const progress = (step: string) => process.stderr.write(`… ${step}\n`);
     const { archive } = await makeKit({ folder: join(temp, 'kit'), platforms: ['linux-x64'], progress });
-    writeFileSync(file, writeZip(autograderFiles(archive, stages)));
+    writeFileSync(file, writeZip(autograderFiles(archive, stages, course?.file)));
   } finally {
     rmSync(temp, { recursive: true, force: true });
   }
@@ -50,12 +68,26 @@ export async function makeGradescopeAutograder(zip: string, words: readonly stri
   return exitCodes.passed;
 }
 
+function requireMailAddresses({ file, extensions, overrides }: Course): void {
+  const rule = [...extensions, ...overrides].find(({ student }) => !student.includes('@'));
+  if (rule) throw new UserError(t('course-mistake', { file, line: rule.line, why: t('course-needs-mail') }));
+}
+
 /** Returns the autograder's files. `archive`: the path of a kit for Linux. */
-export function autograderFiles(archive: string, stages: readonly string[]): readonly ZippedFile[] {
+export function autograderFiles(
+  archive: string,
+  stages: readonly string[],
+  courseFile?: string,
+): readonly ZippedFile[] {
   const mode = 0o100755;
   return [
     { name: 'setup.sh', data: setup, mode },
-    { name: 'run_autograder', data: runAutograder(stages.join(' ')), mode },
+    {
+      name: 'run_autograder',
+      data: runAutograder(courseFile ? [...stages, `--course "$PWD/source/${courseFileName}"`] : stages),
+      mode,
+    },
+    ...(courseFile ? [{ name: courseFileName, data: readFileSync(courseFile) }] : []),
     { name: 'kit.tgz', data: readFileSync(archive) },
   ];
 }

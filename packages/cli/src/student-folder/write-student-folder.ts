@@ -3,10 +3,12 @@
  * layout as this repository, so all commands, messages and Docker builds work in it. The test suites and the reference
  * solutions are encrypted.
  */
+
 import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { pagesOf } from '@weekend/workbench/pages';
+import { courseFileName, loadCourse } from '@weekend/workshop/course/course';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -21,6 +23,8 @@ const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 
 /** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps. */
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
+  const course = await loadCourse();
+  if (course) writeFileSync(join(targetFolder, courseFileName), course.publicText);
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
   cpSync(ownFiles, targetFolder, { recursive: true });
   copyFolder('exercises', targetFolder);

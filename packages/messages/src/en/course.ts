@@ -19,7 +19,6 @@ export const courseWords = {
   'course-one-target': 'an override needs exactly one of: mark, days-late, or stage with points',
   'course-ambiguous': '"{student}" can mean several students. Use a number, a login or a mail address',
   'course-unused': '{file}, line {line}: no submission belongs to "{student}", so this rule was not applied.',
-  'course-partial': '--stage leaves out stages of {file}, so the results contain points and no marks.',
   'course-required': 'Required in this course',
   'course-choice': 'Your best {count} of these count',
   'mark-column': 'mark',
@@ -38,4 +37,6 @@ export const courseWords = {
   'mark-days-override': 'Days late: {days}. Set by the teacher ({reason}).',
   'mark-deduction': 'Late deduction: {onTime} minus {percent} % is {value}.',
   'mark-override': 'The teacher set the mark to {value} ({reason}).',
+  'course-needs-mail': 'Gradescope identifies students by their mail address. Write that address here',
+  'course-partial': 'Some stages of {file} are not selected, so the results contain points and no marks.',
 } as const;

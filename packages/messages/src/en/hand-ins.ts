@@ -37,4 +37,13 @@ export const handInsWords = {
   'roster-bad-number': '"{value}" in the column {column} is not a plain number such as 100',
   'roster-scale': 'the assignment uses a scale of words. Set its grade type to Point in Moodle',
   'roster-scaled': '{earned} of {possible} is {value} of {maximum}.',
+  'opt-diff-submission': 'Compare this file, by default with the reference solution',
+  'diff-no-stage': 'Cannot compare: no stage is named. Example: {command}',
+  'class-mentor-only': 'For mentors only: this page contains the reference solution.',
+  'class-student-page': 'Page for the student',
+  'class-marked-lines': 'The marked lines ran last before this milestone failed: {title}',
+  'class-other-code': 'Other code',
+  'class-common': 'Most common mistakes',
+  'class-common-count': '{stage} · students: {count}',
+  'class-projector': 'Show them without names, for the projector',
 } as const;

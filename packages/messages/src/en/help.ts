@@ -94,7 +94,6 @@ export const helpWords = {
   'opt-check-steps': 'stops the search after this many steps',
   'opt-picture': 'draws the history as an SVG file',
   'opt-all-hints': 'Show all three hints',
-  'opt-against': 'Compare with stub, pass (your best version) or reference',
   'opt-mine': 'Use your own file again',
   'opt-undo-list': 'Only list what can be undone',
   'opt-port': 'Port to listen on (default: a free one)',
@@ -142,4 +141,5 @@ export const helpWords = {
   'help-one-scenario': '{name}: {summary}',
   'help-between-scenarios': '; ',
   'opt-class-seed': 'First seed of the random runs (default: the same as in grade)',
+  'opt-against': 'Compare with stub (default), pass (your best version) or reference',
 } as const;

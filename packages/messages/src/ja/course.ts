@@ -20,7 +20,6 @@ export const courseWords = {
   'course-ambiguous':
     '"{student}" に当てはまる学生が複数います。番号、ログイン名、メールアドレスのどれかを使ってください',
   'course-unused': '{file} の {line} 行目："{student}" の提出物がないため、この規則は適用していません。',
-  'course-partial': '--stage に {file} のステージの一部が含まれないため、結果は点数だけで、成績は計算しません。',
   'course-required': 'このコースの必修',
   'course-choice': 'このうち上位 {count} 個を数えます',
   'mark-column': '成績',
@@ -39,4 +38,6 @@ export const courseWords = {
   'mark-days-override': '{days} 日の遅れです。教員が設定しました（{reason}）。',
   'mark-deduction': '遅延による減点：{onTime} 点から {percent} % を引いて {value} 点です。',
   'mark-override': '教員が成績を {value} 点に設定しました（{reason}）。',
+  'course-needs-mail': 'Gradescope は学生をメールアドレスで識別します。メールアドレスを書いてください',
+  'course-partial': '{file} のステージの一部が選ばれていないため、結果は点数だけで、成績は計算しません。',
 } as const;

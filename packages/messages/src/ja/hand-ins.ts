@@ -40,4 +40,13 @@ export const handInsWords = {
   'roster-bad-number': '列 {column} の "{value}" は、100 のような単純な数ではありません',
   'roster-scale': 'この課題は評価尺度を使っています。Moodle で評定のタイプを評点にしてください',
   'roster-scaled': '{possible} 点中 {earned} 点は、{maximum} 点中 {value} 点です。',
+  'opt-diff-submission': 'このファイルを比べます。既定の相手は模範解答です',
+  'diff-no-stage': '比べられません：ステージが指定されていません。例：{command}',
+  'class-mentor-only': 'メンター専用です。このページには模範解答が含まれます。',
+  'class-student-page': '学生に渡すページ',
+  'class-marked-lines': '印の付いた行は、次のマイルストーンが失敗する直前に実行されました：{title}',
+  'class-other-code': 'その他のコード',
+  'class-common': 'よくある間違い',
+  'class-common-count': '{stage}・{count} 人',
+  'class-projector': '名前なしで表示する（プロジェクター用）',
 } as const;

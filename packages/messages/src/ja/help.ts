@@ -95,7 +95,6 @@ export const helpWords = {
   'opt-check-steps': 'このステップ数で探索を打ち切ります',
   'opt-picture': '履歴を SVG ファイルに描きます',
   'opt-all-hints': '3 つを一度に示します',
-  'opt-against': 'stub、pass（今までで最もよい版）、reference のどれか',
   'opt-mine': '再び自分のファイルを使います',
   'opt-undo-list': '取り消せる操作を一覧にするだけです',
   'opt-port': 'ポート。省略すると空いているもの',
@@ -144,4 +143,5 @@ export const helpWords = {
   'help-one-scenario': '{name}：{summary}',
   'help-between-scenarios': '。',
   'opt-class-seed': 'ランダムな実行の最初のシード（既定：grade と同じ）',
+  'opt-against': '比べる相手：stub（既定）、pass（いちばん良かった版）、reference',
 } as const;

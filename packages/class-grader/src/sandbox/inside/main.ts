@@ -11,6 +11,7 @@ import { describeLoadError } from '@weekend/runner/isolation/problem-text';
 import { applyRestrictions, toFileUrl } from '@weekend/runner/isolation/restrictions';
 import { findMissingExport, rejectAsyncHandlers } from '@weekend/runner/isolation/validate-stage';
 import { JsonChannel } from '../../wire/json-channel.ts';
+import { LineSender } from '../../wire/line-channel.ts';
 import { serveAsyncCalls } from './async-handler-server.ts';
 import { watchCounters } from './counter-schedule.ts';
 import { HandlerServer } from './handler-server.ts';
@@ -19,9 +20,11 @@ import { serializeError } from './serialize-error.ts';
 
 const config: SandboxConfig = JSON.parse(process.argv[2] as string);
 
-const line = new JsonChannel(openPipe(config.line.questions, 'r'), openPipe(config.line.answers, 'w'));
+const Channel = config.recordsLines ? LineSender : JsonChannel;
+const line = new Channel(openPipe(config.line.questions, 'r'), openPipe(config.line.answers, 'w'));
 watchCounters();
 await applyRestrictions(config);
+if (line instanceof LineSender) line.install();
 const unhandledRejections: unknown[] = [];
 process.on('unhandledRejection', (reason) => unhandledRejections.push(reason));
 const { exit } = process;

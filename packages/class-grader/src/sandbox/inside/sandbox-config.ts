@@ -10,6 +10,8 @@ export interface SandboxConfig {
   handlers: readonly string[];
   /** Whether the functions may return promises. */
   async?: true | undefined;
+  /** Whether the files are instrumented copies, which record the lines that run. */
+  recordsLines?: true | undefined;
   /** The pipes to the judge, as paths or file descriptors. */
   line: { questions: string; answers: string } | { questions: number; answers: number };
 }

@@ -1,4 +1,4 @@
-# Grades all stages on each push and shows the points in the summary of the run.
+# Grades the started stages on each push and shows the points in the summary of the run.
 name: Grade
 on: push
 permissions:
@@ -16,5 +16,5 @@ jobs:
       - name: Grade
         run: |
           echo '```' >> "$GITHUB_STEP_SUMMARY"
-          npx weekend grade | tee -a "$GITHUB_STEP_SUMMARY" || true
+          npx weekend grade --started 2>&1 | tee -a "$GITHUB_STEP_SUMMARY" || true
           echo '```' >> "$GITHUB_STEP_SUMMARY"

@@ -1,0 +1,38 @@
+/** Repeats the first failed milestone with a copy of the code that records its lines. This never changes the points. */
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { instrument } from '@weekend/runner/lines/instrument';
+import type { Grade } from '@weekend/workshop/grade';
+import type { SubmissionGrader } from './graders.ts';
+import type { GradingJob } from './sandbox/sandbox.ts';
+import { stripTypes } from './strip-types.ts';
+import { packJob, unpackJob } from './swarm/swarm-job.ts';
+import { sourcesFile } from './wire/line-channel.ts';
+
+/** Returns a grader that adds `executed` to the first failure. */
+export const withExecutedLines =
+  (grader: SubmissionGrader): SubmissionGrader =>
+  async (job, signal) => {
+    const grade = await grader(job, signal);
+    const failed = grade.milestones.find(({ failure }) => failure?.kind === 'broken' || failure?.kind === 'threw');
+    if (!failed?.failure) return grade;
+    // If the second run fails, the report shows the failure without its lines.
+    const repeated = await gradeInstrumented(grader, { ...job, milestone: failed.id }, signal).catch(() => undefined);
+    const { executed, story } = repeated?.milestones[0]?.failure ?? {};
+    if (executed && story?.join() === failed.failure.story.join()) failed.failure.executed = executed;
+    return grade;
+  };
+
+async function gradeInstrumented(grader: SubmissionGrader, job: GradingJob, signal: AbortSignal): Promise<Grade> {
+  const packed = packJob(job);
+  const sources = Object.fromEntries(packed.files.map(({ path, text }) => [path, text.split(/\r\n?|\n/)]));
+  const files = packed.files.map(({ path, text }) => ({ path, text: instrument(stripTypes(text), path) }));
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'weekend-lines-')));
+  try {
+    unpackJob({ ...packed, files: [...files, { path: sourcesFile, text: JSON.stringify(sources) }] }, folder);
+    return await grader({ ...job, file: join(folder, basename(job.file)), recordsLines: true }, signal);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,38 @@
+/** Runs Gradescope's script with this repository in place of the kit. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { expect, test } from 'vitest';
+import { autograderFiles } from './gradescope.ts';
+
+const course = `stages: coordinates
+scale: 20
+deadline: 2026-12-01
+timezone: UTC
+late: { percent-per-day: 10 }
+extensions: { ada@example.org: 2026-12-03 }
+`;
+
+test('the score follows the course, and a crash leaves no score', { timeout: 300_000 }, () => {
+  const folder = temporaryFolder();
+  const write = (name: string, data: string | Buffer): void => writeFileSync(join(folder, name), data, { mode: 0o755 });
+  for (const name of ['source/kit', 'submission', 'results']) mkdirSync(join(folder, name), { recursive: true });
+  for (const { name, data } of autograderFiles(submission(''), ['coordinates'], submission(course)))
+    write(name === 'run_autograder' ? name : `source/${name}`, data);
+  const metadata = '{ "created_at": "2026-12-04T20:22:32.365935-07:00", "users": [{ "email": "Ada@example.org" }] }';
+  write('submission_metadata.json', metadata);
+  const run = (command: string): unknown => {
+    write('source/kit/weekend', `#!/bin/sh\n${command}`);
+    spawnSync(join(folder, 'run_autograder'));
+    return JSON.parse(readTextIfExists(join(folder, 'results/results.json')) ?? 'null');
+  };
+  const weekend = `"${process.execPath}" "${root}/packages/cli/bin/weekend.js" "$@"`;
+  expect(run(weekend)).toEqual({ score: 0, output: expect.stringContaining('coordinates.ts') });
+  cpSync(referenceFile(findStage('coordinates', 'test')), join(folder, 'submission/coordinates.ts'));
+  expect(run(weekend)).toMatchObject({ score: 16, output: expect.stringContaining('Days late: 2') });
+  expect(run('exit 2')).toBe(null);
+});
