@@ -8,8 +8,8 @@ import type { Plan } from './plan.ts';
 import type { WorkerReply } from './plan-worker.ts';
 import type { Problem, RunResult } from './run-context.ts';
 
-/** The limit for one run in milliseconds of real time. A run usually needs less than a second. */
-const timeout = 30_000;
+/** The limit for one run. It counts processor time, so that a busy computer does not fail a correct file. */
+const maxProcessorSeconds = 20;
 const resourceLimits = { maxOldGenerationSizeMb: 1_024 };
 
 export class PlanRunner {
@@ -23,7 +23,13 @@ export class PlanRunner {
       env: { ...process.env },
     });
     this.#worker.postMessage({ plan, lineup });
-    const signal = AbortSignal.timeout(timeout);
+    const timeout = new AbortController();
+    const { signal } = timeout;
+    const before = process.cpuUsage();
+    const watchdog = setInterval(() => {
+      const hasExited = this.#worker?.threadId === -1;
+      if (hasExited || process.cpuUsage(before).user > maxProcessorSeconds * 1e6) timeout.abort();
+    }, 1_000);
     const [reply]: WorkerReply[] = await once(this.#worker, 'message', { signal }).catch(async (error) => {
       await this.close();
       const isEndless = signal.aborted || error?.code === 'ERR_WORKER_OUT_OF_MEMORY';
@@ -32,6 +38,7 @@ export class PlanRunner {
         : { kind: 'node-stops', detail: String(error?.stack ?? error) };
       return [{ problem, events: [], nodes: {}, acknowledgedWrites: 0 }];
     });
+    clearInterval(watchdog);
     if (!reply || 'loadError' in reply) throw new UserError(t('simulate-not-loaded', { why: reply?.loadError ?? '' }));
     return reply;
   }

@@ -99,6 +99,12 @@ test('a node that has missed two additions forms a majority with the new nodes',
   expect(events.find(({ kind }) => kind === 'healed')?.nodes).toEqual(['n3', 'n4', 'n5']);
 });
 
+test('an idle cluster adds a node, also if stage 05 appends nothing after an election', async () => {
+  const plan = { ...planWith(1, fault(500, 'add', 0), fault(1_500, 'add', 0)), clients: 0 };
+  const { nodes } = await expectPass(plan, withHandlers('keyValue', { onElected() {} }));
+  expect(nodes.n1?.voters).toBe('n1,n2,n3');
+});
+
 test.each(['empty-disk', 'old-disk'] as const)('%s: the node stays out until it is replaced', async (kind) => {
   const { events } = await expectPass(planWith(3, fault(1_000, kind, 0)));
   expect(events.map((event) => event.kind)).toEqual(expect.arrayContaining([kind, 'replace']));
