@@ -224,7 +224,8 @@ function change(machine: StateMachine, asked: Write, index: Index): boolean {
     case 'delete-tree': {
       const gone = sorted.findByPrefix(pairs, asked.prefix);
       pairs.splice(sorted.findPosition(pairs, asked.prefix), gone.length);
-      for (const { key } of gone) sorted.put(graves, { key, index });
+      const tombstones = gone.map(({ key }) => ({ key, index }));
+      sorted.putAll(graves, tombstones);
       return gone.length > 0;
     }
     default:

@@ -61,7 +61,8 @@ function isAboutClients(message: Message): boolean {
 function shownEvents(trace: Trace<Raft>): Trace<Raft> {
   const leaders = new Map<string, boolean>();
   return trace.filter((event) => {
-    if (!('state' in event) || !event.state) return isTold(event);
+    // The state of a simulated client has no role.
+    if (!('state' in event) || !event.state?.role) return isTold(event);
     const { me, role } = event.state;
     const wasLeader = leaders.get(me) ?? false;
     leaders.set(me, role.kind === 'leader');

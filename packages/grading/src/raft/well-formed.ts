@@ -162,11 +162,11 @@ const roles: Fields = {
 /** Checks only the new entries, because the whole log would take too long. */
 function checkState(state: State, appendedAfter: Index): void {
   checkFields('state', node, state);
-  checkFields('state.role', { kind: (kind) => (roles[`${kind}`] ? undefined : oneOf(roles)) }, state.role);
+  if (!roles[state.role.kind]) checkFields('state.role', { kind: () => oneOf(roles) }, state.role);
   checkFields('state.role', roles[state.role.kind] ?? {}, state.role);
   const { log } = state;
   const last = appendedAfter - 1;
-  if (last >= 0 && last < log.length) checkFields('state.log', { [last]: entry }, log);
+  if (last >= 0 && last < log.length && !isEntry(log[last])) checkFields('state.log', { [last]: entry }, log);
 }
 
 const oneOf = (kinds: Fields): string =>

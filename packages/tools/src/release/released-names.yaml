@@ -130,7 +130,7 @@ milestones of election: election-timer elects-and-stays majority newer-term one-
   stand-for-election survives-crashes up-to-date-log yields-to-the-leader storms
 milestones of log-replication: appends-what-is-new commits-by-majority consistency-check fast-backtracking
   follower-commits leader-appends message-overhead only-its-own-term random-faults repairs-logs sends-what-is-missing
-  unordered-messages storms thrift any-conversation
+  small-saves unordered-messages storms thrift any-conversation
 milestones of kv-store: answered-when-applied compare-and-set confirmed-reads default-reads exactly-once five-nodes
   histories indexes leadership-lost lists-and-deletes new-leader-reads same-state-machine stale-read-story stale-reads
   one-machine once-and-for-all
