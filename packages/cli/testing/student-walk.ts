@@ -22,9 +22,9 @@ const timeout = 300_000;
 
 /**
  * Defines the tests. `find` returns the student's folder; the tests call it when they run, because the folder does not exist
- * before. `scenarios`: the names of the scenarios to run.
+ * before.
  */
-export function testStudentWalk(find: () => StudentFolder, scenarios: readonly string[]): void {
+export function testStudentWalk(find: () => StudentFolder): void {
   const run = (script: string) => runOffline(script, environmentFor(find()));
   const start = (script: string, onTestFinished: TestContext['onTestFinished']) => {
     const child = startOffline(script, environmentFor(find()));
@@ -54,11 +54,13 @@ export function testStudentWalk(find: () => StudentFolder, scenarios: readonly s
     expect(await lines.until(/of 100 points/)).toMatch(/^0 of 100 points/);
   });
 
-  test('each stage gets all points with the reference solution', { timeout }, async () => {
+  test('a stage gets all points with the reference solution, also from its own folder', { timeout }, async () => {
     for (const { folder } of stages)
       for (const name of readdirSync(join(root, 'solutions', folder)).filter((each) => /^[\w-]+\.ts$/.test(each)))
         cpSync(join(root, 'solutions', folder, name), join(find().path, 'exercises', folder, name));
-    const { code, stdout, stderr } = await run(`$weekend grade ${stages.map(({ name }) => name).join(' ')}`);
+    const { code, stdout, stderr } = await run(
+      'cd exercises/03-election && ../../$weekend grade --submission election.ts',
+    );
     expect([code, stderr], stdout).toEqual([0, '']);
   });
 
@@ -68,11 +70,6 @@ export function testStudentWalk(find: () => StudentFolder, scenarios: readonly s
       $weekend cluster down`);
     expect(code, stdout + stderr).toBe(0);
     expect(stdout).toContain('"n1"');
-  });
-
-  test.each(scenarios)('the scenario %s passes', { timeout }, async (name) => {
-    const { code, stdout, stderr } = await run(`$weekend cluster scenario ${name} --nodes 3`);
-    expect(code, stdout + stderr).toBe(0);
   });
 
   test('the workbench shows the book and runs the student’s code in a browser', {

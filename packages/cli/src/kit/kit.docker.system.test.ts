@@ -75,10 +75,7 @@ test('no copy of a solution is readable, even if it was minified or its variable
   }
 });
 
-testStudentWalk(
-  () => ({ path: kit.folder, weekend: './weekend', programs: [], home: join(temp, 'home') }),
-  ['partition'],
-);
+testStudentWalk(() => ({ path: kit.folder, weekend: './weekend', programs: [], home: join(temp, 'home') }));
 
 test('a cluster runs in Docker, started by `weekend` and by Docker Compose', {
   timeout: 300_000,

@@ -30,6 +30,8 @@ export const documents: readonly Document[] = ['*.md', 'exercises/*/*.md', 'docs
 export const pages: readonly Document[] = [
   ...documents,
   ...read('packages/cli/src/*/files/*.md'),
+  // The test follows the commands that this one prints.
+  { path: 'exercises/hints', text: '`npx weekend hint election`' },
   ...stages.map(({ folder, texts }) => ({ path: `exercises/${folder}/hints`, text: stringsIn(texts).join('\n') })),
 ];
 

@@ -38,8 +38,9 @@ async function createFolder(folder: string, kind: PagePlan['kind']): Promise<voi
   linkPackages(folder);
 }
 
-const readManifest = (home: string): { name: string; dependencies?: object; devDependencies?: object } =>
-  JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
+type Manifest = { name: string } & Partial<Record<'dependencies' | 'devDependencies' | 'optionalDependencies', object>>;
+
+const readManifest = (home: string): Manifest => JSON.parse(readFileSync(join(home, 'package.json'), 'utf8'));
 
 /** Replaces an installation: links the folder's own packages, and those installed packages that it needs. */
 function linkPackages(folder: string): void {
@@ -58,9 +59,9 @@ function linkPackages(folder: string): void {
   for (const home of globSync(['package.json', '{packages,exercises,solutions}/*/package.json'], { cwd: folder }).map(
     dirname,
   )) {
-    const { name, dependencies, devDependencies } = readManifest(join(folder, home));
+    const { name, dependencies, devDependencies, optionalDependencies } = readManifest(join(folder, home));
     if (home !== '.') link(join(folder, home), join('node_modules', name));
-    const paths = Object.keys({ ...dependencies, ...devDependencies })
+    const paths = Object.keys({ ...dependencies, ...devDependencies, ...optionalDependencies })
       .filter((each) => !/^@(weekend|exercises|solutions)\//.test(each))
       .flatMap((each) => [join(home, 'node_modules', each), join('node_modules', each)]);
     for (const path of paths) link(join(root, path), path);
