@@ -519,6 +519,12 @@ importers:
       '@weekend/cluster':
         specifier: workspace:*
         version: link:../cluster
+      '@weekend/concurrency':
+        specifier: workspace:*
+        version: link:../concurrency
+      '@weekend/consistency':
+        specifier: workspace:*
+        version: link:../consistency
       '@weekend/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -543,6 +549,9 @@ importers:
       '@weekend/runner':
         specifier: workspace:*
         version: link:../runner
+      '@weekend/scheduling':
+        specifier: workspace:*
+        version: link:../scheduling
       '@weekend/sealed':
         specifier: workspace:*
         version: link:../sealed
@@ -552,6 +561,9 @@ importers:
       '@weekend/serf':
         specifier: workspace:*
         version: link:../serf
+      '@weekend/simulator':
+        specifier: workspace:*
+        version: link:../simulator
       '@weekend/trace-view':
         specifier: workspace:*
         version: link:../trace-view
@@ -570,6 +582,9 @@ importers:
       esbuild:
         specifier: 'catalog:'
         version: 0.28.2
+      slip39:
+        specifier: 'catalog:'
+        version: 0.1.9
       tar:
         specifier: 'catalog:'
         version: 8.2.0
@@ -754,9 +769,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 5.0.1
-      slip39:
-        specifier: 'catalog:'
-        version: 0.1.9
     devDependencies:
       vitest:
         specifier: 'catalog:'

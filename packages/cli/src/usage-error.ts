@@ -114,6 +114,7 @@ export const commandNames = [
   'check',
   'watch',
   'hint',
+  'try',
   'diff',
   'reset',
   'catch-up',

@@ -5,6 +5,7 @@ import { clusterErrors } from './en/cluster-errors.ts';
 import { composeWords } from './en/compose.ts';
 import { courseWords } from './en/course.ts';
 import { debuggingWords } from './en/debugging.ts';
+import { experimentsWords } from './en/experiments.ts';
 import { gossipWords } from './en/gossip.ts';
 import { handInsWords } from './en/hand-ins.ts';
 import { helpWords } from './en/help.ts';
@@ -19,6 +20,7 @@ import { studentFolderWords } from './en/student-folder.ts';
 export const en = {
   ...helpWords,
   ...studentFolderWords,
+  ...experimentsWords,
   ...gossipWords,
   ...debuggingWords,
   ...mistakesWords,

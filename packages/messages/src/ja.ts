@@ -7,6 +7,7 @@ import { clusterErrors } from './ja/cluster-errors.ts';
 import { composeWords } from './ja/compose.ts';
 import { courseWords } from './ja/course.ts';
 import { debuggingWords } from './ja/debugging.ts';
+import { experimentsWords } from './ja/experiments.ts';
 import { gossipWords } from './ja/gossip.ts';
 import { handInsWords } from './ja/hand-ins.ts';
 import { helpWords } from './ja/help.ts';
@@ -21,6 +22,7 @@ import { studentFolderWords } from './ja/student-folder.ts';
 const words = {
   ...helpWords,
   ...studentFolderWords,
+  ...experimentsWords,
   ...gossipWords,
   ...debuggingWords,
   ...mistakesWords,

@@ -1,4 +1,4 @@
-/** Defines `watch`, `hint`, `diff`, `reset`, `catch-up` and `undo`. */
+/** Defines `watch`, `hint`, `try`, `diff`, `reset`, `catch-up` and `undo`. */
 
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
@@ -30,6 +30,15 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
     .option('--json', t('opt-json'))
     .action(async (stage: string | undefined, milestone: string | undefined, options: HintOptions) =>
       end((await import('./hint.ts')).hint(stage, milestone, options)),
+    );
+
+  program
+    .command('try')
+    .description(t('help-try'))
+    .addArgument(stageArgument('<stage>'))
+    .option('--submission <file>', t('opt-submission'))
+    .action(async (stage: string, options: { submission?: string }) =>
+      end(await (await import('./try.ts')).tryStage(stage, options)),
     );
 
   program

@@ -6,6 +6,7 @@ import { displayPath, root } from '@weekend/workshop/paths';
 import { referenceFile, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
 import { readableReferences } from '../encrypted-references/unlock.ts';
+import { fieldFile, hideField } from './hide-field.ts';
 import { withImports } from './module-graph.ts';
 
 /**
@@ -16,6 +17,7 @@ const key = 'raft-weekend\n';
 
 export async function sealSuites(targetFolder: string): Promise<void> {
   writeFileSync(join(targetFolder, 'packages/sealed/key.txt'), key);
+  writeFileSync(join(targetFolder, fieldFile), await hideField(readFileSync(join(root, fieldFile), 'utf8')));
   const folder = join(targetFolder, 'packages/grading/src');
   for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((each) => each.endsWith('.ts')))
     await sealFile(join(folder, file), join(folder, file));

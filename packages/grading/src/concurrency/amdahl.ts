@@ -1,13 +1,21 @@
 /** Tests Amdahl's law: the part of a job that cannot be divided limits the speed-up, however many workers there are. */
+
 import type { Concurrency } from '@weekend/concurrency';
-import * as fc from 'fast-check';
-import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
+import { Random } from '@weekend/simulator';
+import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { type CoroutineTest, runInOrder, runScenario } from './coroutine-test.ts';
+import { type CoroutineTest, runScenario } from './coroutine-test.ts';
 import { shown } from './lists.ts';
 
 export const amdahl: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
-  runInOrder([() => knownValues(environment, stage), () => randomValues(environment, stage, randomOptions)]);
+  runScenario(environment, async (scenario) => {
+    for (const [share, workers, speedUp] of table) checkSpeedUp(scenario, stage, share, workers, speedUp);
+    const random = new Random(randomOptions.seed, 'amdahl');
+    for (let i = 0; i < randomOptions.seeds; i++) {
+      const [share, workers] = [random.between(0, 1000) / 1000, random.between(1, 1000)];
+      checkSpeedUp(scenario, stage, share, workers, 1 / (1 - share + share / workers));
+    }
+  });
 
 const table: [parallelShare: number, workers: number, speedUp: number][] = [
   [0.5, 2, 1.333],
@@ -19,27 +27,6 @@ const table: [parallelShare: number, workers: number, speedUp: number][] = [
   [0, 64, 1],
   [1, 64, 64],
 ];
-
-const knownValues = (environment: TestEnvironment, stage: Concurrency): Promise<RuleViolation | undefined> =>
-  runScenario(environment, async (scenario) => {
-    for (const [share, workers, speedUp] of table) checkSpeedUp(scenario, stage, share, workers, speedUp);
-  });
-
-const randomValues = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  { seed, seeds }: RandomOptions,
-): Promise<RuleViolation | undefined> =>
-  runScenario(environment, async (scenario) => {
-    const drawn = await fc.sample(fc.tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 1, max: 1000 })), {
-      seed,
-      numRuns: seeds,
-    });
-    for (const [thousandths, workers] of drawn) {
-      const share = thousandths / 1000;
-      checkSpeedUp(scenario, stage, share, workers, 1 / (1 - share + share / workers));
-    }
-  });
 
 function checkSpeedUp(
   scenario: CoroutineTest,

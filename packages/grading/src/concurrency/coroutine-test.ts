@@ -1,5 +1,7 @@
 /** Runs coroutines of the student, watches them, and records what happens. The recorded events are the trace of a failure. */
+
 import { allCoroutinesBlocked, BusyWaitError } from '@weekend/concurrency';
+import { startRun } from '@weekend/protocol/execution';
 import { CheckFailed } from '../check.ts';
 import { failureDetails } from '../run.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
@@ -128,6 +130,7 @@ export async function runScenario(
   act: (scenario: CoroutineTest) => Promise<void>,
 ): Promise<RuleViolation | undefined> {
   environment.failures();
+  startRun();
   const scenario = new CoroutineTest();
   try {
     await act(scenario);

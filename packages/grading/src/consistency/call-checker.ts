@@ -1,5 +1,7 @@
 /** Calls a student's function that returns a result and sends no messages. */
+
 import { copyPlainData, findDifference } from '@weekend/protocol';
+import { startRun } from '@weekend/protocol/execution';
 import { StageError } from '../stage-errors.ts';
 import { failure } from './check.ts';
 
@@ -8,6 +10,7 @@ import { failure } from './check.ts';
  * name.
  */
 export function callChecker<Given, Answer>(name: string, given: Given, call: (given: Given) => Answer): Answer {
+  startRun();
   const own = copyPlainData(given);
   const answer = orThrew(() => call(own));
   const path = findDifference(given, own, '');

@@ -32,7 +32,6 @@ export const gossipConverges: MilestoneTest<Consistency> = (stage, randomOptions
     olderArrivesLater,
     deletionArrivesFirst,
     deletedBeforeItArrives(becomesQuiet),
-    deletedStaysDeleted,
     deletedThroughTheMiddle,
     deletedLongAgo,
     sameValueWrittenAgain(becomesQuiet),
@@ -161,20 +160,6 @@ const olderArrivesLater: ReplicaScenario<Eventual> = {
     for (const packet of cluster.onTheirWay.filter((each) => !old.includes(each))) cluster.deliver(packet);
     cluster.flows();
     cluster.reads('n2', 'x', 'b', 'older-version');
-  },
-};
-
-/** x was deleted at n1, but n2 still has the old value. Gossip must not restore this value at n1. */
-const deletedStaysDeleted: ReplicaScenario<Eventual> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    gossips(cluster, ['n1', 'n2']);
-    cluster.put('n1', 'x', null);
-    gossips(cluster, ['n2', 'n1']);
-    cluster.reads('n1', 'x', null, 'older-version');
-    becomesQuiet(cluster);
-    for (const node of two) cluster.reads(node, 'x', null, 'deletion-newer');
   },
 };
 

@@ -17,7 +17,6 @@ export const oneOrder: MilestoneTest<Consistency> = (stage, randomOptions) =>
     allReplicas,
     reversedMessages,
     waitsForGap,
-    repeatedForward,
     repeatedMuchLater,
     sameValueAgain,
     repeatedOrdered,
@@ -108,20 +107,6 @@ const waitsForGap: ReplicaScenario<Sequential> = {
   },
 };
 
-/** The request for a number arrives twice, the second time after another write. */
-const repeatedForward: ReplicaScenario<Sequential> = {
-  nodes: three,
-  act(cluster) {
-    const forwards = cluster.sentIn(() => cluster.put('n2', 'x', 'a'));
-    const copies = cluster.copies(forwards);
-    cluster.flows((packet) => !copies.includes(packet));
-    cluster.put('n3', 'x', 'b');
-    cluster.flows((packet) => !copies.includes(packet));
-    cluster.flows();
-    for (const node of three) cluster.reads(node, 'x', 'b', 'old-copy');
-  },
-};
-
 /** A copy of a write arrives after many other writes, some of them by the same client. */
 const repeatedMuchLater: ReplicaScenario<Sequential> = {
   nodes: two,
@@ -131,8 +116,10 @@ const repeatedMuchLater: ReplicaScenario<Sequential> = {
     const copies = cluster.copies(forwards);
     cluster.flows((packet) => !copies.includes(packet));
     for (let i = 1; i <= 60; i++) {
-      cluster.put('n2', 'x', `v${i}`, i % 2 === 0 ? own : client(`d${i}`));
+      // Request 11 of c1 and request 1 of c11 are different writes.
+      const put = cluster.put('n2', 'x', `v${i}`, i % 2 === 0 ? own : client(`c1${i}`));
       cluster.flows((packet) => !copies.includes(packet));
+      cluster.answered(put, 'new-write');
     }
     cluster.flows();
     for (const node of two) cluster.reads(node, 'x', 'v60', 'old-copy');

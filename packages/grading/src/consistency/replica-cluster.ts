@@ -181,7 +181,10 @@ export class Cluster<S extends Shape> {
   }
 
   story(): string[] {
-    return formatTranscript(this.sim.trace, this.#kind.formatter, { lines: 19 });
+    return formatTranscript(this.sim.trace, this.#kind.formatter, {
+      lines: 19,
+      dependsOn: ['entries', 'values', 'applied', 'view'],
+    });
   }
 
   // —— checks ——

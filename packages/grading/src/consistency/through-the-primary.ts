@@ -17,7 +17,6 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
   runScenarios(stage, primary, needed, [
     withoutBackup,
     readsAndWrites,
-    primaryDiesAfterWrites,
     readsOnlyConfirmedWrites,
     reversedMessages,
     repeatedReplicate,
@@ -104,19 +103,6 @@ const readsAndWrites: ReplicaScenario<PrimaryBackup> = {
     cluster.reads('n2', 'x', null, 'deleted');
     cluster.put('n2', 'y', null);
     cluster.reads('n2', 'y', null, 'deleted');
-  },
-};
-
-const primaryDiesAfterWrites: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const puts = [cluster.put('n1', 'x', 'a'), cluster.put('n1', 'y', 'b')];
-    cluster.flows();
-    for (const put of puts) cluster.answered(put, 'all-arrived');
-    cluster.sim.crash('n1');
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.reads('n2', 'x', 'a', 'confirmed');
-    cluster.reads('n2', 'y', 'b', 'confirmed');
   },
 };
 

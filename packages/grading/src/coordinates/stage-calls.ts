@@ -1,4 +1,5 @@
 /** Calls the student's functions and checks general rules: results must be valid, and arguments must not change. */
+
 import {
   type Choose,
   type Coordinate,
@@ -9,6 +10,7 @@ import {
   minHeight,
 } from '@weekend/gossip';
 import { copyPlainData, findDifference } from '@weekend/protocol';
+import { startRun } from '@weekend/protocol/execution';
 import type { Random } from '@weekend/simulator';
 import { StageError } from '../stage-errors.ts';
 import { failure } from './check.ts';
@@ -92,6 +94,7 @@ function unchanged<Given extends Coordinate[], Result>(
   given: readonly [...Given],
   act: (copies: Given) => Result,
 ): Result {
+  startRun();
   const copies = copyPlainData(given) as Given;
   let result: Result;
   try {

@@ -36,7 +36,8 @@ export class Cluster {
     return {
       sim: this.sim,
       act,
-      story: (trace) => formatTranscript(trace, formatGossip, { lines: maxEventLines }),
+      story: (trace) =>
+        formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] }),
     };
   }
 

@@ -31,7 +31,7 @@ export function runGossipScenarios(
 ): RuleViolation | undefined {
   const protocol = checkHandlers(wellFormed(gossipNode(ignoreUnwrittenHandlers(stage, needed, ['selectUpdates']))));
   const format = (trace: Parameters<typeof formatTranscript<Gossip>>[0]) =>
-    formatTranscript(trace, formatGossip, { lines: maxEventLines });
+    formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] });
   return runScenarios<Gossip, TestMembers>(format, scenarios, (scenario) => new TestMembers(scenario, protocol));
 }
 

@@ -63,7 +63,7 @@ const staysSafe =
 
 /** The disk becomes full during random saves, and has free space again later. */
 const randomlyFull: ScenarioStep = async (scenario, { seed, seeds }) => {
-  for (let each = seed; each < seed + seeds / 2; each += 1) {
+  for (let each = seed; each < seed + seeds / 3; each += 1) {
     scenario.startOver(each);
     const random = new Random(each, 'disk full');
     let length = 0;

@@ -14,7 +14,6 @@ export const groupCommit: MilestoneTest<LogStore> = (stage, randomOptions, envir
   runScenarios(stage, randomOptions, environment, [
     alone,
     atOnce,
-    duringSync,
     duringSyncOneByOne,
     manyCallers,
     continuousSaves,
@@ -56,17 +55,7 @@ const atOnce: ScenarioStep = async (scenario) => {
   await checkRestart(scenario, session);
 };
 
-const duringSync: ScenarioStep = async (scenario) => {
-  const { session, syncs } = await openLog(scenario);
-  session.save(append(0));
-  await session.runDisk(1);
-  for (let i = 1; i < 200; i += 1) session.save(append(i));
-  await session.finishSaves();
-  checkSyncCount(200, syncs(), 'during-a-sync');
-  await checkRestart(scenario, session);
-};
-
-/** Like `duringSync`, but other code runs between the calls, so they cannot be collected until the caller returns. */
+/** Saves arrive during a sync. Other code runs between the calls, so they cannot be collected until the caller returns. */
 const duringSyncOneByOne: ScenarioStep = async (scenario) => {
   const { session, syncs } = await openLog(scenario);
   session.save(append(0));

@@ -21,7 +21,7 @@ import { shortestOf } from './shortest.ts';
 
 export const order: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
-    ...[atOnce, overlapping, twoAtOnce, overwritingSaves, concurrentSaves].flatMap((sequence) => [
+    ...[atOnce, overlapping, twoAtOnce, backAndForth, overwritingSaves, concurrentSaves].flatMap((sequence) => [
       keepsOrder(sequence, oldestFirst),
       keepsOrder(sequence, newestFirst),
     ]),
@@ -39,6 +39,8 @@ const twoAtOnce: SaveSequence = [0, 2, 4, 6, 8, 10].map((first) => ({
   saves: appends.slice(first, first + 2),
   steps: 1,
 }));
+
+const backAndForth: SaveSequence = [{ saves: ['n1', 'n2', 'n1', 'n2', 'n1'].map((votedFor) => ({ votedFor })) }];
 
 const keepsOrder =
   (sequence: SaveSequence, pick: Pick): ScenarioStep =>

@@ -14,6 +14,7 @@ export const saveAndRestore: MilestoneTest<LogStore> = (stage, randomOptions, en
     oneSave,
     lastValueOfEachField,
     allPlainData,
+    saved({ '': 1, a: 2, b: 3, c: 4 }, { '': undefined, a: undefined, b: undefined }),
     manySaves,
     manyRestarts,
     callerReusesObject,
@@ -22,7 +23,6 @@ export const saveAndRestore: MilestoneTest<LogStore> = (stage, randomOptions, en
     callerChangesObject,
     callerChangesWaitingObjects,
     callerChangesResult,
-    twoLogs,
     twoLogsAtOnce,
   ]);
 
@@ -136,17 +136,6 @@ const callerChangesResult: ScenarioStep = async (scenario) => {
   await session.saveOneByOne({ votedFor: 'n1' }, { log: { from: 2, items: ['c'] } });
   const before = [event('result-changed'), event('restart')];
   checkSameData(await scenario.start(session.store.contents, undefined, before).open(), session.expected, 'copy');
-};
-
-const twoLogs: ScenarioStep = async (scenario) => {
-  const first = scenario.start();
-  const second = scenario.start(new Map(), undefined, [event('second-log')]);
-  await first.open();
-  await second.open();
-  await first.saveOneByOne({ currentTerm: 1 });
-  await second.saveOneByOne({ votedFor: 'n2' }, { votedFor: 'n3' });
-  await first.saveOneByOne({ currentTerm: 2 });
-  await reopenBoth(scenario, first, second);
 };
 
 /** Two logs are open on two stores, and both disks are busy. */

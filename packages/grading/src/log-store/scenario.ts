@@ -1,6 +1,8 @@
 /** Runs the scenarios of a milestone. A scenario starts and restarts the process of a log store, and returns the events if a check fails. */
+
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import type { LogStore } from '@weekend/log-store';
+import { startRun } from '@weekend/protocol/execution';
 import { CheckFailed } from '../check.ts';
 import { failureDetails } from '../run.ts';
 import { collapseRounds, type Line, maxEventLines } from '../shorten-trace.ts';
@@ -32,6 +34,7 @@ export class LogStoreScenario {
   #processes: Process[] = [];
 
   constructor(stage: LogStore) {
+    startRun();
     this.#stage = stage;
   }
 
@@ -70,6 +73,7 @@ export class LogStoreScenario {
 
   /** Starts an empty trace for the random run `seed`. */
   startOver(seed: number): void {
+    startRun();
     this.seed = seed;
     this.#processes = [];
   }

@@ -1,5 +1,7 @@
 /** Calls a student's functions, checks the types of their results, and records the calls for the report. */
+
 import { copyPlainData, findDifference } from '@weekend/protocol';
+import { startRun } from '@weekend/protocol/execution';
 import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 import { Random } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
@@ -144,6 +146,7 @@ function callStage<Result>(call: () => Result, story: readonly string[]): Result
 
 /** Runs `act`, which throws `CheckFailed` at the first mistake. */
 export function runCalls(stage: Scheduling, act: (calls: StageCalls) => void): RuleViolation | undefined {
+  startRun();
   const calls = new StageCalls(stage);
   try {
     act(calls);

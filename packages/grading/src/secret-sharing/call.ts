@@ -1,4 +1,5 @@
 /** Calls a function of the student's file. Checks that it does not change its arguments, and that it returns plain data. */
+import { startRun } from '@weekend/protocol/execution';
 import type { Byte, SecretSharing, Share } from '@weekend/secret-sharing';
 import { StageError } from '../stage-errors.ts';
 import { failure } from './check.ts';
@@ -18,6 +19,7 @@ export function call<N extends Name>(stage: SecretSharing, name: N, ...given: Ar
 }
 
 function run(stage: SecretSharing, name: Name, given: readonly unknown[]): unknown {
+  startRun();
   try {
     return (stage[name] as (...given: unknown[]) => unknown).apply(stage, [...given]);
   } catch (error) {

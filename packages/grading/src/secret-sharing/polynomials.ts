@@ -27,7 +27,7 @@ function comparesRandom(stage: SecretSharing, random: Random): void {
 
 export function interpolates(stage: SecretSharing, coefficients: readonly Byte[], xs: readonly Byte[], x: Byte): void {
   const points = xs.map((own) => ({ x: own, y: evaluate(coefficients, own) }));
-  compareNumber(stage, evaluate(coefficients, x), 'interpolate', [points, x]);
+  compareNumber(stage, evaluate(coefficients, x), 'interpolate', [points, x], () => 'lagrange');
 }
 
 function evaluates(stage: SecretSharing, coefficients: readonly Byte[], x: Byte): void {

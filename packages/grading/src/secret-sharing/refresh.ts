@@ -65,7 +65,12 @@ const refreshScheme = (stage: SecretSharing): Scheme => ({
   share(secret, threshold, random) {
     const xs = Array.from({ length: Math.max(3, threshold) }, (_, i) => 255 - 13 * i);
     // Uses fixed coefficients for the old shares, so that only the random bytes of `refresh` can hide the secret.
-    const coefficients = secret.map(() => [9, 50, 91, 132].slice(0, threshold - 1));
-    return refreshed(stage, split(secret, coefficients, xs), threshold, random);
+    const ofZero = split([0], [[9, 50, 91, 132].slice(0, threshold - 1)], xs);
+    return refreshed(
+      stage,
+      ofZero.map(([y = 0, x = 0]) => [...secret.map((byte) => byte ^ y), x]),
+      threshold,
+      random,
+    );
   },
 });

@@ -60,7 +60,7 @@ function combines(stage: SecretSharing, shares: readonly Share[], secret: readon
     call: formatCall('combine', [shares]),
     result: show(result),
     expected: show(secret),
-    cause: 'unknown',
+    cause: 'combine',
   });
 }
 

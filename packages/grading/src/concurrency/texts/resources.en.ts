@@ -42,7 +42,7 @@ export const resources = {
   }),
   'wrong-closed-receives': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the receives returned \`{ kind: 'closed' }\`.`,
-    expected: `${expected}, because ${rest.isClosed ? 'the other ones return a value' : 'the channel is open'}.`,
+    expected: `${expected}, because ${rest.isClosed ? 'no value is left for them' : 'the channel is open'}.`,
     hint: 'A receiver learns that the channel is closed when no value can arrive any more. Which receivers are still waiting then?',
   }),
   'value-received-twice': ({ value }: { value: string }) => ({
@@ -82,7 +82,7 @@ export const resources = {
   'wrong-balance': ({ id, before, found, expected, transfers }: Balance) => ({
     found: `Account ${id} had ${before}. After ${transfers.map(call).join(' and ')}, it has ${found}.`,
     expected: `${expected}.`,
-    hint: 'Does your code read both balances after it has the locks? What if both accounts are the same?',
+    hint: 'Compare each written balance in the events with the read before it. Is the difference `amount`? Was the read still current?',
   }),
   deadlock: ({ transfers, accounts }: { transfers: readonly string[]; accounts: readonly number[] }) => ({
     found: `${transfers.map(call).join(' and ')} never ${transfers.length === 1 ? 'ends' : 'end'}. ${accounts.length === 0 ? 'No lock is held' : `The locks of these accounts are held: ${accounts.join(', ')}`}.`,

@@ -88,7 +88,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-balance': ({ id, before, found, expected, transfers }) => ({
     found: `口座 ${id} の残高は ${before} でした。${transfers.map(call).join('、')} の後は ${found} です。`,
     expected: `${expected} です。`,
-    hint: '両方の残高を、ロックを取得した後に読んでいますか。2 つの口座が同じなら、どうなりますか。',
+    hint: '書き込んだ残高を、その前に読んだ残高と比べてください。差は `amount` ですか。読んだ値はまだ最新でしたか。',
   }),
   deadlock: ({ transfers, accounts }) => ({
     found: `${transfers.map(call).join('、')} が終わりません。${accounts.length === 0 ? '持たれているロックはありません' : `ロックが持たれたままの口座は ${accounts.join('、')} です`}。`,

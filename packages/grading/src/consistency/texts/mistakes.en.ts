@@ -72,6 +72,10 @@ export const mistakes = {
   'wrong-model': ({ found, expected }: { found: string; expected: string }) => ({
     found: `\`strongestModel\` returned ${found} for this history.`,
     expected: `"${expected}".`,
+    ...(/causal|eventual/.test(found) &&
+      /causal|eventual/.test(expected) && {
+        hint: 'Draw an arrow from each cause to its effect, also between processes. Does your causal order contain exactly these chains?',
+      }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }: Verdict) => ({
     found: `\`isLinearizable\` returned ${found} for this history of ${operations} ${operations === 1 ? 'operation' : 'operations'}.`,

@@ -62,6 +62,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-model': ({ found, expected }) => ({
     found: `\`strongestModel\` が、この履歴に対して ${found} を返しました。`,
     expected: `"${expected}" を返します。`,
+    ...(/causal|eventual/.test(found) &&
+      /causal|eventual/.test(expected) && {
+        hint: 'プロセスの間も含めて、原因から結果へ矢印を引いてください。あなたの因果順序は、このつながりと一致しますか。',
+      }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }) => ({
     found: `\`isLinearizable\` が、操作が ${operations} 個のこの履歴に対して ${found} を返しました。`,

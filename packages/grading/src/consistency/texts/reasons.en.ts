@@ -35,6 +35,7 @@ export const reasons = {
 
   // Numbered writes
   'not-applied-here': 'n3 has not applied the write yet, so the client could not read it there',
+  'new-write': 'no earlier write has the same `client` and `id`, and the messages for this write have arrived',
   'applied-here': 'n1 has applied the write and does not wait for n2',
   disconnected: 'no message reaches n2, so it still has the old value',
 

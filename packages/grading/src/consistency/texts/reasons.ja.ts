@@ -37,6 +37,7 @@ export const reasons: Record<Reason, string> = {
 
   // Numbered writes
   'not-applied-here': 'n3 はこの書き込みをまだ適用していないので、クライアントは n3 でそれを読めません',
+  'new-write': '`client` と `id` が同じ書き込みはこれまでになく、この書き込みのメッセージは届いています',
   'applied-here': 'n1 は書き込みを適用済みで、n2 を待ちません',
   disconnected: 'n2 にはメッセージが届かないので、古い値のままです',
 

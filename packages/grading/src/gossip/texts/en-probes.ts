@@ -62,12 +62,14 @@ export const probeMistakes = {
         ? `${node} has no ack from ${target} and asked ${target} itself for help.`
         : `${node} has no ack from ${target} and asked ${helper === node ? 'itself for help' : `${helper} for help, although ${helper} is ${status}`}.`,
     expected: `only other members that are alive or suspect, and not ${target}.`,
+    hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
   }),
   'wrong-number-of-helpers': (
     values: Record<'node' | 'target', string> & { helpers: string[] } & { expected: number },
   ) => ({
     found: `${values.node} has no ack from ${values.target} and asked ${values.helpers.length} members to ping it (${values.helpers.join(', ') || 'none'}).`,
     expected: `${values.expected}, because a member asks three others, or all others if there are fewer.`,
+    hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
   }),
   'help-after-ack': ({ node, target }: { node: string; target: string }) => ({
     found: `${target} acknowledged the ping of ${node}, but ${node} still asked others to ping ${target}.`,
@@ -115,5 +117,6 @@ export const probeMistakes = {
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({
     found: `In each period, ${members} members together probed only ${targets} different members on average.`,
     expected: 'at least 3. Each member needs a random order of its own.',
+    hint: 'Where does your code use `world.choose` for the order of a round?',
   }),
 };

@@ -5,14 +5,17 @@ export const updateMistakes = {
   'wrong-precedence': (values: { node: string } & Record<'known' | 'heard' | 'result' | 'expected', Statement>) => ({
     found: `${values.node} listed n2 as ${stated(values.known)} and received the update ${stated(values.heard)}. Now it lists n2 as ${stated(values.result)}.`,
     expected: `${stated(values.expected)}.`,
+    hint: 'Compare the incarnations first, then the statuses. If the update wins, do you store both?',
   }),
   'new-member-ignored': ({ node, member, status }: { node: string; member: string; status: string }) => ({
     found: `${node} received the update that ${member} has joined, but lists it as ${status}.`,
     expected: 'alive@4, as in the update.',
+    hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
   }),
   'wrong-member': (values: Record<'node' | 'member' | 'accused' | 'status', string>) => ({
     found: `${values.node} received the update that ${values.accused} is dead, and now lists ${values.member} as ${values.status}.`,
     expected: `only the entry of ${values.accused} changes.`,
+    hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
   }),
 
   'not-refuted': (values: Record<'node' | 'kind' | 'status', string> & Record<'accused' | 'incarnation', number>) => ({
@@ -70,6 +73,7 @@ export const updateMistakes = {
   'too-many-updates': ({ node, updates, limit }: { node: string; updates: number; limit: number }) => ({
     found: `${node} put ${updates} updates into a message.`,
     expected: `at most ${limit}, so that the message fits into a packet.`,
+    hint: 'Does your result have at most `limit` items, also after you have added one?',
   }),
   'sent-too-rarely': ({ node, member, times, members }: Transmitted) => ({
     found: `${node} sent the update about ${member} ${times} times, in a cluster of ${members}.`,
@@ -103,8 +107,8 @@ export const updateMistakes = {
   }),
 
   'event-count': (values: Record<'node' | 'name' | 'payload', string> & Record<'time' | 'times', number>) => ({
-    found: `\`state.events\` of ${values.node} contains the event "${values.name}" with the payload "${values.payload}" and the time ${values.time} ${values.times} times.`,
-    expected: 'once. Messages with the same time, name and payload are copies of one event.',
+    found: `\`state.events\` of ${values.node} contains ${values.times} copies of the event "${values.name}" with the payload "${values.payload}" and the time ${values.time}.`,
+    expected: 'one. Messages with the same time, name and payload are copies of one event.',
   }),
   'update-dropped': ({ node, update, times }: { node: string; update: string; times: number }) => ({
     found: `${node} ${times === 0 ? 'never sent' : 'sent only one message with'} the update \`${update}\`.`,

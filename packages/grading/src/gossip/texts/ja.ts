@@ -149,10 +149,12 @@ export const ja: Translation<typeof en> = {
           ? `${node} は、応答のない ${target} 自身に手伝いを頼みました。`
           : `${node} は、${target} への ping を ${helper} に頼みました。${helper} は${helper === node ? '自分自身' : ` ${status} `}です。`,
       expected: `${target} 以外で、\`alive\` か \`suspect\` のメンバーに頼みます。`,
+      hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
     }),
     'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
       found: `${node} は、${target} への ping を ${helpers.length} つのメンバーに頼みました（${helpers.join('、') || 'なし'}）。`,
       expected: `${expected} つに頼みます。3 つ、足りなければ、いるだけ全部です。`,
+      hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
     }),
     'help-after-ack': ({ node, target }) => ({
       found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,
@@ -194,19 +196,23 @@ export const ja: Translation<typeof en> = {
     'same-order': ({ members, targets }) => ({
       found: `${members} つのメンバーが 1 周期に調べた相手は、合わせて平均 ${targets} つだけでした。`,
       expected: '3 つ以上です。メンバーごとに、違うランダムな順番が必要です。',
+      hint: 'ラウンドの順番を決めるとき、`world.choose` をどこで使っていますか。',
     }),
 
     'wrong-precedence': ({ node, known, heard, result, expected }) => ({
       found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
       expected: `${stated(expected)} です。`,
+      hint: '先にインカーネーションを、次に状態を比べます。更新が勝ったとき、両方を保存していますか。',
     }),
     'new-member-ignored': ({ node, member, status }) => ({
       found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
       expected: '更新のとおり、alive@4 です。',
+      hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
     }),
     'wrong-member': ({ node, member, accused, status }) => ({
       found: `${node} は ${accused} が停止したという知らせを受け取り、${member} を ${status} としました。`,
       expected: `変えるのは ${accused} の項目だけです。`,
+      hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
     }),
 
     'not-refuted': ({ node, kind, accused, status, incarnation }) => ({
@@ -257,6 +263,7 @@ export const ja: Translation<typeof en> = {
     'too-many-updates': ({ node, updates, limit }) => ({
       found: `${node} は、1 つのメッセージに ${updates} 個の更新を載せました。`,
       expected: `パケットに収まるように、${limit} 個までにします。`,
+      hint: '後から加えた場合も、結果は `limit` 個以下ですか。',
     }),
     'sent-too-rarely': ({ node, member, times, members }) => ({
       found: `${members} つのメンバーがいるクラスターで、${node} は ${member} についての更新を ${times} 回だけ送りました。`,

@@ -30,8 +30,9 @@ export const mistakes = {
   }),
   'open-failed': ({ error }: { error: string }) => ({
     found: `\`open\` failed with the error "${error}".`,
-    expected: 'the log opens, because this store contains only what a normal run or a crash can leave.',
-    hint: 'Search for this error in your code. Which state of the store does your code refuse there, and can a crash leave this state?',
+    expected:
+      'the log opens, because this store contains only what your code wrote before a restart, a crash or a full disk.',
+    hint: 'Which keys and values cause this error? Should `open` accept them, or should `save` never have written them?',
   }),
   'open-hangs': () => ({
     found: '`open` does not settle, although the store has finished all its work.',

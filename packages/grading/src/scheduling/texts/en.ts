@@ -117,6 +117,7 @@ export const en = {
     'fits-without-room': (values: { resource: 'cpu' | 'memory'; free: number; needed: number }) => ({
       found: `\`fits\` returned true, but the task needs ${values.needed} ${resources[values.resource]} and the machine has ${values.free} left.`,
       expected: 'false, because a task needs enough CPU and enough memory.',
+      hint: 'Do you compare both resources with what is free now?',
     }),
     'refuses-a-task-that-fits': ({ isExact }: { isExact: boolean }) => ({
       found: '`fits` returned false, but the machine has enough free CPU and memory.',
@@ -208,6 +209,7 @@ export const en = {
       found: `\`commit\` rejected ${list(tasks)}, but the planned machine has enough free resources.`,
       expected:
         'a rejection only if the task no longer fits on the planned machine, or if this machine has left the cell.',
+      hint: '`commit` returns only the rejected placements. Which line puts this one into the result?',
     }),
     'gang-split': ({ started, rejected }: { started: readonly string[]; rejected: readonly string[] }) => ({
       found: `In the mode all-or-nothing, \`commit\` rejected ${list(rejected)} and accepted ${list(started)}.`,
@@ -266,7 +268,7 @@ export const en = {
       hint: 'Sort all workers by the lengths of their queues, as numbers. Does each length stay with its worker?',
     }),
     'wrong-number-of-workers': (values: { call: 'probe' | 'place'; workers: number; expected: number }) => ({
-      found: `\`${values.call}\` returned ${values.workers} workers.`,
+      found: `\`${values.call}\` returned a list of length ${values.workers}.`,
       expected: `${values.expected} different workers, ${values.call === 'probe' ? 'two' : 'one'} for each task.`,
       hint: 'How many different workers must this function return? Do you count before or after removing duplicates?',
     }),

@@ -117,6 +117,7 @@ export const ja: Translation<typeof en> = {
     'fits-without-room': ({ resource, free, needed }) => ({
       found: `\`fits\` は true を返しましたが、タスクに必要な${resources[resource]}は ${needed} で、マシンの空きは ${free} です。`,
       expected: 'タスクには CPU とメモリーの両方が足りている必要があるので、false を返します。',
+      hint: '両方の資源を、現在の空きと比べていますか。',
     }),
     'refuses-a-task-that-fits': ({ isExact }) => ({
       found: '`fits` は false を返しましたが、マシンの CPU とメモリーの空きは足りています。',
@@ -187,6 +188,7 @@ export const ja: Translation<typeof en> = {
     'needless-conflict': ({ tasks }) => ({
       found: `\`commit\` は ${list(tasks)} を拒否しましたが、空きはあります。`,
       expected: '拒否するのは、計画したマシンにもう空きがないか、そのマシンがセルから外れたときだけです。',
+      hint: '`commit` が返すのは、拒否した配置だけです。この配置を結果に入れているのはどの行ですか。',
     }),
     'gang-split': ({ started, rejected }) => ({
       found: `all-or-nothing で、\`commit\` は ${list(rejected)} を拒否し、${list(started)} を始めました。`,

@@ -39,7 +39,7 @@ const limitReasons: Record<LimitReason, string> = {
 
 const withoutCoefficient: Record<RandomUse['name'], string> = {
   split: 'Without this coefficient, fewer shares are enough to find the secret.',
-  refresh: 'Without this coefficient, old shares can still be combined with new ones.',
+  refresh: 'Without this coefficient, the old shares reveal something about the new ones.',
 };
 
 const withEqualCoefficients: Record<RandomUse['name'], string> = {
@@ -50,6 +50,12 @@ const withEqualCoefficients: Record<RandomUse['name'], string> = {
 /** Hints for wrong results whose cause the test recognizes. Such a hint replaces the hint of the milestone. */
 const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
   unknown: {},
+  combine: {
+    hint: 'Print the points that you interpolate for each byte. Is there one for every share, with the x from its last byte?',
+  },
+  lagrange: {
+    hint: 'Does each point get a term, with one factor for every other point? Do you use the given x, and XOR for + and −?',
+  },
   inexact: {
     hint: 'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
   },
@@ -167,10 +173,12 @@ export const en = {
     'share-count': ({ call, count, expected }: { call: string; count: number; expected: number }) => ({
       found: `${call} returned ${count} shares.`,
       expected: `${expected} shares.`,
+      hint: 'Which values of x does your loop go through, and what does it put into each share?',
     }),
     'share-length': ({ call, length, expected }: { call: string; length: number; expected: number }) => ({
       found: `${call} returned a share of ${length} bytes.`,
       expected: `${expected} bytes: one for each byte of the secret, then x.`,
+      hint: 'Which values of x does your loop go through, and what does it put into each share?',
     }),
     'x-zero': ({ call }: { call: string }) => ({
       found: `${call} returned a share with x = 0.`,
@@ -179,10 +187,12 @@ export const en = {
     'x-twice': ({ call, x }: { call: string; x: number }) => ({
       found: `${call} returned two shares with x = ${x}.`,
       expected: 'each share has its own x. Otherwise two people have the same share.',
+      hint: 'Which values of x does your loop go through, and what does it put into each share?',
     }),
     'shares-do-not-fit': ({ call, used, result, expected, threshold }: SharesDoNotFit) => ({
       found: `The shares with x = ${used.join(', ')} of ${call} give the secret ${result}.`,
       expected: `${expected}, because any ${threshold} of the shares recover the secret.`,
+      hint: 'Count the coefficients of one polynomial. Which one is the constant? Does each share end with the x that you used?',
     }),
     'x-changed': ({ call, before, after }: { call: string; before: string; after: string }) => ({
       found: `${call} got shares with x = ${before} and returned shares with x = ${after}.`,

@@ -29,6 +29,10 @@ const limitReasons: Record<LimitReason, string> = {
 
 const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
   unknown: {},
+  combine: { hint: '各バイトの補間に使う点を表示してください。すべてのシェアの点があり、x は最後のバイトですか。' },
+  lagrange: {
+    hint: 'どの点にも項があり、ほかの点ごとに因数がありますか。渡された x を使い、+ と − は XOR にしていますか。',
+  },
   inexact: { hint: '数が正確なのは 2⁵³ までで、ビット演算は 32 ビットです。掛け算のたびに余りを取っていますか。' },
   'zero-factor': { hint: '0 はどの数のべき乗でもないので、対数がありません。先に処理すべき 2 つの場合は何ですか。' },
   'other-field': {
@@ -39,7 +43,7 @@ const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
 
 const withoutCoefficient: Record<RandomUse['name'], string> = {
   split: '1 つでも欠けると、より少ないシェアで秘密がわかってしまいます。',
-  refresh: '1 つでも欠けると、古いシェアを新しいシェアと組み合わせて使えてしまいます。',
+  refresh: '1 つでも欠けると、古いシェアから新しいシェアについての情報がわかってしまいます。',
 };
 
 const withEqualCoefficients: Record<RandomUse['name'], string> = {
@@ -152,10 +156,12 @@ export const ja: Translation<typeof en> = {
     'share-count': ({ call, count, expected }) => ({
       found: `${call} は ${count} 個のシェアを返しました。`,
       expected: `${expected} 個のシェアを返します。`,
+      hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
     }),
     'share-length': ({ call, length, expected }) => ({
       found: `${call} が返したシェアの 1 つは ${length} バイトでした。`,
       expected: `${expected} バイトです。秘密の 1 バイトごとに 1 バイト、最後に x が続きます。`,
+      hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
     }),
     'x-zero': ({ call }) => ({
       found: `${call} が x = 0 のシェアを返しました。`,
@@ -164,10 +170,12 @@ export const ja: Translation<typeof en> = {
     'x-twice': ({ call, x }) => ({
       found: `${call} が x = ${x} のシェアを 2 つ返しました。`,
       expected: 'シェアごとに別の x を使います。同じ x では、2 人が同じシェアを持つことになります。',
+      hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
     }),
     'shares-do-not-fit': ({ call, used, result, expected, threshold }) => ({
       found: `${call} のシェアのうち x = ${used.join('、')} のものから復元すると、秘密は ${result} になります。`,
       expected: `${expected} になります。どの ${threshold} 個のシェアからでも、秘密を復元できるはずです。`,
+      hint: '多項式の係数を数えてください。定数項はどれですか。シェアの最後は、計算に使った x ですか。',
     }),
     'x-changed': ({ call, before, after }) => ({
       found: `${call} が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,

@@ -22,7 +22,7 @@ export interface WrongResult {
   result: string;
   expected: string;
   /** The known mistake that explains the wrong result, if there is one. */
-  cause: 'unknown' | 'zero-factor' | 'other-field' | 'constant-last' | 'inexact';
+  cause: 'unknown' | 'zero-factor' | 'other-field' | 'constant-last' | 'inexact' | 'combine' | 'lagrange';
 }
 
 export interface SharesDoNotFit {

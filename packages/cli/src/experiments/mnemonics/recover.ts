@@ -10,7 +10,7 @@ import { type Mnemonic, parseMnemonic, refuse } from './parse.ts';
 type Interpolate = (points: readonly Point[], x: Byte) => Byte;
 
 /** The error if the digest at x = 254 does not match the secret at x = 255: a share or the interpolation is wrong. */
-export class WrongDigest extends Error {
+class WrongDigest extends Error {
   override name = 'WrongDigest';
 }
 
