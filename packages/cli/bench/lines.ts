@@ -38,7 +38,7 @@ for (const stage of findStages(names, 'measure')) {
     );
     const lines = executed.flatMap((each) => each.lines).length;
     results.push({ step, lines });
-    if (step < 0) console.log(`not among ${lines} lines: ${id}`);
+    console.log(`${step < 0 ? 'not shown' : `in event ${step + 1}`}, ${lines} lines: ${id}`);
   }
 }
 console.log({
@@ -50,21 +50,8 @@ console.log({
 
 /** Returns undefined if the mutant passes, does not load, or has an endless loop. */
 async function linesOfFirstFailure({ name, imports }: Stage, file: string): Promise<ExecutedStep[] | undefined> {
-  const job = { stage: name, imports, file };
-  const stop = new AbortController();
-  let milestone: string | undefined;
-  await runSubmission(
-    job,
-    { timeMs: 2000, heapMb: 512 },
-    {
-      signal: stop.signal,
-      onEvent(event) {
-        if (event.kind !== 'proved' || !['broken', 'threw'].includes(event.outcome.kind)) return;
-        milestone ??= event.id;
-        stop.abort();
-      },
-    },
-  );
-  if (milestone === undefined) return undefined;
-  return (await runSubmission({ ...job, milestone, lines: true })).proofs[0]?.details?.executed ?? [];
+  const job = { stage: name, imports, file, lines: true, stopsAtFailure: true };
+  const { proofs } = await runSubmission(job, { timeMs: 3000, heapMb: 512 });
+  const failed = proofs.find(({ outcome }) => outcome.kind === 'broken' || outcome.kind === 'threw');
+  return failed && (failed.details?.executed ?? []);
 }

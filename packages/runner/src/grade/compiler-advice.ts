@@ -21,7 +21,7 @@ export function explainDiagnostic({ code, message, line, column }: Diagnostic, s
   if (code === 2339 || code === 2551) return `${message} ${problemText('compile-field')}`;
   if (/ is possibly '(null|undefined)'/.test(message)) return `${message} ${problemText('compile-null')}`;
   // For a global of Node.js such as `process`, TypeScript suggests installing types. But a stage may not use these globals.
-  if (!message.startsWith('Cannot find name') || !(name in globalThis)) return message;
+  if (!/^Cannot find name/.test(message) || !(name in globalThis)) return message;
   return problemText('compile-global', { name, why: explainMissingApi(/^\w+(\.\w+)?/.exec(rest)?.[0] ?? name) });
 }
 

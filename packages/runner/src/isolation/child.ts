@@ -107,6 +107,7 @@ async function runMilestones(
       ms,
     });
     if (outcome.kind === 'broken' || outcome.kind === 'threw') failures.set(milestone, outcome);
+    if (job.stopsAtFailure && failures.size > 0) break;
   }
   return failures;
 }

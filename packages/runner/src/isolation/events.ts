@@ -61,6 +61,8 @@ export interface Job {
   trace?: boolean;
   /** Whether to repeat each failure and record its lines. */
   lines?: boolean;
+  /** Whether to skip the milestones after the first failure. */
+  stopsAtFailure?: boolean;
   /** Runs this task for `milestone` instead of grading. */
   debug?: DebugTask;
   /** If true, the child prepares everything, and loads the submission when a `StartSignal` arrives on stdin. */

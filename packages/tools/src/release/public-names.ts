@@ -16,7 +16,10 @@ export async function publicNames(root: string): Promise<Record<string, string[]
   const groups: Group[] = [
     ['npm scripts', Object.keys(JSON.parse(read(root, 'package.json')).scripts)],
     ...libraries.split(' ').flatMap((name) => packageExports(join(root, 'packages', name))),
-    ['sorted of @weekend/raft', Object.keys((await import(pathToFileURL(join(root, 'packages/raft/src/index.ts')).href)).sorted)],
+    [
+      'sorted of @weekend/raft',
+      Object.keys((await import(pathToFileURL(join(root, 'packages/raft/src/index.ts')).href)).sorted),
+    ],
     ...(await commands(root)),
     ...jsonNames(root),
     ...['api', 'process', 'progress-board'].map(
