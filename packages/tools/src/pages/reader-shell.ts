@@ -54,6 +54,7 @@ export class ReaderShell {
         .replace('generate-compose.ts', `$& --subnet 10.${port % 200}.${process.pid % 200}.0/24`)
         // Only checks the arguments, because the tests of `solutions` run all mutants.
         .replace(/^npm run mutants( --(?= ))?/, 'npm run mutants -- --help')
+        .replace(/cluster simulate$/, '$& --seeds 3')
         .replace(/class board( --lan)?/, `class board --port ${port}`)
         .replace('docker compose', (words) =>
           spawnSync('docker', ['compose', 'version']).status === 0 ? words : 'docker-compose',
