@@ -665,9 +665,6 @@ importers:
       dockerode:
         specifier: 'catalog:'
         version: 5.0.1(supports-color@7.2.0)
-      hono:
-        specifier: 'catalog:'
-        version: 5.0.3
       tar-stream:
         specifier: 'catalog:'
         version: 3.2.2(bare-buffer@3.7.1)

@@ -12,7 +12,12 @@ export class BackupRoute {
   readonly #waiting: ((state: State) => void)[] = [];
 
   mount(app: Hono, store: RetryingClient, holdTimeout: number): void {
-    app.get('/v1/operator/backup', () => this.#respond(store, holdTimeout).catch(errorResponse));
+    app.get('/v1/operator/backup', () =>
+      this.#respond(store, holdTimeout).catch((error) => {
+        const { body, ...init } = errorResponse(error);
+        return new Response(String(body), init);
+      }),
+    );
   }
 
   onTurns(state: State): void {

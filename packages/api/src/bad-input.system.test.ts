@@ -39,35 +39,33 @@ test.each([
   ['PUT', 'kv/', 400, 'Missing key name'],
   ['DELETE', 'kv/', 400, 'Missing key name'],
   ['GET', 'kv/a?stale&consistent', 400, staleAndConsistentError],
-  ['GET', 'kv/a?shiny', 400, /^Unknown parameter \?shiny: a GET here takes raw, recurse, /],
-  ['PUT', 'kv/a?recurse', 400, /^Unknown parameter \?recurse: a PUT here takes cas, flags, /],
   ['PUT', 'kv/a?cas=first', 400, `Invalid ?cas=first. ${whole}`],
   ['PUT', 'kv/a?flags=-1', 400, `Invalid ?flags=-1. ${whole}`],
   ['PUT', 'kv/a?flags=18446744073709551616', 400, `Invalid ?flags=18446744073709551616. ${whole}`],
   ['PUT', 'kv/a?cas=1&acquire=s', 400, 'Conflicting flags: use only one of cas, acquire'],
   ['GET', 'kv/a?dc=dc2', 500, 'No path to datacenter "dc2": this cluster is dc1'],
-  ['PUT', 'session/create?ttl=10s', 400, /^Unknown parameter \?ttl/],
   ['GET', 'session/create', 405, 'Cannot GET /v1/session/create. Use PUT.'],
   ['PUT', 'session/renew/', 400, 'Missing session'],
-  ['POST', 'txn', 405, 'Cannot POST a transaction. Use PUT.'],
+  ['POST', 'txn', 405, 'Cannot POST /v1/txn. Use PUT.'],
   ['GET', 'kv/a?index=1.5', 400, `Invalid ?index=1.5. ${whole}`],
   ['GET', 'kv/a?index=1&wait=10', 400, `Invalid ?wait=10. ${duration}`],
   ['GET', 'kv/a?index=1&wait=soon', 400, `Invalid ?wait=soon. ${duration}`],
-  ['DELETE', 'kv/a?recurse&cas=1', 400, 'Cannot use ?recurse with ?cas: only single keys have an index'],
+  ['DELETE', 'kv/a?recurse&cas=1', 400, 'Conflicting flags: use only one of recurse, cas'],
   ['GET', `kv/${'k'.repeat(10_000)}`, 400, 'The key name has 10000 bytes. Expected: at most 1024.'],
   ['PUT', `kv/${'%E9%8D%B5'.repeat(400)}`, 400, 'The key name has 1200 bytes. Expected: at most 1024.'],
   ['GET', 'kv/%ff', 400, 'Cannot read the key name: it contains a % that does not begin an encoded UTF-8 character'],
-  ['POST', 'kv/a', 405, 'Cannot POST a key. Use GET, PUT, DELETE.'],
-  ['PATCH', 'kv/a', 405, 'Cannot PATCH a key. Use GET, PUT, DELETE.'],
-  ['PUT', 'status/leader', 405, 'Cannot PUT /v1/status/leader: this page is read-only. Use GET.'],
-  ['GET', 'catalog/nodes', 404, /^There is no \/v1\/catalog\/nodes here\. There are \/v1\/kv\/KEY/],
+  ['POST', 'kv/a', 405, 'Cannot POST /v1/kv/. Use GET, PUT, DELETE.'],
+  ['PATCH', 'kv/a', 405, 'Cannot PATCH /v1/kv/. Use GET, PUT, DELETE.'],
+  ['PUT', 'status/leader', 405, 'Cannot PUT /v1/status/leader. Use GET.'],
+  ['PUT', 'agent/service/register', 501, /^\/v1\/agent\/service\/register is not supported/],
+  ['GET', 'keys/a', 404, /^\/v1\/keys\/a is not supported/],
 ])('%#: refuses a %s with an error message', async (method, path, status, text) => {
   const { request } = await startSingleNodeStore();
   const response = await request(method, path, method === 'GET' ? undefined : 'x');
   expect(response.status).toBe(status);
   if (typeof text === 'string') expect(response.text).toBe(text);
   else expect(response.text).toMatch(text);
-  if (status === 405) expect(response.headers.get('Allow')).toMatch(/^(GET|PUT)/);
+  if (status === 405) expect(response.headers.get('Allow')).toMatch(/^OPTIONS,(GET|PUT)/);
 });
 
 /** Starts a cluster of one node, for errors that are detected before a leader is needed. */

@@ -7,9 +7,10 @@ const maxFlags = 2n ** 64n - 1n;
 
 /** Parses flags. Returns `undefined` if the text is not a whole number from 0 to 2^64 - 1. */
 export function parseFlags(text: string): number | undefined {
-  if (!/^\d{1,20}$/.test(text) || BigInt(text) > maxFlags) return undefined;
+  if (!/^0*\d{1,20}$/.test(text)) return undefined;
   const number = Number(text);
-  return Number.isSafeInteger(number) ? number : (BigInt(text).toString() as unknown as number);
+  if (Number.isSafeInteger(number)) return number;
+  return BigInt(text) > maxFlags ? undefined : (BigInt(text).toString() as unknown as number);
 }
 
 /** Converts flags to a value that `JSON.stringify` writes with all digits. */

@@ -2,22 +2,25 @@
  * Refuses requests that a foreign web page sends through the user's browser. Such a page has another origin, or it has
  * pointed its own host name at this computer (DNS rebinding). Other programs may use any host name.
  */
-import type { IncomingHttpHeaders } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { isIP } from 'node:net';
 import type { NodeHandle } from '@weekend/process';
 import type { Raft } from '@weekend/raft';
-import type { Hono } from 'hono';
-import type { Exchange } from './exchange.ts';
+import { textResponse } from './responses.ts';
+import { send } from './router.ts';
 
-export function refuseForeignPages(app: Hono, node: NodeHandle<Raft>): void {
-  app.use(async ({ env, text }, next) => {
-    const { headers } = (env as Exchange).incoming;
-    if (!isFromBrowser(headers) || isFromOwnPage(headers, node)) return next();
-    return text(
-      'Cannot serve a request of another web page. In a browser, open this node by its IP address or as localhost.',
-      403,
-    );
-  });
+const refusal =
+  'Cannot serve a request of another web page. In a browser, open this node by its IP address or as localhost.';
+
+/** Sends status 403 and returns true if the request comes from a foreign page. */
+export function refuseForeignPage(
+  node: NodeHandle<Raft>,
+  { headers }: IncomingMessage,
+  outgoing: ServerResponse,
+): boolean {
+  const isForeign = isFromBrowser(headers) && !isFromOwnPage(headers, node);
+  if (isForeign) send(outgoing, textResponse(403, refusal));
+  return isForeign;
 }
 
 function isFromBrowser(headers: IncomingHttpHeaders): boolean {

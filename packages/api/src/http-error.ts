@@ -1,31 +1,29 @@
 /** Converts errors to HTTP responses with a status and a message. */
 import { RequestFailed, RequestRefused, WriteOutcomeUnknown } from '@weekend/client/gateway';
+import { type HeaderFields, type RawResponse, textResponse } from './responses.ts';
 
 export class HttpError extends Error {
   override name = 'HttpError';
-  readonly status: 400 | 404 | 405 | 409 | 413 | 500;
-  /** The allowed methods, for status 405. */
-  readonly allow: readonly string[];
+  readonly status: 400 | 404 | 405 | 409 | 413 | 500 | 501;
+  readonly headers: HeaderFields;
 
-  constructor(status: HttpError['status'], message: string, allow: readonly string[] = []) {
+  constructor(status: HttpError['status'], message: string, headers: HeaderFields = {}) {
     super(message);
     this.status = status;
-    this.allow = allow;
+    this.headers = headers;
   }
 }
 
 export const badRequest = (message: string): HttpError => new HttpError(400, message);
 
-/** Returns the response for an `HttpError` or a failed request. Throws all other errors again. */
-export function errorResponse(error: unknown): Response {
-  if (error instanceof HttpError) {
-    const headers: Record<string, string> = error.status === 405 ? { Allow: error.allow.join(', ') } : {};
-    // The rest of the request's body was not read, so the connection cannot be used again.
-    if (error.status === 413) headers.Connection = 'close';
-    return new Response(error.message, { status: error.status, headers });
-  }
-  if (error instanceof RequestRefused) return new Response(error.message, { status: 500 });
-  if (error instanceof RequestFailed) return new Response('No cluster leader', { status: 500 });
-  if (error instanceof WriteOutcomeUnknown) return new Response(error.message, { status: 500 });
-  throw error;
+/** The response to an error in the API's own code. */
+export const internalErrorText = 'Internal server error. The log of the node has the details.';
+
+/** Returns the response for an error. Logs unexpected errors. */
+export function errorResponse(error: unknown): RawResponse {
+  if (error instanceof HttpError) return textResponse(error.status, error.message, error.headers);
+  if (error instanceof RequestRefused || error instanceof WriteOutcomeUnknown) return textResponse(500, error.message);
+  if (error instanceof RequestFailed) return textResponse(500, 'No cluster leader');
+  console.error(error);
+  return textResponse(500, internalErrorText);
 }

@@ -2,39 +2,55 @@
 import { randomBytes } from 'node:crypto';
 import type { Gateway, NodeHandle } from '@weekend/process';
 import type { Raft } from '@weekend/raft';
+import { agentRoutes } from './agent-routes.ts';
 import { BackupRoute } from './backup-route.ts';
+import { catalogRoutes } from './catalog-routes.ts';
 import { ClientConnections } from './client-connections.ts';
-import { refuseForeignPages } from './foreign-pages.ts';
+import { clusterMembers, type GossipMember, type Member } from './cluster-members.ts';
+import { refuseForeignPage } from './foreign-pages.ts';
 import { InternalClient } from './internal-client.ts';
 import { KeyWatchers } from './key-watchers.ts';
 import { kvRoutes } from './kv-routes.ts';
 import { membersRoutes } from './members-routes.ts';
+import { Router } from './router.ts';
 import { sessionRoutes } from './session-routes.ts';
 import { statusRoutes } from './status-routes.ts';
 import { transactionRoutes } from './transaction-routes.ts';
+import { unsupportedRoutes } from './unsupported-routes.ts';
+
+export type { GossipMember } from './cluster-members.ts';
+export { internalErrorText } from './http-error.ts';
 
 export interface ApiOptions {
   /** How long a request waits for a leader, in milliseconds. Like Consul's `rpc_hold_timeout`. */
   holdTimeout?: number;
+  /** Returns the members that gossip knows, including this node. */
+  gossip?: (() => readonly GossipMember[]) | undefined;
 }
 
-export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000 }: ApiOptions = {}): Gateway<Raft> {
+export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000, gossip }: ApiOptions = {}): Gateway<Raft> {
   // A random id for each start of the node. Without it, a response to an old request could be delivered to a new request.
   const instanceId = randomBytes(6).toString('base64url');
   const internalClient = new InternalClient(node, instanceId);
   const clientConnections = new ClientConnections(node, instanceId);
   const watchers = new KeyWatchers();
   const backups = new BackupRoute();
+  const store = internalClient.retryingClient;
+  const options = { store, watchers, holdTimeout };
+  const members = (): Member[] => clusterMembers(node, gossip?.());
+  const routes = new Router();
+  kvRoutes(routes, options);
+  transactionRoutes(routes, options);
+  sessionRoutes(routes, { ...options, node: node.id, nodes: () => node.nodes().map(([id]) => id) });
+  membersRoutes(routes, node, holdTimeout);
+  statusRoutes(routes, node);
+  agentRoutes(routes, node, members);
+  catalogRoutes(routes, node, members);
   return {
+    onRequest: (incoming, outgoing) => refuseForeignPage(node, incoming, outgoing) || routes.handle(incoming, outgoing),
     mount(app) {
-      const store = internalClient.retryingClient;
-      refuseForeignPages(app, node);
-      kvRoutes(app, { store, watchers, holdTimeout });
-      sessionRoutes(app, { store, holdTimeout, node: node.id, nodes: () => node.nodes().map(([id]) => id) });
-      transactionRoutes(app, { store, holdTimeout });
-      membersRoutes(app, node);
       backups.mount(app, store, holdTimeout);
-      statusRoutes(app, node);
+      unsupportedRoutes(app);
     },
     onUpgrade: (request, socket, head) => clientConnections.onUpgrade(request, socket, head),
     deliver(replies) {

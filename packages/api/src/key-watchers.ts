@@ -1,5 +1,5 @@
 /**
- * Wakes blocking queries when a key may have changed. The watchers read the applied entries in the log, so they work with every
+ * Wakes blocking queries when a key or the sessions may have changed. The watchers read the applied entries in the log, so they work with every
  * student's state machine. A woken query reads the data again, and may find that nothing has changed.
  */
 import { type Command, entriesAfter, type Index, isReadVerb, type Read, type State } from '@weekend/raft';
@@ -14,11 +14,23 @@ type Watches = Map<string, Set<() => void>>;
 export class KeyWatchers {
   readonly #byKey: Watches = new Map();
   readonly #byPrefix: Watches = new Map();
+  readonly #ofSessions: Watches = new Map();
   #lastCheckedIndex: Index = 0;
+  #sessionsChangedAt: Index | undefined;
 
   /** Resolves when the result of this read may have changed, or when `signal` is aborted. */
   change(read: WatchedRead, signal: AbortSignal): Promise<void> {
-    const [watches, name] = read.kind === 'get' ? [this.#byKey, read.key] : [this.#byPrefix, read.prefix];
+    return read.kind === 'get'
+      ? this.#watch(this.#byKey, read.key, signal)
+      : this.#watch(this.#byPrefix, read.prefix, signal);
+  }
+
+  /** Resolves when a session has started or ended, or when `signal` is aborted. */
+  sessionChange(signal: AbortSignal): Promise<void> {
+    return this.#watch(this.#ofSessions, '', signal);
+  }
+
+  #watch(watches: Watches, name: string, signal: AbortSignal): Promise<void> {
     const waiting = watches.get(name) ?? new Set();
     watches.set(name, waiting);
     return new Promise((resolve) => {
@@ -34,7 +46,9 @@ export class KeyWatchers {
     });
   }
 
-  onTurns({ log, lastApplied, snapshot, releasedKeys }: State): void {
+  onTurns({ log, lastApplied, snapshot, releasedKeys, locks }: State): void {
+    if (locks?.sessionsChangedAt !== this.#sessionsChangedAt) wakeAll(this.#ofSessions.get(''));
+    this.#sessionsChangedAt = locks?.sessionsChangedAt;
     const checked = this.#lastCheckedIndex;
     this.#lastCheckedIndex = lastApplied;
     if (lastApplied === checked || this.#byKey.size + this.#byPrefix.size === 0) return;

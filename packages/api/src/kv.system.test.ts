@@ -214,9 +214,7 @@ test('a list that is too large is refused with advice, and the leader stays lead
     const refused = await send('GET', 'kv/big/?recurse');
     expect(refused).toMatchObject({ status: 500, text: expect.stringContaining('has 10 MB. Read a longer prefix.') });
   }
-  // `?keys` returns only the names of the keys. The request still fails, because the leader also reads the values,
-  // which are too large.
-  expect((await requestFollower('GET', 'kv/big/?keys')).status).toBe(500);
+  expect(JSON.parse((await requestFollower('GET', 'kv/big/?keys')).text)).toHaveLength(20);
   const readAll = JSON.stringify([{ KV: { Verb: 'get-tree', Key: 'big/' } }]);
   expect(await request('PUT', 'txn', readAll)).toMatchObject({
     status: 409,

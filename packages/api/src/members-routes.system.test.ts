@@ -18,10 +18,8 @@ test('the list of peers contains the current members', async () => {
   await cluster.until(leader, () => Object.values(cluster.node(leader).status().peers).every((peer) => peer.connected));
 
   expect(await send('DELETE', `${path}?id=${other}`)).toMatchObject({ status: 200 });
-  await cluster.until(leader, ({ voters }) => voters === cluster.ids.filter((id) => id !== other).join());
   expect(await peers()).toHaveLength(2);
 
-  await cluster.until(leader, ({ membersIndex, commitIndex }) => Number(commitIndex) >= Number(membersIndex));
   expect(await send('PUT', `${path}?id=${other}`)).toMatchObject({ status: 200 });
   await cluster.until(leader, ({ voters }) => String(voters).includes(other));
   expect(await peers()).toHaveLength(3);
@@ -50,5 +48,5 @@ test('refuses unusable names and addresses, and a removal that leaves no majorit
     status: 409,
     text: expect.stringContaining('n3 first'),
   });
-  expect((await send('DELETE', `${path}?id=n3`)).status).toBe(200);
+  expect((await send('DELETE', `${path}?id=n3&version=0`)).status).toBe(200);
 });

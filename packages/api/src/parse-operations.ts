@@ -1,5 +1,5 @@
 /** Parses the body of `/v1/txn`: a list of `{ "KV": { "Verb": …, "Key": … } }`. */
-import type { KeyOperation, KeyVerb } from '@weekend/raft';
+import type { KeyOperation, KeyVerb, OperationError } from '@weekend/raft';
 import { parseFlags } from './flags.ts';
 import { badRequest, HttpError } from './http-error.ts';
 import { maxKeyBytes, maxOperations, maxValueBytes } from './limits.ts';
@@ -21,23 +21,33 @@ const verbs: Record<KeyVerb, 'key' | 'prefix'> = {
   'delete-cas': 'key',
 };
 
-export function parseOperations(body: unknown): KeyOperation[] {
+/** Throws if the body is malformed. Like Consul, reports an unknown verb or a missing key as the error of one operation. */
+export function parseOperations(body: unknown): { operations: KeyOperation[]; errors: OperationError[] } {
   if (!Array.isArray(body)) throw badRequest('Cannot read the transaction. Expected: a list of operations.');
   if (body.length > maxOperations)
     throw new HttpError(413, `Transaction contains too many operations (${body.length} > ${maxOperations})`);
-  return body.map((operation, i) => parseOperation(operation, `operation ${i}`));
+  const operations: KeyOperation[] = [];
+  const errors: OperationError[] = [];
+  for (const [operation, given] of body.entries()) {
+    const { verb, ...fields } = parseOperation(given, `operation ${operation}`);
+    if (!isVerb(verb)) {
+      errors.push({ operation, reason: 'invalid', what: `unknown KV verb ${JSON.stringify(verb)}` });
+      continue;
+    }
+    if (fields.key === '' && verbs[verb] === 'key')
+      errors.push({ operation, reason: 'invalid', what: 'Must provide key' });
+    operations.push({ verb, ...fields });
+  }
+  return { operations, errors };
 }
 
-function parseOperation(operation: unknown, label: string): KeyOperation {
+function parseOperation(operation: unknown, label: string): Omit<KeyOperation, 'verb'> & { verb: string } {
   const { kv } = readFields(operation, label);
   if (kv === undefined)
     throw badRequest(`Cannot run ${label}. Expected: an object "KV"; other kinds are not supported.`);
   const fields = readFields(kv, `"KV" of ${label}`);
   const verb = readText(fields, 'Verb');
-  if (!isVerb(verb))
-    throw badRequest(`Unknown verb "${verb}" in ${label}. Expected: ${Object.keys(verbs).join(', ')}.`);
   const key = readText(fields, 'Key');
-  if (key === '' && verbs[verb] === 'key') throw badRequest(`Missing key name in ${label}`);
   if (Buffer.byteLength(key) > maxKeyBytes) throw badRequest(`The key of ${label} has more than ${maxKeyBytes} bytes`);
   return {
     verb,
@@ -53,7 +63,7 @@ const isVerb = (text: string): text is KeyVerb => Object.hasOwn(verbs, text);
 
 function readValue(text: string, label: string): string {
   const value = Buffer.from(text, 'base64');
-  if (value.toString('base64').replace(/=+$/, '') !== text.replace(/=+$/, ''))
+  if (value.toString('base64').replace(/=+$/, '') !== text.replace(/[\r\n]/g, '').replace(/=+$/, ''))
     throw badRequest(`The value of ${label} is not base64`);
   if (value.length > maxValueBytes)
     throw new HttpError(413, `The value of ${label} is too large (${value.length} > ${maxValueBytes} bytes)`);

@@ -1,7 +1,7 @@
 /** Parses the body of `/v1/session/create`, with Consul's defaults and limits. */
 import type { NewLockSession } from '@weekend/raft';
 import { parseDuration, wholeMillis } from './duration.ts';
-import { badRequest } from './http-error.ts';
+import { badRequest, HttpError } from './http-error.ts';
 import { type Fields, readFields, readText } from './read-json.ts';
 
 const defaultLockDelay = 15_000;
@@ -23,21 +23,24 @@ export function parseNewSession(body: unknown, node: string, nodes: readonly str
     name: readText(fields, 'Name'),
     node: sessionNode,
     ttl: readTtl(readText(fields, 'TTL')),
-    lockDelay: Math.min(readLockDelay(fields.lockdelay), maxLockDelay),
+    ttlText: readText(fields, 'TTL'),
+    lockDelay: Math.max(0, Math.min(readLockDelay(fields.lockdelay), maxLockDelay)),
     behavior,
   };
 }
 
 function readTtl(text: string): number {
   const ttl = text === '' ? 0 : parseDuration(text);
-  if (ttl === 0 || (ttl !== undefined && ttl >= minTtl && ttl <= maxTtl)) return ttl;
-  throw badRequest(`Invalid Session TTL "${text}". Expected: a duration from 10s to 24h.`);
+  if (ttl === undefined) throw badRequest(`Invalid Session TTL "${text}". Expected: a duration from 10s to 24h.`);
+  if (ttl === 0 || (ttl >= minTtl && ttl <= maxTtl)) return ttl;
+  // Patroni recognizes Consul's status and text.
+  throw new HttpError(500, `Invalid Session TTL '${ttl * 1e6}', must be between [10s=24h0m0s]`);
 }
 
 /** Parses the lock delay. As in Consul, a number below 1,000 means seconds; larger numbers mean nanoseconds. */
 function readLockDelay(value: unknown): number {
   if (value === undefined || value === null) return defaultLockDelay;
-  if (typeof value === 'number' && value >= 0) return wholeMillis(value < 1_000 ? value * 1_000 : value / 1e6);
+  if (typeof value === 'number') return wholeMillis(value < 1_000 ? value * 1_000 : value / 1e6);
   const delay = typeof value === 'string' ? parseDuration(value) : undefined;
   if (delay !== undefined) return delay;
   throw badRequest(`Invalid LockDelay ${JSON.stringify(value)}. Expected: a duration such as 15s.`);

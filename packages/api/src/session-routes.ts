@@ -1,107 +1,93 @@
 /** Implements Consul's `/v1/session/…`: create, renew, destroy, info, list, node. */
 import { randomUUID } from 'node:crypto';
-import type { RetryingClient } from '@weekend/client/gateway';
 import { isLockRead, type LockOperation, type LockSession } from '@weekend/raft';
-import type { Hono } from 'hono';
+import { blockingQuery } from './blocking-query.ts';
 import { readBody } from './body.ts';
-import { type Exchange, respond } from './exchange.ts';
-import { badRequest, HttpError } from './http-error.ts';
+import { HttpError } from './http-error.ts';
+import type { KvOptions } from './kv-routes.ts';
 import { parseNewSession } from './parse-session.ts';
-import { parseQuery } from './query.ts';
+import { decodeName, parseReadOptions } from './query.ts';
 import { parseJsonBody } from './read-json.ts';
-import { jsonResponse } from './responses.ts';
+import { type ApiResponse, jsonResponse, readHeaders } from './responses.ts';
+import type { ApiRequest, Router } from './router.ts';
 
-export interface SessionOptions {
-  store: RetryingClient;
-  holdTimeout: number;
+export interface SessionOptions extends KvOptions {
   /** The node that serves the request. */
   node: string;
   nodes(): readonly string[];
 }
 
-export function sessionRoutes(app: Hono, options: SessionOptions): void {
-  const { store, holdTimeout, node, nodes } = options;
-
-  const sessions = async (ask: LockOperation) => {
-    const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
-    return result.kind === 'sessions' ? result : { sessions: [], index: result.index };
-  };
-
-  /** Lists the sessions in which `field` is the last part of the path, or all sessions. */
-  const listSessions = async (exchange: Exchange, field?: 'key' | 'node') => {
-    const { pretty, name } = readRequest(exchange, 'GET');
-    const filter = (session: LockSession) => !field || session[field] === name;
-    const { sessions: allSessions, index } = await sessions({
-      kind: 'session-list',
-      ...(field === 'key' && { session: name }),
-    });
-    const headers = { 'X-Consul-Index': String(index), 'X-Consul-KnownLeader': 'true', 'X-Consul-LastContact': '0' };
-    return jsonResponse(allSessions.filter(filter).map(sessionAsJson), { pretty, headers });
-  };
-
-  app.all(
-    '/v1/session/create',
-    respond(async (exchange) => {
-      const { pretty } = readRequest(exchange, 'PUT');
-      const body = await readBody(exchange.incoming);
-      const given = body.length === 0 ? {} : parseJsonBody(body);
-      const session = { ...parseNewSession(given, node, nodes()), key: randomUUID() };
-      await sessions({ kind: 'session-create', session });
-      return jsonResponse({ ID: session.key }, { pretty });
-    }),
-  );
-  app.all(
-    '/v1/session/renew/*',
-    respond(async (exchange) => {
-      const { pretty, name: session } = readRequest(exchange, 'PUT');
-      const renewed = await sessions({ kind: 'session-renew', session });
-      if (renewed.sessions.length === 0) throw new HttpError(404, `Session id '${session}' not found`);
-      return jsonResponse(renewed.sessions.map(sessionAsJson), { pretty });
-    }),
-  );
-  app.all(
-    '/v1/session/destroy/*',
-    respond(async (exchange) => {
-      const { pretty, name: session } = readRequest(exchange, 'PUT');
-      await sessions({ kind: 'session-destroy', session });
-      return jsonResponse(true, { pretty });
-    }),
-  );
-  app.all(
-    '/v1/session/info/*',
-    respond((exchange) => listSessions(exchange, 'key')),
-  );
-  app.all(
-    '/v1/session/node/*',
-    respond((exchange) => listSessions(exchange, 'node')),
-  );
-  app.all(
-    '/v1/session/list',
-    respond((exchange) => listSessions(exchange)),
-  );
+interface SessionList {
+  sessions: LockSession[];
+  index: number;
 }
 
-/** Checks the method and parses the URL. `name`: the last part of the path, such as the id of a session. */
-function readRequest({ incoming }: Exchange, method: 'GET' | 'PUT'): { name: string; pretty: boolean } {
-  const given = incoming.method === 'HEAD' ? 'GET' : incoming.method;
-  const [path = '', query = ''] = (incoming.url ?? '').split(/\?(.*)/s);
-  if (given !== method) throw new HttpError(405, `Cannot ${given} ${path}. Use ${method}.`, [method]);
-  const parameters = parseQuery(query, ['stale', 'consistent'], 'this request');
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  if (name === '') throw badRequest('Missing session');
-  return { name, pretty: parameters.has('pretty') };
+export function sessionRoutes(routes: Router, options: SessionOptions): void {
+  routes.add('/v1/session/create', {
+    async PUT({ incoming }) {
+      const body = await readBody(incoming);
+      const given = body.length === 0 ? {} : (parseJsonBody(body) ?? {});
+      const session = { ...parseNewSession(given, options.node, options.nodes()), key: randomUUID() };
+      await run(options, { kind: 'session-create', session });
+      return jsonResponse({ ID: session.key });
+    },
+  });
+  routes.add('/v1/session/renew/', {
+    async PUT(request) {
+      const session = sessionId(request);
+      const { sessions } = await run(options, { kind: 'session-renew', session });
+      if (sessions.length === 0) throw new HttpError(404, `Session id '${session}' not found`);
+      return jsonResponse(sessions.map(sessionAsJson));
+    },
+  });
+  routes.add('/v1/session/destroy/', {
+    async PUT(request) {
+      await run(options, { kind: 'session-destroy', session: sessionId(request) });
+      return jsonResponse(true);
+    },
+  });
+  routes.add('/v1/session/info/', { GET: (request) => list(options, request, { session: sessionId(request) }) });
+  routes.add('/v1/session/node/', {
+    GET: (request) => list(options, request, { node: decodeName(request.name, 'node name') }),
+  });
+  routes.add('/v1/session/list', { GET: (request) => list(options, request, {}) });
 }
 
-const sessionAsJson = ({ key, name, node, ttl, lockDelay, behavior, createIndex }: LockSession) => ({
+const sessionId = ({ name }: ApiRequest): string => decodeName(name, 'session').toLowerCase();
+
+async function run({ store, holdTimeout }: KvOptions, ask: LockOperation): Promise<SessionList> {
+  const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
+  return result.kind === 'sessions' ? result : { sessions: [], index: result.index };
+}
+
+/** Lists one session, those of one node, or all. As in Consul, a blocking query returns when any session starts or ends. */
+async function list(
+  options: KvOptions,
+  { parameters, outgoing }: ApiRequest,
+  { session, node }: { session?: string; node?: string },
+): Promise<ApiResponse> {
+  const { index, wait } = parseReadOptions(parameters);
+  const result = await blockingQuery<SessionList>(outgoing, wait, {
+    read: () => run(options, { kind: 'session-list', ...(session && { session }) }),
+    isNew: (found) => index === 0 || found.index > index,
+    change: (signal) => options.watchers.sessionChange(signal),
+  });
+  const sessions = result.sessions.filter(
+    (each) => (!session || each.key === session) && (!node || each.node === node),
+  );
+  return jsonResponse(sessions.map(sessionAsJson), readHeaders(result.index));
+}
+
+const sessionAsJson = ({ key, name, node, ttl, ttlText, lockDelay, behavior, createIndex }: LockSession): object => ({
   ID: key,
   Name: name,
   Node: node,
   // Go's durations are in nanoseconds.
   LockDelay: lockDelay * 1e6,
   Behavior: behavior,
-  TTL: ttl === 0 ? '' : `${ttl / 1000}s`,
+  TTL: ttlText ?? (ttl === 0 ? '' : `${ttl / 1000}s`),
   NodeChecks: [],
-  ServiceChecks: [],
+  ServiceChecks: null,
   CreateIndex: createIndex,
   ModifyIndex: createIndex,
 });

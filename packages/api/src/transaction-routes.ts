@@ -1,35 +1,41 @@
 /** Implements Consul's `/v1/txn`: executes either all of several operations on keys, or none of them. */
-import type { RetryingClient } from '@weekend/client/gateway';
-import { isLockRead } from '@weekend/raft';
-import type { Hono } from 'hono';
+import { isLockRead, type OperationError, type Pair } from '@weekend/raft';
 import { readBody } from './body.ts';
-import { respond } from './exchange.ts';
-import { HttpError } from './http-error.ts';
+import type { KvOptions } from './kv-routes.ts';
 import { maxTransactionBytes } from './limits.ts';
 import { parseOperations } from './parse-operations.ts';
-import { parseQuery } from './query.ts';
+import { parseReadOptions } from './query.ts';
 import { parseJsonBody } from './read-json.ts';
-import { jsonResponse, pairAsJson } from './responses.ts';
+import { type ApiResponse, type HeaderFields, jsonResponse, pairAsJson } from './responses.ts';
+import type { Router } from './router.ts';
 
-export function transactionRoutes(
-  app: Hono,
-  { store, holdTimeout }: { store: RetryingClient; holdTimeout: number },
-): void {
-  app.all(
-    '/v1/txn',
-    respond(async ({ incoming }) => {
-      if (incoming.method !== 'PUT')
-        throw new HttpError(405, `Cannot ${incoming.method} a transaction. Use PUT.`, ['PUT']);
-      const query = (incoming.url ?? '').split(/\?(.*)/s)[1] ?? '';
-      const pretty = parseQuery(query, ['stale', 'consistent'], 'a transaction').has('pretty');
-      const operations = parseOperations(parseJsonBody(await readBody(incoming, maxTransactionBytes)));
+export function transactionRoutes(routes: Router, { store, holdTimeout }: KvOptions): void {
+  routes.add('/v1/txn', {
+    async PUT({ incoming, parameters }) {
+      const { operations, errors } = parseOperations(
+        parseJsonBody(await readBody(incoming, maxTransactionBytes)) ?? [],
+      );
       const ask = { kind: 'transaction', operations } as const;
-      const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
-      const { errors, results } = result.kind === 'transaction' ? result : { errors: [], results: [] };
-      if (errors.length === 0)
-        return jsonResponse({ Results: results.map((pair) => ({ KV: pairAsJson(pair) })), Errors: null }, { pretty });
-      const Errors = errors.map(({ operation, what }) => ({ OpIndex: operation, What: what }));
-      return jsonResponse({ Results: null, Errors }, { pretty, status: 409 });
-    }),
-  );
+      const isRead = isLockRead(ask);
+      // Only validates the parameters: every transaction is consistent.
+      if (isRead) parseReadOptions(parameters);
+      if (errors.length > 0) return transactionResponse({ results: [], errors }, isRead);
+      const result = await (isRead ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
+      return transactionResponse(result.kind === 'transaction' ? result : { results: [], errors: [] }, isRead);
+    },
+  });
+}
+
+function transactionResponse(
+  { results, errors }: { results: readonly Pair[]; errors: readonly OperationError[] },
+  isRead: boolean,
+): ApiResponse {
+  const hasFailed = errors.length > 0;
+  const body = {
+    Results: hasFailed ? null : results.map((pair) => ({ KV: pairAsJson(pair) })),
+    Errors: hasFailed ? errors.map(({ operation, what }) => ({ OpIndex: operation, What: what })) : null,
+    ...(isRead && { Index: 0, LastContact: 0, KnownLeader: true, ConsistencyLevel: '' }),
+  };
+  const headers: HeaderFields = isRead ? { 'X-Consul-KnownLeader': 'true', 'X-Consul-LastContact': '0' } : {};
+  return jsonResponse(body, headers, hasFailed ? 409 : 200);
 }

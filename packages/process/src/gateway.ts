@@ -1,7 +1,7 @@
 /**
  * The interface between a node and a gateway, which handles clients. This package does not know the gateway's protocol.
  */
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Address, Shape } from '@weekend/protocol';
 import type { Hono } from 'hono';
@@ -10,7 +10,9 @@ import type { EncodedSend } from './encoding-turn.ts';
 import type { StateSummary } from './status.ts';
 
 export interface Gateway<S extends Shape> {
-  /** Adds the gateway's routes to the node's HTTP server. */
+  /** Receives each HTTP request first. Returns true if the gateway responds, and false to pass it on to the node's pages. */
+  onRequest?(request: IncomingMessage, response: ServerResponse): boolean;
+  /** Adds the gateway's pages to those of the node. */
   mount(pages: Hono): void;
   /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
   onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;

@@ -3,8 +3,8 @@
  * `/healthz` for health checks. They are read-only, because they have no access control. A gateway can add its own
  * routes.
  */
-import type { IncomingMessage, Server } from 'node:http';
-import { createAdaptorServer, type ServerType } from '@hono/node-server';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { getRequestListener } from '@hono/node-server';
 import type { Shape } from '@weekend/protocol';
 import { Hono } from 'hono';
 import type { HostPort } from './addresses.ts';
@@ -17,7 +17,7 @@ import type { NodeEvents } from './node-events.ts';
 import type { Status } from './status.ts';
 
 export class StatusServer {
-  readonly #server: ServerType;
+  readonly #server: Server;
   readonly #streams: EventStreams;
 
   constructor(
@@ -48,9 +48,14 @@ export class StatusServer {
     app.notFound(({ req, text }) =>
       text(`There is no ${req.path} here; there are /status, /metrics, /events and /healthz.\n`, 404),
     );
-    this.#server = createAdaptorServer({ fetch: app.fetch, serverOptions: httpTimeouts });
-    // With these options, the server is an HTTP/1 server, which has the property `maxConnections`.
-    (this.#server as Server).maxConnections = maxConnections;
+    const showPage = getRequestListener(app.fetch);
+    // `curl --http2` and Java's client offer an upgrade to HTTP/2, and continue with HTTP/1.1 if the server ignores it.
+    const shouldUpgradeCallback = ({ headers }: IncomingMessage): boolean =>
+      gateway !== undefined && headers.upgrade !== 'h2c';
+    this.#server = createServer({ ...httpTimeouts, shouldUpgradeCallback }, (request, response) => {
+      if (!gateway?.onRequest?.(request, response)) void showPage(request, response);
+    });
+    this.#server.maxConnections = maxConnections;
     if (gateway) this.#server.on('upgrade', (request, socket, head) => gateway.onUpgrade(request, socket, head));
   }
 
@@ -62,7 +67,7 @@ export class StatusServer {
   close(): void {
     this.#streams.close();
     this.#server.close();
-    if ('closeAllConnections' in this.#server) this.#server.closeAllConnections();
+    this.#server.closeAllConnections();
   }
 }
 

@@ -21,7 +21,6 @@ export function replaceGlobals(time: VirtualTime, random: Random): () => void {
       clearTimeout: cancel,
       clearImmediate: cancel,
       clearInterval: cancel,
-      Response: PlainResponse,
     }),
     replace(performance, { now: () => time.now }),
     replace(Math, { random: () => random.below(2 ** 32) / 2 ** 32 }),
@@ -50,17 +49,4 @@ function replace(target: object, fields: object): () => void {
     Object.defineProperty(target, String(name), { value, writable: true, configurable: true });
   Object.entries(fields).forEach(define);
   return () => before.forEach(define);
-}
-
-/** A response whose body is not a stream. A stream needs real time, and more of it than the request itself. */
-class PlainResponse {
-  readonly body: unknown;
-  readonly status: number;
-  readonly headers: Headers;
-
-  constructor(body: unknown, init?: ResponseInit) {
-    this.body = body;
-    this.status = init?.status ?? 200;
-    this.headers = new Headers(init?.headers);
-  }
 }

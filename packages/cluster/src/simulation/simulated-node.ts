@@ -1,13 +1,20 @@
 /** Runs a real node, from the HTTP routes to the log store, on a simulated computer. */
-import { openGateway } from '@weekend/api';
+import { EventEmitter } from 'node:events';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { internalErrorText, openGateway } from '@weekend/api';
 import type { LogStore } from '@weekend/log-store';
-import { type NodeOptions, nodeOfClient, type Platform, runNode, type StateSummary } from '@weekend/process';
-import type { Address } from '@weekend/protocol';
+import {
+  type Gateway,
+  type NodeOptions,
+  nodeOfClient,
+  type Platform,
+  runNode,
+  type StateSummary,
+} from '@weekend/process';
+import type { Address, Shape } from '@weekend/protocol';
 import type { Raft } from '@weekend/raft';
 import * as deployment from '@weekend/raft/deploy';
 import { Random } from '@weekend/simulator';
-import { Hono } from 'hono';
-import { TrieRouter } from 'hono/router/trie-router';
 import type { LogObserver } from './log-observer.ts';
 import type { RunContext, SendNow } from './run-context.ts';
 import { SimulatedDisk } from './simulated-disk.ts';
@@ -43,7 +50,7 @@ export class SimulatedNode {
   readonly #setup: NodeSetup;
   readonly #random: Random;
   readonly #openRequests = new Set<(result: HttpResult) => void>();
-  #app: Hono | undefined;
+  #gateway: Gateway<Shape> | undefined;
 
   constructor(run: RunContext, setup: NodeSetup) {
     this.id = setup.id;
@@ -67,7 +74,7 @@ export class SimulatedNode {
   kill(): void {
     if (this.process) this.process.isKilled = true;
     this.process = undefined;
-    this.#app = undefined;
+    this.#gateway = undefined;
     this.state = {};
     for (const respond of this.#openRequests) respond({ status: 'reset', text: '' });
   }
@@ -77,16 +84,18 @@ export class SimulatedNode {
   }
 
   request(method: string, path: string, body = ''): Promise<HttpResult> {
-    const app = this.#app;
-    if (!app || this.process?.held) return Promise.resolve({ status: 'refused', text: '' });
+    const gateway = this.#gateway;
+    if (!gateway || this.process?.held) return Promise.resolve({ status: 'refused', text: '' });
     const { time } = this.#run;
     return new Promise((resolve) => {
       const respond = (result: HttpResult) => {
+        if (result.text === internalErrorText)
+          this.#run.fail('node-stops', `${this.id}: ${method} ${path} threw an error`);
         this.#openRequests.delete(respond);
         time.after(0, () => resolve(result), outside);
       };
       this.#openRequests.add(respond);
-      time.after(0, () => callRoute(app, method, path, body).then(respond), this.process);
+      time.after(0, () => callRoute(gateway, method, path, body).then(respond), this.process);
     });
   }
 
@@ -132,7 +141,7 @@ export class SimulatedNode {
   }
 
   #platform(owner: NodeProcess): Platform {
-    const { time, fail } = this.#run;
+    const { time } = this.#run;
     // The clocks of real nodes differ, and show fractions of milliseconds.
     const clockOffset = this.#random.below(1_000_000) / 8;
     return {
@@ -140,12 +149,7 @@ export class SimulatedNode {
       openFolder: async () => this.disk.open(owner),
       createNetwork: (options) => this.#setup.network.attach(options, owner),
       createServer: (_status, _events, gateway) => {
-        // This router needs no time to compile its routes.
-        this.#app = new Hono({ router: new TrieRouter() }).onError((error) => {
-          fail('node-stops', `${this.id}: ${error.stack}`);
-          return new Response('', { status: 500 });
-        });
-        gateway?.mount(this.#app);
+        this.#gateway = gateway;
         return { listen: async (at) => at, close() {} };
       },
     };
@@ -153,13 +157,21 @@ export class SimulatedNode {
 }
 
 /** Calls a route with those parts of Node's request and response objects that the API uses. */
-async function callRoute(app: Hono, method: string, url: string, body: string): Promise<HttpResult> {
-  const closeListeners: (() => void)[] = [];
-  const incoming = { method, url, headers: {}, iterator: () => [Buffer.from(body)] };
-  const outgoing = { once: (_event: 'close', listener: () => void) => closeListeners.push(listener), destroy() {} };
-  const response = await app.fetch({ method, url: `http://localhost${url}` } as Request, { incoming, outgoing });
-  for (const listener of closeListeners) listener();
-  return { status: response.status, text: String(response.body ?? '') };
+function callRoute(gateway: Gateway<Shape>, method: string, url: string, body: string): Promise<HttpResult> {
+  return new Promise((resolve) => {
+    let status = 404;
+    const incoming = Object.assign(new EventEmitter(), { method, url, headers: {} });
+    const outgoing = Object.assign(new EventEmitter(), {
+      writableLength: 0,
+      writeHead(code: number): void {
+        status = code;
+      },
+      end: (content: unknown): void => resolve({ status, text: String(content) }),
+    });
+    if (!gateway.onRequest?.(incoming as IncomingMessage, outgoing as unknown as ServerResponse)) outgoing.end('');
+    incoming.emit('data', Buffer.from(body));
+    incoming.emit('end');
+  });
 }
 
 /** Returns stage 06 with a record of the size of its saves and of its durable term. */

@@ -43,9 +43,10 @@ export function endExpired(entry: LockEntry): void {
   locks.sessions = locks.sessions.filter((session) => !isOver(session));
 }
 
-/** Releases or deletes the keys that these sessions have locked, and starts their lock delays. */
+/** Records the end of these sessions: releases or deletes the keys that they have locked, and starts their lock delays. */
 export function releaseLocks({ state, locks, index, write }: LockEntry, sessions: readonly LockSession[]): void {
   if (sessions.length === 0) return;
+  locks.sessionsChangedAt = index;
   const byId = new Map<string | null, LockSession>(sessions.map((session) => [session.key, session]));
   const draft = new KeyDraft(state.kv.machine.pairs, locks, index);
   const keys: string[] = [];

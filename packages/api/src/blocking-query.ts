@@ -1,0 +1,34 @@
+/** Implements Consul's blocking queries: `?index=N&wait=10s`. */
+import type { ServerResponse } from 'node:http';
+
+interface Query<T> {
+  read(): T | Promise<T>;
+  /** Returns whether the client does not have this result yet. */
+  isNew(result: T): boolean;
+  /** Resolves when the result may have changed, or when `signal` is aborted. */
+  change(signal: AbortSignal): Promise<void>;
+}
+
+/** Reads until the result is new, `wait` milliseconds have passed, or the client has disconnected. Returns the last result. */
+export async function blockingQuery<T>(outgoing: ServerResponse, wait: number, query: Query<T>): Promise<T> {
+  const abort = new AbortController();
+  const timer = setTimeout(() => abort.abort(), wait);
+  outgoing.once('close', () => abort.abort());
+  try {
+    for (;;) {
+      // Starts the watch before reading, so that no change is missed.
+      const change = query.change(abort.signal);
+      const result = await query.read();
+      if (query.isNew(result) || abort.signal.aborted) return result;
+      await change;
+    }
+  } finally {
+    clearTimeout(timer);
+    abort.abort();
+  }
+}
+
+const pollInterval = 200;
+
+/** Waits for the next check of data that does not report its changes. */
+export const nextPoll = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, pollInterval));

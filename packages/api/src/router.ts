@@ -1,0 +1,92 @@
+/**
+ * Routes the requests of Consul's API. It uses the path as the client sent it: a general router would decode and normalize
+ * it, but `a//b`, `../a` and names with line breaks are valid keys.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { errorResponse, HttpError } from './http-error.ts';
+import { slowReaderTimeout } from './limits.ts';
+import { parseQuery } from './query.ts';
+import { type ApiResponse, textResponse } from './responses.ts';
+
+export interface ApiRequest {
+  /** The part of the path after the route's prefix, still percent-encoded. */
+  name: string;
+  parameters: URLSearchParams;
+  incoming: IncomingMessage;
+  outgoing: ServerResponse;
+}
+
+export type Handler = (request: ApiRequest) => ApiResponse | Promise<ApiResponse>;
+type Handlers = Partial<Record<'GET' | 'PUT' | 'DELETE', Handler>>;
+
+interface Route {
+  path: string;
+  handlers: Handlers;
+}
+
+export class Router {
+  readonly #routes: Route[] = [];
+
+  /** Adds a route. A path that ends with `/` is a prefix. */
+  add(path: string, handlers: Handlers): void {
+    this.#routes.push({ path, handlers });
+  }
+
+  /** Starts to handle the request. Returns false if no route matches. */
+  handle(incoming: IncomingMessage, outgoing: ServerResponse): boolean {
+    const [path, query] = splitUrl(incoming.url ?? '');
+    const route = this.#routes.find((each) => matches(each.path, path));
+    if (route) void respond(route, path, query, incoming, outgoing);
+    return route !== undefined;
+  }
+}
+
+const matches = (route: string, path: string): boolean =>
+  route.endsWith('/') ? path.startsWith(route) || `${path}/` === route : path === route;
+
+function splitUrl(url: string): [path: string, query: string] {
+  // Some clients send the full URL with the host.
+  const target = url.startsWith('/') ? url : url.replace(/^\w+:\/\/[^/]*/, '');
+  const at = target.indexOf('?');
+  return at < 0 ? [target, ''] : [target.slice(0, at), target.slice(at + 1)];
+}
+
+async function respond(
+  route: Route,
+  path: string,
+  query: string,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
+  try {
+    const handler = findHandler(route, incoming.method);
+    const parameters = parseQuery(query);
+    const response = await handler({ name: path.slice(route.path.length), parameters, incoming, outgoing });
+    send(outgoing, response, parameters.has('pretty'));
+  } catch (error) {
+    send(outgoing, errorResponse(error));
+  }
+}
+
+function findHandler({ path, handlers }: Route, method: string | undefined): Handler {
+  const handler = handlers[(method === 'HEAD' ? 'GET' : method) as keyof Handlers];
+  if (handler) return handler;
+  const methods = Object.keys(handlers);
+  const headers = { Allow: ['OPTIONS', ...methods].join(',') };
+  if (method === 'OPTIONS') return () => textResponse(200, '', headers);
+  throw new HttpError(405, `Cannot ${method} ${path}. Use ${methods.join(', ')}.`, headers);
+}
+
+/** Sends a response. Disconnects a client that does not read it. */
+export function send(outgoing: ServerResponse, response: ApiResponse, isPretty = false): void {
+  const body = 'json' in response ? formatJson(response.json, isPretty) : response.body;
+  response.headers['Content-Length'] = String(Buffer.byteLength(body));
+  outgoing.writeHead(response.status, response.headers);
+  outgoing.end(body);
+  if (outgoing.writableLength === 0 || outgoing.destroyed) return;
+  const timer = setTimeout(() => outgoing.destroy(), slowReaderTimeout).unref();
+  outgoing.once('close', () => clearTimeout(timer));
+}
+
+const formatJson = (value: unknown, isPretty: boolean): string =>
+  isPretty ? `${JSON.stringify(value, undefined, 4)}\n` : JSON.stringify(value);
