@@ -21,7 +21,10 @@ export function createMarker(students: readonly Student[], course: Course | unde
   const marks = course && applyCourse(course, students, roster, matching);
   const warnings = [...(roster && matching ? describeUnmatched(roster, matching) : []), ...(marks?.warnings ?? [])];
   return (graded) => {
-    const report = { ...(marks?.addMarks(graded) ?? graded), warnings };
+    const rows = (marks?.addMarks(graded) ?? graded).students.map(
+      (row): StudentRow => (matching?.people.get(row.student)?.isLate ? { ...row, late: true } : row),
+    );
+    const report = { ...graded, students: rows, warnings };
     return { report, gradebook: roster && matching && fillGradebook(report, roster, matching) };
   };
 }

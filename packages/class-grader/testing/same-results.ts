@@ -28,7 +28,7 @@ export async function gradeTwice(
     else handIn(folder, 'ada', stage.name, path.replace(/\.ts$/, ''));
     const copies = await findStagesInFolder(join(folder, 'ada'), [stage], folder);
     const randomOptions = { ...defaultRandomOptions, seeds };
-    const atHome = await gradeSubmission({ stage, file, milestone, randomOptions });
+    const atHome = await gradeSubmission({ stage, file, milestone, randomOptions, lines: false });
     const job = {
       stage,
       milestone,
