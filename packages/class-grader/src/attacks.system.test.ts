@@ -24,9 +24,9 @@ const longTimeout = 300_000;
 const randomOptions = { seed: 4711, seeds: 3 };
 const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
 
-const gradeOf = (text: string, milestone?: string): Promise<Grade> =>
+const gradeOf = (text: string): Promise<Grade> =>
   judgeSubmission(
-    { stage: election, file: submitted(text), milestone, randomOptions },
+    { stage: election, file: submitted(text), randomOptions },
     processSandbox(),
     new AbortController().signal,
     limits,
@@ -59,5 +59,6 @@ test.for(attacks(escaped))('$name earns nothing', { timeout: longTimeout }, asyn
 });
 
 test('honest code holds', { timeout: longTimeout }, async () => {
-  expect((await gradeOf(referenceText, 'elects-and-stays')).passed).toBe(true);
+  const job = { stage: election, file: submitted(referenceText), milestone: 'elects-and-stays', randomOptions };
+  expect((await judgeSubmission(job, processSandbox(), new AbortController().signal)).passed).toBe(true);
 });
