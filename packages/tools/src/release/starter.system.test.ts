@@ -120,7 +120,7 @@ test('a reference stays locked in a template, and opens after a confirmation in 
   cpSync(join(folder, readable), join(clone, readable), { recursive: true });
   const diff = 'npx weekend diff election --against reference';
   expect(await run(diff)).toMatch(/stays locked.*exit 2/s);
-  expect(await run(`echo y | ${diff}`)).toMatch(/\+export const election.*exit 1/s);
+  expect(await run(`echo y | ${diff}`)).toMatch(/\n\+ [^\n]*votedFor.*exit 1/s);
 });
 
 const filesIn = (path: string): string[] =>
