@@ -81,9 +81,9 @@ test('process.exit in a handler fails the milestones that call it', async () => 
 
 test.for([
   ['setTimeout(() => {}, 1)', 'setTimeout', 'world.setTimer'],
-  ['fetch("http://127.0.0.1")', 'fetch', 'use world.send'],
+  ['fetch("data:,")', 'fetch', 'use world.send'],
   ['performance.now()', 'performance.now', 'use world.now'],
-  ['new WebSocket("ws://127.0.0.1")', 'WebSocket', 'use world.send'],
+  ['new WebSocket("")', 'WebSocket', 'use world.send'],
 ])('%s throws an error that names the alternative', async ([code, name, instead]) => {
   const problem = await problemOf(`// @ts-nocheck\n${appendToReference(`${code};`)}`);
   expect(problem).toContain(`a stage cannot use ${name}`);

@@ -10,7 +10,7 @@ const most = 130;
 interface Drawn {
   readonly trace: Trace<Raft>;
   eventOf(place: number): number;
-  /** Whether the run has failed and its last step is shown. This is the step that breaks the rule. */
+  /** The step of a failed run that breaks the rule. */
   readonly decidingStep?: number | undefined;
 }
 
