@@ -1,4 +1,6 @@
 /** Tests that the Japanese pages contain no English labels. */
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, type TestContext, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
@@ -79,7 +81,12 @@ function commandIn(language: 'ja' | undefined): { hands: Partial<WorkbenchBacken
   return { hands, spoken };
 }
 
-/** No node is listening at these addresses, so the cluster stays in its start phase. */
+/** This server closes every connection, so the cluster stays in its start phase. */
+const silentNode = createServer((socket) => socket.destroy())
+  .listen(0, '127.0.0.1')
+  .unref();
+await once(silentNode, 'listening');
+
 const cluster = {
   runtime: 'process' as const,
   ours: true,
@@ -89,7 +96,7 @@ const cluster = {
   nodes: [1, 2, 3].map((place) => ({
     id: `n${place}`,
     life: place === 3 ? ('stopped' as const) : ('running' as const),
-    url: 'http://127.0.0.1:9',
+    url: `http://127.0.0.1:${(silentNode.address() as AddressInfo).port}`,
   })),
   groups: [['n3']],
   loaded: false,
