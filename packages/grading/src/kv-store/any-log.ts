@@ -25,7 +25,7 @@ export const anyLog = ({ seed, seeds }: RandomOptions, options: LogOptions = {})
   Array.from({ length: Math.ceil(seeds / 10) }, (_, i) => ({
     seed: seed + i,
     events: 40,
-    act: (follower, events) => applyLog(follower, events, seed + i, { ...options, ...namesOf(i, options) }),
+    act: (follower, events) => applyLog(follower, events, seed + i, { ...options, ...namesOf(seed + i, options) }),
   }));
 
 interface Names {
@@ -34,9 +34,9 @@ interface Names {
   sessionNames: readonly string[];
 }
 
-/** Returns plain names for the first log, and similar ones for the others: of sessions if the log has any, or of keys. */
-function namesOf(log: number, { sessions = false }: LogOptions): Names {
-  const similar = log === 0 ? undefined : similarNames[(log - 1) % similarNames.length];
+/** Returns plain names for the first seed, and similar ones for the others: of sessions if the log has any, or of keys. */
+function namesOf(seed: number, { sessions = false }: LogOptions): Names {
+  const similar = seed <= 1 ? undefined : similarNames[(seed - 2) % similarNames.length];
   return {
     keys: (!sessions && similar) || ['x', 'y'],
     sessionNames: (sessions && similar) || ['s1', 's2'],
