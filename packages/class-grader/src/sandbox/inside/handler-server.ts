@@ -56,6 +56,8 @@ export class HandlerServer {
       value = act();
     } catch (error) {
       thrown = serializeError(error);
+      // The milestone fails in any case, so the state is not sent. It may be huge.
+      if (thrown.name === 'ContractViolation') return ['broken', thrown.message];
     }
     try {
       const [writes, [encodedValues], effects] = this.#encode(roots, [value], world);
