@@ -23,6 +23,14 @@ test.for(stagesWithUnusualValues)('%s with class instances passes with both grad
   expect(new Set(Object.values(inClass))).toEqual(new Set([true]));
 });
 
+test('a variant that imports other files passes with both graders', longTimeout, async () => {
+  const stage = findStage('coordinates', 'test');
+  const results = await gradeTwice(stage, `${dirname(referenceFile(stage))}/variants/a-class.ts`, {
+    milestone: 'distance',
+  });
+  expect(results).toEqual({ atHome: { distance: true }, inClass: { distance: true } });
+});
+
 test.for(asyncStages)('a mutant of $name fails with both graders', longTimeout, async (stage) => {
   const { file, milestone } = findMutants(dirname(referenceFile(stage)))[0] as Mutant;
   expect(await gradeTwice(stage, file, { milestone })).toEqual({

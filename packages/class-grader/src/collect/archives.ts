@@ -31,8 +31,8 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
   const queue = files.map((entry) => ({ entry, depth: 0 }));
   for (let next = queue.shift(); next; next = queue.shift()) {
     const { entry, depth } = next;
-    if (isIgnoredPath(entry.path)) continue;
-    if (entry.kind !== 'file' || !isArchiveName(entry.path)) {
+    // Files in ignored folders stay in the list, because a stage's file can import them.
+    if (entry.kind !== 'file' || !isArchiveName(entry.path) || isIgnoredPath(entry.path)) {
       entries.push(entry);
       if (entries.length > maxEntries) throw tooManyFiles();
       continue;

@@ -162,3 +162,8 @@ test('a second upload to Canvas is graded, with its renamed helper file', async 
   };
   expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'roles.ts']);
 });
+
+test('an imported file is copied whatever its folder is named', async () => {
+  const files = { 'ada/election.ts': `import './variants/a.ts';${code}`, 'ada/variants/a.ts': '' };
+  expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'variants/a.ts']);
+});
