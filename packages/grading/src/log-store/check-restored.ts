@@ -20,7 +20,10 @@ export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic
   const values = { path, found: shown(at(restored, path)), expected: shown(at(expected, path)) };
   // A path is ambiguous if the name of a field is empty or contains a dot.
   const whole = { path: 'saved', found: shown(restored), expected: shown(expected) };
-  throw failure('value-differs', { ...(values.found === values.expected ? whole : values), topic });
+  throw failure('value-differs', {
+    ...(values.found === values.expected || path === 'saved.' ? whole : values),
+    topic,
+  });
 }
 
 /** Returns the data without a prototype, so that a missing field is also missing if its name is `constructor`, for example. */

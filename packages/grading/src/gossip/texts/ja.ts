@@ -1,6 +1,8 @@
 /** All texts of stage 09 in Japanese. */
+
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
+import { probeMistakes } from './ja-probes.ts';
 import type { Statement } from './values.ts';
 
 export const ja: Translation<typeof en> = {
@@ -90,115 +92,7 @@ export const ja: Translation<typeof en> = {
   },
 
   mistakes: {
-    'ping-without-ack': ({ node, from, sequence, acks }) => ({
-      found: `${from} が ping #${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
-      expected: `${from} に、番号 ${sequence} の ack を 1 つ返します。`,
-    }),
-    'no-ping': ({ node, pinged }) => ({
-      found: `周期が始まりましたが、${node} は動いているメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,
-      expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
-      hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
-    }),
-    'number-used-twice': ({ node, sequence }) => ({
-      found: `${node} は、シーケンス番号 ${sequence} を 2 つの ping に使いました。`,
-      expected: 'ping ごとに新しい番号を使います。そうしないと、古い ack が別の ping への応答に見えます。',
-      hint: '`state.sequence` を増やすのはどの行ですか。',
-    }),
-    'accused-despite-ack': ({ node, target, status }) => ({
-      found: `${target} は時間内に応答しましたが、${node} の一覧では ${status} です。`,
-      expected: '`alive` のままです。',
-    }),
-    'accused-at-once': ({ node, target, status }) => ({
-      found: `${node} は ${target} に ping を送ったばかりですが、もう ${status} としています。`,
-      expected: `\`alive\` のままです。${target} は周期の終わりまでに応答すればよいからです。`,
-      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
-    }),
-    'silence-ignored': ({ node, target, status }) => ({
-      found: `${target} は周期の終わりまでに応答しませんでしたが、${node} の一覧では ${status} です。`,
-      expected: '`suspect` にします。',
-      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
-    }),
-    'dead-at-once': ({ node, target }) => ({
-      found: `${target} が 1 回応答しなかっただけで、${node} は dead としました。`,
-      expected: '`suspect` にします。メッセージは失われることがあるので、反論する時間を与えます。',
-      hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
-    }),
-    'wrong-accusation': ({ node, target, known, status, expected }) => ({
-      found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
-      expected: `${expected} です。確認の失敗は、知っているインカーネーションの \`suspect\` の更新と同じです。`,
-      hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
-    }),
-    'wrong-ack-counts': ({ node, target, sequence }) => ({
-      found: `${target} は応答していません。${node} は、別の ping への応答である ack #${sequence} を受け入れました。`,
-      expected: `${target} を \`suspect\` にします。ack は、同じ番号の ping への応答だけを意味します。`,
-      hint: 'ping ごとに別の番号を使っていますか。それを ack の番号とどこで比べていますか。',
-    }),
-    'pings-itself': ({ node }) => ({
-      found: `メンバーは ${node} だけですが、自分自身にメッセージを送りました。`,
-      expected: 'ping を送りません。',
-      hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
-    }),
-    'accuses-itself': ({ node, status }) => ({
-      found: `メンバーは ${node} だけですが、自分を ${status} としています。`,
-      expected: '`alive` のままです。',
-    }),
-
-    'useless-helper': ({ node, target, helper, status }) => ({
-      found:
-        helper === target
-          ? `${node} は、応答のない ${target} 自身に手伝いを頼みました。`
-          : `${node} は、${target} への ping を ${helper} に頼みました。${helper} は${helper === node ? '自分自身' : ` ${status} `}です。`,
-      expected: `${target} 以外で、\`alive\` か \`suspect\` のメンバーに頼みます。`,
-      hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
-    }),
-    'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
-      found: `${node} は、${target} への ping を ${helpers.length} つのメンバーに頼みました（${helpers.join('、') || 'なし'}）。`,
-      expected: `${expected} つに頼みます。3 つ、足りなければ、いるだけ全部です。`,
-      hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
-    }),
-    'help-after-ack': ({ node, target }) => ({
-      found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,
-      expected: 'この確認については、もう何も送りません。',
-      hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
-    }),
-    'relayed-ack-ignored': ({ node, target, helper, status }) => ({
-      found: `${helper} が ${target} の ack を伝えましたが、${node} は ${target} を ${status} としています。`,
-      expected: '`alive` のままです。どの経路で届いた ack も有効です。',
-      hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
-    }),
-    'request-ignored': ({ node, requester, target }) => ({
-      found: `${requester} が ${target} への ping を頼みましたが、${node} は送りませんでした。`,
-      expected: `${node} が ${target} に ping を送ります。`,
-      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
-    }),
-    'ack-invented': ({ node, requester, target }) => ({
-      found: `${requester} が ${target} への ping を頼みました。${target} が応答する前に、${node} は ${requester} に ack を送りました。`,
-      expected: `${target} が ${node} の ping に応答してから、ack を送ります。`,
-      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
-    }),
-    'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
-      found:
-        sent === null
-          ? `${target} は ${node} の ping に応答しましたが、${node} はそれを ${requester} に伝えませんでした。`
-          : `${target} は ${node} の ping に応答しました。${node} は、それを ack #${sent} として伝えました。`,
-      expected: `${requester} に ack #${expected} を送ります。頼まれたときの番号です。`,
-      hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
-    }),
-    'accused-for-another': ({ node, requester, target, status }) => ({
-      found: `${node} は ${requester} の代わりに ${target} に ping を送り、応答がなかったので ${status} としました。`,
-      expected: `\`alive\` のままです。ほかのメンバーからの知らせも受け取る ${requester} が判断します。`,
-    }),
-
-    'left-out': ({ node, member, periods, longest }) => ({
-      found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
-      expected: `長くても ${longest} 周期です。順番に調べれば、1 ラウンドに 1 回ずつ全員を調べられます。`,
-    }),
-    'same-order': ({ members, targets }) => ({
-      found: `${members} つのメンバーが 1 周期に調べた相手は、合わせて平均 ${targets} つだけでした。`,
-      expected: '3 つ以上です。メンバーごとに、違うランダムな順番が必要です。',
-      hint: 'ラウンドの順番を決めるとき、`world.choose` をどこで使っていますか。',
-    }),
-
+    ...probeMistakes,
     'wrong-precedence': ({ node, known, heard, result, expected }) => ({
       found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
       expected: `${stated(expected)} です。`,
