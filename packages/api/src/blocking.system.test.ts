@@ -56,3 +56,14 @@ test('a blocking query continues after the leader crashes', async () => {
   const [{ Value }] = JSON.parse((await waiting).text);
   expect(Buffer.from(Value, 'base64').toString()).toBe('after');
 });
+
+test('a query of sessions waits through renewals and writes, until a session ends', async () => {
+  const { request, requestFollower } = await startStore();
+  const { ID } = JSON.parse((await request('PUT', 'session/create')).text);
+  const index = indexOf(await request('GET', 'session/list'));
+  const waiting = ['list', `info/${ID}`].map((path) => requestFollower('GET', `session/${path}?index=${index}`));
+  for (const path of [`session/renew/${ID}`, `kv/a?acquire=${ID}`, `session/destroy/${ID}`])
+    await requestFollower('PUT', path);
+  for (const response of await Promise.all(waiting))
+    expect([response.text, indexOf(response) > index]).toEqual(['[]', true]);
+});

@@ -8,7 +8,11 @@ import { defaultWait, maxWait } from './limits.ts';
 /** The name of the only datacenter. It is Consul's default name, because some clients always send that name. */
 export const datacenter = 'dc1';
 
+const noParameters = new URLSearchParams();
+
+/** Returns the parameters, which the caller must not change. */
 export function parseQuery(query: string): URLSearchParams {
+  if (query === '') return noParameters;
   const parameters = new URLSearchParams(query);
   const dc = parameters.get('dc') || datacenter;
   if (dc !== datacenter) throw new HttpError(500, `No path to datacenter "${dc}": this cluster is ${datacenter}`);
@@ -68,7 +72,7 @@ export function parseUint64(name: string, text: string): number {
 export function decodeName(name: string, what: string): string {
   if (name === '') throw badRequest(`Missing ${what}`);
   try {
-    return decodeURIComponent(name);
+    return name.includes('%') ? decodeURIComponent(name) : name;
   } catch {
     throw badRequest(`Cannot read the ${what}: it contains a % that does not begin an encoded UTF-8 character`);
   }

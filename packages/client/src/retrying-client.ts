@@ -62,7 +62,7 @@ export class RetryingClient {
    * All requests without a response. The key of a write is the name of its session, because a session has at most one write at a
    * time. The key of a read is its number.
    */
-  readonly #pending = new Map<string | number, Pending>();
+  #pending = new Map<string | number, Pending>();
   #readCount = 0;
   #leader: string | null = null;
   #sweepTimer: NodeJS.Timeout | undefined;
@@ -241,6 +241,9 @@ export class RetryingClient {
         this.#retry(pending);
       }
     }
+    // V8 allocates the tables of a long-lived Map in the old generation, where outdated tables keep finished requests in
+    // memory until a full garbage collection. A copy stays in the young generation.
+    this.#pending = new Map(this.#pending);
     if (this.#pending.size > 0) return;
     clearInterval(this.#sweepTimer);
     this.#sweepTimer = undefined;

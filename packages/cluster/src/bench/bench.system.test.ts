@@ -1,11 +1,15 @@
 /** Tests `weekend bench cluster`: a measurement, and the messages for invalid options. */
 
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { listClusterConfigs } from '../cluster-config.ts';
 import { neverAborted } from '../wait-until.ts';
 import { compare } from './compare.ts';
+import { compareHttp, httpReportLines } from './http/compare-http.ts';
 import { workloads } from './measure.ts';
 
 test.for([
@@ -30,4 +34,19 @@ test('measures one node and leaves no cluster behind', { timeout: 120_000 }, asy
   expect(messages).toContain('one node: Raft Weekend: writes, 256 requests in flight');
   expect(ours.failOvers).toBeUndefined();
   expect(listClusterConfigs().filter(({ owner }) => owner === process.pid)).toEqual([]);
+});
+
+test('measures the HTTP API beside Consul and removes its data', { tags: ['consul'], timeout: 120_000 }, async () => {
+  const home = mkdtempSync(join(tmpdir(), 'weekend-bench-'));
+  onTestFinished(() => rmSync(home, { recursive: true }));
+  const report = await compareHttp(
+    [1],
+    { lineup: fullLineup, measured: 25, home, signal: neverAborted, printLine() {} },
+    20,
+  );
+  const machine = { processors: 1, model: '', syncsPerSecond: 1 };
+  expect(httpReportLines({ ...report, machine, valueBytes: 256 }).join('\n')).toMatch(
+    /Consul v[\s\S]*stale reads +64 .* ×/,
+  );
+  expect(readdirSync(home)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Runs `weekend bench cluster`: measures a cluster of processes on this machine, and etcd for comparison. */
+/** Runs `weekend bench cluster`: measures a cluster of processes on this machine, and etcd or Consul for comparison. */
 import { mkdirSync, rmSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { parseNumber } from '../parse-arguments.ts';
 import { compare } from './compare.ts';
 import { syncsPerSecond } from './disk-rate.ts';
 import { findEtcd } from './etcd.ts';
+import { compareHttp, httpReportLines } from './http/compare-http.ts';
 import { valueBytes } from './measure.ts';
 import { type Report, reportLines } from './report.ts';
 
@@ -22,6 +23,8 @@ export interface BenchOptions {
   lineup?: string;
   /** Whether to measure etcd too, for comparison. */
   etcd: boolean;
+  /** Whether to measure the HTTP API beside Consul, instead of the client protocol beside etcd. */
+  http?: boolean;
   json?: boolean;
 }
 
@@ -34,32 +37,28 @@ export async function bench(options: BenchOptions): Promise<ExitCode> {
   const printProgress = options.json ? () => {} : (line: string) => print(`  ${line}`);
   for (const line of lineupLines(lineup)) printProgress(line);
 
+  function show<T extends object>(report: T, format: (report: T) => string[]): void {
+    if (options.json) printJson(report);
+    else print(['', ...format(report)].join('\n'));
+  }
+
   return interruptible(t('bench-interrupted'), async (signal) => {
     const dataFolder = join(root, '.weekend', `bench-${process.pid}`);
     mkdirSync(dataFolder, { recursive: true });
     try {
-      const report: Report = {
-        machine: {
-          processors: cpus().length,
-          model: cpus()[0]?.model.trim() ?? '',
-          syncsPerSecond: syncsPerSecond(dataFolder, 2000),
-        },
-        valueBytes,
-        etcd: (options.etcd && findEtcd()) || null,
-        clusters: [],
+      const machine = {
+        processors: cpus().length,
+        model: cpus()[0]?.model.trim() ?? '',
+        syncsPerSecond: syncsPerSecond(dataFolder, 2000),
       };
-      const compareOptions = {
-        lineup,
-        measured: 1000 * seconds,
-        failOvers,
-        withEtcd: report.etcd !== null,
-        home: dataFolder,
-        signal,
-        printLine: printProgress,
-      };
-      for (const nodes of sizes) report.clusters.push(await compare(nodes, compareOptions));
-      if (options.json) printJson(report);
-      else print(['', ...reportLines(report)].join('\n'));
+      const common = { lineup, measured: 1000 * seconds, home: dataFolder, signal, printLine: printProgress };
+      if (options.http) show({ machine, valueBytes, ...(await compareHttp(sizes, common)) }, httpReportLines);
+      else {
+        const report: Report = { machine, valueBytes, etcd: (options.etcd && findEtcd()) || null, clusters: [] };
+        for (const nodes of sizes)
+          report.clusters.push(await compare(nodes, { ...common, failOvers, withEtcd: report.etcd !== null }));
+        show(report, reportLines);
+      }
       return exitCodes.passed;
     } finally {
       rmSync(dataFolder, { recursive: true, force: true });

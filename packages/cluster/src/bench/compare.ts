@@ -29,7 +29,7 @@ export interface CompareOptions {
   /** How many times the leader is killed. */
   failOvers: number;
   withEtcd: boolean;
-  /** The folder for etcd's data. It is on the same disk as our cluster's data. */
+  /** The folder for the data of etcd or Consul. It is on the same disk as our cluster's data. */
   home: string;
   signal: AbortSignal;
   printLine(line: string): void;
@@ -61,7 +61,10 @@ export async function compare(nodes: number, options: CompareOptions): Promise<C
   });
 }
 
-async function withStore<T>(starting: Promise<Store>, task: (store: Store) => Promise<T>): Promise<T> {
+export async function withStore<S extends Pick<Store, 'down'>, T>(
+  starting: Promise<S>,
+  task: (store: S) => Promise<T>,
+): Promise<T> {
   const store = await starting;
   try {
     return await task(store);

@@ -35,7 +35,7 @@ export function describeWorkload(work: Workload): string {
 
 export const valueBytes = 256;
 const value = 'v'.repeat(valueBytes);
-const keys = 10_000;
+export const keyCount = 10_000;
 /**
  * The number of parts of each measurement. All clusters run one part before any of them runs the next one. If another
  * program slows the machine for a while, it then slows all clusters.
@@ -43,6 +43,12 @@ const keys = 10_000;
 const parts = 5;
 /** The maximum duration of the warm-up before each part, in milliseconds. */
 const longestWarmUp = 250;
+
+/** Returns the durations of one part of a measurement. */
+export const partOf = (measured: number): Pick<Load, 'measured' | 'warmUp'> => ({
+  measured: measured / parts,
+  warmUp: Math.min(longestWarmUp, measured / parts),
+});
 
 type Part = Omit<Measured, 'work' | 'inFlight'>;
 
@@ -58,7 +64,7 @@ export async function measureLoads(
 ): Promise<Measured[][]> {
   const results: Measured[][] = stores.map(() => []);
   const names = stores.map(({ name }) => name).join(', ');
-  const load = { measured: measured / parts, warmUp: Math.min(longestWarmUp, measured / parts) };
+  const load = partOf(measured);
   for (const [work, sizes] of workloads)
     for (const inFlight of sizes) {
       report(t('bench-load', { store: names, work: describeWorkload(work), count: inFlight }));
@@ -74,11 +80,14 @@ export async function measureLoads(
  * Measures all stores several times, one after another. Returns one measurement for each store: the one with the median
  * number of requests per second.
  */
-async function measureAlternately(stores: readonly Store[], measure: (store: Store) => Promise<Part>): Promise<Part[]> {
-  const measured: Part[][] = stores.map(() => []);
+export async function measureAlternately<S, R extends Rate>(
+  stores: readonly S[],
+  measure: (store: S) => Promise<R>,
+): Promise<R[]> {
+  const measured: R[][] = stores.map(() => []);
   for (let part = 0; part < parts; part++)
     for (const [i, store] of stores.entries()) measured[i]?.push(await measure(store));
-  return measured.map((each) => each.sort((a, b) => a.perSecond - b.perSecond)[Math.floor(parts / 2)] as Part);
+  return measured.map((each) => each.sort((a, b) => a.perSecond - b.perSecond)[Math.floor(parts / 2)] as R);
 }
 
 async function measureOne(store: Store, load: Load): Promise<Part> {
@@ -95,11 +104,11 @@ async function measureOne(store: Store, load: Load): Promise<Part> {
 function requestFor(store: Store, work: Workload): Load['sendRequest'] {
   switch (work) {
     case 'write':
-      return (turn) => store.put(`key-${turn % keys}`, value);
+      return (turn) => store.put(`key-${turn % keyCount}`, value);
     case 'consistent read':
-      return (turn) => store.get(`key-${turn % keys}`, true);
+      return (turn) => store.get(`key-${turn % keyCount}`, true);
     case 'stale read':
-      return (turn) => store.get(`key-${turn % keys}`, false);
+      return (turn) => store.get(`key-${turn % keyCount}`, false);
     default:
       return work satisfies never;
   }

@@ -1,19 +1,22 @@
 /** Starts our own cluster for a measurement, as processes on this machine. Requests go through the public client library. */
 import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { connect } from '@weekend/client';
 import { t } from '@weekend/messages/t';
 import type { Status } from '@weekend/process';
 import type { Lineup } from '@weekend/workshop/lineup';
-import { createNodeConfigs, generateClusterKey, saveNewClusterConfig } from '../cluster-config.ts';
+import { clusterFolder, createNodeConfigs, generateClusterKey, saveNewClusterConfig } from '../cluster-config.ts';
 import { findAgreedLeader, readStatuses } from '../cluster-status.ts';
 import { findFreePorts } from '../ports.ts';
 import { processCluster } from '../process/process-cluster.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
+import type { HttpCluster, HttpNode } from './http/http-cluster.ts';
 import type { Store } from './store.ts';
 
 const attempt = (): string => t('do-measure-the-cluster');
 
-export async function startRaftWeekend(nodes: number, lineup: Lineup): Promise<Store> {
+export async function startRaftWeekend(nodes: number, lineup: Lineup): Promise<Store & HttpCluster> {
   const cluster = processCluster({
     name: `bench-${randomBytes(3).toString('hex')}`,
     runtime: 'process',
@@ -43,6 +46,16 @@ export async function startRaftWeekend(nodes: number, lineup: Lineup): Promise<S
       name: 'Raft Weekend',
       put: (key, value) => client.put(key, value),
       get: (key, consistent) => client.get(key, { mode: consistent ? 'consistent' : 'stale' }),
+
+      async nodes() {
+        const leaderId = await leader();
+        const folder = clusterFolder(cluster.config.name);
+        return cluster.config.nodes
+          .toSorted((a, b) => Number(b.id === leaderId) - Number(a.id === leaderId))
+          .map(({ id, http }) => ({ port: http, pid: Number(readFileSync(join(folder, id, 'pid'), 'utf8')) })) as [
+          HttpNode,
+        ];
+      },
 
       async syncs() {
         const leaderId = await leader();

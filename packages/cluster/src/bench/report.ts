@@ -17,13 +17,17 @@ export interface Report {
 
 export function reportLines({ machine, valueBytes, etcd, clusters }: Report): string[] {
   return [
-    `${machine.processors} × ${machine.model}`,
-    t('bench-disk', { count: count(machine.syncsPerSecond) }),
-    t('bench-values', { bytes: valueBytes }),
+    ...machineLines({ machine, valueBytes }),
     etcd ? t('bench-beside', { etcd }) : t('bench-without-etcd'),
     ...clusters.flatMap((cluster) => ['', ...clusterLines(cluster)]),
   ];
 }
+
+export const machineLines = ({ machine, valueBytes }: Pick<Report, 'machine' | 'valueBytes'>): string[] => [
+  `${machine.processors} × ${machine.model}`,
+  t('bench-disk', { count: count(machine.syncsPerSecond) }),
+  t('bench-values', { bytes: valueBytes }),
+];
 
 function clusterLines({ nodes, ours, etcd }: Comparison): string[] {
   const heading = [
@@ -71,7 +75,7 @@ const inSeconds = ({ median, worst }: FailOvers): string =>
   t('bench-times', { median: (median / 1000).toFixed(2), worst: (worst / 1000).toFixed(2) });
 
 /** Formats a table: the first column is aligned left, numbers are aligned right. */
-function alignColumns(rows: readonly (readonly string[])[]): string[] {
+export function alignColumns(rows: readonly (readonly string[])[]): string[] {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((cells) => displayWidth(cells[column] ?? ''))),
   );
@@ -81,6 +85,6 @@ function alignColumns(rows: readonly (readonly string[])[]): string[] {
   );
 }
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-const count = (rate: number): string => Math.round(rate).toLocaleString('en');
-const millis = (duration: number): string => duration.toFixed(duration < 10 ? 2 : 1);
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const count = (rate: number): string => Math.round(rate).toLocaleString('en');
+export const millis = (duration: number): string => duration.toFixed(duration < 10 ? 2 : 1);

@@ -34,6 +34,15 @@ export const classWords = {
     'For comparison: {etcd}. An equally simple client sends the requests over one gRPC connection to the leader.',
   'bench-without-etcd':
     'etcd was not measured: it is not installed (on Debian: apt-get install etcd-server), or --no-etcd was given.',
+  'bench-read': 'reads',
+  'bench-http': 'All requests go to the leader over HTTP. CPU µs: processor time of all nodes per request.',
+  'bench-beside-consul': 'Compared with {consul}, with the same client and disk.',
+  'bench-without-consul': 'Consul was not measured, because the command consul is not on the PATH.',
+  'bench-memory': '{store}: the leader uses {idle} MB of memory when idle, and {loaded} MB under load',
+  'bench-consul-failed':
+    'Cannot start Consul: a server has ended, or no leader was elected within 60 s. The end of its log:\n{log}',
+  'bench-request-failed':
+    'Cannot measure {store}: a request failed. Close other programs and try again. The error: {reason}',
   'bench-in-flight': 'in flight',
   'bench-a-second': 'per second',
   'bench-ratio': 'ratio',

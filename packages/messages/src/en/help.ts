@@ -108,6 +108,7 @@ export const helpWords = {
   'opt-sizes': 'Numbers of nodes, separated by commas',
   'opt-seconds': 'Seconds per measurement',
   'opt-fail-overs': 'Number of times to kill the leader',
+  'opt-bench-http': 'Measure the HTTP API beside Consul, without etcd and fail-overs',
   'opt-no-etcd': 'Do not measure etcd',
   'opt-only-stages': 'Grade only these stages, for example election, 03-election or 03',
   'opt-out': 'Folder for copies, results and reports (default: DIR-graded)',

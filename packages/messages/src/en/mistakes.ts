@@ -29,6 +29,7 @@ export const mistakesWords = {
   'do-send': 'send requests',
   'do-measure-a-cluster': 'measure a cluster',
   'do-measure-the-cluster': 'measure the cluster',
+  'do-start-consul': 'start Consul',
   'do-measure-etcd': 'measure etcd',
   'do-measure-watch': 'measure watch',
   'do-compose': 'write a compose file',

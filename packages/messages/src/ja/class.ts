@@ -36,6 +36,15 @@ export const classWords = {
   'bench-beside': '比較対象：{etcd}。同じくらい単純なクライアントが、リーダーへの 1 つの gRPC 接続で要求を送ります。',
   'bench-without-etcd':
     'etcd は計測していません。インストールされていないか（Debian では apt-get install etcd-server）、--no-etcd が指定されています。',
+  'bench-read': '読み取り',
+  'bench-http': 'すべての要求を HTTP でリーダーに送ります。CPU µs は、要求 1 件あたりの全ノードの CPU 時間です。',
+  'bench-beside-consul': '比較対象：{consul}。同じクライアントとディスクを使います。',
+  'bench-without-consul': 'consul コマンドが PATH にないため、Consul は計測していません。',
+  'bench-memory': '{store}：リーダーのメモリ使用量は、待機時 {idle} MB、負荷時 {loaded} MB です',
+  'bench-consul-failed':
+    'Consul を起動できません。サーバーが終了したか、60 秒以内にリーダーが選ばれませんでした。ログの末尾：\n{log}',
+  'bench-request-failed':
+    '{store} を計測できません。要求が失敗しました。ほかのプログラムを終了して、もう一度実行してください。エラー：{reason}',
   'bench-in-flight': '同時',
   'bench-a-second': '毎秒',
   'bench-ratio': '比',

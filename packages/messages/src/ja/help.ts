@@ -109,6 +109,7 @@ export const helpWords = {
   'opt-sizes': 'ノードの数を、コンマで区切って指定します',
   'opt-seconds': '負荷ごとに測る秒数',
   'opt-fail-overs': 'リーダーを止める回数',
+  'opt-bench-http': 'HTTP API を Consul と並べて測ります（etcd とフェイルオーバーは測りません）',
   'opt-no-etcd': 'etcd があっても測りません',
   'opt-only-stages': 'このステージだけ。election、03-election、03 のように指定します',
   'opt-out': '写し、結果、レポートを置く場所。省略すると DIR-graded',

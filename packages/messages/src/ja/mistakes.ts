@@ -29,6 +29,7 @@ export const mistakesWords = {
   'do-send': '要求を送信',
   'do-measure-a-cluster': 'クラスターを計測',
   'do-measure-the-cluster': 'クラスターを計測',
+  'do-start-consul': 'Consul を起動',
   'do-measure-etcd': 'etcd を計測',
   'do-measure-watch': 'watch を計測',
   'do-compose': 'compose ファイルを作成',
