@@ -46,7 +46,7 @@ test('measures the HTTP API beside Consul and removes its data', { tags: ['consu
   );
   const machine = { processors: 1, model: '', syncsPerSecond: 1 };
   expect(httpReportLines({ ...report, machine, valueBytes: 256 }).join('\n')).toMatch(
-    /Consul v[\s\S]*stale reads +64 .* ×/,
+    /Consul v[\s\S]*stale reads +64( +\S+){9}/,
   );
   expect(readdirSync(home)).toEqual([]);
 });

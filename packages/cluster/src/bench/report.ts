@@ -5,6 +5,7 @@ import { t } from '@weekend/messages/t';
 import { electionTimeout } from '@weekend/raft';
 import { colorize, displayWidth } from '@weekend/workshop/terminal/text';
 import type { Comparison, Results } from './compare.ts';
+import type { Rate } from './load.ts';
 import { describeWorkload, type FailOvers, type Measured } from './measure.ts';
 
 export interface Report {
@@ -57,9 +58,7 @@ const row = ({ work, inFlight, perSecond, p50, p99, syncsPerSecond }: Measured):
 ];
 
 const formatPair = (ours: Measured, etcd: Measured | undefined): string[] =>
-  etcd
-    ? [count(etcd.perSecond), millis(etcd.p50), millis(etcd.p99), `${(ours.perSecond / etcd.perSecond).toFixed(1)} ×`]
-    : [];
+  etcd ? [count(etcd.perSecond), millis(etcd.p50), millis(etcd.p99), ratio(ours, etcd)] : [];
 
 function failOverLines(ours: Results, etcd: Results | undefined): string[] {
   if (!ours.failOvers) return [];
@@ -87,4 +86,7 @@ export function alignColumns(rows: readonly (readonly string[])[]): string[] {
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 export const count = (rate: number): string => Math.round(rate).toLocaleString('en');
-export const millis = (duration: number): string => duration.toFixed(duration < 10 ? 2 : 1);
+export const millis = (duration: number): string =>
+  Number.isNaN(duration) ? '-' : duration.toFixed(duration < 10 ? 2 : 1);
+export const ratio = (ours: Rate, other: Rate): string =>
+  other.perSecond === 0 ? '-' : `${(ours.perSecond / other.perSecond).toFixed(1)} ×`;

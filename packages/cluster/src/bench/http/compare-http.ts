@@ -6,7 +6,7 @@ import { colorize } from '@weekend/workshop/terminal/text';
 import { type CompareOptions, withStore } from '../compare.ts';
 import { keyCount } from '../measure.ts';
 import { startRaftWeekend } from '../raft-weekend-store.ts';
-import { alignColumns, capitalize, count, machineLines, millis, type Report } from '../report.ts';
+import { alignColumns, capitalize, count, machineLines, millis, type Report, ratio } from '../report.ts';
 import { findConsul, startConsul } from './consul.ts';
 import { describeHttpWorkload, type HttpResults, measureHttp } from './measure-http.ts';
 
@@ -58,7 +58,7 @@ function tableLines(ours: HttpResults, consul: HttpResults | undefined): string[
   ];
   const rows = ours.loads.map((load, i) => {
     const other = consul?.loads[i];
-    const comparison = other ? [...cells(other), `${(load.perSecond / other.perSecond).toFixed(1)} ×`] : [];
+    const comparison = other ? [...cells(other), ratio(load, other)] : [];
     return [describeHttpWorkload(load.work), `${load.inFlight}`, ...cells(load), ...comparison];
   });
   return alignColumns([heading, ...rows]).map((line, i) => (i === 0 ? colorize('dim', line) : line));
