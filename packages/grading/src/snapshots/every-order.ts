@@ -1,3 +1,4 @@
+/** Explores a follower and a leader's messages to it: the snapshot and the entries after it, in every order. */
 import { type Entry, type Index, type Message, type Raft, type Snapshots, termAt } from '@weekend/raft';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
 import { formatRun } from '../raft/format-run.ts';
