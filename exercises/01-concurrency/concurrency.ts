@@ -13,6 +13,7 @@ export const concurrency: Concurrency = {
    * fails, fails with the same error and does not start the rest.
    */
   oneAfterAnother<T>(_tasks: readonly Task<T>[]): Promise<T[]> {
+    // Main path.
     notWritten('oneAfterAnother – run the tasks one after another');
   },
 
@@ -21,6 +22,7 @@ export const concurrency: Concurrency = {
    * the error that occurred first. No other rejection stays unhandled.
    */
   allAtOnce<T>(_tasks: readonly Task<T>[]): Promise<T[]> {
+    // Main path.
     notWritten('allAtOnce – start all tasks at once, and wait for their results');
   },
 
@@ -30,6 +32,7 @@ export const concurrency: Concurrency = {
    * too, and fails with the error that occurred first.
    */
   atMost<T>(_limit: number, _tasks: readonly Task<T>[]): Promise<T[]> {
+    // Going further: you can skip this function.
     notWritten('atMost – run at most `limit` tasks at the same time');
   },
 
@@ -38,6 +41,7 @@ export const concurrency: Concurrency = {
    * than 20 ms for the thread. If a step throws, stops and fails with the same error.
    */
   longLoop(_world: World, _count: number, _step: (index: number) => void): Promise<void> {
+    // Going further: you can skip this function.
     notWritten('longLoop – run a long loop without blocking other coroutines');
   },
 
@@ -48,16 +52,19 @@ export const concurrency: Concurrency = {
    * unhandled rejection.
    */
   future<T>(): Future<T> {
+    // Going further: you can skip this function.
     notWritten('future – create a value that can be read before it arrives');
   },
 
   /** Reads the cell and writes the value plus 1, without any protection. Finishes after the write. */
   incrementUnsafely(_cell: Cell): Promise<void> {
+    // Main path.
     notWritten('incrementUnsafely – increment the cell without a lock');
   },
 
   /** Like `incrementUnsafely`, but no update is lost: every function that changes the cell holds `lock`. */
   incrementSafely(_cell: Cell, _lock: Mutex): Promise<void> {
+    // Main path.
     notWritten('incrementSafely – increment the cell while you hold the lock');
   },
 
@@ -68,6 +75,7 @@ export const concurrency: Concurrency = {
    * lock again.
    */
   mutex(): Mutex {
+    // Going further: you can skip this function.
     notWritten('mutex – create a lock that one caller holds at a time');
   },
 
@@ -78,6 +86,7 @@ export const concurrency: Concurrency = {
    * returns `{ kind: 'closed' }`, also one that is already waiting.
    */
   channel<T>(_capacity: number): Channel<T> {
+    // Going further: you can skip this function.
     notWritten('channel – create a queue that passes values between coroutines');
   },
 
@@ -87,11 +96,13 @@ export const concurrency: Concurrency = {
    * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing.
    */
   transfer(_from: Account, _to: Account, _amount: number): Promise<void> {
+    // Going further: you can skip this function.
     notWritten('transfer – transfer money while you hold the locks of both accounts');
   },
 
   /** Returns the number of primes p with `from` <= p < `to`. A simple method is enough. */
   countPrimes(_from: number, _to: number): number {
+    // Going further: you can skip this function.
     notWritten('countPrimes – count the primes in a range');
   },
 
@@ -100,6 +111,7 @@ export const concurrency: Concurrency = {
    * This thread only waits, so other coroutines can run.
    */
   countPrimesOn(_workers: Workers, _from: number, _to: number): Promise<number> {
+    // Going further: you can skip this function.
     notWritten('countPrimesOn – count the primes in a range with several workers');
   },
 
@@ -108,11 +120,13 @@ export const concurrency: Concurrency = {
    * given array.
    */
   addUnsafely(_counter: Int32Array, _times: number): void {
+    // Going further: you can skip this function.
     notWritten('addUnsafely – increment a shared counter without `Atomics`');
   },
 
   /** Like `addUnsafely`, but with `Atomics`: no count is lost, even if other threads call `Atomics.add` at the same time. */
   addSafely(_counter: Int32Array, _times: number): void {
+    // Going further: you can skip this function.
     notWritten('addSafely – increment a shared counter with `Atomics`');
   },
 
@@ -121,6 +135,7 @@ export const concurrency: Concurrency = {
    * parallel.
    */
   speedUp(_parallelShare: number, _workers: number): number {
+    // Going further: you can skip this function.
     notWritten('speedUp – calculate the speed-up with Amdahl’s law');
   },
 };

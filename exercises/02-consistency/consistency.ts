@@ -16,26 +16,31 @@ export const consistency: Consistency = {
    * rule that is the same on all replicas.
    */
   newest(_a, _b) {
+    // Main path.
     notWritten('newest – choose the newer of two versions');
   },
 
   /** A client reads. Reply from this replica's own copy, or with null if there is no value. */
   onEventualGet(_state, _client, _get, _world) {
+    // Main path.
     notWritten('onEventualGet – reply to a read without waiting for another replica');
   },
 
   /** A client writes. The new version is newer than the one of this replica, whatever the clock shows. Reply at once. */
   onEventualPut(_state, _client, _put, _world) {
+    // Main path.
     notWritten('onEventualPut – store a value, and reply without waiting for another replica');
   },
 
   /** Called every 100 ms. Send this replica's data to the others. */
   onGossipTimer(_state, _world) {
+    // Main path.
     notWritten('onGossipTimer – send the data of this replica to the other replicas');
   },
 
   /** Another replica has sent its data, which may be old. */
   onGossip(_state, _from, _gossip, _world) {
+    // Main path.
     notWritten('onGossip – merge the data that another replica sent');
   },
 
@@ -43,16 +48,19 @@ export const consistency: Consistency = {
 
   /** Returns whether `a` happened before `b`, after it, whether they are equal, or whether they are concurrent. */
   compareClocks(_a, _b) {
+    // Going further: you can skip this function.
     notWritten('compareClocks – compare two vector clocks');
   },
 
   /** Returns a new clock that contains everything that `a` and `b` know. Do not change `a` and `b`. */
   mergeClocks(_a, _b) {
+    // Going further: you can skip this function.
     notWritten('mergeClocks – merge two vector clocks');
   },
 
   /** A client reads. It has seen everything up to `get.after`. If this replica has not, the client must wait. */
   onCausalGet(_state, _client, _get, _world) {
+    // Going further: you can skip this function.
     notWritten('onCausalGet – reply to a read when this replica has everything that the client has seen');
   },
 
@@ -61,11 +69,13 @@ export const consistency: Consistency = {
    * reply.
    */
   onCausalPut(_state, _client, _put, _world) {
+    // Going further: you can skip this function.
     notWritten('onCausalPut – apply a write when this replica has everything that the client has seen');
   },
 
   /** A write of another replica arrived: in order, too early, or repeated. Can a waiting request continue now? */
   onUpdate(_state, _from, _update, _world) {
+    // Going further: you can skip this function.
     notWritten('onUpdate – apply a write of another replica after the writes that it depends on');
   },
 
@@ -73,11 +83,13 @@ export const consistency: Consistency = {
 
   /** A client reads. Reply at once from this replica's own copy. */
   onSequentialGet(_state, _client, _get, _world) {
+    // Going further: you can skip this function.
     notWritten('onSequentialGet – reply to a read from the copy of this replica');
   },
 
   /** A client writes. Let the sequencer number the write, and reply when it was applied here. */
   onSequentialPut(_state, _client, _put, _world) {
+    // Going further: you can skip this function.
     notWritten('onSequentialPut – send the write to the sequencer, which gives it a number');
   },
 
@@ -85,11 +97,13 @@ export const consistency: Consistency = {
    * Sequencer only: a replica asks for a number, perhaps repeatedly. Send the numbered write to all replicas, including this one.
    */
   onForward(_state, _from, _forward, _world) {
+    // Going further: you can skip this function.
     notWritten('onForward – give the write a number, and send it to all replicas');
   },
 
   /** A numbered write arrived: the next one, one that is too early, or a repeated one. */
   onOrdered(_state, _from, _ordered, _world) {
+    // Going further: you can skip this function.
     notWritten('onOrdered – apply the numbered writes in order');
   },
 
@@ -100,11 +114,13 @@ export const consistency: Consistency = {
    * has too.
    */
   onPrimaryGet(_state, _client, _get, _world) {
+    // Going further: you can skip this function.
     notWritten('onPrimaryGet – reply to a read if this replica is the primary, and refuse it otherwise');
   },
 
   /** A client writes. The primary sends the write to its backup and does not apply it yet. Without a backup it does not wait. */
   onPrimaryPut(_state, _client, _put, _world) {
+    // Going further: you can skip this function.
     notWritten('onPrimaryPut – send a client’s write to the backup before you apply it');
   },
 
@@ -113,16 +129,19 @@ export const consistency: Consistency = {
    * and reply with the number of the last applied write.
    */
   onReplicate(_state, _from, _replicate, _world) {
+    // Going further: you can skip this function.
     notWritten('onReplicate – apply the writes of the primary in order, and confirm them');
   },
 
   /** Primary only: the backup has all writes up to `replicated.number`. Apply them and reply to their clients. */
   onReplicated(_state, _from, _replicated, _world) {
+    // Going further: you can skip this function.
     notWritten('onReplicated – apply the writes that the backup has, and reply to their clients');
   },
 
   /** A replica has died, and the operator announces the new roles. Is a request still waiting for the dead replica? */
   onView(_state, _view, _world) {
+    // Going further: you can skip this function.
     notWritten('onView – accept the new roles, and finish the requests that wait for a dead replica');
   },
 
@@ -133,6 +152,7 @@ export const consistency: Consistency = {
    * 'eventual'. All operations are `ok`, reads or writes, at most seven, and no value is written twice.
    */
   strongestModel(_history) {
+    // Going further: you can skip this function.
     notWritten('strongestModel – find the strongest consistency model that a history satisfies');
   },
 
@@ -141,6 +161,7 @@ export const consistency: Consistency = {
    * and equal values.
    */
   isLinearizable(_history) {
+    // Going further: you can skip this function.
     notWritten('isLinearizable – check whether a history is linearizable');
   },
 };

@@ -4,7 +4,8 @@ import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { translateGrade } from '@weekend/runner/grade/translate-grade';
-import { type Failure, type Grade, hasFailed, type Result } from '@weekend/workshop/grade';
+import { type Failure, type Grade, hasFailed, isWritten, type Result } from '@weekend/workshop/grade';
+import { chooseMilestone, isGoingFurther, passesMainPath } from '@weekend/workshop/main-path';
 import { isSameFile } from '@weekend/workshop/paths';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
@@ -17,6 +18,7 @@ import {
   wrapText,
 } from '@weekend/workshop/terminal/text';
 import { withFilePaths } from './clickable-paths.ts';
+import { mainPathOffer } from './main-path-offer.ts';
 import { passedSummary } from './passed-summary.ts';
 import { executedLines, printedLines } from './replay/execution-lines.ts';
 import { findPlaygroundLink } from './workbench/playground-link.ts';
@@ -29,7 +31,9 @@ export function formatGrade(given: Grade, stage: Stage, file: string): string {
   const grade = withFilePaths(translateGrade(given), file);
   const failed = grade.milestones.filter(hasFailed);
   // If a handler is not deterministic, shows this failure first, because it can cause all others.
-  const main = failed.find(({ failure }) => failure?.mistake?.id === 'not-deterministic') ?? failed[0];
+  const main =
+    failed.find(({ failure }) => failure?.mistake?.id === 'not-deterministic') ??
+    chooseMilestone(stage, failed, isWritten);
   const sections = [
     heading(grade, stage),
     grade.milestones.flatMap((result) => milestoneLine(result, stage)),
@@ -41,6 +45,7 @@ export function formatGrade(given: Grade, stage: Stage, file: string): string {
     main?.failure?.printed?.length ? [] : printed(grade.printed),
     grade.note ? wrapText(grade.note, `${t('note')}: `) : [],
     next(grade, stage, file),
+    isSameFile(file, stubFile(stage)) ? mainPathOffer(stage, grade) : [],
   ];
   return `${sections
     .filter((lines) => lines.length > 0)
@@ -78,7 +83,11 @@ function milestoneLine({ id, title: english, points, failure }: Result, stage: S
     case 'threw':
       return alignRight(title, `  ${colorize('red', '✘')} `, points > 0 ? t('letter-of', { points }) : '');
     case 'not-written':
-      return alignRight(title, `  ${colorize('dim', '·')} `, colorize('dim', t('letter-not-written')));
+      return alignRight(
+        title,
+        `  ${colorize('dim', '·')} `,
+        colorize('dim', t(isGoingFurther(stage, id) ? 'going-further' : 'letter-not-written')),
+      );
     case 'problem':
       return alignRight(title, `  ${colorize('red', '✘')} `, colorize('dim', t('letter-not-graded')));
     case 'not-reached':
@@ -163,6 +172,8 @@ function printed(text: string | undefined): string[] {
 function next(grade: Grade, stage: Stage, file: string): string[] {
   const command = (texts: string) => colorize('cyan', `${weekendCommand()} ${texts}`);
   const isStudentFile = isSameFile(file, stubFile(stage));
+  if (grade.passed && !stage.runsInCluster && stage.mainPath && isStudentFile)
+    return [colorize('green', passedSummary(grade.milestones))];
   if (grade.passed && !stage.runsInCluster)
     return [
       `${colorize('green', passedSummary(grade.milestones))} ${t('letter-next-stage')}`,
@@ -174,7 +185,8 @@ function next(grade: Grade, stage: Stage, file: string): string[] {
       `  ${command(`cluster up 5 --lineup ${stage.name}=${isStudentFile ? 'mine' : formatPath(file)}`)}`,
     ];
   const gradeArguments = isStudentFile ? stage.name : `${stage.name} --submission ${formatPath(file)}`;
-  return [t('letter-next', { file: grade.submission }), `  ${command(`grade ${gradeArguments}`)}`];
+  const instruction = passesMainPath(stage, grade.milestones) ? 'further-next' : 'letter-next';
+  return [t(instruction, { file: grade.submission }), `  ${command(`grade ${gradeArguments}`)}`];
 }
 
 function sentence(text: string): string {

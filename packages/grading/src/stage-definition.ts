@@ -12,6 +12,13 @@ export interface StageDefinition<Stage, Texts extends StageTexts = StageTexts> {
   handlers: readonly (keyof Stage & string)[];
   /** The points of each milestone, in the order in which students reach them: 100 in total. 0 marks an optional milestone. */
   points: Readonly<Record<keyof Texts['milestones'], number>>;
+  /**
+   * The stage's part of the main path: milestones and the functions that they need. `whole-stage` means all milestones
+   * with points. Everything else is "going further".
+   */
+  mainPath?:
+    | 'whole-stage'
+    | { milestones: readonly (keyof Texts['milestones'] & string)[]; handlers: readonly (keyof Stage & string)[] };
   /** Former ids of milestones, which are still accepted. */
   oldIds?: Readonly<Record<string, keyof Texts['milestones'] & string>>;
   texts: { en: Texts; ja: Translation<Texts> };

@@ -40,17 +40,16 @@ function draw() {
 
 function drawRow({ publicKey, name, on, stages, quietForMs }, passed) {
   const forMs = on && on.forMs + passed;
-  const isStuck = forMs > stuckAfterMs;
+  const isStuck = forMs > stuckAfterMs && !on.goingFurther;
   const row = element('tr', '');
   const who = element('th', name);
   who.scope = 'row';
   const milestone = element('td', on ? on.title : 'all that was graded holds');
-  if (on) milestone.append(element('small', `${on.stage} · ${on.milestone}`));
+  if (on)
+    milestone.append(element('small', `${on.stage} · ${on.milestone}${on.goingFurther ? ' · going further' : ''}`));
   const time = element('td', on ? duration(forMs) : '', isStuck ? 'stuck' : '');
   if (isStuck) time.append(element('small', 'for long'));
-  const counts = stages.map(({ passed: done, of }) =>
-    element('td', done === of ? `✔ ${done}/${of}` : `${done}/${of}`, done === of ? 'count done' : 'count'),
-  );
+  const counts = stages.map(drawCount);
   const remove = element('button', 'Remove');
   remove.setAttribute('aria-label', `Remove ${name}`);
   remove.dataset.member = publicKey;
@@ -59,6 +58,15 @@ function drawRow({ publicKey, name, on, stages, quietForMs }, passed) {
   end.append(remove);
   row.append(who, milestone, time, ...counts, element('td', `${duration(quietForMs + passed)} ago`, 'count'), end);
   return row;
+}
+
+/** Shows the progress on the main path, and below it the number of other passed milestones. */
+function drawCount(stage) {
+  const { passed, of } = stage.mainPath ?? stage;
+  const cell =
+    passed === of ? element('td', `✔ ${passed}/${of}`, 'count done') : element('td', `${passed}/${of}`, 'count');
+  if (stage.passed > passed) cell.append(element('small', `+${stage.passed - passed} further`));
+  return cell;
 }
 
 function drawShared({ stage, milestone, title, names }) {

@@ -54,9 +54,9 @@ interface Row {
   publicKey: string;
   name: string;
   /** The current milestone. Undefined before the first report, and if every graded stage is passed. */
-  on?: { stage: string; milestone: string; title: string; forMs: number };
-  /** The number of passed milestones, and of all milestones, per stage. */
-  stages: readonly { stage: string; passed: number; of: number }[];
+  on?: { stage: string; milestone: string; title: string; forMs: number; goingFurther?: true };
+  /** The number of passed milestones, and of all milestones, per stage. `mainPath`: the same for the main path, if it skips some. */
+  stages: readonly { stage: string; passed: number; of: number; mainPath?: { passed: number; of: number } }[];
   quietForMs: number;
 }
 
@@ -85,16 +85,31 @@ function withUniqueNames(members: readonly Member[]): readonly Member[] {
 function rowOf({ publicKey, name, heardAt, report }: Member, curriculum: Curriculum, now: number): Row {
   // The time since the last report is never negative, even if the clock was set back.
   const quietForMs = Math.max(0, now - heardAt);
-  const stages = curriculum.map(({ stage, milestones }) => ({
-    stage,
-    passed: report?.passed[stage]?.length ?? 0,
-    of: milestones.length,
-  }));
+  const stages = curriculum.map(({ stage, milestones }) => {
+    const passed = report?.passed[stage] ?? [];
+    const main = milestones.filter(({ goingFurther }) => !goingFurther);
+    const mainPath = { passed: main.filter(({ id }) => passed.includes(id)).length, of: main.length };
+    return {
+      stage,
+      passed: passed.length,
+      of: milestones.length,
+      ...(main.length < milestones.length && { mainPath }),
+    };
+  });
   const row = { publicKey, name, stages, quietForMs };
   if (!report?.on) return row;
   const { stage, milestone, forMs } = report.on;
-  const title = curriculum.find((each) => each.stage === stage)?.milestones.find(({ id }) => id === milestone)?.title;
-  return { ...row, on: { stage, milestone, title: title ?? milestone, forMs: forMs + quietForMs } };
+  const current = curriculum.find((each) => each.stage === stage)?.milestones.find(({ id }) => id === milestone);
+  return {
+    ...row,
+    on: {
+      stage,
+      milestone,
+      title: current?.title ?? milestone,
+      forMs: forMs + quietForMs,
+      ...(current?.goingFurther && { goingFurther: true }),
+    },
+  };
 }
 
 function sharedOf(rows: readonly Row[]): BoardView['shared'] {

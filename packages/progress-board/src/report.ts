@@ -7,7 +7,7 @@
 export type Curriculum = readonly {
   stage: string;
   title: string;
-  milestones: readonly { id: string; title: string }[];
+  milestones: readonly { id: string; title: string; goingFurther?: boolean }[];
 }[];
 
 export interface Report {

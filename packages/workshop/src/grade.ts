@@ -66,6 +66,9 @@ export interface Failure extends Execution {
 export const hasFailed = ({ points, failure }: { points: number; failure?: { kind: FailureKind } }): boolean =>
   failure !== undefined && (points > 0 || failure.kind !== 'not-written');
 
+/** Returns whether the student has written the functions of a milestone. */
+export const isWritten = ({ failure }: { failure?: { kind: FailureKind } }): boolean => failure?.kind !== 'not-written';
+
 type FailureKind =
   | 'broken'
   | 'threw'

@@ -1,11 +1,12 @@
 /** The stages and milestones that the progress board shows. */
 
 import type { Curriculum } from '@weekend/progress-board/server';
+import { isGoingFurther } from '@weekend/workshop/main-path';
 import { stages } from '@weekend/workshop/stages';
 
 export const curriculum = (): Curriculum =>
-  stages.map(({ name, title, milestones }) => ({
-    stage: name,
-    title,
-    milestones: milestones.map((milestone) => ({ id: milestone.id, title: milestone.title })),
+  stages.map((stage) => ({
+    stage: stage.name,
+    title: stage.title,
+    milestones: stage.milestones.map(({ id, title }) => ({ id, title, goingFurther: isGoingFurther(stage, id) })),
   }));

@@ -6,7 +6,7 @@
 import { t } from '@weekend/messages/t';
 import { BoardError, type Report, sendReport } from '@weekend/progress-board/member';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { type Progress, readProgress } from '@weekend/workshop/workspace/progress';
+import { openMilestone, type Progress, readProgress } from '@weekend/workshop/workspace/progress';
 import { translateBoardError } from './board-errors.ts';
 import { readMembership, type SavedMembership, saveMembership } from './membership.ts';
 
@@ -42,10 +42,8 @@ export function currentMilestone(
   now: number,
 ): SavedMembership {
   const number = Math.max(membership.number + 1, now);
-  const milestones = Object.entries(progress.stages[stage]?.milestones ?? {});
-  const failing = milestones.find(([, state]) => state !== 'passed');
-  if (!failing) return { ...membership, number };
-  const [milestone] = failing;
+  const milestone = openMilestone(progress, stage);
+  if (milestone === undefined) return { ...membership, number };
   const isSame = on?.stage === stage && on.milestone === milestone;
   return { ...membership, number, on: { stage, milestone, since: isSame ? on.since : now } };
 }

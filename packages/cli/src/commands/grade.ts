@@ -11,8 +11,9 @@ import { InvalidSubmission, UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import type { Grade } from '@weekend/workshop/grade';
 import { findSubmission, otherStageFiles, type SubmissionOptions } from '@weekend/workshop/lineup';
+import { passesMainPath } from '@weekend/workshop/main-path';
 import { isSameFile } from '@weekend/workshop/paths';
-import { type Stage, stubFile } from '@weekend/workshop/stages';
+import { findStage, type Stage, stubFile } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
@@ -51,7 +52,9 @@ export async function grade(stageNames: readonly string[], options: GradeOptions
   if (options.json) printJson(documentOf(grades));
   else if (grades.length === 0) print(t('grade-none-started'));
   else if (course) print(`\n${formatMark(markOfGrades(course, grades))}`);
-  return exitCodeOf(grades);
+  const isEnough = ({ stage: name, passed, milestones }: Grade): boolean =>
+    passed || (course?.isMainPathOnly === true && passesMainPath(findStage(name, attempt), milestones));
+  return grades.every(isEnough) ? exitCodes.passed : exitCodes.failed;
 }
 
 async function gradeStages(selectedStages: readonly Stage[], options: GradeOptions, attempt: string): Promise<Grade[]> {
@@ -82,9 +85,6 @@ function withMilestone(candidates: readonly Stage[], word: string | undefined): 
 }
 
 const documentOf = (grades: readonly Grade[]): object => (grades.length === 1 ? (grades[0] as Grade) : grades);
-
-const exitCodeOf = (grades: readonly Grade[]): ExitCode =>
-  grades.every(({ passed }) => passed) ? exitCodes.passed : exitCodes.failed;
 
 /** Finds all files before the first grade starts, so that a misspelled file name is reported immediately. */
 function createRequests(selectedStages: readonly Stage[], options: GradeOptions, attempt: string) {

@@ -8,6 +8,7 @@ import { milestoneHints, translateMilestone } from '@weekend/messages/milestones
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { isGoingFurther } from '@weekend/workshop/main-path';
 import { findStage } from '@weekend/workshop/stages';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
@@ -68,7 +69,9 @@ function formatHints(
   const texts = translateMilestone(stage.name, id, { title, rule });
   const nextCommand = `${weekendCommand()} hint ${stage.name} ${id}`;
   return [
-    ...wrapText(texts.title).map((line) => colorize('bold', line)),
+    ...wrapText(isGoingFurther(stage, id) ? t('further-title', { title: texts.title }) : texts.title).map((line) =>
+      colorize('bold', line),
+    ),
     ...wrapText(texts.rule).map((line) => colorize('dim', line)),
     ...hints.flatMap((text, i) => ['', ...wrapText(text, `  ${i + 1}  `)]),
     '',

@@ -1,4 +1,5 @@
 /** Finds what a student does next in a stage. */
+import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
 import { displayPath } from '@weekend/workshop/paths';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
@@ -21,7 +22,8 @@ export interface NextStep {
 export function findNextStep(status: StageStatus): NextStep {
   const { stage } = status;
   const milestone = firstFailedMilestone(status);
-  const line = firstUnwrittenLine(stage);
+  const skipped = milestone && isGoingFurther(stage, milestone.id) ? [] : furtherHandlers(stage);
+  const line = firstUnwrittenLine(stage, skipped);
   return {
     stage: stage.name,
     stub: displayPath(stubFile(stage)),
@@ -32,9 +34,12 @@ export function findNextStep(status: StageStatus): NextStep {
   };
 }
 
-/** Returns the line number of the first call of `notWritten`. The first line is 1. */
-function firstUnwrittenLine(stage: Stage): number | undefined {
+/** Returns the line number of the first call of `notWritten` outside the `skipped` functions. The first line is 1. */
+function firstUnwrittenLine(stage: Stage, skipped: readonly string[]): number | undefined {
   const lines = (readTextIfExists(workspacePaths.studentFile(stage)) ?? '').split('\n');
-  const index = lines.findIndex((line) => line.includes('notWritten(') && !/^\s*(\*|\/)/.test(line));
+  const isSkipped = (line: string): boolean => skipped.includes(/notWritten\(.(\w+)/.exec(line)?.[1] ?? '');
+  const index = lines.findIndex(
+    (line) => line.includes('notWritten(') && !/^\s*(\*|\/)/.test(line) && !isSkipped(line),
+  );
   return index < 0 ? undefined : index + 1;
 }

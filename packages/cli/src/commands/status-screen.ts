@@ -5,13 +5,19 @@ import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import type { Course } from '@weekend/workshop/course/course';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
 import { findStage, isCore, type Stage, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { alignRight, colorize, displayWidth, wrapText } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
-import { firstFailedMilestone, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
+import {
+  firstFailedMilestone,
+  isMainPartDone,
+  isMainPathComplete,
+  type StageStatus,
+} from '@weekend/workshop/workspace/stage-progress';
 import { markLine, markOfProgress } from '../course-mark.ts';
 import type { NextStep } from './next-step.ts';
 
@@ -28,14 +34,13 @@ export function formatStatus(
 ): string {
   const isFirstDay = !all.some(isStarted);
   const core = all.filter(({ stage }) => isCore(stage));
-  const isCoreDone = core.every(({ passed, caughtUp }) => passed || caughtUp);
   const sections = [
     [colorize('bold', t('title')), ...(isFirstDay ? wrapText(t('welcome')) : [])],
     course
       ? courseLines(course, all, next?.status)
       : [...coreLines(core, next?.status, isFirstDay), ...optionalLines(all, next?.status)],
     note ? wrapText(note, `${t('note')}  `) : [],
-    isCoreDone ? coreDoneLines() : [],
+    isMainPathComplete(all) ? clusterLines() : [],
     next ? nextLines(next) : [],
     isFirstDay ? firstDayLines() : [],
   ];
@@ -91,18 +96,28 @@ function optionalLines(all: readonly StageStatus[], current: StageStatus | undef
   return [colorize('bold', heading), ...started, ...(others.length > 0 ? wrapText(others.join(' · '), '    ') : [])];
 }
 
-const barWidth = 20;
+const barWidth = 14;
 
-function stageLine({ stage, passed, caughtUp, graded, points }: StageStatus, isCurrent: boolean): string {
+function stageLine(status: StageStatus, isCurrent: boolean): string {
+  const { stage, passed, caughtUp, graded, points } = status;
   const symbol = passed ? colorize('green', '✔') : isCurrent ? colorize('cyan', '▸') : ' ';
   const title = `${stage.number} · ${stageTitle(stage)}`;
   const name = isCurrent ? colorize('bold', title) : title;
   const paddedName = `  ${symbol} ${name}${' '.repeat(Math.max(1, 38 - displayWidth(title)))}`;
   if (caughtUp && !passed) return `${paddedName}${colorize('yellow', t('whose-reference'))}`;
-  if (!graded) return `${paddedName}${colorize('dim', '·'.repeat(barWidth))}`;
+  if (!graded) return `${paddedName}${colorize('dim', '·'.repeat(barWidth))}       ${pathLabel(status)}`.trimEnd();
   const full = Math.round((barWidth * points.earned) / points.possible);
   const bar = colorize('green', '━'.repeat(full)) + colorize('dim', '·'.repeat(barWidth - full));
-  return `${paddedName}${bar}  ${String(points.earned).padStart(3)}`;
+  return `${paddedName}${bar}  ${String(points.earned).padStart(3)}  ${pathLabel(status)}`.trimEnd();
+}
+
+/** Returns the number of passed milestones on the main path, or "going further". */
+function pathLabel(status: StageStatus): string {
+  const { stage, milestones } = status;
+  if (!stage.mainPath) return isCore(stage) ? colorize('dim', t('going-further')) : '';
+  const ids = mainPathMilestones(stage);
+  const passed = milestones.filter(({ id, state }) => ids.includes(id) && state === 'passed').length;
+  return colorize(isMainPartDone(status) ? 'green' : 'dim', t('main-path-count', { passed, all: ids.length }));
 }
 
 function nextLines({ status, step }: Next): string[] {
@@ -121,8 +136,9 @@ function nextLines({ status, step }: Next): string[] {
       : []),
   ];
   const labelWidth = Math.max(...rows.map(([label]) => displayWidth(label))) + 3;
+  const title = `${stage.number} · ${stageTitle(stage)}`;
   return [
-    colorize('bold', `${t('next')} ${stage.number} · ${stageTitle(stage)}`),
+    colorize('bold', isMainPartDone(status) ? t('further-title', { title }) : `${t('next')} ${title}`),
     ...rows.flatMap(([label, text]) => {
       const first = `  ${label}${' '.repeat(labelWidth - displayWidth(label))}`;
       return text === goal ? wrapText(text, first) : [`${first}${text}`];
@@ -130,8 +146,8 @@ function nextLines({ status, step }: Next): string[] {
   ];
 }
 
-const coreDoneLines = (): string[] => [
-  ...wrapText(t('core-done')),
+const clusterLines = (): string[] => [
+  ...wrapText(t('main-path-done')),
   ...['cluster up 5', 'cluster scenario leader-down'].map(
     (words) => `  ${colorize('cyan', `${weekendCommand()} ${words}`)}`,
   ),

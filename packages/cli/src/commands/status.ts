@@ -1,12 +1,15 @@
 /** Runs `weekend status`, and `weekend` without arguments: shows the stages and the next step. */
+
 import { formerIdsOf } from '@weekend/grading/stages';
 import { courseStages, loadCourse } from '@weekend/workshop/course/course';
 import type { Mark } from '@weekend/workshop/course/mark';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { displayPath } from '@weekend/workshop/paths';
 import { isCore, stubFile } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { currentStage, readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { markOfProgress } from '../course-mark.ts';
 import { findNextStep, type NextStep } from './next-step.ts';
 import { formatStatus } from './status-screen.ts';
@@ -23,7 +26,8 @@ interface StatusReport {
 export async function status({ json = false }: { json?: boolean }): Promise<ExitCode> {
   const { all, note } = readStageStatuses();
   const course = await loadCourse();
-  const current = currentStage(course ? all.filter(({ stage }) => courseStages(course).includes(stage)) : all);
+  const counted = course ? all.filter(({ stage }) => courseStages(course).includes(stage)) : all;
+  const current = currentStage(counted, workspacePaths, course?.isMainPathOnly === false);
   if (json) {
     const report: StatusReport = { stages: all.map(describeStage), ...(note ? { note } : {}) };
     if (current) report.next = findNextStep(current);
@@ -47,6 +51,7 @@ const describeStage = ({ stage, passed, graded, caughtUp, points, milestones }: 
     ...formerIdsOf(stage, id),
     title,
     points: worth,
+    mainPath: mainPathMilestones(stage).includes(id),
     state,
   })),
 });

@@ -9,6 +9,7 @@ import { displayPath } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { fitLine, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { withFilePath } from '../clickable-paths.ts';
+import { mainPathOffer } from '../main-path-offer.ts';
 import { executedLines } from '../replay/execution-lines.ts';
 import { firstFailure, points, type Round, typeErrors } from './round.ts';
 
@@ -57,6 +58,7 @@ export function endLines(round: Round, shownMilestones: ReadonlySet<string>): st
     ...(failed?.failure && failed.failure.kind !== 'not-written'
       ? [...executedLines(failed.failure), failed.failure.replay]
       : []),
+    ...mainPathOffer(round.stage, grade),
     t('watch-score', { earned, possible, first: round.firstMs ?? 0 }),
   ];
 }

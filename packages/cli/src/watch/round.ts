@@ -3,7 +3,8 @@
 import type { GradeProgress } from '@weekend/runner/grade/grade-submission';
 import type { TypeCheckResult } from '@weekend/runner/grade/type-check';
 import type { MilestoneInfo } from '@weekend/runner/isolation/events';
-import { type Grade, hasFailed, type Result } from '@weekend/workshop/grade';
+import { type Grade, hasFailed, isWritten, type Result } from '@weekend/workshop/grade';
+import { chooseMilestone } from '@weekend/workshop/main-path';
 import type { Stage } from '@weekend/workshop/stages';
 import { withFilePath } from '../clickable-paths.ts';
 
@@ -56,9 +57,10 @@ export function addGrade(round: Round, grade: Grade, now = performance.now()): v
   for (const result of grade.milestones) round.results.set(result.id, result);
 }
 
-/** Returns the first known failure in the order of the suite. */
-export function firstFailure({ milestones, results }: Round): Result | undefined {
-  return milestones.map(({ id }) => results.get(id)).find((result) => result && hasFailed(result));
+/** Returns the known failure that the student works on first. */
+export function firstFailure({ stage, milestones, results }: Round): Result | undefined {
+  const failed = milestones.flatMap(({ id }) => results.get(id) ?? []).filter(hasFailed);
+  return chooseMilestone(stage, failed, isWritten);
 }
 
 export function typeErrors({ compiled, file }: Round): readonly string[] {

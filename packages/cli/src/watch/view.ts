@@ -6,6 +6,7 @@ import { t } from '@weekend/messages/t';
 import { translate } from '@weekend/messages/translate';
 import { translateFailure } from '@weekend/runner/grade/translate-grade';
 import type { Result } from '@weekend/workshop/grade';
+import { isGoingFurther } from '@weekend/workshop/main-path';
 import { displayPath } from '@weekend/workshop/paths';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import {
@@ -17,6 +18,7 @@ import {
   wrapText,
 } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
+import { mainPathOffer } from '../main-path-offer.ts';
 import { passedSummary } from '../passed-summary.ts';
 import { executedLines, printedLines } from '../replay/execution-lines.ts';
 import { firstFailure, points, type Round, typeErrors } from './round.ts';
@@ -61,9 +63,13 @@ function milestones({ round, all }: View): string[] {
     const passed = [...round.results.values()].filter((result) => result.passed).length;
     return symbols.length === 0 ? [] : [`${symbols.join(' ')}   ${t('watch-hold', { passed, all: symbols.length })}`];
   }
-  return round.milestones.map(({ id, title, rule }, i) =>
-    truncate(`  ${symbols[i]} ${translateMilestone(round.stage.name, id, { title, rule }).title}`, 80),
-  );
+  return round.milestones.map(({ id, title, rule }, i) => {
+    const text = translateMilestone(round.stage.name, id, { title, rule }).title;
+    return truncate(
+      `  ${symbols[i]} ${isGoingFurther(round.stage, id) ? t('further-title', { title: text }) : text}`,
+      80,
+    );
+  });
 }
 
 function milestoneSymbol(result: Result | undefined): string {
@@ -90,9 +96,11 @@ function sections(state: View): string[] {
     }
   }
   const failure = firstFailure(round)?.failure;
+  const offer = mainPathOffer(round.stage, round.grade);
   const unknown = round.compiled?.kind === 'unknown' ? round.compiled.why : undefined;
   return [
     ...compilerSection(typeErrors(round).map(translate)),
+    ...(offer.length > 0 ? ['', ...offer] : []),
     ...failureSection(state),
     ...(unknown === undefined
       ? []
@@ -131,7 +139,7 @@ function failureSection({ round, hints }: View): string[] {
   const { rule } = texts;
   const hintLines = hints.flatMap((hint, i) => wrapText(hint, `  ${t('hint-step', { step: i + 1 })}  `));
   if (failure.kind === 'not-written')
-    return section('yellow', t('watch-next', { title }), [
+    return section('yellow', t(isGoingFurther(round.stage, failed.id) ? 'further-title' : 'watch-next', { title }), [
       colorize('dim', `  ${rule}`),
       '',
       ...wrapText(failure.message, '  '),

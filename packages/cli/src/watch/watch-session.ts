@@ -7,7 +7,7 @@ import { UserError } from '@weekend/workshop/errors';
 import type { Grade } from '@weekend/workshop/grade';
 import { isSameFile } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
-import { readProgress } from '@weekend/workshop/workspace/progress';
+import { openMilestone, readProgress } from '@weekend/workshop/workspace/progress';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { reportProgress } from '../board/report-progress.ts';
@@ -70,13 +70,16 @@ export class WatchSession {
     }
     const judge = this.#judgeOf(stage);
     this.#round = round;
-    this.#verdict = judge.judge(this.#failing.get(stage.name) ?? failedBefore(stage), (progress) => {
-      if (this.#round !== round) return;
-      addProgress(round, progress);
-      // Starts the process for the next save while the current one still grades the remaining milestones.
-      if (progress.kind === 'result') judge.prepare();
-      this.#show.onProgress(round, progress);
-    });
+    this.#verdict = judge.judge(
+      this.#failing.get(stage.name) ?? openMilestone(readProgress().progress, stage.name),
+      (progress) => {
+        if (this.#round !== round) return;
+        addProgress(round, progress);
+        // Starts the process for the next save while the current one still grades the remaining milestones.
+        if (progress.kind === 'result') judge.prepare();
+        this.#show.onProgress(round, progress);
+      },
+    );
     this.#verdict.grade.then(
       (grade) => this.#finishRound(round, grade, text),
       (error: unknown) => this.#failRound(round, error),
@@ -145,10 +148,4 @@ export class WatchSession {
     round.graderProblem = problem;
     this.#show.onRoundEnd(round);
   }
-}
-
-/** Returns the first failed milestone in the saved progress of a stage. */
-function failedBefore({ name }: Stage): string | undefined {
-  const milestones = Object.entries(readProgress().progress.stages[name]?.milestones ?? {});
-  return milestones.find(([, state]) => state !== 'passed')?.[0];
 }

@@ -38,6 +38,10 @@ export const concurrency = {
     'shared-counter': 6,
     amdahl: 4,
   },
+  mainPath: {
+    milestones: ['one-after-another', 'lost-update'],
+    handlers: ['oneAfterAnother', 'allAtOnce', 'incrementUnsafely', 'incrementSafely'],
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Concurrency, typeof en>;

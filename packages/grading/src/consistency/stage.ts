@@ -43,6 +43,10 @@ export const consistency = {
     'strongest-model': 9,
     'is-linearizable': 12,
   },
+  mainPath: {
+    milestones: ['newest-version', 'gossip-converges'],
+    handlers: ['newest', 'onEventualGet', 'onEventualPut', 'onGossipTimer', 'onGossip'],
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Consistency, typeof en>;

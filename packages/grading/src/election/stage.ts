@@ -24,6 +24,7 @@ export const election = {
     'pre-vote': 0,
   },
   oldIds: { storms: 'random-faults' },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Election, typeof en>;

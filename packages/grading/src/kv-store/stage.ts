@@ -36,6 +36,7 @@ export const kvStore = {
     'five-nodes': 5,
   },
   oldIds: { 'one-machine': 'same-state-machine', 'once-and-for-all': 'exactly-once' },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<KeyValue, typeof en>;

@@ -27,6 +27,7 @@ export const logReplication = {
     'fast-backtracking': 0,
   },
   oldIds: { storms: 'random-faults', thrift: 'message-overhead', 'any-conversation': 'unordered-messages' },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Replication, typeof en>;

@@ -14,8 +14,8 @@ import {
   parseSync,
 } from 'oxc-parser';
 
-/** Returns the text of the stub, not yet formatted. `file` is used in error messages. */
-export function deriveStub(reference: string, file: string): string {
+/** Returns the text of the stub, not yet formatted. `file` is used in error messages. `further` names the functions that the main path skips. */
+export function deriveStub(reference: string, file: string, further: readonly string[] = []): string {
   const { program, comments, errors } = parseSync(file, reference);
   const [error] = errors;
   if (error) throw new Error(`Cannot derive a stub: ${file} does not parse: ${error.message}`);
@@ -25,12 +25,22 @@ export function deriveStub(reference: string, file: string): string {
   const { whole, object } = exported(program, file);
   let stub = '';
   let from = whole.start;
-  for (const { head, body, text } of methodsOf(object, reference, file)) {
-    stub += reference.slice(from, head) + text;
+  for (const { name, head, body, text } of methodsOf(object, reference, file)) {
+    const label = further.includes(name) ? 'Going further: you can skip this function.' : 'Main path.';
+    stub +=
+      reference.slice(from, head) + (further.length > 0 ? text.replace('notWritten(', `// ${label}\n    $&`) : text);
     from = body;
   }
   stub += reference.slice(from, whole.end);
   return [headerOf(header.value), importsOf(program, stub), '', stub, ''].join('\n');
+}
+
+/** Returns the reference solution with the named functions as they are in the stub. */
+export function replaceWithStubs(reference: string, file: string, names: readonly string[]): string {
+  const { object } = exported(parseSync(file, reference).program, file);
+  return methodsOf(object, reference, file)
+    .filter(({ name }) => names.includes(name))
+    .reduceRight((code, { head, body, text }) => code.slice(0, head) + text + code.slice(body), reference);
 }
 
 /** Returns the object that a reference solution exports. */
@@ -44,6 +54,7 @@ function exported({ body }: Program, file: string): { whole: ExportNamedDeclarat
 }
 
 interface Method {
+  name: string;
   /** Where the function starts and ends in the reference. */
   head: number;
   body: number;
@@ -65,7 +76,7 @@ function methodsOf({ properties }: ObjectExpression, reference: string, file: st
         `Cannot derive a stub: ${name} in ${file} does not begin with a comment such as "// stub: start an election"`,
       );
     const text = `${name}${signature(value, reference)} {\n    notWritten('${name} – ${what}');\n  }`;
-    return { head: property.start, body: property.end, text };
+    return { name, head: property.start, body: property.end, text };
   });
 }
 

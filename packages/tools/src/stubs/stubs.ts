@@ -1,7 +1,10 @@
 /** Lists every stub: its file, and the text that it must have. */
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { furtherHandlers } from '@weekend/workshop/main-path';
+import { findStage } from '@weekend/workshop/stages';
 import { deriveStub } from './derive.ts';
 
 const root = join(import.meta.dirname, '../../../..');
@@ -19,7 +22,8 @@ export function stubs(): Stub[] {
     const name = folder.replace(/^\d+-/, '');
     const reference = `solutions/${folder}/${name}.ts`;
     const file = `exercises/${folder}/${name}.ts`;
-    const text = formatted(deriveStub(readFileSync(join(root, reference), 'utf8'), reference), file);
+    const further = furtherHandlers(findStage(name, 'derive a stub'));
+    const text = formatted(deriveStub(readFileSync(join(root, reference), 'utf8'), reference, further), file);
     return { file, fresh: `packages/workshop/stubs/${name}.ts.txt`, text };
   });
 }

@@ -1,6 +1,8 @@
 /** Calculates a student's mark by the rules of a course. Every command that shows a mark uses this calculation. */
+
 import { t } from '@weekend/messages/t';
 import type { Grade } from '../grade.ts';
+import { isGoingFurther } from '../main-path.ts';
 import type { Stage } from '../stages.ts';
 import type { Course, Override } from './rules.ts';
 
@@ -50,13 +52,17 @@ export function calculateMark(course: Course, work: Work): Mark {
 export const passedMilestones = ({ milestones }: Grade): string[] =>
   milestones.filter(({ passed }) => passed).map(({ id }) => id);
 
+/** Returns the milestones whose points count for the mark. */
+export const countedMilestones = (stage: Stage, isMainPathOnly: boolean): Stage['milestones'] =>
+  stage.milestones.filter(({ id }) => !(isMainPathOnly && isGoingFurther(stage, id)));
+
 /** Rounds to two decimals. The first step removes the error of binary fractions, so that 1.005 becomes 1.01. */
 export const roundMark = (value: number): number => Math.round(Number((value * 100).toPrecision(12))) / 100;
 
 function markByRules(course: Course, work: Work, overrides: readonly Override[]): Mark {
   const { scale, best = { count: 0, of: [], weight: 1 } } = course;
-  const required = course.stages.map(({ stage, weight }) => scoreOf(stage, weight, work, overrides));
-  const choices = best.of.map((stage) => scoreOf(stage, best.weight, work, overrides));
+  const required = course.stages.map(({ stage, weight }) => scoreOf(course, stage, weight, work, overrides));
+  const choices = best.of.map((stage) => scoreOf(course, stage, best.weight, work, overrides));
   const unknown = [...required, ...choices].filter(({ isKnown }) => !isKnown);
   if (unknown.length > 0) return { scale, steps: [t('mark-blank', { stages: namesOf(unknown) })] };
 
@@ -65,6 +71,7 @@ function markByRules(course: Course, work: Work, overrides: readonly Override[])
   const share = sum(counted.map((each) => each.weight * shareOf(each))) / sum(counted.map(({ weight }) => weight));
   const onTime = roundMark(share * scale);
   const steps = [
+    ...(course.isMainPathOnly ? [t('mark-main-path')] : []),
     ...required.map(formatScore),
     ...(chosen.length > 0 ? [t('mark-best', { count: best.count, stages: namesOf(choices) })] : []),
     ...chosen.map(formatScore),
@@ -77,10 +84,10 @@ function markByRules(course: Course, work: Work, overrides: readonly Override[])
   return { value, scale, steps };
 }
 
-function scoreOf(stage: Stage, weight: number, work: Work, overrides: readonly Override[]): Score {
+function scoreOf(course: Course, stage: Stage, weight: number, work: Work, overrides: readonly Override[]): Score {
   const passed = work.passed.get(stage.name) ?? [];
   const override = overrides.findLast(({ target }) => target === stage);
-  const { milestones } = stage;
+  const milestones = countedMilestones(stage, course.isMainPathOnly);
   const isGraded = passed !== 'not-graded';
   return {
     stage: stage.name,

@@ -1,13 +1,26 @@
 /** Parses `course.yaml`. A mistake is a `UserError` with its line. */
+
 import { t } from '@weekend/messages/t';
 import { IANAZone } from 'luxon';
 import { LineCounter, parseDocument, stringify } from 'yaml';
+import { mainPathStages } from '../main-path.ts';
 import { stages as allStages, isCore, type Stage } from '../stages.ts';
 import { CourseValue } from './course-value.ts';
+import { countedMilestones } from './mark.ts';
 import type { Course, Deadline, Override } from './rules.ts';
 import { parseDeadline } from './time.ts';
 
-const keys = ['stages', 'best', 'scale', 'deadline', 'timezone', 'late', 'extensions', 'overrides'] as const;
+const keys = [
+  'stages',
+  'best',
+  'scale',
+  'deadline',
+  'timezone',
+  'late',
+  'extensions',
+  'overrides',
+  'milestones',
+] as const;
 type Fields = Partial<Record<(typeof keys)[number], CourseValue>>;
 
 /** With this schema, all values are strings, so that the student 0047 does not become 47. */
@@ -20,20 +33,36 @@ export function parseCourse(text: string, file: string): Course {
   if (error) new CourseValue(null, source, source.lines.linePos(error.pos[0]).line).fail(error.message);
   const fields = new CourseValue(document.contents, source).fields(keys);
   const counted = new Set<Stage>();
-  const stages = readStages(fields, counted);
+  const isMainPathOnly = readMilestones(fields) === 'main-path';
+  const stages = readStages(fields, counted, isMainPathOnly ? mainPathStages : allStages.filter(isCore));
   const best = fields.best && readBest(fields.best, counted);
   if (counted.size === 0) fields.stages?.fail(t('course-no-text'));
   const scale = fields.scale?.number(1, 100_000) ?? 100;
-  const overrides = (fields.overrides?.items() ?? []).map((each) => readOverride(each, scale, counted));
+  const overrides = (fields.overrides?.items() ?? []).map((each) => readOverride(each, scale, counted, isMainPathOnly));
   const times = readTimes(fields);
   const { extensions: _, overrides: __, ...forStudents } = document.toJS() ?? {};
-  return { file, stages, best, scale, overrides, ...times, publicText: stringify(forStudents, { schema }) };
+  return {
+    file,
+    stages,
+    best,
+    isMainPathOnly,
+    scale,
+    overrides,
+    ...times,
+    publicText: stringify(forStudents, { schema }),
+  };
 }
 
-/** Reads a list of stages, or a map from stages to weights. Default: the core stages. */
-function readStages({ stages }: Fields, counted: Set<Stage>): Course['stages'] {
+function readMilestones({ milestones }: Fields): string {
+  const text = milestones?.text() ?? 'all';
+  if (text !== 'all' && text !== 'main-path') milestones?.fail(t('course-no-milestones', { text }));
+  return text;
+}
+
+/** Reads a list of stages, or a map from stages to weights. */
+function readStages({ stages }: Fields, counted: Set<Stage>, defaults: readonly Stage[]): Course['stages'] {
   if (!stages) {
-    for (const stage of allStages.filter(isCore)) counted.add(stage);
+    for (const stage of defaults) counted.add(stage);
     return [...counted].map((stage) => ({ stage, weight: 1 }));
   }
   const pairs = stages.isMap ? stages.pairs() : stages.items().map((item) => [item, undefined] as const);
@@ -96,7 +125,12 @@ function readLate(value: CourseValue): Course['late'] {
   return { perDay: perDay.number(0, 100), atMost: atMost?.number(0, 100) ?? 100 };
 }
 
-function readOverride(value: CourseValue, scale: number, counted: ReadonlySet<Stage>): Override {
+function readOverride(
+  value: CourseValue,
+  scale: number,
+  counted: ReadonlySet<Stage>,
+  isMainPathOnly: boolean,
+): Override {
   const fields = value.fields(['student', 'reason', 'mark', 'days-late', 'stage', 'points']);
   const { student = value.missing('student'), reason = value.missing('reason'), mark, 'days-late': days } = fields;
   if ([mark, days, fields.stage ?? fields.points].filter(Boolean).length !== 1) value.fail(t('course-one-target'));
@@ -105,5 +139,6 @@ function readOverride(value: CourseValue, scale: number, counted: ReadonlySet<St
   if (days) return { ...rule, target: 'days-late', value: days.number(0, 1_000) };
   const { stage = value.missing('stage'), points = value.missing('points') } = fields;
   if (!counted.has(stage.stage())) stage.fail(t('course-not-counted', { stage: stage.text() }));
-  return { ...rule, target: stage.stage(), value: points.number(0, 100) };
+  const possible = countedMilestones(stage.stage(), isMainPathOnly).reduce((sum, each) => sum + each.points, 0);
+  return { ...rule, target: stage.stage(), value: points.number(0, possible) };
 }

@@ -7,6 +7,8 @@ export interface Course {
   stages: readonly { stage: Stage; weight: number }[];
   /** Of these stages, a student's best `count` count, each with `weight`. */
   best: { count: number; of: readonly Stage[]; weight: number } | undefined;
+  /** Whether the milestones that go further are left out in the stages of the main path. */
+  isMainPathOnly: boolean;
   /** The highest mark. */
   scale: number;
   timezone: string;

@@ -1,10 +1,12 @@
 /** Stores the last grade of each stage in `.weekend/progress.json`. */
+
 import { readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findStage } from '@weekend/grading/stages';
 import type { Mistake } from '@weekend/grading/texts';
 import { t } from '@weekend/messages/t';
 import type { Grade } from '../grade.ts';
+import { chooseMilestone } from '../main-path.ts';
 import { displayPath, root } from '../paths.ts';
 import { withLock, writeFileAtomic } from './atomic-file.ts';
 
@@ -66,6 +68,15 @@ export function recordGrade(grade: Grade, at = file): string | undefined {
 /** Returns the mistake with which a milestone failed in the last grade. */
 export const lastMistake = (stage: string, milestone: string, at = file): Mistake | undefined =>
   readProgress(at).progress.stages[stage]?.mistakes?.[milestone] ?? undefined;
+
+/** Returns the id of the milestone to work on after the last grade of a stage. */
+export function openMilestone({ stages }: Progress, name: string): string | undefined {
+  const stage = findStage(name);
+  const open = Object.entries(stages[name]?.milestones ?? {}).flatMap(([id, state]) =>
+    state === 'passed' ? [] : [{ id, state }],
+  );
+  return stage && chooseMilestone(stage, open, ({ state }) => state === 'failed')?.id;
+}
 
 function summary({ passed, points, milestones }: Grade): StageProgress {
   const states = milestones.map(({ id, failure }) => {

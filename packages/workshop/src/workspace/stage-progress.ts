@@ -1,6 +1,8 @@
 /** The student's progress: the passed milestones of each stage, and the current stage. */
+
 import { statSync } from 'node:fs';
-import { isCore, type Stage, stages } from '../stages.ts';
+import { chooseMilestone, passesMainPath } from '../main-path.ts';
+import { type Stage, stages } from '../stages.ts';
 import { readTextIfExists } from './atomic-file.ts';
 import { type Progress, readProgress, type StageProgress } from './progress.ts';
 import { readSkippedStages } from './skipped-stages.ts';
@@ -38,28 +40,49 @@ export function readStageStatuses(at: WorkspacePaths = workspacePaths): { all: S
 
 /**
  * Returns the stage with which the student continues: the one whose file they saved last. If that stage is done,
- * returns the next open stage of the same kind (core or optional). If there is none, returns an open stage that the
+ * returns the next open stage of the same kind (main path or other). If there is none, returns an open stage that the
  * student has started, otherwise the first open stage. Returns undefined if all stages are done.
+ *
+ * Until the main path is complete, a stage is done with its part of that path, unless `needsAllPoints` is set.
  */
 export function currentStage(
   all: readonly StageStatus[],
   at: WorkspacePaths = workspacePaths,
+  needsAllPoints = false,
 ): StageStatus | undefined {
+  const followsMainPath = !needsAllPoints && !isMainPathComplete(all);
+  const isOpen = (status: StageStatus): boolean => !isFinished(status) && !(followsMainPath && isMainPartDone(status));
   const saved = savedStages(all, at);
   const last = saved[0] ?? all.findLast((status) => !isOpen(status));
-  if (last && isOpen(last)) return last;
+  const isStuck = last && !isFinished(last) && firstFailedMilestone(last)?.state === 'failed';
+  if (last && (isOpen(last) || isStuck)) return last;
   const behind =
-    last && all.slice(all.indexOf(last) + 1).find((each) => isOpen(each) && isCore(each.stage) === isCore(last.stage));
+    last &&
+    all.slice(all.indexOf(last) + 1).find((each) => isOpen(each) && !each.stage.mainPath === !last.stage.mainPath);
   const open = all.filter(isOpen);
   return behind ?? saved.find(isOpen) ?? open.find(({ points }) => points.earned > 0) ?? open[0];
 }
 
-/** Returns whether the stage is unfinished. A skipped stage counts as finished. */
-const isOpen = ({ passed, caughtUp: skipped }: StageStatus): boolean => !passed && !skipped;
+const isFinished = ({ passed, caughtUp }: StageStatus): boolean => passed || caughtUp;
+
+/** Returns whether the student has passed this stage's part of the main path. */
+export const isMainPartDone = ({ stage, milestones }: StageStatus): boolean =>
+  passesMainPath(
+    stage,
+    milestones.map(({ id, state }) => ({ id, passed: state === 'passed' })),
+  );
+
+/** Returns whether the student has reached the end of the main path. A skipped stage counts as done. */
+export const isMainPathComplete = (all: readonly StageStatus[]): boolean =>
+  all.every((status) => !status.stage.mainPath || isFinished(status) || isMainPartDone(status));
 
 /** Returns the milestone to work on. */
-export const firstFailedMilestone = ({ milestones }: StageStatus): MilestoneStatus | undefined =>
-  milestones.find(({ state, points }) => state !== 'passed' && points > 0);
+export const firstFailedMilestone = ({ stage, milestones }: StageStatus): MilestoneStatus | undefined =>
+  chooseMilestone(
+    stage,
+    milestones.filter(({ state, points }) => state !== 'passed' && points > 0),
+    ({ state }) => state === 'failed',
+  );
 
 function createStatus(stage: Stage, progress: Progress, withReference: boolean): StageStatus {
   const savedStage: StageProgress | undefined = progress.stages[stage.name];

@@ -1,0 +1,34 @@
+/** Tests the order of work on the main path, and courses that count only this path. */
+import { expect, test } from 'vitest';
+import { calculateMark } from './course/mark.ts';
+import { parseCourse } from './course/parse-course.ts';
+import { chooseMilestone, mainPathMilestones, mainPathStages } from './main-path.ts';
+import { findStage } from './stages.ts';
+
+test('a milestone that goes further comes last, unless the student has started it', () => {
+  const choose = (open: string[], started?: string): string | undefined =>
+    chooseMilestone(
+      findStage('01', 'test'),
+      open.map((id) => ({ id })),
+      ({ id }) => id === started,
+    )?.id;
+  expect(choose(['at-most', 'lost-update'])).toBe('lost-update');
+  expect(choose(['at-most', 'lost-update'], 'at-most')).toBe('at-most');
+  expect(choose(['at-most', 'mutex'], 'mutex')).toBe('mutex');
+  expect(choose(['at-most', 'mutex'])).toBe('at-most');
+});
+
+test.for([
+  ['milestones: main-path', 100],
+  ['milestones: main-path\nstages: [01, 06]', 50],
+  ['milestones: all\nstages: [01]', 18],
+] as const)('with %j, the main path gives the mark %d', ([text, mark]) => {
+  const passed = new Map(mainPathStages.map((stage) => [stage.name, mainPathMilestones(stage)]));
+  expect(calculateMark(parseCourse(text, 'course.yaml'), { passed }).value).toBe(mark);
+});
+
+test('refuses an unknown choice of milestones, and more points than the main path has', () => {
+  expect(() => parseCourse('milestones: main', 'course.yaml')).toThrow('main-path');
+  const text = 'milestones: main-path\noverrides: [{ student: a, reason: b, stage: 01, points: 19 }]';
+  expect(() => parseCourse(text, 'course.yaml')).toThrow('18');
+});
