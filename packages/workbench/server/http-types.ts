@@ -1,4 +1,5 @@
 /** The data that the server and its pages exchange. Contains only types. */
+import type { StageOutline } from '@weekend/workshop/main-path';
 
 /** The code of one stage, which a browser can load as a module. */
 export interface Module {
@@ -44,6 +45,7 @@ export interface StageCard {
   passed: boolean;
   graded: boolean;
   points: { earned: number; possible: number };
+  mainPath?: StageOutline['mainPath'];
   milestones: readonly MilestoneCard[];
   /** Whether the playground can show the failures of this stage. */
   playable: boolean;

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { calculateMark } from './course/mark.ts';
 import { parseCourse } from './course/parse-course.ts';
-import { chooseMilestone, mainPathMilestones, mainPathStages } from './main-path.ts';
-import { findStage } from './stages.ts';
+import { chooseMilestone, mainPathMilestones } from './main-path.ts';
+import { findStage, mainPathStages } from './stages.ts';
 
 test('a milestone that goes further comes last, unless the student has started it', () => {
   const choose = (open: string[], started?: string): string | undefined =>

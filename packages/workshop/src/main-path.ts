@@ -1,10 +1,15 @@
 /** The main path: the milestones that lead to a working cluster. Each stage defines its part in its `stage.ts`. */
-import { type Stage, stages } from '@weekend/grading/stages';
+import type { Stage } from '@weekend/grading/stages';
 
-export const mainPathStages: readonly Stage[] = stages.filter(({ mainPath }) => mainPath);
+/** The fields of a stage that the workbench's pages have too. */
+export interface StageOutline {
+  number: string;
+  mainPath?: Stage['mainPath'];
+  milestones: readonly { id: string; points: number }[];
+}
 
 /** Returns the ids of the stage's milestones on the main path. */
-export function mainPathMilestones({ mainPath, milestones }: Stage): readonly string[] {
+export function mainPathMilestones({ mainPath, milestones }: StageOutline): readonly string[] {
   if (mainPath !== 'whole-stage') return mainPath?.milestones ?? [];
   return milestones.filter(({ points }) => points > 0).map(({ id }) => id);
 }
@@ -14,24 +19,24 @@ export const furtherHandlers = ({ mainPath, handlers }: Stage): string[] =>
   typeof mainPath === 'object' ? handlers.filter((name) => !mainPath.handlers.includes(name)) : [];
 
 /** Returns whether the main path leads through the stage, but skips this milestone. */
-export const isGoingFurther = (stage: Stage, id: string): boolean =>
+export const isGoingFurther = (stage: StageOutline, id: string): boolean =>
   stage.mainPath !== undefined && !mainPathMilestones(stage).includes(id);
 
 /** Returns whether the stage is on the main path, and all of its milestones on that path have passed. */
-export const passesMainPath = (stage: Stage, results: readonly { id: string; passed: boolean }[]): boolean =>
+export const passesMainPath = (stage: StageOutline, results: readonly { id: string; passed: boolean }[]): boolean =>
   stage.mainPath !== undefined &&
   mainPathMilestones(stage).every((id) => results.some((result) => result.id === id && result.passed));
 
 /** Returns the stage that follows this one on the main path. */
-export const nextOnMainPath = (stage: Stage): Stage | undefined =>
-  mainPathStages.find(({ number }) => number > stage.number);
+export const nextOnMainPath = <Each extends StageOutline>(stage: Each, all: readonly Each[]): Each | undefined =>
+  all.find(({ mainPath, number }) => mainPath && number > stage.number);
 
 /**
  * Returns the milestone to work on among the open ones. Milestones that go further come last, unless the student has
  * started to write them.
  */
 export const chooseMilestone = <Milestone extends { id: string }>(
-  stage: Stage,
+  stage: StageOutline,
   open: readonly Milestone[],
   isStarted: (milestone: Milestone) => boolean,
 ): Milestone | undefined => open.find((each) => !isGoingFurther(stage, each.id) || isStarted(each)) ?? open[0];

@@ -11,6 +11,8 @@ export { type Stage, stages } from '@weekend/grading/stages';
 /** Returns whether the stage belongs to the first weekend. Stages from 07 on are optional. */
 export const isCore = ({ number }: Stage): boolean => Number(number) <= 6;
 
+export const mainPathStages: readonly Stage[] = stages.filter(({ mainPath }) => mainPath);
+
 /** Returns the file that the student edits. */
 export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercises', folder, `${name}.ts`);
 

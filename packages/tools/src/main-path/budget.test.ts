@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { slug } from '@weekend/book/slug';
-import { furtherHandlers, mainPathStages } from '@weekend/workshop/main-path';
+import { furtherHandlers } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
-import type { Stage } from '@weekend/workshop/stages';
+import { mainPathStages, type Stage } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 import { solveMainPath, withoutComments } from './solve.ts';

@@ -28,7 +28,7 @@ export async function prepareFolder(folder: string, { kind, solved, text }: Page
     cpSync(join(root, 'solutions/03-election/election.ts'), join(folder, 'submissions/anna/election.ts'));
 }
 
-async function createFolder(folder: string, kind: PagePlan['kind']): Promise<void> {
+export async function createFolder(folder: string, kind: PagePlan['kind']): Promise<void> {
   if (kind === 'starter') await writeStudentFolder(folder, () => {});
   else
     for (const path of git(root, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0'))

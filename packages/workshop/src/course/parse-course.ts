@@ -3,8 +3,7 @@
 import { t } from '@weekend/messages/t';
 import { IANAZone } from 'luxon';
 import { LineCounter, parseDocument, stringify } from 'yaml';
-import { mainPathStages } from '../main-path.ts';
-import { stages as allStages, isCore, type Stage } from '../stages.ts';
+import { stages as allStages, isCore, mainPathStages, type Stage } from '../stages.ts';
 import { CourseValue } from './course-value.ts';
 import { countedMilestones } from './mark.ts';
 import type { Course, Deadline, Override } from './rules.ts';

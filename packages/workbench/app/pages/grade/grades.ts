@@ -1,6 +1,8 @@
 /** The state of the grade page, and its connection to the server. */
+
 import { computed, signal } from '@preact/signals';
-import { hasFailed } from '@weekend/workshop/grade';
+import { hasFailed, isWritten } from '@weekend/workshop/grade';
+import { chooseMilestone } from '@weekend/workshop/main-path';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { GradeEvent, GradeStanding, StageCard, WireGrade, WireResult } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
@@ -127,7 +129,8 @@ function remark(grade: WireGrade): void {
     card.stage === grade.stage ? { ...card, passed: grade.passed, graded: true, points: grade.points } : card,
   );
   const holds = grade.milestones.filter(({ passed }) => passed).length;
-  const first = grade.milestones.find(hasFailed);
+  const graded = stages.value.find(({ stage }) => stage === grade.stage);
+  const first = graded && chooseMilestone(graded, grade.milestones.filter(hasFailed), isWritten);
   const w = words.peek().grade;
   const next = first?.failure ? w.toldFirst(first.title, first.failure.message) : w.allHolds;
   announce(w.told(holds, grade.milestones.length, next));

@@ -1,5 +1,6 @@
 /** The milestones of a stage in order. Each opens to show its rule, and then its hints. */
 
+import { isGoingFurther } from '@weekend/workshop/main-path';
 import { useEffect, useRef } from 'preact/hooks';
 import type { MilestoneCard, StageCard, WireResult } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
@@ -39,6 +40,7 @@ export const Milestones = ({
           key={milestone.id}
           stage={card.stage}
           milestone={milestone}
+          path={card.mainPath && (isGoingFurther(card, milestone.id) ? 'goingFurther' : 'mainPath')}
           state={stateOf(milestone, now)}
           result={now?.results[milestone.id]}
         />
@@ -50,11 +52,13 @@ export const Milestones = ({
 const Milestone = ({
   stage,
   milestone,
+  path,
   state,
   result,
 }: {
   stage: string;
   milestone: MilestoneCard;
+  path: 'mainPath' | 'goingFurther' | undefined;
   state: State;
   result: WireResult | undefined;
 }) => {
@@ -68,6 +72,7 @@ const Milestone = ({
           </span>
           <span class="what">
             <InlineCode text={milestone.title} />
+            {path && <small class={path === 'mainPath' ? 'path main' : 'path'}>{w[path]}</small>}
           </span>
           <span class="visually-hidden">, {w[state]}, </span>
           <span class="points">{milestone.points > 0 ? w.points(milestone.points) : ''}</span>

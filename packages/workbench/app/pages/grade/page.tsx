@@ -1,11 +1,14 @@
 /** The screen of a stage: its task, its milestones, the first failure, a picture, and the student's file. */
-import { hasFailed } from '@weekend/workshop/grade';
+
+import { hasFailed, isWritten } from '@weekend/workshop/grade';
+import { chooseMilestone, passesMainPath } from '@weekend/workshop/main-path';
 import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { useCompleteAddress } from '../../router.ts';
 import { Scroller } from '../../scroller.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
+import { MainPathOffer } from './main-path-offer.tsx';
 import '../parts/parts.css';
 import { stageNames } from '../../../run/index.ts';
 import { Pictures } from '../pictures/pictures.tsx';
@@ -67,7 +70,8 @@ const StageView = ({ card }: { card: StageCard }) => {
   const now = shown.value[card.stage];
   const points = pointsOf(card, now);
   const w = words.value.grade;
-  const first = card.milestones.map(({ id }) => now?.results[id]).find((result) => result && hasFailed(result));
+  const results = card.milestones.flatMap(({ id }) => now?.results[id] ?? []);
+  const first = chooseMilestone(card, results.filter(hasFailed), isWritten);
   const storyId = first?.failure?.link?.split('story=')[1];
   const hasRun = storyId !== undefined || (!now?.running && stageNames.some((name) => name === card.stage));
   const event = storyId !== undefined && story.value ? currentEvent.value : undefined;
@@ -95,6 +99,7 @@ const StageView = ({ card }: { card: StageCard }) => {
           <Task stage={card.stage} />
         </div>
         <div class="result">
+          {passesMainPath(card, results) && <MainPathOffer card={card} />}
           {first?.failure ? (
             <FailureView
               key={`${first.id} ${first.failure.message}`}

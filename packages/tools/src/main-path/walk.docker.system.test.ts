@@ -1,0 +1,55 @@
+/** Follows the main path as a student does: from the start screen to five nodes in Docker. */
+import { execFile } from 'node:child_process';
+import { appendFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { mainPathStages, type Stage } from '@weekend/workshop/stages';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { readProgress } from '@weekend/workshop/workspace/progress';
+import { expect, test } from 'vitest';
+import { createFolder } from '../pages/reader-folder.ts';
+import { solveMainPath } from './solve.ts';
+
+test('files that solve only the main path pass the hands-on scenarios', {
+  tags: ['docker'],
+  timeout: 600_000,
+}, async () => {
+  const folder = join(realpathSync(temporaryFolder()), 'starter');
+  await createFolder(folder, 'starter');
+  const fileOf = (stage: Stage): string => join(folder, 'exercises', stage.folder, `${stage.name}.ts`);
+  // `npm start` installs the packages, and then runs `weekend` without arguments.
+  const start = (): Promise<string> => run(folder, []);
+  const weekend = (words: string): Promise<string> => run(folder, words.split(' '));
+
+  for (const [index, stage] of mainPathStages.entries()) {
+    expect(await start()).toContain(`Next: ${stage.number}`);
+    writeFileSync(fileOf(stage), solveMainPath(stage));
+    const next = mainPathStages[index + 1];
+    expect(await weekend(`grade ${stage.name} --seeds 3`)).toContain(next ? `watch ${next.name}` : 'cluster up');
+    const { progress } = readProgress(join(folder, '.weekend', 'progress.json'));
+    for (const { id } of stage.milestones.filter(({ points }) => points > 0))
+      expect(progress.stages[stage.name]?.milestones[id], id).toBe(
+        mainPathMilestones(stage).includes(id) ? 'passed' : 'not-written',
+      );
+  }
+  expect(await start()).toContain('The main path is complete');
+
+  const inCluster = mainPathStages.filter(({ runsInCluster }) => runsInCluster);
+  const lineup = Object.fromEntries(inCluster.map((stage) => [stage.name, fileOf(stage)]));
+  for (const scenario of ['steady', 'leader-down', 'majority-down']) {
+    const output = await weekend(`cluster scenario ${scenario} --runtime docker --json`);
+    expect(JSON.parse(output), output).toMatchObject({ passed: true, lineup, nodes: { length: 5 } });
+  }
+
+  // The containers run the student's code: a mistake in it stops them.
+  appendFileSync(lineup['kv-store'] as string, "kvStore.apply = () => { throw new Error('my own mistake'); };");
+  expect(await weekend('cluster scenario steady --runtime docker --nodes 3 --json')).toContain('my own mistake');
+});
+
+/** Returns the output whatever the exit code is, because a grade below 100 points exits with 1. */
+const run = (cwd: string, args: readonly string[]): Promise<string> =>
+  new Promise((resolve) =>
+    execFile(process.execPath, ['packages/cli/bin/weekend.js', ...args], { cwd }, (_error, stdout, stderr) =>
+      resolve(stdout || stderr),
+    ),
+  );
