@@ -10,7 +10,7 @@ export function solveMainPath(stage: Stage): string {
   const file = referenceFile(stage);
   const reference = readFileSync(file, 'utf8');
   const unwritten = replaceWithStubs(reference, file, furtherHandlers(stage));
-  return removeUnused(withoutComments(`import { notWritten } from '@weekend/protocol';\n${unwritten}`));
+  return removeUnused(withoutComments(unwritten));
 }
 
 export const withoutComments = (code: string): string => code.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');

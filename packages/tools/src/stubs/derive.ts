@@ -38,9 +38,10 @@ export function deriveStub(reference: string, file: string, further: readonly st
 /** Returns the reference solution with the named functions as they are in the stub. */
 export function replaceWithStubs(reference: string, file: string, names: readonly string[]): string {
   const { object } = exported(parseSync(file, reference).program, file);
-  return methodsOf(object, reference, file)
+  const replaced = methodsOf(object, reference, file)
     .filter(({ name }) => names.includes(name))
     .reduceRight((code, { head, body, text }) => code.slice(0, head) + text + code.slice(body), reference);
+  return `import { notWritten } from '${contract}';\n${replaced}`;
 }
 
 /** Returns the object that a reference solution exports. */
