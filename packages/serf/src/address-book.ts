@@ -11,18 +11,21 @@ interface Entry {
 
 export class AddressBook {
   readonly #me: Address;
+  readonly #ownPort: number;
   readonly #entries = new Map<Address, Entry>();
   readonly #names = new Map<string, Address>();
 
   constructor(me: Address, contact: Contact) {
     this.#me = me;
+    this.#ownPort = contact.port;
     this.#set(me, { contact, incarnation: 0 });
   }
 
-  /** A member can change its address only with a new incarnation. */
+  /** A member can change its address only with a new incarnation. As in memberlist, port 0 means this member's port. */
   learn(name: Address, incarnation: number, contact: Contact): void {
     const known = this.#entries.get(name);
-    if (name !== this.#me && (!known || incarnation > known.incarnation)) this.#set(name, { contact, incarnation });
+    if (name === this.#me || (known && incarnation <= known.incarnation)) return;
+    this.#set(name, { contact: { ...contact, port: contact.port || this.#ownPort }, incarnation });
   }
 
   contactOf(name: Address): Contact | undefined {
@@ -47,6 +50,6 @@ export class AddressBook {
 
 /**
  * Returns whether a member can have this name here. Serf allows any name, but `constructor` and `__proto__` exist in
- * every JavaScript object, and a name with a colon could be an address.
+ * every JavaScript object, `stream/1` names a connection, and control characters would reach the terminal.
  */
-export const isUsableName = (name: string): boolean => /^[\w.-]{1,128}$/.test(name) && !(name in {});
+export const isUsableName = (name: string): boolean => /^(?!stream\/\d+$)\P{Cc}{1,255}$/u.test(name) && !(name in {});

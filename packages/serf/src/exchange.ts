@@ -10,12 +10,16 @@ import type { PushPull } from './push-pull.ts';
 type PushPullMessage = Extract<Message, { kind: 'push-pull' }>;
 
 /** Leaves out members without an address, because they cannot be reached. */
-export function toPushPull(message: PushPullMessage, memberTime: number, book: AddressBook): PushPull {
+export function toPushPull(
+  message: PushPullMessage,
+  serfState: Pick<PushPull, 'memberTime' | 'events'>,
+  book: AddressBook,
+): PushPull {
   const members = message.members.flatMap(({ member, kind, incarnation }) => {
     const contact = book.contactOf(member);
     return contact ? [{ name: member, status: kind, incarnation, contact }] : [];
   });
-  return { isJoin: message.reply, members, memberTime, eventTime: message.time };
+  return { isJoin: message.reply, members, ...serfState, eventTime: message.time };
 }
 
 /**
@@ -30,5 +34,6 @@ export function fromPushPull(me: Address, state: PushPull, reply: boolean, book:
     members: members.map(({ name, status, incarnation }) => ({ kind: status, member: name, incarnation, from: me })),
     time: state.eventTime,
     reply,
+    updates: state.events,
   };
 }

@@ -54,6 +54,13 @@ export class Fields {
     throw new MalformedPacket(`${name} is not a list of finite numbers`);
   }
 
+  /** Returns the maps in a list, without its empty slots. */
+  maps(name: string): Fields[] {
+    const value = this.#get(name) ?? [];
+    if (Array.isArray(value)) return value.filter((item) => item !== null).map((item) => new Fields(item));
+    throw new MalformedPacket(`${name} is not a list`);
+  }
+
   flag(name: string): boolean {
     return this.#get(name) === true;
   }

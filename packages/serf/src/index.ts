@@ -1,5 +1,6 @@
 /** Runs stage 09 in a real cluster, with the protocol of memberlist and Serf. */
 export { isUsableName } from './address-book.ts';
+export { eventSize, maxEventSize } from './event-fields.ts';
 export { LineLog } from './line-log.ts';
 export { type MemberOptions, SerfMember } from './member.ts';
 export { SerfAgent } from './serf-agent.ts';

@@ -3,9 +3,13 @@ import { createSocket } from 'node:dgram';
 import { connect } from 'node:net';
 import { gossipNode, type Membership } from '@weekend/gossip';
 import { freePort } from '@weekend/process/free-ports';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { recordedPackets } from '../testing/recorded-packets.ts';
 import { type MemberOptions, SerfMember } from './member.ts';
+import type { PushPull } from './push-pull.ts';
+import { SerfAgent } from './serf-agent.ts';
+import { versions } from './tags.ts';
+import { Transport } from './transport.ts';
 import type { ClusterView } from './view.ts';
 
 /** A stage that accepts all updates and sends no probes. */
@@ -20,7 +24,9 @@ const trusting: Membership = {
   },
   onSuspicionTimeout() {},
   selectUpdates: () => [],
-  onEvent() {},
+  onEvent(state, event) {
+    state.events.push(event);
+  },
   onLeave() {},
 };
 
@@ -79,7 +85,7 @@ test('invalid packets and streams are counted, and the member continues', async 
   const { member } = await start({ name: 'student' });
   const { port, host } = member.listen;
   const stream = connect({ port, host, localPort: await freePort() });
-  stream.end('GET / HTTP/1.1\r\n\r\n');
+  stream.resume().end('GET / HTTP/1.1\r\n\r\n');
   await new Promise((resolve) => stream.once('close', resolve));
   const socket = createSocket('udp4');
   socket.bind(await freePort(), host);
@@ -92,4 +98,57 @@ test('invalid packets and streams are counted, and the member continues', async 
   socket.close();
   expect(reply?.[0]).toBe(2);
   expect(member.refused).toBe(2);
+});
+
+test('a member reports another member with its name', async () => {
+  const { member } = await start({ name: 'student' });
+  const conflict = Promise.withResolvers<string>();
+  await start({ name: 'student', seeds: [member.listen], onNameConflict: conflict.resolve });
+  expect(await conflict.promise).toBe(`127.0.0.1:${member.listen.port}`);
+});
+
+test.each([
+  ['needs its key', new Uint8Array(16), undefined],
+  ['is not encrypted', undefined, new Uint8Array(16)],
+  ['another key', new Uint8Array(16), new Uint8Array(32)],
+])('a mistake with the key is explained: %s', async (text, clusterKey, key) => {
+  const { member } = await start({ name: 'first', key: clusterKey });
+  const failure = Promise.withResolvers<Error>();
+  await start({ name: 'second', key, seeds: [member.listen], onUnreachable: (_, error) => failure.resolve(error) });
+  expect((await failure.promise).message).toContain(text);
+});
+
+/** Sends a state to the member at `to`, and returns that member's state. */
+function exchange(to: MemberOptions['listen'], state: Partial<PushPull>): Promise<PushPull> {
+  const transport = new Transport(undefined);
+  const empty = { isJoin: false, members: [], memberTime: 1, eventTime: 1, events: [] };
+  return transport.pushPull(to, { ...empty, ...state }).finally(() => transport.close());
+}
+
+test('port 0 in an address means the port of the receiver', async () => {
+  const { member, until } = await start({ name: 'student' });
+  const contact = { host: '127.0.0.1', port: 0, meta: new Uint8Array(), versions };
+  await exchange(member.listen, { members: [{ name: 'zero', status: 'alive', incarnation: 1, contact }] });
+  await until(knows('zero'));
+  expect(member.view.members[1]?.address).toBe(`127.0.0.1:${member.listen.port}`);
+});
+
+test('push/pull recovers missed events, but not those from before the join', async () => {
+  const { member } = await start({ name: 'student' });
+  const events = [1, 2].map((time) => ({ kind: 'event' as const, time, name: 'deploy', payload: '' }));
+  await exchange(member.listen, { eventTime: 2, events: events.slice(0, 1) });
+  await exchange(member.listen, { eventTime: 3, events });
+  expect((await exchange(member.listen, {})).events).toEqual(events.slice(1));
+});
+
+test('a real agent can have a Japanese name, and recovers an event', { tags: ['serf'] }, async () => {
+  const [host, port] = ['127.0.0.1', await freePort(2)];
+  const agent = await SerfAgent.start({ name: '田中', listen: { host, port }, rpc: { host, port: port + 1 } });
+  onTestFinished(() => agent.kill());
+  const { until } = await start({ name: 'student', seeds: [agent.listen] });
+  await until(knows('田中'));
+  const events = [{ kind: 'event' as const, time: 5, name: 'missed'.repeat(6), payload: 'v2\udcff' }];
+  await exchange(agent.listen, { eventTime: 6, events });
+  await agent.log.waitFor('missed');
+  expect((await exchange(agent.listen, {})).events).toEqual(events);
 });

@@ -1,5 +1,5 @@
 /**
- * Runs stage 09 as a member of a real cluster, together with Serf agents, programs that use memberlist, or other
+ * Runs stage 09 as a member of a real cluster, together with Serf agents or with other
  * students. Uses real time and memberlist's protocol, and writes nothing to the disk.
  */
 import type { Coordinate, Gossip, Message } from '@weekend/gossip';
@@ -37,6 +37,8 @@ export interface MemberOptions {
   onChange?(view: ClusterView): void;
   /** Called if a member cannot be reached by TCP. The protocol tries again. */
   onUnreachable?(address: string, error: Error): void;
+  /** Called if the cluster has a live member with the same name at another address. */
+  onNameConflict?(address: string): void;
 }
 
 /**
@@ -46,6 +48,8 @@ export interface MemberOptions {
 const intentHeadStart = 300;
 /** The time in milliseconds for which the last messages can spread. */
 const farewell = 500;
+/** The number of recent events in a push/pull. */
+const maxEvents = 512;
 
 export class SerfMember {
   /** Resolves when the member has stopped: with the failure if the stage's code threw. */
@@ -62,6 +66,8 @@ export class SerfMember {
   /** Members that wait for the state of this member, by their address in the protocol. */
   readonly #streams = new Map<Address, (state: PushPull) => void>();
   #streamCount = 0;
+  /** The Lamport time at which this member joined. As with `serf join`, earlier events are not replayed. */
+  #joinTime: number | undefined;
 
   /** Throws `StartError` if the address is in use. */
   static async start(options: MemberOptions): Promise<SerfMember> {
@@ -145,6 +151,7 @@ export class SerfMember {
     const from = this.#book.nameOf(at);
     for (const part of parts) {
       this.#intents.hear(part);
+      if (part.kind === 'alive') this.#checkName(part.member, part.contact);
       if (part.kind === 'ack' && part.coordinate) this.#coordinates.set(from, part.coordinate);
     }
     for (const message of fromWire(this.#options.name, parts, this.#book)) this.#receive(from, message);
@@ -159,7 +166,16 @@ export class SerfMember {
 
   #merge(from: Address, state: PushPull, reply: boolean): void {
     this.#intents.witness(state.memberTime);
-    this.#receive(from, fromPushPull(this.#options.name, state, reply, this.#book));
+    for (const { name, status, contact } of state.members) if (status === 'alive') this.#checkName(name, contact);
+    const joinTime = this.#joinTime ?? state.eventTime;
+    this.#joinTime = joinTime;
+    const events = state.events.filter(({ time }) => time >= joinTime);
+    this.#receive(from, fromPushPull(this.#options.name, { ...state, events }, reply, this.#book));
+  }
+
+  #checkName(name: Address, at: HostPort): void {
+    const address = formatHostPort(at);
+    if (name === this.#options.name && address !== formatHostPort(this.listen)) this.#options.onNameConflict?.(address);
   }
 
   #send(to: Address, message: Message): void {
@@ -169,7 +185,8 @@ export class SerfMember {
       if (at) this.#transport.send(at, toWire(this.#options.name, to, message, this.#book));
       return;
     }
-    const state = toPushPull(message, this.#intents.time, this.#book);
+    const events = this.view.events.slice(-maxEvents);
+    const state = toPushPull(message, { memberTime: this.#intents.time, events }, this.#book);
     this.#streams.delete(to);
     if (reply) reply(state);
     else if (at) void this.#exchange(at, state);

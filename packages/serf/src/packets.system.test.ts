@@ -2,11 +2,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { recordedPackets, recordedPushPull } from '../testing/recorded-packets.ts';
+import { encodeFields } from './fields.ts';
 import { MalformedPacket } from './malformed-packet.ts';
 import { decodePacket, encodePackets, maxPacketSize } from './packets.ts';
 import { decodePushPull, encodePushPull, type PushPull } from './push-pull.ts';
 import { encodeTags, versions } from './tags.ts';
-import { encodeMessage, type WireMessage } from './wire.ts';
+import { encodeContact, encodeMessage, type WireMessage } from './wire.ts';
 
 const contact = { host: '10.200.255.254', port: 7946, meta: encodeTags({ role: 'student' }), versions };
 const key = Uint8Array.from({ length: 32 }, (_, i) => i);
@@ -32,6 +33,7 @@ const state: PushPull = {
   ],
   memberTime: 12,
   eventTime: 34,
+  events: [{ kind: 'event', time: 33, name: 'deploy', payload: 'v2' }],
 };
 
 describe('packets of real agents', () => {
@@ -139,4 +141,20 @@ describe('damaged packets are refused, whatever they contain', () => {
     for (let length = 0; length < stream.length; length++)
       expect(decodePushPull(stream.subarray(0, length))).toBeUndefined();
   });
+});
+
+test('an event with any payload is passed on unchanged', async () => {
+  const property = fc.property(fc.string(), fc.uint8Array(), (Name, Payload) => {
+    const packet = Uint8Array.of(8, 3, ...encodeFields({ LTime: 1, Name, Payload, CC: false }));
+    expect(encodeMessage(JSON.parse(JSON.stringify(decodePacket(packet)[0])))).toEqual(packet);
+  });
+  await fc.assert(property, { seed: 1 });
+});
+
+test('a member with an IPv6 address is left out, and the others are read', () => {
+  const ipv4 = encodeFields({ Name: 'four', ...encodeContact(contact) });
+  const ipv6 = encodeFields({ Name: 'six', ...encodeContact(contact), Addr: new Uint8Array(16).fill(1, 15) });
+  const stream = Uint8Array.of(6, ...encodeFields({ Nodes: 2 }), ...ipv6, ...ipv4);
+  expect(decodePushPull(stream)?.members).toMatchObject([{ name: 'four' }]);
+  expect(decodePacket(Uint8Array.of(4, ...ipv6))).toEqual([{ kind: 'other', type: 4 }]);
 });

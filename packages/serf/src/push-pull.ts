@@ -2,8 +2,9 @@
  * The full state of a member, sent over TCP. The stream does not contain its length: it is complete when all announced
  * members and Serf's own state have arrived. Each member is one msgpack value.
  */
-import { type Status, statuses } from '@weekend/gossip';
+import { type EventUpdate, type Status, statuses } from '@weekend/gossip';
 import { decrypt, encrypt } from './encryption.ts';
+import { decodeEvent, encodeEvent } from './event-fields.ts';
 import { decodeValues, encodeFields, Fields } from './fields.ts';
 import { MalformedPacket } from './malformed-packet.ts';
 import { decompressed, orMalformed } from './packets.ts';
@@ -16,6 +17,8 @@ export interface PushPull {
   /** Serf's Lamport clocks of members and of events. */
   memberTime: number;
   eventTime: number;
+  /** The recent events, for a member that has missed some. */
+  events: EventUpdate[];
 }
 
 /** The maximum length of a member's state in bytes, enough for a cluster of 5,000 members. */
@@ -24,7 +27,10 @@ const maxStreamLength = 2 ** 20;
 const serfState = 2;
 const encryptedHeader = 5;
 
-export function encodePushPull({ isJoin, members, memberTime, eventTime }: PushPull, key?: Uint8Array): Uint8Array {
+export function encodePushPull(
+  { isJoin, members, memberTime, eventTime, events }: PushPull,
+  key?: Uint8Array,
+): Uint8Array {
   const state = Buffer.concat([
     Uint8Array.of(serfState),
     encodeFields({
@@ -32,7 +38,7 @@ export function encodePushPull({ isJoin, members, memberTime, eventTime }: PushP
       StatusLTimes: {},
       LeftMembers: [],
       EventLTime: eventTime,
-      Events: [],
+      Events: events.map((event) => ({ LTime: event.time, Events: [encodeEvent(event)] })),
       QueryLTime: 0,
     }),
   ]);
@@ -41,6 +47,12 @@ export function encodePushPull({ isJoin, members, memberTime, eventTime }: PushP
     encodeFields({ Name: name, Incarnation: incarnation, State: statuses.indexOf(status), ...encodeContact(contact) }),
   );
   const message = Buffer.concat([Uint8Array.of(messageTypes.pushPull), encodeFields(header), ...nodes, state]);
+  return key ? encryptStream(message, key) : message;
+}
+
+/** Returns the reply to a stream that was refused. Its encryption shows the sender whether it has the right key. */
+export function encodeRefusal(reason: string, key?: Uint8Array): Uint8Array {
+  const message = Buffer.concat([Uint8Array.of(messageTypes.error), encodeFields({ Error: reason })]);
   return key ? encryptStream(message, key) : message;
 }
 
@@ -55,8 +67,11 @@ export function decodePushPull(bytes: Uint8Array, key?: Uint8Array): PushPull | 
 }
 
 function readMessage(bytes: Uint8Array): PushPull | undefined {
+  if (bytes[0] === messageTypes.encrypted)
+    throw new MalformedPacket('the cluster is encrypted, so this member needs its key (--key-file)');
   const values = valuesSoFar(bytes.subarray(1));
   if (bytes[0] === messageTypes.compressed) return values && readMessage(decompressed(bytes, maxStreamLength));
+  if (bytes[0] === messageTypes.error && values?.[0]) throw new MalformedPacket(new Fields(values[0]).text('Error'));
   if (bytes[0] !== messageTypes.pushPull) throw new MalformedPacket('a stream that is no push/pull');
   if (!values || values.length === 0) return undefined;
   const header = new Fields(values[0]);
@@ -67,18 +82,22 @@ function readMessage(bytes: Uint8Array): PushPull | undefined {
   const state = new Fields(hasState ? values[count + 2] : {});
   return {
     isJoin: header.flag('Join'),
-    members: values.slice(1, 1 + count).map(readMember),
+    members: values.slice(1, 1 + count).flatMap(readMember),
     memberTime: state.number('LTime'),
     eventTime: state.number('EventLTime'),
+    events: state
+      .maps('Events')
+      .flatMap((slot) => slot.maps('Events').flatMap((event) => decodeEvent(slot.number('LTime'), event) ?? [])),
   };
 }
 
-function readMember(value: unknown): PushPull['members'][number] {
+function readMember(value: unknown): PushPull['members'] {
   const fields = new Fields(value);
   const status = statuses[fields.number('State')];
   if (!status) throw new MalformedPacket('State is not 0 to 3');
   const incarnation = fields.number('Incarnation', 2 ** 32 - 1);
-  return { name: fields.text('Name'), status, incarnation, contact: decodeContact(fields) };
+  const contact = decodeContact(fields);
+  return contact ? [{ name: fields.text('Name'), status, incarnation, contact }] : [];
 }
 
 /** Returns undefined if the last value is incomplete. */
@@ -100,7 +119,8 @@ function encryptStream(message: Uint8Array, key: Uint8Array): Uint8Array {
 }
 
 function decryptStream(bytes: Uint8Array, key: Uint8Array): Uint8Array | undefined {
-  if (bytes[0] !== messageTypes.encrypted) throw new MalformedPacket('a stream that is not encrypted');
+  if (bytes[0] !== messageTypes.encrypted)
+    throw new MalformedPacket('the cluster is not encrypted, but this member has a key');
   if (bytes.length < encryptedHeader) return undefined;
   const header = Buffer.from(bytes.subarray(0, encryptedHeader));
   const length = header.readUInt32BE(1);

@@ -21,7 +21,7 @@ function commandToWire(me: Address, to: Address, message: Command, book: Address
   switch (message.kind) {
     case 'ping':
       // The receiver ignores a ping for another name. An empty name means any member.
-      return [{ kind: 'ping', sequence: message.sequence, target: isUsableName(to) ? to : '', ...from }];
+      return [{ kind: 'ping', sequence: message.sequence, target: book.contactOf(to) ? to : '', ...from }];
     case 'ack':
       return [
         { kind: 'ack', sequence: message.sequence, ...(message.coordinate && { coordinate: message.coordinate }) },
@@ -89,7 +89,8 @@ function updateFromWire(part: WireMessage, book: AddressBook): Update[] {
       return [{ kind: 'alive', member: part.member, incarnation: part.incarnation, from: part.member }];
     case 'suspect':
     case 'dead': {
-      if (!isUsableName(part.member) || !isUsableName(part.from)) return [];
+      // As in memberlist, a report about an unknown member is ignored.
+      if (!book.contactOf(part.member) || !isUsableName(part.from)) return [];
       const hasLeft = part.kind === 'dead' && part.from === part.member;
       return [{ ...part, kind: hasLeft ? 'left' : part.kind }];
     }

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { describeSystemError, formatHostPort, type HostPort, StartError } from '@weekend/process';
 import { MalformedPacket } from './malformed-packet.ts';
 import { decodePacket, encodePackets } from './packets.ts';
-import { decodePushPull, encodePushPull, type PushPull } from './push-pull.ts';
+import { decodePushPull, encodePushPull, encodeRefusal, type PushPull } from './push-pull.ts';
 import { encodeMessage, type WireMessage } from './wire.ts';
 
 export interface Receiver {
@@ -53,6 +53,7 @@ export class Transport {
   }
 
   send(to: HostPort, parts: readonly Exclude<WireMessage, { kind: 'other' }>[]): void {
+    if (to.port === 0) return;
     // Ignores errors, because a packet that cannot be sent counts as lost.
     for (const packet of encodePackets(parts.map(encodeMessage), this.#key))
       this.#udp.send(packet, to.port, to.host, () => {});
@@ -90,7 +91,7 @@ export class Transport {
       const state = await this.#read(socket);
       this.#receiver?.onPushPull(state, (own) => socket.end(encodePushPull(own, this.#key)));
     } catch (error) {
-      socket.destroy();
+      socket.end(encodeRefusal((error as Error).message, this.#key), () => socket.destroy());
       this.#refuse(from, error);
     }
   }
@@ -106,7 +107,7 @@ export class Transport {
           const state = decodePushPull(received, this.#key);
           if (state) resolve(state);
         } catch (error) {
-          socket.destroy();
+          socket.pause();
           reject(error);
         }
       });

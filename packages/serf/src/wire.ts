@@ -4,6 +4,7 @@
  */
 import type { Coordinate } from '@weekend/gossip';
 import type { HostPort } from '@weekend/process';
+import { decodeEvent, encodeEvent } from './event-fields.ts';
 import { decodeValues, encodeFields, encodeFloats, Fields } from './fields.ts';
 import { ipBytes, ipText } from './ip-address.ts';
 import { MalformedPacket } from './malformed-packet.ts';
@@ -21,6 +22,7 @@ export const messageTypes = {
   compressed: 9,
   encrypted: 10,
   checksum: 12,
+  error: 13,
 } as const;
 
 const serfTypes = { leaveIntent: 0, joinIntent: 1, pushPull: 2, event: 3 } as const;
@@ -52,7 +54,9 @@ export function decodeMessage(bytes: Uint8Array): WireMessage {
     }
     case messageTypes.indirectPing: {
       const fields = fieldsAfter(bytes, 1);
-      const at = { host: ipText(fields.bytes('Target')), port: fields.number('Port', 65_535) };
+      const host = ipText(fields.bytes('Target'));
+      if (!host) return { kind: 'other', type };
+      const at = { host, port: fields.number('Port', 65_535) };
       return { kind: 'indirect-ping', sequence: fields.number('SeqNo', maxSequence), target: fields.text('Node'), at };
     }
     case messageTypes.ack: {
@@ -76,7 +80,8 @@ export function decodeMessage(bytes: Uint8Array): WireMessage {
     case messageTypes.alive: {
       const fields = fieldsAfter(bytes, 1);
       const incarnation = fields.number('Incarnation', maxSequence);
-      return { kind: 'alive', member: fields.text('Node'), incarnation, contact: decodeContact(fields) };
+      const contact = decodeContact(fields);
+      return contact ? { kind: 'alive', member: fields.text('Node'), incarnation, contact } : { kind: 'other', type };
     }
     case messageTypes.user:
       return decodeSerfMessage(bytes);
@@ -96,12 +101,7 @@ function decodeSerfMessage(bytes: Uint8Array): WireMessage {
     }
     case serfTypes.event: {
       const fields = fieldsAfter(bytes, 2);
-      return {
-        kind: 'event',
-        time: fields.number('LTime'),
-        name: fields.text('Name'),
-        payload: fields.text('Payload'),
-      };
+      return decodeEvent(fields.number('LTime'), fields) ?? { kind: 'other', type };
     }
     default:
       return { kind: 'other', type };
@@ -148,12 +148,7 @@ export function encodeMessage(message: Exclude<WireMessage, { kind: 'other' }>):
     case 'join-intent':
       return serfMessage(serfTypes.joinIntent, { LTime: message.time, Node: message.member });
     case 'event':
-      return serfMessage(serfTypes.event, {
-        LTime: message.time,
-        Name: message.name,
-        Payload: new TextEncoder().encode(message.payload),
-        CC: false,
-      });
+      return serfMessage(serfTypes.event, { LTime: message.time, ...encodeEvent(message), CC: false });
     default:
       return message satisfies never;
   }
@@ -166,12 +161,15 @@ export const encodeContact = ({ host, port, meta, versions }: Contact): Record<s
   Vsn: versions,
 });
 
-export function decodeContact(fields: Fields): Contact {
+/** Returns undefined for a member with an IPv6 address, which this member cannot reach. */
+export function decodeContact(fields: Fields): Contact | undefined {
   const versions = fields.bytes('Vsn');
   if (versions.length !== 6) throw new MalformedPacket('Vsn does not have 6 bytes');
   const port = fields.number('Port', 65_535);
+  const host = ipText(fields.bytes('Addr'));
+  if (!host) return undefined;
   return {
-    host: ipText(fields.bytes('Addr')),
+    host,
     port,
     meta: Uint8Array.from(fields.bytes('Meta')),
     versions: Uint8Array.from(versions),

@@ -21,7 +21,9 @@ export function parseListen(text: string, attempt: string): HostPort {
 }
 
 export function parseName(text: string, attempt: string): string {
-  if (!isUsableName(text)) throw new UserError(t('gossip-bad-name', { attempt, text }));
+  // The name becomes part of a file name.
+  if (!isUsableName(text) || !/^[\p{L}\p{M}\p{N}_.-]{1,128}$/u.test(text))
+    throw new UserError(t('gossip-bad-name', { attempt, text }));
   return text;
 }
 

@@ -32,6 +32,7 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
   const stages = await loadGossip(options.lineup, attempt, (what) => print(t('gossip-unwritten', { what })));
 
   const unreachable = new Set<string>();
+  const conflicts = new Set<string>();
   const member = await start({
     protocol: stages.protocol,
     name,
@@ -40,8 +41,12 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
     key,
     tags: { role: 'student' },
     onChange: changePrinter(name),
+    onNameConflict(address) {
+      if (!conflicts.has(address)) print(colorize('yellow', t('gossip-name-conflict', { name, address })));
+      conflicts.add(address);
+    },
     onUnreachable(address, { message: reason }) {
-      if (!unreachable.has(address)) print(t('gossip-unreachable', { address, reason }));
+      if (!unreachable.has(address)) print(stripControlCharacters(t('gossip-unreachable', { address, reason })));
       unreachable.add(address);
     },
   });

@@ -1,12 +1,12 @@
 /** Runs the commands that send a request to a running member: `weekend gossip members`, `event`, `rtt` and `leave`. */
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
-import type { ClusterView } from '@weekend/serf';
+import { type ClusterView, eventSize, maxEventSize } from '@weekend/serf';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize, stripControlCharacters } from '@weekend/workshop/terminal/text';
+import { colorize, displayWidth, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { parseName } from './arguments.ts';
 import { askMember, type ControlRequest } from './control.ts';
 
@@ -23,7 +23,11 @@ export async function members({ name, json }: RequestOptions): Promise<ExitCode>
 }
 
 export async function event(event: string, payload: string | undefined, { name }: RequestOptions): Promise<ExitCode> {
-  await ask(name, { kind: 'event', name: event, payload: payload ?? '' }, t('do-gossip-event'));
+  const attempt = t('do-gossip-event');
+  const content = { name: event, payload: payload ?? '' };
+  const size = eventSize(content);
+  if (size > maxEventSize) throw new UserError(t('gossip-large-event', { attempt, size, limit: maxEventSize }));
+  await ask(name, { kind: 'event', ...content }, attempt);
   print(t('gossip-sent', { event: stripControlCharacters(event) }));
   return exitCodes.passed;
 }
@@ -65,10 +69,10 @@ function checkMember({ me, members }: ClusterView, text: string, attempt: string
 const colors = { alive: 'green', suspect: 'yellow', dead: 'red', left: 'dim' } as const;
 
 function memberTable({ members }: ClusterView): string[] {
-  const width = Math.max(...members.map(({ name }) => name.length));
+  const width = Math.max(...members.map(({ name }) => displayWidth(name)));
   const addressWidth = Math.max(...members.map(({ address }) => address?.length ?? 0));
   return members.map(({ name, address, status, incarnation }) => {
     const paddedAddress = (address ?? '').padEnd(addressWidth);
-    return `${name.padEnd(width)}  ${paddedAddress}  ${colorize(colors[status], status)}${incarnation > 1 ? ` (${incarnation})` : ''}`;
+    return `${name}${' '.repeat(width - displayWidth(name))}  ${paddedAddress}  ${colorize(colors[status], status)}${incarnation > 1 ? ` (${incarnation})` : ''}`;
   });
 }

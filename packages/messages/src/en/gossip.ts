@@ -39,6 +39,10 @@ export const gossipWords = {
 
   'gossip-started': '{name} runs at {address}.',
   'gossip-joins': 'Joining through {seed} …',
+  'gossip-large-event':
+    'Cannot {attempt}: the encoded event has {size} bytes, and Serf allows {limit}. Shorten the payload.',
+  'gossip-name-conflict':
+    'The member at {address} is also named {name}. Members with the same name cannot see each other. Restart one of them with another --name.',
   'gossip-unreachable': 'No reply from {address}: {reason}. Trying again every second.',
   'gossip-unwritten': 'Skipped, because it is not written yet: {what}',
   'gossip-status': '{member} is {status}',

@@ -41,6 +41,10 @@ export const gossipWords = {
 
   'gossip-started': '{name} が {address} で動いています。',
   'gossip-joins': '{seed} を通して参加しています…',
+  'gossip-large-event':
+    '{attempt}ができません。エンコードしたイベントは {size} バイトで、Serf の上限は {limit} バイトです。ペイロードを短くしてください。',
+  'gossip-name-conflict':
+    '{address} のメンバーも {name} という名前です。同じ名前のメンバーは互いを認識できません。どちらかを別の --name で起動し直してください。',
   'gossip-unreachable': '{address} から応答がありません：{reason}。1 秒ごとに再試行します。',
   'gossip-unwritten': 'まだ書かれていないので、飛ばします：{what}',
   'gossip-status': '{member} は {status}',
