@@ -356,6 +356,9 @@ importers:
       '@weekend/client':
         specifier: workspace:*
         version: link:../client
+      '@weekend/gossip':
+        specifier: workspace:*
+        version: link:../gossip
       '@weekend/process':
         specifier: workspace:*
         version: link:../process

@@ -6,6 +6,8 @@ export interface GossipMember {
   name: string;
   address: HostPort;
   status: 'alive' | 'left' | 'failed';
+  /** A suspect has missed a probe, but still counts as alive. */
+  isSuspect?: boolean;
   tags?: Readonly<Record<string, string>>;
   coordinate?: Coordinate | undefined;
 }
@@ -40,6 +42,9 @@ export function clusterMembers(node: NodeHandle<Raft>, gossip: readonly GossipMe
     const member: GossipMember = members.get(name) ?? { name, address, status: isAlive ? 'alive' : 'failed' };
     members.set(name, { ...member, raftPort: address.port });
   }
+  // A node that was removed from Raft and then stopped has not failed.
+  for (const member of members.values())
+    if (member.raftPort === undefined && member.status === 'failed') member.status = 'left';
   return [...members.values()].sort(byName);
 }
 

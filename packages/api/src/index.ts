@@ -1,13 +1,14 @@
 /** Provides the API of a node: Consul's key-value HTTP API, and the compact protocol of `@weekend/client`. */
 import { randomBytes } from 'node:crypto';
-import type { Gateway, NodeHandle } from '@weekend/process';
-import type { Raft } from '@weekend/raft';
+import type { Gateway, GossipOptions, GossipTask, NodeHandle } from '@weekend/process';
+import type { LockSession, Raft } from '@weekend/raft';
 import { agentRoutes } from './agent-routes.ts';
 import { BackupRoute } from './backup-route.ts';
 import { catalogRoutes } from './catalog-routes.ts';
 import { ClientConnections } from './client-connections.ts';
 import { clusterMembers, type GossipMember, type Member } from './cluster-members.ts';
 import { refuseForeignPage } from './foreign-pages.ts';
+import { watchSerfHealth } from './gossip/serf-health.ts';
 import { InternalClient } from './internal-client.ts';
 import { KeyWatchers } from './key-watchers.ts';
 import { kvRoutes } from './kv-routes.ts';
@@ -20,6 +21,7 @@ import { unsupportedRoutes } from './unsupported-routes.ts';
 
 export type { GossipMember } from './cluster-members.ts';
 export { internalErrorText } from './http-error.ts';
+export { prepareJoin } from './join.ts';
 
 export interface ApiOptions {
   /** How long a request waits for a leader, in milliseconds. Like Consul's `rpc_hold_timeout`. */
@@ -41,11 +43,25 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000, gossi
   const routes = new Router();
   kvRoutes(routes, options);
   transactionRoutes(routes, options);
-  sessionRoutes(routes, { ...options, node: node.id, nodes: () => node.nodes().map(([id]) => id) });
+  sessionRoutes(routes, {
+    ...options,
+    hasGossip: gossip !== undefined,
+    node: node.id,
+    nodes: () => node.nodes().map(([id]) => id),
+  });
   membersRoutes(routes, node, holdTimeout);
   statusRoutes(routes, node);
   agentRoutes(routes, node, members);
   catalogRoutes(routes, node, members);
+  let sessions: readonly LockSession[] = [];
+  const stopSerfHealth =
+    gossip &&
+    watchSerfHealth({
+      description: () => node.description(),
+      members: gossip,
+      sessions: () => sessions,
+      destroy: (session, timeout) => store.lock({ kind: 'session-destroy', session }, timeout),
+    });
   return {
     onRequest: (incoming, outgoing) => refuseForeignPage(node, incoming, outgoing) || routes.handle(incoming, outgoing),
     mount(app) {
@@ -58,13 +74,21 @@ export function openGateway(node: NodeHandle<Raft>, { holdTimeout = 7_000, gossi
       clientConnections.deliver(replies);
     },
     onTurns(state) {
+      if (gossip) sessions = state.locks?.sessions ?? [];
       watchers.onTurns(state);
       backups.onTurns(state);
     },
     pause: (isPaused) => clientConnections.pause(isPaused),
     close() {
+      stopSerfHealth?.();
       internalClient.close();
       clientConnections.close();
     },
   };
+}
+
+/** Loads stages 09 and 10, and the code that only a node with gossip needs. */
+export async function loadGossip(stages: Record<string, string>, options: GossipOptions): Promise<GossipTask> {
+  const { NodeGossip } = await import('./gossip/node-gossip.ts');
+  return NodeGossip.load(stages, options);
 }

@@ -26,6 +26,7 @@ export function parseNewSession(body: unknown, node: string, nodes: readonly str
     ttlText: readText(fields, 'TTL'),
     lockDelay: Math.max(0, Math.min(readLockDelay(fields.lockdelay), maxLockDelay)),
     behavior,
+    serfHealth: hasSerfHealth(fields),
   };
 }
 
@@ -46,13 +47,18 @@ function readLockDelay(value: unknown): number {
   throw badRequest(`Invalid LockDelay ${JSON.stringify(value)}. Expected: a duration such as 15s.`);
 }
 
-/**
- * Throws if the session depends on a health check, because this cluster has none. Accepts `serfHealth`, which Consul adds to
- * every session by default.
- */
+/** Returns true by default, as Consul does. Patroni turns the check off with an empty list. */
+function hasSerfHealth({ checks, nodechecks }: Fields): boolean {
+  const lists = [checks, nodechecks].filter((list) => list !== undefined);
+  return lists.length === 0 || lists.flat().includes('serfHealth');
+}
+
+/** Throws if the session depends on another health check than `serfHealth`. */
 function rejectHealthChecks(fields: Fields): void {
   const checks = ['checks', 'nodechecks', 'servicechecks'].flatMap((name) => fields[name] ?? []);
   const unknown = checks.find((check) => check !== 'serfHealth');
   if (unknown !== undefined)
-    throw badRequest(`Missing check registration: ${JSON.stringify(unknown)}. This cluster has no health checks.`);
+    throw badRequest(
+      `Missing check registration: ${JSON.stringify(unknown)}. This cluster has no health checks except serfHealth.`,
+    );
 }

@@ -14,6 +14,8 @@ import type { ApiRequest, Router } from './router.ts';
 export interface SessionOptions extends KvOptions {
   /** The node that serves the request. */
   node: string;
+  /** Without gossip, sessions do not get the check `serfHealth`. */
+  hasGossip: boolean;
   nodes(): readonly string[];
 }
 
@@ -27,7 +29,8 @@ export function sessionRoutes(routes: Router, options: SessionOptions): void {
     async PUT({ incoming }) {
       const body = await readBody(incoming);
       const given = body.length === 0 ? {} : (parseJsonBody(body) ?? {});
-      const session = { ...parseNewSession(given, options.node, options.nodes()), key: randomUUID() };
+      const { serfHealth, ...settings } = parseNewSession(given, options.node, options.nodes());
+      const session = { ...settings, ...(options.hasGossip && serfHealth && { serfHealth }), key: randomUUID() };
       await run(options, { kind: 'session-create', session });
       return jsonResponse({ ID: session.key });
     },
@@ -78,7 +81,17 @@ async function list(
   return jsonResponse(sessions.map(sessionAsJson), readHeaders(result.index));
 }
 
-const sessionAsJson = ({ key, name, node, ttl, ttlText, lockDelay, behavior, createIndex }: LockSession): object => ({
+const sessionAsJson = ({
+  key,
+  name,
+  node,
+  ttl,
+  ttlText,
+  lockDelay,
+  behavior,
+  createIndex,
+  serfHealth,
+}: LockSession): object => ({
   ID: key,
   Name: name,
   Node: node,
@@ -86,7 +99,7 @@ const sessionAsJson = ({ key, name, node, ttl, ttlText, lockDelay, behavior, cre
   LockDelay: lockDelay * 1e6,
   Behavior: behavior,
   TTL: ttlText ?? (ttl === 0 ? '' : `${ttl / 1000}s`),
-  NodeChecks: [],
+  NodeChecks: serfHealth ? ['serfHealth'] : [],
   ServiceChecks: null,
   CreateIndex: createIndex,
   ModifyIndex: createIndex,

@@ -23,7 +23,16 @@ test('runs a stage that --lineup names, even if it is not written yet', () => {
 
 test('contains only the stages that a node runs', () => {
   const all = clusterLineup(undefined, 'reference', 'play');
-  expect(Object.keys(all)).toEqual(['election', 'log-replication', 'kv-store', 'log-store', 'snapshots', 'membership']);
+  expect(Object.keys(all)).toEqual([
+    'election',
+    'log-replication',
+    'kv-store',
+    'log-store',
+    'snapshots',
+    'membership',
+    'gossip',
+    'coordinates',
+  ]);
 });
 
 test('finds calls of notWritten, but ignores comments and imports', () => {

@@ -4,9 +4,9 @@ import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { LogStore } from '@weekend/log-store';
 import type { Protocol, Shape } from '@weekend/protocol';
+import type { ApiModule, GossipOptions, GossipTask } from './api-module.ts';
 import type { AwaitedPeer } from './awaited-peer.ts';
 import type { EarlySends } from './early-sends.ts';
-import type { Gateway, NodeHandle } from './gateway.ts';
 import { StartError } from './start-error.ts';
 import type { StateSummary } from './status.ts';
 import type { UpcomingChunks } from './upcoming-chunks.ts';
@@ -43,7 +43,7 @@ export async function loadDeployment(
   stageFiles: Record<string, string>,
   options: DeployOptions = {},
 ): Promise<Deployment> {
-  const stages = Object.fromEntries(Object.entries(stageFiles).map(([stage, file]) => [stage, urlOf(file)]));
+  const stages = urlsOf(stageFiles);
   try {
     const { deploy, describe, isValidMessage, addresses, earlySends, awaitedPeer, chunkedField }: DeploymentModule =
       await import(urlOfModule(module));
@@ -75,16 +75,24 @@ export async function loadLogStore(file: string): Promise<LogStore> {
   }
 }
 
-/** The exports of an `--api` module. */
-interface ApiModule {
-  openGateway(door: NodeHandle<Shape>): Gateway<Shape>;
+/** Returns undefined if the node runs without gossip. */
+export async function loadGossip(
+  api: ApiModule | undefined,
+  stageFiles: Record<string, string>,
+  options: GossipOptions,
+): Promise<GossipTask | undefined> {
+  if (!stageFiles.gossip) return undefined;
+  const stages = urlsOf(stageFiles);
+  return api?.loadGossip?.(stages, options).catch((error) => {
+    throw new StartError(`Cannot load gossip: ${describeWithLocation(error, Object.values(stages))}`);
+  });
 }
 
-export async function loadApi(module: string): Promise<ApiModule['openGateway']> {
+export async function loadApi(module: string): Promise<ApiModule> {
   try {
-    const { openGateway }: ApiModule = await import(urlOfModule(module));
-    if (typeof openGateway !== 'function') throw new Error('it does not export the function openGateway');
-    return openGateway;
+    const api: ApiModule = await import(urlOfModule(module));
+    if (typeof api.openGateway !== 'function') throw new Error('it does not export the function openGateway');
+    return api;
   } catch (error) {
     throw new StartError(`Cannot load the API ${module}: ${describeWithLocation(error, [])}`);
   }
@@ -98,6 +106,9 @@ function urlOfModule(module: string): string {
   if (/^(file:|[./\\]|[A-Za-z]:[/\\])/.test(module)) return urlOf(module);
   return pathToFileURL(createRequire(pathToFileURL(resolve('package.json'))).resolve(module)).href;
 }
+
+const urlsOf = (files: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(files).map(([stage, file]) => [stage, urlOf(file)]));
 
 const urlOf = (file: string) => (file.startsWith('file:') ? file : pathToFileURL(resolve(file)).href);
 

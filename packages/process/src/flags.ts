@@ -28,6 +28,8 @@ export interface Flags {
   voters: string[] | undefined;
   /** The generation that an empty data folder gets. See `DiskPosition`. */
   generation: number | undefined;
+  /** The HTTP address of a member of the cluster that this node joins. */
+  join: HostPort | undefined;
   keyFile: string | undefined;
   /** The data that a sealed node has instead of the key. The node uses it to check the shares of the key. */
   seal: NodeSeal | undefined;
@@ -48,6 +50,7 @@ export const usage = `Runs one node of a protocol as a process.
   --seal JSON                                instead of a key: the node waits on --http until its shares arrive
   --voters n1,n2,n3                          the nodes with which the cluster started, if this one joined later
   --generation 1                             for a removed node that joins again with an empty folder: higher than before
+  --join 127.0.0.1:8080                      instead of --peers: the --http address of a member, which adds this new node
 
 Each may be given as an environment variable instead: WEEKEND_ID, WEEKEND_DATA, …, WEEKEND_KEY_FILE.
 `;
@@ -66,6 +69,7 @@ const names = [
   'seal',
   'voters',
   'generation',
+  'join',
 ] as const;
 type Name = (typeof names)[number];
 
@@ -76,6 +80,7 @@ export function readFlags(args: readonly string[], env: NodeJS.ProcessEnv): Flag
   const value = (name: Name) => parsedFlags[name] ?? (env[variableOf(name)] || undefined);
   const expected = (name: Name) => value(name) ?? missing(name);
   const id = validateName(expected('id'));
+  const join = value('join');
   const http = value('http');
   const { [id]: advertised, ...peers } = readPeers(value('peers') ?? '');
   const generation = readGeneration(value('generation'));
@@ -94,6 +99,7 @@ export function readFlags(args: readonly string[], env: NodeJS.ProcessEnv): Flag
     // A node with a new disk must not count as a voter until the leader has added it.
     voters: generation ? (voters ?? Object.keys(peers)).filter((voter) => voter !== id) : voters,
     generation,
+    join: join === undefined ? undefined : hostPort('join', join),
     keyFile: value('key-file'),
     seal: parseSeal(value('seal')),
   };

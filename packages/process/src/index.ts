@@ -2,6 +2,7 @@
  * Runs a protocol as an operating-system process: with the system clock, real timers, TCP, and LevelDB for saved data.
  */
 export { formatHostPort, type HostPort, parseHostPort } from './addresses.ts';
+export type { GossipOptions, GossipTask, JoinOptions, JoinTask } from './api-module.ts';
 export { clientAddress, nodeOfClient, splitRouted } from './client-address.ts';
 export { realClock } from './clock.ts';
 export { type Counters, createCounters, type RejectionReason } from './counters.ts';

@@ -5,13 +5,14 @@
  * the disk failed or has lost data.
  */
 import { formatHostPort } from './addresses.ts';
+import type { ApiModule, JoinTask, NodeTask } from './api-module.ts';
 import { readClusterKey } from './cluster-key.ts';
-import { loadApi, loadDeployment, loadLogStore } from './deployment.ts';
+import { loadApi, loadDeployment, loadGossip, loadLogStore } from './deployment.ts';
 import { LostDiskError } from './disk-history.ts';
 import { diskFailure, type Failure } from './failure.ts';
 import { type Flags, readFlags, usage } from './flags.ts';
 import { serveLostDisk } from './lost-disk-server.ts';
-import { runNode } from './node.ts';
+import { type RunningNode, runNode } from './node.ts';
 import { NodeLog } from './node-log.ts';
 import { receiveClusterKey } from './seal/unseal-server.ts';
 import { StartError } from './start-error.ts';
@@ -41,12 +42,15 @@ async function main(): Promise<void> {
 }
 
 async function run(flags: Flags): Promise<Failure | undefined> {
-  const { id, data, listen, http, peers, advertised } = flags;
+  const { id, data, listen, http, advertised } = flags;
   const nodeLog = new NodeLog(id, (line) => process.stdout.write(line));
   const clusterKey = await clusterKeyOf(flags, nodeLog);
-  const deployment = await loadDeployment(flags.protocol, flags.stages, { voters: flags.voters });
+  const api = flags.api === undefined ? undefined : await loadApi(flags.api);
+  const join = await prepareJoin(api, flags);
+  const { peers, voters, generation } = join?.settings ?? flags;
+  const deployment = await loadDeployment(flags.protocol, flags.stages, { voters });
   const logStore = await loadLogStore(flags.store);
-  const gateway = flags.api === undefined ? undefined : await loadApi(flags.api);
+  const gossip = await loadGossip(api, flags.stages, { clusterKey, advertised });
 
   const node = await runNode({
     ...deployment,
@@ -56,10 +60,10 @@ async function run(flags: Flags): Promise<Failure | undefined> {
     listen,
     peers,
     advertised,
-    generation: flags.generation,
+    generation,
     clusterKey,
     ...(http && { http }),
-    ...(gateway && { gateway }),
+    ...(api && { gateway: (handle) => api.openGateway(handle, { gossip: gossip && (() => gossip.members()) }) }),
   });
   nodeLog.log('up', {
     listen: formatHostPort(node.listen),
@@ -76,9 +80,27 @@ async function run(flags: Flags): Promise<Failure | undefined> {
   };
   process.once('SIGTERM', shutDown).once('SIGINT', shutDown);
 
-  const failure = await node.stopped;
+  const failure = await runUntilStopped(
+    node,
+    [gossip, join].filter((task) => task !== undefined),
+  );
   nodeLog.log('down', failure && { failure: failure.kind });
   return failure;
+}
+
+/** Runs the tasks beside the node. Returns the first failure of any of them, after the node has stopped. */
+async function runUntilStopped(node: RunningNode, tasks: readonly NodeTask[]): Promise<Failure | undefined> {
+  try {
+    return await Promise.race([node.stopped, ...tasks.map(async (task) => (await task.run(node)) ?? node.stopped)]);
+  } finally {
+    await node.stop();
+  }
+}
+
+async function prepareJoin(api: ApiModule | undefined, flags: Flags): Promise<JoinTask | undefined> {
+  if (!flags.join) return undefined;
+  if (!api?.prepareJoin) throw new StartError('Cannot use --join without --api @weekend/api');
+  return api.prepareJoin(flags.join, flags);
 }
 
 /** Reads the key of the cluster. If the key was split into shares, waits until enough of them have arrived. */

@@ -8,7 +8,7 @@ import { heal, kill, partition, pause, resume, start } from '@weekend/cluster/ac
 import { report } from '@weekend/cluster/actions/report';
 import { unseal } from '@weekend/cluster/actions/unseal';
 import { up } from '@weekend/cluster/actions/up';
-import { scenarios } from '@weekend/cluster/scenarios/all';
+import { scenarioSummaries } from '@weekend/cluster/scenarios/all';
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
@@ -80,10 +80,10 @@ export function registerCluster(program: Command, end: (code: ExitCode) => void)
     .action(async () => end(await heal()));
 
   withClusterOptions(cluster.command('scenario'))
-    .description(t('help-cluster-scenario', { names: scenarios.map(({ name }) => name).join(', ') }))
+    .description(t('help-cluster-scenario', { names: scenarioSummaries.map(({ name }) => name).join(', ') }))
     .argument(
       '<name>',
-      scenarios
+      scenarioSummaries
         .map(({ name, summary }) => t('help-one-scenario', { name, summary: t(summary) }))
         .join(t('help-between-scenarios')),
     )

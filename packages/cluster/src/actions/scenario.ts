@@ -11,9 +11,10 @@ import type { Counts } from '../clients/recorder.ts';
 import { portsPerNode } from '../cluster-config.ts';
 import { clusterLineup, lineupLines } from '../cluster-lineup.ts';
 import { parseBasePort, parseNodeCount, parseRuntime } from '../parse-arguments.ts';
-import { scenarios } from '../scenarios/all.ts';
+import { scenarioSummaries, scenarios, vaultSummary } from '../scenarios/all.ts';
 import { runScenario, type ScenarioResult } from '../scenarios/run.ts';
 import type { Scenario } from '../scenarios/scenario-context.ts';
+import { loadVaultScenario } from '../scenarios/vault.ts';
 import { table } from '../table.ts';
 
 export interface ScenarioOptions {
@@ -26,8 +27,8 @@ export interface ScenarioOptions {
 }
 
 export async function scenario(name: string, options: ScenarioOptions): Promise<ExitCode> {
-  const scenario = findScenario(name);
-  const attempt = t('do-play', { scenario: scenario.name });
+  const attempt = t('do-play', { scenario: name });
+  const scenario = name === vaultSummary.name ? await loadVaultScenario(options.lineup, attempt) : findScenario(name);
   const runtime = parseRuntime(options.runtime, attempt);
   // Scenarios stop the leader, and only a cluster of three or more nodes can then elect a new one.
   const nodes = parseNodeCount(options.nodes, 3, attempt);
@@ -73,7 +74,7 @@ export async function scenario(name: string, options: ScenarioOptions): Promise<
 function findScenario(name: string): Scenario {
   const found = scenarios.find((each) => each.name === name);
   if (found) return found;
-  const names = scenarios.map((each) => each.name);
+  const names = scenarioSummaries.map((each) => each.name);
   const expected = t('or', { some: names.slice(0, -1).join(', '), last: names.at(-1) ?? '' });
   throw new UserError(t('scenario-none', { name, meant: didYouMean(name, names), names: expected }));
 }

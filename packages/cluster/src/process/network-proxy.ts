@@ -1,8 +1,9 @@
 /**
  * A proxy between the node processes that can simulate a partition. Each pair of nodes has its own port, which forwards all
  * data or, during a partition, none. As in a real network, connections stay open and data waits: it arrives after the partition
- * or never. The nodes do not know about the proxy.
+ * or never. Gossip's UDP packets use the same ports, and are lost during a partition. The nodes do not know about the proxy.
  */
+import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import type { ClusterConfig } from '../cluster-config.ts';
@@ -23,13 +24,16 @@ const host = '127.0.0.1';
 interface ProxyLink {
   from: string;
   to: string;
+  /** The receiver's real port. */
+  port: number;
   server: Server;
+  udp?: UdpSocket;
   /** The two sockets of each connection: from the sender, and to the receiver. */
   pairs: Set<[Socket, Socket]>;
   isCut: boolean;
 }
 
-export function createNetworkProxy({ nodes }: ClusterConfig): NetworkProxy {
+export function createNetworkProxy({ nodes, lineup }: ClusterConfig): NetworkProxy {
   const links: ProxyLink[] = nodes.flatMap(({ id: from }) =>
     nodes
       .filter(({ id }) => id !== from)
@@ -37,17 +41,14 @@ export function createNetworkProxy({ nodes }: ClusterConfig): NetworkProxy {
         const server = createServer({ noDelay: true, pauseOnConnect: true }, (incoming) =>
           connectThrough(link, incoming, raft),
         );
-        const link: ProxyLink = { from, to, server, pairs: new Set(), isCut: false };
+        const link: ProxyLink = { from, to, port: raft, server, pairs: new Set(), isCut: false };
         return link;
       }),
   );
 
   return {
     async open() {
-      for (const { server } of links) {
-        server.listen({ port: 0, host, exclusive: true });
-        await once(server, 'listening');
-      }
+      for (const link of links) await openLink(link, lineup.gossip !== undefined);
     },
 
     addressOf(from, to) {
@@ -67,7 +68,8 @@ export function createNetworkProxy({ nodes }: ClusterConfig): NetworkProxy {
     },
 
     close() {
-      for (const { server, pairs } of links) {
+      for (const { server, udp, pairs } of links) {
+        if (server.listening) udp?.close();
         server.close();
         for (const [incoming, outgoing] of pairs) {
           incoming.destroy();
@@ -76,6 +78,26 @@ export function createNetworkProxy({ nodes }: ClusterConfig): NetworkProxy {
       }
     },
   };
+}
+
+async function openLink(link: ProxyLink, hasGossip: boolean): Promise<void> {
+  await once(link.server.listen({ port: 0, host, exclusive: true }), 'listening');
+  if (!hasGossip) return;
+  const udp = createSocket('udp4', (packet) => {
+    if (!link.isCut) udp.send(packet, link.port, host, () => {});
+  });
+  try {
+    const listening = once(udp, 'listening');
+    udp.bind((link.server.address() as AddressInfo).port, host);
+    await listening;
+    link.udp = udp;
+  } catch (error) {
+    udp.close();
+    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error;
+    // The port was free only for TCP.
+    await once(link.server.close(), 'close');
+    await openLink(link, hasGossip);
+  }
 }
 
 function connectThrough(link: ProxyLink, incoming: Socket, port: number): void {

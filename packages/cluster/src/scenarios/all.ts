@@ -7,6 +7,7 @@ import { rollingRestart } from './rolling-restart.ts';
 import type { Scenario } from './scenario-context.ts';
 import { steady } from './steady.ts';
 
+/** The scenarios that need no other program. */
 export const scenarios: readonly Scenario[] = [
   steady,
   leaderDown,
@@ -15,3 +16,10 @@ export const scenarios: readonly Scenario[] = [
   rollingRestart,
   rollingReplacement,
 ];
+
+type ScenarioSummary = Pick<Scenario, 'name' | 'summary'>;
+
+export const vaultSummary: ScenarioSummary = { name: 'vault', summary: 'scenario-vault' };
+
+/** The scenarios that the command line offers. */
+export const scenarioSummaries: readonly ScenarioSummary[] = [...scenarios, vaultSummary];

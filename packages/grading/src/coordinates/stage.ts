@@ -7,6 +7,7 @@ import { ja } from './texts/ja.ts';
 export const coordinates = {
   folder: '10-coordinates',
   imports: ['@weekend/gossip', '@weekend/protocol'],
+  runsInCluster: true,
   handlers: ['distance', 'applyForce', 'onRoundTrip'],
   points: {
     distance: 10,

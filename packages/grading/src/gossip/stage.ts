@@ -8,6 +8,7 @@ export const gossip = {
   folder: '09-gossip',
   imports: ['@weekend/gossip', '@weekend/protocol'],
   hasNodeHandlers: true,
+  runsInCluster: true,
   handlers: [
     'onProbe',
     'onProbeTimeout',

@@ -105,4 +105,16 @@ export const scenariosWords = {
   'history-unknown':
     "the checker could not decide whether the clients' history is linearizable, so the scenario fails: {words}",
   'history-no-answer': 'a client got no response at the end, so lost writes cannot be ruled out: {why}',
+
+  'scenario-vault': 'runs a real Vault on the cluster, unseals it with your shares, and kills the leader',
+  'vault-missing':
+    'Cannot {attempt}: the program "vault" was not found. Install it from https://developer.hashicorp.com/vault/install, or with "conda install -c conda-forge vault".',
+  'vault-started': 'Vault runs at {url} and stores its data through {node}',
+  'vault-unsealed': 'Vault is unsealed with {threshold} of {count} shares from {file}',
+  'vault-wrote': 'Vault has stored {count} new secrets',
+  'vault-gossip': 'gossip on {node} shows: {members}',
+  'vault-gossip-late': 'Gossip did not show {node} as {status} within {seconds} s. Check stage 09.',
+  'vault-request-failed': 'The request {path} to Vault failed: {reason}',
+  'vault-wrong-secret': 'Vault returned a wrong value for {name}.',
+  'vault-continued': 'Vault continued after the leader {killed} was killed, and returned all {secrets} secrets',
 } as const;

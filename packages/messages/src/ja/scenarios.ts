@@ -104,4 +104,18 @@ export const scenariosWords = {
   'history-not-linearizable': 'クライアントの履歴は線形化可能ではありません：{words}',
   'history-unknown': 'クライアントの履歴が線形化可能かどうかを判定できなかったため、シナリオは失敗です：{words}',
   'history-no-answer': '最後にクライアントへの応答がなかったため、書き込みが失われた可能性があります：{why}',
+
+  'scenario-vault': '本物の Vault をクラスターの上で動かし、あなたのシェアで封印を解除して、リーダーを強制終了します',
+  'vault-missing':
+    '{attempt}できません：プログラム "vault" が見つかりません。https://developer.hashicorp.com/vault/install から、または "conda install -c conda-forge vault" でインストールしてください。',
+  'vault-started': 'Vault が {url} で起動しました。データは {node} を通して保存します',
+  'vault-unsealed': '{file} が作った {count} 個のシェアのうち {threshold} 個で、Vault の封印を解除しました',
+  'vault-wrote': 'Vault が新しいシークレットを {count} 個保存しました',
+  'vault-gossip': '{node} のゴシップから見た状態：{members}',
+  'vault-gossip-late':
+    '{seconds} 秒たっても、ゴシップで {node} が {status} になりませんでした。ステージ 09 を確認してください。',
+  'vault-request-failed': 'Vault へのリクエスト {path} が失敗しました：{reason}',
+  'vault-wrong-secret': 'Vault が返した {name} の値が違います。',
+  'vault-continued':
+    'リーダー {killed} を強制終了したあとも Vault は動き続け、{secrets} 個のシークレットをすべて返しました',
 } as const;

@@ -29,7 +29,7 @@ const patternsByTag = {
   compose: /^docker compose|generate-compose/m,
   serf: /(^|\| )serf |gossip scenario/m,
   consul: /(^|\| )consul /m,
-  vault: /(^|\| )vault /m,
+  vault: /(^|\| )vault |scenario vault/m,
   opentofu: /^tofu /m,
 };
 

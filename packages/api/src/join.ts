@@ -1,0 +1,89 @@
+/**
+ * Implements `--join`: a new node reads the members from one of them, and asks to be added. Only the new node asks, and only while
+ * its log is empty, so a removed node stays removed.
+ */
+import { existsSync } from 'node:fs';
+import { readFile, rename, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import {
+  describeSystemError,
+  formatHostPort,
+  type HostPort,
+  type JoinOptions,
+  type JoinTask,
+  parseHostPort,
+  type RunningNode,
+  StartError,
+} from '@weekend/process';
+
+/** The content of the file `JOIN` in the data folder. With it, a restart does not need the seed. */
+type Settings = JoinTask['settings'];
+
+/** Times in milliseconds. */
+const retryDelay = 300;
+const requestTimeout = 10_000;
+const joinTimeout = 60_000;
+
+export async function prepareJoin(seed: HostPort, options: JoinOptions): Promise<JoinTask> {
+  const url = `http://${formatHostPort(seed)}/v1/operator/raft`;
+  const file = join(options.data, 'JOIN');
+  function refuse(error: Error): never {
+    const reason = describeSystemError((error.cause ?? error) as Error);
+    throw new StartError(`Cannot join through ${formatHostPort(seed)}: ${reason}`);
+  }
+  const isNew = !existsSync(file);
+  const settings = await (isNew ? fetchSettings(url, options) : readSettings(file)).catch(refuse);
+  async function run(node: RunningNode): Promise<undefined> {
+    if (isNew) await saveSettings(file, settings);
+    await askUntilAdded(url, node, options.advertised ?? node.listen);
+  }
+  return { settings: structuredClone(settings), run: (node) => run(node).catch(refuse) };
+}
+
+async function fetchSettings(url: string, { id, data }: JoinOptions): Promise<Settings> {
+  if (existsSync(join(data, 'CURRENT')))
+    throw new Error(`${data} already contains data. Use --peers, or an empty folder.`);
+  const servers = await readServers(url);
+  if (servers.some(({ ID }) => ID === id))
+    throw new Error(
+      `${id} is already a member, and its data is missing. Choose another --id, or run "npx weekend cluster replace ${id}".`,
+    );
+  const peers = Object.fromEntries(servers.map(({ ID, Address }) => [ID, parseHostPort(Address) as HostPort]));
+  const voters = servers.filter(({ Voter }) => Voter).map(({ ID }) => ID);
+  // A removed node may have had the same name, so this disk needs a higher generation.
+  return { peers, voters, generation: Date.now() };
+}
+
+async function readServers(url: string): Promise<{ ID: string; Address: string; Voter: boolean }[]> {
+  const response = await fetch(`${url}/configuration`, { signal: AbortSignal.timeout(requestTimeout) });
+  const body = (await response.json().catch(() => null)) as { Servers?: unknown } | null;
+  if (Array.isArray(body?.Servers)) return body.Servers;
+  throw new Error('it did not list the members. Expected: the --http address of a running, unsealed node.');
+}
+
+async function askUntilAdded(url: string, node: RunningNode, at: HostPort): Promise<void> {
+  const request = `${url}/peer?${new URLSearchParams({ id: node.id, address: formatHostPort(at) })}`;
+  const deadline = performance.now() + joinTimeout;
+  while (performance.now() < deadline) {
+    await pause(retryDelay, undefined, { ref: false });
+    const { state, peers } = node.status();
+    // Only a member hears from the leader and receives entries.
+    if (typeof state.leader === 'string' || Number(state.lastIndex) > 0) return;
+    // A connection proves that this node has the right key. Without it, the node would stay a learner forever.
+    if (state.lastIndex !== 0 || !Object.values(peers).some(({ connected }) => connected)) continue;
+    const response = await fetch(request, { method: 'PUT', signal: AbortSignal.timeout(requestTimeout) });
+    const text = await response.text();
+    if (!response.ok && response.status < 500) throw new Error(text);
+  }
+  throw new Error(
+    `${node.id} was not added within ${joinTimeout / 1000} s. Check the cluster key, and that the cluster has a leader and runs stage 08.`,
+  );
+}
+
+const readSettings = async (file: string): Promise<Settings> => JSON.parse(await readFile(file, 'utf8'));
+
+async function saveSettings(file: string, settings: Settings): Promise<void> {
+  await writeFile(`${file}.new`, JSON.stringify(settings), { flush: true });
+  await rename(`${file}.new`, file);
+}

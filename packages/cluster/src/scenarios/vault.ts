@@ -1,0 +1,132 @@
+/** A real Vault stores its secrets in the cluster, is unsealed with shares of stage 11, and continues without the leader. */
+import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/workshop/errors';
+import { displayPath } from '@weekend/workshop/paths';
+import { runProgram } from '@weekend/workshop/programs';
+import { StudentSecretSharing, secretSharingStage } from '@weekend/workshop/secret-sharing';
+import { findStage } from '@weekend/workshop/stages';
+import { clusterFolder, type NodeConfig } from '../cluster-config.ts';
+import { clusterLineup } from '../cluster-lineup.ts';
+import { readGossipMembers } from '../gossip-members.ts';
+import { findFreePorts } from '../ports.ts';
+import { waitUntil } from '../wait-until.ts';
+import { vaultSummary } from './all.ts';
+import {
+  type Outcome,
+  observeCluster,
+  type Scenario,
+  type ScenarioContext,
+  ScenarioFailed,
+  timeout,
+  waitForLeader,
+} from './scenario-context.ts';
+import { VaultServer, vaultEnvironment } from './vault-server.ts';
+
+const shareCount = 5;
+const threshold = 3;
+const secretNames = Array.from({ length: 20 }, (_, i) => `secret/${i + 1}`);
+
+/** The maximum time until gossip notices a change, in milliseconds. One suspicion can last 24 seconds. */
+const gossipTimeout = 60_000;
+
+/** Returns the scenario for this value of `--lineup`. Throws a `UserError` if Vault is not installed. */
+export async function loadVaultScenario(lineup: string | undefined, attempt: string): Promise<Scenario> {
+  if (runProgram('vault', ['version'], { env: vaultEnvironment() }).status !== 0)
+    throw new UserError(t('vault-missing', { attempt }));
+  const files = clusterLineup(lineup, 'mine', attempt, [findStage(secretSharingStage, attempt)]);
+  const file = files[secretSharingStage] as string;
+  const sharing = await StudentSecretSharing.load(file, attempt);
+  return {
+    ...vaultSummary,
+    async play(stage) {
+      const { name, nodes } = stage.cluster.config;
+      const leader = await findLeader(stage);
+      const storage = nodes.find(({ id }) => id !== leader) as NodeConfig;
+      const port = await findFreePorts(2, attempt);
+      const vault = new VaultServer({
+        folder: clusterFolder(name),
+        port,
+        storagePort: storage.http,
+        signal: stage.signal,
+      });
+      try {
+        await vault.waitFor('sys/seal-status');
+        stage.printLine(t('vault-started', { url: vault.url, node: storage.id }));
+        await unseal(vault, sharing);
+        stage.printLine(t('vault-unsealed', { threshold, count: shareCount, file: displayPath(file) }));
+        return await useWithoutLeader(stage, vault, storage);
+      } finally {
+        await vault.stop();
+      }
+    },
+  };
+}
+
+/** Initializes Vault, combines its shares, splits the key again, and unseals Vault with the new shares. */
+async function unseal(vault: VaultServer, sharing: StudentSecretSharing): Promise<void> {
+  const { keys, root_token } = await vault.request<{ keys: string[]; root_token: string }>('sys/init', {
+    secret_shares: shareCount,
+    secret_threshold: threshold,
+  });
+  const key = sharing.combine(keys.slice(0, threshold).map((hex) => [...Buffer.from(hex, 'hex')]));
+  for (const share of sharing.split(key, shareCount, threshold).shares.slice(-threshold))
+    await vault.request('sys/unseal', { key: Buffer.from(share).toString('hex') });
+  vault.token = root_token;
+  await vault.waitFor('sys/health');
+}
+
+async function useWithoutLeader(stage: ScenarioContext, vault: VaultServer, storage: NodeConfig): Promise<Outcome> {
+  async function write(names: readonly string[]): Promise<void> {
+    for (const name of names) await vault.request(name, { value: name });
+    stage.printLine(t('vault-wrote', { count: names.length }));
+  }
+  await vault.request('sys/mounts/secret', { type: 'kv' });
+  await write(secretNames.slice(0, secretNames.length / 2));
+  const killed = await findOtherLeader(stage, storage.id);
+  await waitForGossip(stage, storage, killed, 'alive');
+  stage.printLine(t('scenario-event-kill', { node: killed }));
+  await stage.cluster.kill(killed);
+  await write(secretNames.slice(secretNames.length / 2));
+  await waitForGossip(stage, storage, killed, 'failed');
+  for (const name of secretNames) {
+    const { data } = await vault.request<{ data: { value: string } }>(name);
+    if (data.value !== name) throw new ScenarioFailed(t('vault-wrong-secret', { name }));
+  }
+  stage.printLine(t('scenario-event-start', { nodes: killed }));
+  await stage.cluster.start(killed);
+  await waitForGossip(stage, storage, killed, 'alive');
+  const facts = { killed, secrets: secretNames.length };
+  return { verdict: t('vault-continued', facts), facts };
+}
+
+const findLeader = async (stage: ScenarioContext, without: readonly string[] = []): Promise<string> =>
+  (await waitForLeader(stage, { what: t('all-name-a-leader'), newerThan: 0, within: timeout, without })).leader;
+
+/** Returns the leader. Vault knows only one node, so that node is paused for an election if it has become the leader. */
+async function findOtherLeader(stage: ScenarioContext, storage: string): Promise<string> {
+  const leader = await findLeader(stage);
+  if (leader !== storage) return leader;
+  await stage.cluster.pause(storage);
+  return findLeader(stage, [storage]).finally(() => stage.cluster.resume(storage));
+}
+
+/** Waits until `observer` shows this status for `node`, then prints its members. */
+async function waitForGossip(
+  stage: ScenarioContext,
+  observer: NodeConfig,
+  node: string,
+  status: 'alive' | 'failed',
+): Promise<void> {
+  async function check(): Promise<string | undefined> {
+    await observeCluster(stage, status === 'failed' ? [node] : []);
+    const members = await readGossipMembers(observer);
+    return members[node] === status
+      ? Object.entries(members)
+          .map((member) => member.join(' '))
+          .join(', ')
+      : undefined;
+  }
+  const members = await waitUntil(check, { within: gossipTimeout, every: 250, signal: stage.signal });
+  if (!members) throw new ScenarioFailed(t('vault-gossip-late', { node, status, seconds: gossipTimeout / 1000 }));
+  stage.printLine(t('vault-gossip', { node: observer.id, members }));
+}
