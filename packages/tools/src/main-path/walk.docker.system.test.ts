@@ -38,7 +38,8 @@ test('files that solve only the main path pass the hands-on scenarios', {
   const lineup = Object.fromEntries(inCluster.map((stage) => [stage.name, fileOf(stage)]));
   for (const scenario of ['steady', 'leader-down', 'majority-down']) {
     const output = await weekend(`cluster scenario ${scenario} --runtime docker --json`);
-    expect(JSON.parse(output), output).toMatchObject({ passed: true, lineup, nodes: { length: 5 } });
+    expect(JSON.parse(output), output).toMatchObject({ passed: true, lineup });
+    expect(JSON.parse(output).nodes).toHaveLength(5);
   }
 
   // The containers run the student's code: a mistake in it stops them.

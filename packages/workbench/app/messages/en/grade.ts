@@ -40,6 +40,7 @@ export const grade = {
   rule: 'Rule',
 
   whatIsNext: 'What is next',
+  further: (title: string) => `Going further: ${title}`,
   next: (title: string) => `Next: ${title}`,
   /** An instruction about the student's file: the text before and after the file's name. */
   writeIt: { before: 'Write this part in ', after: ', then save the file.' },

@@ -41,6 +41,7 @@ export const grade: Words['grade'] = {
   rule: '規則',
 
   whatIsNext: '次にすること',
+  further: (title) => `発展：${title}`,
   next: (title) => `次は：${title}`,
   writeIt: { before: 'この部分を ', after: ' に書いて、保存してください。' },
   whatBroke: '失敗したところ',

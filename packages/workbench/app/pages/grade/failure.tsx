@@ -1,4 +1,5 @@
 /** Shows a failure: the rule, what the code did, what was expected, the events, and a hint on request. */
+import { isGoingFurther } from '@weekend/workshop/main-path';
 import type { StageCard, WireFailure, WireResult } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
@@ -22,7 +23,7 @@ export const FailureView = ({
     return (
       <section class="card letter" aria-label={w.whatIsNext}>
         <h2>
-          <InlineCode text={w.next(result.title)} />
+          <InlineCode text={isGoingFurther(card, result.id) ? w.further(result.title) : w.next(result.title)} />
         </h2>
         <p lang={failure.language}>
           <InlineCode text={sentence(failure.message)} />
