@@ -118,6 +118,12 @@ export async function createProgram(args: readonly string[], end: End): Promise<
   registerBoardCommands(program, end);
 
   program
+    .command('site')
+    .description(t('help-site'))
+    .argument('<dir>', t('arg-site-folder'))
+    .action(async (folder: string) => end(await (await import('./commands/site.ts')).site(folder)));
+
+  program
     .command('doctor')
     .description(t('help-doctor'))
     .option('--json', t('opt-json'))

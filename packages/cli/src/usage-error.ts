@@ -129,5 +129,6 @@ export const commandNames = [
   'unlock',
   'update',
   'kit',
+  'site',
   'doctor',
 ];

@@ -15,6 +15,7 @@ import { recoveryWords } from './en/recovery.ts';
 import { scenariosWords } from './en/scenarios.ts';
 import { secretsWords } from './en/secrets.ts';
 import { simulateWords } from './en/simulate.ts';
+import { siteWords } from './en/site.ts';
 import { studentFolderWords } from './en/student-folder.ts';
 
 export const en = {
@@ -35,6 +36,7 @@ export const en = {
   ...pagesWords,
   ...secretsWords,
   ...simulateWords,
+  ...siteWords,
 
   title: 'Raft Weekend',
   welcome: 'Build a replicated key-value store in one weekend, one file at a time.',

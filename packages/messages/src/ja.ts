@@ -17,6 +17,7 @@ import { recoveryWords } from './ja/recovery.ts';
 import { scenariosWords } from './ja/scenarios.ts';
 import { secretsWords } from './ja/secrets.ts';
 import { simulateWords } from './ja/simulate.ts';
+import { siteWords } from './ja/site.ts';
 import { studentFolderWords } from './ja/student-folder.ts';
 
 const words = {
@@ -37,6 +38,7 @@ const words = {
   ...pagesWords,
   ...secretsWords,
   ...simulateWords,
+  ...siteWords,
 
   title: 'Raft Weekend',
   welcome: '複製されたキーバリューストアを、1 つの週末で、ファイルを 1 つずつ作ります。',

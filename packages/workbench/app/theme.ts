@@ -1,5 +1,6 @@
 /** Chooses the light or dark theme: the system's theme until the user selects one. */
 import { computed, effect, signal } from '@preact/signals';
+import { readPreference, savePreference } from './preferences.ts';
 
 export type Theme = 'light' | 'dark';
 
@@ -10,14 +11,14 @@ system.addEventListener('change', () => {
 });
 
 const key = 'weekend-theme';
-const kept = localStorage.getItem(key);
+const kept = readPreference(key);
 const chosen = signal<Theme | undefined>(kept === 'light' || kept === 'dark' ? kept : undefined);
 
 export const theme = computed<Theme>(() => chosen.value ?? systemTheme.value);
 
 export function toggleTheme(): void {
   chosen.value = theme.value === 'dark' ? 'light' : 'dark';
-  localStorage.setItem(key, chosen.value);
+  savePreference(key, chosen.value);
 }
 
 effect(() => {

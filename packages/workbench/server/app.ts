@@ -7,6 +7,7 @@ import { Pieces } from './book/pieces.ts';
 import { findCodeVersions } from './code/code-versions.ts';
 import { inTheBrowser } from './code/framework.ts';
 import type { StageCodeLoader } from './code/stage-code.ts';
+import { parseStoryId } from './grades/story-id.ts';
 import type { EventHub } from './http/event-hub.ts';
 import { filesOf } from './http/files.ts';
 import { guard, type Secrets } from './http/guard.ts';
@@ -125,19 +126,10 @@ function addGrades(app: App, { backend, grades }: Parts): void {
     return told ? c.json(told) : c.json(refused(words().noMilestone), 404);
   });
   app.get('/api/story/:id', async (c) => {
-    const question = questionFrom(c.req.param('id'));
+    const question = parseStoryId(c.req.param('id'));
     const story = question && (await backend.story(question));
     return story ? c.json(story) : c.json(refused(words().noStory), 404);
   });
-}
-
-/**
- * Parses the id of a failed run, such as `election.one-vote-a-term.4711`: stage, milestone and seed. Every server can repeat
- * the run from it.
- */
-function questionFrom(id: string) {
-  const [, stage, milestone, seed] = /^([a-z-]{1,40})\.([a-z0-9-]{1,80})\.(\d{1,15})$/.exec(id) ?? [];
-  return stage && milestone && seed ? { stage, milestone, seed: Number(seed) } : undefined;
 }
 
 function addCluster(app: App, { backend, cluster, clusterHub }: Parts): void {

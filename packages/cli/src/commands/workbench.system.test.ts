@@ -1,9 +1,9 @@
 /** Tests the errors of `weekend workbench`, and how other commands find a running one. */
 
+import { playgroundLink } from '@weekend/workbench/grades/playground-link';
 import { findStage } from '@weekend/workshop/stages';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
-import { playgroundLink } from '../workbench/playground-link.ts';
 
 test.each(['0', '65536', 'x'])('--port %s is refused in one sentence', async (port) => {
   const { code, stdout, stderr } = await weekend('workbench', '--port', port);

@@ -1,23 +1,23 @@
 /** Connects the workbench's server with the grader and the cluster. */
 
-import { describeContractViolation } from '@weekend/grading/contract-violation';
 import { findMilestone } from '@weekend/grading/stages';
 import { language, requestedLanguage, setLanguage } from '@weekend/messages/language';
 import { milestoneHints, translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
-import { translate } from '@weekend/messages/translate';
-import { ContractViolation, stageExportName } from '@weekend/protocol';
-import { failureMessage } from '@weekend/runner/grade/translate-grade';
+import { t } from '@weekend/messages/t';
+import { stageExportName } from '@weekend/protocol';
+import { isPlayable } from '@weekend/workbench/grades/playground-link';
+import { recordFailure } from '@weekend/workbench/grades/recorded-failure';
+import { translateSentence } from '@weekend/workbench/grades/wire-grade';
 import type { Hints, StageCard, WorkbenchBackend, WorkbenchOptions } from '@weekend/workbench/server';
 import { displayPath } from '@weekend/workshop/paths';
 import { type Stage, stages, stubFile } from '@weekend/workshop/stages';
+import { submissionFile } from '@weekend/workshop/submission-file';
 import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
 import { lastMistake, readProgress } from '@weekend/workshop/workspace/progress';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { clusterController } from './cluster-controller.ts';
 import { gradeStudentFile, translateGrade } from './grade-student-file.ts';
-import { isPlayable } from './playground-link.ts';
-import { recordFailure } from './recorded-failure.ts';
 
 export const createWorkbenchBackend = (): WorkbenchBackend => ({
   language: requestedLanguage,
@@ -29,7 +29,7 @@ export const createWorkbenchBackend = (): WorkbenchBackend => ({
   grade: gradeStudentFile,
   translateGrade,
   hint: showNextHint,
-  story: recordFailure,
+  story: (question) => recordFailure(question, (stage) => submissionFile(stubFile(stage), t('do-show-run'))),
   cluster: clusterController(),
 });
 
@@ -40,15 +40,6 @@ export const loadStageCode: WorkbenchOptions['stages'] = stages.map((stage) => (
   exportName: stageExportName(stage.name),
   stub: () => workspacePaths.originalStub(stage),
 }));
-
-/**
- * Translates a message of the playground. The playground runs the student's code in the browser, and sends only the English text of
- * the message.
- */
-function translateSentence(stage: string, sentence: string): string {
-  const mistake = describeContractViolation(new ContractViolation(sentence))?.mistake;
-  return mistake ? failureMessage(stage, { message: sentence, mistake }) : translate(sentence);
-}
 
 /** Returns the hints that the student has already seen, and the next one. Uses the same counter as `weekend hint`. */
 function showNextHint(name: string, milestone: string): Hints | undefined {

@@ -1,8 +1,7 @@
 /** A thread of the grader. Loads the submission with all restrictions, and runs one job after another. */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Concurrency } from '@weekend/concurrency';
-import { ObservedCounter } from '@weekend/concurrency/watched-counter';
-import { CounterInterleaving } from './counter-interleaving.ts';
+import { observeAtomics, runJob } from './run-job.ts';
 import type { Job, SerializedError, Start, ThreadRequest, ThreadResponse } from './thread-jobs.ts';
 
 const port = parentPort as NonNullable<typeof parentPort>;
@@ -10,9 +9,8 @@ const { submission, fences }: Start = workerData;
 // The original functions, saved before the submission loads. The submission gets functions that record each call instead.
 const { add, load, wait, notify } = Atomics;
 
-let rehearsed: ObservedCounter | undefined;
 let result: ThreadResponse | undefined;
-ObservedCounter.install(() => rehearsed);
+observeAtomics();
 
 const say = (report: ThreadResponse): void => port.postMessage(report);
 
@@ -41,29 +39,10 @@ function take(stage: Concurrency, order: ThreadRequest): void {
 
 function done(stage: Concurrency, job: Job): ThreadResponse {
   try {
-    return { kind: 'done', value: work(stage, job) };
+    if (job.kind === 'add') meet(job.gate, job.all);
+    return { kind: 'done', value: runJob(stage, job) };
   } catch (error) {
     return { kind: 'threw', error: thrown(error) };
-  } finally {
-    rehearsed = undefined;
-  }
-}
-
-function work(stage: Concurrency, job: Job): unknown {
-  switch (job.kind) {
-    case 'count-primes':
-      return stage.countPrimes(job.from, job.to);
-    case 'add':
-      meet(job.gate, job.all);
-      return stage.addSafely(job.counter, job.times);
-    case 'rehearse': {
-      const rehearsal = new CounterInterleaving(job.interruptions);
-      rehearsed = new ObservedCounter(rehearsal);
-      stage[job.way](rehearsed.counter, job.times);
-      return rehearsal.result(rehearsed.seen);
-    }
-    default:
-      return job satisfies never;
   }
 }
 

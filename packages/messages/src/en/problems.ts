@@ -18,6 +18,8 @@ export const problems = {
   'import-missing': 'which does not exist',
   'import-extension': 'which does not exist (write the whole name, "{name}")',
   'import-format': 'which is not a TypeScript or JavaScript module',
+  'import-cycle':
+    '{file} imports "{specifier}" in a cycle, which this site cannot load. Move the shared code to a third file, or use `import type`',
   'import-outside': 'which is not in the folder of the stage',
 
   // The code uses an API of Node.js

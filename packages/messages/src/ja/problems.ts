@@ -19,6 +19,8 @@ export const problems = {
   'import-missing': 'これは存在しません',
   'import-extension': 'これは存在しません（"{name}" と、名前を最後まで書いてください）',
   'import-format': 'これは TypeScript や JavaScript のモジュールではありません',
+  'import-cycle':
+    '{file} の "{specifier}" の import は循環しているため、このサイトでは読み込めません。共通のコードを別のファイルに移すか、`import type` を使ってください',
   'import-outside': 'これはステージのフォルダーの外にあります',
 
   api: 'ステージでは {used} を使えません（{advice}）',

@@ -34,6 +34,9 @@ export function parseDiagnostics(output: string): Diagnostic[] {
   return uniqueDiagnostics;
 }
 
+/** Returns whether an import is missing. This mistake gets a better message when the file is loaded. */
+export const isMissingImport = ({ message }: Diagnostic): boolean => /^Cannot find (module|name 'node:)/.test(message);
+
 /** Returns the errors that count. `sourceOf` returns the text of a diagnostic's file. */
 export function countingErrors(
   diagnostics: readonly Diagnostic[],

@@ -12,7 +12,7 @@ import { isSealed } from '@weekend/sealed/file';
 import { isFrameworkFile, root } from '@weekend/workshop/paths';
 import { problemText } from '../isolation/problem-text.ts';
 import { explainDiagnostic } from './compiler-advice.ts';
-import { countingErrors, type Diagnostic, parseDiagnostics } from './diagnostics.ts';
+import { countingErrors, type Diagnostic, isMissingImport, parseDiagnostics } from './diagnostics.ts';
 
 /** The result of the compiler. Its strings can contain encoded texts. */
 export type TypeCheckResult =
@@ -55,14 +55,19 @@ export function findCompiler(): string | undefined {
 const pathsOf = (imports: readonly string[]): object =>
   Object.fromEntries(imports.map((name) => [name, [join(root, 'packages', basename(name), 'src', 'index.ts')]]));
 
+/** The compiler options for a submission outside a package. */
+export const submissionOptions: object = {
+  module: 'esnext',
+  moduleResolution: 'bundler',
+  moduleDetection: 'force',
+  allowJs: true,
+};
+
 /** Returns a configuration with the options of the exercises, and with the settings for a file in another folder. */
 const configFor = (file: string, imports: readonly string[]): object => ({
   extends: join(root, 'exercises', 'tsconfig.stage.json'),
   compilerOptions: {
-    module: 'esnext',
-    moduleResolution: 'bundler',
-    moduleDetection: 'force',
-    allowJs: true,
+    ...submissionOptions,
     paths: pathsOf(imports),
   },
   files: [file, join(root, 'exercises', 'console.d.ts')],
@@ -89,10 +94,7 @@ function read({ code, text }: Output, folder: string, file: string): TypeCheckRe
   if (code === 0) return { kind: 'compiles' };
   const found = parseDiagnostics(text);
   const placeOf = ({ path }: Diagnostic): string => resolve(folder, path);
-  const studentErrors = found.filter(
-    // Ignores missing imports, which get a better message when the file is loaded, and errors in the framework.
-    (each) => !/^Cannot find (module|name 'node:)/.test(each.message) && !isFrameworkFile(placeOf(each)),
-  );
+  const studentErrors = found.filter((each) => !isMissingImport(each) && !isFrameworkFile(placeOf(each)));
   const errors = countingErrors(studentErrors, (each) => readFileSync(placeOf(each), 'utf8')).map((each) => {
     const { line, column } = each;
     const place = `${nameOf(placeOf(each), file)}:${line}:${column}`;

@@ -5,22 +5,19 @@
 
 import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
-import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import { setImmediate } from 'node:timers/promises';
 import * as grading from '@weekend/grading/milestones';
 import { findStage, type Handlers } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
 import { stageExportName } from '@weekend/protocol';
-import { deepFreeze } from './deep-freeze.ts';
 import { type ChildEvent, eventChannel, type Job, type StartSignal } from './events.ts';
-import { describeLoadError, inEnglish } from './problem-text.ts';
-import { withProgress } from './progress.ts';
+import { checkedStage, loadStage, prepareSuite, type Runtime, runMilestones } from './grading-loop.ts';
+import { inEnglish } from './problem-text.ts';
 import { readLine } from './read-line.ts';
 import { applyRestrictions, toFileUrl, toModuleUrl } from './restrictions.ts';
 import type { Session } from './session.ts';
-import { findMissingExport, isSafeToInspect, rejectAsyncHandlers } from './validate-stage.ts';
-import { withoutTrace } from './without-trace.ts';
+import { findMissingExport, rejectAsyncHandlers } from './validate-stage.ts';
 import { writeAll } from './write-all.ts';
 
 const job: Job = JSON.parse(process.argv[2] as string);
@@ -35,6 +32,14 @@ process.on('unhandledRejection', (reason) => rejected.push(reason));
 
 const environment = { submission: toFileUrl(job.file), fences: [toModuleUrl(job)], failures: () => rejected.splice(0) };
 
+const runtime: Runtime = {
+  job,
+  environment,
+  report,
+  nextTurn: setImmediate,
+  importSubmission: () => import(environment.submission),
+};
+
 /** The names under which `raftNode` expects the stages. */
 const seats: Readonly<Record<string, string>> = { 'log-replication': 'replication', 'kv-store': 'keyValue' };
 
@@ -47,12 +52,7 @@ try {
 process.exit(0);
 
 async function grade(suite: grading.Suite<Handlers>): Promise<void> {
-  const milestones = suite.milestones.filter(({ id }) => job.milestone === undefined || job.milestone === id);
-  const randomOptions = { ...grading.defaultRandomOptions, ...job.randomOptions };
-  const listed = milestones.map(({ id, title, points, rule, hint }) => ({ id, title, points, rule, hint }));
-  report({ kind: 'suite', milestones: listed, randomOptions });
-
-  deepFreeze([grading, suite]);
+  const { milestones, randomOptions } = prepareSuite(runtime, suite);
   await applyRestrictions({
     ...job,
     others: [...Object.values(job.otherStages ?? {}), ...(job.heal ? [job.heal.file] : [])],
@@ -60,7 +60,7 @@ async function grade(suite: grading.Suite<Handlers>): Promise<void> {
   if (job.waits) warmUp();
   const first = job.waits ? toldToGo() : undefined;
 
-  const submitted = await load(suite);
+  const submitted = await loadStage(runtime, suite);
   if (submitted === undefined) return;
   const stage = await healed(suite, submitted);
   await seatNeighbours();
@@ -70,46 +70,21 @@ async function grade(suite: grading.Suite<Handlers>): Promise<void> {
     randomOptions,
     environment,
     report,
-    stageOf: (module) => checkedStage(suite, module),
+    stageOf: (module) => checkedStage(runtime, suite, module),
   };
   // The modules for repeating a failure are loaded late, because a correct file does not need them.
   if (job.debug && milestones[0])
     return (await import('../debug/run-debug-task.ts')).runDebugTask(session, milestones[0], job.debug);
   const failures = await runMilestones(
+    runtime,
     session,
     milestones.toSorted((a, b) => Number(b.id === first) - Number(a.id === first)),
   );
   report({ kind: 'done' });
-  if (job.lines && failures.size > 0) await (await import('../lines/report-lines.ts')).reportLines(session, failures);
-}
-
-/** Reports the result of each milestone, and returns the failures. */
-async function runMilestones(
-  { stage, randomOptions }: Session,
-  milestones: readonly grading.Milestone<Handlers>[],
-): Promise<Map<grading.Milestone<Handlers>, grading.Outcome>> {
-  const failures = new Map<grading.Milestone<Handlers>, grading.Outcome>();
-  for (const milestone of milestones) {
-    report({ kind: 'proving', id: milestone.id });
-    const startTime = performance.now();
-    const outcome = await grading.runMilestoneSafely(milestone, stage, randomOptions, environment);
-    // Waits for one turn of the event loop, so that a rejected promise counts for this milestone and not for the next.
-    await setImmediate();
-    const unhandledErrors = environment.failures();
-    const ms = Math.round(performance.now() - startTime);
-    // Reports a rejected promise only if the milestone passed. Otherwise, the failure that the suite found is clearer.
-    const reportedOutcome =
-      outcome.kind === 'passed' && unhandledErrors.length > 0 ? leftBehind(unhandledErrors[0]) : outcome;
-    report({
-      kind: 'proved',
-      id: milestone.id,
-      outcome: job.trace ? reportedOutcome : withoutTrace(reportedOutcome),
-      ms,
-    });
-    if (outcome.kind === 'broken' || outcome.kind === 'threw') failures.set(milestone, outcome);
-    if (job.stopsAtFailure && failures.size > 0) break;
-  }
-  return failures;
+  if (!job.lines || failures.size === 0) return;
+  const { reportLines } = await import('../lines/report-lines.ts');
+  const { loadInstrumented } = await import('../lines/load-instrumented.ts');
+  await reportLines(session, failures, await loadInstrumented(job.file));
 }
 
 /** Replaces one handler with that of another file. */
@@ -146,40 +121,4 @@ function toldToGo(): string | undefined {
   const line = readLine(0);
   if (line === undefined) process.exit(0);
   return (JSON.parse(line) as StartSignal).first;
-}
-
-/** Returns the stage that the student's file exports. Returns undefined after reporting a problem. */
-async function load(suite: grading.Suite<Handlers>): Promise<Handlers | undefined> {
-  try {
-    const module: Handlers = await import(environment.submission);
-    await setImmediate();
-    if (rejected.length > 0) throw rejected[0];
-    const why = findMissingExport(module, stageExportName(suite.stage), suite.handlers);
-    if (why !== undefined) {
-      report({ kind: 'refused', message: why, frames: [] });
-      return undefined;
-    }
-    return checkedStage(suite, module);
-  } catch (error) {
-    const { message, frames } = described(error);
-    report({ kind: 'refused', message: describeLoadError(error, message), frames });
-    return undefined;
-  }
-}
-
-function checkedStage(suite: grading.Suite<Handlers>, module: Handlers): Handlers {
-  const stage = module[stageExportName(suite.stage)] as Handlers;
-  return withProgress(suite.async ? stage : rejectAsyncHandlers(stage), (calls) => report({ kind: 'progress', calls }));
-}
-
-function leftBehind(reason: unknown): grading.Outcome {
-  const { message, frames } = described(reason);
-  return { kind: 'threw', ...grading.describeThrown('unhandled-rejection', message), frames, story: [] };
-}
-
-function described(error: unknown): { message: string; frames: string[] } {
-  if (!isSafeToInspect(error)) return { message: 'an error that cannot be displayed', frames: [] };
-  if (!(error instanceof Error)) return { message: String(error), frames: [] };
-  const frames = (error.stack ?? '').split('\n').filter((line) => line.trim().startsWith('at '));
-  return { message: `${error.name}: ${error.message}`, frames };
 }

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 
 /** Runs code in a restricted process and returns its output. */
 function runRestricted(code: string): string {
-  const module = JSON.stringify(new URL('./globals.ts', import.meta.url).href);
-  const program = `import { removeGlobals } from ${module}; import vm from 'node:vm'; removeGlobals(); ${code}`;
+  const module = JSON.stringify(new URL('./restrictions.ts', import.meta.url).href);
+  const program = `import { applyRestrictions } from ${module}; import vm from 'node:vm'; await applyRestrictions({ file: process.execPath, imports: [] }); ${code}`;
   return execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' }).trim();
 }
 

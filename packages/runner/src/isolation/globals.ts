@@ -1,18 +1,20 @@
 /**
- * Removes all globals that Node adds to the language. Using one throws an error that names the alternative. `console` can only
+ * Removes all globals that a runtime adds to the language. Using one throws an error that names the alternative. `console` can only
  * print. `structuredClone` remains, because it has no side effects. The built-in objects are frozen.
  */
 
-import { format } from 'node:util';
-import { runInNewContext } from 'node:vm';
 import { isRecording, recordOutput } from '@weekend/protocol/execution';
 import { freezeIntrinsics } from './freeze-intrinsics.ts';
 import { RestrictionError } from './problem-text.ts';
 import { explainMissingApi } from './suggested-api.ts';
-import { writeAll } from './write-all.ts';
 
-/** The file descriptor for the student's output, and the maximum size of the stored output. */
-const stdout = 1;
+/** Formats and writes what the student's code prints. */
+interface Output {
+  format(...args: unknown[]): string;
+  write(text: string): void;
+}
+
+/** The maximum size of the stored output. */
 const maxPrintedBytes = 64 * 1024;
 
 /** Saved for the grader, because `Proxy` is removed below. */
@@ -20,13 +22,13 @@ const Watching = Proxy;
 
 const stays = ['console', 'globalThis', 'global', 'structuredClone'];
 
-export function removeGlobals(): void {
-  const language: string[] = runInNewContext('Object.getOwnPropertyNames(globalThis)');
+/** `language` contains the names of the globals that belong to JavaScript itself. */
+export function removeGlobals(language: readonly string[], output: Output): void {
   freezeIntrinsics(language);
   for (const name of Object.getOwnPropertyNames(globalThis)) {
     if (!language.includes(name) && !stays.includes(name)) replace(name, substitute(name));
   }
-  replace('console', printing());
+  replace('console', printing(output));
   // A proxy could return different values each time, and cannot be recognised.
   replace('Proxy', substitute('Proxy'));
   // The grader uses the standard objects too, so they must not be replaced.
@@ -57,14 +59,14 @@ function substitute(name: string): unknown {
   });
 }
 
-function printing(): object {
+function printing({ format, write }: Output): object {
   let printed = 0;
   const print = (...args: unknown[]): void => {
     if (isRecording()) recordOutput(format(...args));
     if (isRecording() || printed > maxPrintedBytes) return;
     const text = `${format(...args)}\n`;
     printed += text.length;
-    writeAll(stdout, text);
+    write(text);
   };
   const names = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'table'];
   return Object.freeze(Object.fromEntries(names.map((name) => [name, print])));

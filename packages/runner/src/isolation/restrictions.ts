@@ -1,9 +1,12 @@
 /** Restricts the current thread. Afterwards, a submission can only import the framework and its own files. */
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
+import { format } from 'node:util';
+import { runInNewContext } from 'node:vm';
 import { deepFreeze } from './deep-freeze.ts';
 import { removeGlobals } from './globals.ts';
 import { restrictImports } from './imports.ts';
+import { writeAll } from './write-all.ts';
 
 export interface Restrictions {
   /** The absolute path of the submission, with links resolved. */
@@ -18,7 +21,11 @@ export interface Restrictions {
 export async function applyRestrictions({ file, imports, others = [] }: Restrictions): Promise<void> {
   for (const name of imports) deepFreeze(await import(name));
   for (const each of [file, ...others]) registerHooks(restrictImports(each, imports));
-  removeGlobals();
+  const stdout = 1;
+  removeGlobals(runInNewContext('Object.getOwnPropertyNames(globalThis)'), {
+    format,
+    write: (text) => writeAll(stdout, text),
+  });
 }
 
 /** Returns the URL of a module that applies these restrictions to the importing thread. */

@@ -72,6 +72,17 @@ function insertionsFor({ node, parent, depth, lines }: Unit): Insertion[] {
       // A debugger must stop only in the original file.
       return around(node, `{${probe};if(false)`, '}');
     default:
-      return isStatementList(parent) ? [[node.start, depth, `;${probe};`]] : around(node, `{${probe};`, '}');
+      return [
+        ...(isStatementList(parent)
+          ? [[node.start, depth, `;${probe};`] as Insertion]
+          : around(node, `{${probe};`, '}')),
+        ...(isEmptyLoop(node) ? [[node.body.start + 1, depth, probe] as Insertion] : []),
+      ];
   }
+}
+
+/** Returns whether a loop has no statement that could report its line, like `while (true) {}`. */
+function isEmptyLoop(node: AnyNode): node is AnyNode & { body: AnyNode } {
+  const isLoop = node.type === 'WhileStatement' || node.type === 'DoWhileStatement' || node.type === 'ForStatement';
+  return isLoop && node.body.type === 'BlockStatement' && node.body.body.length === 0;
 }

@@ -1,17 +1,17 @@
-/** Repeats the failed milestones in the child process, and reports the lines that ran. */
+/** Repeats the failed milestones with an instrumented submission, and reports the lines that ran. */
 import type { Milestone, Outcome } from '@weekend/grading';
 import { describeExecution } from '@weekend/grading/executed-lines';
 import { repeatFailure } from '@weekend/grading/repeat-failure';
 import type { Handlers } from '@weekend/grading/stages';
 import type { Session } from '../isolation/session.ts';
-import { loadInstrumented } from './load-instrumented.ts';
+import type { InstrumentedModule } from './load-instrumented.ts';
 
 export async function reportLines(
   session: Session,
   failures: ReadonlyMap<Milestone<Handlers>, Outcome>,
+  { module, sources }: InstrumentedModule,
 ): Promise<void> {
   const { job, randomOptions, environment } = session;
-  const { module, sources } = await loadInstrumented(job.file);
   for (const [milestone, outcome] of failures) {
     const repeated = await repeatFailure(outcome, milestone, session.stageOf(module), randomOptions, environment);
     if (!repeated) continue;

@@ -4,6 +4,7 @@
  */
 import { batch, effect, signal } from '@preact/signals';
 import { type Language, languages } from '../../server/language.ts';
+import { readPreference, savePreference } from '../preferences.ts';
 import { en, type Words } from './en.ts';
 
 export const language = signal<Language>('en');
@@ -26,11 +27,11 @@ let server = known(document.documentElement.dataset.command);
 
 export function firstWords(): Promise<void> {
   const wished = navigator.languages.map(known).find((each) => each !== undefined);
-  return speak(known(localStorage.getItem(key)) ?? server ?? wished ?? 'en');
+  return speak(known(readPreference(key)) ?? server ?? wished ?? 'en');
 }
 
 export function chooseLanguage(chosen: Language): Promise<void> {
-  localStorage.setItem(key, chosen);
+  savePreference(key, chosen);
   return speak(chosen);
 }
 

@@ -1,21 +1,22 @@
 /** Repeats a failing run of the student's own file for the playground. */
 
 import { findMilestone } from '@weekend/grading/stages';
-import { t } from '@weekend/messages/t';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { translateFailure } from '@weekend/runner/grade/translate-grade';
-import type { StoryQuestion } from '@weekend/workbench/server';
-import { stages, stubFile } from '@weekend/workshop/stages';
-import { submissionFile } from '@weekend/workshop/submission-file';
+import { type Stage, stages } from '@weekend/workshop/stages';
+import type { StoryQuestion } from '../backend.ts';
 
 /**
  * Repeats a run and returns its failure. Returns undefined if the milestone does not exist or passes now, or if the failure has no
  * recorded events.
  */
-export async function recordFailure({ stage: name, milestone, seed }: StoryQuestion): Promise<object | undefined> {
+export async function recordFailure(
+  { stage: name, milestone, seed }: StoryQuestion,
+  fileOf: (stage: Stage) => string,
+): Promise<object | undefined> {
   const stage = stages.find((each) => each.name === name);
   if (!stage || !findMilestone(stage, milestone)) return undefined;
-  const file = submissionFile(stubFile(stage), t('do-show-run'));
+  const file = fileOf(stage);
   const grade = await gradeSubmission({ stage, file, milestone, randomOptions: { seed, seeds: 1 }, trace: true });
   const [result] = grade.milestones;
   if (!result?.failure?.trace) return undefined;

@@ -1,0 +1,18 @@
+/** Runs `weekend site`: writes the course as a static site. */
+import { resolve } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { hasSealedFiles } from '@weekend/sealed/file';
+import { UserError } from '@weekend/workshop/errors';
+import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { print } from '@weekend/workshop/terminal/output';
+import { createWorkbenchBackend } from '../workbench/workbench-backend.ts';
+
+export async function site(path: string): Promise<ExitCode> {
+  // A student's folder contains neither the site's sources nor its libraries.
+  if (hasSealedFiles) throw new UserError(t('site-needs-repository'));
+  const { writeSite } = await import('@weekend/workbench/site');
+  const folder = resolve(path);
+  await writeSite(folder, createWorkbenchBackend());
+  print(t('site-written', { folder }));
+  return exitCodes.passed;
+}

@@ -1,0 +1,61 @@
+/** Grades a file of `solutions` in Node.js and on the static site. */
+import { readFileSync } from 'node:fs';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { displayPath } from '@weekend/workshop/paths';
+import { referenceFile, type Stage, stubFile } from '@weekend/workshop/stages';
+import { dirname, join, relative } from 'pathe';
+import type { Page } from 'playwright-core';
+import type { GradeEvent, WireGrade } from '../../server/http-types.ts';
+
+/** Returns one line per milestone for each runtime. `page` shows the site. */
+export async function gradeInBoth(
+  page: Page,
+  stage: Stage,
+  file: string,
+): Promise<{ node: string[]; browser: string[] }> {
+  const grades = await Promise.all([
+    gradeSubmission({ stage, file, lines: false }),
+    gradeInPage(page, stage.name, asLearnerFiles(stage, file)),
+  ]);
+  const [node = [], browser = []] = grades.map(({ milestones }) =>
+    // Other messages contain paths, which differ.
+    milestones.map(
+      ({ id, failure }) =>
+        `${id}: ${failure?.kind ?? 'passed'}${failure?.kind === 'broken' ? ` (${failure.rule})` : ''}`,
+    ),
+  );
+  return { node, browser };
+}
+
+/** Returns the file and its imports as helper files, and a stage file that exports them. */
+function asLearnerFiles(stage: Stage, file: string): Record<string, string> {
+  const stub = displayPath(stubFile(stage));
+  const nameOf = (path: string): string => `./copy/${relative(dirname(referenceFile(stage)), path)}`;
+  const files = { [stub]: `export * from '${nameOf(file)}';` };
+  const paths = new Set([file]);
+  for (const path of paths) {
+    const text = readFileSync(path, 'utf8');
+    files[join(dirname(stub), nameOf(path))] = text;
+    for (const [, specifier = ''] of text.matchAll(/from '(\..+)'/g)) paths.add(join(dirname(path), specifier));
+  }
+  return files;
+}
+
+/** Replaces the stored work by these files, and grades a stage. */
+export const gradeInPage = (page: Page, stage: string, files: Record<string, string>): Promise<WireGrade> =>
+  page.evaluate(
+    (request) => {
+      localStorage.clear();
+      for (const [path, text] of Object.entries(request.files)) localStorage.setItem(`raft-weekend:${path}`, text);
+      dispatchEvent(new Event('storage'));
+      return new Promise<WireGrade>((resolve, reject) => {
+        new EventSource('/api/events').addEventListener('grade', ({ data }) => {
+          const event: GradeEvent = JSON.parse(data);
+          if (event.kind === 'graded') resolve(event.grade);
+          if (event.kind === 'could-not') reject(new Error(event.message));
+        });
+        fetch(`/api/grade/${request.stage}`, { method: 'POST' }).catch(reject);
+      });
+    },
+    { stage, files },
+  );

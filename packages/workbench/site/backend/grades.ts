@@ -1,0 +1,47 @@
+/** Grades the learner's files with `gradeSubmission`. The build replaces its child process and its compiler by workers. */
+import { language } from '@weekend/messages/language';
+import { milestoneHints } from '@weekend/messages/milestones';
+import { type GradeProgress, gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import type { Grade } from '@weekend/workshop/grade';
+import { findStage, stubFile } from '@weekend/workshop/stages';
+import type { GradeStep, StoryQuestion } from '../../server/backend.ts';
+import { recordFailure } from '../../server/grades/recorded-failure.ts';
+import { forwardProgress, toWireGrade } from '../../server/grades/wire-grade.ts';
+import type { Hints, WireGrade } from '../../server/http-types.ts';
+import { saveProgress } from '../work/progress.ts';
+
+const lastGrades = new Map<string, Grade>();
+const shownHints = new Map<string, number>();
+
+export async function gradeStage(
+  name: string,
+  onStep: (step: GradeStep) => void,
+  signal: AbortSignal,
+): Promise<WireGrade> {
+  signal.throwIfAborted();
+  const stage = findStage(name, 'grade');
+  const onEvent = (progress: GradeProgress): void => forwardProgress(stage, progress, onStep);
+  const grade = await gradeSubmission({ stage, file: stubFile(stage), signal, onEvent });
+  signal.throwIfAborted();
+  lastGrades.set(name, grade);
+  const translated = toWireGrade(stage, grade);
+  saveProgress(translated);
+  return translated;
+}
+
+/** Returns the last grade of a stage in the current language. */
+export function lastGrade(name: string): WireGrade | undefined {
+  const grade = lastGrades.get(name);
+  return grade && toWireGrade(findStage(name, 'grade'), grade);
+}
+
+export const repeatRun = (question: StoryQuestion): Promise<object | undefined> => recordFailure(question, stubFile);
+
+export function showNextHint(stage: string, milestone: string): Hints {
+  const mistake = lastGrades.get(stage)?.milestones.find(({ id }) => id === milestone)?.failure?.mistake;
+  const key = `${stage}/${milestone}/${mistake?.id}`;
+  const count = (shownHints.get(key) ?? 0) + 1;
+  shownHints.set(key, count);
+  const hints = milestoneHints(stage, milestone, '', mistake);
+  return { language: language(), hints: hints.slice(0, count), most: hints.length };
+}

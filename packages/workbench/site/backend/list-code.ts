@@ -1,0 +1,31 @@
+/** Provides the modules that the playground and the pictures run: the learner's files, the references and the mutants. */
+import { RestrictionError } from '@weekend/runner/isolation/problem-text';
+import { type CodeVersions, findCodeVersions } from '../../server/code/code-versions.ts';
+import type { Module } from '../../server/http-types.ts';
+import { callCompiler } from '../compiler/client.ts';
+import { linkModules } from '../compiler/link.ts';
+import { loadData, type SiteStage } from '../data.ts';
+import { filesOf } from '../work/files.ts';
+
+let solutions: Module[] | undefined;
+
+export async function listCode(): Promise<CodeVersions> {
+  const [stages, { modules, files }] = await Promise.all([loadData('stages'), loadData('solutions')]);
+  const imports = stages.flatMap((stage) => stage.imports);
+  solutions ??= modules.map((module) => ({ ...module, url: linkModules(module.file, files, imports) }));
+  return findCodeVersions([...(await Promise.all(stages.map(learnerModule))), ...solutions]);
+}
+
+async function learnerModule(stage: SiteStage): Promise<Module> {
+  const { name, file, exportName, imports } = stage;
+  const sources = filesOf(stage);
+  const isWritten = sources[file] !== stage.stub;
+  const module: Module = { stage: name, who: 'mine', name, file, exportName, isWritten };
+  const files = isWritten ? await callCompiler('compile', sources) : { [file]: stage.compiledStub };
+  try {
+    return { ...module, url: linkModules(file, files, imports) };
+  } catch (error) {
+    if (!(error instanceof RestrictionError)) throw error;
+    return { ...module, problem: { message: error.message, encoded: error.encoded, file, line: 1, column: 1 } };
+  }
+}

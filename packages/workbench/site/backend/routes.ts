@@ -1,0 +1,55 @@
+/** The routes of `server/app.ts`, without those of the cluster. The grader loads on first use, because it is large. */
+import { Hono } from 'hono/tiny';
+import { language } from '../../app/messages/words.ts';
+import { parseStoryId } from '../../server/grades/story-id.ts';
+import { Grades } from '../../server/live/grades.ts';
+import { loadData } from '../data.ts';
+import { texts } from '../texts.ts';
+import { withProgress } from '../work/progress.ts';
+import { listCode } from './list-code.ts';
+
+export const events: EventTarget = new EventTarget();
+
+function send(name: string, data: object): void {
+  events.dispatchEvent(new MessageEvent(name, { data: JSON.stringify(data) }));
+}
+
+const grader = (): Promise<typeof import('./grades.ts')> => import('./grades.ts');
+
+const grades = new Grades(
+  { language: () => language.peek(), grade: async (...args) => (await grader()).gradeStage(...args) },
+  (event) => send('grade', event),
+);
+
+export const routes: Hono = new Hono().basePath('/api');
+
+routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoaded} (${error.message})` }, 500));
+// This backend reads the language of the page directly.
+routes.post('/language/:language', (c) => c.body(null, 204));
+routes.get('/stages', async (c) => c.json((await loadData(`cards/${language.peek()}`)).map(withProgress)));
+routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));
+routes.get('/task/:stage/:language', async (c) =>
+  c.json(await loadData(`task/${c.req.param('stage')}.${c.req.param('language')}`)),
+);
+routes.get('/code', async (c) => c.json(await listCode()));
+routes.get('/grade/:stage', async (c) => {
+  const { grade, ...standing } = grades.standing(c.req.param('stage'));
+  return c.json({ ...standing, grade: grade && (await grader()).lastGrade(grade.stage) });
+});
+routes.post('/grade/:stage', async (c) => {
+  void grades.start(c.req.param('stage'), 'asked');
+  send('code', await listCode());
+  return c.json({ ok: true, message: '' }, 202);
+});
+routes.post('/hint/:stage/:milestone', async (c) =>
+  c.json((await grader()).showNextHint(c.req.param('stage'), c.req.param('milestone'))),
+);
+routes.get('/story/:id', async (c) => {
+  const question = parseStoryId(c.req.param('id'));
+  const story = question && (await (await grader()).repeatRun(question));
+  return story ? c.json(story) : c.notFound();
+});
+routes.get('/told/:stage', async (c) => {
+  const { translateSentence } = await import('../../server/grades/wire-grade.ts');
+  return c.json({ sentence: translateSentence(c.req.param('stage'), c.req.query('sentence') ?? '') });
+});

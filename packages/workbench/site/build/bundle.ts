@@ -1,0 +1,67 @@
+/** Bundles the pages and the grader for a browser. The table below lists every module that differs from the local workbench. */
+import { fileURLToPath } from 'node:url';
+import { runInNewContext } from 'node:vm';
+import { join } from 'pathe';
+import { build, type Plugin, type Rolldown } from 'vite';
+import pagesConfig from '../../vite.config.ts';
+import { compilerFile } from './code-data.ts';
+
+const site = join(fileURLToPath(import.meta.url), '../..');
+
+/** Modules of `packages`, and the files of `site/replacements` that replace them. */
+const replacements: Readonly<Record<string, string>> = {
+  'messages/src/language.ts': 'language.ts',
+  'runner/src/grade/type-check.ts': 'type-check.ts',
+  'runner/src/isolation/run.ts': 'run.ts',
+  'workbench/app/pages/cluster/page.tsx': 'cluster-page.tsx',
+  'workbench/app/pages/grade/source.tsx': 'source.tsx',
+};
+
+/** Returns the files of the bundle, by their paths. */
+export async function bundle(dataFolder: string): Promise<Map<string, string | Uint8Array>> {
+  const { output } = (await build({
+    ...pagesConfig,
+    configFile: false,
+    root: site,
+    logLevel: 'error',
+    define: {
+      DATA_FOLDER: JSON.stringify(dataFolder),
+      LANGUAGE_GLOBALS: JSON.stringify(runInNewContext('Object.getOwnPropertyNames(globalThis)')),
+    },
+    resolve: {
+      alias: [
+        { find: 'node:path', replacement: fileURLToPath(import.meta.resolve('pathe')) },
+        { find: /^node:.*/, replacement: join(site, 'replacements/node.ts') },
+        { find: /^(typescript|@typescript\/typescript6)$/, replacement: compilerFile },
+      ],
+    },
+    plugins: [replaceModules, omitSuites],
+    worker: { format: 'es', plugins: () => [providePackages] },
+    build: { ...pagesConfig.build, write: false, reportCompressedSize: false },
+  })) as Rolldown.RolldownOutput;
+  return new Map(output.map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]));
+}
+
+const replaceModules: Plugin = {
+  name: 'replace-modules',
+  load(id) {
+    const replacement = replacements[id.slice(join(site, '../../').length)];
+    return replacement && `export * from ${JSON.stringify(join(site, 'replacements', replacement))};`;
+  },
+};
+
+/** Only the grading worker runs the suites. Without this plugin, the page's bundle would contain a second copy. */
+const omitSuites: Plugin = {
+  name: 'omit-suites',
+  enforce: 'pre',
+  resolveId: (_source, importer = '', { kind }) =>
+    kind === 'dynamic-import' && /\/grading\/src\/[\w-]+\/stage\.ts$/.test(importer) ? false : null,
+};
+
+const providePackages: Plugin = {
+  name: 'provide-packages',
+  transform: {
+    filter: { id: /\/workbench\/app\/pages\/.*worker\.ts$/ },
+    handler: (code) => `${code}\nimport ${JSON.stringify(join(site, 'packages.ts'))};`,
+  },
+};

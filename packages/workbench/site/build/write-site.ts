@@ -1,0 +1,64 @@
+/** Writes the static site: `index.html`, `service-worker.js` and the folder `assets`. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/workshop/errors';
+import type { WorkbenchBackend } from '../../server/backend.ts';
+import { packageModule, packages } from '../packages.ts';
+import { bundle } from './bundle.ts';
+import { collectSolutions, collectStages, collectTypes } from './code-data.ts';
+import { collectTexts, folderPlaceholder } from './text-data.ts';
+
+type Files = Map<string, string | Uint8Array>;
+
+/** Marks a folder whose site may be replaced. */
+const marker = '.raft-weekend-site';
+
+/** `folder` must be new or empty, or contain an earlier site. */
+export async function writeSite(folder: string, backend: WorkbenchBackend): Promise<void> {
+  changeFolder(folder, () => {
+    mkdirSync(folder, { recursive: true });
+    if (readdirSync(folder).length > 0 && !existsSync(join(folder, marker))) throw new Error(t('site-not-empty'));
+    writeFileSync(join(folder, marker), '');
+  });
+  const files = await createFiles(backend);
+  changeFolder(folder, () => {
+    rmSync(join(folder, 'assets'), { recursive: true, force: true });
+    for (const [path, content] of files) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), content);
+    }
+  });
+}
+
+function changeFolder(folder: string, change: () => void): void {
+  try {
+    change();
+  } catch (error) {
+    throw new UserError(t('site-not-written', { folder, why: (error as Error).message }));
+  }
+}
+
+async function createFiles(backend: WorkbenchBackend): Promise<Files> {
+  const data = await collectTexts(backend);
+  data.set('stages.json', JSON.stringify(collectStages()));
+  data.set('solutions.json', JSON.stringify(collectSolutions()));
+  data.set('types.json', JSON.stringify(collectTypes()));
+  for (const name of Object.keys(packages)) data.set(`code/${basename(name)}.js`, packageModule(name));
+
+  const dataFolder = `data-${hashOf(data)}`;
+  const files = await bundle(dataFolder);
+  for (const [path, text] of data)
+    files.set(`assets/${dataFolder}/${path}`, text.replaceAll(folderPlaceholder, dataFolder));
+
+  const assets = JSON.stringify([...files.keys()].filter((path) => path !== 'index.html'));
+  const worker = readFileSync(new URL('./service-worker.js', import.meta.url), 'utf8');
+  return files.set('service-worker.js', `const version = '${hashOf(files)}';\nconst files = ${assets};\n${worker}`);
+}
+
+function hashOf(files: Files): string {
+  const hash = createHash('sha256');
+  for (const [path, content] of files) hash.update(path).update(content);
+  return hash.digest('hex').slice(0, 12);
+}

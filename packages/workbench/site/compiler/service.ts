@@ -1,0 +1,90 @@
+/** Removes types, and provides the errors, completions and descriptions of TypeScript's language service. */
+
+import ts from '@typescript/typescript6';
+import { explainDiagnostic } from '@weekend/runner/grade/compiler-advice';
+import { countingErrors, type Diagnostic } from '@weekend/runner/grade/diagnostics';
+import blankTypes from 'ts-blank-space';
+import type { SourceFiles } from '../../server/http-types.ts';
+import type { CompiledFile, CompiledFiles, SiteData } from '../data.ts';
+
+export interface CompilerRequest {
+  method: keyof Compiler;
+  /** All files of the stage. */
+  files: SourceFiles;
+  file: string;
+  position: number;
+}
+
+interface CompilerError extends Diagnostic {
+  from: number;
+  to: number;
+  /** The grader's message, as an encoded text. */
+  explanation: string;
+}
+
+export interface Compiler {
+  compile(request: CompilerRequest): CompiledFiles;
+  /** Returns the errors that cost points, in the file and in the files that it imports. */
+  check(request: CompilerRequest): CompilerError[];
+  complete(request: CompilerRequest): { label: string; type: string }[];
+  /** Returns the type and the comment of the name at the position. */
+  describe(request: CompilerRequest): string;
+}
+
+export function createCompiler(types: SiteData['types']): Compiler {
+  let current: Pick<CompilerRequest, 'files' | 'file'> = { files: {}, file: '' };
+  const { options } = ts.convertCompilerOptionsFromJson(types.options, '/');
+  const readFile = (path: string): string | undefined => current.files[path.slice(1)] ?? types.files[path.slice(1)];
+  const service = ts.createLanguageService({
+    readFile,
+    fileExists: (path) => readFile(path) !== undefined,
+    useCaseSensitiveFileNames: () => true,
+    getCompilationSettings: () => options,
+    getCurrentDirectory: () => '/',
+    getDefaultLibFileName: () => '/lib.d.ts',
+    getScriptFileNames: () => [`/${current.file}`, '/exercises/console.d.ts'],
+    getScriptVersion: (path) => current.files[path.slice(1)] ?? '',
+    getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(readFile(path) ?? ''),
+  });
+  return {
+    compile: ({ files }) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, compile(text)])),
+    check(request) {
+      current = request;
+      const program = service.getProgram();
+      const used = Object.keys(request.files)
+        .map((path) => `/${path}`)
+        .filter((path) => program?.getSourceFile(path));
+      const syntax = used.flatMap((path) => service.getSyntacticDiagnostics(path));
+      const all = syntax.length > 0 ? syntax : used.flatMap((path) => service.getSemanticDiagnostics(path));
+      return countingErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
+    },
+    complete(request) {
+      current = request;
+      const { entries = [] } = service.getCompletionsAtPosition(`/${request.file}`, request.position, {}) ?? {};
+      return entries.map(({ name, kind }) => ({ label: name, type: kind }));
+    },
+    describe(request) {
+      current = request;
+      const info = service.getQuickInfoAtPosition(`/${request.file}`, request.position);
+      return [info?.displayParts, info?.documentation].map(ts.displayPartsToString).join('\n\n').trim();
+    },
+  };
+}
+
+/** Replaces types by spaces, as Node.js does, so that all positions stay the same. */
+function compile(source: string): CompiledFile {
+  const text = blankTypes(source);
+  // `pos` is the position of the opening quote.
+  const imports = ts
+    .preProcessFile(text)
+    .importedFiles.map(({ fileName, pos, end }) => ({ specifier: fileName, start: pos + 1, end: end + 1 }));
+  return { text, imports };
+}
+
+function toError({ file, start = 0, length = 0, code, messageText }: ts.Diagnostic): CompilerError[] {
+  if (!file) return [];
+  const { line, character } = file.getLineAndCharacterOfPosition(start);
+  const [message = '', ...details] = ts.flattenDiagnosticMessageText(messageText, '\n').split(/\n\s*/);
+  const diagnostic = { path: file.fileName.slice(1), line: line + 1, column: character + 1, code, message, details };
+  return [{ ...diagnostic, from: start, to: start + length, explanation: explainDiagnostic(diagnostic, file.text) }];
+}

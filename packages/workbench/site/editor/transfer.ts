@@ -1,0 +1,43 @@
+/** Downloads and uploads the learner's files. */
+import { basename } from 'pathe';
+import type { SiteStage } from '../data.ts';
+import { texts } from '../texts.ts';
+import { createZip, readUpload } from '../work/archive.ts';
+import { filesOf } from '../work/files.ts';
+import { store, stored } from '../work/storage.ts';
+
+/** Leaves out untouched stubs, because unpacking them would overwrite work in a starter. Without any work, saves the open stub. */
+export function downloadAll(stages: readonly SiteStage[], open: SiteStage): void {
+  const work = Object.entries(stored.peek()).filter(
+    ([path, text]) => path.startsWith('exercises/') && !isStub(stages, text),
+  );
+  const zip = createZip(work.length > 0 ? Object.fromEntries(work) : filesOf(open));
+  const href = URL.createObjectURL(new Blob([zip], { type: 'application/zip' }));
+  Object.assign(document.createElement('a'), { href, download: 'raft-weekend.zip' }).click();
+}
+
+/** Stores all files or none, and asks before it replaces work. Returns a message for the learner. */
+export async function uploadFiles(
+  uploads: readonly File[],
+  stages: readonly SiteStage[],
+  folder: string,
+): Promise<string> {
+  const files: Record<string, string> = {};
+  const stageFiles = stages.map(({ file }) => file);
+  for (const upload of uploads) {
+    const found = readUpload(upload.name, new Uint8Array(await upload.arrayBuffer()), stageFiles, folder);
+    if (!found) return texts.peek().notUploaded(upload.name);
+    Object.assign(files, found);
+  }
+  const replaced = Object.keys(files).filter((path) => {
+    const text = stored.peek()[path];
+    return text !== undefined && text !== files[path] && !isStub(stages, text);
+  });
+  if (replaced.length > 0 && !confirm(texts.peek().askReplace(listNames(replaced)))) return '';
+  store(files);
+  return texts.peek().uploaded(listNames(Object.keys(files)));
+}
+
+const isStub = (stages: readonly SiteStage[], text: string): boolean => stages.some(({ stub }) => stub === text);
+
+const listNames = (paths: readonly string[]): string => paths.map((path) => basename(path)).join(', ');

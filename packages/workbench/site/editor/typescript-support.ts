@@ -1,0 +1,34 @@
+/** Shows TypeScript's errors, completions and descriptions in the editor. */
+import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
+import { type LintSource, linter } from '@codemirror/lint';
+import type { Extension } from '@codemirror/state';
+import { type HoverTooltipSource, hoverTooltip } from '@codemirror/view';
+import { callCompiler } from '../compiler/client.ts';
+import type { SiteStage } from '../data.ts';
+import { filesOf } from '../work/files.ts';
+
+export function typeScriptSupport(stage: SiteStage, file: string): Extension {
+  const check: LintSource = async () => {
+    const errors = await callCompiler('check', filesOf(stage), file);
+    const { translate } = await import('@weekend/messages/translate');
+    return errors
+      .filter(({ path }) => path === file)
+      .map(({ from, to, explanation, details }) => ({
+        from,
+        to,
+        severity: 'error',
+        message: [translate(explanation), ...details].join('\n'),
+      }));
+  };
+  const complete: CompletionSource = async (context) => {
+    if (!context.explicit && !context.matchBefore(/[\w$.]/)) return null;
+    const options = await callCompiler('complete', filesOf(stage), file, context.pos);
+    return { from: context.matchBefore(/[\w$]+/)?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
+  };
+  const describe: HoverTooltipSource = async (_view, pos) => {
+    const textContent = await callCompiler('describe', filesOf(stage), file, pos);
+    const dom = Object.assign(document.createElement('div'), { className: 'description', textContent });
+    return textContent === '' ? null : { pos, create: () => ({ dom }) };
+  };
+  return [linter(check), autocompletion({ override: [complete] }), hoverTooltip(describe)];
+}

@@ -1,0 +1,20 @@
+/** The messages between the page and the grading worker. */
+import type { ChildEvent, Job } from '@weekend/runner/isolation/events';
+import type { SourceFiles } from '../../server/http-types.ts';
+import type { CompiledFiles } from '../data.ts';
+
+export interface GraderRequest {
+  job: Job;
+  sources: SourceFiles;
+  files: CompiledFiles;
+  /** Whether the learner's code regularly reports the line that it runs. */
+  reportsPosition: boolean;
+}
+
+/** The worker sends each event as JSON, like the child process. */
+export type GraderEvent =
+  | ChildEvent
+  | { kind: 'printed'; text: string }
+  /** `frame` has the format of a line in a stack trace. */
+  | { kind: 'position'; frame: string }
+  | { kind: 'exit' };

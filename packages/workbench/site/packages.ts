@@ -1,0 +1,28 @@
+/** Provides the packages that stages and the book's examples import. Each worker that runs such code includes this file. */
+import * as checkers from '@weekend/checkers';
+import * as concurrency from '@weekend/concurrency';
+import * as consistency from '@weekend/consistency';
+import * as gossip from '@weekend/gossip';
+import * as logStore from '@weekend/log-store';
+import * as protocol from '@weekend/protocol';
+import * as raft from '@weekend/raft';
+import * as scheduling from '@weekend/scheduling';
+import * as secretSharing from '@weekend/secret-sharing';
+
+export const packages: Readonly<Record<string, object>> = {
+  '@weekend/checkers': checkers,
+  '@weekend/concurrency': concurrency,
+  '@weekend/consistency': consistency,
+  '@weekend/gossip': gossip,
+  '@weekend/log-store': logStore,
+  '@weekend/protocol': protocol,
+  '@weekend/raft': raft,
+  '@weekend/scheduling': scheduling,
+  '@weekend/secret-sharing': secretSharing,
+};
+
+Object.assign(globalThis, { [Symbol.for('weekend-packages')]: packages });
+
+/** Returns the text of a module that exports the worker's copy of a package. */
+export const packageModule = (name: string): string =>
+  `export const { ${Object.keys(packages[name] ?? {})} } = globalThis[Symbol.for('weekend-packages')]['${name}'];\n`;

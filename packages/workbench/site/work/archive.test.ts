@@ -1,0 +1,34 @@
+/** Tests downloads and uploads. */
+import { strToU8 } from 'fflate';
+import { expect, test } from 'vitest';
+import { createZip, readUpload } from './archive.ts';
+
+const [election, gossip] = ['exercises/03-election/election.ts', 'exercises/09-gossip/gossip.ts'] as const;
+const read = (name: string, bytes: Uint8Array) => readUpload(name, bytes, [election, gossip], 'exercises/03-election');
+
+test('reads its own download', () => {
+  const files = { [election]: '// 選挙', 'exercises/09-gossip/lib/ring.ts': '' };
+  expect(read('work.zip', createZip(files))).toEqual(files);
+});
+
+test("takes only the learner's source files from a whole folder", () => {
+  const others = [
+    'solutions/03-election/election.ts',
+    'exercises/03-election/election.test.ts',
+    'exercises/03-election/../a.ts',
+  ];
+  const zip = createZip(Object.fromEntries([election, ...others].map((path) => [`mine/${path}`, path])));
+  expect(read('mine.ZIP', zip)).toEqual({ [election]: election });
+});
+
+test("puts a stage's file into its stage, and a helper into the open stage", () => {
+  expect(read('gossip.ts', strToU8('\uFEFFa\r\nb'))).toEqual({ [gossip]: 'a\nb' });
+  expect(read('votes.ts', strToU8('a'))).toEqual({ 'exercises/03-election/votes.ts': 'a' });
+});
+
+test.each([
+  ['notes.pdf', strToU8('a')],
+  ['damaged.zip', strToU8('a')],
+  ['utf-16.ts', Uint8Array.of(0xff, 0xfe, 97, 0)],
+  ['large.ts', new Uint8Array(2 ** 20 + 1)],
+])('refuses %s', (name, bytes) => expect(read(name, bytes)).toBeUndefined());
