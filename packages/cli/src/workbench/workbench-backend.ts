@@ -81,5 +81,6 @@ function cardOf(
     points: { earned: sum(milestones.filter(({ state }) => state === 'passed')), possible: sum(milestones) },
     milestones,
     playable: isPlayable(stage),
+    mainPath: stage.mainPath,
   };
 }
