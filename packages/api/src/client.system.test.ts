@@ -2,6 +2,7 @@
  * Tests `@weekend/client` with a real cluster: each method, and that no acknowledged write is lost when the leader is killed.
  */
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
+import { freePort } from '@weekend/process/free-ports';
 import { expect, onTestFinished, test } from 'vitest';
 import { type Cluster, startTestCluster } from '../test/cluster.ts';
 
@@ -110,11 +111,12 @@ test('a client reconnects after all nodes were down', async () => {
 });
 
 test('the error message lists the nodes that could not be reached', async () => {
-  await expect(connect({ nodes: ['127.0.0.1:1'], timeout: 100 })).rejects.toThrow(
-    /^Cannot connect: no node was reached within 100 ms \(127\.0\.0\.1:1: .*ECONNREFUSED/,
+  const closed = `127.0.0.1:${await freePort()}`;
+  await expect(connect({ nodes: [closed], timeout: 100 })).rejects.toThrow(
+    /^Cannot connect: no node was reached within 100 ms \(127\.0\.0\.1:\d+: .*ECONNREFUSED/,
   );
   for (const node of ['nonsense:port', '127.0.0.1', '127.0.0.1:80/v1', ''])
-    await expect(connect({ nodes: ['127.0.0.1:1', node] })).rejects.toThrow(
+    await expect(connect({ nodes: [closed, node] })).rejects.toThrow(
       `Cannot connect to "${node}". Expected host:port`,
     );
   await expect(connect({ nodes: [] })).rejects.toThrow('no nodes are given');

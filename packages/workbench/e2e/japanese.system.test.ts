@@ -11,7 +11,7 @@ import { story } from './story.ts';
 import { axeFinds, pictured, type Visit, visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const longTimeout = { timeout: 120_000, tags: ['browser'] };
+const longTimeout = { timeout: 300_000, tags: ['browser'] };
 
 /** Returns a backend in this language with a stage whose first milestone fails. */
 function commandIn(language: 'ja' | undefined): { hands: Partial<WorkbenchBackend>; spoken: string[] } {

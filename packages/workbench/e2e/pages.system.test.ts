@@ -57,7 +57,7 @@ test(
     await page.goto(`${origin}/${link}`);
     await page.locator('.notice strong').getByText('RequestVote RPC').waitFor(waiting);
     await page.goto(`${origin}/#/grade/election`);
-    await letter.waitFor(waiting);
+    await page.locator('.run .deciding').waitFor(waiting);
 
     // Another language shows the same grade, and starts no new one.
     await page.getByText(/^Graded in/).waitFor(waiting);

@@ -5,6 +5,7 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { InlineCode } from '../parts/inline-code.tsx';
+import { trouble } from '../playground/model.ts';
 import { Hints } from './hints.tsx';
 
 export const FailureView = ({
@@ -46,7 +47,7 @@ export const FailureView = ({
       <p class="letter-text" lang={failure.language}>
         <InlineCode text={sentence(failure.message)} />
       </p>
-      {!failure.link && <Story failure={failure} />}
+      {(!failure.link || trouble.value) && <Story failure={failure} />}
       <div class="row">
         {problem === undefined ? (
           <Hints stage={card.stage} milestone={result.id} title={result.title} first={failure.hint} />

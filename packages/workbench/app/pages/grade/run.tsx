@@ -15,10 +15,12 @@ export const Run: FunctionComponent<{ storyId: string | undefined }> = ({ storyI
     void (storyId === undefined ? open(new URLSearchParams()) : openStory(storyId, 0));
     return close;
   }, [storyId]);
+  // If the run cannot be repeated, the failure shows its events as text.
+  if (storyId !== undefined && trouble.value) return null;
   const w = words.value.playground;
   return (
     <section class="card pane run" aria-label={w.cluster}>
-      {(storyId === undefined || trouble.value) && <Notices />}
+      {storyId === undefined && <Notices />}
       {storyId === undefined && (
         <header>
           <h2>{w.clusterRuns(whoRuns('n1'))}</h2>
