@@ -26,6 +26,8 @@ const names = new Set(
 const generatedNames = [
   'docker-compose.yml',
   '.weekend/',
+  'comparisons/',
+  'students/',
   'node_modules/',
   'speed-up.svg',
   'exercises/01-concurrency/speed-up.svg',
@@ -33,7 +35,7 @@ const generatedNames = [
 
 /** Names of JavaScript, Node.js and HTTP, and names that the book's examples invent. */
 const language =
-  /^(if|undefined|async|await|true|false|null|Map|Set|class|npm|npx|Kyoto|city|x|put|get|code font|sudo)$/;
+  /^(if|undefined|async|await|true|false|null|Map|Set|class|npm|npx|Kyoto|city|x|put|get|code font|sudo|LATE)$/;
 
 /** Matches a flag with its values, such as `--lineup election=mine`. */
 const flag = /^--?[\w-]+([ =]\S+)*$/;

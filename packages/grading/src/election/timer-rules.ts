@@ -140,7 +140,7 @@ export function keepsWaitingOn(node: Node, only: IrrelevantEvent, happens: () =>
 }
 
 /** Fails if the node waits forever when it receives no messages. */
-export function mustStand(node: Node): void {
+function mustStand(node: Node): void {
   const silence = 4 * timeout(node);
   check(startsElectionWithin(node, silence), 'silent-leader', { node: node.me, ms: Math.round(silence) });
 }

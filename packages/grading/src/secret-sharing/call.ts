@@ -50,7 +50,7 @@ export function compareNumber<N extends Name>(
   });
 }
 
-export const callForByte = (stage: SecretSharing, ...given: Arguments<'interpolate'>): Byte =>
+const callForByte = (stage: SecretSharing, ...given: Arguments<'interpolate'>): Byte =>
   typed(call(stage, 'interpolate', ...given), isByte, 'byte', () => formatCall('interpolate', given));
 
 export const callForBytes = (stage: SecretSharing, shares: readonly Share[]): Byte[] =>

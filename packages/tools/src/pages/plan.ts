@@ -4,7 +4,7 @@ import { commandsIn, type Document, isPlaceholder, type PageCommand, pages } fro
 import { findMistake } from './find-mistake.ts';
 
 /** Where a page's reader types its commands. */
-export interface Place {
+interface Place {
   kind: 'repository' | 'starter';
   solved: readonly Stage[];
 }

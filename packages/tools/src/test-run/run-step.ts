@@ -32,6 +32,6 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
 
 function argumentsOf(step: Step, reportFile: string): string[] {
   if (step.kind === 'script') return ['--run', ...step.script.split(' ')];
-  const options = ['--reporter=default', '--reporter=json', `--outputFile=${reportFile}`];
+  const options = ['--reporter=verbose', '--reporter=json', `--outputFile=${reportFile}`];
   return [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...options, ...step.vitestArguments];
 }

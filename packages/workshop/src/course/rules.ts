@@ -27,7 +27,7 @@ export interface Deadline {
   text: string;
 }
 
-export interface StudentRule {
+interface StudentRule {
   /** A name, number, login or mail address. */
   student: string;
   /** The rule's line in the file. */
