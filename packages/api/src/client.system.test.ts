@@ -116,9 +116,7 @@ test('the error message lists the nodes that could not be reached', async () => 
     /^Cannot connect: no node was reached within 100 ms \(127\.0\.0\.1:\d+: .*ECONNREFUSED/,
   );
   for (const node of ['nonsense:port', '127.0.0.1', '127.0.0.1:80/v1', ''])
-    await expect(connect({ nodes: [closed, node] })).rejects.toThrow(
-      `Cannot connect to "${node}". Expected host:port`,
-    );
+    await expect(connect({ nodes: [closed, node] })).rejects.toThrow(`Cannot connect to "${node}". Expected host:port`);
   await expect(connect({ nodes: [] })).rejects.toThrow('no nodes are given');
 });
 

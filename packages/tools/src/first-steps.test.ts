@@ -18,13 +18,7 @@ test.each(stages)('the reference of $name gets 100 points', (stage) => {
 });
 
 test('a real cluster elects a new leader', () => {
-  expect(
-    weekend(
-      'cluster',
-      'scenario',
-      'leader-down',
-      '--lineup',
-      'election=reference,log-replication=reference,kv-store=reference',
-    ),
-  ).toContain('is linearizable');
+  expect(weekend('cluster', 'scenario', 'leader-down', '--lineup', 'reference')).toMatch(
+    /leader-down passed: n\d became leader/,
+  );
 });

@@ -6,6 +6,7 @@ import { languages } from '../languages.ts';
 import { docs } from '../paths.ts';
 import { amdahl } from './amdahl.ts';
 import { candidates } from './candidates.ts';
+import type { Figure } from './chart.ts';
 import { drawCloudMap, placeRegions } from './cloud-map.ts';
 import { failOver } from './fail-over.ts';
 import { fiveNodes } from './five-nodes.ts';
@@ -15,7 +16,7 @@ import { shares } from './shares.ts';
 import { sparrow } from './sparrow.ts';
 import { splitVotes } from './split-votes.ts';
 
-const allFigures = [
+const allFigures: readonly Figure[] = [
   amdahl,
   candidates,
   { name: 'cloud-map', draw: (language) => drawCloudMap(placeRegions(coordinates), language) },

@@ -107,7 +107,11 @@ async function findOtherLeader(stage: ScenarioContext, storage: string): Promise
   const leader = await findLeader(stage);
   if (leader !== storage) return leader;
   await stage.cluster.pause(storage);
-  return findLeader(stage, [storage]).finally(() => stage.cluster.resume(storage));
+  try {
+    return await findLeader(stage, [storage]);
+  } finally {
+    await stage.cluster.resume(storage);
+  }
 }
 
 /** Waits until `observer` shows this status for `node`, then prints its members. */

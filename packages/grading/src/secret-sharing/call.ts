@@ -50,9 +50,6 @@ export function compareNumber<N extends Name>(
   });
 }
 
-const callForByte = (stage: SecretSharing, ...given: Arguments<'interpolate'>): Byte =>
-  typed(call(stage, 'interpolate', ...given), isByte, 'byte', () => formatCall('interpolate', given));
-
 export const callForBytes = (stage: SecretSharing, shares: readonly Share[]): Byte[] =>
   typed(call(stage, 'combine', shares), areBytes, 'bytes', () => formatCall('combine', [shares]));
 
