@@ -160,7 +160,7 @@ test('a node that cannot start prints one sentence and ends with exit code 2', a
     [[...singleNodeFlags(), ...protocol, '--data', keyFile], /^Cannot read the data folder .*key: ENOTDIR/],
     [
       [...singleNodeFlags(), ...protocol, '--data', damaged],
-      /^Cannot use the data folder .*damaged \(CURRENT, byte 0: .*Keep the folder/,
+      /^Cannot use the data folder .*damaged \(CURRENT, byte 0: .*cluster replace/,
     ],
     [singleNodeFlags(...protocol, '--store', brokenStage), /^Cannot load the log store .*election\.ts:1/s],
     [

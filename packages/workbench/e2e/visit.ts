@@ -43,22 +43,17 @@ export async function visit({ onTestFinished }: TestContext, link: string): Prom
 
 const widths = { 360: 780, 1280: 800, 1920: 1080 };
 
-/** Takes screenshots in several widths and both themes. Returns where a page is wider than the window. */
+/** Takes a screenshot. Returns the widths at which the page is wider than the window. */
 export async function pictured({ page }: Visit, name: string): Promise<string[]> {
   mkdirSync(pictures, { recursive: true });
   const tooWide: string[] = [];
-  for (const colorScheme of ['light', 'dark'] as const)
-    for (const [width, height] of Object.entries(widths)) {
-      await page.emulateMedia({ colorScheme });
-      await page.setViewportSize({ width: Number(width), height });
-      const picture = `${name}-${width}-${colorScheme}`;
-      await page.screenshot({ path: join(pictures, `${picture}.png`) });
-      const wide = await page.evaluate(
-        () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
-      );
-      if (wide) tooWide.push(picture);
-    }
-  await page.emulateMedia({ colorScheme: 'light' });
+  await page.screenshot({ path: join(pictures, `${name}.png`) });
+  for (const [width, height] of Object.entries(widths)) {
+    await page.setViewportSize({ width: Number(width), height });
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
+    if (wide) tooWide.push(`${name}-${width}`);
+  }
   await page.setViewportSize({ width: 1280, height: 800 });
   return tooWide;
 }

@@ -39,7 +39,7 @@ async function gradeOf(file: string, ...args: string[]): Promise<Grade & { code:
 test('the reference gets all points, and exit code 0', async () => {
   const { code, stdout } = await weekend('grade', 'election', '--lineup', 'election=reference');
   expect(stdout).toMatch(/^03 · Leader election +(\d+) of \1 points\n/);
-  expect(stdout).toContain('All milestones passed.');
+  expect(stdout).toContain('All required milestones passed.');
   expect(code).toBe(0);
 });
 
@@ -66,6 +66,7 @@ test('the JSON of a passed grade has the documented fields', async () => {
       passed: true,
       points: expect.any(Number),
       ms: expect.any(Number),
+      ...(milestone.id === 'random-faults' && { formerIds: ['storms'] }),
     });
   const optional = grade.milestones.find(({ id }) => id === 'pre-vote');
   expect(optional).toMatchObject({ passed: false, points: 0, failure: { kind: 'not-written' } });

@@ -126,7 +126,7 @@ test('`down` works after the user has removed a node’s container and attached 
   await node.remove({ force: true });
   expect(await cluster.lives()).toMatchObject({ n1: 'stopped' });
   await cluster.logs('n1', () => {});
-  await expect(cluster.start('n1')).rejects.toThrow(/^Cannot start n1: Docker reported "No such container/);
+  await expect(cluster.start('n1')).rejects.toThrow(/^Cannot start n1: its data is missing.*cluster replace n1/);
 
   const own = await docker.createContainer({
     Image,
