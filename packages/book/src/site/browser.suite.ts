@@ -45,7 +45,7 @@ export const browserSuite = (folder: () => string) =>
       'a reader of %s can turn the page, search, and open the section that was found',
       async (language) => {
         const page = await open(`${language}/index.html`);
-        await page.locator('.VPSidebar a[href*="/01-concurrency"]').click();
+        await page.locator('.VPSidebar a[href*="/01-concurrency"]').first().click();
         await page.waitForURL(/01-concurrency/);
         await page.locator('.vp-doc h1').waitFor();
 
