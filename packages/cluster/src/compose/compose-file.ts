@@ -88,6 +88,6 @@ const build = (context: string) => ({
 const heading = (nodes: number): string[] => [
   `A cluster of ${nodes === 1 ? 'one node' : `${nodes} nodes`}, written by generate-compose.ts. To change it, run that again.`,
   '  docker compose up -d --build     starts it, with the code as it is now',
-  '  docker compose logs node1 -f     follows one node',
+  '  docker compose logs -f node1     follows one node',
   '  docker compose down              ends it; with -v, it also forgets what it saved',
 ];
