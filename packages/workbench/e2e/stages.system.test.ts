@@ -39,7 +39,7 @@ describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
       await expect.poll(() => page.locator('figure[aria-busy=true]').count(), { timeout: patience }).toBe(0);
       expect(await page.locator('figure').count(), name).toBeGreaterThan(0);
       expect(await page.locator('figure .missing').allTextContents(), name).toEqual([]);
-      expect(await axeFinds(walk), name).toEqual([]);
+      expect.soft(await axeFinds(walk), name).toEqual([]);
     }
     expect(walk.complaints).toEqual([]);
   });
