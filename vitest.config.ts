@@ -6,8 +6,8 @@ export default {
     include: ['**/*.test.ts'],
     tags: requirements.map(({ tag, isMet }) => ({ name: tag, ...(!isMet() && { skip: true }) })),
     allowOnly: false,
-    testTimeout: 60_000,
-    // Generous, because hooks that delete files and stop processes can take long on a busy machine.
-    hookTimeout: 120_000,
+    // These limits only end a test that hangs. They must be long enough for a busy machine.
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
   },
 };

@@ -2,10 +2,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { type Result, resultsOfFile } from './results.ts';
 import type { Step } from './steps.ts';
+
+/** The tests start hundreds of processes. With this cache, Node.js compiles each file only once. */
+const env: NodeJS.ProcessEnv = { ...process.env, NODE_COMPILE_CACHE: enableCompileCache().directory };
 
 /** Resolves to the results of the step. `causes`: see `resultsOfFile`. */
 export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<Result[]> {
@@ -15,7 +19,7 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
   rmSync(reportFile, { force: true });
 
   const log = openSync(logFile, 'w');
-  const child = spawn(process.execPath, argumentsOf(step, reportFile), { cwd: root, stdio: ['ignore', log, log] });
+  const child = spawn(process.execPath, argumentsOf(step, reportFile), { cwd: root, env, stdio: ['ignore', log, log] });
   closeSync(log);
   const [exitCode] = await once(child, 'exit');
 

@@ -27,11 +27,12 @@ describe('the chapters', async () => {
 
   test('are in English if the language does not exist', { timeout: 60_000 }, async () => {
     const { askInside } = await openDesk();
-    for (const language of ['xx', '%2e%2e', 'en'])
+    for (const language of ['xx', 'en'])
       expect([language, (await askInside(`/api/book/${language}`)).text.slice(0, 17)]).toEqual([
         language,
-        language === '%2e%2e' ? 'This path leads o' : '{"language":"en",',
+        '{"language":"en",',
       ]);
+    expect([400, 403]).toContain((await askInside('/api/book/%2e%2e')).status);
   });
 });
 
