@@ -6,7 +6,7 @@ import type { Fault } from './plan.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 import type { SimulatedNode } from './simulated-node.ts';
 
-/** A fault that would end after the plan's duration stays until the run heals its node. */
+/** A fault that would end after the plan's duration stays until the run repairs its node. */
 export function injectFault(
   cluster: SimulatedCluster,
   operator: Operator,
