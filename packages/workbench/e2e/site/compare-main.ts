@@ -5,19 +5,29 @@ import { findMutants } from '@weekend/grading/mutants';
 import { displayPath } from '@weekend/workshop/paths';
 import { findStages, referenceFile } from '@weekend/workshop/stages';
 import { launch } from '../browser.ts';
-import { gradeInBoth } from './compare.ts';
+import { type Submission, verdictsInNode, verdictsInPage } from './compare.ts';
 import { serveFolder } from './file-server.ts';
 
-/** The files that are compared besides the reference: one mutant per stage, one per milestone, or all mutants and variants. */
-const samples: Record<string, (solution: string) => string[]> = {
-  stage: (solution) =>
-    findMutants(solution)
-      .slice(0, 1)
-      .map(({ file }) => file),
-  milestone: (solution) => [...new Map(findMutants(solution).map(({ milestone, file }) => [milestone, file])).values()],
-  all: (solution) =>
-    globSync(['mutants/*/*.ts', 'variants/*.ts'], { cwd: solution }).map((path) => join(solution, path)),
+interface Comparison extends Omit<Submission, 'stage'> {
+  /** Matches the verdicts that the tests of `solutions` prove for Node.js. If all verdicts match, Node.js need not run. */
+  proven?: RegExp;
+}
+
+const samples: Record<string, (solution: string) => Comparison[]> = {
+  stage: (solution) => firstMutantOfEachMilestone(solution).slice(0, 1),
+  milestone: firstMutantOfEachMilestone,
+  // Each mutant runs only in its own milestone, because whole grades would take hours.
+  all: (solution) => [
+    ...findMutants(solution).map((mutant) => ({ ...mutant, proven: /: broken/ })),
+    ...globSync('variants/*.ts', { cwd: solution }).map((path) => ({ file: join(solution, path), proven: /: passed$/ })),
+  ],
 };
+
+function firstMutantOfEachMilestone(solution: string): Comparison[] {
+  return findMutants(solution)
+    .filter(({ milestone }, i, all) => milestone !== all[i - 1]?.milestone)
+    .map(({ file }) => ({ file }));
+}
 
 const [folder = '', sampleName = '', ...names] = process.argv.slice(2);
 const sample = samples[sampleName];
@@ -33,14 +43,15 @@ try {
   // This page runs no simulation in the background.
   await page.goto(`${server.url}#/cluster`);
   for (const stage of stages)
-    for (const file of [referenceFile(stage), ...sample(dirname(referenceFile(stage)))]) {
-      const verdicts = await gradeInBoth(page, stage, file);
-      const differences = verdicts.node.flatMap((line, i) =>
-        line === verdicts.browser[i] ? [] : [`  Node.js: ${line}\n  Chromium: ${verdicts.browser[i]}\n`],
+    for (const { proven, ...each } of [{ file: referenceFile(stage) }, ...sample(dirname(referenceFile(stage)))]) {
+      const inPage = await verdictsInPage(page, { stage, ...each });
+      const isProven = inPage.every((line) => proven?.test(line));
+      const inNode = isProven ? [] : await verdictsInNode({ stage, ...each });
+      const differences = inNode.flatMap((line, i) =>
+        line === inPage[i] ? [] : [`  Node.js: ${line}\n  Chromium: ${inPage[i]}\n`],
       );
-      process.stdout.write(
-        `${verdicts.node.length - differences.length} of ${verdicts.node.length} equal: ${displayPath(file)}\n${differences.join('')}`,
-      );
+      const result = isProven ? 'as expected' : `${inNode.length - differences.length} of ${inNode.length} equal`;
+      process.stdout.write(`${result}: ${displayPath(each.file)}\n${differences.join('')}`);
       if (differences.length > 0) process.exitCode = 1;
     }
 } finally {

@@ -10,7 +10,7 @@ import { unzipSync } from 'fflate';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest';
 import { launch } from '../browser.ts';
-import { gradeInBoth, gradeInPage } from './compare.ts';
+import { gradeInPage, verdictsInNode, verdictsInPage } from './compare.ts';
 import { serveFolder } from './file-server.ts';
 
 const file = 'exercises/03-election/election.ts';
@@ -130,8 +130,8 @@ describe('the static site', { timeout: 400_000, tags: ['browser'] }, () => {
     // Stage 01 depends most on the runtime.
     const stage = findStage('concurrency', 'test');
     const mutant = findMutants(dirname(referenceFile(stage))).find(({ milestone }) => milestone === 'shared-counter');
-    const verdicts = await gradeInBoth(page, stage, mutant?.file ?? '');
-    expect(verdicts.browser).toEqual(verdicts.node);
+    const submission = { stage, file: mutant?.file ?? '' };
+    expect(await verdictsInPage(page, submission)).toEqual(await verdictsInNode(submission));
   });
 
   test('does not write into a folder with other files', async () => {
