@@ -1,6 +1,16 @@
 // The mentor's page of the progress board. Shows the data that the server sends, and updates the displayed times every
 // ten seconds.
 
+// The address contains the mentor's key, and the page is often on a projector. A cookie keeps the key for a reload.
+history.replaceState(null, '', '/');
+
+const texts = await (await fetch('/texts.json')).json();
+const t = (key, values) => texts[key].replaceAll(/\{(\w+)\}/g, (_, name) => values[name]);
+
+document.documentElement.lang = t('language');
+document.title = `${t('title')} · Raft Weekend`;
+for (const each of document.querySelectorAll('[data-text]')) each.textContent = t(each.dataset.text);
+
 const columns = document.getElementById('columns');
 const rows = document.getElementById('rows');
 const shared = document.getElementById('shared');
@@ -10,53 +20,69 @@ const state = document.getElementById('state');
 const stuckAfterMs = 20 * 60_000;
 
 let view;
-let toldAt = 0;
+let receivedAt = 0;
 
 const events = new EventSource('/events');
 events.onmessage = ({ data }) => {
   view = JSON.parse(data);
-  toldAt = Date.now();
+  receivedAt = Date.now();
+  state.textContent = view.rows.length === 0 ? t('empty') : t('count', { count: view.rows.length });
   draw();
 };
 events.onerror = () => {
-  state.textContent = 'The board does not answer; this page goes on asking.';
+  state.textContent = t('disconnected');
 };
 setInterval(() => view && draw(), 10_000);
 
 function draw() {
   const focused = document.activeElement?.dataset?.member;
-  const passed = Date.now() - toldAt;
-  const people = view.rows.length === 1 ? '1 student' : `${view.rows.length} students`;
-  state.textContent = view.rows.length === 0 ? 'Nobody has joined yet.' : people;
-  const stages = view.rows[0]?.stages ?? [];
+  const passed = Date.now() - receivedAt;
+  const stages = startedStages();
   columns.replaceChildren(
-    ...['Student', 'On', 'For', ...stages.map(({ stage }) => stage), 'Last heard', ''].map(heading),
+    ...[t('student'), t('milestone'), t('time'), ...stages, t('lastReport')].map(heading),
+    element('td', ''),
   );
-  rows.replaceChildren(...view.rows.map((row) => drawRow(row, passed)));
+  rows.replaceChildren(...view.rows.map((row) => drawRow(row, stages, passed)));
   shared.hidden = view.shared.length === 0;
   shared.querySelector('ul').replaceChildren(...view.shared.map(drawShared));
   if (focused) document.querySelector(`[data-member="${focused}"]`)?.focus();
 }
 
-function drawRow({ publicKey, name, on, stages, quietForMs }, passed) {
+/** Returns the stages that at least one student has started. Twelve columns would not fit on a laptop. */
+function startedStages() {
+  const names = view.rows[0]?.stages.map(({ stage }) => stage) ?? [];
+  return names.filter((name, i) => view.rows.some(({ on, stages }) => on?.stage === name || stages[i].passed > 0));
+}
+
+function drawRow({ publicKey, name, on, stages, quietForMs }, shownStages, passed) {
   const forMs = on && on.forMs + passed;
   const isStuck = forMs > stuckAfterMs && !on.goingFurther;
   const row = element('tr', '');
   const who = element('th', name);
   who.scope = 'row';
-  const milestone = element('td', on ? on.title : 'all that was graded holds');
+  const idleText = stages.some((stage) => stage.passed > 0) ? t('noOpenMilestone') : t('notStarted');
+  const milestone = element('td', on ? on.title : idleText, 'milestone');
   if (on)
-    milestone.append(element('small', `${on.stage} · ${on.milestone}${on.goingFurther ? ' · going further' : ''}`));
-  const time = element('td', on ? duration(forMs) : '', isStuck ? 'stuck' : '');
-  if (isStuck) time.append(element('small', 'for long'));
-  const counts = stages.map(drawCount);
-  const remove = element('button', 'Remove');
-  remove.setAttribute('aria-label', `Remove ${name}`);
+    milestone.append(
+      element('small', `${on.stage} · ${on.milestone}${on.goingFurther ? ` · ${t('goingFurther')}` : ''}`),
+    );
+  const time = element('td', on ? duration(forMs) : '', isStuck ? 'time stuck' : 'time');
+  if (isStuck) time.append(element('small', t('stuck')));
+  const counts = stages.filter(({ stage }) => shownStages.includes(stage)).map(drawCount);
+  const remove = element('button', t('remove'));
+  remove.setAttribute('aria-label', t('removeStudent', { name }));
   remove.dataset.member = publicKey;
-  remove.onclick = () => confirm(`Remove ${name} from the board? They can join again.`) && removed(publicKey);
+  remove.onclick = () => confirm(t('confirmRemove', { name })) && removeStudent(publicKey);
   const end = element('td', '');
   end.append(remove);
-  row.append(who, milestone, time, ...counts, element('td', `${duration(quietForMs + passed)} ago`, 'count'), end);
+  row.append(
+    who,
+    milestone,
+    time,
+    ...counts,
+    element('td', t('ago', { time: duration(quietForMs + passed) }), 'count'),
+    end,
+  );
   return row;
 }
 
@@ -65,7 +91,7 @@ function drawCount(stage) {
   const { passed, of } = stage.mainPath ?? stage;
   const cell =
     passed === of ? element('td', `✔ ${passed}/${of}`, 'count done') : element('td', `${passed}/${of}`, 'count');
-  if (stage.passed > passed) cell.append(element('small', `+${stage.passed - passed} further`));
+  if (stage.passed > passed) cell.append(element('small', t('furtherCount', { count: stage.passed - passed })));
   return cell;
 }
 
@@ -78,7 +104,7 @@ function drawShared({ stage, milestone, title, names }) {
   return item;
 }
 
-async function removed(publicKey) {
+async function removeStudent(publicKey) {
   await fetch('/api/remove', { method: 'POST', body: JSON.stringify({ publicKey }) });
 }
 
@@ -98,6 +124,7 @@ function element(tag, text, className = '') {
 
 function duration(ms) {
   const minutes = Math.floor(ms / 60_000);
-  if (minutes < 1) return '< 1 min';
-  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+  return minutes < 60
+    ? t('minutes', { minutes })
+    : t('hours', { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
 }

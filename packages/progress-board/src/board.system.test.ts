@@ -35,7 +35,7 @@ function newFolder(): string {
 }
 
 async function open(folder = newFolder(), port = 0, now = () => 1_000_000): Promise<Board> {
-  const board = await openBoard({ folder, host: '127.0.0.1', port, curriculum, now });
+  const board = await openBoard({ folder, host: '127.0.0.1', port, curriculum, language: 'ja', now });
   boards.push(board);
   return board;
 }
@@ -138,7 +138,10 @@ test('nothing is lost when forty students join, one of them floods the board, an
 test('refuses a wrong code, a student who has not joined, and a wrong signature', async () => {
   const board = await open();
   const { name, keys, url } = await join(urlOf(board), board.code, 'Aki');
-  expect(await refusal(join(url, 'AAAA-AAAA', 'Bo'))).toBe('the code is wrong');
+  await expect(join(url, 'AAAA-AAAA', 'Bo')).rejects.toMatchObject({
+    message: 'the code is wrong',
+    reason: { id: 'wrong-code' },
+  });
   expect(await refusal(sendReport({ url, name, keys: newKeys() }, on(1)))).toMatch(/has not joined yet/);
   const others = { ...keys, privateKey: newKeys().privateKey };
   expect(await refusal(sendReport({ url, name, keys: others }, on(1)))).toBe('the signature is wrong');
@@ -194,6 +197,15 @@ test('only the mentor’s key opens the page and its events', async () => {
   expect(opened.status).toBe(200);
   expect(opened.headers.get('set-cookie')).toMatch(/HttpOnly; SameSite=Strict/);
   expect(opened.headers.get('content-security-policy')).toContain("default-src 'none'");
+});
+
+test('the board has each text of the page in its language', async () => {
+  const board = await open();
+  const read = async (page: string): Promise<string> => (await fetch(`${urlOf(board)}${page}`)).text();
+  const source = (await read(`/?key=${board.mentorKey}`)) + (await read('/board.js'));
+  const texts = JSON.parse(await read('/texts.json'));
+  expect(new Set(Object.keys(texts))).toEqual(new Set(source.match(/(?<=\bt\('|data-text=")\w+/g)));
+  expect(texts.language).toBe('ja');
 });
 
 test('the mentor can remove a row, but a page of another origin cannot', async () => {

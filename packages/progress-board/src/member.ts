@@ -2,6 +2,7 @@
 
 import { codeLength, createJoinProof, createSignature, type Keys, newKeys } from './identity.ts';
 import { parseCode } from './join-code.ts';
+import type { Refusal } from './refusal.ts';
 import { isRecord, parseJson, parseName, type Report } from './report.ts';
 
 export { maxNameLength, type Report } from './report.ts';
@@ -17,12 +18,12 @@ export interface Membership {
 /** The reason why the board refused a request, as the end of a sentence. */
 export class BoardError extends Error {
   override name = 'BoardError';
-  /** Whether the board could be reached. */
-  readonly reached: boolean;
+  /** Undefined for a malformed request, and for boards of earlier releases. */
+  readonly reason: Refusal | undefined;
 
-  constructor(message: string, reached: boolean) {
+  constructor(message: string, reason: Refusal | undefined) {
     super(message);
-    this.reached = reached;
+    this.reason = reason;
   }
 }
 
@@ -36,9 +37,9 @@ export function parseInvitation(text: string): { url: string; code: string } | u
 /** Joins a board. Throws a `BoardError` if that fails. Joining again keeps the keys and the row. */
 export async function join(url: string, code: string, asName: string, keys = newKeys()): Promise<Membership> {
   const name = parseName(asName);
-  if (name === undefined) throw new BoardError('a name has 1 to 30 characters', true);
+  if (name === undefined) throw new BoardError('a name has 1 to 30 characters', { id: 'invalid-name' });
   const { board } = await sendRequest(new Request(`${url}/api/board`));
-  if (typeof board !== 'string') throw new BoardError(`another program is running at ${url}`, true);
+  if (typeof board !== 'string') throw notABoard(url);
   const { publicKey } = keys;
   await sendRequest(
     posted(`${url}/api/join`, { name, publicKey, proof: createJoinProof(code, board, name, publicKey) }),
@@ -55,16 +56,20 @@ export async function sendReport({ url, keys }: Membership, report: Report, time
 
 const posted = (url: string, body: object): Request => new Request(url, { method: 'POST', body: JSON.stringify(body) });
 
+const notABoard = (place: string): BoardError =>
+  new BoardError(`another program is running at ${place}`, { id: 'not-a-board', place });
+
 async function sendRequest(request: Request, timeoutMs = 3_000): Promise<Record<string, unknown>> {
+  const place = new URL(request.url).host;
   let response: Response;
   let answer: unknown;
   try {
     response = await fetch(request, { signal: AbortSignal.timeout(timeoutMs), redirect: 'error' });
     answer = parseJson(await response.text());
   } catch {
-    throw new BoardError(`${new URL(request.url).host} does not respond`, false);
+    throw new BoardError(`${place} does not respond`, { id: 'no-response', place });
   }
-  if (!isRecord(answer)) throw new BoardError(`another program is running at ${new URL(request.url).host}`, true);
-  if (!response.ok) throw new BoardError(String(answer.refused), true);
+  if (!isRecord(answer)) throw notABoard(place);
+  if (!response.ok) throw new BoardError(String(answer.refused), answer.reason as Refusal | undefined);
   return answer;
 }

@@ -61,7 +61,7 @@ interface Row {
 }
 
 export interface BoardView {
-  /** Students who have been on one milestone for the longest time come first. */
+  /** Students who have been on one milestone for the longest time come first, unless they are going further. */
   rows: readonly Row[];
   /** Milestones on which several students are working. Those with the most students come first. */
   shared: readonly { stage: string; milestone: string; title: string; names: readonly string[] }[];
@@ -69,7 +69,8 @@ export interface BoardView {
 
 export function toBoardView(register: Members, curriculum: Curriculum, now: number): BoardView {
   const rows = withUniqueNames([...register.values()]).map((member) => rowOf(member, curriculum, now));
-  rows.sort((a, b) => (b.on?.forMs ?? -1) - (a.on?.forMs ?? -1) || a.name.localeCompare(b.name));
+  const waitingMs = ({ on }: Row): number => (on && !on.goingFurther ? on.forMs : -1);
+  rows.sort((a, b) => waitingMs(b) - waitingMs(a) || a.name.localeCompare(b.name));
   return { rows, shared: sharedOf(rows) };
 }
 

@@ -9,7 +9,9 @@ import { streamSSE } from 'hono/streaming';
 import { createJoinProof, isEqualSecret, isPublicKey, isSignedBy } from './identity.ts';
 import type { Journal } from './journal.ts';
 import { toBoardView } from './members.ts';
+import { type PageLanguage, pageTexts } from './page-texts.ts';
 import { createRateLimiter } from './rate-limit.ts';
+import type { Refusal } from './refusal.ts';
 import { type Curriculum, isRecord, parseJson, parseName, parseReport } from './report.ts';
 
 export interface RouteOptions {
@@ -18,22 +20,23 @@ export interface RouteOptions {
   mentorKey: string;
   journal: Journal;
   curriculum: Curriculum;
+  language: PageLanguage;
   now: () => number;
 }
 
 /** Rate limits. They are higher than a class needs, and low enough to protect the board. */
-const asking = { burst: 120, perSecond: 10 };
-const joining = { burst: 60, perSecond: 1 };
-const mostMembers = 500;
-const mostBytes = 16 * 1024;
+const requestLimit = { burst: 120, perSecond: 10 };
+const joinLimit = { burst: 60, perSecond: 1 };
+const maxMembers = 500;
+const maxBodyBytes = 16 * 1024;
 
-export function createRoutes({ id, code, mentorKey, journal, curriculum, now }: RouteOptions): {
+export function createRoutes({ id, code, mentorKey, journal, curriculum, language, now }: RouteOptions): {
   app: Hono;
   end: () => void;
 } {
   const app = new Hono();
-  const mayAsk = createRateLimiter(asking);
-  const mayJoin = createRateLimiter(joining);
+  const mayAsk = createRateLimiter(requestLimit);
+  const mayJoin = createRateLimiter(joinLimit);
   const watching = new Set<() => void>();
   const show = (): void => {
     for (const wake of watching) wake();
@@ -41,26 +44,26 @@ export function createRoutes({ id, code, mentorKey, journal, curriculum, now }: 
 
   app.use(secureHeaders({ contentSecurityPolicy: policy, referrerPolicy: 'no-referrer' }));
   app.use(async (c, next) => {
-    if (mayAsk.take(visitor(c))) await next();
-    else c.res = refused(c, 429, 'too many requests from this machine. Wait one second');
+    if (mayAsk.take(clientAddress(c))) await next();
+    else c.res = refused(c, 429, 'too many requests from this machine. Wait one second', { id: 'too-many-requests' });
   });
-  app.use('/api/*', bodyLimit({ maxSize: mostBytes, onError: (c) => refused(c, 413, 'the request is too long') }));
+  app.use('/api/*', bodyLimit({ maxSize: maxBodyBytes, onError: (c) => refused(c, 413, 'the request is too long') }));
 
   app.get('/api/board', (c) => c.json({ board: id }));
 
   app.post('/api/join', async (c) => {
-    if (!mayJoin.take(visitor(c)))
-      return refused(c, 429, 'too many students joined from this machine. Wait one minute');
+    if (!mayJoin.take(clientAddress(c)))
+      return refused(c, 429, 'too many students joined from this machine. Wait one minute', { id: 'too-many-joins' });
     const request = parseJson(await c.req.text());
     if (!isRecord(request) || !isPublicKey(request.publicKey) || typeof request.proof !== 'string')
       return refused(c, 400, 'a request to join needs a name, a public key and a proof');
     const name = parseName(request.name);
     if (name === undefined || name !== request.name)
-      return refused(c, 400, 'a name has 1 to 30 characters on one line');
+      return refused(c, 400, 'a name has 1 to 30 characters on one line', { id: 'invalid-name' });
     if (!isEqualSecret(request.proof, createJoinProof(code, id, name, request.publicKey)))
-      return refused(c, 403, 'the code is wrong');
-    if (journal.register.size >= mostMembers && !journal.register.has(request.publicKey))
-      return refused(c, 403, `the board is full: ${mostMembers} have joined`);
+      return refused(c, 403, 'the code is wrong', { id: 'wrong-code' });
+    if (journal.register.size >= maxMembers && !journal.register.has(request.publicKey))
+      return refused(c, 403, `the board is full: ${maxMembers} have joined`, { id: 'full', count: maxMembers });
     journal.enter({ kind: 'joined', at: now(), publicKey: request.publicKey, name });
     show();
     return c.json({ name });
@@ -72,7 +75,7 @@ export function createRoutes({ id, code, mentorKey, journal, curriculum, now }: 
       return refused(c, 400, 'a report needs a public key and a signature');
     const { publicKey, report: text, signature } = request;
     if (!isPublicKey(publicKey) || !journal.register.has(publicKey))
-      return refused(c, 403, 'this student has not joined yet');
+      return refused(c, 403, 'this student has not joined yet', { id: 'not-joined' });
     if (!isSignedBy(publicKey, text, signature)) return refused(c, 403, 'the signature is wrong');
     const report = parseReport(text, curriculum);
     if (typeof report === 'string') return refused(c, 400, report);
@@ -95,6 +98,7 @@ export function createRoutes({ id, code, mentorKey, journal, curriculum, now }: 
   app.get('/board.js', (c) =>
     c.body(staticFile('board.js'), 200, { 'content-type': 'text/javascript; charset=utf-8' }),
   );
+  app.get('/texts.json', (c) => c.json(pageTexts[language]));
   app.get('/board.css', (c) => c.body(staticFile('board.css'), 200, { 'content-type': 'text/css; charset=utf-8' }));
 
   app.get('/events', (c) => {
@@ -143,17 +147,20 @@ const policy = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
   styleSrc: ["'self'"],
+  imgSrc: ['data:'],
   connectSrc: ["'self'"],
   frameAncestors: ["'none'"],
   baseUri: ["'none'"],
   formAction: ["'none'"],
 };
 
-const visitor = (c: Context): string => getConnInfo(c).remote.address ?? '';
+const clientAddress = (c: Context): string => getConnInfo(c).remote.address ?? '';
 
 /** Returns whether the request comes from the board's own page. Pages of other sites have a different Origin. */
 const isOurPage = (c: Context): boolean => c.req.header('origin') === new URL(c.req.url).origin;
 
-const refused = (c: Context, status: 400 | 403 | 413 | 429, why: string): Response => c.json({ refused: why }, status);
+/** Returns an error response. Clients of earlier releases read only the English text in `refused`. */
+const refused = (c: Context, status: 400 | 403 | 413 | 429, why: string, reason?: Refusal): Response =>
+  c.json({ refused: why, reason }, status);
 
 const staticFile = (name: string): string => readFileSync(new URL(`../page/${name}`, import.meta.url), 'utf8');

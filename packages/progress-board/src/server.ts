@@ -11,6 +11,7 @@ import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { codeLength } from './identity.ts';
 import { generateCode } from './join-code.ts';
 import { openJournal } from './journal.ts';
+import type { PageLanguage } from './page-texts.ts';
 import { type Curriculum, isRecord, parseJson } from './report.ts';
 import { createRoutes } from './routes.ts';
 
@@ -23,6 +24,8 @@ export interface BoardOptions {
   host: string;
   port: number;
   curriculum: Curriculum;
+  /** The language of the mentor's page. */
+  language: PageLanguage;
   /** Returns milliseconds since 1970. */
   now?: () => number;
 }
@@ -37,10 +40,17 @@ export interface Board {
 }
 
 /** Starts the server. Throws the errors of `listen`, such as `EADDRINUSE`. */
-export async function openBoard({ folder, host, port, curriculum, now = Date.now }: BoardOptions): Promise<Board> {
-  const { id, code, mentorKey } = settled(folder);
+export async function openBoard({
+  folder,
+  host,
+  port,
+  curriculum,
+  language,
+  now = Date.now,
+}: BoardOptions): Promise<Board> {
+  const { id, code, mentorKey } = loadCredentials(folder);
   const journal = openJournal(join(folder, 'journal'));
-  const { app, end } = createRoutes({ id, code, mentorKey, journal, curriculum, now });
+  const { app, end } = createRoutes({ id, code, mentorKey, journal, curriculum, language, now });
   try {
     const server = await listening(app.fetch, host, port);
     const address = server.address();
@@ -65,27 +75,27 @@ export async function openBoard({ folder, host, port, curriculum, now = Date.now
 function listening(fetch: Parameters<typeof serve>[0]['fetch'], hostname: string, port: number): Promise<Server> {
   return new Promise((resolve, reject) => {
     const server = serve({ fetch, hostname, port, serverOptions: httpTimeouts }, () => resolve(server)) as Server;
-    server.maxConnections = mostConnections;
+    server.maxConnections = maxConnections;
     server.once('error', reject);
   });
 }
 
 /** Timeouts for slow connections, in milliseconds. */
 const httpTimeouts = { headersTimeout: 5_000, requestTimeout: 10_000, keepAliveTimeout: 5_000 };
-const mostConnections = 1_000;
+const maxConnections = 1_000;
 
-interface Settled {
+interface Credentials {
   id: string;
   code: string;
   mentorKey: string;
 }
 
 /** Returns the board's id, code and secret. They are stored, so that the code and the link stay the same after a restart. */
-function settled(folder: string): Settled {
+function loadCredentials(folder: string): Credentials {
   const file = join(folder, 'board.json');
   const known = parseJson(textOf(file));
   if (isRecord(known) && [known.id, known.code, known.mentorKey].every((each) => typeof each === 'string'))
-    return known as unknown as Settled;
+    return known as unknown as Credentials;
   const secret = (bytes: number): string => randomBytes(bytes).toString('base64url');
   const created = { id: secret(9), code: generateCode(codeLength), mentorKey: secret(24) };
   writeFileAtomic(file, `${JSON.stringify(created, null, 2)}\n`);

@@ -1,27 +1,27 @@
-/** Translates the errors of the progress board, which sends them in English. */
-import { type PlainKey, t } from '@weekend/messages/t';
+/** Translates the errors of the progress board. */
+import { t } from '@weekend/messages/t';
+import type { BoardError } from '@weekend/progress-board/member';
 
-export function translateBoardError(error: string): string {
-  const key = fixedMessages[error];
-  if (key !== undefined) return t(key);
-  for (const { pattern, translate } of messagesWithValue) {
-    const value = pattern.exec(error)?.[1];
-    if (value !== undefined) return translate(value);
+/** Returns the board's English message if the id is missing or unknown, because the board may run another release. */
+export function translateBoardError({ reason, message }: BoardError): string {
+  switch (reason?.id) {
+    case 'invalid-name':
+      return t('refused-name');
+    case 'too-many-requests':
+      return t('refused-often');
+    case 'too-many-joins':
+      return t('refused-many');
+    case 'wrong-code':
+      return t('refused-code');
+    case 'not-joined':
+      return t('refused-unknown');
+    case 'full':
+      return t('refused-full', { count: reason.count });
+    case 'not-a-board':
+      return t('refused-elsewhere', { place: reason.place });
+    case 'no-response':
+      return t('refused-silent', { place: reason.place });
+    default:
+      return message;
   }
-  return error;
 }
-
-const fixedMessages: Readonly<Record<string, PlainKey>> = {
-  'a name has 1 to 30 characters': 'refused-name',
-  'a name has 1 to 30 characters on one line': 'refused-name-lines',
-  'too many requests from this machine. Wait one second': 'refused-often',
-  'too many students joined from this machine. Wait one minute': 'refused-many',
-  'the code is wrong': 'refused-code',
-  'this student has not joined yet': 'refused-unknown',
-};
-
-const messagesWithValue: readonly { pattern: RegExp; translate(value: string): string }[] = [
-  { pattern: /^another program is running at (.+)$/, translate: (place) => t('refused-elsewhere', { place }) },
-  { pattern: /^(.+) does not respond$/, translate: (place) => t('refused-silent', { place }) },
-  { pattern: /^the board is full: (\d+) have joined$/, translate: (count) => t('refused-full', { count }) },
-];

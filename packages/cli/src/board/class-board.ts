@@ -1,6 +1,7 @@
 /** Runs `weekend class board`: shows the mentor the progress of each student. */
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
+import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { type Board, openBoard } from '@weekend/progress-board/server';
 import { UserError } from '@weekend/workshop/errors';
@@ -32,7 +33,13 @@ export async function classBoard({ port, lan = false }: BoardCommandOptions): Pr
 async function opened(port: number, lan: boolean): Promise<Board> {
   const folder = join(root, '.weekend', 'board');
   try {
-    return await openBoard({ folder, host: lan ? '0.0.0.0' : '127.0.0.1', port, curriculum: curriculum() });
+    return await openBoard({
+      folder,
+      host: lan ? '0.0.0.0' : '127.0.0.1',
+      port,
+      curriculum: curriculum(),
+      language: language(),
+    });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') throw new UserError(t('board-port-taken', { port }));
     throw error;

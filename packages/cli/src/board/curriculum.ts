@@ -1,5 +1,6 @@
 /** The stages and milestones that the progress board shows. */
 
+import { translateMilestone } from '@weekend/messages/milestones';
 import type { Curriculum } from '@weekend/progress-board/server';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { stages } from '@weekend/workshop/stages';
@@ -8,5 +9,9 @@ export const curriculum = (): Curriculum =>
   stages.map((stage) => ({
     stage: stage.name,
     title: stage.title,
-    milestones: stage.milestones.map(({ id, title }) => ({ id, title, goingFurther: isGoingFurther(stage, id) })),
+    milestones: stage.milestones.map(({ id, title, rule }) => ({
+      id,
+      title: translateMilestone(stage.name, id, { title, rule }).title.replaceAll('`', ''),
+      goingFurther: isGoingFurther(stage, id),
+    })),
   }));

@@ -26,7 +26,7 @@ export async function joinBoard(text: string, { name }: { name: string }): Promi
       t('join-refused', {
         host: new URL(url).host,
         name,
-        why: translateBoardError(error.message),
+        why: translateBoardError(error),
         longest: maxNameLength,
       }),
     );

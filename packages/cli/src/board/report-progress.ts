@@ -24,8 +24,8 @@ export async function reportProgress(stage: string): Promise<string | undefined>
     return undefined;
   } catch (error) {
     if (!(error instanceof BoardError)) return undefined;
-    if (error.reached)
-      return t('board-not-updated', { why: translateBoardError(error.message), command: `${weekendCommand()} leave` });
+    if (error.reason?.id !== 'no-response')
+      return t('board-not-updated', { why: translateBoardError(error), command: `${weekendCommand()} leave` });
     if (next.saidThatItIsSilent) return undefined;
     saveMembership({ ...next, saidThatItIsSilent: true });
     return t('board-silent');

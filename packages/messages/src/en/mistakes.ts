@@ -130,7 +130,6 @@ export const mistakesWords = {
   'kit-download':
     'Cannot make a kit for {platform}: npm cannot download {name}. Connect to the internet, or make the kit only for this kind of computer with --platforms.',
   'refused-name': 'a name has 1 to 30 characters',
-  'refused-name-lines': 'a name has 1 to 30 characters on one line',
   'refused-elsewhere': 'another program is running at {place}',
   'refused-silent': '{place} does not respond',
   'refused-often': 'too many requests from this machine. Wait one second',

@@ -136,7 +136,6 @@ export const mistakesWords = {
   'kit-download':
     '{platform} 用のキットを作れません：npm が {name} をダウンロードできません。インターネットに接続するか、--platforms でこの種類のコンピューター用だけを指定してください。',
   'refused-name': '名前は 1 から 30 文字です',
-  'refused-name-lines': '名前は一行で、1 から 30 文字です',
   'refused-elsewhere': '{place} では別のプログラムが動いています',
   'refused-silent': '{place} から応答がありません',
   'refused-often': 'このマシンからの要求が多すぎます。1 秒待ってください',
