@@ -163,6 +163,19 @@ test('a second upload to Canvas is graded, with its renamed helper file', async 
   expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'roles.ts']);
 });
 
+test('the receipt of a Blackboard assignment that is named after a stage is not graded', async () => {
+  const files = { [`Leader election_lee${attempt}.txt`]: 'Name: Lisa Lee (lee)' };
+  expect((await collect(classWith(files))).source).toBeUndefined();
+});
+
+test('the last attempt on Blackboard is graded, also if it is an archive', async () => {
+  const files = {
+    [`HW_lee${attempt}_a.zip`]: zipOf('election.ts'),
+    'HW_lee_attempt_2026-12-02-09-00-00_second.zip': zipOf('election.ts'),
+  };
+  expect((await collect(classWith(files))).source?.file).toBe('second.zip/election.ts');
+});
+
 test('an imported file is copied whatever its folder is named', async () => {
   const files = { 'ada/election.ts': `import './variants/a.ts';${code}`, 'ada/variants/a.ts': '' };
   expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'variants/a.ts']);

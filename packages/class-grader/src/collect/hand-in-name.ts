@@ -48,7 +48,8 @@ function parseDownloadName(name: string): HandInName | undefined {
   return {
     system,
     student,
-    file: file || name,
+    // Blackboard adds a receipt to each attempt. Its name contains the assignment, which may be named like a stage.
+    file: file || (system === 'blackboard' ? 'receipt' : name),
     owner: `${student}\0${id}`,
     ...(id && { id }),
     ...(late && { late: true }),

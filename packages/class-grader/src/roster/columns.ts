@@ -1,6 +1,9 @@
 /** Finds the columns of a roster by their names. Moodle's worksheet is also recognized by its form, in any language. */
 import type { Row } from './parse-csv.ts';
 
+/** The name of the column that receives the grades. */
+export const assignmentTitle = 'Raft Weekend';
+
 /** The names in lower case, without spaces and punctuation. */
 const names = {
   id: /^(id|identifier|識別子)$/,

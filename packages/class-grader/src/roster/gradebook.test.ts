@@ -104,6 +104,21 @@ test.for([
   ]);
 });
 
+test.for<[string, string[]]>([
+  ['Raft Weekend [Total Pts: 20 Score] |12', ['Raft Weekend [Total Pts: 20 Score] |12', '18', '5.00']],
+  ['Raft Weekend [Total Pts: 0 Text] |12', ['Raft Weekend [Total Pts: 0 Text] |12', '90', '5.00']],
+  ['Quiz [Total Pts: 20 Score] |12', ['Raft Weekend', '90', '']],
+])('Blackboard gets one grade column from a file with %s', ([column, expected]) => {
+  const table = [
+    ['Last Name', 'First Name', 'Username', 'Student ID', 'Total [Total Pts: up to 20 Score] |11', column],
+    ['Lee', 'Lisa', 'lee1', '', '', 'Needs Grading'],
+    ['Lee', 'Lisa', 'lee2', '7', '5.00', '5.00'],
+  ];
+  // Blackboard's .xls file is text in UTF-16, separated by tabs.
+  const file = Buffer.from(stringify(table, { delimiter: '\t', quoted_string: true, bom: true }), 'utf16le');
+  expect(fill(file, 'lee1').lines).toEqual(table.map((row, i) => [...row.slice(0, 4), expected[i]].join()));
+});
+
 test('a list in Shift_JIS with one Japanese name gets a new column', () => {
   const bytes = Buffer.concat([Buffer.from('Username,Name\nhs,'), Buffer.from('8db293a12089d48e71', 'hex')]);
   expect(fill(bytes, '花子 佐藤').lines).toEqual(['Username,Name,Raft Weekend', 'hs,佐藤 花子,90']);
@@ -114,6 +129,7 @@ test.for<[string, RegExp]>([
   ['PK\u0003\u0004', /xlsx/],
   ['Student,ID\nLee, Lisa,1', /more cells/],
   ['Student,ID\nLee,1.2E+11', /1.2E\+11/],
+  ['Last Name,Username,Raft Weekend [Total Pts: 20 Letter] |12\nLee,lee,', /Score/],
   ['Identifier,Grade,Scale\nParticipant 1,,good', /scale/],
 ])('%j is refused with its cause', ([text, cause]) => {
   expect(() => fill(text)).toThrow(cause);

@@ -6,12 +6,11 @@ import type { ClassReport, StudentRow } from '../report/document.ts';
 import { gradeLine } from '../report/format-result.ts';
 import { html } from '../report/html.ts';
 import { isFullyGraded } from '../report/notes.ts';
-import { findColumn, type MoodleColumns, plainName } from './columns.ts';
+import { blackboardRows } from './blackboard.ts';
+import { assignmentTitle, findColumn, type MoodleColumns, plainName } from './columns.ts';
 import type { Matching } from './match.ts';
 import type { Row } from './parse-csv.ts';
 import type { Person, Roster } from './roster.ts';
-
-const title = 'Raft Weekend';
 
 /** Returns the CSV file. */
 export function fillGradebook({ students }: ClassReport, roster: Roster, matching: Matching): string {
@@ -27,8 +26,12 @@ export function fillGradebook({ students }: ClassReport, roster: Roster, matchin
       ]);
     case 'canvas':
       return csvText(canvasRows(roster, gradeCell, possible));
+    case 'blackboard': {
+      const grades = people.map((person) => ({ row: person.row, earned: gradeOf(rows.get(person)) }));
+      return csvText(blackboardRows(head, roster.columns, grades, possible));
+    }
     case 'list':
-      return csvText([[...head, title], ...people.map((person) => [...person.row, gradeCell(person)])]);
+      return csvText([[...head, assignmentTitle], ...people.map((person) => [...person.row, gradeCell(person)])]);
     default:
       return roster satisfies never;
   }
@@ -58,7 +61,7 @@ function canvasRows({ head, people }: Roster, gradeCell: (person: Person) => str
     .map((name) => ({ name, at: head.findIndex((each) => plainName(each) === plainName(name)) }))
     .filter(({ name, at }) => at >= 0 || name === 'Section');
   return [
-    ['Student', 'ID', ...columns.map(({ name }) => name), title],
+    ['Student', 'ID', ...columns.map(({ name }) => name), assignmentTitle],
     ['    Points Possible', '', ...columns.map(() => ''), String(possible)],
     ...people.map((person) => [
       person.name,
@@ -90,6 +93,9 @@ function moodleRow(
   const steps = row.mark?.steps ?? row.stages.map((result) => `${result.stage}: ${gradeLine(result)}.`);
   const scaled = maximum === possible ? [] : [t('roster-scaled', { earned, possible, value, maximum })];
   // Keeps the teacher's own comment and replaces the text of an earlier run. Moodle shows the cell as HTML.
-  const [ownComment] = (filled[at] ?? '').split(`${title}:`);
-  return filled.with(at, `${ownComment?.trim()} ${html`${title}: ${[...steps, ...scaled].join(' ')}`.text}`.trim());
+  const [ownComment] = (filled[at] ?? '').split(`${assignmentTitle}:`);
+  return filled.with(
+    at,
+    `${ownComment?.trim()} ${html`${assignmentTitle}: ${[...steps, ...scaled].join(' ')}`.text}`.trim(),
+  );
 }

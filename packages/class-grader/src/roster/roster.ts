@@ -1,12 +1,14 @@
-/** Reads a roster: Canvas's gradebook, Moodle's grading worksheet, or any list with numbers, logins or mail addresses. */
+/** Reads a roster: a gradebook of Canvas or Blackboard, Moodle's grading worksheet, or any list of students. */
 import { readFileSync } from 'node:fs';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import { type BlackboardColumns, findBlackboardColumns } from './blackboard.ts';
 import { findColumn, findColumns, findMoodleColumns, type MoodleColumns, plainName } from './columns.ts';
 import { parseCsv, type Row, type Table } from './parse-csv.ts';
 
 export type Roster = { head: Row; people: readonly Person[] } & (
   | { system: 'canvas' | 'list' }
+  | { system: 'blackboard'; columns: BlackboardColumns }
   | { system: 'moodle'; columns: MoodleColumns }
 );
 
@@ -56,6 +58,8 @@ function otherRoster({ head, rows }: Table): Roster {
     .filter(({ id, keys, name }) => id !== '' || keys.length > 0 || (!isCanvas && name !== ''));
   const damaged = isCanvas && people.find(({ id }) => !/^\d*$/.test(id));
   if (damaged) throw new Error(t('roster-bad-number', { value: damaged.id, column: head[idColumn] ?? '' }));
+  const columns = !isCanvas && findBlackboardColumns(head);
+  if (columns) return { system: 'blackboard', head, columns, people };
   return { system: isCanvas ? 'canvas' : 'list', head, people };
 }
 

@@ -17,7 +17,8 @@ export const handInsWords = {
   'hand-in-unreadable': 'the submission cannot be read: {why}',
   'hand-in-versions': 'graded {file}, not {others}',
   'hand-in-ignored': 'Ignored, because these files are not from a student: {files}',
-  'roster-unreadable': 'Cannot read the gradebook {file}: {why}. Expected: the CSV file that Canvas or Moodle exports.',
+  'roster-unreadable':
+    'Cannot read the gradebook {file}: {why}. Expected: the CSV file that Canvas, Moodle or Blackboard exports.',
   'roster-unknown': 'Not in the gradebook: {names}',
   'roster-missing': 'In the gradebook, but without a submission: {names}',
   'opt-regrade': 'Grade all submissions again, without the stored results',
@@ -36,6 +37,8 @@ export const handInsWords = {
   'roster-empty': 'it contains no students',
   'roster-bad-number': '"{value}" in the column {column} is not a plain number such as 100',
   'roster-scale': 'the assignment uses a scale of words. Set its grade type to Point in Moodle',
+  'roster-blackboard-column':
+    'only one column may be named "{column}", and it must show points. Set its display to Score in Blackboard, and download the file in English',
   'roster-scaled': '{earned} of {possible} is {value} of {maximum}.',
   'opt-diff-submission': 'Compare this file, by default with the reference solution',
   'diff-no-stage': 'Cannot compare: no stage is named. Example: {command}',

@@ -80,7 +80,8 @@ export const helpWords = {
     'Choose files: mine, reference or STAGE=mine|reference|FILE, separated by commas (default: the reference solutions)',
   'opt-seed': 'First seed of the random runs',
   'opt-format': 'Print the result for a grading system: gradescope or classroom (Classroom 50)',
-  'opt-roster': 'Gradebook exported from Canvas or Moodle; a copy with the points is written beside the reports',
+  'opt-roster':
+    'Gradebook exported from Canvas, Moodle or Blackboard; a copy with the points is written beside the reports',
   'opt-seeds': 'Number of random runs',
   'opt-failed-seed': 'The seed from the failure message. Without it, shows your first failure',
   'opt-milestone': 'Run only this milestone',

@@ -19,7 +19,7 @@ export const handInsWords = {
   'hand-in-versions': '{file} を採点しました。採点しなかったファイル：{others}',
   'hand-in-ignored': '学生の提出物ではないため、次のファイルは無視しました：{files}',
   'roster-unreadable':
-    '評定表 {file} を読めません：{why}。Canvas か Moodle が書き出した CSV ファイルを指定してください。',
+    '評定表 {file} を読めません：{why}。Canvas、Moodle、Blackboard が書き出した CSV ファイルを指定してください。',
   'roster-unknown': '評定表にいない学生：{names}',
   'roster-missing': '評定表にいるが、提出のない学生：{names}',
   'opt-regrade': '保存された結果を使わず、すべて採点し直します',
@@ -39,6 +39,8 @@ export const handInsWords = {
   'roster-empty': '学生がいません',
   'roster-bad-number': '列 {column} の "{value}" は、100 のような単純な数ではありません',
   'roster-scale': 'この課題は評価尺度を使っています。Moodle で評定のタイプを評点にしてください',
+  'roster-blackboard-column':
+    '"{column}" という列は 1 つだけで、点数を表示している必要があります。Blackboard で列の表示を Score にし、英語表示でダウンロードしてください',
   'roster-scaled': '{possible} 点中 {earned} 点は、{maximum} 点中 {value} 点です。',
   'opt-diff-submission': 'このファイルを比べます。既定の相手は模範解答です',
   'diff-no-stage': '比べられません：ステージが指定されていません。例：{command}',

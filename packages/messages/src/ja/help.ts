@@ -81,7 +81,7 @@ export const helpWords = {
     '使うファイルを選びます。mine、reference、または STAGE=mine|reference|FILE をコンマで区切って指定します（省略時：模範解答）',
   'opt-seed': '乱数による実行の最初のシード',
   'opt-format': '採点システム用の結果を出力：gradescope または classroom（Classroom 50）',
-  'opt-roster': 'Canvas か Moodle から書き出した評定表。点数を入れたコピーをレポートと同じ場所に書きます',
+  'opt-roster': 'Canvas、Moodle、Blackboard から書き出した評定表。点数を入れたコピーをレポートと同じ場所に書きます',
   'opt-seeds': '乱数による実行の回数',
   'opt-failed-seed': '失敗メッセージに表示されたシード。省略すると最初の失敗を表示します',
   'opt-milestone': 'このマイルストーンだけを実行します',
