@@ -1,4 +1,4 @@
-/** Draws how long a cluster has no leader after a crash, if messages travel over long distances (Raft dissertation, §9.3). */
+/** Draws how long a cluster has no leader after a crash, if messages travel over long distances (Raft dissertation, §9.4). */
 import type { Language } from '../languages.ts';
 import { type Figure, line, Plot, series, text } from './chart.ts';
 import { runElection } from './elections.ts';
