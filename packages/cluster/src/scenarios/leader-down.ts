@@ -3,7 +3,13 @@
  */
 
 import { t } from '@weekend/messages/t';
-import { type Scenario, timeout, waitForClientResponses, waitForLeader } from './scenario-context.ts';
+import {
+  type Scenario,
+  timeout,
+  waitForClientResponses,
+  waitForLeader,
+  waitForWorkingCluster,
+} from './scenario-context.ts';
 
 /** The new leader must be elected within five seconds: about fifteen election timeouts. */
 export const leaderDown = leaderDownWithin(5000);
@@ -19,15 +25,7 @@ export function leaderDownWithin(limit: number): Scenario {
 
     async play(stage) {
       const { cluster, printLine } = stage;
-      const first = await waitForLeader(stage, {
-        what: t('all-name-a-leader'),
-        newerThan: 0,
-        within: timeout,
-        without: [],
-      });
-      printLine(t('scenario-event-leads', { ...first }));
-
-      await waitForClientResponses(stage, t('while-leads', { leader: first.leader }));
+      const first = await waitForWorkingCluster(stage);
       const killedAt = performance.now();
       printLine(t('scenario-event-kill', { node: first.leader }));
       await cluster.kill(first.leader);

@@ -5,7 +5,7 @@
 
 import { t } from '@weekend/messages/t';
 import { electionTimeout } from '@weekend/raft';
-import type { NodeStatus } from '../cluster-status.ts';
+import { findLeader, type NodeObservation, type NodeStatus } from '../cluster-status.ts';
 import { formatRole } from '../table.ts';
 import { waitUntil } from '../wait-until.ts';
 import {
@@ -17,6 +17,7 @@ import {
   timeout,
   waitForClientResponses,
   waitForLeader,
+  waitForWorkingCluster,
 } from './scenario-context.ts';
 
 /** The time without a majority, in milliseconds: ten election timeouts, in which a node starts about ten elections. */
@@ -32,22 +33,13 @@ export const majorityDown: Scenario = {
   async play(stage) {
     const { cluster, printLine } = stage;
     const ids = cluster.config.nodes.map(({ id }) => id);
-    const first = await waitForLeader(stage, {
-      what: t('all-name-a-leader'),
-      newerThan: 0,
-      within: timeout,
-      without: [],
-    });
-    printLine(t('scenario-event-leads', { ...first }));
-
-    await waitForClientResponses(stage, t('while-leads', { leader: first.leader }));
+    const first = await waitForWorkingCluster(stage);
     const majority = Math.floor(ids.length / 2) + 1;
-    // Kills the leader last. Until then, its heartbeats prevent an election, so no node can win with votes of nodes that are
-    // about to be killed.
+    // Kills the leader last. Until then, its heartbeats usually prevent an election.
     const killed = [...ids.filter((id) => id !== first.leader).slice(0, majority - 1), first.leader];
     printLine(t('scenario-event-kill-some', { nodes: killed.join(', '), count: majority, all: ids.length }));
     for (const id of killed) await cluster.kill(id);
-    const highestTerm = await watchLeaderless(stage, killed, first.term);
+    const highestTerm = await checkNoElectionSucceeds(stage, killed, first.term);
 
     printLine(t('scenario-event-start', { nodes: killed.join(', ') }));
     await Promise.all(killed.map((id) => cluster.start(id)));
@@ -66,6 +58,37 @@ export const majorityDown: Scenario = {
   },
 };
 
+class UnexpectedLeader extends ScenarioFailed {
+  readonly node: string;
+
+  constructor(values: { node: string; term: number; down: number; all: number }) {
+    super(t('awaited-no-leader', values));
+    this.node = values.node;
+  }
+}
+
+/**
+ * Returns the highest term of the remaining nodes. One of them may have won a correct election just before the last kill. A
+ * restart makes it a follower, so only a node that leads after its restart has won without a majority.
+ */
+async function checkNoElectionSucceeds(
+  stage: ScenarioContext,
+  killed: readonly string[],
+  before: number,
+): Promise<number> {
+  const restarted = new Set<string>();
+  for (;;)
+    try {
+      return await watchLeaderless(stage, killed, before);
+    } catch (error) {
+      if (!(error instanceof UnexpectedLeader) || restarted.has(error.node)) throw error;
+      restarted.add(error.node);
+      stage.printLine(t('scenario-event-late-leader', { node: error.node }));
+      await stage.cluster.kill(error.node);
+      await stage.cluster.start(error.node);
+    }
+}
+
 /** Checks that there is no leader. Returns the highest term of the remaining nodes. */
 async function watchLeaderless(stage: ScenarioContext, killed: readonly string[], before: number): Promise<number> {
   const remainingNodes = await waitForNoLeader(stage, killed);
@@ -73,9 +96,8 @@ async function watchLeaderless(stage: ScenarioContext, killed: readonly string[]
   const seen = new Map<string, NodeStatus>();
   await waitUntil(
     async () => {
-      for (const { id, view } of await observeCluster(stage, killed)) {
+      for (const { id, view } of await observeWithoutLeader(stage, killed)) {
         if (!view) continue;
-        rejectLeader(stage, killed, id, view);
         if (view.commitIndex !== remainingNodes.get(id))
           throw new ScenarioFailed(
             t('awaited-still-commit', {
@@ -115,8 +137,7 @@ async function watchLeaderless(stage: ScenarioContext, killed: readonly string[]
 async function waitForNoLeader(stage: ScenarioContext, killed: readonly string[]): Promise<Map<string, number>> {
   const remainingNodes = await waitUntil(
     async () => {
-      const remaining = (await observeCluster(stage, killed)).filter(({ id }) => !killed.includes(id));
-      for (const { id, view } of remaining) if (view) rejectLeader(stage, killed, id, view);
+      const remaining = await observeWithoutLeader(stage, killed);
       return remaining.every(({ view }) => view?.leader === null) ? remaining : undefined;
     },
     { within: timeout, every: interval(stage), signal: stage.signal },
@@ -130,7 +151,10 @@ const stoppedNodeIds = ({ cluster }: ScenarioContext, killed: readonly string[])
   all: cluster.config.nodes.length,
 });
 
-function rejectLeader(stage: ScenarioContext, killed: readonly string[], id: string, { role, term }: NodeStatus): void {
-  if (role !== 'leader') return;
-  throw new ScenarioFailed(t('awaited-no-leader', { ...stoppedNodeIds(stage, killed), node: id, term }));
+/** Returns the remaining nodes. Throws `UnexpectedLeader` if one of them leads. */
+async function observeWithoutLeader(stage: ScenarioContext, killed: readonly string[]): Promise<NodeObservation[]> {
+  const remaining = (await observeCluster(stage, killed)).filter(({ id }) => !killed.includes(id));
+  const leader = findLeader(remaining);
+  if (leader) throw new UnexpectedLeader({ ...stoppedNodeIds(stage, killed), node: leader.id, term: leader.view.term });
+  return remaining;
 }

@@ -13,6 +13,7 @@ import {
   timeout,
   waitForClientResponses,
   waitForLeader,
+  waitForWorkingCluster,
 } from './scenario-context.ts';
 
 export const partition: Scenario = {
@@ -23,10 +24,7 @@ export const partition: Scenario = {
   async play(stage) {
     const { cluster, printLine } = stage;
     const ids = cluster.config.nodes.map(({ id }) => id);
-    const allNodes = { newerThan: 0, within: timeout, without: [] };
-    const first = await waitForLeader(stage, { ...allNodes, what: t('all-name-a-leader') });
-    printLine(t('scenario-event-leads', { ...first }));
-    await waitForClientResponses(stage, t('while-leads', { leader: first.leader }));
+    const first = await waitForWorkingCluster(stage);
 
     const others = ids.filter((id) => id !== first.leader);
     const minority = [first.leader, ...others.slice(0, Math.ceil(ids.length / 2) - 2)];
@@ -46,9 +44,10 @@ export const partition: Scenario = {
     printLine(t('scenario-event-heal'));
     await cluster.heal();
     const third = await waitForLeader(stage, {
-      ...allNodes,
       what: t('follows-the-others', { node: first.leader }),
       newerThan: second.term - 1,
+      within: timeout,
+      without: [],
     });
     printLine(t('scenario-event-leads', { ...third }));
     await waitForClientResponses(stage, t('in-one-network'));

@@ -65,6 +65,18 @@ export async function waitForLeader(
   );
 }
 
+/** Waits until the new cluster has a leader and serves its clients. Prints and returns the leader at that time. */
+export async function waitForWorkingCluster(stage: ScenarioContext): Promise<LeaderTerm> {
+  const condition = { what: t('all-name-a-leader'), newerThan: 0, within: timeout, without: [] };
+  const first = await waitForLeader(stage, condition);
+  stage.printLine(t('scenario-event-leads', { ...first }));
+  await waitForClientResponses(stage, t('while-leads', { leader: first.leader }));
+  // On a busy computer, the first requests can delay a heartbeat and cause another election.
+  const current = await waitForLeader(stage, condition);
+  if (current.term !== first.term) stage.printLine(t('scenario-event-leads', { ...current }));
+  return current;
+}
+
 /** Waits until clients have received new responses. `stopped`: the nodes that were stopped on purpose. */
 export async function waitForClientResponses(
   stage: ScenarioContext,

@@ -19,7 +19,7 @@ import { leaderDownWithin } from './leader-down.ts';
 import { majorityDown } from './majority-down.ts';
 import { partition } from './partition.ts';
 import { runScenario, type ScenarioResult } from './run.ts';
-import type { Scenario } from './scenario-context.ts';
+import { type Scenario, waitForLeader } from './scenario-context.ts';
 import { steady } from './steady.ts';
 
 const longTimeout = 120_000;
@@ -50,7 +50,7 @@ test.for(all)(
   },
 );
 
-const withoutClients = all.filter(({ name }) => ['leader-down', 'majority-down', 'partition'].includes(name));
+const withoutClients = all.filter(({ name }) => ['leader-down', 'partition'].includes(name));
 
 test.for(withoutClients)('$name passes with only an election', { timeout: longTimeout }, async (scenario) => {
   const { passed, verdict, story } = await runWithStory(scenario, election);
@@ -116,6 +116,34 @@ test('majority-down finds a leader without a majority of votes', { timeout: long
     passed: false,
     verdict: expect.stringMatching(/^Expected no leader while 2 of 3 nodes are down/),
   });
+});
+
+test('majority-down accepts a leader that was elected before the last kill', async () => {
+  const withLateElection: Scenario = {
+    ...majorityDown,
+    play(stage) {
+      const { cluster } = stage;
+      const killed: string[] = [];
+      // Delays both kills until the third node has become the leader.
+      async function kill(id: string) {
+        killed.push(id);
+        if (killed.length === 1) return;
+        if (killed.length > 2) return cluster.kill(id);
+        const condition = { what: 'a leader', newerThan: 0, within: longTimeout, without: [] };
+        let leader = id;
+        while (killed.includes(leader)) {
+          await cluster.pause(leader);
+          await waitForLeader(stage, condition);
+          await cluster.resume(leader);
+          ({ leader } = await waitForLeader(stage, condition));
+        }
+        await Promise.all(killed.map((each) => cluster.kill(each)));
+      }
+      return majorityDown.play({ ...stage, cluster: { ...cluster, kill } });
+    },
+  };
+  const { passed, verdict } = await runWithStory(withLateElection, election);
+  expect(passed, verdict).toBe(true);
 });
 
 test('an interrupted scenario stops its nodes and then ends with the same signal', {

@@ -55,6 +55,7 @@ export const scenariosWords = {
   'scenario-event-after': 'after {seconds} s: {what}',
   'scenario-event-kill': 'kill {node}',
   'scenario-event-kill-some': 'kill {nodes}: {count} of {all}',
+  'scenario-event-late-leader': 'restart {node}: it leads, but it may have received its votes before the kill',
   'scenario-event-start': 'restart {nodes}',
   'scenario-event-rose': '{leader} became leader in term {term}, {took} after the kill',
   'scenario-event-served': 'client requests succeed again {took} after the kill',

@@ -55,6 +55,7 @@ export const scenariosWords = {
   'scenario-event-after': '{seconds} 秒後：{what}',
   'scenario-event-kill': '{node} を強制終了',
   'scenario-event-kill-some': '{nodes} を強制終了：{all} ノード中 {count}',
+  'scenario-event-late-leader': '{node} を再起動：リーダーですが、強制終了の前に票を得た可能性があります',
   'scenario-event-start': '{nodes} を再び起動',
   'scenario-event-rose': '強制終了から {took}で {leader} がターム {term} のリーダーになりました',
   'scenario-event-served': '強制終了から {took}で、クライアントの要求が再び処理されています',
