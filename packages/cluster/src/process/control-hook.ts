@@ -19,6 +19,8 @@ if (isMainThread) {
     process.exit(2);
   }
   setInterval(followRequests, pollMs).unref();
+  // A normal end would release the lock during Node's clean-up, while the process still exists.
+  process.once('beforeExit', () => process.exit());
 }
 
 function followRequests(): void {

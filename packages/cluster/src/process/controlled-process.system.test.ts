@@ -41,9 +41,11 @@ test('a paused process runs no timer, and a stopped one runs its shutdown handle
 
 test('a process without the lock gets signals only if its command line matches', async () => {
   const folder = temporaryFolder();
-  const other = spawn(process.execPath, ['-e', 'process.stdin.resume()', folder]);
+  const other = spawn(process.execPath, ['-e', 'console.log(); process.stdin.resume()', folder]);
   onTestFinished(() => void other.kill('SIGKILL'));
   const exit = once(other, 'exit');
+  // The command line is empty while the system loads the program.
+  await once(other.stdout, 'data');
   writeFileSync(join(folder, `${other.pid}.lock`), '');
   await new ControlledProcess(folder).kill();
   await signalledProcess(other.pid as number, 'another command').kill();
