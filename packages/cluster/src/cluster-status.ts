@@ -50,7 +50,7 @@ export interface LeaderTerm {
 }
 
 /** The maximum response time of a node, in milliseconds. */
-const statusTimeout = 1000;
+const statusTimeout = 3000;
 
 export async function readStatuses(cluster: RunningCluster): Promise<NodeObservation[]> {
   const lives = await cluster.lives();

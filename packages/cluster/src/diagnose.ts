@@ -3,6 +3,7 @@ import { t } from '@weekend/messages/t';
 import { stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { clusterCommand } from './cluster-command.ts';
 import {
+  findAgreedLeader,
   findLeader,
   hasStalledDisk,
   isWorking,
@@ -38,12 +39,12 @@ type Observations = readonly NodeObservation[];
 /** The time without progress after which a node counts as stuck, in milliseconds. */
 export const stuckAfter = 2_000;
 
-/** Observes the cluster until it shows no problem, but for at most `stuckAfter`. */
+/** Observes the cluster until it has a leader and shows no problem, but for at most `stuckAfter`. */
 export async function diagnose(cluster: RunningCluster): Promise<{ observations: Observations; problems: Problem[] }> {
   const first = await readStatuses(cluster);
   let observations = first;
   const isHealthy = async (): Promise<true | undefined> => {
-    if (findProblems(first, observations).length === 0) return true;
+    if (findAgreedLeader(observations) && findProblems(first, observations).length === 0) return true;
     observations = await readStatuses(cluster);
     return undefined;
   };

@@ -1,10 +1,8 @@
 /** Tests backups, restores and changes of members with the real commands. */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
-
-vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
 
 const lineup = '--lineup=election=reference,log-replication=reference,kv-store=reference,secret-sharing=reference';
 

@@ -1,9 +1,7 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
-
-vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
 
 test('two parallel commands do their work once, and `down` stops all processes even if files are missing', async () => {
   const { cluster, folder, home, nodes, up } = await startWorkspace();
@@ -22,10 +20,10 @@ test('two parallel commands do their work once, and `down` stops all processes e
     expect(nodes()).toHaveLength(running);
   }
 
-  const { stdout } = await cluster('status', '--json');
-  const { leader } = JSON.parse(stdout) as { leader: string };
-  expect((await cluster('logs', 'leader')).stdout).toContain(` ${leader} state role=leader`);
-  expect((await cluster('kill', 'leader')).stdout).toContain(leader);
+  // The leader can change between two commands.
+  expect((await cluster('logs', 'leader')).stdout).toContain(' state role=leader');
+  const leader = String(/n\d/.exec((await cluster('kill', 'leader')).stdout));
+  expect(readFileSync(join(home, leader, 'log'), 'utf8')).toContain(` ${leader} state role=leader`);
   expect(nodes()).toHaveLength(2);
   for (const name of ['follower', 'N1'])
     expect((await cluster('kill', name)).stderr).toMatch(/^Cannot [^\n]*no node [^\n]* are n1 to n3\.\n$/);

@@ -45,7 +45,7 @@ async function refuseLostDisk(cluster: RunningCluster, node: string): Promise<vo
     if (view?.lostDisk) throw new UserError(t('diagnosis-lost-disk', { node, cluster: clusterCommand() }));
     return (view && !observations.some((peer) => isWorking(peer) && view.disconnected?.includes(peer.id))) || undefined;
   };
-  await waitUntil(isChecked, { within: 2_000, every: 50, signal: neverAborted });
+  await waitUntil(isChecked, { within: 5_000, every: 50, signal: neverAborted });
 }
 
 export const pause = (node: string): Promise<ExitCode> =>

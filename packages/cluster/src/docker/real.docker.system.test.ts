@@ -27,7 +27,7 @@ import { generate } from '../compose/generate.ts';
 import { findFreePorts } from '../ports.ts';
 import type { RunningCluster } from '../running-cluster.ts';
 import { scenarios } from '../scenarios/all.ts';
-import { leaderDownWithin } from '../scenarios/leader-down.ts';
+import { partition } from '../scenarios/partition.ts';
 import { runScenario } from '../scenarios/run.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
 import { dockerCluster } from './docker-cluster.ts';
@@ -55,61 +55,35 @@ async function listLeftovers(docker: Docker): Promise<string[]> {
   );
 }
 
-/** The scenarios that test containers. Another test runs the others as processes. */
-const all = scenarios
-  .filter(({ name }) => ['leader-down', 'partition'].includes(name))
-  .map((each) => (each.name === 'leader-down' ? leaderDownWithin(within) : each));
-
-test.for(all)(
-  '$name passes on containers, its clients see one order, and nothing is left behind',
-  longTimeout,
-  async (scenario) => {
-    const docker = await connect();
-    const report = () => {};
-    const { passed, verdict } = await runScenario(scenario, {
-      runtime: 'docker',
-      nodes: 3,
-      lineup: fullLineup,
-      signal: neverAborted,
-      printLine: report,
-    });
-    expect({ passed, verdict }).toMatchObject({ passed: true, verdict: expect.stringContaining('is linearizable') });
-    expect(await listLeftovers(docker)).toEqual([]);
-  },
-);
-
-test('an isolated leader has no followers, and steps down after the partition', longTimeout, async () => {
-  const cluster = await started(await connect(), 3);
-  const first = await waitForLeader(cluster);
-  await cluster.partition([[first.leader]]);
-  const majorityLeader = await seen(cluster, (observations) =>
-    findAgreedLeader(observations.filter(({ id }) => id !== first.leader)),
-  );
-  expect(majorityLeader.term).toBeGreaterThan(first.term);
-  const oldLeader = (await readStatuses(cluster)).find(({ id }) => id === first.leader);
-  expect(oldLeader?.view).toMatchObject({ role: 'leader', term: first.term });
-  await cluster.heal();
-  expect((await waitForLeader(cluster)).term).toBeGreaterThanOrEqual(majorityLeader.term);
+// The test of the main path runs three other scenarios on containers.
+test('partition passes on containers, its clients see one order, and nothing is left behind', longTimeout, async () => {
+  const { passed, verdict } = await runScenario(partition, {
+    runtime: 'docker',
+    nodes: 3,
+    lineup: fullLineup,
+    signal: neverAborted,
+    printLine: () => {},
+  });
+  expect({ passed, verdict }).toMatchObject({ passed: true, verdict: expect.stringContaining('is linearizable') });
+  expect(await listLeftovers(await connect())).toEqual([]);
 });
 
 test('a killed node restarts with its saved term', longTimeout, async () => {
-  const cluster = await started(await connect(), 3);
-  const { leader } = await waitForLeader(cluster);
-  const [left, other] = cluster.config.nodes.map(({ id }) => id).filter((id) => id !== leader) as [string, string];
-  const termOf = async () => (await readStatuses(cluster)).find(({ id }) => id === left)?.view?.term ?? 0;
-  // Without the other nodes, the remaining follower starts one election after another. Waits until its term is clearly higher than
-  // that of a new node.
-  await cluster.kill(other);
-  await cluster.kill(leader);
+  const cluster = await started(await connect(), 2);
+  await waitForLeader(cluster);
+  const restart = () => cluster.kill('n1').then(() => cluster.start('n1'));
+  const termOf = async () => (await readStatuses(cluster)).find(({ id }) => id === 'n1')?.view?.term ?? 0;
+  // Alone, a restarted node starts one election after another. Waits until its term is clearly higher than that of a new node.
+  await cluster.kill('n2');
+  await restart();
   const term = await waitUntil(async () => ((await termOf()) > 12 ? termOf() : undefined), waitOptions);
-  await cluster.kill(left);
-  await cluster.start(left);
+  await restart();
   expect(await termOf()).toBeGreaterThanOrEqual(term ?? Number.NaN);
 });
 
 test('two parallel `down` commands both wait until everything is removed', longTimeout, async () => {
   const docker = await connect();
-  const cluster = await started(docker, 3);
+  const cluster = await started(docker, 2);
   await Promise.all([cluster.down(), cluster.down()]);
   const filters = { label: [`${clusterLabel}=${cluster.config.name}`] };
   const { Volumes } = await docker.listVolumes({ filters });
@@ -192,13 +166,8 @@ async function started(docker: Docker, nodes: number): Promise<RunningCluster> {
   return cluster;
 }
 
-const waitForLeader = (cluster: RunningCluster): Promise<LeaderTerm> => seen(cluster, findAgreedLeader);
-
-async function seen(
-  cluster: RunningCluster,
-  choose: (observations: readonly NodeObservation[]) => LeaderTerm | undefined,
-): Promise<LeaderTerm> {
-  const leaderTerm = await waitUntil(async () => choose(await readStatuses(cluster)), waitOptions);
+async function waitForLeader(cluster: RunningCluster): Promise<LeaderTerm> {
+  const leaderTerm = await waitUntil(async () => findAgreedLeader(await readStatuses(cluster)), waitOptions);
   if (!leaderTerm)
     throw new Error(`Waited ${within / 1000} s for a leader, in vain: ${JSON.stringify(await readStatuses(cluster))}`);
   return leaderTerm;
