@@ -1,13 +1,15 @@
 /**
  * Compares `grade` with `class grade` for each reference, each variant, one mutant per milestone, and the given files, whose
  * names begin with a stage's number. Skips the files that the log lists as equal, so an interrupted run can continue.
+ * A mutant runs only in its own milestone. With the default number of seeds, the comparison takes hours.
  *
- *     node packages/class-grader/testing/same-results-main.ts [--log FILE] [--only PATTERN] [FILE...]
+ *     node packages/class-grader/testing/same-results-main.ts [--log FILE] [--only PATTERN] [--seeds N] [FILE...]
  */
 import { appendFileSync, readdirSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { defaultRandomOptions } from '@weekend/grading';
 import { findMutants } from '@weekend/grading/mutants';
 import { displayPath } from '@weekend/workshop/paths';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
@@ -17,7 +19,11 @@ import { gradeTwice } from './same-results.ts';
 
 enableCompileCache();
 const { values, positionals } = parseArgs({
-  options: { log: { type: 'string', default: 'same-results.log' }, only: { type: 'string', default: '' } },
+  options: {
+    log: { type: 'string', default: 'same-results.log' },
+    only: { type: 'string', default: '' },
+    seeds: { type: 'string', default: String(defaultRandomOptions.seeds) },
+  },
   allowPositionals: true,
 });
 const finished = new Set(readTextIfExists(values.log)?.split('\n'));
@@ -44,7 +50,8 @@ function filesOf(stage: Stage): string[] {
 }
 
 async function compare(stage: Stage, file: string): Promise<string> {
-  const { atHome, inClass } = await gradeTwice(stage, file);
+  const milestone = findMutants(dirname(referenceFile(stage))).find((mutant) => mutant.file === file)?.milestone;
+  const { atHome, inClass } = await gradeTwice(stage, file, { milestone, seeds: Number(values.seeds) });
   const different = Object.keys(atHome).filter((id) => atHome[id] !== inClass[id]);
   return different.map((id) => `${id} passes only ${atHome[id] ? 'at home' : 'in class'}`).join(', ') || 'equal';
 }

@@ -19,7 +19,10 @@ const samples: Record<string, (solution: string) => Comparison[]> = {
   // Each mutant runs only in its own milestone, because whole grades would take hours.
   all: (solution) => [
     ...findMutants(solution).map((mutant) => ({ ...mutant, proven: /: broken/ })),
-    ...globSync('variants/*.ts', { cwd: solution }).map((path) => ({ file: join(solution, path), proven: /: passed$/ })),
+    ...globSync('variants/*.ts', { cwd: solution }).map((path) => ({
+      file: join(solution, path),
+      proven: /: passed$/,
+    })),
   ],
 };
 
