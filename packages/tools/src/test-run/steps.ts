@@ -1,7 +1,7 @@
-/** The steps of `npm test`. The name of a test file decides in which step it runs. */
+/** The steps of `npm test`. The path of a test file decides in which step it runs. */
 import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, join, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 
 /** `rest`: everything that a quick run on a machine with only Node.js does not test. */
@@ -13,7 +13,7 @@ export type Step =
 
 /** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
 export function planSteps(scope: Scope): Step[][] {
-  const { unit = [], system = [], docker = [] } = Object.groupBy(findTestFiles(), kindOfTest);
+  const { unit = [], system = [], docker = [], browser = [] } = Object.groupBy(findTestFiles(), kindOfTest);
   const quickChecks = [script('style', 'lint'), script('types', 'typecheck:quick'), script('imports', 'boundaries')];
   if (scope === 'quick') return [quickChecks, [quickTests(unit)]];
   const unitTests = scope === 'all' ? unit : unit.filter((file) => /\btags\b/.test(read(file)));
@@ -23,7 +23,9 @@ export function planSteps(scope: Scope): Step[][] {
       script('unused code', 'unused'),
       // One file at a time, because these tests share the engine's images, networks and swarm.
       tests('tests with Docker', docker, 1),
-      script('types of each package', 'typecheck -- --concurrency=1'),
+      // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
+      tests('tests with a browser', browser, 1),
+      script('types of the pure packages', `typecheck -- --concurrency=1 ${purePackageFilters().join(' ')}`),
       script('equal grades on other versions of Node', 'test:nodes'),
     ],
     [quickTests(unitTests), tests('system tests', system)],
@@ -37,10 +39,17 @@ function findTestFiles(): string[] {
   );
 }
 
-function kindOfTest(file: string): 'unit' | 'system' | 'docker' {
+function kindOfTest(file: string): 'unit' | 'system' | 'docker' | 'browser' {
+  if (file.includes('/e2e/')) return 'browser';
   if (file.endsWith('.docker.system.test.ts')) return 'docker';
   return file.endsWith('.system.test.ts') ? 'system' : 'unit';
 }
+
+/** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
+const purePackageFilters = (): string[] =>
+  globSync('{packages,exercises}/*/tsconfig.json', { cwd: root })
+    .filter((file) => !read(file).includes('"node"'))
+    .map((file) => `--filter=./${dirname(file).replaceAll(sep, '/')}`);
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
