@@ -10,7 +10,7 @@ import { type Cluster, startTestCluster } from '../test/cluster.ts';
 import { requestFrom } from '../test/http.ts';
 
 async function startStore() {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ size: 1 });
   await cluster.leader();
   return { cluster, request: requestFrom(cluster, 'n1') };
 }
@@ -33,7 +33,7 @@ const staleAndConsistentError = 'Cannot specify ?stale with ?consistent, conflic
 const whole = 'Expected: a whole number from 0 to 2^64 - 1.';
 const duration = 'Expected: a duration such as 10s or 5m.';
 
-test.each([
+const invalidRequests: [method: string, path: string, status: number, text: string | RegExp][] = [
   ['GET', 'kv/', 400, 'Missing key name'],
   ['GET', 'kv', 400, 'Missing key name'],
   ['PUT', 'kv/', 400, 'Missing key name'],
@@ -59,19 +59,17 @@ test.each([
   ['PUT', 'status/leader', 405, 'Cannot PUT /v1/status/leader. Use GET.'],
   ['PUT', 'agent/service/register', 501, /^\/v1\/agent\/service\/register is not supported/],
   ['GET', 'keys/a', 404, /^\/v1\/keys\/a is not supported/],
-])('%#: refuses a %s with an error message', async (method, path, status, text) => {
-  const { request } = await startSingleNodeStore();
-  const response = await request(method, path, method === 'GET' ? undefined : 'x');
-  expect(response.status).toBe(status);
-  if (typeof text === 'string') expect(response.text).toBe(text);
-  else expect(response.text).toMatch(text);
-  if (status === 405) expect(response.headers.get('Allow')).toMatch(/^OPTIONS,(GET|PUT)/);
-});
+];
 
-/** Starts a cluster of one node, for errors that are detected before a leader is needed. */
-async function startSingleNodeStore() {
-  return { request: requestFrom(await startTestCluster({ size: 1 }), 'n1') };
-}
+test('refuses invalid requests with an error message', async () => {
+  const { request } = await startStore();
+  for (const [method, path, status, text] of invalidRequests) {
+    const response = await request(method, path, method === 'GET' ? undefined : 'x');
+    const expected = { status, text: typeof text === 'string' ? text : expect.stringMatching(text) };
+    expect(response, `${method} ${path.slice(0, 60)}`).toMatchObject(expected);
+    if (status === 405) expect(response.headers.get('Allow')).toMatch(/^OPTIONS,(GET|PUT)/);
+  }
+});
 
 test('a value above 512 kB is refused with 413, with and without Content-Length, and nothing is stored', async () => {
   const { cluster, request } = await startStore();
@@ -121,9 +119,27 @@ test('an HTTP client that does not read its responses does not delay other reque
   const { cluster, request } = await startStore();
   await request('PUT', 'kv/large', Buffer.alloc(500_000, 'x'));
   const get = 'GET /v1/kv/large HTTP/1.1\r\nHost: n1\r\n\r\n';
-  for (let i = 0; i < 20; i++) caller(cluster, get.repeat(20)).socket.pause();
+  const { socket } = caller(cluster, `${get.repeat(400)}DELETE /v1/kv/large HTTP/1.1\r\nHost: n1\r\n\r\n`);
+  await once(socket, 'data');
+  socket.pause();
   expect((await request('PUT', 'kv/a', 'x')).text).toBe('true');
   expect((await request('GET', 'kv/a?raw')).text).toBe('x');
+  // The delete still waits behind the unread responses.
+  expect((await request('GET', 'kv/?keys')).text).toBe('["a","large"]');
+});
+
+test('a pipelined read sees the write before it', async () => {
+  const { cluster } = await startStore();
+  const put = (value: string) => `PUT /v1/kv/a HTTP/1.1\r\nHost: n1\r\nContent-Length: 3\r\n\r\n${value}`;
+  const get = 'GET /v1/kv/a?raw HTTP/1.1\r\nHost: n1\r\nConnection: close\r\n\r\n';
+  expect(await caller(cluster, put('old') + put('new') + get).received).toMatch(/\ntrue.*\ntrue.*\nnew$/s);
+});
+
+test('closes a connection on which more than 1,024 requests wait', async () => {
+  const { cluster, request } = await startStore();
+  const blockingQuery = 'GET /v1/kv/a?index=99 HTTP/1.1\r\nHost: n1\r\n\r\n';
+  expect(await caller(cluster, blockingQuery.repeat(1 + 1_025)).received).toBe('');
+  expect((await request('PUT', 'kv/a', 'x')).text).toBe('true');
 });
 
 const upgrade = 'GET /v1/client HTTP/1.1\r\nHost: n1\r\nConnection: Upgrade\r\nUpgrade: weekend-client\r\n\r\n';
@@ -161,7 +177,6 @@ test('refuses an upgrade to another protocol with an error message', async () =>
 test('a client program that does not read its responses delays no other client, and can read them later', async () => {
   const { cluster, request } = await startStore();
   await request('PUT', 'kv/large', Buffer.alloc(20_000, 'x'));
-  await request('GET', 'kv/large?stale&index=1');
   const { socket } = caller(cluster, upgrade);
   await once(socket, 'data');
   socket.pause();
@@ -173,12 +188,12 @@ test('a client program that does not read its responses delays no other client, 
   for (let i = 0; i < 10; i++) socket.write(frameOf(JSON.stringify({ requests: ask100(i) })));
   expect((await request('PUT', 'kv/a', 'x')).text).toBe('true');
   let bytes = 0;
-  const allRefused = new Promise<void>((resolve) => {
+  const allReceived = new Promise<void>((resolve) => {
     socket.on('data', (chunk) => {
       bytes += chunk.length;
       if (bytes > 1_000 * 20_000) resolve();
     });
   });
   socket.resume();
-  await allRefused;
+  await allReceived;
 });

@@ -14,6 +14,7 @@ import { headersTimeout, maxHttpConnections, requestTimeout } from './limits.ts'
 import { listen } from './listen.ts';
 import { metricsText } from './metrics.ts';
 import type { NodeEvents } from './node-events.ts';
+import { handleInOrder } from './pipelining.ts';
 import type { Status } from './status.ts';
 
 export class StatusServer {
@@ -52,9 +53,10 @@ export class StatusServer {
     // `curl --http2` and Java's client offer an upgrade to HTTP/2, and continue with HTTP/1.1 if the server ignores it.
     const shouldUpgradeCallback = ({ headers }: IncomingMessage): boolean =>
       gateway !== undefined && headers.upgrade !== 'h2c';
-    this.#server = createServer({ ...httpTimeouts, shouldUpgradeCallback }, (request, response) => {
+    const onRequest = handleInOrder((request, response) => {
       if (!gateway?.onRequest?.(request, response)) void showPage(request, response);
     });
+    this.#server = createServer({ ...httpTimeouts, shouldUpgradeCallback }, onRequest);
     this.#server.maxConnections = maxConnections;
     if (gateway) this.#server.on('upgrade', (request, socket, head) => gateway.onUpgrade(request, socket, head));
   }

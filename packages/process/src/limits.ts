@@ -43,8 +43,17 @@ export const maxRetryDelay = 1_000;
 /** The maximum number of HTTP connections, including idle ones. Further ones are closed at once. */
 export const maxHttpConnections = 4_096;
 
+/** The maximum number of requests that wait on one HTTP connection. If there are more, the connection is closed. */
+export const maxPipelinedRequests = 1_024;
+
 /**
  * The time limits for the headers of a request, counted from the opening of the connection, and for the whole request.
  */
 export const headersTimeout = 5_000;
 export const requestTimeout = 30_000;
+
+/**
+ * The time limit for a shutdown in milliseconds. Callers usually allow two seconds. Saves that are not on the disk by then are
+ * lost, as in a crash.
+ */
+export const longestShutdown = 1_800;

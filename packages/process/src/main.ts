@@ -11,17 +11,12 @@ import { loadApi, loadDeployment, loadGossip, loadLogStore } from './deployment.
 import { LostDiskError } from './disk-history.ts';
 import { diskFailure, type Failure } from './failure.ts';
 import { type Flags, readFlags, usage } from './flags.ts';
+import { longestShutdown } from './limits.ts';
 import { serveLostDisk } from './lost-disk-server.ts';
 import { type RunningNode, runNode } from './node.ts';
 import { NodeLog } from './node-log.ts';
 import { receiveClusterKey } from './seal/unseal-server.ts';
 import { StartError } from './start-error.ts';
-
-/**
- * The time limit for a shutdown in milliseconds. Callers usually allow two seconds. Saves that are not on the disk by then are
- * lost, as in a crash.
- */
-const longestShutdown = 1_800;
 
 async function main(): Promise<void> {
   const flags = readFlags(process.argv.slice(2), process.env);
