@@ -33,6 +33,7 @@ test('refuses unusable names and addresses, and a removal that leaves no majorit
   await cluster.leader();
   await cluster.crash('n3');
   await cluster.until('n1', () => !cluster.node('n1').status().peers.n3?.connected);
+  await cluster.until('n1', () => cluster.node('n1').status().peers.n2?.connected === true);
   await cluster.leader();
   const send = requestFrom(cluster, 'n1');
   for (const query of [
@@ -49,4 +50,9 @@ test('refuses unusable names and addresses, and a removal that leaves no majorit
     text: expect.stringContaining('n3 first'),
   });
   expect((await send('DELETE', `${path}?id=n3&version=0`)).status).toBe(200);
+});
+
+test('a removal waits for the election of a leader', async () => {
+  const send = requestFrom(await startTestCluster({ size: 1 }), 'n1');
+  expect((await send('DELETE', `${path}?id=n1`)).text).toBe('Cannot remove n1: it is the only voter.');
 });

@@ -30,6 +30,10 @@ async function remove(
   { parameters, outgoing }: ApiRequest,
   timeout: number,
 ): Promise<ApiResponse> {
+  const hasLeader = (): boolean => typeof handle.description().leader === 'string';
+  // Waits during an election, like a write. A client that sends a version repeats its request itself.
+  if (!parameters.has('version'))
+    await blockingQuery(outgoing, timeout, { read: hasLeader, isNew: Boolean, change: nextPoll });
   const node = parameters.get('id') ?? nameAt(handle, parameters.get('address'));
   const message = parseChange(handle, 'remove', node, parameters);
   if (!memberNames(handle).includes(node)) throw notFound('id', node);
