@@ -3,10 +3,12 @@
  */
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
 import { freePort } from '@weekend/process/free-ports';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Cluster, startTestCluster } from '../test/cluster.ts';
 
-async function connectClient(cluster: Cluster, nodes: readonly string[], timeout = 20_000): Promise<Client> {
+const timeout = 120_000;
+
+async function connectClient(cluster: Cluster, nodes: readonly string[]): Promise<Client> {
   const client = await connect({ nodes: nodes.map((id) => cluster.at(id)), timeout });
   onTestFinished(() => client.close());
   return client;
@@ -87,19 +89,27 @@ test('without a majority, the outcome of an accepted write is unknown, and a ref
   const cluster = await startTestCluster();
   const leader = await cluster.leader();
   const followers = cluster.ids.filter((id) => id !== leader);
-  const store = await connectClient(cluster, cluster.ids, 300);
+  const store = await connectClient(cluster, cluster.ids);
   await store.put('a', 'x');
   await Promise.all(followers.map((id) => cluster.crash(id)));
-  await expect(store.put('a', 'y')).rejects.toThrow(WriteOutcomeUnknown);
+  let now = performance.now();
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  /** Starts a write, moves the clock to its deadline, and returns its error. */
+  function writeError(): Promise<unknown> {
+    const write = store.put('a', 'y');
+    now += timeout;
+    return write.catch((error: unknown) => error);
+  }
+  expect(await writeError()).toBeInstanceOf(WriteOutcomeUnknown);
   await cluster.crash(leader);
-  const writeError = () => store.put('a', 'z').catch((error: unknown) => error);
   // The client may not know yet that the leader has crashed. Then the outcome of the write is unknown, and the test
   // writes again.
   while (!((await writeError()) instanceof RequestFailed));
 });
 
 test('a client reconnects after all nodes were down', async () => {
-  const cluster = await startTestCluster();
+  const cluster = await startTestCluster({ hasRestarts: true });
   await cluster.leader();
   const store = await connectClient(cluster, cluster.ids);
   await store.put('a', 'x');
@@ -112,7 +122,13 @@ test('a client reconnects after all nodes were down', async () => {
 
 test('the error message lists the nodes that could not be reached', async () => {
   const closed = `127.0.0.1:${await freePort()}`;
-  await expect(connect({ nodes: [closed], timeout: 100 })).rejects.toThrow(
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const connecting = connect({ nodes: [closed], timeout: 100 });
+  // The first timer is the timeout. The client sets a second one for its retry when the connection is refused.
+  while (vi.getTimerCount() < 2) await new Promise(setImmediate);
+  vi.advanceTimersByTime(100);
+  await expect(connecting).rejects.toThrow(
     /^Cannot connect: no node was reached within 100 ms \(127\.0\.0\.1:\d+: .*ECONNREFUSED/,
   );
   for (const node of ['nonsense:port', '127.0.0.1', '127.0.0.1:80/v1', ''])

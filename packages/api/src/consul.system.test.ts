@@ -70,7 +70,7 @@ test('one of two programs holds the lock, also while the cluster has no leader, 
   const { cluster, leader, consul } = await aConsul();
   const programs = await Promise.all(
     ['first', 'second'].map(async (name) => {
-      const { ID } = (await consul.session.create({ name, ttl: '10s', lockdelay: '0s' })) as { ID: string };
+      const { ID } = (await consul.session.create({ name, ttl: '10m', lockdelay: '0s' })) as { ID: string };
       const acquire = () => consul.kv.set({ key: 'service/lead', value: name, acquire: ID });
       return { ID, acquire };
     }),

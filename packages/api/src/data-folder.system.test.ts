@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Gateway, type NodeHandle, runNode } from '@weekend/process';
+import { type Gateway, type NodeHandle, runNode, type StateSummary } from '@weekend/process';
 import type { Raft, Reply, Write } from '@weekend/raft';
 import { deploy, describe } from '@weekend/raft/deploy';
 import { expect, onTestFinished, test } from 'vitest';
@@ -19,9 +19,10 @@ const snapshots = solution('07-snapshots/snapshots.ts');
 const client = 'client/n1/test';
 
 /**
- * Starts a cluster of one node, executes the writes, and stops it. Returns all keys and values, and the length of the node's log.
+ * Starts a cluster of one node, executes the writes, waits for a snapshot up to `minSnapshotIndex`, and stops the node.
+ * Returns all keys and values, and the length of the node's log.
  */
-async function run(data: string, files: Record<string, string>, writes: readonly Write[]) {
+async function run(data: string, files: Record<string, string>, writes: readonly Write[], minSnapshotIndex = 0) {
   const waiting = new Map<number, (reply: Reply) => void>();
   let nodeHandle: NodeHandle<Raft> | undefined;
   const gateway = {
@@ -46,11 +47,13 @@ async function run(data: string, files: Record<string, string>, writes: readonly
       return gateway;
     },
   });
-  await new Promise<void>((resolve) => {
-    const checkRole = () => node.status().state.role === 'leader' && resolve();
-    node.watch(checkRole);
-    checkRole();
-  });
+  const until = (condition: (state: StateSummary) => boolean) =>
+    new Promise<void>((resolve) => {
+      const check = () => condition(node.status().state) && resolve();
+      node.watch(check);
+      check();
+    });
+  await until(({ role }) => role === 'leader');
   const ask = (seq: number, operation: Write | { kind: 'list'; prefix: string; mode: 'consistent' }) =>
     new Promise<Reply>((resolve) => {
       waiting.set(seq, resolve);
@@ -58,6 +61,7 @@ async function run(data: string, files: Record<string, string>, writes: readonly
     });
   for (const [seq, write] of writes.entries()) await ask(seq, write);
   const { answer } = await ask(-1, { kind: 'list', prefix: '', mode: 'consistent' });
+  await until(({ snapshotIndex }) => Number(snapshotIndex) >= minSnapshotIndex);
   const { state } = node.status();
   await node.stop();
   const pairs = answer.kind === 'read' ? answer.pairs.map(({ key, value }) => `${key}=${value}`) : answer.kind;
@@ -78,7 +82,7 @@ test.each<[what: string, write: (i: number) => Write]>([
 ])('%s are compacted like other writes, and change no data', async (_what, write) => {
   const folder = createFolder();
   const many = [put(0), ...Array.from({ length: 150 }, (_, i) => write(i))];
-  const written = await run(folder, { ...stages, snapshots }, many);
+  const written = await run(folder, { ...stages, snapshots }, many, 51);
   expect(written).toMatchObject({ pairs: ['k0=v0'], lastIndex: 152 });
   expect(written.snapshotIndex).toBeGreaterThan(50);
   expect((await run(folder, { ...stages, snapshots }, [])).pairs).toEqual(['k0=v0']);
@@ -100,7 +104,7 @@ test('a data folder without snapshots opens completely and is compacted', async 
   expect(opened.pairs).toEqual(before.pairs);
   expect(readFileSync(format, 'utf8')).toBe('4\n');
 
-  const written = await run(folder, { ...stages, snapshots }, [put(0)]);
+  const written = await run(folder, { ...stages, snapshots }, [put(0)], 101);
   expect(written.snapshotIndex).toBeGreaterThan(100);
   expect(written.pairs).toContain('k0=v0');
   const restarted = await run(folder, { ...stages, snapshots }, []);

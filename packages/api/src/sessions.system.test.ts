@@ -4,7 +4,7 @@ import { type Cluster, startTestCluster } from '../test/cluster.ts';
 import { requestFrom } from '../test/http.ts';
 
 async function startStore(size = 1) {
-  const cluster = await startTestCluster({ size, holdTimeout: 2_000 });
+  const cluster = await startTestCluster({ size });
   const leader = await cluster.leader();
   return {
     cluster,

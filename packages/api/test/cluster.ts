@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { formatHostPort, type HostPort, type RunningNode, runNode, type StateSummary } from '@weekend/process';
+import { freePort } from '@weekend/process/free-ports';
+import { electionTimeout, type State } from '@weekend/raft';
 import { deploy, describe } from '@weekend/raft/deploy';
 import { onTestFinished } from 'vitest';
 import { type ApiOptions, openGateway } from '../src/index.ts';
@@ -32,31 +34,62 @@ export interface Cluster {
   start(id: string): Promise<void>;
 }
 
-export async function startTestCluster(
-  options: ApiOptions & { size?: number; stages?: Record<string, string> } = {},
-): Promise<Cluster> {
-  const { size = 3, stages: stageOverrides, ...api } = options;
+interface ClusterOptions extends ApiOptions {
+  size?: number;
+  stages?: Record<string, string>;
+  /** Set this if nodes restart. Their HTTP ports then come from a range that the system does not assign to other programs. */
+  hasRestarts?: boolean;
+}
+
+type RaftProtocol = Awaited<ReturnType<typeof deploy>>;
+
+/**
+ * Keeps a leader until it crashes, even if the machine stalls. Without a majority, a candidate starts no further election, so its
+ * replies never wait for the disk. `states` holds the state of each running node.
+ */
+function preventUnplannedElections(protocol: RaftProtocol, states: Map<string, State>): RaftProtocol {
+  const isElectionNeeded = ({ role, peers, currentTerm }: State): boolean =>
+    (role.kind !== 'candidate' || states.size > (peers.length + 1) / 2) &&
+    ![...states.values()].some((other) => other.role.kind === 'leader' && other.currentTerm >= currentTerm);
+  return {
+    ...protocol,
+    start(me, peers, saved, world) {
+      const state = protocol.start(me, peers, saved, world);
+      states.set(me, state);
+      return state;
+    },
+    onTimer(state, timer, world) {
+      if (timer !== 'election' || isElectionNeeded(state)) protocol.onTimer(state, timer, world);
+      else world.setTimer(timer, electionTimeout.min, electionTimeout.max);
+    },
+  };
+}
+
+export async function startTestCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  const { size = 3, stages: stageOverrides, hasRestarts, ...api } = options;
   const folder = mkdtempSync(join(tmpdir(), 'weekend-api-'));
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const running = new Map<string, RunningNode>();
   /** The current address of each node for its peers. It changes when a node restarts; the HTTP address does not. */
   const peerAddresses: Record<string, HostPort> = Object.fromEntries(ids.map((id) => [id, { ...anyPort }]));
   const httpAddresses = new Map<string, HostPort>();
+  const raftStates = new Map<string, State>();
   const observers = new Set<() => void>();
 
   async function start(id: string): Promise<void> {
     const peers = Object.fromEntries(ids.filter((peer) => peer !== id).map((peer) => [peer, peerAddresses[peer]]));
     const node = await runNode({
       id,
-      protocol: await deploy({ ...stages, ...stageOverrides }),
+      protocol: preventUnplannedElections(await deploy({ ...stages, ...stageOverrides }), raftStates),
       describe,
       peers: peers as Record<string, HostPort>,
       data: join(folder, id),
       logStore,
       listen: anyPort,
-      http: httpAddresses.get(id) ?? anyPort,
-      clusterKey: 'a key that only the tests know',
-      gateway: (door) => openGateway(door, api),
+      http: httpAddresses.get(id) ?? { ...anyPort, port: hasRestarts ? await freePort() : 0 },
+      // Each cluster has its own key, because a node of another test can get the port of a crashed node.
+      clusterKey: `the key of ${folder}`,
+      gateway: (handle) => openGateway(handle, { holdTimeout: 120_000, ...api }),
     });
     Object.assign(peerAddresses[id] as HostPort, { port: node.listen.port });
     httpAddresses.set(id, node.http as HostPort);
@@ -104,6 +137,7 @@ export async function startTestCluster(
     async crash(id) {
       const node = running.get(id);
       running.delete(id);
+      raftStates.delete(id);
       await node?.crash();
     },
     start,

@@ -32,7 +32,7 @@ test('the reference is correct in every state of three nodes, up to term 2 and w
   const verdict = explore(options);
   expect(verdict).toMatchObject({ kind: 'exhausted', states: 74_394, transitions: 801_561 });
   expect(verdict.kind === 'exhausted' && verdict.goals.map(({ reached }) => reached)).toEqual([true, true, true]);
-}, 60_000);
+});
 
 /** Returns the run of the first search that finds a problem. */
 function find(stage: Election): Run<Raft> | undefined {
@@ -85,28 +85,20 @@ describe('a safety mutant is found, with a run of at most twenty steps and lines
     ['contract: ', 'rolls-its-own-dice'],
   ];
 
-  test.each(mutants)(
-    '%s%s',
-    async (_row, name) => {
-      const stage = await loadElection(mutantFile('03-election', name));
-      const run = find(stage);
-      expect(run?.steps).toBeLessThanOrEqual(20);
-      expect(run && formatTranscript(run.trace, formatRaft).length).toBeLessThanOrEqual(20);
-    },
-    60_000,
-  );
+  test.each(mutants)('%s%s', async (_row, name) => {
+    const stage = await loadElection(mutantFile('03-election', name));
+    const run = find(stage);
+    expect(run?.steps).toBeLessThanOrEqual(20);
+    expect(run && formatTranscript(run.trace, formatRaft).length).toBeLessThanOrEqual(20);
+  });
 });
 
 describe('unusual but correct solutions are accepted:', () => {
   const variants = readdirSync(new URL('03-election/variants/', solutions));
 
-  test.each(variants)(
-    '%s',
-    async (file) => {
-      const stage = await loadElection(`variants/${file}`);
-      const verdicts = optionFactories.map((options) => explore({ ...options(stage), budget: { states: 10_000 } }));
-      for (const { kind } of verdicts) expect(['exhausted', 'budget-spent']).toContain(kind);
-    },
-    60_000,
-  );
+  test.each(variants)('%s', async (file) => {
+    const stage = await loadElection(`variants/${file}`);
+    const verdicts = optionFactories.map((options) => explore({ ...options(stage), budget: { states: 10_000 } }));
+    for (const { kind } of verdicts) expect(['exhausted', 'budget-spent']).toContain(kind);
+  });
 });

@@ -15,7 +15,7 @@ test('starting with Figure 8 (c), the reference loses no committed entry', () =>
     budget: { states: 50_000 },
   });
   expect(verdict).toMatchObject({ kind: 'budget-spent', goals: [{ reached: true }] });
-}, 60_000);
+});
 
 test.each(['counts-older-terms', 'its-term-is-new-enough'])(
   'starting with Figure 8 (c), %s is found with the same events as in the paper',
@@ -31,5 +31,4 @@ test.each(['counts-older-terms', 'its-term-is-new-enough'])(
     expect(transcript.at(-2)).toMatch(/^s\d@5 -> s5 RequestVoteReply granted => leader@5$/);
     expect([verdict.run.steps, transcript.length <= 12]).toEqual([8, true]);
   },
-  60_000,
 );

@@ -140,7 +140,7 @@ describe('the explorer and the naive one', () => {
       }),
       { numRuns: 30, seed: 1 },
     );
-  }, 60_000);
+  });
 
   test('find the same node states, even if irrelevant messages are left out', async () => {
     await fc.assert(
@@ -155,7 +155,7 @@ describe('the explorer and the naive one', () => {
       }),
       { numRuns: 40, seed: 2 },
     );
-  }, 60_000);
+  });
 
   test('find the same shortest run', async () => {
     await fc.assert(
@@ -170,5 +170,5 @@ describe('the explorer and the naive one', () => {
       }),
       { numRuns: 40, seed: 3 },
     );
-  }, 60_000);
+  });
 });

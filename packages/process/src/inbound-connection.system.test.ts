@@ -2,7 +2,8 @@
  * Tests that connections without a valid handshake are refused, are counted under the right reason, and do not disturb
  * other connections.
  */
-import { expect, test, vi } from 'vitest';
+import { once } from 'node:events';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { raft, referenceElection, referenceStages } from '../test/processes.ts';
 import { RawConnection } from '../test/raw-connection.ts';
 import { type Probe, probe, startNode, startTwoNodes, until } from '../test/test-nodes.ts';
@@ -29,6 +30,9 @@ async function startRecordingNode(): Promise<{ node: RunningNode; heard: string[
     peers: { n2: unusedAddress, n3: unusedAddress },
     describe: ({ heard }: Probe['State']) => ({ heard: Number(heard ?? 0) }),
   });
+  // A handshake times out only if the test advances the clock.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
   return { node, heard: received };
 }
 
@@ -118,7 +122,7 @@ test('a connection that ends in the middle of a message is counted, and the inco
   await connection.shakeHands();
   connection.sendMessage({ kind: 'whole' });
   connection.bytes(framesOf(['{"kind":"half"}']).subarray(0, 9)).socket.end();
-  await until(node, ({ counters }) => counters.refused['cut-off'] > 0);
+  await until(node, ({ counters, state }) => counters.refused['cut-off'] > 0 && state.heard === 1);
   expect(heard).toEqual(['n2: whole']);
 });
 
@@ -169,38 +173,33 @@ test('a second connection of a peer replaces the first', async () => {
 
 test('a caller that sends single bytes gets no more time for the handshake than a silent one', async () => {
   const { node } = await startRecordingNode();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  try {
-    const callers = [
-      new RawConnection(node.listen),
-      new RawConnection(node.listen),
-      new RawConnection(node.listen).hello(),
-    ];
-    // The third connection was opened last. When it receives a challenge, the server has accepted all three
-    // connections.
-    await callers[2]?.receive();
-    callers[1]?.bytes(Buffer.from([0]));
-    vi.advanceTimersByTime(handshakeTimeout / 2);
-    callers[1]?.bytes(Buffer.from([0]));
-    vi.advanceTimersByTime(handshakeTimeout / 2);
-    await Promise.all(callers.map(({ closed }) => closed));
-  } finally {
-    vi.useRealTimers();
-  }
+  const callers = [
+    new RawConnection(node.listen),
+    new RawConnection(node.listen),
+    new RawConnection(node.listen).hello(),
+  ];
+  // The third connection was opened last. When it receives a challenge, the server has accepted all three
+  // connections.
+  await callers[2]?.receive();
+  callers[1]?.bytes(Buffer.from([0]));
+  vi.advanceTimersByTime(handshakeTimeout / 2);
+  callers[1]?.bytes(Buffer.from([0]));
+  vi.advanceTimersByTime(handshakeTimeout / 2);
+  await Promise.all(callers.map(({ closed }) => closed));
   expect(refusals(node)).toEqual({ silent: 3 });
 });
 
 test('a thousand idle connections do not keep a peer out', async () => {
   const idle = 1000;
   const { node, heard } = await startRecordingNode();
-  const callers = Array.from({ length: idle }, () => new RawConnection(node.listen));
+  // Connects one by one, because the system drops connections if too many wait to be accepted.
+  for (let i = 0; i < idle; i++) await once(new RawConnection(node.listen).socket, 'connect');
   await until(node, ({ counters }) => counters.refused.crowded === idle - maxUnauthenticatedConnections);
   const validCaller = new RawConnection(node.listen);
   await validCaller.shakeHands();
   validCaller.sendMessage({ kind: 'made-it' });
   await until(node, ({ state }) => state.heard === 1);
   expect(heard).toEqual(['n2: made-it']);
-  for (const { socket } of callers) socket.destroy();
 });
 
 test('two nodes with different keys do not exchange messages, and both count the refusals', async () => {

@@ -5,14 +5,12 @@
 
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'vitest';
 import { follow, healthcheck, raft, referenceElection, type Started, start } from '../test/processes.ts';
 import { clusterKey, startNode, temporaryFolder } from '../test/test-nodes.ts';
 import { freePort } from './free-ports.ts';
 import type { StateSummary } from './index.ts';
-
-/** A long timeout, because processes start slowly on a busy machine. */
-vi.setConfig({ testTimeout: 120_000 });
 
 const stages = JSON.stringify({ election: referenceElection });
 const protocol = ['--protocol', raft, '--stages', stages];
@@ -29,9 +27,10 @@ async function startCluster() {
   const nodes = new Map<string, Started>();
   let onChange = () => {};
 
-  async function startNode(id: string): Promise<void> {
+  async function startNode(id: string, election = referenceElection): Promise<void> {
     const addresses = ['--listen', listen(id), '--http', http(id), '--peers', peers];
-    const node = start(['--id', id, '--data', join(folder, id), ...addresses, ...protocol]);
+    const code = ['--protocol', raft, '--stages', JSON.stringify({ election })];
+    const node = start(['--id', id, '--data', join(folder, id), ...addresses, ...code]);
     nodes.set(id, node);
     await node.waitForOutput(' up ');
     void follow(http(id), (state) => {
@@ -45,6 +44,7 @@ async function startCluster() {
   async function kill(id: string): Promise<void> {
     nodes.get(id)?.child.kill('SIGKILL');
     await nodes.get(id)?.ended;
+    nodes.delete(id);
     states.delete(id);
   }
 
@@ -55,7 +55,7 @@ async function startCluster() {
         const [first] = states.values();
         const leader = String(first?.leader);
         const same = [...states.values()].every((state) => state.leader === leader && state.term === first?.term);
-        if (states.size >= 2 && same && states.get(leader)?.role === 'leader') resolve(leader);
+        if (states.size === nodes.size && same && states.get(leader)?.role === 'leader') resolve(leader);
       };
       onChange();
     });
@@ -70,7 +70,7 @@ async function startCluster() {
       onChange();
     });
 
-  await Promise.all(ids.map(startNode));
+  await Promise.all(ids.map((id) => startNode(id)));
   return { startNode, kill, agreed: waitForLeader, until, states, nodes };
 }
 
@@ -82,7 +82,14 @@ test('three processes elect a leader, replace it when it is killed, and accept i
   const second = await waitForLeader();
   expect(second).not.toBe(first);
   expect(Number(states.get(second)?.term)).toBeGreaterThan(firstTerm);
-  await startNode(first);
+  // The restarted node starts no election, because it could win it before the leader has reconnected.
+  const passiveElection = join(temporaryFolder(), 'election.ts');
+  writeFileSync(
+    passiveElection,
+    `import { election as reference } from '${pathToFileURL(referenceElection)}';
+    export const election = { ...reference, onElectionTimeout() {} };`,
+  );
+  await startNode(first, passiveElection);
   await until(first, ({ role, leader, term }) => role === 'follower' && leader !== null && Number(term) > firstTerm);
   for (const { child } of nodes.values()) child.kill('SIGTERM');
   const ends = await Promise.all([...nodes.values()].map(({ ended }) => ended));
@@ -212,7 +219,7 @@ test('--help describes every flag and starts nothing', async () => {
 });
 
 test('the health check fails when the node is down', async () => {
-  const node = await startNode({ http: { host: '127.0.0.1', port: 0 } });
+  const node = await startNode({ http: { host: '127.0.0.1', port: await freePort() } });
   const address = `0.0.0.0:${node.http?.port}`;
   expect((await start([], { WEEKEND_HTTP: address }, healthcheck).ended).code).toBe(0);
   await node.stop();

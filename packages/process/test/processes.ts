@@ -18,6 +18,7 @@ export const referenceStages = {
   snapshots: inRepository('solutions/07-snapshots/snapshots.ts'),
 };
 const main = inRepository('packages/process/src/main.ts');
+const noTimeLimits = new URL('./no-time-limits.ts', import.meta.url).href;
 
 interface ProcessResult {
   code: number | null;
@@ -35,7 +36,7 @@ export interface Started {
 
 /** Runs a script of this repository, by default a node. Kills it at the end of the test if it still runs. */
 export function start(args: readonly string[], env: NodeJS.ProcessEnv = {}, script = main): Started {
-  const child = spawn(process.execPath, [script, ...args], {
+  const child = spawn(process.execPath, ['--import', noTimeLimits, script, ...args], {
     env: { ...cleanEnvironment(), WEEKEND_CLUSTER_KEY: clusterKey, WEEKEND_STORE: referenceLogStore, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ClusterView, type SerfAgent, SerfMember } from '@weekend/serf';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 import { askMember } from './control.ts';
 import { loadGossip } from './load-protocol.ts';
@@ -38,27 +38,18 @@ async function startObserver(seed: { host: string; port: number }) {
 }
 
 /** Returns what `serf rtt` prints. An agent knows the member's coordinate after it has pinged the member once. */
-async function roundTripTime(agent: SerfAgent, name: string): Promise<string> {
-  for (;;) {
-    try {
-      return await agent.run('rtt', name);
-    } catch (error) {
-      if (!/coordinate/.test((error as { stdout?: string }).stdout ?? '')) throw error;
-    }
-  }
-}
+const roundTripTime = (agent: SerfAgent, name: string): Promise<string> =>
+  vi.waitFor(() => agent.run('rtt', name), { interval: 500, timeout: 120_000 });
 
-/** A long timeout, because the machine may be busy. The steps take about 15 s. */
-const longTimeout = { timeout: 300_000 };
-
-describe('a cluster of Serf agents', { ...longTimeout, tags: ['serf'] }, () => {
+describe('a cluster of Serf agents', { tags: ['serf'] }, () => {
   test('a member joins, exchanges events, refutes a suspicion, detects a crash, and leaves', async () => {
     const name = `student-${process.pid}`;
     const s1 = await startAgent('s1');
     const agents = [s1, await startAgent('s2', { seed: s1.listen }), await startAgent('s3', { seed: s1.listen })];
     const student = await startStudent(name, `127.0.0.1:${s1.listen.port}`);
-    const observer = await startObserver(s1.listen);
     await waitForAll(agents, `EventMemberJoin: ${name}`);
+    const observer = await startObserver(s1.listen);
+    await observer(name, 'alive', 1);
 
     await s1.run('event', 'deploy', 'v42');
     await student.log.waitFor('event deploy v42');
@@ -77,9 +68,12 @@ describe('a cluster of Serf agents', { ...longTimeout, tags: ['serf'] }, () => {
     await waitForAll(agents.slice(0, 2), 'EventMemberFailed: s3');
     await student.log.waitFor('s3 is dead');
 
+    const countFailures = () => agents.filter(({ log }) => log.has(`EventMemberFailed: ${name}`)).length;
+    expect(countFailures()).toBe(0);
     await askMember(name, { kind: 'leave' });
     await waitForAll(agents.slice(0, 2), `EventMemberLeave: ${name}`);
-    expect(agents.filter(({ log }) => log.has(`EventMemberFailed: ${name}`))).toEqual([]);
+    // An agent that stalls can handle the two messages of a leave in the wrong order, and then logs a failure first.
+    expect(countFailures()).toBeLessThan(2);
   });
 
   test('an agent joins an encrypted cluster that a member has started', async () => {

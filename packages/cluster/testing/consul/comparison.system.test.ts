@@ -11,7 +11,7 @@ import { differentCases, equalCases } from './cases.ts';
 import { ComparedServer, type Ignored, type Observed, type RequestLine } from './comparison.ts';
 import { RandomRequests } from './random-requests.ts';
 
-const options = { tags: ['consul'], timeout: 120_000 };
+const options = { tags: ['consul'] };
 const requestsPerSeed = 250;
 const seedCount = Math.ceil(Number(process.env.COMPARED_REQUESTS ?? 500) / requestsPerSeed);
 

@@ -10,11 +10,8 @@ import { expect, test } from 'vitest';
 import { consulEnvironment } from '../../src/bench/http/consul.ts';
 import { setUpPrograms } from './programs.ts';
 
-const timeout = 240_000;
-
 test('the consul command keeps its lock and its watches, and removes the killed leader', {
   tags: ['consul'],
-  timeout,
 }, async () => {
   const { start, run, killLeader } = await setUpPrograms();
   await run('consul kv put app/color red');
@@ -60,7 +57,7 @@ terraform {
 resource "terraform_data" "large" { triggers_replace = sensitive(file("large.txt")) }
 `;
 
-test('OpenTofu keeps its lock, and stores a state of 700 kB', { tags: ['opentofu'], timeout }, async () => {
+test('OpenTofu keeps its lock, and stores a state of 700 kB', { tags: ['opentofu'] }, async () => {
   const { folder, start, run, killLeader } = await setUpPrograms();
   writeFileSync(join(folder, 'main.tf'), configuration);
   writeFileSync(join(folder, 'large.txt'), 'x'.repeat(700_000));

@@ -11,8 +11,6 @@ import { mistakes, withMistake } from './early-send-mistakes.ts';
 import { powerFailurePlan } from './power-failure-plan.ts';
 import { variantMix } from './variant-mix.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const references = await loadSoftware(referenceLineup);
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 const fault = (at: number, kind: Fault['kind'], target: Fault['target'], duration = 60_000): Fault => ({

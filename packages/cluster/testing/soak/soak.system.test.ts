@@ -6,9 +6,7 @@ import { listClusterConfigs } from '../../src/cluster-config.ts';
 import { neverAborted } from '../../src/wait-until.ts';
 import { soak } from './soak.ts';
 
-test('no acknowledged write is lost when nodes are killed, damaged or out of disk space', {
-  timeout: 300_000,
-}, async () => {
+test('no acknowledged write is lost when nodes are killed, damaged or out of disk space', async () => {
   const { passed, lines } = await soak({
     seconds: 4,
     nodes: 3,
