@@ -3,7 +3,7 @@ import type { Coordinate, Coordinates } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { check } from './check.ts';
+import { failure } from './check.ts';
 import { formatCoordinate, formatTime } from './format.ts';
 import { callDistance, coordinate } from './stage-calls.ts';
 
@@ -22,6 +22,8 @@ const examples: readonly (readonly [Coordinate, Coordinate])[] = [
   [coordinate([0.03], { height: 0.005 }), coordinate([0, 0.04], { height: 0.002 })],
   [coordinate([0.03], { adjustment: 0.01 }), coordinate([0, 0.04], { adjustment: -0.004 })],
   [coordinate([0.03], { height: 0.005, adjustment: 0.002 }), coordinate([0.03], { height: 0.002 })],
+  // The sum is only just above 0.
+  [coordinate([0.03], { height: 0.005, adjustment: -0.035005 }), coordinate([])],
   // The adjustments are so low that the sum would be 0, or negative.
   [coordinate([0.5], { height: 0.25, adjustment: -1 }), coordinate([], { height: 0.25 })],
   [coordinate([0.03], { adjustment: -0.1 }), coordinate([0, 0.04], { adjustment: 0.004 })],
@@ -35,21 +37,21 @@ export function drawCoordinate(random: Random): Coordinate {
 
 function compare(stage: Coordinates, a: Coordinate, b: Coordinate): void {
   const result = callDistance(stage, a, b);
-  const expected = expectedDistance(a, b);
-  check(Math.abs(result - expected) < 1e-9, 'wrong-distance', {
+  const sum = rawDistance(a, b) + a.adjustment + b.adjustment;
+  const expected = sum > 0 ? sum : rawDistance(a, b);
+  if (Math.abs(result - expected) < 1e-9) return;
+  throw failure('wrong-distance', {
     a: formatCoordinate(a),
     b: formatCoordinate(b),
     result: formatTime(result),
     expected: formatTime(expected),
-    isNegative: a.adjustment + b.adjustment <= -rawDistance(a, b),
+    isNegative: sum <= 0,
   });
 }
 
-function expectedDistance(a: Coordinate, b: Coordinate): number {
-  const corrected = rawDistance(a, b) + a.adjustment + b.adjustment;
-  return corrected > 0 ? corrected : rawDistance(a, b);
-}
-
 /** Returns the distance of two coordinates without their adjustments. */
-export const rawDistance = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] ?? 0))) + a.height + b.height;
+export const rawDistance = (a: Coordinate, b: Coordinate): number => gap(a, b) + a.height + b.height;
+
+/** Returns the distance between two positions. */
+export const gap = (a: Coordinate, b: Coordinate): number =>
+  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number)));

@@ -7,16 +7,19 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
+import { checkError } from './confidence.ts';
 import { formatTime } from './format.ts';
 import { coordinate, Member } from './stage-calls.ts';
 
 const place = 0.1;
+const [own, other] = [coordinate([place]), coordinate([])];
 
 export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
   const story: string[] = [];
   return findMistake(() => {
     const random = new Random(seed, 'filter');
     const n1 = new Member(stage, random, coordinate([place]), story);
+    const estimate = n1.estimates(other);
     const measured = new Map<string, number[]>();
     /** The numbers of times whose median explains all moves so far. The task allows two. */
     let windows = [3, 5];
@@ -27,15 +30,18 @@ export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
       measured.set(name, times);
       const used = usedTime(n1, name, seconds);
       const last = times.slice(-(windows[0] ?? 0));
-      windows = windows.filter((size) =>
-        medians(times.slice(-size)).some((time) => Math.abs(time - used) < 0.002 + time / 100),
-      );
+      const isUsed = (time: number): boolean => Math.abs(time - used) < 0.002 + time / 100;
+      windows = windows.filter((size) => medians(times.slice(-size)).some(isUsed));
       check(windows.length > 0, 'wrong-median', {
         name,
         times: last.map(formatTime).join(', '),
         result: formatTime(used),
         expected: formatTime(medians(last)[0]),
       });
+      const time = medians(times.slice(-(windows[0] ?? 0))).find(isUsed) || 0.000001;
+      checkError(n1, own, other, estimate, time);
+      const count = n1.state.latencies[name]?.length ?? 0;
+      check(count <= 5, 'too-many-times', { name, count });
     }
   }, story);
 };
@@ -43,7 +49,7 @@ export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
 /** Returns the time that explains the move of a member, which starts at the same place each time. The weight is 0.5. */
 function usedTime(n1: Member, name: string, seconds: number): number {
   n1.state.own = coordinate([place]);
-  n1.measures(name, coordinate([]), seconds);
+  n1.measures(name, other, seconds);
   return place + ((n1.own.vector[0] as number) - place) / (0.25 * 0.5);
 }
 

@@ -51,6 +51,8 @@ export function callApplyForce(
   const call = (): string => forceCall(own, force, other);
   const result = unchanged(call, [own, other], ([a, b]) => stage.applyForce(a, force, b, choose));
   if (!isValid(result)) throw failure('not-a-coordinate', { call: call() });
+  if (result.error !== own.error || result.adjustment !== own.adjustment)
+    throw failure('other-field-changed', { call: call() });
   return result;
 }
 

@@ -5,14 +5,11 @@
 import type { StageTexts } from '../../texts/texts.ts';
 import type { InvalidUsed, WrongDistance, WrongPosition, WrongStep } from './values.ts';
 
-const positionHints: Record<WrongPosition['cause'], { hint?: string }> = {
-  unknown: {},
-  opposite: {
-    hint: 'A positive force pushes the two coordinates apart. In which direction does your code move the coordinate?',
-  },
-  'not-a-unit': {
-    hint: 'The force is the length of the move. Divide the difference of the positions by its own length first.',
-  },
+const positionHints: Record<WrongPosition['cause'], string> = {
+  unknown:
+    'Print the difference of the positions and its length. Do you use all axes, and a random direction only for equal positions?',
+  opposite: 'A positive force pushes the two coordinates apart. In which direction does your code move the coordinate?',
+  'not-a-unit': 'The force is the length of the move. Divide the difference of the positions by its own length first.',
 };
 
 export const en = {
@@ -125,7 +122,7 @@ export const en = {
     'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
       found: `${call} moved the coordinate to ${result}.`,
       expected: `${expected}.`,
-      ...positionHints[cause],
+      hint: positionHints[cause],
     }),
     'other-field-changed': ({ call }: { call: string }) => ({
       found: `${call} changed the error or the adjustment.`,
@@ -139,7 +136,7 @@ export const en = {
     }),
     'not-pushed-apart': ({ force, moved }: { force: string; moved: string }) => ({
       found: `Two members are at the same position. A force of ${force} moved one of them by ${moved}.`,
-      expected: `a move of ${force} in a random direction. Otherwise the two members never reach the correct distance.`,
+      expected: `a move of ${force} in a random direction.`,
       hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
     }),
     'too-few-directions': ({ pushes, axes, dimensions }: { pushes: number; axes: number; dimensions: number }) => ({
@@ -147,15 +144,10 @@ export const en = {
       expected: 'each axis is used. Otherwise the map has fewer dimensions, and its times are less exact.',
       hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
     }),
-    'height-too-low': ({ call, height }: { call: string; height: string }) => ({
-      found: `${call} returned the height ${height}.`,
-      expected: 'at least `minHeight` (0.01 ms), because every access link takes some time.',
-      hint: 'Compare your height with the formula of the task. What is `length`, and what is the minimum?',
-    }),
     'wrong-height': ({ call, result, expected }: { call: string; result: string; expected: string }) => ({
       found: `${call} returned the height ${result}.`,
       expected: `${expected}.`,
-      hint: 'Compare your height with the formula of the task. What is `length`, and what is the minimum?',
+      hint: 'Compare your code with the rules for the height: the formula, `minHeight`, and the case of equal positions.',
     }),
     'wrong-move': ({ own, estimate, time, weight, force, result, expected }: WrongStep & { force: string }) => ({
       found: `A member at ${own} estimated ${estimate} and measured ${time}. Now it is at ${result}.`,
@@ -163,9 +155,9 @@ export const en = {
       hint: 'Print your estimate, weight and force. Which one differs? Do you store the whole result of `applyForce`?',
     }),
     'wrong-error': ({ own, estimate, time, weight, result, expected }: WrongStep) => ({
-      found: `A member at ${own} estimated ${estimate} and measured ${time}. Now its error is ${result}.`,
+      found: `A member at ${own} estimated ${estimate} for a round trip whose time after step 2 is ${time}. Now its error is ${result}.`,
       expected: `${expected}, the result of step 4 with the weight ${weight}.`,
-      hint: 'Calculate step 4 by hand, with the estimate from before the move. Can `wrong` be negative? What is the largest error?',
+      hint: 'Calculate step 4 by hand, with this estimate and this time. Does your code use the same numbers, limit the result to `maxError`, and store it?',
     }),
     'not-repeatable': () => ({
       found: 'onRoundTrip gave two different results for equal states and measurements.',
@@ -188,6 +180,11 @@ export const en = {
       expected: `their median, ${expected}. (The test puts the member back at 100 ms before each measurement.)`,
       hint: 'Print `state.latencies`. Does it contain these times for this member, the oldest first? How do you find the middle one?',
     }),
+    'too-many-times': ({ name, count }: { name: string; count: number }) => ({
+      found: `\`state.latencies\` has ${count} times for ${name}.`,
+      expected: 'only the last three or five times.',
+      hint: 'Which line removes the oldest time from the stored list?',
+    }),
     'wrong-adjustment': ({
       count,
       sum,
@@ -195,12 +192,13 @@ export const en = {
       expected,
     }: { count: number } & Record<'sum' | 'result' | 'expected', string>) => ({
       found: `The adjustment is ${result}.`,
-      expected: `${expected}, half of the mean of the last differences (count: ${count}, sum: ${sum}).`,
-      hint: 'Print `state.adjustmentSamples`. Is each one the filtered time minus the new distance without adjustments? By what do you divide?',
+      expected: `${expected}, half of the mean of the last differences (count: ${count}, sum: ${sum}).${count < 20 ? ' The sum divided by 40 is also correct.' : ''}`,
+      hint: 'Print `state.adjustmentSamples`. Is each one the filtered time minus the new distance without adjustments? Do you store half of the mean of the last 20?',
     }),
     'wrong-map': ({ rounds, error, largest }: { rounds: number; error: number; largest: number }) => ({
-      found: `After ${rounds} rounds among 20 regions of a cloud, half of the estimates are wrong by more than ${error}%.`,
+      found: `After ${rounds} rounds among 20 regions of a cloud, the median error of the estimates is ${error}%.`,
       expected: `at most ${largest}%.`,
+      hint: 'Fix the earlier milestones first. Then print the force of each move. Are the moves too small or too large?',
     }),
   },
 } satisfies StageTexts;

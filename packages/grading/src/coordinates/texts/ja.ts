@@ -3,10 +3,11 @@ import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
 import type { InvalidUsed, WrongDistance, WrongPosition } from './values.ts';
 
-const positionHints: Record<WrongPosition['cause'], { hint?: string }> = {
-  unknown: {},
-  opposite: { hint: '正の力は 2 つを遠ざけます。あなたのコードは、座標をどちらへ動かしていますか。' },
-  'not-a-unit': { hint: '力は、動く距離そのものです。先に、位置の差をその長さで割ってください。' },
+const positionHints: Record<WrongPosition['cause'], string> = {
+  unknown:
+    '位置の差とその長さを表示してください。すべての軸を使っていますか。ランダムな方向を使うのは、同じ位置のときだけですか。',
+  opposite: '正の力は 2 つを遠ざけます。あなたのコードは、座標をどちらへ動かしていますか。',
+  'not-a-unit': '力は、動く距離そのものです。先に、位置の差をその長さで割ってください。',
 };
 
 export const ja: Translation<typeof en> = {
@@ -112,14 +113,14 @@ export const ja: Translation<typeof en> = {
     'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
       found: `${a} と ${b} の間の推定時間が ${result} になりました。`,
       expected: isNegative
-        ? `時間は負にならないので、補正値を含まない距離の ${expected} です。`
+        ? `合計が 0 以下になるので、補正値を含まない距離の ${expected} です。`
         : `${expected} になります。`,
       hint: '位置、高さ、補正値の 3 つを手で計算してください。違うのはどれですか。補正値を足さないのはどんなときですか。',
     }),
     'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
       found: `${call} が、座標を ${result} に動かしました。`,
       expected: `${expected} に動かします。`,
-      ...positionHints[cause],
+      hint: positionHints[cause],
     }),
     'other-field-changed': ({ call }) => ({
       found: `${call} が、誤差か補正値を変えました。`,
@@ -133,7 +134,7 @@ export const ja: Translation<typeof en> = {
     }),
     'not-pushed-apart': ({ force, moved }) => ({
       found: `2 つのメンバーが同じ位置にいます。${force} の力で、片方が ${moved} 動きました。`,
-      expected: `ランダムな方向に ${force} 動きます。動かないと、2 つの距離がいつまでも決まりません。`,
+      expected: `ランダムな方向に ${force} 動きます。`,
       hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
     }),
     'too-few-directions': ({ pushes, axes, dimensions }) => ({
@@ -141,15 +142,10 @@ export const ja: Translation<typeof en> = {
       expected: 'どの軸も使います。使わないと地図の次元が減り、推定が不正確になります。',
       hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
     }),
-    'height-too-low': ({ call, height }) => ({
-      found: `${call} が返した高さは ${height} です。`,
-      expected: 'どのアクセス回線にも時間がかかるので、`minHeight`（0.01 ms）以上になります。',
-      hint: '高さの計算を課題の式と比べてください。`length` は何ですか。最小値はいくつですか。',
-    }),
     'wrong-height': ({ call, result, expected }) => ({
       found: `${call} が返した高さは ${result} です。`,
       expected: `${expected} になります。`,
-      hint: '高さの計算を課題の式と比べてください。`length` は何ですか。最小値はいくつですか。',
+      hint: 'コードを高さの規則と比べてください。式、`minHeight`、同じ位置の場合の 3 つです。',
     }),
     'wrong-move': ({ own, estimate, time, weight, force, result, expected }) => ({
       found: `${own} にいるメンバーの推定は ${estimate}、測定は ${time} でした。今は ${result} にいます。`,
@@ -157,9 +153,9 @@ export const ja: Translation<typeof en> = {
       hint: '推定、重み、力を表示してください。違うのはどれですか。`applyForce` の結果をすべて保存していますか。',
     }),
     'wrong-error': ({ own, estimate, time, weight, result, expected }) => ({
-      found: `${own} にいるメンバーの推定は ${estimate}、測定は ${time} でした。今の誤差は ${result} です。`,
+      found: `${own} にいるメンバーの推定は ${estimate}、手順 2 の後の時間は ${time} です。今の誤差は ${result} です。`,
       expected: `重み ${weight} で手順 4 を計算した ${expected} です。`,
-      hint: '動く前の推定を使って、手順 4 を手で計算してください。`wrong` は負になりますか。誤差の最大値はいくつですか。',
+      hint: 'この推定と時間で、手順 4 を手で計算してください。コードは同じ数を使い、結果を `maxError` 以下にして保存していますか。',
     }),
     'not-repeatable': () => ({
       found: '同じ状態と同じ測定に対して、onRoundTrip の結果が 2 回で違いました。',
@@ -182,14 +178,20 @@ export const ja: Translation<typeof en> = {
       expected: `中央値の ${expected} を使います（テストは、測定のたびにメンバーを 100 ms の位置に戻します）。`,
       hint: '`state.latencies` を表示してください。この相手の時間が古い順に入っていますか。中央の値をどう求めていますか。',
     }),
+    'too-many-times': ({ name, count }) => ({
+      found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,
+      expected: '最後の 3 個か 5 個だけを残します。',
+      hint: '保存したリストから最も古い時間を取り除くのは、どの行ですか。',
+    }),
     'wrong-adjustment': ({ count, sum, result, expected }) => ({
       found: `補正値は ${result} でした。`,
-      expected: `最近の差（${count} 個、合計 ${sum}）の平均の半分、${expected} です。`,
-      hint: '`state.adjustmentSamples` を表示してください。どれも、フィルター後の時間から補正値を含まない新しい距離を引いた値ですか。何で割っていますか。',
+      expected: `最近の差（${count} 個、合計 ${sum}）の平均の半分、${expected} です。${count < 20 ? '合計を 40 で割った値でもかまいません。' : ''}`,
+      hint: '`state.adjustmentSamples` を表示してください。どれも、フィルター後の時間から補正値を含まない新しい距離を引いた値ですか。最後の 20 個の平均の半分を保存していますか。',
     }),
     'wrong-map': ({ rounds, error, largest }) => ({
-      found: `クラウドの 20 のリージョンで ${rounds} ラウンド測りました。推定の半分が、${error}% を超えて外れています。`,
+      found: `クラウドの 20 のリージョンで ${rounds} ラウンド測りました。推定の誤差の中央値は ${error}% です。`,
       expected: `${largest}% 以下になります。`,
+      hint: '先に、前のマイルストーンを直してください。次に、動くたびに力を表示してください。動きが小さすぎたり、大きすぎたりしませんか。',
     }),
   },
 };
