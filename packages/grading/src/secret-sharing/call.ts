@@ -1,20 +1,21 @@
 /** Calls a function of the student's file. Checks that it does not change its arguments, and that it returns plain data. */
+import { copyPlainData, findDifference } from '@weekend/protocol';
 import { startRun } from '@weekend/protocol/execution';
 import type { Byte, SecretSharing, Share } from '@weekend/secret-sharing';
-import { StageError } from '../stage-errors.ts';
+import { isNotWritten, StageError } from '../stage-errors.ts';
 import { failure } from './check.ts';
-import type { ResultType, WrongResult } from './texts/values.ts';
+import type { ErrorReason, ResultType, WrongResult } from './texts/values.ts';
 
 type Name = keyof SecretSharing & string;
 type Arguments<N extends Name> = Parameters<SecretSharing[N]>;
 
-export function call<N extends Name>(stage: SecretSharing, name: N, ...given: Arguments<N>): unknown {
+function call<N extends Name>(stage: SecretSharing, name: N, ...given: Arguments<N>): unknown {
   if (given.every((each) => typeof each === 'number')) return run(stage, name, given);
   // Passes a copy to the student's code, so that it cannot change the test's own data.
-  const before = JSON.stringify(given);
-  const copy: unknown[] = JSON.parse(before);
+  const copy = copyPlainData(given);
   const result = run(stage, name, copy);
-  if (JSON.stringify(copy) !== before) throw failure('argument-changed', { call: formatCall(name, given) });
+  if (findDifference(given, copy, '') !== undefined)
+    throw failure('argument-changed', { call: formatCall(name, given) });
   return result;
 }
 
@@ -27,13 +28,13 @@ function run(stage: SecretSharing, name: Name, given: readonly unknown[]): unkno
   }
 }
 
-/** Calls a function that returns a number, and compares the result. `cause` names a known mistake. */
+/** Calls a function that returns a number, and compares the result. `cause` selects the hint. */
 export function compareNumber<N extends Name>(
   stage: SecretSharing,
   expected: number,
   name: N,
   given: Arguments<N>,
-  cause: (result: unknown) => WrongResult['cause'] = () => 'unknown',
+  cause: (result: unknown) => WrongResult['cause'],
 ): void {
   const result = call(stage, name, ...given);
   if (result === expected) return;
@@ -48,6 +49,16 @@ export function compareNumber<N extends Name>(
     expected: show(expected),
     cause: cause(result),
   });
+}
+
+/** Checks that a call throws. Any error is accepted. */
+export function refuses<N extends Name>(stage: SecretSharing, name: N, given: Arguments<N>, reason: ErrorReason): void {
+  try {
+    const result = call(stage, name, ...given);
+    throw failure('no-error', { call: formatCall(name, given), result: show(result), reason });
+  } catch (error) {
+    if (!(error instanceof StageError) || isNotWritten(error.cause)) throw error;
+  }
 }
 
 export const callForBytes = (stage: SecretSharing, shares: readonly Share[]): Byte[] =>

@@ -2,6 +2,8 @@
 import type { Byte } from '@weekend/secret-sharing';
 import type { Random } from '@weekend/simulator';
 
+export const allBytes: readonly Byte[] = Array.from({ length: 256 }, (_, byte) => byte);
+
 export const drawBytes = (random: Random, length: number): Byte[] => Array.from({ length }, () => random.below(256));
 
 /**

@@ -6,7 +6,7 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { call, formatCall, show } from './call.ts';
+import { refuses, show } from './call.ts';
 import { failure } from './check.ts';
 import { splits } from './split-and-combine.ts';
 import type { ErrorReason, LimitReason } from './texts/values.ts';
@@ -56,24 +56,9 @@ const impossibleShares: readonly (readonly [ErrorReason, ...Share[]])[] = [
   ['different-lengths', a.slice(1), b],
   ['different-lengths', a, b, c.slice(1)],
   ['different-lengths', a, b, [0, ...c]],
+  ['different-lengths', a, [0, ...b], c],
   ['x-only', [1], [2]],
 ];
-
-function refuses<N extends 'split' | 'combine'>(
-  stage: SecretSharing,
-  name: N,
-  given: Parameters<SecretSharing[N]>,
-  reason: ErrorReason,
-): void {
-  let result: unknown;
-  try {
-    result = call(stage, name, ...given);
-  } catch (error) {
-    if (error instanceof StageError && !isNotWritten(error.cause)) return;
-    throw error;
-  }
-  throw failure('no-error', { call: formatCall(name, given), result: show(result), reason });
-}
 
 function checkAccepted(reason: LimitReason, made: string, run: () => void): void {
   try {

@@ -33,6 +33,6 @@ export function interpolates(stage: SecretSharing, coefficients: readonly Byte[]
 function evaluates(stage: SecretSharing, coefficients: readonly Byte[], x: Byte): void {
   const reversed = evaluate(coefficients.toReversed(), x);
   compareNumber(stage, evaluate(coefficients, x), 'evaluate', [coefficients, x], (result) =>
-    result === reversed ? 'constant-last' : 'unknown',
+    result === reversed ? 'constant-last' : 'byte-terms',
   );
 }

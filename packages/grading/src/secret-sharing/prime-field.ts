@@ -9,8 +9,8 @@ import { compareNumber } from './call.ts';
 export const primeField: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (const { x, y } of published) evaluates(stage, [1234, 166, 94], x, 1613, y);
-    for (const points of [published.slice(0, 3), published.slice(3), published.slice(1, 5), published])
-      compareNumber(stage, 1234, 'recoverModulo', [points, 1613]);
+    for (const points of [published.slice(0, 3), published.slice(3), published.slice(1, 5), withGaps, published])
+      compareNumber(stage, 1234, 'recoverModulo', [points, 1613], () => 'recover');
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'prime field');
       comparesRandom(stage, random, random.pick(primes), random.between(1, 6));
@@ -26,6 +26,8 @@ export const primeField: MilestoneTest<SecretSharing> = (stage, { seed, seeds })
 
 /** Points from the Wikipedia article on Shamir's scheme: 1234 + 166x + 94x² modulo 1613. */
 const published: readonly Point[] = [1494, 329, 965, 176, 1188, 775].map((y, i) => ({ x: i + 1, y }));
+/** With these points, a division of ordinary numbers has a remainder. */
+const withGaps: readonly Point[] = published.filter(({ x }) => [1, 3, 6].includes(x));
 
 /** Each prime is so small that a student's function may find an inverse by trying all numbers. */
 const primes = [2, 3, 5, 7, 257, 1613, 65_521, 65_537];
@@ -43,7 +45,9 @@ function comparesRandom(stage: SecretSharing, random: Random, prime: number, len
   const count = Math.min(prime - 1, length + (primes.includes(prime) ? random.below(3) : 0));
   while (drawn.size < count) drawn.add(random.between(1, prime - 1));
   const points = [...drawn].map((at) => ({ x: at, y: valueAt(at) }));
-  compareNumber(stage, coefficients[0] as number, 'recoverModulo', [points, prime], () => causeFor(prime, count));
+  compareNumber(stage, coefficients[0] as number, 'recoverModulo', [points, prime], () =>
+    isLarge(prime, count) ? 'inexact' : 'recover',
+  );
 }
 
 function evaluates(
@@ -55,13 +59,12 @@ function evaluates(
 ): void {
   const reversed = evaluateExactly(coefficients.toReversed(), x, prime);
   compareNumber(stage, expected, 'evaluateModulo', [coefficients, x, prime], (result) =>
-    result === reversed ? 'constant-last' : causeFor(prime, coefficients.length),
+    result === reversed ? 'constant-last' : isLarge(prime, coefficients.length) ? 'inexact' : 'terms',
   );
 }
 
-/** The published examples have passed by now, so large numbers are the likely cause of a failure that has them. */
-const causeFor = (prime: number, terms: number): 'inexact' | 'unknown' =>
-  prime > 2 ** 15 || terms > 6 ? 'inexact' : 'unknown';
+/** Returns whether rounding can explain a wrong result. The tests with small numbers come first. */
+const isLarge = (prime: number, terms: number): boolean => prime > 2 ** 15 || terms > 6;
 
 const evaluateExactly = (coefficients: readonly number[], x: number, prime: number): number =>
   Number(coefficients.reduceRight((value, each) => (value * BigInt(x) + BigInt(each)) % BigInt(prime), 0n));

@@ -7,42 +7,25 @@ import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { callForShares, formatCall } from './call.ts';
 import { check } from './check.ts';
-import { drawBytes, drawCoefficients, drawDifferent, drawSome } from './draw.ts';
-import {
-  checkEachCoefficient,
-  checkFourShares,
-  checkOneShare,
-  checkRepeatable,
-  checkTwoShares,
-  findRandomBytes,
-  type Scheme,
-} from './secrecy.ts';
+import { drawBytes, drawCoefficients, drawDifferent } from './draw.ts';
+import { checkSecrecy, type Scheme } from './secrecy.ts';
 import { checkSecret, checkShape } from './split-and-combine.ts';
 
 export const refresh: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (let i = 0; i < seeds; i++) keepsTheSecret(stage, new Random(seed + i, 'refresh'));
-    const scheme = refreshScheme(stage);
-    checkRepeatable(scheme);
-    findRandomBytes(scheme, 8, 2);
-    findRandomBytes(scheme, 8, 5);
-    findRandomBytes(scheme, 2, 20);
-    findRandomBytes(scheme, 300, 2, [0, 255, 256, 299]);
-    checkEachCoefficient(scheme);
-    checkOneShare(scheme, [0, 1, 83, 255]);
-    checkFourShares(scheme);
-    checkTwoShares(scheme, [83]);
+    keepsTheSecret(stage, new Random(seed, 'most shares'), 255);
+    checkSecrecy(refreshScheme(stage), [0, 1, 83, 255]);
   });
 
-function keepsTheSecret(stage: SecretSharing, random: Random): void {
+function keepsTheSecret(stage: SecretSharing, random: Random, count?: number): void {
   const threshold = random.between(2, 6);
-  const xs = drawDifferent(random, threshold + random.below(4), { min: 1 });
+  const xs = drawDifferent(random, count ?? threshold + random.below(4), { min: 1 });
   const secret = drawBytes(random, random.between(1, 12));
   const old = split(secret, drawCoefficients(random, secret.length, threshold), xs);
   const drawn = drawBytes(random, secret.length * (threshold - 1));
   const shares = refreshed(stage, old, threshold, drawn);
-  for (const chosen of [drawSome(random, shares, threshold), drawSome(random, shares, threshold)])
-    checkSecret(formatCall('refresh', [old, threshold, drawn]), chosen, secret, threshold);
+  checkSecret(formatCall('refresh', [old, threshold, drawn]), shares, secret, threshold);
 }
 
 /** Returns the new shares, sorted by x. */

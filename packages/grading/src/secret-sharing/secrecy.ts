@@ -6,6 +6,7 @@ import type { Byte, Share } from '@weekend/secret-sharing';
 import { combine, xOf } from '@weekend/secret-sharing/field';
 import { show } from './call.ts';
 import { failure } from './check.ts';
+import { allBytes } from './draw.ts';
 
 export interface Scheme {
   /** The student's function. */
@@ -14,11 +15,24 @@ export interface Scheme {
   share(secret: readonly Byte[], threshold: number, random: readonly Byte[]): Share[];
 }
 
-const every: readonly Byte[] = Array.from({ length: 256 }, (_, byte) => byte);
+/** Runs all checks. For each of `secrets`, checks that allBytes single share is possible. */
+export function checkSecrecy(scheme: Scheme, secrets: readonly Byte[]): void {
+  checkRepeatable(scheme);
+  checkSameX(scheme);
+  findRandomBytes(scheme, 8, 2);
+  findRandomBytes(scheme, 8, 5);
+  findRandomBytes(scheme, 2, 20);
+  checkEachCoefficient(scheme);
+  // Uses a long secret to check that the random bytes do not repeat.
+  findRandomBytes(scheme, 1000, 2, [0, 255, 256, 999]);
+  checkOneShare(scheme, secrets);
+  checkFourShares(scheme);
+  checkTwoShares(scheme, 83);
+}
 
 /** The same arguments must give the same shares. Otherwise nothing else can be measured. */
-export function checkRepeatable({ name, share }: Scheme): void {
-  const [once, again] = [1, 2].map(() => JSON.stringify(share(every, 2, every)));
+function checkRepeatable({ name, share }: Scheme): void {
+  const [once, again] = [1, 2].map(() => JSON.stringify(share(allBytes, 2, allBytes)));
   if (once !== again) throw failure('not-repeatable', { name });
 }
 
@@ -27,7 +41,7 @@ export function checkRepeatable({ name, share }: Scheme): void {
  * the shares, and each byte of the shares must depend on `threshold - 1` random bytes. Returns the positions of these random bytes
  * for each byte of the secret, in any order.
  */
-export function findRandomBytes(
+function findRandomBytes(
   { name, share }: Scheme,
   length: number,
   threshold: number,
@@ -49,13 +63,13 @@ export function findRandomBytes(
 }
 
 /** Threshold 5. While one random byte takes all 256 values, a byte of a share must take all of them, too. */
-export function checkEachCoefficient(scheme: Scheme): void {
+function checkEachCoefficient(scheme: Scheme): void {
   const { name, share } = scheme;
   const secret = [1, 2];
   const random = [3, 4, 5, 6, 7, 8, 9, 10];
   const [positions = []] = findRandomBytes(scheme, secret.length, 5);
   for (const position of positions) {
-    const all = every.map((byte) => share(secret, 5, random.with(position, byte)));
+    const all = allBytes.map((byte) => share(secret, 5, random.with(position, byte)));
     for (const at of [0, 1, 2, 3, 4]) {
       const values = new Set(all.map((shares) => shares[at]?.[0])).size;
       // Finds schemes that use the random byte for a few shares only.
@@ -65,39 +79,36 @@ export function checkEachCoefficient(scheme: Scheme): void {
 }
 
 /** The x of the shares are public, so they must not depend on the secret. */
-export function checkSameX({ name, share }: Scheme): void {
-  const [one, other] = [0, 201].map((secret) => show(share(Array(4).fill(secret), 2, [1, 2, 3, 4]).map(xOf)));
-  if (one !== other) throw failure('x-reveals-secret', { name, one: one ?? '', other: other ?? '' });
+function checkSameX({ name, share }: Scheme): void {
+  const [one = '', ...others] = [0, 1, 2, 83, 201, 255].map((byte) =>
+    show(share([byte, byte >> 1, byte], 2, [1, 2, 3]).map(xOf)),
+  );
+  for (const other of others) if (one !== other) throw failure('x-reveals-secret', { name, one, other });
 }
 
 /** Threshold 2. For each secret, a share must take all 256 values while the random byte takes all 256 values. */
-export function checkOneShare({ name, share }: Scheme, secrets: readonly Byte[]): void {
+function checkOneShare({ name, share }: Scheme, secrets: readonly Byte[]): void {
   for (const secret of secrets)
-    for (const one of share(Array(256).fill(secret), 2, every)) {
+    for (const one of share(Array(256).fill(secret), 2, allBytes)) {
       const values = new Set(one.slice(0, -1));
-      const y = every.find((value) => !values.has(value));
+      const y = allBytes.find((value) => !values.has(value));
       if (y !== undefined) throw failure('secret-excluded', { name, x: xOf(one), y, secret });
     }
 }
 
-/** Threshold 3. For each secret, two shares must take all 65,536 pairs of values. */
-export function checkTwoShares(scheme: Scheme, secrets: readonly Byte[]): void {
+/** Threshold 3. Two shares must take all 65,536 pairs of values. */
+function checkTwoShares(scheme: Scheme, secret: Byte): void {
   const { name, share } = scheme;
   const positions = findRandomBytes(scheme, 256, 3);
-  for (const secret of secrets) {
-    const all = every.map((first) => share(Array(256).fill(secret), 3, twoRandomBytes(positions, first)));
-    for (const [a, b] of [
-      [0, 1],
-      [1, 2],
-      [2, 0],
-    ] as const) {
-      const isSeen = new Uint8Array(65_536);
-      for (const shares of all)
-        for (const i of every) isSeen[(shares[a]?.[i] as Byte) * 256 + (shares[b]?.[i] as Byte)] = 1;
-      const pairs = isSeen.reduce((sum, each) => sum + each, 0);
-      const x = [a, b].map((at) => xOf(all[0]?.[at] as Share));
-      if (pairs < 65_536) throw failure('pairs-missing', { name, x, pairs, secret });
-    }
+  const all = allBytes.map((first) => share(Array(256).fill(secret), 3, twoRandomBytes(positions, first)));
+  for (const a of [0, 1, 2]) {
+    const b = (a + 1) % 3;
+    const isSeen = new Uint8Array(65_536);
+    for (const shares of all)
+      for (const i of allBytes) isSeen[(shares[a]?.[i] as Byte) * 256 + (shares[b]?.[i] as Byte)] = 1;
+    const pairs = isSeen.reduce((sum, each) => sum + each, 0);
+    const x = [a, b].map((at) => xOf(all[0]?.[at] as Share));
+    if (pairs < 65_536) throw failure('pairs-missing', { name, x, pairs, secret });
   }
 }
 
@@ -112,8 +123,8 @@ function twoRandomBytes(positions: readonly (readonly number[])[], first: Byte):
 }
 
 /** Threshold 5: four shares must not give the secret. One byte in 256 can be right by chance. */
-export function checkFourShares({ name, share }: Scheme): void {
-  const secret = every.slice(0, 64);
+function checkFourShares({ name, share }: Scheme): void {
+  const secret = allBytes.slice(0, 64);
   const random = Array.from({ length: 64 * 4 }, (_, i) => (i * i * 31 + i * 7 + 3) % 251);
   const guess = combine(share(secret, 5, random).slice(0, 4));
   const equal = guess.filter((byte, i) => byte === secret[i]).length;

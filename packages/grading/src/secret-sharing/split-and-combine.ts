@@ -14,7 +14,7 @@ import { drawBytes, drawCoefficients, drawDifferent, drawSome, pairsOfAllDistanc
 
 export const splitAndCombine: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
-    for (const shares of triples) combines(stage, shares, text);
+    for (const start of [0, 1, 2]) combines(stage, published.slice(start, start + 3), text);
     splits(stage, text, 5, 3, new Random(seed, 'text'));
     for (let i = 0; i < seeds; i++) comparesRandom(stage, new Random(seed + i, 'split and combine'));
     for (const xs of pairsOfAllDistances) combines(stage, split([0, 7, 200], [[77], [0], [255]], xs), [0, 7, 200]);
@@ -33,11 +33,6 @@ const text: readonly Byte[] = [...'test'].map((letter) => letter.charCodeAt(0));
 /** The shares that Vault makes of "test" with x = 1 to 5 and the coefficients 1 2, 3 4, 5 6 and 7 8. */
 const published: readonly Share[] = ['7762707b01', '7e73615a02', '7d74625503', '502907e804', '532e04e705'].map((hex) =>
   (hex.match(/../g) ?? []).map((byte) => Number.parseInt(byte, 16)),
-);
-
-/** All combinations of three published shares, in every order. */
-const triples: readonly (readonly Share[])[] = published.flatMap((a) =>
-  published.flatMap((b) => published.map((c) => [a, b, c])).filter((shares) => new Set(shares).size === 3),
 );
 
 function comparesRandom(stage: SecretSharing, random: Random): void {
@@ -76,8 +71,7 @@ export function splits(
   const shares = callForShares(stage, 'split', ...given);
   const call = formatCall('split', given);
   checkShape(call, shares, count, secret.length);
-  for (const chosen of [drawSome(random, shares, threshold), drawSome(random, shares, threshold)])
-    checkSecret(call, chosen, secret, threshold);
+  checkSecret(call, shares, secret, threshold);
 }
 
 export function checkShape(call: string, shares: readonly Share[], count: number, length: number): void {
@@ -90,11 +84,15 @@ export function checkShape(call: string, shares: readonly Share[], count: number
   if (twice !== undefined) throw failure('x-twice', { call, x: twice });
 }
 
-export function checkSecret(call: string, chosen: readonly Share[], secret: readonly Byte[], threshold: number): void {
-  const result = combine(chosen);
-  if (isEqual(result, secret)) return;
-  const used = chosen.map(xOf);
-  throw failure('shares-do-not-fit', { call, used, result: show(result), expected: show(secret), threshold });
+/** Checks that each share recovers the secret together with the first `threshold - 1` shares. */
+export function checkSecret(call: string, shares: readonly Share[], secret: readonly Byte[], threshold: number): void {
+  for (const share of shares.slice(threshold - 1)) {
+    const chosen = [...shares.slice(0, threshold - 1), share];
+    const result = combine(chosen);
+    if (isEqual(result, secret)) continue;
+    const used = chosen.map(xOf);
+    throw failure('shares-do-not-fit', { call, used, result: show(result), expected: show(secret), threshold });
+  }
 }
 
 const isEqual = (a: readonly Byte[], b: readonly Byte[]): boolean =>

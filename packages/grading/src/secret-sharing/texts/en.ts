@@ -26,7 +26,7 @@ const errorReasons: Record<ErrorReason, string> = {
   'threshold-below-2': 'with a threshold below 2, a single share gives the secret.',
   'threshold-above-shares': 'there are fewer shares than the threshold, so the secret could never be recovered.',
   'too-many-shares': 'a byte has only 255 values besides 0, and each share needs its own x.',
-  'one-share': 'a single share never determines a secret.',
+  'one-share': 'at least two shares are needed.',
   'same-x': 'two of the shares have the same x, so they are copies of one share or belong to different secrets.',
   'different-lengths': 'shares of one secret have the same length.',
   'x-only': 'these shares have an x and no bytes of a secret.',
@@ -37,35 +37,25 @@ const limitReasons: Record<LimitReason, string> = {
   'all-needed': 'shares, because the threshold can be as large as the number of shares.',
 };
 
-const withoutCoefficient: Record<RandomUse['name'], string> = {
-  split: 'Without this coefficient, fewer shares are enough to find the secret.',
-  refresh: 'Without this coefficient, the old shares reveal something about the new ones.',
-};
-
-const withEqualCoefficients: Record<RandomUse['name'], string> = {
-  split: 'Otherwise a single share shows how these bytes of the secret differ.',
-  refresh: 'Otherwise the change of one byte reveals the change of the others.',
-};
-
-/** Hints for wrong results whose cause the test recognizes. Such a hint replaces the hint of the milestone. */
-const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
-  unknown: {},
-  combine: {
-    hint: 'Print the points that you interpolate for each byte. Is there one for every share, with the x from its last byte?',
-  },
-  lagrange: {
-    hint: 'Does each point get a term, with one factor for every other point? Do you use the given x, and XOR for + and −?',
-  },
-  inexact: {
-    hint: 'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
-  },
-  'zero-factor': {
-    hint: '0 is not a power of any number, so it has no logarithm. Which two cases do you handle first?',
-  },
-  'other-field': {
-    hint: 'This product is correct for the polynomial 0x11d, which QR codes use. Which polynomial do AES and Vault use?',
-  },
-  'constant-last': { hint: 'The first coefficient is the constant: [7, 3, 1] is 7 + 3x + x².' },
+const resultHints: Record<WrongResult['cause'], string> = {
+  terms:
+    'Print each term. Does every coefficient get one, with the right power of x? Do you take the remainder of the sum?',
+  recover:
+    'Does each point get a term, with the x of every other point in it? Do you divide by multiplying with the inverse?',
+  product:
+    'If you shift bits: do you add with XOR, and reduce a ninth bit with 0x11b? If you use logarithms: the powers repeat after 255 steps.',
+  quotient: 'Your result multiplied by `b` must give `a`. Which of the two do you invert? What if `a` is 0?',
+  'byte-terms': 'Print each term. Do the powers start at x⁰ = 1? Do you multiply with `multiply`, and add with XOR?',
+  combine:
+    'Print the points that you interpolate for each byte. Is there one for every share, with the x from its last byte? Do you return every result unchanged?',
+  lagrange:
+    'Does each point get a term, with one fraction for every other point? Do you use the given x unchanged, and XOR for + and −? No point and no x needs a special case.',
+  inexact:
+    'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
+  'zero-factor': '0 is not a power of any number, so it has no logarithm. Which two cases do you handle first?',
+  'other-field':
+    'This product is correct for the polynomial 0x11d, which QR codes use. Which polynomial do AES and Vault use?',
+  'constant-last': 'The first coefficient is the constant: [7, 3, 1] is 7 + 3x + x².',
 };
 
 export const en = {
@@ -148,7 +138,7 @@ export const en = {
     'argument-changed': ({ call }: { call: string }) => ({
       found: `${call} changed its arguments.`,
       expected: 'unchanged arguments, because the caller still uses them.',
-      hint: '`sort`, `reverse`, `pop` and `splice` change the array itself. Which line changes an argument?',
+      hint: 'Which line changes an argument? Look for an assignment, or for `sort`, `reverse`, `pop` or `splice`.',
     }),
     'wrong-type': ({ call, result, type }: { call: string; result: string; type: ResultType }) => ({
       found: `${call} returned ${result}.`,
@@ -158,12 +148,12 @@ export const en = {
     'wrong-result': ({ call, result, expected, cause }: WrongResult) => ({
       found: `${call} returned ${result}.`,
       expected: `${expected}.`,
-      ...resultHints[cause],
+      hint: resultHints[cause],
     }),
     'no-error': ({ call, result, reason }: { call: string; result: string; reason: ErrorReason }) => ({
       found: `${call} returned ${result}.`,
-      expected: `an error, because ${errorReasons[reason]}`,
-      hint: 'Which of your checks decides about these arguments? Compare it with the rule in the task.',
+      expected: `a thrown error, because ${errorReasons[reason]}`,
+      hint: 'Which of your checks should refuse these arguments? Does it notice this case, and does it use `throw`?',
     }),
     'valid-refused': ({ call, error, reason }: { call: string; error: string; reason: LimitReason }) => ({
       found: `${call} threw "${error}".`,
@@ -192,7 +182,7 @@ export const en = {
     'shares-do-not-fit': ({ call, used, result, expected, threshold }: SharesDoNotFit) => ({
       found: `The shares with x = ${used.join(', ')} of ${call} give the secret ${result}.`,
       expected: `${expected}, because any ${threshold} of the shares recover the secret.`,
-      hint: 'Count the coefficients of one polynomial. Which one is the constant? Does each share end with the x that you used?',
+      hint: 'Does your polynomial have `threshold` coefficients and the right constant? Do you evaluate it for every share, at the x of that share?',
     }),
     'x-changed': ({ call, before, after }: { call: string; before: string; after: string }) => ({
       found: `${call} got shares with x = ${before} and returned shares with x = ${after}.`,
@@ -206,12 +196,12 @@ export const en = {
     }),
     'random-unused': ({ name, position, threshold }: RandomUse) => ({
       found: `${name} does not use random[${position}] when the threshold is ${threshold}.`,
-      expected: `each random byte is a coefficient of a polynomial. ${withoutCoefficient[name]}`,
+      expected: 'each random byte is a coefficient of a polynomial.',
       hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
     }),
     'random-reused': ({ name, position, threshold, bytes }: RandomUse & { bytes: number }) => ({
       found: `${name} uses random[${position}] for ${bytes} bytes of the secret when the threshold is ${threshold}.`,
-      expected: `each random byte is used once. ${withEqualCoefficients[name]}`,
+      expected: 'each random byte is used once, so that the polynomials are independent.',
       hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
     }),
     'random-not-uniform': ({ name, position, threshold, values }: RandomUse & { values: number }) => ({
@@ -222,6 +212,7 @@ export const en = {
     'x-reveals-secret': ({ name, one, other }: { name: string; one: string; other: string }) => ({
       found: `For one secret, ${name} returns shares with x = ${one}, and for another secret, shares with x = ${other}.`,
       expected: 'the same x for every secret, because the x of a share is public.',
+      hint: 'Which line chooses the x of a share? It must not use the secret.',
     }),
     'secret-excluded': ({ name, x, y, secret }: { name: string; x: number; y: number; secret: number }) => ({
       found: `${name} never gives the share [${y}, ${x}] for the secret [${secret}] when the threshold is 2. So the owner of this share knows that the secret is not ${secret}.`,

@@ -1,7 +1,7 @@
 /** All texts of stage 11 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import type { ErrorReason, LimitReason, RandomUse, ResultType, WrongResult } from './values.ts';
+import type { ErrorReason, LimitReason, ResultType, WrongResult } from './values.ts';
 
 const types: Record<ResultType, string> = {
   number: '0 以上で素数より小さい整数です。',
@@ -16,7 +16,7 @@ const errorReasons: Record<ErrorReason, string> = {
   'threshold-below-2': 'しきい値が 2 未満だと、シェア 1 つで秘密がわかってしまいます。',
   'threshold-above-shares': 'シェアの数がしきい値より少ないので、誰も秘密を復元できません。',
   'too-many-shares': '0 以外のバイトは 255 個しかなく、シェアごとに別の x が必要です。',
-  'one-share': 'シェアが 1 つでは、秘密は決まりません。',
+  'one-share': 'シェアは 2 つ以上必要です。',
   'same-x': '同じ x のシェアが 2 つあります。同じシェアが重複しているか、別の秘密のシェアです。',
   'different-lengths': '同じ秘密のシェアは、すべて同じ長さです。',
   'x-only': 'これらのシェアには x だけがあり、秘密のバイトがありません。',
@@ -27,28 +27,21 @@ const limitReasons: Record<LimitReason, string> = {
   'all-needed': 'シェアを返します。しきい値は、シェアの数と同じでもかまいません。',
 };
 
-const resultHints: Record<WrongResult['cause'], { hint?: string }> = {
-  unknown: {},
-  combine: { hint: '各バイトの補間に使う点を表示してください。すべてのシェアの点があり、x は最後のバイトですか。' },
-  lagrange: {
-    hint: 'どの点にも項があり、ほかの点ごとに因数がありますか。渡された x を使い、+ と − は XOR にしていますか。',
-  },
-  inexact: { hint: '数が正確なのは 2⁵³ までで、ビット演算は 32 ビットです。掛け算のたびに余りを取っていますか。' },
-  'zero-factor': { hint: '0 はどの数のべき乗でもないので、対数がありません。先に処理すべき 2 つの場合は何ですか。' },
-  'other-field': {
-    hint: 'この積は、QR コードが使う多項式 0x11d なら正しい値です。AES と Vault が使う多項式はどれですか。',
-  },
-  'constant-last': { hint: '最初の係数が定数項です。[7, 3, 1] は 7 + 3x + x² を表します。' },
-};
-
-const withoutCoefficient: Record<RandomUse['name'], string> = {
-  split: '1 つでも欠けると、より少ないシェアで秘密がわかってしまいます。',
-  refresh: '1 つでも欠けると、古いシェアから新しいシェアについての情報がわかってしまいます。',
-};
-
-const withEqualCoefficients: Record<RandomUse['name'], string> = {
-  split: '2 回使うと、シェア 1 つだけで、秘密のバイトどうしの違いがわかってしまいます。',
-  refresh: '2 回使うと、あるバイトの変化から、ほかのバイトの変化もわかってしまいます。',
+const resultHints: Record<WrongResult['cause'], string> = {
+  terms: '各項を表示してください。どの係数にも項があり、x の次数は合っていますか。合計の余りを取っていますか。',
+  recover: 'どの点にも項があり、ほかのすべての点の x を使っていますか。割り算では逆元を掛けていますか。',
+  product:
+    'ビットをずらす方法なら、XOR で足し、9 ビット目を 0x11b で消していますか。対数を使う方法なら、べき乗は 255 回で一周します。',
+  quotient: '結果に `b` を掛けると `a` になるはずです。どちらの逆元を使っていますか。`a` が 0 ならどうなりますか。',
+  'byte-terms': '各項を表示してください。べき乗は x⁰ = 1 から始まりますか。`multiply` で掛け、XOR で足していますか。',
+  combine:
+    '各バイトの補間に使う点を表示してください。すべてのシェアの点があり、x は最後のバイトですか。結果のバイトをすべて、そのまま返していますか。',
+  lagrange:
+    'どの点にも項があり、ほかの点ごとに因数がありますか。割り算をし、渡された x をそのまま使い、+ と − は XOR にしていますか。特別扱いする点や x は必要ありません。',
+  inexact: '数が正確なのは 2⁵³ までで、ビット演算は 32 ビットです。掛け算のたびに余りを取っていますか。',
+  'zero-factor': '0 はどの数のべき乗でもないので、対数がありません。先に処理すべき 2 つの場合は何ですか。',
+  'other-field': 'この積は、QR コードが使う多項式 0x11d なら正しい値です。AES と Vault が使う多項式はどれですか。',
+  'constant-last': '最初の係数が定数項です。[7, 3, 1] は 7 + 3x + x² を表します。',
 };
 
 export const ja: Translation<typeof en> = {
@@ -131,7 +124,7 @@ export const ja: Translation<typeof en> = {
     'argument-changed': ({ call }) => ({
       found: `${call} が引数を書き換えました。`,
       expected: '引数はそのままにします。呼び出した側がまだ使うからです。',
-      hint: '`sort`、`reverse`、`pop`、`splice` は配列そのものを変えます。引数を変えているのはどの行ですか。',
+      hint: '引数を変えているのはどの行ですか。代入や、`sort`、`reverse`、`pop`、`splice` を探してください。',
     }),
     'wrong-type': ({ call, result, type }) => ({
       found: `${call} の戻り値は ${result} でした。`,
@@ -141,12 +134,12 @@ export const ja: Translation<typeof en> = {
     'wrong-result': ({ call, result, expected, cause }) => ({
       found: `${call} の戻り値は ${result} でした。`,
       expected: `${expected} を返します。`,
-      ...resultHints[cause],
+      hint: resultHints[cause],
     }),
     'no-error': ({ call, result, reason }) => ({
-      found: `${call} はエラーにならず、${result} を返しました。`,
-      expected: `エラーにします。${errorReasons[reason]}`,
-      hint: 'この引数を判定しているのは、どの条件ですか。課題の規則と比べてください。',
+      found: `${call} は例外を投げず、${result} を返しました。`,
+      expected: `例外を投げます。${errorReasons[reason]}`,
+      hint: 'この引数を拒否するはずの条件はどれですか。この場合に気づき、`throw` していますか。',
     }),
     'valid-refused': ({ call, error, reason }) => ({
       found: `${call} が例外「${error}」を投げました。`,
@@ -175,7 +168,7 @@ export const ja: Translation<typeof en> = {
     'shares-do-not-fit': ({ call, used, result, expected, threshold }) => ({
       found: `${call} のシェアのうち x = ${used.join('、')} のものから復元すると、秘密は ${result} になります。`,
       expected: `${expected} になります。どの ${threshold} 個のシェアからでも、秘密を復元できるはずです。`,
-      hint: '多項式の係数を数えてください。定数項はどれですか。シェアの最後は、計算に使った x ですか。',
+      hint: '多項式の係数は `threshold` 個で、定数項は合っていますか。すべてのシェアについて、そのシェアの x で計算していますか。',
     }),
     'x-changed': ({ call, before, after }) => ({
       found: `${call} が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,
@@ -189,12 +182,12 @@ export const ja: Translation<typeof en> = {
     }),
     'random-unused': ({ name, position, threshold }) => ({
       found: `しきい値が ${threshold} のとき、${name} は random[${position}] を使っていません。`,
-      expected: `どの乱数も、多項式の係数として使います。${withoutCoefficient[name]}`,
+      expected: 'どの乱数も、多項式の係数として使います。',
       hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-reused': ({ name, position, threshold, bytes }) => ({
       found: `しきい値が ${threshold} のとき、${name} は random[${position}] を秘密の ${bytes} バイトに使っています。`,
-      expected: `どの乱数も 1 回だけ使います。${withEqualCoefficients[name]}`,
+      expected: '多項式が互いに独立になるように、どの乱数も 1 回だけ使います。',
       hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-not-uniform': ({ name, position, threshold, values }) => ({
@@ -205,6 +198,7 @@ export const ja: Translation<typeof en> = {
     'x-reveals-secret': ({ name, one, other }) => ({
       found: `${name} が返すシェアの x は、ある秘密では ${one}、別の秘密では ${other} でした。`,
       expected: 'どの秘密でも同じ x にします。シェアの x は誰にでも見えるからです。',
+      hint: 'シェアの x を決めるのはどの行ですか。そこでは秘密を使えません。',
     }),
     'secret-excluded': ({ name, x, y, secret }) => ({
       found: `しきい値が 2 で秘密が [${secret}] のとき、${name} がシェア [${y}, ${x}] を返すことはありません。そのため、このシェアを持つ人には、秘密が ${secret} ではないことがわかります。`,

@@ -17,12 +17,15 @@ export type ErrorReason =
 /** The reason why a call must succeed, although one of its numbers has the largest allowed value. */
 export type LimitReason = 'most-shares' | 'all-needed';
 
+type KnownMistake = 'zero-factor' | 'other-field' | 'constant-last' | 'inexact';
+/** The calculation that failed, if no known mistake explains the result. */
+type Calculation = 'terms' | 'recover' | 'product' | 'quotient' | 'byte-terms' | 'lagrange' | 'combine';
+
 export interface WrongResult {
   call: string;
   result: string;
   expected: string;
-  /** The known mistake that explains the wrong result, if there is one. */
-  cause: 'unknown' | 'zero-factor' | 'other-field' | 'constant-last' | 'inexact' | 'combine' | 'lagrange';
+  cause: KnownMistake | Calculation;
 }
 
 export interface SharesDoNotFit {
