@@ -13,7 +13,7 @@ export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =
   runExamples(stage, [
     (calls) => checkProbe(calls, [7, 7, 3, 9, 3, 1, 8], 2),
     (calls) => checkProbe(calls, [0, 0, 0, 0, 0, 0, 0, 0, 0, 4], 1),
-    (calls) => checkPlace(calls, [7, 3, 9, 5], [2, 0, 3, 1], 2),
+    (calls) => checkPlace(calls, [7, 0, 9, 5], [2, 0, 3, 1], 2),
     (calls) => checkPlace(calls, [7, 3, 9, 5], [11, 9, 100, 10], 2),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {

@@ -63,6 +63,13 @@ export const copyMachine = (original: Machine): Machine => ({ ...original, tasks
 
 /** Checks the free resources and the tasks of a machine after the student's function `call` has updated it. */
 export function checkMachine(actual: Machine, expected: Machine, call: string): void {
+  const [tasks, expectedTasks] = [idsOf(actual), idsOf(expected)];
+  check(tasks.join() === expectedTasks.join(), 'wrong-tasks', {
+    call,
+    machine: expected.id,
+    tasks,
+    expected: expectedTasks,
+  });
   for (const resource of ['freeCpu', 'freeMemory'] as const)
     check(Math.abs(actual[resource] - expected[resource]) < 1e-6, 'wrong-resources', {
       call,
@@ -71,13 +78,8 @@ export function checkMachine(actual: Machine, expected: Machine, call: string): 
       free: actual[resource],
       expected: expected[resource],
     });
-  const [tasks, expectedTasks] = [idsOf(actual), idsOf(expected)];
-  check(tasks.join() === expectedTasks.join(), 'wrong-tasks', {
-    call,
-    machine: expected.id,
-    tasks,
-    expected: expectedTasks,
-  });
+  const changed = (['cpu', 'memory', 'labels'] as const).find((key) => `${actual[key]}` !== `${expected[key]}`);
+  check(changed === undefined, 'changed-argument', { call, argument: `${expected.id}.${changed}` });
 }
 
 const idsOf = ({ tasks }: Machine): string[] => tasks.map(({ id }) => id).sort();

@@ -2,7 +2,7 @@
  * Borg §3.2: tests one pass over the queue, by priority and then by arrival. Each task that starts or ends changes the
  * free resources.
  */
-import type { Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
+import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
 import {
@@ -24,19 +24,10 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runExamples(stage, [
     (calls) => checkPass(calls, [machine('m1', 4, 4)], ['t1', 't2', 't3'].map(ofTwo), 9),
     (calls) => checkPass(calls, [machine('m1', 1, 1)], [task('t1'), task('t2', { priority: 1 })], 9),
-    (calls) => checkPass(calls, [machine('m1', 1, 1)], [task('t1'), task('t2')], 9),
     (calls) => checkPass(calls, [machine('m1', 2, 2)], [task('t1', { cpu: 3 }), task('t2')], 9),
     (calls) => checkPass(calls, [], [task('t1')], 9),
     // With a limit of one candidate, the task runs on the first machine, although the second one is fuller.
     (calls) => checkPass(calls, [machine('m1', 9, 9), machine('m2', 2, 2)], [task('t1')], 1),
-    // Bin packing keeps the second machine free for the large task.
-    (calls) =>
-      checkPass(
-        calls,
-        [machine('m1', 10, 10), machine('m2', 10, 10)],
-        [...['t1', 't2', 't3', 't4'].map(ofTwo), task('t5', { cpu: 10, memory: 10 })],
-        9,
-      ),
     (calls) =>
       checkPass(
         calls,
@@ -65,7 +56,11 @@ const ofTwo = (id: string): Task => task(id, { cpu: 2, memory: 2 });
 function checkPass(calls: StageCalls, machines: readonly Machine[], queue: readonly Task[], limit: number): void {
   const expected = machines.map(copyMachine);
   const placements = calls.schedule(machines, queue, limit);
-  checkPlacements(placements, queue, expected);
+  const isSameList = machines.length === expected.length && machines.every(({ id }, i) => id === expected[i]?.id);
+  check(isSameList, 'changed-argument', { call: 'schedule', argument: 'machines' });
+  const placed = placements.map((each) => each.task.id);
+  const unexpected = placed.find((id, i) => placed.indexOf(id) < i || !queue.some((each) => each.id === id));
+  check(unexpected === undefined, 'unexpected-placement', { call: 'schedule', task: unexpected ?? '' });
   const inOrder = [...queue].sort((a, b) => b.priority - a.priority);
   for (const each of inOrder) {
     const chosen = placements.find((placement) => placement.task.id === each.id)?.machine;
@@ -74,7 +69,8 @@ function checkPass(calls: StageCalls, machines: readonly Machine[], queue: reado
       check(candidates.length === 0, 'left-waiting', { task: each.id, machine: candidates[0]?.id ?? '' });
       continue;
     }
-    const on = expected.find(({ id }) => id === chosen) as Machine;
+    const on = expected.find(({ id }) => id === chosen);
+    check(on !== undefined, 'unknown-machine', { call: 'schedule', machine: chosen });
     check(hasRoom(on, each), 'started-without-room', { task: each.id, machine: chosen });
     const best = bestOf(candidates, each);
     check(candidates.includes(on) && isAsGood(on, best, each), 'not-the-selected-machine', {
@@ -87,22 +83,6 @@ function checkPass(calls: StageCalls, machines: readonly Machine[], queue: reado
   machines.forEach((each, i) => {
     checkMachine(each, expected[i] as Machine, 'schedule');
   });
-}
-
-function checkPlacements(placements: readonly Placement[], queue: readonly Task[], machines: readonly Machine[]): void {
-  const seen = new Set<string>();
-  for (const { task: placed, machine: on } of placements) {
-    check(
-      machines.some(({ id }) => id === on),
-      'unknown-machine',
-      { call: 'schedule', machine: on },
-    );
-    check(queue.some(({ id }) => id === placed.id) && !seen.has(placed.id), 'unexpected-placement', {
-      call: 'schedule',
-      task: placed.id,
-    });
-    seen.add(placed.id);
-  }
 }
 
 /** Ends one of two tasks of the same job. The other one must continue. */
@@ -123,13 +103,8 @@ function finishSome(calls: StageCalls, machines: readonly Machine[], random: Ran
 }
 
 function checkFinish(calls: StageCalls, on: Machine, taskId: string): void {
-  const expected = copyMachine(on);
-  const ended = expected.tasks.find(({ id }) => id === taskId);
-  if (ended) {
-    expected.tasks = expected.tasks.filter((other) => other !== ended);
-    expected.freeCpu += ended.cpu;
-    expected.freeMemory += ended.memory;
-  }
+  const others = on.tasks.filter(({ id }) => id !== taskId);
+  const expected = { ...machine(on.id, on.cpu, on.memory, others), labels: on.labels };
   calls.finish(on, taskId);
   checkMachine(on, expected, 'finish');
 }

@@ -2,33 +2,15 @@
  * Omega §3.4: tests that each plan is checked against the current state of the cell, because several schedulers plan
  * with the same snapshot.
  */
-import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
+import type { CommitMode, Machine, Placement, Scheduling } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { checkMachine, copyMachine, hasRoom, machine, randomMachine, randomTask, startTask, task } from './cell.ts';
+import { checkMachine, copyMachine, hasRoom, randomMachine, randomTask, startTask } from './cell.ts';
 import { check } from './check.ts';
-import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
+import { formatValue } from './format-values.ts';
+import { runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const optimisticCommit: MilestoneTest<Scheduling> = (stage, randomOptions) =>
-  runExamples(
-    stage,
-    modes.flatMap((mode) => [
-      // Two schedulers use the same free slot in their plans. A third one uses another machine.
-      (calls) =>
-        checkPlans(calls, cellOf(machine('m1', 1, 1), machine('m2', 1, 1)), [['t1@m1'], ['t2@m1'], ['t3@m2']], mode),
-      (calls) => checkPlans(calls, cellOf(machine('m1', 2, 2)), [['t1@m1', 't2@m1', 't3@m1']], mode),
-      (calls) =>
-        checkPlans(
-          calls,
-          cellOf(machine('m1', 1, 1), machine('m2', 3, 3)),
-          [['t1@m1'], ['t2@m2', 't3@m1', 't4@m2']],
-          mode,
-        ),
-      // The machine was removed from the cluster after the scheduler received its snapshot.
-      (calls) => checkPlans(calls, cellOf(machine('m1', 2, 2)), [['t1@m1', 't2@m9']], mode),
-      (calls) => checkPlans(calls, cellOf(machine('m1', 2, 2)), [[]], mode),
-    ]),
-  ) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const cell = cellOf(...['m1', 'm2', 'm3'].map((id) => randomMachine(random, id, 2)));
     for (let plan = 1; plan <= 3; plan++)
@@ -41,26 +23,11 @@ const cellOf = (...machines: readonly Machine[]): Record<string, Machine> =>
   Object.fromEntries(machines.map((each) => [each.id, each]));
 
 function randomPlan(random: Random, size: number, prefix: string): Placement[] {
-  return Array.from({ length: random.between(1, size) }, (_, i) => ({
+  return Array.from({ length: random.between(0, size) }, (_, i) => ({
     task: randomTask(random, `${prefix}-t${i + 1}`, random.happens(0.5) ? { job: 'web', count: 20 } : {}),
-    machine: random.happens(0.05) ? 'm9' : `m${random.between(1, 3)}`,
+    // `m9` has left the cluster.
+    machine: random.happens(0.1) ? 'm9' : `m${random.between(1, 3)}`,
   }));
-}
-
-/** `plans`: placements of small tasks, such as `t1@m1`. */
-function checkPlans(
-  calls: StageCalls,
-  cell: Record<string, Machine>,
-  plans: readonly (readonly string[])[],
-  mode: CommitMode,
-): void {
-  for (const plan of plans) {
-    const placements = plan.map((text) => {
-      const [id = '', on = ''] = text.split('@');
-      return { task: task(id), machine: on };
-    });
-    checkCommit(calls, cell, placements, mode);
-  }
 }
 
 function checkCommit(
@@ -71,33 +38,28 @@ function checkCommit(
 ): void {
   const expected = cellOf(...Object.values(cell).map(copyMachine));
   const fitsWhole = startAll(cellOf(...Object.values(cell).map(copyMachine)), plan) === undefined;
-  const returned = calls.commit(cell, plan, mode).map((each) => each.task.id);
-  const rejected = new Set(returned);
-  const unexpected = returned.find((id, i) => returned.indexOf(id) < i || !plan.some((each) => each.task.id === id));
+  const returned = calls.commit(cell, plan, mode);
+  const rejected = new Set(returned.map((each) => each.task.id));
+  const unused = new Set(plan.map(formatValue));
+  const unexpected = returned.map(formatValue).find((each) => !unused.delete(each));
   check(unexpected === undefined, 'unexpected-placement', { call: 'commit', task: unexpected ?? '' });
 
-  if (mode === 'all-or-nothing') {
-    check(!fitsWhole || rejected.size === 0, 'needless-conflict', { tasks: [...rejected] });
-    check(fitsWhole || rejected.size === plan.length, 'gang-split', {
-      started: plan.filter((each) => !rejected.has(each.task.id)).map((each) => each.task.id),
-      rejected: [...rejected],
-    });
-  }
   const started = plan.filter((each) => !rejected.has(each.task.id));
   const conflict = startAll(expected, started);
   check(conflict === undefined, 'conflict-accepted', {
     task: conflict?.task.id ?? '',
     machine: conflict?.machine ?? '',
   });
-  if (mode === 'incremental') {
-    const needless = plan.filter((each) => rejected.has(each.task.id) && canStart(expected, each));
-    check(needless.length === 0, 'needless-conflict', { tasks: needless.map((each) => each.task.id) });
-  }
-  for (const [id, each] of Object.entries(expected)) {
-    const actual = cell[id];
-    check(actual !== undefined, 'machine-removed', { machine: id });
-    checkMachine(actual, each, 'commit');
-  }
+  const needless = plan.find((each) => rejected.has(each.task.id) && canStart(expected, each));
+  if (mode === 'incremental' || fitsWhole) check(!needless, 'needless-conflict', { tasks: [needless?.task.id ?? ''] });
+  else
+    check(started.length === 0, 'gang-split', {
+      started: started.map((each) => each.task.id),
+      rejected: [...rejected],
+    });
+  const changed = Object.keys({ ...cell, ...expected }).find((id) => !cell[id] !== !expected[id]);
+  check(changed === undefined, 'machine-added-or-removed', { machine: changed ?? '' });
+  for (const each of Object.values(expected)) checkMachine(cell[each.id] as Machine, each, 'commit');
 }
 
 /** Starts the planned tasks in order, until one cannot start on its machine. Returns the placement of this task. */
@@ -108,5 +70,5 @@ const startAll = (cell: Record<string, Machine>, plan: readonly Placement[]): Pl
     return false;
   });
 
-const canStart = (cell: Record<string, Machine>, { task: planned, machine: id }: { task: Task; machine: string }) =>
+const canStart = (cell: Record<string, Machine>, { task: planned, machine: id }: Placement) =>
   cell[id] !== undefined && hasRoom(cell[id], planned);

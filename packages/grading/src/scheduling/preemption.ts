@@ -1,36 +1,23 @@
 /** Borg §2.5: tests that a task evicts only less important ones, and no more than necessary. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../suite.ts';
-import { hasRoom, machine, randomTask, task } from './cell.ts';
+import { hasRoom, machine, randomTask } from './cell.ts';
 import { check } from './check.ts';
-import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
+import { runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const preemption: MilestoneTest<Scheduling> = (stage, randomOptions) =>
-  runExamples(stage, [
-    (calls) =>
-      checkEviction(calls, machine('m1', 2, 2, [withPriority(1), withPriority(5)]), task('t9', { priority: 5 })),
-    (calls) => checkEviction(calls, machine('m1', 3, 3, [withPriority(1)]), withPriority(5)),
-    // Of three tasks with equal sizes, the least important one must be evicted, wherever it is in the list.
-    ...[
-      [1, 2, 3],
-      [2, 3, 1],
-      [3, 1, 2],
-    ].map((priorities) => (calls: StageCalls) => {
-      checkEviction(calls, machine('m1', 3, 3, priorities.map(withPriority)), withPriority(9));
-    }),
-  ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     // The machines are nearly full, so that tasks must be evicted. On the first one, all tasks have the same size.
-    for (const sizes of [{ cpu: 1, memory: 1 }, {}, {}]) {
-      const tasks = Array.from({ length: size }, (_, i) => randomTask(random, `t${i + 2}`, sizes));
+    for (const shared of [{ cpu: 1, memory: 1 }, {}, { job: 'web', count: 9 }]) {
+      const tasks = Array.from({ length: random.between(size - 1, size + 1) }, (_, i) =>
+        randomTask(random, `t${i + 2}`, shared),
+      );
       const total = (resource: 'cpu' | 'memory'): number =>
-        tasks.reduce((sum, each) => sum + each[resource], random.between(1, 4) / 2);
-      const t1 = randomTask(random, 't1', { priority: random.pick([0, 10, 100, 200]) });
+        tasks.reduce((sum, each) => sum + each[resource], random.between(0, 4) / 2) || 4;
+      const t1 = randomTask(random, 't1', { job: 'web', count: 9, priority: random.pick([0, 10, 100, 200]) });
       checkEviction(calls, machine('m1', total('cpu'), total('memory'), tasks), t1);
     }
   });
-
-const withPriority = (priority: number): Task => task(`t${priority}`, { priority });
 
 /** Accepts every correct answer, because several sets of tasks can make enough room. */
 function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
@@ -38,7 +25,7 @@ function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
   const lessImportant = on.tasks.filter(({ priority }) => priority < expected.priority);
   const isPossible = hasRoom(without(on, lessImportant), expected);
   if (answer === undefined) {
-    check(!isPossible, 'gives-up-too-early', { tasks: lessImportant.map(({ id }) => id) });
+    check(!isPossible, 'gives-up-too-early', { tasks: hasRoom(on, expected) ? [] : lessImportant.map(({ id }) => id) });
     return;
   }
   const victims = answer.map((id, i) => {

@@ -81,7 +81,9 @@ export class StageCalls {
   ): Result {
     const own = copyPlainData(given);
     const result = this.#call(name, { ...updated, ...given }, () => call(own));
-    const changed = Object.keys(given).find((key) => !isUnchanged(given[key as keyof Given], own[key as keyof Given]));
+    const changed = Object.keys(given).find((key) =>
+      findDifference(given[key as keyof Given], own[key as keyof Given], key),
+    );
     check(changed === undefined, 'changed-argument', { call: name, argument: changed ?? '' });
     return this.#checked(name, type, result);
   }
@@ -89,9 +91,13 @@ export class StageCalls {
   #call<Result>(name: string, args: object, call: () => Result): Result {
     for (const arg of Object.values(args)) this.#show(arg);
     const line = `${name}(${Object.entries(args).map(formatArgument).join(', ')})`;
-    const result = callStage(call, [...this.story, line]);
-    this.story.push(name === 'finish' ? line : `${line} → ${formatValue(result)}`);
-    return result;
+    try {
+      const result = call();
+      this.story.push(name === 'finish' ? line : `${line} → ${formatValue(result)}`);
+      return result;
+    } catch (error) {
+      throw new StageError(error, { story: [...this.story, line] });
+    }
   }
 
   #checked<Result>(call: string, type: ResultType, result: Result): Result {
@@ -123,26 +129,6 @@ const isMachine = (value: unknown): value is Machine =>
   typeof value === 'object' && value !== null && 'freeCpu' in value && 'tasks' in value;
 
 const isTask = (value: unknown): value is Task => typeof value === 'object' && value !== null && 'affinities' in value;
-
-/** The order of a machine's tasks does not matter, so a function may sort them. */
-function isUnchanged(before: unknown, after: unknown): boolean {
-  return findDifference(withSortedTasks(before), withSortedTasks(after), '') === undefined;
-}
-
-function withSortedTasks(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedTasks);
-  if (!isMachine(value)) return value;
-  return { ...value, tasks: [...value.tasks].sort((a, b) => (a.id < b.id ? -1 : 1)) };
-}
-
-/** Calls a student's function. An error that it throws belongs to the student's code, not to the suite. */
-function callStage<Result>(call: () => Result, story: readonly string[]): Result {
-  try {
-    return call();
-  } catch (error) {
-    throw new StageError(error, { story });
-  }
-}
 
 /** Runs `act`, which throws `CheckFailed` at the first mistake. */
 export function runCalls(stage: Scheduling, act: (calls: StageCalls) => void): RuleViolation | undefined {

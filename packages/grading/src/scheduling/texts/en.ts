@@ -35,7 +35,7 @@ export const en = {
       rule: 'Borg §3.2; Nomad’s bin-packing score, (20 − 10^freeCpu − 10^freeMemory) / 18',
       hints: [
         'A task needs CPU and memory. Can free memory replace missing CPU?',
-        'In the formula, `freeCpu` is a share from 0 to 1. A share of which total? Before or after the task has started?',
+        'In the formula, `freeCpu` is a fraction from 0 to 1. A fraction of which total? Before or after the task has started?',
         'Calculate the score of a machine that is full after the task has started. The result must be 1. For a machine that is half full, it is 0.760.',
       ],
     },
@@ -112,7 +112,7 @@ export const en = {
     'changed-argument': ({ call, argument }: { call: string; argument: string }) => ({
       found: `\`${call}\` changed its argument \`${argument}\`.`,
       expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
-      hint: 'Methods such as `sort`, `reverse` and `splice` change the array itself. Which of your lines change an argument?',
+      hint: 'Which line changes this argument? Look for an assignment, or for `sort`, `shift` or `splice`, also in the functions that you call.',
     }),
     'fits-without-room': (values: { resource: 'cpu' | 'memory'; free: number; needed: number }) => ({
       found: `\`fits\` returned true, but the task needs ${values.needed} ${resources[values.resource]} and the machine has ${values.free} left.`,
@@ -129,11 +129,12 @@ export const en = {
     'wrong-packing-score': (values: { score: number; expected: number; freeCpu: number; freeMemory: number }) => ({
       found: `\`score\` returned ${values.score.toFixed(3)}.`,
       expected: `${values.expected.toFixed(3)}, because ${share(values.freeCpu)} of the CPU and ${share(values.freeMemory)} of the memory are free after the task has started.`,
-      hint: 'Print your two shares, and compare them with these. Then compare the formula.',
+      hint: 'Print your two fractions, and compare them with these. Then compare the formula.',
     }),
     'wrong-score': ({ score, expected, parts }: { score: number; expected: number; parts: ScoreParts }) => ({
       found: `\`score\` returned ${score.toFixed(3)}.`,
       expected: `${expected.toFixed(3)}, the mean of the scores that apply: ${listScores(parts)}.`,
+      hint: 'Print each of your scores, and compare it with this list. Is one different, missing or extra? By what do you divide their sum?',
     }),
     'machine-overlooked': ({ machine }: { machine: string }) => ({
       found: `\`select\` returned undefined, but the task fits on ${machine}.`,
@@ -147,6 +148,7 @@ export const en = {
     'selected-without-room': ({ machine }: { machine: string }) => ({
       found: `\`select\` returned ${machine}, but the task does not fit on this machine.`,
       expected: 'a machine on which the task fits, or undefined if there is none.',
+      hint: 'Do you check `fits` for the machine that you return? What do you return if no machine has room?',
     }),
     'not-a-candidate': ({
       machine,
@@ -159,26 +161,27 @@ export const en = {
     }) => ({
       found: `\`select\` returned ${machine}, which is not ${limit === 1 ? 'the first machine' : `one of the first ${limit} machines`} on which the task fits.`,
       expected: limit === 1 ? `${list(candidates)}.` : `one of these machines: ${list(candidates)}.`,
+      hint: 'Count the machines with room that your code compares. Does it stop after the first `limit` of them?',
     }),
     'better-candidate': (values: { machine: string; score: number; better: string; betterScore: number }) => ({
-      found: `\`select\` returned ${values.machine}, which has a score of ${values.score.toFixed(3)}.`,
-      expected: `${values.better}, which has a score of ${values.betterScore.toFixed(3)}.`,
-      hint: 'Which machines count towards the limit, and which of them wins? A score can be 0 or negative.',
+      found: `\`select\` returned ${values.machine}, which has a score of ${values.score.toFixed(5)}.`,
+      expected: `${values.better}, which has a score of ${values.betterScore.toFixed(5)}.`,
+      hint: 'Print the score of each of the first `limit` machines with room. Do you compare all of them, and keep the highest?',
     }),
     'left-waiting': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `${task} did not start, although ${machine} had enough free resources when it was the turn of ${task}.`,
+      found: `\`schedule\` returned no placement for ${task}. With the tasks in the correct order, it fits on ${machine}.`,
       expected: 'each task that fits on a machine starts, in the order of priority and then of arrival.',
       hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
     }),
     'started-without-room': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `${task} started on ${machine}, which did not have enough free resources when it was the turn of ${task}.`,
+      found: `${task} started on ${machine}. With the tasks in the correct order, it does not fit there.`,
       expected:
         'a task starts only if the tasks before it leave enough resources, in the order of priority and then of arrival.',
     }),
     'not-the-selected-machine': ({ task, machine, selected }: { task: string; machine: string; selected: string }) => ({
       found: `${task} started on ${machine}.`,
       expected: `${selected}, the best candidate after the tasks with a higher priority or an earlier arrival have started.`,
-      hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
+      hint: 'Does each task get its own call of `select`, with the current machines and the given `limit`? In which order do you take the tasks?',
     }),
     'unexpected-placement': ({ call, task }: { call: string; task: string }) => ({
       found: `\`${call}\` returned a placement of "${task}", which was not in the given list or was returned twice.`,
@@ -203,7 +206,10 @@ export const en = {
     }) => ({
       found: `After \`${values.call}\`, the tasks of ${values.machine} are: ${list(values.tasks)}.`,
       expected: `${list(values.expected)}.`,
-      hint: '`tasks`, `freeCpu` and `freeMemory` change together, once for each task that really starts or ends. Which change is missing or extra?',
+      hint:
+        values.call === 'finish'
+          ? 'Do you remove exactly the task with this id? What happens if it is not on the machine?'
+          : 'Do you add each started task to `tasks` once? Does a rejected task stay there?',
     }),
     'needless-conflict': ({ tasks }: { tasks: readonly string[] }) => ({
       found: `\`commit\` rejected ${list(tasks)}, but the planned machine has enough free resources.`,
@@ -212,25 +218,26 @@ export const en = {
       hint: '`commit` returns only the rejected placements. Which line puts this one into the result?',
     }),
     'gang-split': ({ started, rejected }: { started: readonly string[]; rejected: readonly string[] }) => ({
-      found: `In the mode all-or-nothing, \`commit\` rejected ${list(rejected)} and accepted ${list(started)}.`,
+      found: `In the mode all-or-nothing, \`commit\` returned ${list(rejected)} as rejected, but not ${list(started)}.`,
       expected: 'one conflict rejects the whole plan, and `commit` returns all of its placements.',
-      hint: 'Which conflicts does your code notice, and what does it return in this mode?',
+      hint: 'In this mode, what does your code do with the other placements after a conflict?',
     }),
     'conflict-accepted': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `\`commit\` accepted ${task} on ${machine}, but the task cannot start there.`,
-      expected: 'a rejection, because another task now uses the resources, or the machine has left the cell.',
+      found: `\`commit\` did not return ${task} as rejected, although it cannot start on ${machine}.`,
+      expected: 'a rejection if the planned machine has too little room or is missing in `cell`.',
+      hint: 'Do you check the planned machine, after the earlier tasks of the plan have started? Do you return each placement that fails this check?',
     }),
-    'machine-removed': ({ machine }: { machine: string }) => ({
-      found: `After \`commit\`, ${machine} is missing in the cell.`,
-      expected: 'all machines stay in the cell.',
+    'machine-added-or-removed': ({ machine }: { machine: string }) => ({
+      found: `\`commit\` added or removed ${machine} in \`cell\`.`,
+      expected: '`cell` has the same machines as before.',
     }),
     'gives-up-too-early': ({ tasks }: { tasks: readonly string[] }) => ({
       found: '`preempt` returned undefined.',
       expected:
         tasks.length > 0
-          ? `a list of victims, because the new task fits without the less important tasks ${list(tasks)}.`
+          ? `a list of tasks to evict, because the new task fits without the less important tasks ${list(tasks)}.`
           : 'an empty list, because the new task fits already.',
-      hint: 'Add the free resources and those of the victims. Do you check both CPU and memory?',
+      hint: 'Before you return undefined, do you add up the free resources and those of all less important tasks?',
     }),
     'unexpected-victim': ({ task }: { task: string }) => ({
       found: `\`preempt\` returned "${task}", which does not run on this machine or was returned twice.`,
@@ -241,31 +248,31 @@ export const en = {
       expected: 'only tasks with a lower priority are evicted. Otherwise two equal tasks evict each other forever.',
     }),
     'still-no-room': ({ tasks, isPossible }: { tasks: readonly string[]; isPossible: boolean }) => ({
-      found: `\`preempt\` evicts ${list(tasks)}, but the new task still does not fit.`,
+      found: `\`preempt\` returned [${tasks.join(', ')}], but the new task still does not fit.`,
       expected: isPossible
-        ? 'enough victims for the CPU and the memory of the new task.'
+        ? 'enough evicted tasks for the CPU and the memory of the new task.'
         : 'undefined, because all less important tasks together are not enough.',
-      hint: 'Add the free resources and those of the victims. Do you check both CPU and memory?',
+      hint: 'Add the free resources and those of the evicted tasks. Do you check both CPU and memory? What do you return if they are not enough?',
     }),
     'needless-eviction': ({ task }: { task: string }) => ({
       found: `\`preempt\` evicts ${task}, but the new task also fits if ${task} stays.`,
       expected: 'no task is evicted unnecessarily.',
-      hint: 'Go through the possible victims, the most important one first. Which of them can stay?',
+      hint: 'Do you count the resources that are already free? At the end, do you check for each evicted task whether it can stay?',
     }),
     'evicts-the-wrong-task': ({ task, instead }: { task: string; instead: string }) => ({
       found: `\`preempt\` evicts ${task} and keeps ${instead}, which has a lower priority. Evicting ${instead} instead also frees enough resources.`,
       expected: 'the task with the lowest priority is evicted first.',
-      hint: 'Go through the possible victims, the most important one first. Which of them can stay?',
+      hint: 'In which order does your code evict tasks? Sort them by priority first.',
     }),
     'worker-twice': ({ call, worker }: { call: string; worker: number }) => ({
       found: `\`${call}\` returned worker ${worker} twice.`,
       expected: 'different workers.',
-      hint: 'How many different workers must this function return? Do you count before or after removing duplicates?',
+      hint: 'Which line can add a worker that is already in your result?',
     }),
     'unknown-worker': ({ call, worker }: { call: string; worker: number }) => ({
       found: `\`${call}\` returned worker ${worker}, which is not in the given list.`,
       expected: 'workers from the given list.',
-      hint: 'Sort all workers by the lengths of their queues, as numbers. Does each length stay with its worker?',
+      hint: 'Do you return the number of each worker, or its position in the list?',
     }),
     'wrong-number-of-workers': (values: { call: 'probe' | 'place'; workers: number; expected: number }) => ({
       found: `\`${values.call}\` returned a list of length ${values.workers}.`,
@@ -275,7 +282,7 @@ export const en = {
     'long-queues': ({ waitsFor, expected }: { waitsFor: number; expected: number }) => ({
       found: `The queues that \`place\` chose contain ${waitsFor} tasks in total.`,
       expected: `at most ${expected}, in the shortest queues of all probed workers.`,
-      hint: 'Sort all workers by the lengths of their queues, as numbers. Does each length stay with its worker?',
+      hint: 'Sort all workers by the lengths of their queues, as numbers, the shortest first. Does each length stay with its worker?',
     }),
     'biased-probes': ({ mean }: { mean: number }) => ({
       found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,
@@ -288,7 +295,7 @@ export const en = {
       hint: '`requestTask` has returned a task. What does your code do next?',
     }),
     'idle-slot': ({ job }: { job: string }) => ({
-      found: `\`nextTask\` found no task, but job ${job} has a reservation on this worker and a task that waits.`,
+      found: `\`nextTask\` found no task, but job ${job} has a waiting task, and one of its reservations was never used.`,
       expected: 'the worker requests tasks until a job returns one. Unused reservations stay in the queue.',
       hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
     }),
@@ -306,7 +313,7 @@ export const en = {
     'newer-reservation-first': ({ job, expected }: { job: string; expected: string }) => ({
       found: `\`nextTask\` took a task of job ${job}.`,
       expected: `job ${expected}, because its reservation is older.`,
-      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
+      hint: 'The oldest reservation is the first in the list. Do you take that one, and keep the others in their order?',
     }),
   },
 } as const satisfies StageTexts;

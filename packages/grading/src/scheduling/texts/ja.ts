@@ -112,7 +112,7 @@ export const ja: Translation<typeof en> = {
     'changed-argument': ({ call, argument }) => ({
       found: `\`${call}\` が引数 \`${argument}\` を変更しました。`,
       expected: `\`${argument}\` は呼び出し元がまだ使うので、変更しません。`,
-      hint: '`sort`、`reverse`、`splice` などのメソッドは、配列そのものを変更します。引数を変更しているのはどの行ですか。',
+      hint: 'この引数を変更しているのはどの行ですか。呼び出している関数の中も含めて、代入や、`sort`、`shift`、`splice` を探してください。',
     }),
     'fits-without-room': ({ resource, free, needed }) => ({
       found: `\`fits\` は true を返しましたが、タスクに必要な${resources[resource]}は ${needed} で、マシンの空きは ${free} です。`,
@@ -134,6 +134,7 @@ export const ja: Translation<typeof en> = {
     'wrong-score': ({ score, expected, parts }) => ({
       found: `\`score\` は ${score.toFixed(3)} を返しました。`,
       expected: `当てはまるスコアの平均 ${expected.toFixed(3)} を返します（${listScores(parts)}）。`,
+      hint: 'スコアを 1 つずつ表示して、この一覧と比べてください。違うもの、足りないもの、余分なものはありますか。合計を何で割っていますか。',
     }),
     'machine-overlooked': ({ machine }) => ({
       found: `\`select\` は undefined を返しましたが、${machine} にはタスクの入る空きがあります。`,
@@ -147,32 +148,34 @@ export const ja: Translation<typeof en> = {
     'selected-without-room': ({ machine }) => ({
       found: `\`select\` は ${machine} を返しましたが、このマシンにはタスクの入る空きがありません。`,
       expected: '空きのあるマシンを返します。なければ undefined を返します。',
+      hint: '返すマシンを `fits` で確かめていますか。空きのあるマシンがなければ、何を返しますか。',
     }),
     'not-a-candidate': ({ machine, limit, candidates }) => ({
       found: `\`select\` が返した ${machine} は、空きのあるマシンのうち最初の ${limit} 台に入っていません。`,
       expected: limit === 1 ? `${list(candidates)} を返します。` : `次のマシンから選びます：${list(candidates)}。`,
+      hint: '比べている、空きのあるマシンを数えてください。最初の `limit` 台で止めていますか。',
     }),
     'better-candidate': ({ machine, score, better, betterScore }) => ({
-      found: `\`select\` はスコア ${score.toFixed(3)} の ${machine} を返しました。`,
-      expected: `スコアが ${betterScore.toFixed(3)} の ${better} を返します。`,
-      hint: '上限に数えるのはどのマシンで、そのうちどれを選びますか。スコアは 0 や負になることもあります。',
+      found: `\`select\` はスコア ${score.toFixed(5)} の ${machine} を返しました。`,
+      expected: `スコアが ${betterScore.toFixed(5)} の ${better} を返します。`,
+      hint: '空きのある最初の `limit` 台のスコアを表示してください。すべてを比べて、最も高いものを選んでいますか。',
     }),
     'left-waiting': ({ task, machine }) => ({
-      found: `${task} の番が来たとき ${machine} に空きがありましたが、${task} は始まりませんでした。`,
+      found: `\`schedule\` は ${task} の配置を返しませんでした。正しい順番で始めれば、${machine} に入ります。`,
       expected: '優先度の高い順、同じ優先度なら到着順に、空きのあるタスクをすべて始めます。',
       hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
     }),
     'started-without-room': ({ task, machine }) => ({
-      found: `${task} の番が来たとき ${machine} に空きはありませんでしたが、${task} はそこで始まりました。`,
+      found: `${task} は ${machine} で始まりました。正しい順番で始めると、そこには入りません。`,
       expected: '優先度の高い順、同じ優先度なら到着順に始め、先に始まったタスクが使う分を引いておきます。',
     }),
     'not-the-selected-machine': ({ task, machine, selected }) => ({
       found: `${task} は ${machine} で始まりました。`,
       expected: `優先度の高いタスクと先に来たタスクが始まった後で最良の候補、${selected} です。`,
-      hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
+      hint: 'どのタスクにも、現在のマシンと渡された `limit` で `select` を呼んでいますか。タスクをどの順番で取りますか。',
     }),
     'unexpected-placement': ({ call, task }) => ({
-      found: `\`${call}\` が返した配置のタスク「${task}」は、リストにないか、2 回返されています。`,
+      found: `\`${call}\` が返した配置「${task}」は、リストにないか、2 回返されています。`,
       expected: 'リストのタスクごとに、配置は多くても 1 つです。',
     }),
     'wrong-resources': ({ call, machine, resource, free, expected }) => ({
@@ -183,7 +186,10 @@ export const ja: Translation<typeof en> = {
     'wrong-tasks': ({ call, machine, tasks, expected }) => ({
       found: `\`${call}\` の後、${machine} のタスクは次のとおりです：${list(tasks)}。`,
       expected: `${machine} のタスクは次のとおりです：${list(expected)}。`,
-      hint: '`tasks`、`freeCpu`、`freeMemory` は、実際に始まるか終わるタスクごとに 1 回、一緒に変わります。足りない変更や余分な変更はどれですか。',
+      hint:
+        call === 'finish'
+          ? 'この id のタスクだけを取り除いていますか。そのタスクがマシンにないと、どうなりますか。'
+          : '始めたタスクを、`tasks` に 1 回ずつ加えていますか。拒否したタスクが残っていませんか。',
     }),
     'needless-conflict': ({ tasks }) => ({
       found: `\`commit\` は ${list(tasks)} を拒否しましたが、空きはあります。`,
@@ -191,17 +197,18 @@ export const ja: Translation<typeof en> = {
       hint: '`commit` が返すのは、拒否した配置だけです。この配置を結果に入れているのはどの行ですか。',
     }),
     'gang-split': ({ started, rejected }) => ({
-      found: `all-or-nothing で、\`commit\` は ${list(rejected)} を拒否し、${list(started)} を始めました。`,
+      found: `all-or-nothing で、\`commit\` は拒否した配置として ${list(rejected)} を返しましたが、${list(started)} は返しませんでした。`,
       expected: '衝突が 1 つでもあれば計画全体を拒否し、その配置をすべて返します。',
-      hint: 'どの衝突に気づきますか。このモードでは何を返しますか。',
+      hint: 'このモードで衝突があったとき、ほかの配置をどうしていますか。',
     }),
     'conflict-accepted': ({ task, machine }) => ({
-      found: `\`commit\` は ${machine} での ${task} を受け入れましたが、そこに空きはありません。`,
-      expected: '別のタスクが空きを使っているか、マシンがセルから外れているので、拒否します。',
+      found: `${task} は ${machine} で始められませんが、\`commit\` は拒否した配置として返しませんでした。`,
+      expected: '計画したマシンの空きが足りないか、そのマシンが `cell` になければ、拒否します。',
+      hint: '同じ計画の前のタスクを始めた後で、計画したマシンを確かめていますか。そこで入らない配置をすべて返していますか。',
     }),
-    'machine-removed': ({ machine }) => ({
-      found: `\`commit\` の後、セルに ${machine} がありません。`,
-      expected: 'すべてのマシンがセルに残ります。',
+    'machine-added-or-removed': ({ machine }) => ({
+      found: `\`commit\` が、\`cell\` の ${machine} を追加または削除しました。`,
+      expected: '`cell` のマシンは、呼び出しの前と同じです。',
     }),
     'gives-up-too-early': ({ tasks }) => ({
       found: '`preempt` は undefined を返しました。',
@@ -209,7 +216,7 @@ export const ja: Translation<typeof en> = {
         tasks.length > 0
           ? `重要度の低い ${list(tasks)} がなければ新しいタスクは入るので、追い出すタスクのリストを返します。`
           : '新しいタスクはそのまま入るので、空のリストを返します。',
-      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。',
+      hint: 'undefined を返す前に、空きと、優先度の低いすべてのタスクの資源を足していますか。',
     }),
     'unexpected-victim': ({ task }) => ({
       found: `\`preempt\` が返した「${task}」は、このマシンで動いていないか、2 回返されています。`,
@@ -220,31 +227,31 @@ export const ja: Translation<typeof en> = {
       expected: '優先度がより低いタスクだけを追い出します。そうしないと、同じ優先度のタスクが互いに追い出し続けます。',
     }),
     'still-no-room': ({ tasks, isPossible }) => ({
-      found: `\`preempt\` は ${list(tasks)} を追い出しますが、それでも新しいタスクは入りません。`,
+      found: `\`preempt\` は [${tasks.join(', ')}] を返しましたが、それでも新しいタスクは入りません。`,
       expected: isPossible
         ? '新しいタスクの CPU とメモリーが足りるまで追い出します。'
         : '重要度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
-      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。',
+      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。足りなければ何を返しますか。',
     }),
     'needless-eviction': ({ task }) => ({
       found: `\`preempt\` は ${task} を追い出しますが、${task} が残っても新しいタスクは入ります。`,
       expected: '残れるタスクはすべて残します。',
-      hint: '追い出せるタスクを、重要なものから順に見てください。残れるのはどれですか。',
+      hint: 'すでにある空きを数えていますか。最後に、追い出すタスクごとに、残せないかを確かめていますか。',
     }),
     'evicts-the-wrong-task': ({ task, instead }) => ({
       found: `\`preempt\` は ${task} を追い出し、優先度の低い ${instead} を残しました。${instead} を追い出すだけでも足ります。`,
       expected: '最も優先度の低いタスクから追い出します。',
-      hint: '追い出せるタスクを、重要なものから順に見てください。残れるのはどれですか。',
+      hint: 'どの順番でタスクを追い出していますか。先に優先度で並べてください。',
     }),
     'worker-twice': ({ call, worker }) => ({
       found: `\`${call}\` はワーカー ${worker} を 2 回返しました。`,
       expected: '異なるワーカーを返します。',
-      hint: 'この関数は、異なるワーカーを何台返しますか。数えるのは、重複を除く前ですか、後ですか。',
+      hint: 'すでに結果にあるワーカーをもう一度加えるのは、どの行ですか。',
     }),
     'unknown-worker': ({ call, worker }) => ({
       found: `\`${call}\` が返したワーカー ${worker} は、リストにありません。`,
       expected: '渡されたリストのワーカーを返します。',
-      hint: 'すべてのワーカーを、キューの長さの数値で並べてください。長さとワーカーの対応は保たれていますか。',
+      hint: '返しているのは、ワーカーの番号ですか、リストの中の位置ですか。',
     }),
     'wrong-number-of-workers': ({ call, workers, expected }) => ({
       found: `\`${call}\` は ${workers} 台のワーカーを返しました。`,
@@ -254,7 +261,7 @@ export const ja: Translation<typeof en> = {
     'long-queues': ({ waitsFor, expected }) => ({
       found: `\`place\` が選んだキューには、合わせて ${waitsFor} 個のタスクがあります。`,
       expected: `調べたワーカーの中で最も短いキューを選べば、多くても ${expected} 個です。`,
-      hint: 'すべてのワーカーを、キューの長さの数値で並べてください。長さとワーカーの対応は保たれていますか。',
+      hint: 'すべてのワーカーを、キューの長さの数値で短い順に並べてください。長さとワーカーの対応は保たれていますか。',
     }),
     'biased-probes': ({ mean }) => ({
       found: `ワーカーの番号は 0 から 9999 です。調べたワーカーの番号の平均は ${mean} でした。`,
@@ -284,7 +291,7 @@ export const ja: Translation<typeof en> = {
     'newer-reservation-first': ({ job, expected }) => ({
       found: `\`nextTask\` はジョブ ${job} のタスクを受け取りました。`,
       expected: `より古い予約を持つジョブ ${expected} のタスクを受け取ります。`,
-      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
+      hint: '最も古い予約はリストの先頭です。それを取り、ほかの予約は順番どおりに残していますか。',
     }),
   },
 };
