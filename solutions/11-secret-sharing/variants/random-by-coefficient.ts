@@ -4,7 +4,7 @@ import { type inOrder, refreshWith, splitWith } from '../mutant-helpers.ts';
 import { secretSharing as reference } from '../secret-sharing.ts';
 
 const coefficients: typeof inOrder = (i, threshold, random) =>
-  random.filter((_, at) => at % (random.length / (threshold - 1)) === i);
+  Array.from({ length: threshold - 1 }, (_, power) => random[i + (power * random.length) / (threshold - 1)] ?? 0);
 
 export const secretSharing: SecretSharing = {
   ...reference,
