@@ -23,7 +23,7 @@ export const adjustment: MilestoneTest<Coordinates> = (stage, { seed }) => {
       const [other, time] = [drawCoordinate(random), 0.6 - member * 0.05];
       // Step 6 also runs if the weight is 0.
       if (i === 59) n1.state.own = { ...n1.own, error: 0 };
-      n1.measures(`n${member + 2}`, i === 59 ? { ...other, error: 0 } : other, i % 5 === 4 ? 2 : time);
+      n1.measures(`n${member + 2}`, other, i % 5 === 4 ? 2 : time);
       differences.push(time - rawDistance(n1.own, other));
       const last = differences.slice(-20);
       const sum = last.reduce((total, each) => total + each);

@@ -19,9 +19,11 @@ export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =
   return findMistake(() => {
     checkRepeatable(() => member(coordinate([])));
     for (const own of [maxError, 0.003, 0])
-      for (const other of [0.5, 0.002, 0])
+      for (const other of own === 0 ? [0.5, 0.002] : [0.5, 0.002, 0])
         for (const seconds of [0.2, 0.05, 0.0002])
           compare(stage, member(coordinate([0.1], { error: own })), coordinate([], { error: other }), seconds);
+    // With two errors of 0, any weight is accepted. The result must still be a coordinate.
+    member(coordinate([0.1], { error: 0 })).measures('n2', coordinate([], { error: 0 }), 0.2);
     // An exact estimate moves nothing, but it lowers the error.
     compare(stage, member(coordinate([0.25], { height: 0.125 })), coordinate([], { height: 0.125 }), 0.5);
     for (let i = 0; i < seeds; i++) {
@@ -54,7 +56,7 @@ function compare(stage: Coordinates, n1: Member, other: Coordinate, time: number
   checkError(n1, own, other, estimate, time);
 }
 
-const weightOf = (own: Coordinate, other: Coordinate): number => own.error / (own.error + other.error || 1);
+const weightOf = (own: Coordinate, other: Coordinate): number => own.error / (own.error + other.error);
 
 /** Checks the error of `n1` after a measurement. `own` is its coordinate before, and `time` is the filtered time. */
 export function checkError(n1: Member, own: Coordinate, other: Coordinate, estimate: number, time: number): void {

@@ -8,7 +8,6 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { checkError } from './confidence.ts';
 import { formatTime } from './format.ts';
 import { coordinate, Member } from './stage-calls.ts';
 
@@ -26,12 +25,6 @@ export const invalidData: MilestoneTest<Coordinates> = (stage, { seed }) =>
       n1.measures(`n${3 + seconds}`, other, seconds);
       check(findDifference(before, n1.own, '') !== undefined, 'valid-ignored', { time: formatTime(seconds) });
     }
-    // This member is so close and so certain that its error shows which time replaces 0.
-    const close = coordinate([0.0001], { error: 0.001 });
-    n1.state.own = copyPlainData(close);
-    const estimate = n1.estimates(other);
-    n1.measures('n4', other, 0);
-    checkError(n1, close, other, estimate, 0.000001);
   });
 
 const brokenCoordinates: readonly Coordinate[] = [

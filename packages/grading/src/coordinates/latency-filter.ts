@@ -38,8 +38,9 @@ export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
         result: formatTime(used),
         expected: formatTime(medians(last)[0]),
       });
-      const time = medians(times.slice(-(windows[0] ?? 0))).find(isUsed) || 0.000001;
-      checkError(n1, own, other, estimate, time);
+      const time = medians(times.slice(-(windows[0] ?? 0))).find(isUsed);
+      // The task does not say which small time replaces 0.
+      if (time) checkError(n1, own, other, estimate, time);
       const count = n1.state.latencies[name]?.length ?? 0;
       check(count <= 5, 'too-many-times', { name, count });
     }

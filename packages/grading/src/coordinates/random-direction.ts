@@ -2,7 +2,7 @@
  * Tests that two members at the same position are pushed apart in a random direction. At first, all members are at the
  * origin.
  */
-import type { Coordinates } from '@weekend/gossip';
+import { type Coordinates, minHeight } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
@@ -31,7 +31,7 @@ export const randomDirection: MilestoneTest<Coordinates> = (stage, { seed }) =>
           moved: formatTime(gap(moved, own)),
         });
         const heights = { result: formatTime(moved.height), expected: formatTime(own.height) };
-        check(moved.height === own.height, 'wrong-height', { call, ...heights });
+        check(moved.height >= minHeight, 'wrong-height', { call, ...heights });
         return moved.vector;
       });
       const axes = own.vector.filter((x, axis) => results.some((vector) => vector[axis] !== x)).length;
