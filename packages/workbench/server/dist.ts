@@ -29,7 +29,8 @@ export async function pagesOf(root: string, say: (line: string) => void, words =
   if (!existsSync(join(home, 'app'))) return folder;
   const stamp = join(folder, '.sources');
   const sources = hashOf(root);
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === sources) return folder;
+  const isUpToDate = (): boolean => existsSync(stamp) && readFileSync(stamp, 'utf8') === sources;
+  if (isUpToDate()) return folder;
 
   say(existsSync(stamp) ? words.buildingAgain : words.building);
   if (!canWrite(home)) throw new NotBuilt(words.mayNotWrite);
@@ -38,7 +39,8 @@ export async function pagesOf(root: string, say: (line: string) => void, words =
     const trouble = await build(home, fresh);
     if (trouble !== undefined) throw new NotBuilt(trouble);
     writeFileSync(join(fresh, '.sources'), sources);
-    swapIn(fresh, folder);
+    // Another process may have finished the same build first, and may be reading the folder.
+    if (!isUpToDate()) swapIn(fresh, folder);
     return folder;
   } finally {
     rmSync(fresh, { recursive: true, force: true });

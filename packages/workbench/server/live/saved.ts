@@ -36,7 +36,7 @@ export function watchFolders(home: string, folders: readonly string[], onSaved: 
 
   const watchers = folders.flatMap((folder) => watcherOf(join(home, folder), () => soon(folder)));
   const polling = setInterval(() => {
-    for (const folder of folders) look(folder);
+    for (const folder of folders) soon(folder);
   }, lookEvery);
   polling.unref();
 

@@ -58,6 +58,7 @@ export const grade = {
 
   hintsFor: (title: string) => `Hints for “${title}”`,
   hint: (step: number) => `Hint ${step}`,
+  hintsAfterGrade: 'Hints after grading',
   showHint: 'Show a hint',
   oneMore: (left: number) => `Next hint (${left} left)`,
   hintFor: (title: string) => ` for “${title}”`,

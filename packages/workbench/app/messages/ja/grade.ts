@@ -58,6 +58,7 @@ export const grade: Words['grade'] = {
 
   hintsFor: (title) => `「${title}」のヒント`,
   hint: (step) => `ヒント ${step}`,
+  hintsAfterGrade: 'ヒントは採点後に表示できます',
   showHint: 'ヒントを表示',
   oneMore: (left) => `もう一つ表示（残り ${left} つ）`,
   hintFor: (title) => `（${title}）`,

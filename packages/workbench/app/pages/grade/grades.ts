@@ -65,7 +65,10 @@ async function look(): Promise<void> {
     const cards = await getJson<StageCard[]>('/api/stages');
     stages.value = cards;
     await Promise.all(cards.map(catchUp));
-    code.value = await getJson<CodeVersions>('/api/code');
+    const before = code.value;
+    const loaded = await getJson<CodeVersions>('/api/code');
+    // If the file was saved during the request, the event has already delivered newer code.
+    if (code.value === before) code.value = loaded;
   } catch (error) {
     trouble.value = String(error);
   }
@@ -76,27 +79,36 @@ export async function gradeNow(stage: string): Promise<void> {
   trouble.value = answer.ok ? '' : answer.message;
 }
 
+const lastEvents = new Map<string, GradeEvent>();
+
 /** Loads what happened while the page was not connected. */
 async function catchUp({ stage }: StageCard): Promise<void> {
+  const lastEvent = lastEvents.get(stage);
   const standing = await getJson<GradeStanding>(`/api/grade/${stage}`).catch(() => undefined);
+  // An event that arrived during the request can be newer than the response.
+  if (lastEvents.get(stage) !== lastEvent) return;
   const now = shown.value[stage];
   if (!standing || (now?.run === standing.run && standing.running)) return;
   const { run, running, grade } = standing;
   if (grade && !running) put(stage, { run, running, why: 'saved', results: byId(grade), errors: [], grade });
-  else if (running) put(stage, { run, running, why: 'saved', results: {}, errors: [] });
+  else if (running) put(stage, startedGrade(run));
   else if (now) put(stage, { ...now, run, running });
 }
 
+const startedGrade = (run: number): Shown => ({ run, running: true, why: 'saved', results: {}, errors: [] });
+
 function take(event: GradeEvent): undefined {
   const { stage, run } = event;
-  const now = shown.value[stage];
-  if (event.kind === 'began') {
-    put(stage, { run, running: true, why: event.why, results: {}, errors: [] });
-    return;
-  }
+  const known = shown.value[stage];
   // Ignores results of older code.
-  if (!now || now.run !== run) return;
+  if (event.kind !== 'began' && known && run < known.run) return;
+  lastEvents.set(stage, event);
+  // The grade may have begun before the page connected.
+  const now = known?.run === run ? known : startedGrade(run);
   switch (event.kind) {
+    case 'began':
+      put(stage, { ...startedGrade(run), why: event.why });
+      return;
     case 'result':
       put(stage, { ...now, results: { ...now.results, [event.result.id]: event.result } });
       return;

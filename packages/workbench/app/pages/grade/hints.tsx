@@ -5,6 +5,7 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { isAnswer, post } from '../server.ts';
+import { shown } from './grades.ts';
 
 /**
  * The hints that the student has opened, by stage, milestone and first hint. The page can show them in two places: in the list of milestones
@@ -27,6 +28,9 @@ export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
   const now = told.value[key];
   const w = words.value.grade;
   const left = now ? now.most - now.hints.length : undefined;
+  const label = left === undefined ? w.showHint : w.oneMore(left);
+  // The server chooses hints for the mistake in the last finished grade. During a grade, that can be another mistake.
+  const isGrading = shown.value[stage]?.running === true;
   return (
     <div class="hints">
       {now && (
@@ -39,8 +43,8 @@ export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
         </ol>
       )}
       {left !== 0 && (
-        <button type="button" class="small" onClick={() => void oneMore(path, key)}>
-          {left === undefined ? w.showHint : w.oneMore(left)}
+        <button type="button" class="small" disabled={isGrading} onClick={() => void oneMore(path, key)}>
+          {isGrading ? w.hintsAfterGrade : label}
           <span class="visually-hidden">{w.hintFor(title)}</span>
         </button>
       )}

@@ -5,7 +5,7 @@ import type { PictureName, PictureRequest, PictureResult } from './experiments.t
 
 type Results = Partial<Record<PictureName, PictureResult>>;
 
-/** The maximum time for all experiments of a stage, in milliseconds. A correct file needs a few seconds. */
+/** The maximum time for one experiment, in milliseconds. A correct file needs a few seconds. */
 const timeout = 30_000;
 
 export function useExperiments({ stage, url, names }: PictureRequest): Results {
@@ -14,12 +14,15 @@ export function useExperiments({ stage, url, names }: PictureRequest): Results {
     results.value = {};
     if (url === '') return undefined;
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'pictures' });
-    const timer = setTimeout(() => {
+    const stop = (): void => {
       worker.terminate();
       results.value = { ...Object.fromEntries(names.map((name) => [name, { kind: 'timed-out' }])), ...results.value };
-    }, timeout);
+    };
+    let timer = setTimeout(stop, timeout);
     worker.addEventListener('message', ({ data }: MessageEvent<Results>) => {
       results.value = { ...results.value, ...data };
+      clearTimeout(timer);
+      timer = setTimeout(stop, timeout);
     });
     worker.postMessage({ stage, url, names });
     return () => {
