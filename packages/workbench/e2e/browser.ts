@@ -6,8 +6,35 @@ import { type Browser, chromium } from 'playwright-core';
 export const browserPath = findChromium();
 
 /** Containers and CI machines have no graphics card, and often no user namespaces. */
-const flags = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-dev-shm-usage'];
+const flags = [
+  '--no-sandbox',
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  '--disable-background-networking',
+  '--disable-dev-shm-usage',
+];
+
+/** Chromium loads the popups of its address bar in each window, even in a headless one. That takes about a second. */
+const addressBarFeatures = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'AimEnabled'];
+
+/** Playwright disables these features too, but Chromium reads only the last `--disable-features`. */
+const playwrightFeatures = [
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsUpgrades',
+  'HttpsFirstBalancedModeAutoEnable',
+  'LensOverlay',
+  'MediaRouter',
+  'PaintHolding',
+  'ThirdPartyStoragePartitioning',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'OptimizationHints',
+  'NetworkTimeServiceQuerying',
+  'PreconnectToSearch',
+];
+
+const disableFeatures = `--disable-features=${[...addressBarFeatures, ...playwrightFeatures].join()}`;
 
 /** `more`: additional flags. */
 export const launch = (executablePath = browserPath ?? '', more: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath, args: [...flags, ...more] });
+  chromium.launch({ executablePath, args: [...flags, disableFeatures, ...more] });

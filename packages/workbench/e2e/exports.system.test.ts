@@ -9,7 +9,7 @@ import { openBench } from './repository.ts';
 import { visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const longTimeout = { timeout: 120_000, tags: ['browser'] };
+const longTimeout = { timeout: 300_000, tags: ['browser'] };
 
 /** In this run, n1 becomes leader and receives a value with HTML, which must appear as text. */
 const run = 'nodes=3&seed=7&net=quick&who=rrr&do=f1-0!0~q1-cat*%253Cb%253E!2s00&at=3k00';

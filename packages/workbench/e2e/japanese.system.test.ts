@@ -8,7 +8,7 @@ import type { WorkbenchBackend } from '../server/index.ts';
 import { leftInEnglish } from './left-in-english.ts';
 import { openBench } from './repository.ts';
 import { story } from './story.ts';
-import { axeFinds, pictured, type Visit, visit } from './visit.ts';
+import { axeFinds, overflowingWidths, type Visit, visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const longTimeout = { timeout: 300_000, tags: ['browser'] };
@@ -110,10 +110,10 @@ async function begin(context: TestContext, language: 'ja' | undefined) {
 }
 
 /** Checks for English texts, horizontal scrolling and problems that axe finds. */
-async function isJapanese(walk: Visit, name: string): Promise<void> {
+async function isJapanese(walk: Visit): Promise<void> {
   expect(await leftInEnglish(walk.page)).toEqual([]);
   expect(await axeFinds(walk)).toEqual([]);
-  expect(await pictured(walk, `japanese-${name}`)).toEqual([]);
+  expect(await overflowingWidths(walk)).toEqual([]);
 }
 
 test('the pages are in Japanese if the command is', longTimeout, async (context) => {
@@ -123,7 +123,7 @@ test('the pages are in Japanese if the command is', longTimeout, async (context)
   await page.locator('.node.leader').waitFor();
   expect(await page.title()).toBe('プレイグラウンド · Raft Weekend');
   expect(await page.locator('html').getAttribute('lang')).toBe('ja');
-  await isJapanese(walk, 'playground');
+  await isJapanese(walk);
   await page.keyboard.press('?');
   await page.getByRole('dialog', { name: 'キーと記号' }).waitFor();
   expect(await leftInEnglish(page)).toEqual([]);
@@ -137,11 +137,12 @@ test('the pages are in Japanese if the command is', longTimeout, async (context)
   await page.getByRole('link', { name: 'ステージ' }).click();
   await page.getByRole('button', { name: '採点する' }).click();
   await page.getByRole('region', { name: '失敗したところ' }).waitFor();
-  await isJapanese(walk, 'grade');
+  await page.locator('.run .deciding').waitFor();
+  await isJapanese(walk);
 
   await page.getByRole('link', { name: 'クラスター' }).click();
   await page.getByRole('list', { name: 'ノード' }).waitFor();
-  await isJapanese(walk, 'cluster');
+  await isJapanese(walk);
   await page.getByRole('button', { name: '強制終了 n1' }).click();
   await page.getByRole('dialog', { name: 'n1 を強制終了しますか？' }).waitFor();
   expect(await leftInEnglish(page)).toEqual([]);

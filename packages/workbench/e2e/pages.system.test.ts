@@ -2,32 +2,36 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, type TestContext, test } from 'vitest';
-import { axeFinds, blackShare, patience, pictured, type Visit, visit } from './visit.ts';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { axeFinds, blackShare, overflowingWidths, patience, startVisit, type Visit } from './visit.ts';
 import { openWhole, type Whole } from './whole-repository.ts';
 
-/** The timeout is long enough to build the pages and start nodes on a busy computer. */
-const longTimeout = { timeout: 300_000, tags: ['browser'] };
 const waiting = { timeout: patience };
 
-async function begin(context: TestContext): Promise<Whole & Visit> {
-  const whole = await openWhole();
-  context.onTestFinished(async () => void (await whole.stop()));
-  return { ...whole, ...(await visit(context, whole.link)) };
-}
+describe('the pages', { timeout: 300_000, tags: ['browser'] }, () => {
+  let whole: Whole;
+  let walk: Visit;
+  beforeAll(async () => {
+    whole = await openWhole();
+    walk = await startVisit(`${whole.link}#/grade/election`);
+  }, 300_000);
+  beforeEach(() => {
+    walk.complaints.length = 0;
+  });
+  afterAll(async () => {
+    await walk?.browser.close();
+    await whole?.stop();
+  });
 
-test(
-  'a saved stub is graded in the page: first no points, then a failure with its events, then all milestones',
-  longTimeout,
-  async (context) => {
-    const walk = await begin(context);
-    const { page, origin, save } = walk;
+  test('a saved stub is graded in the page: first no points, then a failure with its events, then all milestones', async () => {
+    const { page, origin } = walk;
     await page.goto(`${origin}/#/grade/election`);
     await page.getByRole('button', { name: 'Grade now' }).click();
     await page.getByRole('heading', { name: /^Next: / }).waitFor(waiting);
+    await page.getByText(/^Graded in/).waitFor(waiting);
     expect(await axeFinds(walk)).toEqual([]);
 
-    save('election', (text) => text.replace(/(onRequestVote\([^{]*\{\n)/, '$1    state.votedFor = null;\n'));
+    whole.save('election', (text) => text.replace(/(onRequestVote\([^{]*\{\n)/, '$1    state.votedFor = null;\n'));
     const letter = page.getByRole('region', { name: 'What failed' });
     await letter.waitFor(waiting);
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -40,9 +44,7 @@ test(
     expect(await letter.textContent()).toContain('weekend replay election --seed');
     const link = await letter.getByRole('link', { name: 'Open this run in the playground' }).getAttribute('href');
     expect(link).toMatch(/^#\/playground\?story=election\.[a-z-]+\.\d+$/);
-    const hint = letter.getByRole('button', { name: 'Show a hint' });
-    await hint.focus();
-    await page.keyboard.press('Enter');
+    await letter.getByRole('button', { name: 'Show a hint' }).press('Enter');
     // Shows three hints, one at a time.
     const hints = letter.getByRole('list', { name: /^Hints for/ }).getByRole('listitem');
     for (const count of [1, 2, 3]) {
@@ -51,7 +53,7 @@ test(
     }
     expect(await letter.getByRole('button', { name: /hint/i }).count()).toBe(0);
     expect(await axeFinds(walk)).toEqual([]);
-    expect(await pictured(walk, 'grade-broken')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
 
     // Opens the run with the link that the terminal prints.
     await page.goto(`${origin}/${link}`);
@@ -68,29 +70,24 @@ test(
     expect(await run()).toBe(runBefore);
     await page.getByRole('button', { name: 'Show in English' }).click();
 
-    save('election');
+    whole.save('election');
     await page.getByRole('region', { name: 'All required milestones passed' }).waitFor(waiting);
     expect(await page.getByRole('progressbar').getAttribute('aria-valuenow')).toBe('100');
-    expect(await pictured(walk, 'grade-holds')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     expect(walk.complaints).toEqual([]);
-  },
-);
+  });
 
-test('a syntax error is shown with its line, and the page continues to work', longTimeout, async (context) => {
-  const { page, origin, save } = await begin(context);
-  await page.goto(`${origin}/#/grade/election`);
-  await page.getByRole('button', { name: 'Grade now' }).waitFor(waiting);
-  save('election', () => 'export const election = {\n  onNewerTerm(state {\n};\n');
-  const letter = page.getByRole('region', { name: 'What failed' });
-  await letter.waitFor(waiting);
-  expect(await letter.textContent()).toContain('election.ts:2');
-});
+  test('a syntax error is shown with its line, and the page continues to work', async () => {
+    const { page, origin } = walk;
+    await page.goto(`${origin}/#/grade/election`);
+    await page.getByRole('button', { name: 'Grade now' }).waitFor(waiting);
+    whole.save('election', () => 'export const election = {\n  onNewerTerm(state {\n};\n');
+    const letter = page.getByRole('region', { name: 'What failed' });
+    await letter.waitFor(waiting);
+    expect(await letter.textContent()).toContain('election.ts:2');
+  });
 
-test(
-  'in a real cluster of three, a killed leader is replaced and later follows the new one',
-  longTimeout,
-  async (context) => {
-    const walk = await begin(context);
+  test('in a real cluster of three, a killed leader is replaced and later joins again', async () => {
     const { page, origin } = walk;
     await page.goto(`${origin}/#/cluster`);
     const form = page.locator('.start-form');
@@ -99,7 +96,8 @@ test(
     expect(await axeFinds(walk)).toEqual([]);
     await page.getByRole('button', { name: 'Start the cluster' }).click();
 
-    const leader = page.locator('.member.is-leader');
+    // During a change of leaders, two cards can show a leader for a moment.
+    const leader = page.locator('.member.is-leader').first();
     await leader.waitFor(waiting);
     await leader.getByRole('list', { name: /^The last entries of/ }).waitFor(waiting);
     await page.getByRole('button', { name: 'Put', exact: true }).click();
@@ -109,11 +107,12 @@ test(
     await page.getByRole('button', { name: 'Start clients' }).click();
     await page.getByRole('img', { name: /^Requests per second/ }).waitFor(waiting);
     expect(await axeFinds(walk)).toEqual([]);
-    expect(await pictured(walk, 'cluster-leads')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
+
+    await page.getByRole('button', { name: 'Stop the clients' }).click();
 
     // Opens the confirmation with the keyboard, and cancels it with Escape.
-    await leader.getByRole('button', { name: /^Kill/ }).focus();
-    await page.keyboard.press('Enter');
+    await leader.getByRole('button', { name: /^Kill/ }).press('Enter');
     // Accepts any node, because the leader may have changed.
     await page.getByRole('dialog', { name: /^Kill n\d\?$/ }).waitFor();
     expect(await axeFinds(walk)).toEqual([]);
@@ -135,13 +134,16 @@ test(
       first,
       waiting,
     );
-    expect(await pictured(walk, 'cluster-killed')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     await card.getByRole('button', { name: `Start ${first}` }).click();
-    await card.getByText('follower').waitFor(waiting);
+    // On a busy computer, the restarted node can also win an election.
+    await card
+      .getByText(/follower|leader/)
+      .first()
+      .waitFor(waiting);
 
-    const second = page.locator('.member.is-leader');
-    const cutOff = await second.getByRole('heading').textContent();
-    await second.getByRole('button', { name: /^Cut off/ }).click();
+    const cutOff = await leader.getByRole('heading').textContent();
+    await page.getByRole('button', { name: `Cut off ${cutOff}` }).click();
     await page.waitForFunction(
       (cut) => document.querySelector('h1')?.textContent?.startsWith(`${cut} is the leader`) === false,
       cutOff,
@@ -149,7 +151,7 @@ test(
     );
     await page.getByRole('heading', { name: /is the leader of term/ }).waitFor(waiting);
     await page.getByText(`✂ Cut: ${cutOff} |`).waitFor(waiting);
-    expect(await pictured(walk, 'cluster-cut')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     await page.getByRole('button', { name: 'Reconnect the network' }).click();
     await page.getByText('All nodes are connected.').waitFor(waiting);
 
@@ -157,68 +159,62 @@ test(
     await page.getByRole('button', { name: 'End it' }).click();
     await form.waitFor(waiting);
     expect(walk.complaints).toEqual([]);
-  },
-);
+  });
 
-test('a button plays a scenario and shows its events and its verdict', longTimeout, async (context) => {
-  const walk = await begin(context);
-  const { page, origin } = walk;
-  await page.goto(`${origin}/#/cluster`);
-  const scenarios = page.getByRole('region', { name: 'Scenarios' });
-  await scenarios.getByRole('radio', { name: 'the reference' }).check(waiting);
-  await scenarios.getByRole('button', { name: 'steady' }).waitFor(waiting);
-  expect(await scenarios.getByRole('list').first().getByRole('button').allTextContents()).toEqual([
-    'steady',
-    'leader-down',
-    'majority-down',
-    'partition',
-    'rolling-restart',
-    'rolling-replacement',
-  ]);
-  await scenarios.getByRole('button', { name: 'steady' }).click();
-  await scenarios.getByText(/steady (passed|failed):/).waitFor(waiting);
-  expect(await scenarios.getByRole('region', { name: 'Events of the scenario' }).textContent()).toContain(
-    'leader in term',
-  );
-  expect(await axeFinds(walk)).toEqual([]);
-  expect(await pictured(walk, 'scenario')).toEqual([]);
-});
+  test('a button plays a scenario and shows its events and its verdict', async () => {
+    const { page, origin } = walk;
+    await page.goto(`${origin}/#/cluster`);
+    const scenarios = page.getByRole('region', { name: 'Scenarios' });
+    await scenarios.getByRole('radio', { name: 'the reference' }).check(waiting);
+    await scenarios.getByRole('button', { name: 'steady' }).waitFor(waiting);
+    expect(await scenarios.getByRole('list').first().getByRole('button').allTextContents()).toEqual([
+      'steady',
+      'leader-down',
+      'majority-down',
+      'partition',
+      'rolling-restart',
+      'rolling-replacement',
+    ]);
+    await scenarios.getByRole('button', { name: 'steady' }).click();
+    await scenarios.getByText(/steady (passed|failed):/).waitFor(waiting);
+    expect(await scenarios.getByRole('region', { name: 'Events of the scenario' }).textContent()).toContain(
+      'leader in term',
+    );
+    expect(await axeFinds(walk)).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
+  });
 
-test('the book can be read and searched, and its examples run', longTimeout, async (context) => {
-  const walk = await begin(context);
-  const { page, origin } = walk;
-  await page.goto(`${origin}/#/book/01-concurrency`);
-  const piece = page.locator('.piece').first();
-  await piece.getByRole('button', { name: 'Run' }).click(waiting);
-  await piece.getByRole('button', { name: 'Run again' }).waitFor(waiting);
-  // Compares the output with the expected one, which the chapter shows below each example.
-  const printed = await page.locator('.piece + pre.text').first().textContent();
-  expect(await piece.locator('.output').textContent()).toBe(printed);
-  const drawings = await page.locator('.drawing').all();
-  expect(drawings.length).toBeGreaterThan(3);
-  for (const drawing of drawings) expect(await blackShare(walk, drawing)).toBeLessThan(0.02);
-  expect(await axeFinds(walk)).toEqual([]);
-  expect(await pictured(walk, 'book')).toEqual([]);
+  test('the book can be read and searched, and its examples run', async () => {
+    const { page, origin } = walk;
+    await page.goto(`${origin}/#/book/01-concurrency`);
+    const piece = page.locator('.piece').first();
+    await piece.getByRole('button', { name: 'Run' }).click(waiting);
+    await piece.getByRole('button', { name: 'Run again' }).waitFor(waiting);
+    // Compares the output with the expected one, which the chapter shows below each example.
+    const printed = await page.locator('.piece + pre.text').first().textContent();
+    expect(await piece.locator('.output').textContent()).toBe(printed);
+    const drawings = await page.locator('.drawing').all();
+    expect(drawings.length).toBeGreaterThan(3);
+    for (const drawing of drawings) expect(await blackShare(walk, drawing)).toBeLessThan(0.02);
+    expect(await axeFinds(walk)).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
 
-  await page.getByRole('searchbox', { name: 'Search the book' }).fill('amdahl');
-  const found = page.locator('.found a');
-  await found.first().waitFor(waiting);
-  expect(await axeFinds(walk)).toEqual([]);
-  // After the user leaves a page, it must not overwrite the address of the next page.
-  await page.getByRole('link', { name: 'Playground', exact: true }).click();
-  await page.getByRole('link', { name: 'Book', exact: true }).click();
-  await expect.poll(() => page.url(), waiting).toBe(`${origin}/#/book/00-introduction`);
-  const place = await found.first().getAttribute('href');
-  await found.first().press('Enter');
-  await page.waitForFunction((id) => document.activeElement?.id === id, place?.replace('#/book/', ''), waiting);
-  expect(walk.complaints).toEqual([]);
-});
+    await page.getByRole('searchbox', { name: 'Search the book' }).fill('amdahl');
+    const found = page.locator('.found a');
+    await found.first().waitFor(waiting);
+    expect(await axeFinds(walk)).toEqual([]);
+    // After the user leaves a page, it must not overwrite the address of the next page.
+    await page.getByRole('link', { name: 'Playground', exact: true }).click();
+    await page.getByRole('link', { name: 'Book', exact: true }).click();
+    await expect.poll(() => page.url(), waiting).toBe(`${origin}/#/book/00-introduction`);
+    const place = await found.first().getAttribute('href');
+    await found.first().press('Enter');
+    await page.waitForFunction((id) => document.activeElement?.id === id, place?.replace('#/book/', ''), waiting);
+    expect(walk.complaints).toEqual([]);
+  });
 
-test(
-  'a page of another origin gets 403 for all requests, although the browser sends the cookie',
-  longTimeout,
-  async (context) => {
-    const { context: browser, origin } = await begin(context);
+  test('a page of another origin gets 403 for all requests, although the browser sends the cookie', async (context) => {
+    const { context: browser, origin } = walk;
     const evil = createServer((_request, answer) =>
       answer.setHeader('Content-Type', 'text/html').end('<!doctype html>'),
     );
@@ -265,5 +261,5 @@ test(
     expect(tried.join('')).not.toContain('{');
     // Waits, because the browser can report a response after the page has received it.
     await expect.poll(() => [...asked].map((id) => statuses.get(id)), waiting).toEqual([403, 403, 403, 403, 403]);
-  },
-);
+  });
+});

@@ -1,41 +1,32 @@
 /**
  * Tests the playground in a real browser, with mouse and keyboard: runs, actions that start a new branch in the past,
- * and the reload after the student's file has changed. Writes screenshots to `.results/`.
+ * and the reload after the student's file has changed.
  */
 import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';
-import { launch } from './browser.ts';
 import { type Bench, openBench } from './repository.ts';
 import { story } from './story.ts';
-import { axeFinds, patience, pictured, type Visit } from './visit.ts';
+import { axeFinds, overflowingWidths, patience, startVisit, type Visit } from './visit.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 const eventually = <Seen>(look: () => Seen) => expect.poll(look, { timeout: patience });
 
 describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }, () => {
-  let browser: Browser;
   let bench: Bench;
   let page: Page;
   let walk: Visit;
-  const complaints: string[] = [];
 
   beforeAll(async () => {
     bench = await openBench(await pagesOf(root, () => {}), { story: async () => story() });
-    browser = await launch();
-    const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, colorScheme: 'light' });
-    context.setDefaultTimeout(patience);
-    page = await context.newPage();
-    walk = { page, context, browser, origin: new URL(bench.link).origin, complaints };
-    page.on('pageerror', ({ message }) => complaints.push(message));
-    page.on('console', (line) => line.type() === 'error' && complaints.push(line.text()));
-    await page.goto(`${bench.link}#/playground?nodes=3&seed=7&who=rrr`);
+    walk = await startVisit(`${bench.link}#/playground?nodes=3&seed=7&who=rrr`);
+    page = walk.page;
   }, patience);
 
   afterAll(async () => {
-    await browser?.close();
+    await walk?.browser.close();
     await bench?.close();
   });
 
@@ -63,7 +54,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await page.locator('.speed input').fill('7');
     await playUntil(() => leader().waitFor());
     await page.locator('.event', { hasText: '=> leader@' }).first().waitFor();
-    expect(await pictured(walk, 'playground-leader')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
   });
 
   test('after the leader is killed, another node becomes leader', async () => {
@@ -73,7 +64,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await page.locator(`.node.down[data-node=${first}]`).waitFor();
     await playUntil(() => page.locator('.node.leader').waitFor());
     expect(await leader().getAttribute('data-node')).not.toBe(first);
-    expect(await pictured(walk, 'playground-second-leader')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
   });
 
   test('stepping back before the kill restores the first leader, and stepping forward stops it again', async () => {
@@ -94,7 +85,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await button(`Disconnect ${name} and ${other}`).click();
     await branch(2).waitFor();
     await button(`Reconnect ${name} and ${other}`).waitFor();
-    expect(await pictured(walk, 'playground-fork')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     await page.locator('.branch').first().click();
     await branch(1).waitFor();
     await page.locator('.node.down').waitFor();
@@ -144,14 +135,15 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await page.locator('.event', { hasText: 'put cat=meow' }).first().waitFor();
     await page.locator('#main').click({ position: { x: 2, y: 2 } });
     await playUntil(() => page.locator('.entry.applied', { hasText: 'cat=meow' }).first().waitFor());
-    expect(await pictured(walk, 'playground-request')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
   });
 
   test('the address opens the same moment in another window', async () => {
-    const address = page.url();
-    const seen = await clock();
-    const other = await browser.newPage();
-    await other.goto(bench.link);
+    // Reads both at once, because the last frame of a run can arrive after the pause.
+    const [address, seen] = await page.evaluate(
+      () => [location.href, document.querySelector('.time-now')?.textContent] as const,
+    );
+    const other = await walk.context.newPage();
     await other.goto(address);
     await eventually(() => other.locator('.time-now').textContent()).toBe(seen);
     await other.close();
@@ -164,6 +156,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await other.getByRole('status').filter({ hasText: 'Computing the run' }).waitFor();
     await other.goto(`${walk.origin}/#/playground?nodes=7&seed=7&net=quick&who=rrr`);
     await eventually(() => other.locator('.node').count()).toBe(7);
+    await other.locator('.speed input').fill('9');
     await other.keyboard.press(' ');
     await other.locator('.node.leader').waitFor();
     await other.close();
@@ -214,7 +207,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     const before = await clock();
     bench.save('election', forgetsItsVote);
     await page.getByRole('alert').filter({ hasText: 'Election Safety (§5.2) is broken' }).waitFor();
-    expect(await pictured(walk, 'playground-broken-rule')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     expect(await axeFinds(walk)).toEqual([]);
     bench.save('election', (reference) => `${reference}\n`);
     await page.getByRole('alert').waitFor({ state: 'detached' });
@@ -237,7 +230,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
       await key('e');
     }
     await alert.waitFor();
-    expect(await pictured(walk, 'playground-never-returns')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     await page.getByRole('button', { name: 'Go to the last event before the loop' }).click();
     await alert.waitFor({ state: 'detached' });
     bench.save('election', (reference) => reference);
@@ -247,7 +240,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
   test('a compiler error is shown as an error of the student’s file, with its line', async () => {
     bench.save('election', (reference) => `${reference}\nconst = 1;\n`);
     await page.getByRole('alert').filter({ hasText: 'Your election.ts cannot be loaded' }).waitFor();
-    expect(await pictured(walk, 'playground-does-not-compile')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     bench.save('election', (reference) => reference);
     await page.getByRole('alert').waitFor({ state: 'detached' });
   });
@@ -257,7 +250,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
     await page.locator('.notice', { hasText: 'Election Safety' }).waitFor();
     await page.getByText('This step breaks the rule.').waitFor();
     await eventually(() => page.locator('.node.leader').count()).toBe(1);
-    expect(await pictured(walk, 'playground-story')).toEqual([]);
+    expect(await overflowingWidths(walk)).toEqual([]);
     await button('One event forward').click();
     await eventually(() => page.locator('.node.leader').count()).toBe(2);
     expect(await axeFinds(walk)).toEqual([]);
@@ -279,7 +272,7 @@ describe('the playground, in a browser', { tags: ['browser'], timeout: 300_000 }
   });
 
   test('the browser’s console shows no errors', () => {
-    expect(complaints).toEqual([]);
+    expect(walk.complaints).toEqual([]);
   });
 });
 

@@ -2,18 +2,23 @@
 import { stages } from '@weekend/workshop/stages';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { BookIndex, Chapter } from '../server/http-types.ts';
-import { axeFinds, patience, visit } from './visit.ts';
+import { axeFinds, startVisit, type Visit } from './visit.ts';
 import { openWhole, type Whole } from './whole-repository.ts';
 
 describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
   let whole: Whole;
+  let walk: Visit;
   beforeAll(async () => {
     whole = await openWhole();
+    walk = await startVisit(whole.link);
   }, 300_000);
-  afterAll(() => whole.stop());
+  afterAll(async () => {
+    await walk?.browser.close();
+    await whole?.stop();
+  });
 
-  test('guides through an election, a write and a killed leader', async (context) => {
-    const { page, complaints } = await visit(context, whole.link);
+  test('guides through an election, a write and a killed leader', async () => {
+    const { page, complaints } = walk;
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     expect(await page.getByRole('combobox', { name: 'Code' }).inputValue()).toBe('reference');
     await page.locator('.speed input').fill('9');
@@ -27,8 +32,7 @@ describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
     expect(complaints).toEqual([]);
   });
 
-  test('shows the task, the file and the pictures of each stage', async (context) => {
-    const walk = await visit(context, whole.link);
+  test('shows the task, the file and the pictures of each stage', async () => {
     const { page, origin } = walk;
     for (const { name, imports } of stages) {
       // The pictures of stage 09 had this address in earlier releases.
@@ -36,7 +40,7 @@ describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
       await page.locator('.source h2', { hasText: `/${name}.ts` }).waitFor();
       await page.locator('.task .prose p').first().waitFor();
       if (imports.includes('@weekend/raft')) continue;
-      await expect.poll(() => page.locator('figure[aria-busy=true]').count(), { timeout: patience }).toBe(0);
+      await page.locator('figure[aria-busy=true]').first().waitFor({ state: 'detached' });
       expect(await page.locator('figure').count(), name).toBeGreaterThan(0);
       expect(await page.locator('figure .missing').allTextContents(), name).toEqual([]);
       expect.soft(await axeFinds(walk), name).toEqual([]);
@@ -44,8 +48,8 @@ describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
     expect(walk.complaints).toEqual([]);
   });
 
-  test('has no dead link in the tasks and the book', async (context) => {
-    const { page } = await visit(context, whole.link);
+  test('has no dead link in the tasks and the book', async () => {
+    const { page } = walk;
     const get = (path: string) => page.evaluate(async (url) => (await fetch(url)).json(), path);
     for (const language of ['en', 'ja']) {
       const { chapters }: BookIndex = await get(`/api/book/${language}`);

@@ -1,13 +1,11 @@
-/** Functions for browser tests: opening a page, screenshots, and checks by axe. */
-import { mkdirSync, readFileSync } from 'node:fs';
+/** Functions for browser tests: opening a page, checks of its layout, and checks by axe. */
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import type { TestContext } from 'vitest';
 import { launch } from './browser.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const pictures = join(import.meta.dirname, '../.results/pages');
 
 /** The timeout for a page on a busy computer in milliseconds. */
 export const patience = 120_000;
@@ -22,9 +20,15 @@ export interface Visit {
 }
 
 export async function visit({ onTestFinished }: TestContext, link: string): Promise<Visit> {
+  const walk = await startVisit(link);
+  onTestFinished(() => walk.browser.close());
+  return walk;
+}
+
+/** Opens the link in a new browser, which several tests can share. The caller closes it. */
+export async function startVisit(link: string): Promise<Visit> {
   const browser = await launch();
-  onTestFinished(() => browser.close());
-  // Uses reduced motion, so that screenshots show no animation.
+  // Uses reduced motion, because drawing animations without a graphics card is slow.
   const context = await browser.newContext({
     viewport: { width: 1280, height: 800 },
     colorScheme: 'light',
@@ -41,32 +45,30 @@ export async function visit({ onTestFinished }: TestContext, link: string): Prom
   return { page, context, browser, origin: new URL(link).origin, complaints };
 }
 
-const widths = { 360: 780, 1280: 800, 1920: 1080 };
+/** The last size is the default one. */
+const sizes = [
+  { width: 360, height: 780 },
+  { width: 1920, height: 1080 },
+  { width: 1280, height: 800 },
+];
 
-/** Takes a screenshot. Returns the widths at which the page is wider than the window. */
-export async function pictured({ page }: Visit, name: string): Promise<string[]> {
-  mkdirSync(pictures, { recursive: true });
-  const tooWide: string[] = [];
-  await page.screenshot({ path: join(pictures, `${name}.png`) });
-  for (const [width, height] of Object.entries(widths)) {
-    await page.setViewportSize({ width: Number(width), height });
+/** Returns the widths at which the page is wider than the window. */
+export async function overflowingWidths({ page }: Visit): Promise<number[]> {
+  const tooWide: number[] = [];
+  for (const size of sizes) {
+    await page.setViewportSize(size);
     await page.evaluate(() => new Promise(requestAnimationFrame));
     const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
-    if (wide) tooWide.push(`${name}-${width}`);
+    if (wide) tooWide.push(size.width);
   }
-  await page.setViewportSize({ width: 1280, height: 800 });
   return tooWide;
 }
 
 /** Returns the share of dark pixels in a part of the page, from 0 to 1. It is high for a drawing without its style. */
-export async function blackShare({ context }: Visit, part: Locator): Promise<number> {
+export async function blackShare({ page }: Visit, part: Locator): Promise<number> {
   const picture = (await part.screenshot()).toString('base64');
-  // Uses an empty page, because the workbench's pages restrict which pictures they load.
-  const page = await context.newPage();
-  const share = await page.evaluate(async (png) => {
-    const image = new Image();
-    image.src = `data:image/png;base64,${png}`;
-    await image.decode();
+  return page.evaluate(async (png) => {
+    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]));
     const canvas = new OffscreenCanvas(image.width, image.height);
     const brush = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
     brush.drawImage(image, 0, 0);
@@ -76,25 +78,27 @@ export async function blackShare({ context }: Visit, part: Locator): Promise<num
       if (Math.max(data[at] ?? 255, data[at + 1] ?? 255, data[at + 2] ?? 255) < 16) black++;
     return black / (data.length / 4);
   }, picture);
-  await page.close();
-  return share;
 }
+
+/** The themes differ only in their colours, so the dark one needs only the rules for colours. */
+const axeRules = {
+  dark: ['color-contrast', 'link-in-text-block'],
+  light: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
+};
 
 /** Returns the problems that axe finds in both themes, one sentence each. */
 export async function axeFinds({ page }: Visit): Promise<string[]> {
   const found: string[] = [];
-  for (const colorScheme of ['light', 'dark'] as const) {
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe};undefined`);
+  for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
-    const sentences = await page.evaluate(async () => {
+    await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+    const sentences = await page.evaluate(async (runOnly) => {
       const { axe: run } = globalThis as unknown as { axe: typeof import('axe-core') };
-      const { violations } = await run.run(document, {
-        runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
-      });
+      const { violations } = await run.run(document, { runOnly, resultTypes: ['violations'], selectors: false });
       return violations.map(({ id, help, nodes }) => `${id}: ${help} (${nodes.map(({ html }) => html).join(' ')})`);
-    });
+    }, axeRules[colorScheme]);
     found.push(...sentences.map((sentence) => `${colorScheme}: ${sentence}`));
   }
-  await page.emulateMedia({ colorScheme: 'light' });
   return found;
 }

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pagesOf } from '../server/dist.ts';
 
 const repository = join(import.meta.dirname, '../../..');
 
@@ -27,6 +28,8 @@ export interface Whole {
 }
 
 export async function openWhole(): Promise<Whole> {
+  // Builds the pages before copying, so that all copies share one build.
+  await pagesOf(repository, () => {});
   const root = copy();
   const child = spawn(process.execPath, ['--no-warnings', join(root, 'packages/cli/bin/weekend.js'), 'workbench'], {
     cwd: root,

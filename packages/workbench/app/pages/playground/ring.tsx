@@ -1,7 +1,7 @@
 /** The cluster as a ring: selectable nodes above a canvas with everything that moves. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView, View } from '../../../run/index.ts';
-import { language, words } from '../../messages/words.ts';
+import { words } from '../../messages/words.ts';
 import { termColour } from '../../term-colour.ts';
 import { theme } from '../../theme.ts';
 import { type CanvasColors, readCanvasColors } from './canvas-colors.ts';
@@ -74,8 +74,8 @@ const Node = ({ node, place, count }: { node: NodeView; place: number; count: nu
 };
 
 /**
- * Draws the ring while the page is open, and requests more events while the run plays. Returns a function that stops
- * the drawing.
+ * Draws the ring after each change. While the run plays, draws every frame and requests more events. Returns a function
+ * that stops the drawing.
  */
 function animate(canvas: HTMLCanvasElement): () => void {
   const pen = canvas.getContext('2d');
@@ -84,14 +84,18 @@ function animate(canvas: HTMLCanvasElement): () => void {
   let inkOf: string | undefined;
   let shown = latest.scene?.view.at ?? 0;
   let last = performance.now();
-  let request = requestAnimationFrame(draw);
-  let painted = '';
+  let request: number | undefined;
+
+  function requestFrame(): void {
+    request ??= requestAnimationFrame(draw);
+  }
 
   function draw(time: number): void {
-    request = requestAnimationFrame(draw);
+    request = undefined;
     const view = latest.scene?.view;
     const passed = Math.min(100, time - last);
     last = time;
+    if (playing.peek()) requestFrame();
     if (!view || !pen) return;
     shown = flow(view, shown, passed);
     const side = canvas.clientWidth;
@@ -106,24 +110,18 @@ function animate(canvas: HTMLCanvasElement): () => void {
       forgetStamps();
     }
     const broken = visibleLostMessages(performance.now());
-    const fades = broken.some(({ since }) => since !== undefined) ? time : broken.length;
-    const now = [
-      fades,
-      side,
-      ratio,
-      inkOf,
-      shown,
-      view.at,
-      chosenMessage.peek(),
-      latest.scene?.index,
-      language.peek(),
-    ].join();
-    if (now === painted) return;
-    painted = now;
+    if (broken.some(({ since }) => since !== undefined)) requestFrame();
     paint({ pen, side, ratio, ink, words: words.peek().playground }, view, shown, chosenMessage.peek(), broken);
   }
 
-  return () => cancelAnimationFrame(request);
+  const subscriptions = [scene, playing, theme, words, chosenMessage].map((each) => each.subscribe(requestFrame));
+  const observer = new ResizeObserver(requestFrame);
+  observer.observe(canvas);
+  return () => {
+    for (const unsubscribe of subscriptions) unsubscribe();
+    observer.disconnect();
+    if (request !== undefined) cancelAnimationFrame(request);
+  };
 }
 
 /**
