@@ -1,6 +1,7 @@
 /** Tests the screen of each stage and the first minute in the playground, with the real command. */
 import { stages } from '@weekend/workshop/stages';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { stageNames } from '../run/index.ts';
 import type { BookIndex, Chapter } from '../server/http-types.ts';
 import { axeFinds, startVisit, type Visit } from './visit.ts';
 import { openWhole, type Whole } from './whole-repository.ts';
@@ -34,12 +35,12 @@ describe('the workbench', { timeout: 300_000, tags: ['browser'] }, () => {
 
   test('shows the task, the file and the pictures of each stage', async () => {
     const { page, origin } = walk;
-    for (const { name, imports } of stages) {
+    for (const { name } of stages) {
       // The pictures of stage 09 had this address in earlier releases.
       await page.goto(name === 'gossip' ? `${origin}/#/gossip` : `${origin}/#/grade/${name}`);
       await page.locator('.source h2', { hasText: `/${name}.ts` }).waitFor();
       await page.locator('.task .prose p').first().waitFor();
-      if (imports.includes('@weekend/raft')) continue;
+      if (stageNames.some((each) => each === name)) continue;
       await page.locator('figure[aria-busy=true]').first().waitFor({ state: 'detached' });
       expect(await page.locator('figure').count(), name).toBeGreaterThan(0);
       expect(await page.locator('figure .missing').allTextContents(), name).toEqual([]);

@@ -34,6 +34,8 @@ export interface LogView {
   length: number;
   /** The index of the first visible entry. */
   first: number;
+  /** The last index that the node's snapshot contains, if it has one. */
+  snapshotIndex?: number;
   entries: EntryView[];
 }
 
@@ -104,7 +106,7 @@ function leaderOf(sim: Simulation<Raft>): State | undefined {
   return leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0];
 }
 
-function nodeView(sim: Simulation<Raft>, node: Address, judgement: Judgement): NodeView {
+export function nodeView(sim: Simulation<Raft>, node: Address, judgement: Judgement): NodeView {
   const state = sim.state(node);
   if (!state) {
     const { currentTerm = 0, votedFor = null, log = [] } = sim.disk(node);
@@ -147,7 +149,7 @@ export function stateView(state: State, paused: boolean, timers: TimerView[], ju
     votes: role.kind === 'candidate' ? role.votes.length : 0,
     commitIndex,
     lastApplied,
-    log: logView(log, judgement),
+    log: logView(log, judgement, state.snapshot?.lastIndex),
     timers,
   };
 }
@@ -158,8 +160,8 @@ function timersOf(sim: Simulation<Raft>, node: Address): TimerView[] {
   return sim.timers(node).map(({ timer, setAt, due }) => ({ timer, setAt: setAt - ahead, due: due - ahead }));
 }
 
-function logView(log: readonly Entry[], { leader, committed }: Judgement): LogView {
-  const first = Math.max(0, log.length - shownEntries);
+function logView(log: readonly Entry[], { leader, committed }: Judgement, snapshotIndex = 0): LogView {
+  const first = Math.max(snapshotIndex, log.length - shownEntries);
   const entries = log.slice(first).map((entry, i): EntryView => {
     const truth = committed[first + i] ?? leader?.log[first + i];
     return {
@@ -168,10 +170,14 @@ function logView(log: readonly Entry[], { leader, committed }: Judgement): LogVi
       conflicts: truth !== undefined && truth.term !== entry.term,
     };
   });
-  return { length: log.length, first: first + 1, entries };
+  return { length: log.length, first: first + 1, entries, ...(snapshotIndex > 0 && { snapshotIndex }) };
 }
 
 export function commandLabel(command: Command | undefined): string {
+  if (command?.kind === 'no-op' && command.members) {
+    const { voters, learners } = command.members;
+    return [...voters, ...learners.map((learner) => `(${learner})`)].join(' ');
+  }
   if (command?.kind !== 'write') return '·';
   const { write } = command;
   switch (write.kind) {

@@ -92,6 +92,7 @@ export const playground = {
 
   logs: 'Logs',
   logRows: 'The logs, row by row',
+  snapshot: (lastIndex: number) => `snapshot 1–${lastIndex}`,
   inTheLog: 'in the log',
   committed: 'committed',
   applied: 'applied',

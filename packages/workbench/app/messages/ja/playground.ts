@@ -91,6 +91,7 @@ export const playground: Words['playground'] = {
 
   logs: 'ログ',
   logRows: '各ノードのログ',
+  snapshot: (lastIndex) => `スナップショット 1–${lastIndex}`,
   inTheLog: 'ログの中',
   committed: 'コミット済み',
   applied: '適用済み',

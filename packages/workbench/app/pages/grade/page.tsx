@@ -73,7 +73,8 @@ const StageView = ({ card }: { card: StageCard }) => {
   const results = card.milestones.flatMap(({ id }) => now?.results[id] ?? []);
   const first = chooseMilestone(card, results.filter(hasFailed), isWritten);
   const storyId = first?.failure?.link?.split('story=')[1];
-  const hasRun = storyId !== undefined || (!now?.running && stageNames.some((name) => name === card.stage));
+  const isInPlayground = stageNames.some((name) => name === card.stage);
+  const hasRun = storyId !== undefined || (!now?.running && isInPlayground);
   const event = storyId !== undefined && story.value ? currentEvent.value : undefined;
   const executed = (event ?? first?.failure)?.lines ?? [];
   return (
@@ -111,7 +112,7 @@ const StageView = ({ card }: { card: StageCard }) => {
             <NoLetter card={card} now={now} />
           )}
           {hasRun && <Run key={now?.run} storyId={storyId} />}
-          {!card.playable && <Pictures stage={card.stage} />}
+          {!hasRun && !isInPlayground && <Pictures stage={card.stage} />}
         </div>
         <div>
           <Source stage={card.stage} executed={executed} />

@@ -9,6 +9,7 @@ import type { PictureData, PictureName, PictureResult } from './experiments.ts';
 import './gossip/gossip.css';
 import { Ring } from './gossip/ring.tsx';
 import { SpreadChart } from './gossip/spread-chart.tsx';
+import { LogRows } from './logs/log-rows.tsx';
 import { RegionMap } from './map.tsx';
 import './pictures.css';
 import { Polynomial } from './polynomial/polynomial.tsx';
@@ -23,6 +24,8 @@ const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
   concurrency: ['serial', 'concurrent', 'limited', 'locked'],
   consistency: ['eventual', 'primary'],
   'log-store': ['disk'],
+  snapshots: ['compaction', 'install'],
+  membership: ['join', 'leave'],
   gossip: ['crash', 'pause', 'spread'],
   coordinates: ['map'],
   'secret-sharing': ['polynomial'],
@@ -37,6 +40,10 @@ const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element }
   eventual: (bars) => <Timeline bars={bars} />,
   primary: (bars) => <Timeline bars={bars} />,
   disk: (events) => <Records events={events} />,
+  compaction: (nodes) => <LogRows nodes={nodes} />,
+  install: (nodes) => <LogRows nodes={nodes} />,
+  join: (nodes) => <LogRows nodes={nodes} />,
+  leave: (nodes) => <LogRows nodes={nodes} />,
   crash: (recording) => <Ring {...recording} />,
   pause: (recording) => <Ring {...recording} />,
   spread: (recording) => <SpreadChart {...recording} />,
@@ -54,7 +61,7 @@ export const Pictures: FunctionComponent<{ stage: string }> = ({ stage }) => {
   const modules = code.value?.list[stage];
   const author = chosen.value ?? (modules?.isWritten ? 'mine' : 'reference');
   const names = picturesOfStage[stage] ?? none;
-  const results = useExperiments({ stage, url: modules?.[author] ?? '', names });
+  const results = useExperiments({ stage, url: modules?.[author] ?? '', modules: code.value?.list ?? {}, names });
   const { shell, pictures: w } = words.value;
   return (
     <Scroller class="card pane pictures" label={w.title}>

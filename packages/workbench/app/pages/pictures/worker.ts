@@ -2,16 +2,24 @@
 import '../set-immediate.ts';
 import * as gossip from '@weekend/gossip';
 import * as protocol from '@weekend/protocol';
+import * as raft from '@weekend/raft';
 import { experiments, type PictureName, type PictureRequest, type PictureResult } from './experiments.ts';
 
 // The student's module uses these packages instead of loading a second copy.
-Object.assign(globalThis, { [Symbol.for('weekend')]: { '@weekend/gossip': gossip, '@weekend/protocol': protocol } });
+Object.assign(globalThis, {
+  [Symbol.for('weekend')]: { '@weekend/gossip': gossip, '@weekend/protocol': protocol, '@weekend/raft': raft },
+});
 
-addEventListener('message', async ({ data: { stage, url, names } }: MessageEvent<PictureRequest>) => {
+addEventListener('message', async ({ data: { stage, url, modules, names } }: MessageEvent<PictureRequest>) => {
+  const loadReference = (name: string): Promise<never> => loadStage(name, modules[name]?.reference ?? '');
+  const loadRaft = async (): Promise<raft.Stages> => ({
+    election: await loadReference('election'),
+    replication: await loadReference('log-replication'),
+    keyValue: await loadReference('kv-store'),
+  });
   for (const name of names) {
     try {
-      const module = await import(/* @vite-ignore */ url);
-      send(name, { kind: 'drawn', data: await experiments[name](module[protocol.stageExportName(stage)]) });
+      send(name, { kind: 'drawn', data: await experiments[name](await loadStage(stage, url), loadRaft) });
     } catch (error) {
       send(
         name,
@@ -20,5 +28,8 @@ addEventListener('message', async ({ data: { stage, url, names } }: MessageEvent
     }
   }
 });
+
+const loadStage = async (stage: string, url: string): Promise<never> =>
+  (await import(/* @vite-ignore */ url))[protocol.stageExportName(stage)] as never;
 
 const send = (name: PictureName, result: PictureResult): void => postMessage({ [name]: result });

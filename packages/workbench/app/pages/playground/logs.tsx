@@ -18,7 +18,7 @@ export const Logs = () => {
       <h2>{w.logs}</h2>
       <Scroller class="log-rows" label={w.logRows}>
         {nodes.map((node) => (
-          <Row key={node.address} node={node} w={w} />
+          <LogRow key={node.address} node={node} w={w} />
         ))}
       </Scroller>
       <p class="legend" aria-hidden="true">
@@ -48,7 +48,7 @@ interface RowProps {
 }
 
 /** One row. It is only redrawn after a change, because most frames change no log. */
-class Row extends Component<RowProps> {
+export class LogRow extends Component<RowProps> {
   override shouldComponentUpdate(next: RowProps): boolean {
     return next.w !== this.props.w || looksOf(next.node) !== looksOf(this.props.node);
   }
@@ -63,7 +63,8 @@ class Row extends Component<RowProps> {
           {node.role === 'leader' ? <span class="log-leader"> ★</span> : null}
         </span>
         <ol start={log.first} aria-label={w.logOf(address, log.length, node.commitIndex, node.lastApplied)}>
-          {log.first > 1 ? <li class="entry more">… {log.first - 1}</li> : null}
+          {log.snapshotIndex && <li class="entry snapshot">{w.snapshot(log.snapshotIndex)}</li>}
+          {log.first > (log.snapshotIndex ?? 0) + 1 ? <li class="entry more">… {log.first - 1}</li> : null}
           {log.entries.map((entry, i) => (
             <li key={log.first + i} class={classOf(node, log.first + i, entry.conflicts, entry.term)}>
               <span class="entry-index">{log.first + i}</span>
