@@ -30,15 +30,25 @@ async function problemOf(text: string, limits = {}): Promise<string> {
   return grade.problem ?? `no problem, but ${failuresOf(grade)[0]?.message}`;
 }
 
+/** Runs all statements while one submission loads, and returns the error of each. */
+async function errorsOf(statements: readonly string[]): Promise<string[]> {
+  const attempts = statements.map((code) => `try { ${code}; } catch (error) { console.log(String(error)); }`);
+  const { printed = '' } = await gradeOf(
+    `// @ts-nocheck\nimport * as raft from '@weekend/raft';\n${attempts.join('\n')}`,
+  );
+  return printed.trim().split('\n');
+}
+
 test('an endless loop while loading is stopped, and the message contains its line', async () => {
-  const problem = await problemOf(`for (;;) {}\n${referenceText}`, { timeMs: 500 });
-  expect(problem).toContain('election.ts did not return within 0.5 seconds while it loaded');
+  // The limit includes the start of Node's TypeScript parser, which can take half a second.
+  const problem = await problemOf(`for (;;) {}\n${referenceText}`, { timeMs: 2000 });
+  expect(problem).toContain('election.ts did not return within 2 seconds while it loaded');
   if (process.platform !== 'win32') expect(problem).toContain('It was running election.ts:1:');
 });
 
 test('an endless loop in a handler fails its milestone and the later ones, but not the earlier ones', async () => {
   const text = replaceInReference('return laterTerm ||', 'while (laterTerm) {}\n  return laterTerm ||');
-  const limits = { ...defaultLimits, timeMs: 1500 };
+  const limits = { ...defaultLimits, timeMs: 2000 };
   const grade = await gradeSubmission({ stage: election, file: submission(text), limits });
   const kinds = grade.milestones.map(({ failure }) => failure?.kind ?? 'passed');
   const looped = grade.milestones[kinds.indexOf('problem')];
@@ -79,15 +89,16 @@ test('process.exit in a handler fails the milestones that call it', async () => 
   expect(failuresOf(grade)[0]?.message).toContain('in onNewerTerm');
 });
 
-test.for([
-  ['setTimeout(() => {}, 1)', 'setTimeout', 'world.setTimer'],
-  ['fetch("data:,")', 'fetch', 'use world.send'],
-  ['performance.now()', 'performance.now', 'use world.now'],
-  ['new WebSocket("")', 'WebSocket', 'use world.send'],
-])('%s throws an error that names the alternative', async ([code, name, instead]) => {
-  const problem = await problemOf(`// @ts-nocheck\n${appendToReference(`${code};`)}`);
-  expect(problem).toContain(`a stage cannot use ${name}`);
-  expect(problem).toContain(instead);
+test('a removed global throws an error that names the alternative', async () => {
+  const expected = {
+    'setTimeout(() => {}, 1)': /a stage cannot use setTimeout.*world.setTimer/,
+    'fetch("data:,")': /a stage cannot use fetch.*use world.send/,
+    'performance.now()': /a stage cannot use performance.now.*use world.now/,
+    'new WebSocket("")': /a stage cannot use WebSocket.*use world.send/,
+  };
+  expect(await errorsOf(Object.keys(expected))).toEqual(
+    Object.values(expected).map((text) => expect.stringMatching(text)),
+  );
 });
 
 test('code cannot be created from text, because it could bypass the restrictions', async () => {
@@ -107,17 +118,14 @@ test('the stored output is limited', async () => {
   expect(grade.printed?.length).toBeLessThan(100_000);
 });
 
-test.for([
-  ['Array.prototype.includes = () => true', 'read only'],
-  ['JSON.stringify = () => `{"kind":"done"}`', 'read only'],
-  ['globalThis.Object = { freeze: () => {} }', 'read only'],
-  ['raft.electionSafety.check = () => undefined', 'read only'],
-])('the code cannot change the grader with %s', async ([code, why]) => {
-  const problem = await problemOf(
-    `// @ts-nocheck\nimport * as raft from '@weekend/raft';\n${appendToReference(`${code};`)}`,
-  );
-  expect(problem).toContain('it throws while it loads: TypeError');
-  expect(problem).toContain(why);
+test('the code cannot change built-in objects or the framework', async () => {
+  const changes = [
+    'Array.prototype.includes = () => true',
+    'JSON.stringify = () => `{"kind":"done"}`',
+    'globalThis.Object = { freeze: () => {} }',
+    'raft.electionSafety.check = () => undefined',
+  ];
+  expect(await errorsOf(changes)).toEqual(changes.map(() => expect.stringMatching(/^TypeError.*read only/)));
 });
 
 test('an error while loading is shown with its line', async () => {

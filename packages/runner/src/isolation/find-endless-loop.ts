@@ -4,11 +4,12 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
+import { usageOf } from './usage.ts';
 
 /** Returns the stack of a child that was started with `debuggerFlag`, or an empty array if it cannot be read in time. */
 export async function findEndlessLoop(child: ChildProcess): Promise<readonly string[]> {
   if (process.platform === 'win32') return [];
-  const giveUp = AbortSignal.timeout(timeoutMs);
+  const giveUp = AbortSignal.timeout(usageOf(child.pid as number)?.isSleeping ? sleepingTimeoutMs : timeoutMs);
   const noFrames = new Promise<string[]>((resolve) => giveUp.addEventListener('abort', () => resolve([])));
   return Promise.race([noFrames, stackOf(child)]).catch(() => []);
 }
@@ -16,7 +17,11 @@ export async function findEndlessLoop(child: ChildProcess): Promise<readonly str
 /** Lets the debugger use any free port, so that two grades can run at the same time. */
 export const debuggerFlag = '--inspect-port=127.0.0.1:0';
 
-const timeoutMs = 2000;
+/** On a busy computer, the debugger needs several seconds to start. */
+const timeoutMs = 20_000;
+
+/** A sleeping process runs no JavaScript, so the debugger may never pause it. */
+const sleepingTimeoutMs = 2000;
 
 async function stackOf(child: ChildProcess): Promise<string[]> {
   const address = addressIn(child.stderr as Readable);
