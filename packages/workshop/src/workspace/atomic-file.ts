@@ -87,5 +87,6 @@ export function withLock<T>(folder: string, act: () => T): T {
 }
 
 const wake = new Int32Array(new SharedArrayBuffer(4));
-const longestWaitMs = 5_000;
+/** The process that holds the lock syncs files, and each sync can take seconds on a busy disk. */
+const longestWaitMs = 30_000;
 const longestRenameMs = 2_000;

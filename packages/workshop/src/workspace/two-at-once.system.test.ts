@@ -11,14 +11,17 @@ const module = join(import.meta.dirname, 'atomic-file.ts');
 test('four processes add lines to one file, and no line is lost', async () => {
   const folder = temporaryFolder();
   const file = join(folder, 'list.txt');
+  writeFileSync(file, '');
+  // Neither syncs nor truncates the file, because a busy disk would delay the process that holds the lock.
   const program = `
-    import { readTextIfExists, withLock, writeFileAtomic } from ${JSON.stringify(module)};
-    for (let i = 0; i < 25; i++)
+    import { writeFileSync } from 'node:fs';
+    import { readTextIfExists, withLock } from ${JSON.stringify(module)};
+    for (let i = 0; i < 250; i++)
       withLock(${JSON.stringify(folder)}, () =>
-        writeFileAtomic(${JSON.stringify(file)}, (readTextIfExists(${JSON.stringify(file)}) ?? '') + 'line\\n'));`;
+        writeFileSync(${JSON.stringify(file)}, readTextIfExists(${JSON.stringify(file)}) + 'line\\n', { flag: 'r+' }));`;
   const run = () => promisify(execFile)(process.execPath, ['--input-type=module', '-e', program]);
   await Promise.all([run(), run(), run(), run()]);
-  expect(readFileSync(file, 'utf8')).toBe('line\n'.repeat(100));
+  expect(readFileSync(file, 'utf8')).toBe('line\n'.repeat(1000));
 });
 
 test('the old file stays if the disk accepts only a part of the new text', async () => {
