@@ -25,7 +25,10 @@ export interface StageProgress {
   mistakes?: Record<string, Mistake>;
 }
 
-const file = join(root, '.weekend', 'progress.json');
+/** Returns the path of the progress file in a `.weekend` folder. */
+export const progressFile = (home: string): string => join(home, 'progress.json');
+
+const file = progressFile(join(root, '.weekend'));
 
 /** Reads the progress. Never throws. A damaged file is renamed, and the progress starts again. */
 export function readProgress(at = file): { progress: Progress; note?: string } {

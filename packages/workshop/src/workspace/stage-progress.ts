@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 import { chooseMilestone, passesMainPath } from '../main-path.ts';
 import { type Stage, stages } from '../stages.ts';
 import { readTextIfExists } from './atomic-file.ts';
-import { type Progress, readProgress, type StageProgress } from './progress.ts';
+import { type Progress, progressFile, readProgress, type StageProgress } from './progress.ts';
 import { readSkippedStages } from './skipped-stages.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
@@ -32,7 +32,7 @@ type State = 'passed' | 'failed' | 'not-written' | 'not-graded';
 
 /** Returns the state of all stages. `note` explains what happened to an unreadable progress file. */
 export function readStageStatuses(at: WorkspacePaths = workspacePaths): { all: StageStatus[]; note?: string } {
-  const { progress, note } = readProgress();
+  const { progress, note } = readProgress(progressFile(at.home));
   const withReference = readSkippedStages(at);
   const all = stages.map((stage) => createStatus(stage, progress, withReference.includes(stage.name)));
   return { all, ...(note === undefined ? {} : { note }) };
