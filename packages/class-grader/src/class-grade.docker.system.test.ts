@@ -58,6 +58,8 @@ test('the next grader removes the containers of a grader that was killed, and co
   const before = await containersOf(docker);
   for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
   await stoppedAfter(1, 'SIGKILL', folder, '--jobs', '2');
+  // A changed file leaves work for the next grader, even if the signal arrived late.
+  handInElection(folder, 'cy', `${unwritten}// changed`);
   const { stderr, points } = await gradedClass(folder);
   expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });

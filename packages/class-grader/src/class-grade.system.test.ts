@@ -49,10 +49,13 @@ test('each submission gets its points, and the reports contain all of them', lon
 
 test('after Ctrl-C, the next run continues where grading stopped', longTimeout, async () => {
   const folder = classFolder();
-  for (const student of ['ada', 'bob', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
+  for (const student of ['ada', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
+  // The endless loop keeps the grader busy until the signal arrives.
+  handInElection(folder, 'bob', `${unwritten}for (;;) {}`);
   await stoppedAfter(1, 'SIGINT', folder, '--no-docker', '--jobs', '1');
+  handInElection(folder, 'bob', `${unwritten}// cy`);
   const { stderr, points } = await gradedClass(folder, '--no-docker', '--jobs', '1');
-  expect(stderr).toMatch(/[12] of 3 submitted stages are already graded/);
+  expect(stderr).toContain('1 of 3 submitted stages are already graded');
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
 });
 
