@@ -6,6 +6,7 @@ import { displayWidth } from '@weekend/workshop/terminal/text';
 import { startWeekend } from '@weekend/workshop/testing/weekend';
 import type { Command } from 'commander';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { runInProcess } from '../testing/run-in-process.ts';
 import { createProgram } from './program.ts';
 import { commandNames } from './usage-error.ts';
 
@@ -94,10 +95,7 @@ test.for([
     'クラスターを計測できません：--nodes が "99" です。1 から 9 までの整数を指定してください。',
   ],
 ])('weekend %s: %s', async ([words, told]) => {
-  const { code, stdout, stderr } = await startWeekend((words as string).split(' '), {
-    ...process.env,
-    LANG: 'ja_JP.UTF-8',
-  });
+  const { code, stdout, stderr } = await runInProcess(...(words as string).split(' '));
   expect(stderr).toContain(told);
   expect(stderr).toMatch(/^[^\n]+\n$/);
   expect([code, stdout]).toEqual([2, '']);

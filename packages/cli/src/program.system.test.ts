@@ -2,6 +2,7 @@
 
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
+import { runInProcess } from '../testing/run-in-process.ts';
 
 test.for([
   ['grad', 'unknown command', 'did you mean grade?'],
@@ -18,7 +19,7 @@ test.for([
   ['test 3 --milestone majorty', 'milestone "majorty" does not exist', 'did you mean "majority"?'],
   ['status extra', 'too many arguments', 'weekend status --help'],
 ])('weekend %s: %s', async ([words, what, wanted]) => {
-  const { code, stdout, stderr } = await weekend(...(words as string).split(' '));
+  const { code, stdout, stderr } = await runInProcess(...(words as string).split(' '));
   expect(stderr).toContain(what);
   expect(stderr).toContain(wanted);
   expect(stderr).toMatch(/^Cannot [^\n]+\n$/);

@@ -18,11 +18,11 @@ vi.hoisted(() => {
 /** One mutant of each stage. The tests in `solutions` check the Japanese text of every mistake. */
 const mutants = stages.flatMap((stage) => {
   const [first] = findMutants(join(root, 'solutions', stage.folder));
-  return first ? [{ stage, name: first.name, file: first.file }] : [];
+  return first ? [{ stage, name: first.name, file: first.file, milestone: first.milestone }] : [];
 });
 
-test.each(mutants)('$stage.name: $name', { timeout: 60_000 }, async ({ stage, file }) => {
-  const grade = await gradeSubmission({ stage, file });
+test.each(mutants)('$stage.name: $name', async ({ stage, file, milestone }) => {
+  const grade = await gradeSubmission({ stage, file, milestone, lines: false });
   const failures = translateGrade(grade).milestones.flatMap(({ failure }) => failure ?? []);
   expect(failures).not.toEqual([]);
   for (const { message, rule } of failures) {

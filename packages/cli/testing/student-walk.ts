@@ -2,6 +2,7 @@
 import { appendFileSync, cpSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { findFreePorts } from '@weekend/cluster/ports';
 import { browserPath, launch } from '@weekend/workbench/testing/browser';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
@@ -59,14 +60,15 @@ export function testStudentWalk(find: () => StudentFolder): void {
       for (const name of readdirSync(join(root, 'solutions', folder)).filter((each) => /^[\w-]+\.ts$/.test(each)))
         cpSync(join(root, 'solutions', folder, name), join(find().path, 'exercises', folder, name));
     const { code, stdout, stderr } = await run(
-      'cd exercises/03-election && ../../$weekend grade --submission election.ts',
+      'cd exercises/03-election && ../../$weekend grade --submission election.ts --seeds 3',
     );
     expect([code, stderr], stdout).toEqual([0, '']);
   });
 
   test('a cluster with the student’s files starts, loses its leader, and stops', { timeout }, async () => {
+    const basePort = await findFreePorts(6, 'test the kit');
     const { code, stdout, stderr } = await run(`
-      $weekend cluster up 3 --base-port 28100 && $weekend cluster kill leader && $weekend cluster status --json &&
+      $weekend cluster up 3 --base-port ${basePort} && $weekend cluster kill leader && $weekend cluster status --json &&
       $weekend cluster down`);
     expect(code, stdout + stderr).toBe(0);
     expect(stdout).toContain('"n1"');

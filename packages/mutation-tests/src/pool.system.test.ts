@@ -3,14 +3,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { editedFileUrl } from './edited-file.ts';
 import { Pool } from './pool.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'gauntlet-'));
 const pool = new Pool(1);
-/** The timeout is long, because starting a thread takes a second, or longer on a busy machine. */
-vi.setConfig({ testTimeout: 120_000 });
 
 afterAll(async () => {
   await pool.end();

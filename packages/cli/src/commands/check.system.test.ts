@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { afterAll, expect, test } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'weekend-check-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -20,12 +21,12 @@ const hash = (text: string): number => [...text].reduce((sum, letter) => (sum * 
 const staleReadLog = () => log('0 :invoke :write 1', '0 :ok :write 1', '1 :invoke :read nil', '1 :ok :read nil');
 
 test('reading the old value after an acknowledged write is sequentially consistent, but not linearizable', async () => {
-  const linearizableResult = await weekend('check', staleReadLog(), '--json');
+  const linearizableResult = await runInProcess('check', staleReadLog(), '--json');
   expect([linearizableResult.code, JSON.parse(linearizableResult.stdout)]).toMatchObject([
     1,
     { verdict: 'illegal', operations: 2, model: 'register', level: 'linearizable' },
   ]);
-  const sequentialResult = await weekend('check', staleReadLog(), '--level', 'sequential', '--json');
+  const sequentialResult = await runInProcess('check', staleReadLog(), '--level', 'sequential', '--json');
   expect([sequentialResult.code, JSON.parse(sequentialResult.stdout)]).toMatchObject([
     0,
     { verdict: 'ok', level: 'sequential' },
@@ -34,7 +35,7 @@ test('reading the old value after an acknowledged write is sequentially consiste
 
 test('shows the reason as text and as a picture', async () => {
   const svg = join(folder, 'why.svg');
-  const { code, stdout } = await weekend('check', staleReadLog(), '--picture', svg);
+  const { code, stdout } = await runInProcess('check', staleReadLog(), '--picture', svg);
   expect([code, stdout]).toEqual([1, expect.stringContaining('not linearizable')]);
   expect(readFileSync(svg, 'utf8')).toContain('</svg>');
 });
@@ -43,9 +44,9 @@ test('uses the given model for transactions', async () => {
   const file = join(folder, 'transactions.edn');
   const event = (type: string, value: string): string => `{:process 0, :type :${type}, :f :txn, :value ${value}}\n`;
   writeFileSync(file, event('invoke', '[[:r 1 nil]]') + event('ok', '[[:r 1 [7]]]'));
-  const unnamed = await weekend('check', file);
+  const unnamed = await runInProcess('check', file);
   expect([unnamed.code, unnamed.stderr]).toEqual([2, expect.stringContaining('--model list-append')]);
-  const { code, stdout } = await weekend('check', file, '--model', 'list-append', '--json');
+  const { code, stdout } = await runInProcess('check', file, '--model', 'list-append', '--json');
   expect([code, JSON.parse(stdout)]).toMatchObject([
     1,
     { verdict: 'illegal', level: 'strict-serializable', anomalies: [{ name: 'unwritten', lines: [2] }] },
@@ -70,7 +71,7 @@ test('in Japanese, the reasons contain no English sentence, but `--json` stays E
 });
 
 test('an exceeded step limit does not count as passed', async () => {
-  const { code, stdout } = await weekend('check', staleReadLog(), '--steps', '1', '--json');
+  const { code, stdout } = await runInProcess('check', staleReadLog(), '--steps', '1', '--json');
   expect([code, JSON.parse(stdout).verdict]).not.toEqual([0, 'ok']);
 });
 
@@ -80,7 +81,7 @@ test.each([
   [['check', staleReadLog(), '--level', 'serial'], /no level "serial"/],
   [['check', join(import.meta.dirname, 'check.ts')], /Cannot check /],
 ])('%j is refused in one sentence', async (args, sentence) => {
-  const { code, stderr } = await weekend(...args);
+  const { code, stderr } = await runInProcess(...args);
   expect([code, stderr.trim().split('\n').length]).toEqual([2, 1]);
   expect(stderr).toMatch(sentence);
 });

@@ -20,6 +20,9 @@ const votesForAll = () => submission(replaceInReference('state.votedFor === null
 /** Uses few random runs, because the output does not depend on their number. */
 const fewSeeds = ['--seeds', '3'];
 
+/** For tests that need no complete grade. `votesForAll` fails this milestone. */
+const oneMilestone = ['--milestone', 'one-vote-a-term'];
+
 const withoutTimes = (json: string): string => json.replaceAll(/"ms": \d+/g, '"ms": 0');
 
 async function gradeOf(file: string, ...args: string[]): Promise<Grade & { code: number | null }> {
@@ -37,14 +40,15 @@ async function gradeOf(file: string, ...args: string[]): Promise<Grade & { code:
 }
 
 test('the reference gets all points, and exit code 0', async () => {
-  const { code, stdout } = await weekend('grade', 'election', '--lineup', 'election=reference');
+  const { code, stdout } = await weekend('grade', 'election', '--lineup', 'election=reference', ...fewSeeds);
   expect(stdout).toMatch(/^03 · Leader election +(\d+) of \1 points\n/);
   expect(stdout).toContain('All required milestones passed.');
   expect(code).toBe(0);
 });
 
 test('separates two stages by an empty line', async () => {
-  const { stdout } = await weekend('grade', 'election', 'log-replication', ...fewSeeds);
+  const options = ['--milestone', 'random-faults', ...fewSeeds];
+  const { stdout } = await weekend('grade', 'election', 'log-replication', ...options);
   expect(stdout).toMatch(/\S\n\n04 · Log replication /);
 });
 
@@ -73,7 +77,7 @@ test('the JSON of a passed grade has the documented fields', async () => {
 });
 
 test('the JSON of a failure contains the rule, the message, the events, the replay command and a hint', async () => {
-  const grade = await gradeOf(votesForAll());
+  const grade = await gradeOf(votesForAll(), ...oneMilestone);
   const failed = grade.milestones.find(({ passed }) => !passed);
   expect([grade.code, grade.passed]).toEqual([1, false]);
   expect(failed?.failure).toMatchObject({
@@ -112,7 +116,7 @@ test('without a terminal, the output has no colours and fits into 80 columns, ex
 
 test('shows commands with the package manager that started the program', async () => {
   const env = { ...process.env, npm_config_user_agent: 'pnpm/12 npm/?' };
-  const { stdout } = await startWeekend(['grade', 'election', '--submission', votesForAll(), ...fewSeeds], env);
+  const { stdout } = await startWeekend(['grade', 'election', '--submission', votesForAll(), ...oneMilestone], env);
   expect(stdout).toContain('  Replay        pnpm weekend replay election');
 });
 
@@ -121,7 +125,7 @@ test.for([
   ['a byte order mark and Windows line breaks', 'election.ts', `\uFEFF${referenceText.replaceAll('\n', '\r\n')}`],
   ['another file extension', 'election.mts', referenceText],
 ])('accepts a submission with %s', async ([, name, text]) => {
-  expect((await gradeOf(submission(text as string, name))).passed).toBe(true);
+  expect((await gradeOf(submission(text as string, name), ...oneMilestone)).passed).toBe(true);
 });
 
 test('refuses a submission that is a symbolic link, because it could lead to a file of another person', async () => {
@@ -136,7 +140,7 @@ test('resolves paths from the current folder', async () => {
   const folder = temporaryFolder();
   copyFileSync(referenceFile(election), join(folder, 'mine.ts'));
   const env = { ...process.env, npm_config_user_agent: 'npm/11' };
-  const { code } = await startWeekend(['grade', 'election', '--submission', 'mine.ts', ...fewSeeds], env, folder);
+  const { code } = await startWeekend(['grade', 'election', '--submission', 'mine.ts', ...oneMilestone], env, folder);
   expect(code).toBe(0);
 });
 

@@ -5,12 +5,22 @@ import type { Grade, Result } from '@weekend/workshop/grade';
 import { replaceInReference, submission, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
 
 /** Returns the arguments of a printed command, without `npx weekend`. */
 const wordsOf = (command: string): string[] => command.split(' ').slice(2);
 
-async function failuresOf(file: string): Promise<Result[]> {
-  const { stdout } = await weekend('grade', 'election', '--submission', file, '--json', '--seeds', '3');
+async function failuresOf(file: string, ...options: string[]): Promise<Result[]> {
+  const { stdout } = await runInProcess(
+    'grade',
+    'election',
+    '--submission',
+    file,
+    '--json',
+    '--seeds',
+    '3',
+    ...options,
+  );
   return (JSON.parse(stdout) as Grade).milestones.filter(({ passed }) => !passed);
 }
 
@@ -20,7 +30,7 @@ test('the replay commands of a scenario and of a random run show exactly the sam
   );
   expect(failed.map(({ id }) => id)).toEqual(expect.arrayContaining(['one-vote-a-term', 'random-faults']));
   for (const { id, failure } of failed.filter(({ id }) => id === 'one-vote-a-term' || id === 'random-faults')) {
-    const { code, stdout } = await weekend(...wordsOf(failure?.replay ?? ''), '--json');
+    const { code, stdout } = await runInProcess(...wordsOf(failure?.replay ?? ''), '--json');
     const again: Grade = JSON.parse(stdout);
     expect(again.milestones.map((milestone) => milestone.id)).toEqual([id]);
     expect(again.milestones[0]?.failure).toMatchObject({ message: failure?.message, story: failure?.story });
@@ -30,8 +40,8 @@ test('the replay commands of a scenario and of a random run show exactly the sam
 
 test('prints all events and the broken rule', async () => {
   const file = submission(replaceInReference('state.votedFor === null || state.votedFor === from', 'true'));
-  const [first] = await failuresOf(file);
-  const { code, stdout } = await weekend(...wordsOf(first?.failure?.replay ?? ''));
+  const [first] = await failuresOf(file, '--milestone', 'one-vote-a-term');
+  const { code, stdout } = await runInProcess(...wordsOf(first?.failure?.replay ?? ''));
   expect(stdout).toContain(`Rule  ${first?.failure?.rule}`);
   expect(stdout).toContain(`\n     ✘  ${first?.failure?.rule.slice(0, 20)}`);
   expect(code).toBe(1);
@@ -39,14 +49,14 @@ test('prints all events and the broken rule', async () => {
 
 test('reports with exit code 0 that the milestone passes now', async () => {
   const words = ['replay', 'election', '--seed', '3', '--milestone', 'majority', '--lineup', 'election=reference'];
-  const { code, stdout } = await weekend(...words);
+  const { code, stdout } = await runInProcess(...words);
   expect(stdout).toMatch(/^✔ With seed 3, solutions\/03-election\/election\.ts now passes "[^"]+"\.\n/);
   expect(code).toBe(0);
 });
 
 test('repeats all milestones if none is named', async () => {
   const words = ['replay', '03', '--seed', '3', '--submission', submission(unwritten), '--json'];
-  const { code, stdout } = await weekend(...words);
+  const { code, stdout } = await runInProcess(...words);
   expect((JSON.parse(stdout) as Grade).milestones.length).toBeGreaterThan(1);
   expect(code).toBe(1);
 });
@@ -67,7 +77,7 @@ test('--steps prints each step with its changes and effects, and all at once wit
 });
 
 test('--json contains the steps with every state', async () => {
-  const { stdout } = await weekend(...storm(generous()), '--json');
+  const { stdout } = await runInProcess(...storm(generous()), '--json');
   const failure = JSON.parse(stdout).milestones[0].failure;
   expect(failure).not.toHaveProperty('trace');
   expect(failure.story.length).toBeLessThanOrEqual(12);
@@ -78,7 +88,7 @@ test('--json contains the steps with every state', async () => {
 
 test('--html writes a page that needs no other file and ends at the broken rule', async () => {
   const page = join(temporaryFolder(), 'run.html');
-  await weekend(...storm(generous()), '--html', page);
+  await runInProcess(...storm(generous()), '--html', page);
   const text = readFileSync(page, 'utf8');
   expect(text).toContain('<svg class="run"');
   expect(text).toContain('✘ Election Safety (§5.2)');
@@ -87,22 +97,27 @@ test('--html writes a page that needs no other file and ends at the broken rule'
 });
 
 test('explains in one sentence why the page cannot be written, with exit code 2', async () => {
-  const { code, stderr } = await weekend(...storm(generous()), '--html', join(temporaryFolder(), 'no', 'folder.html'));
+  const { code, stderr } = await runInProcess(
+    ...storm(generous()),
+    '--html',
+    join(temporaryFolder(), 'no', 'folder.html'),
+  );
   expect(stderr).toMatch(/^Cannot write the page: /);
   expect(code).toBe(2);
 });
 
 test('--blame finds the stage and the handler that cause the failure', async () => {
-  const { stdout } = await weekend(...storm(generous()), '--blame', '--json');
+  const { stdout } = await runInProcess(...storm(generous()), '--blame', '--json');
   expect(JSON.parse(stdout).blame).toEqual({ stages: ['election'], handlers: ['onRequestVote'] });
 });
 
 test('--blame finds the wrong stage in a lineup, and the printed command contains the lineup', async () => {
   const lineup = `log-replication=reference,election=${generous()}`;
-  const graded = await weekend('grade', 'log-replication', '--lineup', lineup, '--seeds', '20', '--json');
+  const options = ['--lineup', lineup, '--milestone', 'random-faults', '--seeds', '20', '--json'];
+  const graded = await runInProcess('grade', 'log-replication', ...options);
   const failed = (JSON.parse(graded.stdout) as Grade).milestones.find(({ id }) => id === 'random-faults')?.failure;
   expect(failed?.rule).toBe('Election Safety (§5.2)');
   expect(failed?.replay).toContain(` --lineup ${lineup}`);
-  const { stdout } = await weekend(...wordsOf(failed?.replay ?? ''), '--blame', '--json');
+  const { stdout } = await runInProcess(...wordsOf(failed?.replay ?? ''), '--blame', '--json');
   expect(JSON.parse(stdout).blame).toEqual({ stages: ['election'], handlers: [] });
 });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { split } from '@weekend/secret-sharing/field';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, onTestFinished, test } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
 import { combineShareFiles } from '../secret/combine.ts';
 import { formatShare } from '../secret/share-file.ts';
 import { splitSecretFile } from '../secret/split.ts';
@@ -57,7 +58,7 @@ test('error messages do not repeat a secret that was typed as an argument', asyn
     ['-phunter2'],
     ['split', '--pasword=hunter2'],
   ]) {
-    const { code, stdout, stderr } = await weekend('secret', ...input);
+    const { code, stdout, stderr } = await runInProcess('secret', ...input);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^Cannot .*\n$/);
     expect(stderr).not.toContain('hunter2');

@@ -4,14 +4,19 @@ import { stages } from '@weekend/workshop/stages';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { currentStage, readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
-import { afterEach, expect, test, vi } from 'vitest';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
 import { findNextStep } from './next-step.ts';
 import { formatStatus } from './status-screen.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
 test('`weekend` without arguments prints the status', async () => {
-  expect(await weekend()).toEqual(await weekend('status'));
+  // Other tests change the progress in the repository's own folder.
+  const home = vi.spyOn(workspacePaths, 'home', 'get').mockReturnValue(createTestWorkspace().home);
+  onTestFinished(() => home.mockRestore());
+  expect(await runInProcess()).toEqual({ ...(await runInProcess('status')), code: 0 });
 });
 
 test('the status contains every stage with its milestones, and the next step', async () => {

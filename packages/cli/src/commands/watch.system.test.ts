@@ -1,6 +1,6 @@
 /** Tests `weekend watch`: every save gets a verdict, with and without a terminal, and no process is left behind. */
 import { spawn } from 'node:child_process';
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { root } from '@weekend/workshop/paths';
@@ -12,6 +12,7 @@ import {
   unwritten,
 } from '@weekend/workshop/testing/submissions';
 import { startWeekend } from '@weekend/workshop/testing/weekend';
+import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { expect, onTestFinished, test } from 'vitest';
 
 const bin = join(root, 'packages', 'cli', 'bin', 'weekend.js');
@@ -49,7 +50,7 @@ test('grades each save, starts with the milestone that failed last, and continue
   const first = await waitForLine(/points, first verdict/);
   expect(first.find((line) => line.startsWith('✘'))).toMatch(/^✘ up-to-date-log: /);
 
-  writeFileSync(file, referenceText);
+  replaceFile(file, referenceText);
   const second = await waitForLine(/points, first verdict/);
   expect(second[1]).toBe('✔ up-to-date-log');
   expect(second.at(-1)).toMatch(/^100 of 100 points/);
@@ -64,10 +65,10 @@ test('distinguishes output of the code, compiler errors and thrown errors', asyn
   expect(printed).toContain('Your code printed');
   expect(printed).toContain('  │ hello');
 
-  writeFileSync(file, appendToReference('const wrong: number = "text";'));
+  replaceFile(file, appendToReference('const wrong: number = "text";'));
   expect((await waitForLine(/points, first verdict/)).join('\n')).toMatch(/✘ .*election\.ts:\d+:7 Type 'string'/);
 
-  writeFileSync(file, replaceInReference('const wasLeader', 'throw new Error("oh");\n    const wasLeader'));
+  replaceFile(file, replaceInReference('const wasLeader', 'throw new Error("oh");\n    const wasLeader'));
   expect((await waitForLine(/points, first verdict/)).join('\n')).toMatch(
     /✘ newer-term: Your code threw "Error: oh" at election\.ts:\d+/,
   );
@@ -81,8 +82,8 @@ test('waits for a missing file', async () => {
   await waitForLine(/points, first verdict/);
   rmSync(file);
   await waitForLine(/does not exist/);
-  writeFileSync(file, referenceText);
-  expect((await waitForLine(/points, first verdict/)).at(-1)).toMatch(/^100 of 100/);
+  replaceFile(file, `console.log('back');\n${unwritten}`);
+  expect(await waitForLine(/points, first verdict/)).toContain('  │ back');
   stop();
   await exitCode;
 });

@@ -35,6 +35,7 @@ beforeAll(async () => {
     folder: join(temp, 'raft-weekend'),
     platforms: currentPlatform ? [currentPlatform] : [],
     progress: () => {},
+    gzipLevel: 1,
   });
 }, 300_000);
 

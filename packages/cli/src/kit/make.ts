@@ -32,6 +32,8 @@ export interface KitOptions {
   platforms: readonly Platform[];
   /** Called with a description of each step. */
   progress: (step: string) => void;
+  /** The compression of the archive, from 1 (fastest) to 9 (smallest). Default: 6. */
+  gzipLevel?: number;
 }
 
 export interface Kit {
@@ -44,7 +46,7 @@ export interface Kit {
 }
 
 /** Builds the kit in a temporary folder and renames it at the end, so that an incomplete kit never looks complete. */
-export async function makeKit({ folder, platforms, progress }: KitOptions): Promise<Kit> {
+export async function makeKit({ folder, platforms, progress, gzipLevel = 6 }: KitOptions): Promise<Kit> {
   if (existsSync(folder) && readdirSync(folder).length > 0) throw new UserError(t('kit-not-empty', { folder: folder }));
   const kit = `${folder}.unfinished`;
   rmSync(kit, { recursive: true, force: true });
@@ -62,7 +64,7 @@ export async function makeKit({ folder, platforms, progress }: KitOptions): Prom
     rmSync(folder, { recursive: true, force: true });
     renameSync(kit, folder);
     progress(t('kit-packs'));
-    return { folder: folder, archive: await pack(folder), keys: writeKeys(folder, keys) };
+    return { folder: folder, archive: await pack(folder, gzipLevel), keys: writeKeys(folder, keys) };
   } catch (error) {
     rmSync(kit, { recursive: true, force: true });
     throw error;
@@ -95,10 +97,12 @@ function writeKeys(folder: string, keys: string): string {
   return file;
 }
 
-async function pack(folder: string): Promise<string> {
+async function pack(folder: string, level: number): Promise<string> {
   const file = `${folder}.tgz`;
-  await create({ file, cwd: dirname(folder), gzip: true, strict: true }, [basename(folder)]).catch((error: Error) => {
-    throw new UserError(t('kit-not-packed', { reason: error.message, folder }));
-  });
+  await create({ file, cwd: dirname(folder), gzip: { level }, strict: true }, [basename(folder)]).catch(
+    (error: Error) => {
+      throw new UserError(t('kit-not-packed', { reason: error.message, folder }));
+    },
+  );
   return file;
 }

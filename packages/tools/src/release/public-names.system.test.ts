@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { publicNames } from './public-names.ts';
 
-test('every released name still exists', { timeout: 180_000 }, async () => {
+test('every released name still exists', async () => {
   const released: Record<string, string> = parse(
     readFileSync(new URL('./released-names.yaml', import.meta.url), 'utf8'),
   );

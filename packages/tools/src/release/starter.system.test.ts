@@ -21,6 +21,8 @@ const home = join(temp, 'home');
 const programs = dirname(execFileSync('which', ['npm'], { encoding: 'utf8' }));
 const readable = 'solutions/.readable';
 const stageFolder = join(clone, 'exercises/03-election');
+/** Starts the command without npx, which takes a second longer. */
+const weekend = `"${process.execPath}" "${clone}/node_modules/.bin/weekend"`;
 let archive: string;
 let registry: Registry;
 
@@ -64,7 +66,7 @@ function run(command: string, cwd: string = clone): Promise<string> {
 }
 
 test('`npm test` in a stage’s folder installs the packages and grades only this stage', {
-  timeout: 300_000,
+  timeout: 900_000,
 }, async () => {
   mkdirSync(home);
   const output = await run('npm test -- --json', stageFolder);
@@ -82,14 +84,20 @@ test('the current folder selects the stage and resolves relative paths', async (
 
 test('every command shows its help', { timeout: 300_000 }, async () => {
   const { commands } = await createProgram([], () => {});
-  const weekend = `"${process.execPath}" node_modules/.bin/weekend`;
-  for (const command of commands)
-    expect(await run(`${weekend} ${command.name()} --help`)).toMatch(/^Usage: .*exit 0\n$/s);
+  const names = commands.map((command) => command.name());
+  const script = `await import("./packages/sealed/src/register.ts");
+    const { run } = await import("./packages/cli/src/program.ts");
+    for (const name of ${JSON.stringify(names)}) console.log("exit", await run([name, "--help"]));`;
+  const output = await run(`"${process.execPath}" --input-type=module -e '${script}'`);
+  expect(output.match(/^Usage: weekend [\w-]+|^exit \d/gm), output).toEqual([
+    ...names.flatMap((name) => [`Usage: weekend ${name}`, 'exit 0']),
+    'exit 0',
+  ]);
   expect(await run(`${weekend} --version`)).toMatch(/^(?!0\.0\.0)\d+\.\d+\.\d+\nexit 0/);
 });
 
 test('a cluster runs in the folder', { timeout: 300_000 }, async () => {
-  expect(await run('npx weekend cluster scenario leader-down --nodes 3')).toMatch(/became leader.*exit 0/s);
+  expect(await run(`${weekend} cluster scenario leader-down --nodes 3`)).toMatch(/became leader.*exit 0/s);
 });
 
 test('an update restores the framework and keeps the student’s work, also after a failed attempt', {
@@ -116,9 +124,9 @@ test('an update restores the framework and keeps the student’s work, also afte
 });
 
 test('a reference stays locked in a template, and opens after a confirmation in the first folder', async () => {
-  expect(await run('npx weekend unlock election --yes')).toMatch(/Ask your mentor.*exit 2/s);
+  expect(await run(`${weekend} unlock election --yes`)).toMatch(/Ask your mentor.*exit 2/s);
   cpSync(join(folder, readable), join(clone, readable), { recursive: true });
-  const diff = 'npx weekend diff election --against reference';
+  const diff = `${weekend} diff election --against reference`;
   expect(await run(diff)).toMatch(/stays locked.*exit 2/s);
   expect(await run(`echo y | ${diff}`)).toMatch(/\n\+ [^\n]*votedFor.*exit 1/s);
 });
