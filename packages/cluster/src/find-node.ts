@@ -7,7 +7,7 @@ import type { RunningCluster } from './running-cluster.ts';
 import { neverAborted, waitUntil } from './wait-until.ts';
 
 /** The time in which a running election usually ends, in milliseconds. */
-const electionTime = 3000;
+const electionTime = 5000;
 
 export async function findNode(text: string, cluster: RunningCluster, attempt: string): Promise<string> {
   if (text !== 'leader') return parseNode(text, cluster.config, attempt);

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, join } from 'node:path';
+import { createGzip } from 'node:zlib';
 import { root } from '@weekend/workshop/paths';
 
 export interface Registry {
@@ -20,8 +21,10 @@ export async function startRegistry(): Promise<Registry> {
       .split('/-/');
     const folder = packages.get(name)?.get(version ?? '');
     if (folder) {
-      const args = ['-czf', '-', '--exclude=node_modules', '-C', dirname(folder), basename(folder)];
-      spawn('tar', args, { stdio: ['ignore', 'pipe', 'inherit'] }).stdout.pipe(response);
+      const args = ['-cf', '-', '--exclude=node_modules', '-C', dirname(folder), basename(folder)];
+      const tar = spawn('tar', args, { stdio: ['ignore', 'pipe', 'inherit'] });
+      // Compression would take most of the time of an installation.
+      tar.stdout.pipe(createGzip({ level: 0, chunkSize: 2 ** 20 })).pipe(response);
     } else {
       const document = describe(name, packages.get(name), `http://${request.headers.host}`);
       response
