@@ -13,7 +13,7 @@ import { catchesUp, type Delivery, sendsSnapshotTo } from './snapshot-receiver.t
 import {
   append,
   commitUntilSnapshot,
-  install,
+  installs,
   makeLeader,
   type Node,
   receive,
@@ -26,7 +26,15 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
   runSnapshotScenarios(
     stage,
     ['take', 'onWritten', 'onRestored', 'sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'],
-    [...deliveries.map(sends), leadsAgain, interrupted, ...[1, 2, 3].map(repliesLost), ...straysFor(randomOptions)],
+    [
+      ...deliveries.map(sends),
+      leadsAgain,
+      twoFollowers,
+      keepsItsParts,
+      interrupted,
+      ...[1, 2, 3].map(repliesLost),
+      ...straysFor(randomOptions),
+    ],
   );
 
 /** For each scenario, what happens to the parts of the snapshot that the student's leader sends, one after another. */
@@ -49,11 +57,33 @@ const leadsAgain: SnapshotScenario = (start) => {
   const node = start();
   const parts = partsOfSnapshot(15);
   const late = { kind: 'InstallSnapshotReply', term: term - 1, lastIndex: 15, nextChunk: parts.length - 1 } as const;
-  install(node, partsOfSnapshot(16));
+  installs(node, partsOfSnapshot(16));
   node.hears('n2', late);
   makeLeader(node);
   node.hears('n2', late);
   sendsSnapshotTo('n2', node);
+};
+
+/** The leader sends its snapshot to two followers at the same time. n3 restarts again and again, which must not delay n2. */
+const twoFollowers: SnapshotScenario = (start) => {
+  const node = start();
+  installs(node, partsOfSnapshot(14));
+  makeLeader(node);
+  sendsSnapshotTo('n2', node, [], 'n3');
+};
+
+/** The follower has two parts. Then one part arrives again, and one arrives too early. */
+const keepsItsParts: SnapshotScenario = (start) => {
+  const node = start();
+  const parts = partsOfSnapshot(14);
+  receive(node, parts[0] as InstallSnapshot);
+  for (const chunk of [1, 1, 3]) {
+    receive(node, parts[chunk] as InstallSnapshot);
+    const isRequested = node.sent.some(
+      ({ message }) => message.kind === 'InstallSnapshotReply' && message.nextChunk === 2,
+    );
+    check(isRequested, 'part-not-requested', { node: node.me, chunk, expected: 2 });
+  }
 };
 
 /** The leader sends the first part of a snapshot, but never the others. The follower receives the entries instead. */
@@ -70,7 +100,7 @@ const repliesLost =
     const node = start();
     const parts = partsOfSnapshot(14);
     for (const part of parts.slice(0, count)) receive(node, part);
-    installs(node, parts);
+    installs(node, parts, 0, new Set(parts.keys()));
   };
 
 /**
@@ -130,16 +160,6 @@ function installsLatest(node: Node, random: Random, delivered: ReadonlySet<strin
   const parts = partsOfSnapshot(lastIndex, isNewLeader ? term + 1 : term);
   const known = parts.filter((part) => delivered.has(nameOf(part))).map(({ chunk }) => chunk);
   installs(node, parts, random.below(parts.length), new Set(known));
-}
-
-/** Checks that a node installs a snapshot whose parts the leader sends. See `install`. */
-function installs(node: Node, parts: readonly InstallSnapshot[], first = 0, delivered?: Set<number>): void {
-  const lastIndex = parts[0]?.snapshot.lastIndex ?? 0;
-  const matched = install(node, parts, first, delivered ?? new Set(parts.map(({ chunk }) => chunk)));
-  const { me, state } = node;
-  // Rule 6: if the log already contains the entries, the node may apply them after the next heartbeat.
-  const isInstalled = matched !== null && matched >= lastIndex;
-  check(isInstalled, 'not-installed', { node: me, lastIndex, matched, lastApplied: state.lastApplied });
 }
 
 const nameOf = ({ snapshot, chunk }: InstallSnapshot): string => `${snapshot.lastIndex}/${chunk}`;

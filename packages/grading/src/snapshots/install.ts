@@ -12,11 +12,11 @@ import {
   commit,
   commitAsLeader,
   finishSnapshot,
+  installs,
   makeLeader,
   type Node,
   runSnapshotScenarios,
   type SnapshotScenario,
-  install as sendAll,
 } from './test-nodes.ts';
 
 const lastIndex = 8;
@@ -63,11 +63,8 @@ const replaces =
     const lastIndex = parts[0]?.snapshot.lastIndex ?? 0;
     const node = start(log);
     commit(node, committed);
-    const matched = sendAll(node, parts);
+    installs(node, parts);
     const { me, state } = node;
-    check(matched === lastIndex && state.lastApplied === lastIndex, 'not-installed', {
-      ...{ node: me, lastIndex, matched, lastApplied: state.lastApplied },
-    });
     check(state.log.length === lastIndex, 'conflict-kept', { node: me, lastIndex, found: state.log.length });
     node.crashes();
     checkRestored(node, lastIndex);
@@ -85,11 +82,8 @@ const keepsAcknowledged =
   };
 
 function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize): void {
-  const matched = sendAll(node, partsOfSnapshot(lastIndex, term, partSize));
+  installs(node, partsOfSnapshot(lastIndex, term, partSize));
   const { me, state } = node;
-  check(matched !== null && matched >= lastIndex && matched <= stored, 'not-installed', {
-    ...{ node: me, lastIndex, matched, lastApplied: state.lastApplied },
-  });
   const found = state.log.length;
   check(found === stored, 'acknowledged-lost', { node: me, lastIndex, found, expected: stored });
   const wrong = findWrongState(state, stored);
@@ -100,12 +94,7 @@ function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize): voi
 /** The follower is too far behind twice. Then it receives entries, and a third snapshot that contains some of them. */
 const severalSnapshots: SnapshotScenario = (start) => {
   const node = start();
-  for (const lastIndex of [5, 7]) {
-    const matched = sendAll(node, partsOfSnapshot(lastIndex));
-    const { lastApplied } = node.state;
-    const isInstalled = matched === lastIndex && lastApplied === lastIndex;
-    check(isInstalled, 'not-installed', { node: node.me, lastIndex, matched, lastApplied });
-  }
+  for (const lastIndex of [5, 7]) installs(node, partsOfSnapshot(lastIndex));
   append(node, 7, 14, 7);
   keepsLaterEntries(node, 14);
 };
@@ -113,7 +102,7 @@ const severalSnapshots: SnapshotScenario = (start) => {
 /** The follower's log agrees with the snapshot, and its later entries conflict with the leader's log. */
 const acknowledgesTheSnapshotOnly: SnapshotScenario = (start) => {
   const node = start([...history.slice(0, 6), ...uncommitted(4)]);
-  sendAll(node, partsOfSnapshot(5));
+  installs(node, partsOfSnapshot(5));
   append(node, 5, 12, 12);
 };
 
@@ -131,7 +120,7 @@ const severalFollowers: SnapshotScenario = (start) => {
 /** A follower installs a snapshot, and becomes the leader before it has taken one of its own. */
 const sendsWhatItInstalled: SnapshotScenario = (start) => {
   const node = start();
-  sendAll(node, partsOfSnapshot(lastIndex));
+  installs(node, partsOfSnapshot(lastIndex));
   append(node, lastIndex, 12, lastIndex);
   makeLeader(node);
   sendsSnapshotTo('n2', node);

@@ -13,7 +13,14 @@ export const outdatedSnapshot: MilestoneTest<Snapshots> = (stage) =>
   runSnapshotScenarios(
     stage,
     ['onRestored', 'onInstallSnapshot'],
-    [olderThanLog(9), olderThanLog(12), olderThanSnapshot, ...[2, term - 1].map(fromOutdatedLeader)],
+    [
+      olderThanLog(9),
+      olderThanLog(12),
+      olderThanSnapshot,
+      fromOutdatedLeader(2, 4),
+      fromOutdatedLeader(term - 1, 4),
+      fromOutdatedLeader(term - 1, 9),
+    ],
   );
 
 /** The message was delayed, and the node has applied more entries since. */
@@ -48,22 +55,28 @@ const olderThanSnapshot: SnapshotScenario = (start) => {
   checkUnchanged(node.me, before, node.state, 5);
 };
 
+/** The node stores `stored` entries, and is receiving a snapshot from the current leader. */
 const fromOutdatedLeader =
-  (oldTerm: Term): SnapshotScenario =>
+  (oldTerm: Term, stored: Index): SnapshotScenario =>
   (start) => {
-    const node = start(history.slice(0, 4));
+    const node = start(history.slice(0, stored));
     commit(node, 3);
+    for (const part of partsOfSnapshot(12).slice(0, 1)) receive(node, part);
     const before = copyPlainData(node.state);
     for (const part of partsOfSnapshot(8, oldTerm)) {
       receive(node, part);
-      const isTold = node.sent.some(({ to, message }) => to === 'n2' && 'term' in message && message.term === term);
-      check(isTold, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
+      const isRefused = node.sent.some(
+        ({ to, message }) => to === 'n2' && message.kind === 'InstallSnapshotReply' && message.term === term,
+      );
+      check(isRefused, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
+      checkUnchanged(node.me, before, node.state, 8, [...dataFields, 'receiving']);
     }
-    checkUnchanged(node.me, before, node.state, 8);
   };
 
-function checkUnchanged(node: string, before: object, after: object, lastIndex: Index): void {
-  for (const field of ['log', 'commitIndex', 'lastApplied', 'kv', 'snapshot', 'currentTerm', 'role'] as const) {
+const dataFields = ['log', 'commitIndex', 'lastApplied', 'kv', 'snapshot', 'currentTerm', 'role'];
+
+function checkUnchanged(node: string, before: object, after: object, lastIndex: Index, fields = dataFields): void {
+  for (const field of fields) {
     const [was, is] = [before, after].map((state) => (state as Record<string, unknown>)[field]);
     check(!findDifference(was, is, field), 'outdated-changes', { node, field, lastIndex });
   }

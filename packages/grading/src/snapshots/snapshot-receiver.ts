@@ -22,14 +22,25 @@ export function catchesUp(node: Node, deliveries: readonly Delivery[] = [], more
   sendsSnapshotTo('n2', node, deliveries);
 }
 
-/** Lets the leader send its snapshot to a follower with an empty log, and then the entries after the snapshot. */
-export function sendsSnapshotTo(peer: Address, node: Node, deliveries: readonly Delivery[] = []): void {
+/**
+ * Lets the leader send its snapshot to a follower with an empty log, and then the entries after the snapshot.
+ * `unstable`: a second follower with an empty log, which restarts before each part.
+ */
+export function sendsSnapshotTo(
+  peer: Address,
+  node: Node,
+  deliveries: readonly Delivery[] = [],
+  unstable?: Address,
+): void {
   const follower = new SnapshotReceiver(peer, node, deliveries);
   const { count, lastIndex } = follower;
   const rounds = 40 + 8 * (count + deliveries.length);
+  const other = unstable && new SnapshotReceiver(unstable, node, Array(rounds).fill('restart'));
   for (let round = 0; round < rounds && follower.received < count; round++) {
     node.fires('heartbeat');
-    for (const { to, message } of node.sent) if (to === peer) follower.hear(message);
+    for (const { to, message } of node.sent)
+      if (to === peer) follower.hear(message);
+      else if (other && to === unstable) other.hear(message);
   }
   const { received } = follower;
   check(received === count, 'parts-missing', { node: node.me, lastIndex, received, count, rounds });
@@ -43,6 +54,7 @@ export function sendsSnapshotTo(peer: Address, node: Node, deliveries: readonly 
 
 class SnapshotReceiver {
   received = 0;
+  #hasBegun = false;
   readonly lastIndex: number;
   readonly count: number;
   readonly #me: Address;
@@ -64,6 +76,12 @@ class SnapshotReceiver {
     if (message.kind === 'AppendEntries')
       this.#reply({ kind: 'AppendEntriesReply', term, success: message.prevLogIndex === 0, matchIndex: 0 });
     if (message.kind !== 'InstallSnapshot') return;
+    check(this.#hasBegun || message.chunk === 0, 'wrong-first-part', {
+      node: this.#leader.me,
+      peer: this.#me,
+      chunk: message.chunk,
+    });
+    this.#hasBegun = true;
     checkPart(this.#leader, message);
     const delivery = this.#deliveries.shift() ?? null;
     if (delivery === 'lost') return;

@@ -159,6 +159,18 @@ export function install(
   return null;
 }
 
+/** Checks that a node requests all parts of a snapshot that it needs, and then confirms the snapshot. See `install`. */
+export function installs(...transfer: Parameters<typeof install>): void {
+  const [node, parts] = transfer;
+  const { lastIndex, lastTerm } = (parts[0] as InstallSnapshot).snapshot;
+  // Rule 6: if the log already contains the entries, the node may apply them after the next heartbeat.
+  const hadEntries = termAt(node.state.log, lastIndex) === lastTerm;
+  const matched = install(...transfer);
+  const { lastApplied } = node.state;
+  const isInstalled = matched !== null && matched >= lastIndex && (hadEntries || lastApplied === lastIndex);
+  check(isInstalled, 'not-installed', { node: node.me, lastIndex, matched, lastApplied });
+}
+
 /** Returns the number of the part that the node needs next. */
 function checkReply(
   node: string,
@@ -177,14 +189,19 @@ function checkReply(
 export function receive(node: Node, part: InstallSnapshot): void {
   const { lastApplied } = node.state;
   node.hears(part.leaderId, part);
-  throwIfWrong(node);
-  checkProgress(node, lastApplied, part.snapshot.lastIndex);
-  checkDisk(node);
   for (const { message } of node.sent) {
     if (message.kind !== 'AppendEntriesReply' || !message.success) continue;
     const { matchIndex: index } = message;
     check(termAt(node.state.log, index) === termOf(index), 'acknowledged-missing', { node: node.me, index });
+    check(message.term === node.state.currentTerm, 'wrong-reply-field', {
+      node: node.me,
+      field: 'term',
+      part: part.chunk + 1,
+    });
   }
+  throwIfWrong(node);
+  checkProgress(node, lastApplied, part.snapshot.lastIndex);
+  checkDisk(node);
 }
 
 /** Checks that the data of a node did not go back in time. */

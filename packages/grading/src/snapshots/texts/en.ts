@@ -107,10 +107,10 @@ export const en = {
     ...clients,
     ...store,
     'no-snapshot': ({ node, applied, limit }: { node: string; applied: number; limit: number }) => ({
-      found: `${node} applied ${applied} entries and took no snapshot.`,
+      found: `${node} has applied ${applied} entries that are in no snapshot, but it took no new snapshot.`,
       expected: `a snapshot, because ${limit} applied entries are enough (\`state.compactAfter\`).`,
       rule: 'Raft §7: when to take a snapshot',
-      hint: 'Which of the applied entries does the last snapshot already contain? Compare the number of the other entries with `state.compactAfter`.',
+      hint: 'Which condition makes `take` return `null` here? Only the number of entries that were applied since the last snapshot should decide.',
     }),
     'too-early': ({ node, applied, limit }: { node: string; applied: number; limit: number }) => ({
       found: `${node} took a snapshot after only ${applied} new ${applied === 1 ? 'entry' : 'entries'}.`,
@@ -201,7 +201,7 @@ export const en = {
     }: AfterSnapshot & { matched: number | null; lastApplied: number }) => ({
       found: `The leader sent ${node} each requested part of a snapshot up to entry ${lastIndex}. \`lastApplied\` of ${node} is ${lastApplied}, and ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
       expected: `the data up to entry ${lastIndex}, and a successful AppendEntriesReply with this index, so that the leader continues after it.`,
-      hint: 'Follow the replies. Does each name the first missing part? What do you install and reply after the last part?',
+      hint: 'Does `onInstallSnapshot` skip this snapshot by mistake? If not, does each reply name the first missing part, and what do you install and reply after the last part?',
     }),
     'conflict-kept': ({ node, lastIndex, found }: AfterSnapshot & { found: number }) => ({
       found: `${node} installed a snapshot up to entry ${lastIndex}. Its log did not contain this entry of the leader, and now ends at ${found}.`,
@@ -224,9 +224,14 @@ export const en = {
       count,
       rounds,
     }: AfterSnapshot & { received: number; count: number; rounds: number }) => ({
-      found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has received ${received} of the snapshot’s ${count} parts.`,
+      found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has ${received} of the snapshot’s ${count} parts.`,
       expected: 'each time the part that the follower needs next, until the follower has all parts.',
-      hint: 'Which part do you send after each reply? A follower may restart, or need a newer snapshot than the one in `nextChunk`.',
+      hint: 'Does each follower get the part that it requested last? Check what `sendSnapshot` sends, and which lines change `state.role`. A follower may restart, or need a second snapshot.',
+    }),
+    'wrong-first-part': ({ node, peer, chunk }: Values<'node' | 'peer', 'chunk'>) => ({
+      found: `${node} began to send a snapshot to ${peer} with \`chunk\` ${chunk}.`,
+      expected: '`chunk` 0, because this follower has no part of this snapshot.',
+      hint: 'Does the number that you read from `nextChunk` belong to this follower and to this snapshot?',
     }),
     'wrong-message-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} sent part ${part} of its snapshot, and the field \`${field}\` of the message is wrong.`,
@@ -236,7 +241,7 @@ export const en = {
     'wrong-reply-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} received part ${part} of a snapshot, and the field \`${field}\` of its reply is wrong.`,
       expected: 'its own term, and the `lastIndex` of the snapshot that it is receiving.',
-      hint: 'Compare your InstallSnapshotReply message with its type in `@weekend/raft`, field by field.',
+      hint: 'Compare your reply with its type in `@weekend/raft`, field by field.',
     }),
     'does-not-continue': ({ node, lastIndex, sent }: AfterSnapshot & { sent: string | null }) => ({
       found: `A follower confirmed the snapshot of ${node} up to entry ${lastIndex}, and then ${node} sent the follower ${sent ?? 'nothing'}.`,
@@ -247,6 +252,11 @@ export const en = {
       expected:
         'the first missing part in `nextChunk`, because the leader sends only the part that the follower requests.',
       hint: 'A follower that restarted can receive a later part first. Which part does it need next?',
+    }),
+    'part-not-requested': ({ node, chunk, expected }: Values<'node', 'chunk' | 'expected'>) => ({
+      found: `${node} has received the first ${expected} parts of a snapshot. It did not reply to \`chunk\` ${chunk} with \`nextChunk\` ${expected}.`,
+      expected: 'a request for the first missing part.',
+      hint: 'A part can arrive twice or too early. Which parts do you store then, and what do you reply?',
     }),
     'data-went-back': ({ node, lastIndex, before, found }: AfterSnapshot & { before: number; found: number }) => ({
       found: `${node} had applied the entries up to ${before}. Then it processed a snapshot up to entry ${lastIndex}, and \`lastApplied\` is now ${found}.`,
@@ -277,9 +287,9 @@ export const en = {
       hint: 'Do you check both the term of the message and its `lastIndex` before you change anything?',
     }),
     'outdated-leader-unaware': ({ node, oldTerm, term }: { node: string; oldTerm: number; term: number }) => ({
-      found: `A leader of term ${oldTerm} sent ${node} a snapshot, and ${node}, which is in term ${term}, did not reply with its term.`,
-      expected: `a reply with term ${term}, so that the outdated leader steps down.`,
-      hint: 'Figure 13, receiver 1, is about the term of the message. What does an outdated leader need to know?',
+      found: `A leader of term ${oldTerm} sent ${node} a part of a snapshot. ${node} did not send an InstallSnapshotReply with its own term ${term}.`,
+      expected: 'this reply, so that the outdated leader steps down.',
+      hint: 'Do you check the term of the message first (Figure 13, receiver 1)? What do you reply to an outdated leader?',
     }),
     'acknowledged-missing': ({ node, index }: At) => ({
       found: `${node} replied that its log agrees with the leader’s up to entry ${index}, but ${node} stores a different entry there, or none.`,

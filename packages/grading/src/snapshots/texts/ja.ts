@@ -86,10 +86,10 @@ export const ja: Translation<typeof en> = {
     ...clients,
     ...store,
     'no-snapshot': ({ node, applied, limit }) => ({
-      found: `${node} は ${applied} 個のエントリを適用しましたが、スナップショットを作りませんでした。`,
+      found: `${node} は、スナップショットに入っていないエントリを ${applied} 個適用しましたが、新しいスナップショットを作りませんでした。`,
       expected: `スナップショットを作ります。適用したエントリが ${limit} 個あれば十分です（\`state.compactAfter\`）。`,
       rule: 'Raft §7「スナップショットを作る時期」',
-      hint: '適用したエントリのうち、前のスナップショットに入っているのはどれですか。残りの数を `state.compactAfter` と比べてください。',
+      hint: 'ここで `take` が `null` を返すのは、どの条件のためですか。前のスナップショットの後に適用したエントリの数だけで決めてください。',
     }),
     'too-early': ({ node, applied, limit }) => ({
       found: `${node} は、新しいエントリを ${applied} 個適用しただけでスナップショットを作りました。`,
@@ -171,7 +171,7 @@ export const ja: Translation<typeof en> = {
     'not-installed': ({ node, lastIndex, matched, lastApplied }) => ({
       found: `リーダーは、エントリ ${lastIndex} までのスナップショットのうち、求められた部分を ${node} に送りました。\`lastApplied\` は ${lastApplied} で、${matched === null ? '成功の AppendEntriesReply はありません' : `返信の \`matchIndex\` は ${matched} です`}。`,
       expected: `データはエントリ ${lastIndex} までになります。リーダーがその続きを送れるように、このインデックスで成功の AppendEntriesReply を返します。`,
-      hint: '返信を追ってください。足りない最初の部分を求めていますか。最後の部分の後で、何を取り込み、何を返信しますか。',
+      hint: '`onInstallSnapshot` が、このスナップショットを誤って無視していませんか。どの返信も足りない最初の部分を要求していますか。最後の部分の後で、何を取り込み、何を返信しますか。',
     }),
     'conflict-kept': ({ node, lastIndex, found }) => ({
       found: `${node} はエントリ ${lastIndex} までのスナップショットを取り込みました。リーダーのこのエントリはログになかったのに、ログは ${found} で終わっています。`,
@@ -183,9 +183,14 @@ export const ja: Translation<typeof en> = {
         '後のエントリはすべて残します（規則 6）。保存済みと返信したので、リーダーがコミットしたかもしれません。',
     }),
     'parts-missing': ({ node, lastIndex, received, count, rounds }) => ({
-      found: `リーダーの ${node} は、ログをエントリ ${lastIndex} まで圧縮しました。それを必要とするフォロワーには、ハートビート ${rounds} 回の後も、スナップショットの ${count} 個の部分のうち ${received} 個しか届いていません。`,
+      found: `リーダーの ${node} は、ログをエントリ ${lastIndex} まで圧縮しました。それを必要とするフォロワーには、ハートビート ${rounds} 回の後も、スナップショットの ${count} 個の部分のうち ${received} 個しかありません。`,
       expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
-      hint: '返信の後で、どの部分を送りますか。フォロワーは再起動することも、`nextChunk` のものより新しいスナップショットを必要とすることもあります。',
+      hint: 'どのフォロワーにも、最後に要求された部分を送っていますか。`sendSnapshot` が送るものと、`state.role` を変える行を確認してください。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
+    }),
+    'wrong-first-part': ({ node, peer, chunk }) => ({
+      found: `${node} は、${peer} へのスナップショットを \`chunk\` ${chunk} から送り始めました。`,
+      expected: '`chunk` 0 から送ります。このフォロワーには、このスナップショットの部分がまだありません。',
+      hint: '`nextChunk` から読んだ番号は、このフォロワーの、このスナップショットについてのものですか。',
     }),
     'wrong-message-field': ({ node, field, part }) => ({
       found: `${node} が送ったスナップショットの ${part} 番目の部分で、メッセージの \`${field}\` が間違っています。`,
@@ -195,7 +200,7 @@ export const ja: Translation<typeof en> = {
     'wrong-reply-field': ({ node, field, part }) => ({
       found: `${node} はスナップショットの ${part} 番目の部分を受け取りましたが、返信の \`${field}\` が間違っています。`,
       expected: '自分のタームと、受け取っているスナップショットの `lastIndex` を返します。',
-      hint: '送った InstallSnapshotReply を、`@weekend/raft` の型とフィールドごとに比べてください。',
+      hint: '送った返信を、`@weekend/raft` の型とフィールドごとに比べてください。',
     }),
     'does-not-continue': ({ node, lastIndex, sent }) => ({
       found: `フォロワーは ${node} のスナップショットをエントリ ${lastIndex} まで取り込んだと返信しましたが、${node} が次に送ったのは${sent === null ? '何もありません' : ` ${sent} です`}。`,
@@ -205,6 +210,11 @@ export const ja: Translation<typeof en> = {
       found: `${node} はスナップショットの ${requested} 番目の部分を要求しましたが、${missing} 番目の部分をまだ受け取っていません。`,
       expected: '`nextChunk` で、足りない最初の部分を要求します。リーダーは、フォロワーが要求した部分だけを送ります。',
       hint: '再起動したフォロワーには、途中の部分が先に届くことがあります。次に必要なのはどの部分ですか。',
+    }),
+    'part-not-requested': ({ node, chunk, expected }) => ({
+      found: `${node} はスナップショットの最初の ${expected} 個の部分を受け取っています。\`chunk\` ${chunk} に対して、\`nextChunk\` ${expected} を返信しませんでした。`,
+      expected: '足りない最初の部分を要求します。',
+      hint: '部分は、2 回届くことも、早く届きすぎることもあります。そのとき、どの部分を保存し、何を返信しますか。',
     }),
     'data-went-back': ({ node, lastIndex, before, found }) => ({
       found: `${node} はエントリ ${before} まで適用していました。エントリ ${lastIndex} までのスナップショットを処理すると、\`lastApplied\` は ${found} になりました。`,
@@ -230,9 +240,9 @@ export const ja: Translation<typeof en> = {
       hint: '何かを変える前に、メッセージのタームと `lastIndex` の両方を確認していますか。',
     }),
     'outdated-leader-unaware': ({ node, oldTerm, term }) => ({
-      found: `ターム ${oldTerm} のリーダーが ${node} にスナップショットを送りましたが、ターム ${term} の ${node} は自分のタームを返信しませんでした。`,
+      found: `ターム ${oldTerm} のリーダーが ${node} にスナップショットの一部分を送りました。${node} は、自分のターム ${term} を入れた InstallSnapshotReply を返しませんでした。`,
       expected: `ターム ${term} を返信します。古いリーダーはそれを受け取るとフォロワーになります。`,
-      hint: '図 13 の受信側 1 は、メッセージのタームについての規則です。古いリーダーには何を知らせる必要がありますか。',
+      hint: 'メッセージのタームを最初に確認していますか（図 13 の受信側 1）。古いリーダーには何を返信しますか。',
     }),
     'acknowledged-missing': ({ node, index }) => ({
       found: `${node} は、エントリ ${index} までリーダーのログと一致すると返信しましたが、そこに別のエントリがあるか、何もありません。`,
