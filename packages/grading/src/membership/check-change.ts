@@ -14,5 +14,3 @@ export function checkChange(what: 'add' | 'remove', member: string, before: Memb
   const expected = before.version + 1;
   check(after.version === expected, 'wrong-version', { node: 'n1', found: after.version ?? null, expected });
 }
-
-export const listNodes = ({ voters, learners }: Members): string => `${[...voters].sort()} ${[...learners].sort()}`;

@@ -1,7 +1,5 @@
 /** Reports the mistakes of stage 08. */
-import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
+import { type Check, createCheck } from '../check.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
-
-export const failure: CreateFailure<typeof en> = createFailure(en);

@@ -7,8 +7,9 @@ import { electionTimeout, type Membership } from '@weekend/raft';
 import { heartbeat, requestVote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
+import { requestChange } from './random-changes.ts';
 import {
-  change,
+  acknowledge,
   commitAll,
   lead,
   logOf,
@@ -23,86 +24,87 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
     stage,
     ['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'],
     [
-      ...[followerHasLeader, leaderLeads, followerHasNone(0), followerHasNone(2 * electionTimeout.max)],
-      ...[followerHasNone(electionTimeout.min + 10), followerHasNone(2 * electionTimeout.max, 'n4')],
+      ...['n1', 'n4'].flatMap((me) =>
+        ['n3', 'n5'].flatMap((from) => silences.map((silence) => hearsCandidate(me, from, silence))),
+      ),
+      leaderLeads,
       candidateVotes,
-      ...[[], ['n4']].map(isToldOfRemoval),
+      hasJustStarted,
+      ...['n3', 'n4'].flatMap((member) => [0, 1, 2].map((steps) => learnsOfRemoval(member, steps))),
     ],
   );
 
-const followerHasLeader: MembershipScenario = (start) => {
-  const node = start(logOf([1]));
-  node.hears('n2', heartbeat(4, 'n2'));
-  for (const passed of [0, electionTimeout.min - 10]) {
-    node.now += passed;
-    // n3 is still a voter in the log of this node, and its own log is longer.
-    for (const from of ['n5', 'n3']) {
-      node.hears(from, requestVote(9, from, { lastLogIndex: 9, lastLogTerm: 4 }));
-      check(node.state.currentTerm === 4, 'disturbed', { node: node.me, role: 'follower', term: 9 });
-    }
-  }
-};
+/** n4 is a learner, and n5 is not in this log. Both can be voters in the log of the candidate. */
+const log = logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) });
+
+/** The times between the last heartbeat and the vote request. 0: no heartbeat has arrived. */
+const silences = [0, 1, electionTimeout.min - 1, electionTimeout.min + 1, 2 * electionTimeout.max];
+
+const hearsCandidate =
+  (me: Address, from: Address, silence: Millis): MembershipScenario =>
+  (start) => {
+    const node = start(log, me);
+    if (silence > 0) node.hears('n2', heartbeat(4, 'n2'));
+    // The delivery of the request takes 1 ms.
+    node.now += Math.max(0, silence - 1);
+    if (silence > 0 && silence < electionTimeout.min) ignores(node, from, 'follower');
+    else votes(node, from, silence);
+  };
 
 const leaderLeads: MembershipScenario = (start) => {
-  const node = lead(start(logOf([1])));
-  commitAll(node);
-  node.fires('heartbeat');
-  commitAll(node);
-  for (const from of ['n5', 'n3']) {
-    node.hears(from, requestVote(9, from, { lastLogIndex: 9, lastLogTerm: 4 }));
-    check(node.state.role.kind === 'leader', 'disturbed', { node: node.me, role: 'leader', term: 9 });
+  const node = lead(start(log));
+  for (const from of ['n3', 'n5', 'n3']) {
+    ignores(node, from, 'leader');
+    node.now += electionTimeout.max;
+    commitAll(node);
   }
 };
-
-/**
- * `silence`: the time since the node last received a message from a leader, or 0 if it never received one. `from`: the
- * candidate. It can be a voter that this node does not know yet, because the entry that added it has not arrived here.
- */
-const followerHasNone =
-  (silence: Millis, from: Address = 'n3'): MembershipScenario =>
-  (start) => {
-    const node = start(logOf([1]));
-    if (silence > 0) node.hears('n2', heartbeat(4, 'n2'));
-    node.now += silence;
-    node.hears(from, requestVote(5, from, { lastLogIndex: 1, lastLogTerm: 1 }));
-    check(grantsVote(node), 'ignores-every-request', { node: node.me, silence });
-  };
 
 const candidateVotes: MembershipScenario = (start) => {
-  const node = start(logOf([1]));
+  const node = start(log);
   node.fires('election');
-  node.hears('n3', requestVote(6, 'n3'));
-  check(grantsVote(node), 'ignores-every-request', { node: node.me, silence: 0 });
+  votes(node, 'n3', 0);
 };
 
-const grantsVote = ({ sent }: Node): boolean =>
-  sent.some(({ message }) => message.kind === 'RequestVoteReply' && message.voteGranted);
+/** `lastContact` is null. This must not count as a heartbeat at time 0. */
+const hasJustStarted: MembershipScenario = (start) => {
+  const node = start(log);
+  node.now = 0;
+  votes(node, 'n3', 0);
+};
+
+function ignores(node: Node, from: Address, role: 'leader' | 'follower'): void {
+  const { currentTerm } = node.state;
+  const term = currentTerm + (from === 'n3' ? 1 : 20);
+  node.hears(from, requestVote(term, from, { lastLogIndex: 9, lastLogTerm: currentTerm }));
+  check(node.state.currentTerm === currentTerm, 'disturbed', { node: node.me, role, term });
+}
+
+function votes(node: Node, from: Address, silence: Millis): void {
+  node.hears(from, requestVote(node.state.currentTerm + 1, from, { lastLogIndex: 2, lastLogTerm: 1 }));
+  const isGranted = node.sent.some(({ message }) => message.kind === 'RequestVoteReply' && message.voteGranted);
+  check(isGranted, 'ignores-every-request', { node: node.me, silence });
+}
 
 /**
- * The leader must inform the removed node. Otherwise, that node does not know about its removal and starts elections.
+ * The leader sends its log to a removed node until this node stores its removal. Before the node replies, the removal
+ * is committed (`steps` is 1), and another change follows (`steps` is 2).
  */
-const isToldOfRemoval =
-  (learners: readonly Address[]): MembershipScenario =>
+const learnsOfRemoval =
+  (member: Address, steps: number): MembershipScenario =>
   (start) => {
-    const node = lead(start(logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], learners) })));
+    const node = lead(start(log));
     commitAll(node);
-    change(node, 'remove', 'n3', 1);
-    let isTold = false;
-    for (let round = 0; round < 10 && !isTold; round++) {
-      node.fires('heartbeat');
-      isTold = replyAsRemoved(node);
-    }
-    check(isTold, 'removal-not-sent', { node: node.me, member: 'n3' });
+    requestChange(node, { change: 'remove', member }, 1);
+    if (steps > 0) commitAll(node);
+    if (steps > 1) requestChange(node, { change: 'add', member: 'n5' }, 2);
+    check(sendsLogTo(node, member), 'removal-not-sent', { node: node.me, member });
+    acknowledge(node, [member]);
+    commitAll(node);
+    check(!sendsLogTo(node, member), 'sent-after-removal', { node: node.me, member });
   };
 
-/** n3 stores only the first entry and refuses later ones. Returns whether it has received an entry with members. */
-function replyAsRemoved(node: Node): boolean {
-  for (const { to, message } of node.sent) {
-    if (to !== 'n3' || message.kind !== 'AppendEntries') continue;
-    if (message.entries.some(({ command }) => command.kind === 'no-op' && command.members?.version === 2)) return true;
-    const success = message.prevLogIndex <= 1;
-    const { currentTerm: term } = node.state;
-    node.hears('n3', { kind: 'AppendEntriesReply', term, success, matchIndex: success ? 1 : 0 });
-  }
-  return false;
+function sendsLogTo(node: Node, member: Address): boolean {
+  node.fires('heartbeat');
+  return node.sent.some(({ to }) => to === member);
 }

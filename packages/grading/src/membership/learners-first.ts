@@ -42,7 +42,7 @@ const catchesUp: MembershipScenario = (start) => {
 const waitsForTheLastChange: MembershipScenario = (start) => {
   const node = withLearner(start(logOf([1])));
   acknowledge(node, ['n4']);
-  check(!latest(node).voters.includes('n4'), 'second-change', { node: node.me, change: 'add', member: 'n4' });
+  check(!latest(node).voters.includes('n4'), 'second-change', { node: node.me, member: 'n4' });
   commitAll(node);
   write(node);
   commitAll(node);

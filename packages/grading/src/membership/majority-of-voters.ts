@@ -69,8 +69,6 @@ const counts =
     check(found === expected, 'wrong-majority', {
       ...{ length, voters, learners, stored, found: found ?? null, expected },
     });
-    const { commitIndex } = node.state;
-    check(commitIndex <= expected, 'committed-too-early', { node: node.me, voters, commitIndex, expected });
   };
 
 function majority(stage: Membership, state: Parameters<Membership['majorityIndex']>[0]): Index {

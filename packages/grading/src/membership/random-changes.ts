@@ -8,7 +8,7 @@ import { Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
-import { checkChange, listNodes } from './check-change.ts';
+import { checkChange } from './check-change.ts';
 import {
   acknowledge,
   change,
@@ -94,7 +94,7 @@ class History {
     const isComplete = node.state.commitIndex === node.state.log.length;
     acknowledge(node, [member]);
     if (reason) {
-      checkUnchanged(node, before, reason, { change: 'add', member });
+      checkUnchanged(node, before, reason, member);
       return;
     }
     for (let round = 0; isComplete && round < 10 && latest(node).version === before.version; round++) {
@@ -135,24 +135,22 @@ interface Request {
 }
 
 /** Sends a request, and checks whether the leader accepts it. `read`: the version that the client has read. */
-function requestChange(node: Node, request: Request, read: number): void {
+export function requestChange(node: Node, request: Request, read: number): void {
   const { change: what, member } = request;
   const { me, state } = node;
   const before = latest(node);
   const { version } = before;
   const obstacle = findObstacle(state);
-  const isComplete = state.commitIndex === state.log.length;
+  const { length } = state.log;
   const isMember = [...before.voters, ...before.learners].includes(member);
   const after = change(node, what, member, read);
-  if (isMember === (what === 'add'))
-    check(listNodes(after) === listNodes(before), 'needless-change', { node: me, ...request });
-  else if (what === 'remove' && member === 'n1') check(after.voters.includes('n1'), 'last-voter-removed', { node: me });
-  else if (obstacle) checkUnchanged(node, before, obstacle, request);
+  if (isMember === (what === 'add')) check(state.log.length === length, 'needless-change', { node: me, ...request });
+  else if (what === 'remove' && before.voters.join() === member)
+    check(after.voters.includes('n1'), 'last-voter-removed', { node: me });
+  else if (obstacle) checkUnchanged(node, before, obstacle, member);
   else if (read !== version)
     check(after.version === version, 'outdated-change', { node: me, ...request, read, version });
-  // A leader may wait until all of its entries are committed, and until the last learner is a voter.
-  else if (after.version !== version || (isComplete && (what === 'remove' || before.learners.length === 0)))
-    checkChange(what, member, before, after);
+  else checkChange(what, member, before, after);
 }
 
 type Obstacle = 'second-change' | 'own-term-missing';
@@ -163,8 +161,8 @@ function findObstacle(state: State): Obstacle | undefined {
   return termAt(state.log, state.commitIndex) === state.currentTerm ? undefined : 'own-term-missing';
 }
 
-function checkUnchanged(node: Node, { version }: Members, reason: Obstacle, request: Request): void {
+function checkUnchanged(node: Node, { version }: Members, reason: Obstacle, member: Address): void {
   const isSame = latest(node).version === version;
-  if (reason === 'second-change') check(isSame, reason, { node: node.me, ...request });
+  if (reason === 'second-change') check(isSame, reason, { node: node.me, member });
   else check(isSame, reason, { node: node.me, term: node.state.currentTerm });
 }

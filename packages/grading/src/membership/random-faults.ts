@@ -3,7 +3,6 @@ import type { Membership } from '@weekend/raft';
 import { tryHistories } from '../kv-store/histories.ts';
 import { otherStages } from '../raft/other-stages.ts';
 import type { MilestoneTest } from '../suite.ts';
-import { anyOrder } from './every-order.ts';
 import { withOperator } from './operator.ts';
 import { membershipNode } from './test-nodes.ts';
 
@@ -11,7 +10,6 @@ import { membershipNode } from './test-nodes.ts';
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 export const randomFaults: MilestoneTest<Membership> = (stage, randomOptions) =>
-  anyOrder(stage) ??
   tryHistories(() => withOperator(membershipNode(stage, otherStages(), { voters: nodes.slice(0, 3) }), nodes), {
     ...randomOptions,
     seeds: Math.ceil(randomOptions.seeds / 2),

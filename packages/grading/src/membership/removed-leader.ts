@@ -1,7 +1,7 @@
 /** Dissertation §4.2.2: tests that a removed leader continues until its removal is committed, and then steps down. */
 import type { Address } from '@weekend/protocol';
 import type { Members, Membership } from '@weekend/raft';
-import { heartbeat, vote } from '../raft/messages.ts';
+import { heartbeat } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type MembershipScenario,
   members,
   runMembershipScenarios,
+  write,
 } from './test-nodes.ts';
 
 export const removedLeader: MilestoneTest<Membership> = (stage) =>
@@ -20,8 +21,9 @@ export const removedLeader: MilestoneTest<Membership> = (stage) =>
     stage,
     ['members', 'onChangeMembers', 'majorityIndex', 'onMembersCommitted', 'canStartElection'],
     [
-      ...[['n2', 'n3'], ['n2'], ['n2', 'n3', 'n4'], ['n2', 'n3', 'n4', 'n5']].map(stepsDown),
+      (start) => lead(start()),
       staysOtherwise,
+      ...[['n2', 'n3'], ['n2'], ['n2', 'n3', 'n4'], ['n2', 'n3', 'n4', 'n5']].map(stepsDown),
       ...changes.flatMap(([before, after]) => [0, 2, 3].map((commit) => startsElection(before, after, commit))),
     ],
   );
@@ -33,14 +35,16 @@ const stepsDown =
     commitAll(node);
     const { voters } = change(node, 'remove', 'n1', 1);
     check(!voters.includes('n1'), 'not-changed', { node: 'n1', change: 'remove', member: 'n1' });
+    const removal = node.state.log.length;
+    write(node);
     const majority = Math.floor(others.length / 2) + 1;
     for (const other of others.slice(0, majority)) {
       check(node.state.role.kind === 'leader', 'steps-down-too-early', { node: 'n1' });
-      acknowledge(node, [other]);
+      acknowledge(node, [other], removal);
     }
-    // Votes for n1 can arrive after its removal. They must not make it the leader again.
-    for (const other of others) node.hears(other, vote(5));
-    check(node.state.role.kind !== 'leader', 'stays-leader', { node: 'n1' });
+    const { role, currentTerm, votedFor } = node.state;
+    check(role.kind === 'follower' && role.leader !== 'n1', 'stays-leader', { node: 'n1', role: role.kind });
+    check(currentTerm === 5 && votedFor === 'n1', 'step-down-changes-vote', { node: 'n1' });
     node.fires('election');
     check(node.state.currentTerm === 5, 'non-voter-stands', { node: 'n1', kind: 'removed' });
   };
@@ -72,7 +76,9 @@ const startsElection =
   (start) => {
     const having = (version: number, status: Status): Members =>
       members(version, status === 'voter' ? ['n2', 'n4'] : ['n2'], status === 'learner' ? ['n4'] : []);
-    const node = start(logOf([1, 1, 1], { 2: having(1, before), 3: having(2, after) }), 'n4');
+    // It does not matter that n4 was a voter before a committed change.
+    const first = having(1, leaderCommit > 0 ? 'voter' : before);
+    const node = start(logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) }), 'n4');
     if (leaderCommit > 0) node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: 3, prevLogTerm: 1, leaderCommit });
     node.fires('election');
     const stands = node.state.currentTerm > 4;

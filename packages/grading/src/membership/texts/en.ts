@@ -96,6 +96,10 @@ export const en = {
     ...raftMistakes,
     ...clients,
     ...store,
+    'client-without-reply': (values: Values<'client' | 'request', 'ms'>) => ({
+      ...clients['client-without-reply'](values),
+      hint: 'Does the cluster have a leader at the end? If not, check `canStartElection` and `ignoresVoteRequest`. If it has one, check `majorityIndex`.',
+    }),
     'wrong-peers': ({
       node,
       index,
@@ -109,6 +113,7 @@ export const en = {
     }) => ({
       found: `The other voters according to ${node} are: ${list(found)}.`,
       expected: `${list(expected)}, from ${index === 0 ? 'the start of the cluster' : `entry ${index}`}. This is the latest configuration in its log.`,
+      hint: 'Does `members` return the latest configuration that is in the log now, committed or not? Are its voters and learners unchanged?',
     }),
     'not-changed': ({ node, change, member }: Change) => ({
       found: `${node} had to ${change} ${member}, but ${member} is ${change === 'add' ? 'not' : 'still'} in its latest configuration.`,
@@ -125,15 +130,10 @@ export const en = {
       expected: `${expected}, one more than before, so that outdated requests can be recognized.`,
       hint: 'Every change counts, also making a learner a voter. Which `version` do you pass to `propose`?',
     }),
-    'second-change': ({ node, change, member }: Change) => ({
-      found: `${node} accepted a change (${change} ${member}) before the previous one was committed.`,
+    'second-change': ({ node, member }: { node: string; member: string }) => ({
+      found: `${node} appended a change for ${member} before the previous change was committed.`,
       expected: 'the leader waits until the previous configuration is committed.',
       hint: 'Before each `propose`, also for a learner: is the index of the latest configuration committed?',
-    }),
-    'repeated-change': ({ node, member }: { node: string; member: string }) => ({
-      found: `${member} was added and removed. Then the first request arrived again, and ${node} added ${member} once more.`,
-      expected: 'no change, because the request belongs to an older configuration (`version`).',
-      hint: 'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
     }),
     'outdated-change': ({ node, change, member, read, version }: Change & { read: number; version: number }) => ({
       found: `${node} accepted a request to ${change} ${member}. The request contains version ${read} of the members, but the current version is ${version}.`,
@@ -141,8 +141,8 @@ export const en = {
       hint: 'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
     }),
     'needless-change': ({ node, change, member }: Change) => ({
-      found: `${node} received a request to ${change} ${member}, which ${change === 'add' ? 'already belongs to the cluster' : 'does not belong to the cluster'}, but ${node} changed the members.`,
-      expected: 'the members stay as they are.',
+      found: `${node} received a request to ${change} ${member}, which ${change === 'add' ? 'already belongs to the cluster' : 'does not belong to the cluster'}, but ${node} appended an entry.`,
+      expected: 'no new entry, because the request changes nothing.',
       hint: 'An operator may repeat a command, or mistype a name. Does the cluster already have the members that the request asks for?',
     }),
     'last-voter-removed': ({ node }: { node: string }) => ({
@@ -161,7 +161,7 @@ export const en = {
       hintsOf: 'own-term-first',
     }),
     'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
-      found: `${node} made ${member} a voter. ${member} stores ${stored} entries, and ${committed} are committed.`,
+      found: `${node} made ${member} a voter. ${member} stores ${stored} of the ${committed} committed entries.`,
       expected: `${member} receives the log as a learner until it has caught up. Otherwise, writes may have to wait for ${member}.`,
       hint: 'A new node starts as a learner. Which index must its `matchIndex` reach before it may vote?',
     }),
@@ -193,28 +193,20 @@ export const en = {
       found: `n1 leads and stores ${length} entries. Voters: ${list(voters)}. Learners: ${list(learners)}. The others store ${list(Object.entries(stored).map(([name, index]) => `${index} (${name})`))}. \`majorityIndex\` returned ${found}.`,
       expected: `${expected}, the last entry that more than half of the voters store.`,
     }),
-    'committed-too-early': ({
-      node,
-      voters,
-      commitIndex,
-      expected,
-    }: {
-      node: string;
-      voters: readonly string[];
-      commitIndex: number;
-      expected: number;
-    }) => ({
-      found: `${node} committed the entries up to ${commitIndex}, and a majority of ${list(voters)} stores only those up to ${expected}.`,
-      expected: 'an entry is committed when a majority of the voters stores it.',
-    }),
     'steps-down-too-early': ({ node }: { node: string }) => ({
       found: `${node} leads and appended its own removal. It stepped down before the entry was committed.`,
       expected: `${node} stays the leader until the entry is committed, because another node may not have the entry yet.`,
+      hint: 'Which line changes `state.role`? The leader must continue until a majority of the remaining voters stores the entry.',
     }),
-    'stays-leader': ({ node }: { node: string }) => ({
-      found: `The removal of ${node} is committed, and ${node} is still the leader.`,
-      expected: 'the node steps down, so that the voters elect a new leader among themselves.',
+    'stays-leader': ({ node, role }: { node: string; role: string }) => ({
+      found: `The removal of ${node} is committed, but ${node} ${role === 'follower' ? 'names itself as the leader' : role === 'leader' ? 'is still the leader' : 'is a candidate'}.`,
+      expected: 'a follower that knows no leader, so that the voters elect a new one.',
       hint: 'In `onMembersCommitted`, is this leader among the voters? Which role does it have afterwards?',
+    }),
+    'step-down-changes-vote': ({ node }: { node: string }) => ({
+      found: `${node} changed \`currentTerm\` or \`votedFor\` when it stepped down.`,
+      expected: 'the same term and the same vote, because no new election has begun.',
+      hint: 'Which fields besides `role` does your `onMembersCommitted` change?',
     }),
     'voter-steps-down': ({ node, member }: { node: string; member: string }) => ({
       found: `The removal of ${member} was committed, and the leader ${node} stepped down.`,
@@ -229,7 +221,7 @@ export const en = {
     'voter-does-not-stand': ({ node }: { node: string }) => ({
       found: `${node} is a voter, its election timer fired, and it did not start an election.`,
       expected: 'every voter can start an election. Otherwise the cluster stays without a leader.',
-      hint: 'Which configuration does `canStartElection` read? The latest one counts, even before it is committed.',
+      hint: 'Why does `canStartElection` return false here? Every voter of the latest configuration may start an election, even before this configuration is committed.',
     }),
     'removal-stops-elections': ({ node }: { node: string }) => ({
       found: `The entry that removes the voter ${node} is in its log, but after its \`commitIndex\`. Its timer fired, and it started no election.`,
@@ -238,29 +230,24 @@ export const en = {
       hint: 'Is the latest configuration committed? If not, was this node a voter just before that entry?',
     }),
     disturbed: ({ node, role, term }: { node: string; role: 'leader' | 'follower'; term: number }) => ({
-      found: `${role === 'leader' ? `${node} is a leader whose followers have just replied.` : `${node} received a heartbeat less than \`electionTimeout.min\` ago.`} A vote request of term ${term} arrived, and ${node} accepted the newer term.`,
+      found: `${role === 'leader' ? `${node} is the leader.` : `${node} received a heartbeat less than \`electionTimeout.min\` ago.`} A vote request of term ${term} arrived, and ${node} accepted the newer term.`,
       expected: 'the node ignores the whole request, including its term, because the cluster has a leader.',
       hint: 'A leader, and a follower with a recent heartbeat, ignore every candidate. What does `ignoresVoteRequest` return for each?',
     }),
     'ignores-every-request': ({ node, silence }: { node: string; silence: number }) => ({
       found: `${node} ${silence === 0 ? 'has never received a heartbeat' : `has received no heartbeat for ${silence} ms`}, and it ignored the request of a candidate that should win.`,
       expected: 'a vote, because the cluster needs a new leader.',
-      hint: 'When the leader has really failed, its successor needs votes. Does your node grant them then?',
+      hint: 'Why does `ignoresVoteRequest` return true here? On a node that does not lead, only a heartbeat within the last `electionTimeout.min` is a reason.',
     }),
     'removal-not-sent': ({ node, member }: { node: string; member: string }) => ({
-      found: `${node} removed ${member}, but did not send ${member} the entry with this change.`,
-      expected: `${member} receives the log up to this entry. Otherwise, ${member} does not know that it was removed, and starts elections.`,
+      found: `${member} has not confirmed the entry that removes it. The heartbeat timer of ${node} fired, but ${node} sent nothing to ${member}.`,
+      expected: `${member} receives the log up to this entry. Otherwise, ${member} does not know that it was removed.`,
       hint: 'Which nodes besides the learners still need a part of the log? `formerMembers` returns them.',
     }),
-    'two-open-changes': ({ node, entries }: { node: string; entries: readonly number[] }) => ({
-      found: `${node} leads, and its log contains ${entries.length} changes of the members that are not committed: entries ${entries.join(', ')}.`,
-      expected: 'at most one uncommitted change. Otherwise, two majorities may have no node in common.',
-      hint: 'Before each `propose`, also for a learner: is the index of the latest configuration committed?',
-    }),
-    'several-voters': ({ node, version }: { node: string; version: number }) => ({
-      found: `In version ${version} of the members, ${node} changed more than one voter.`,
-      expected: 'one voter at a time. Otherwise two majorities may have no node in common.',
-      hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
+    'sent-after-removal': ({ node, member }: { node: string; member: string }) => ({
+      found: `${member} has confirmed the entry that removes it, but ${node} still sends it heartbeats.`,
+      expected: `no more messages to ${member}.`,
+      hint: 'Which removed nodes does your `logReceivers` return? Compare them with `formerMembers`.',
     }),
   },
 } satisfies StageTexts;

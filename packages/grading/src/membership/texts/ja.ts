@@ -88,9 +88,14 @@ export const ja: Translation<typeof en> = {
     ...raftMistakes,
     ...clients,
     ...store,
+    'client-without-reply': (values) => ({
+      ...clients['client-without-reply'](values),
+      hint: '最後にリーダーはいますか。いなければ `canStartElection` と `ignoresVoteRequest` を、いれば `majorityIndex` を確認してください。',
+    }),
     'wrong-peers': ({ node, index, found, expected }) => ({
       found: `${node} が使っている、ほかの投票者は次のとおりです：${list(found)}。`,
       expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログにある最新のものです。`,
+      hint: '`members` は、コミット済みかどうかに関係なく、今ログにある最新の構成を返していますか。投票者と学習者をそのまま返していますか。',
     }),
     'not-changed': ({ node, change, member }) => ({
       found: `${node} は ${member} を${change === 'add' ? '追加' : '削除'}するはずですが、最新の構成はそうなっていません。`,
@@ -107,15 +112,10 @@ export const ja: Translation<typeof en> = {
       expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
       hint: '学習者を投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
     }),
-    'second-change': ({ node, change, member }) => ({
-      found: `${node} は、前の変更がコミットされる前に、次の変更（${member} の${verbs[change]}）を受け付けました。`,
+    'second-change': ({ node, member }) => ({
+      found: `${node} は、前の変更がコミットされる前に、${member} についての変更をログに追加しました。`,
       expected: 'リーダーは、前の構成がコミットされるまで待ちます。',
       hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
-    }),
-    'repeated-change': ({ node, member }) => ({
-      found: `${member} が追加され、その後に削除されました。最初の依頼がもう一度届くと、${node} は ${member} をまた追加しました。`,
-      expected: '何も変わりません。依頼は古いメンバーに基づいています（`version`）。',
-      hint: '同じ依頼が、ずっと後にもう一度届くことがあります。古いメンバーに基づく依頼であることは、どの数で分かりますか。',
     }),
     'outdated-change': ({ node, change, member, read, version }) => ({
       found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
@@ -123,8 +123,8 @@ export const ja: Translation<typeof en> = {
       hint: '同じ依頼が、ずっと後にもう一度届くことがあります。古いメンバーに基づく依頼であることは、どの数で分かりますか。',
     }),
     'needless-change': ({ node, change, member }) => ({
-      found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、メンバーを変えました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
-      expected: 'メンバーは変わりません。',
+      found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
+      expected: 'エントリを追加しません。この依頼は何も変えないからです。',
       hint: '運用者は、同じコマンドを繰り返したり、名前を間違えたりします。そのノードは、すでに依頼のとおりになっていませんか。',
     }),
     'last-voter-removed': ({ node }) => ({
@@ -160,18 +160,20 @@ export const ja: Translation<typeof en> = {
       found: `リーダーの n1 は ${length} 個のエントリを保存しています。投票者：${list(voters)}。学習者：${list(learners)}。ほかのノードが保存している数：${list(Object.entries(stored).map(([name, index]) => `${name} は ${index}`))}。\`majorityIndex\` は ${found} を返しました。`,
       expected: `${expected} です。投票者の半数より多くが保存している最後のエントリです。`,
     }),
-    'committed-too-early': ({ node, voters, commitIndex, expected }) => ({
-      found: `${node} はエントリ ${commitIndex} までコミットしましたが、${list(voters)} の過半数が保存しているのは ${expected} までです。`,
-      expected: '投票者の過半数が保存したエントリだけをコミットします。',
-    }),
     'steps-down-too-early': ({ node }) => ({
       found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退きました。`,
       expected: `それまでは ${node} がリーダーを続けます。ほかのノードには、まだエントリが届いていないかもしれません。`,
+      hint: '`state.role` を変えているのはどの行ですか。残る投票者の過半数がエントリを保存するまで、リーダーを続ける必要があります。',
     }),
-    'stays-leader': ({ node }) => ({
-      found: `${node} の削除はコミットされましたが、${node} はまだリーダーです。`,
-      expected: 'リーダーを退きます。投票者は、自分たちの中から次のリーダーを選びます。',
+    'stays-leader': ({ node, role }) => ({
+      found: `${node} の削除はコミットされましたが、${node} は${role === 'follower' ? '自分をリーダーとして記録しています' : role === 'leader' ? 'まだリーダーです' : '候補者です'}。`,
+      expected: 'リーダーを知らないフォロワーになります。投票者が次のリーダーを選びます。',
       hint: '`onMembersCommitted` で、このリーダーは投票者に含まれますか。その後の役割は何ですか。',
+    }),
+    'step-down-changes-vote': ({ node }) => ({
+      found: `${node} は、退くときに \`currentTerm\` か \`votedFor\` を変えました。`,
+      expected: 'タームも投票先も変えません。新しい選挙はまだ始まっていません。',
+      hint: '`onMembersCommitted` で、`role` のほかにどのフィールドを変えていますか。',
     }),
     'voter-steps-down': ({ node, member }) => ({
       found: `${member} の削除がコミットされると、リーダーの ${node} が退きました。`,
@@ -186,7 +188,7 @@ export const ja: Translation<typeof en> = {
     'voter-does-not-stand': ({ node }) => ({
       found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
       expected: 'どの投票者も選挙を始められます。そうしないと、リーダーがいないままになります。',
-      hint: '`canStartElection` はどの構成を見ていますか。コミット前でも、最新の構成が有効です。',
+      hint: 'ここで `canStartElection` が false を返すのはなぜですか。最新の構成の投票者は、その構成のコミット前でも選挙を始められます。',
     }),
     'removal-stops-elections': ({ node }) => ({
       found: `投票者 ${node} を削除するエントリはログにありますが、\`commitIndex\` より後です。タイマーが切れても、選挙を始めませんでした。`,
@@ -195,29 +197,24 @@ export const ja: Translation<typeof en> = {
       hint: '最新の構成はコミット済みですか。まだなら、そのエントリの直前に、このノードは投票者でしたか。',
     }),
     disturbed: ({ node, role, term }) => ({
-      found: `${role === 'leader' ? `${node} は、フォロワーから返信を受け取ったばかりのリーダーです` : `${node} はハートビートを受け取ったばかりです`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
+      found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
       expected: 'タームも含めて、依頼をすべて無視します。クラスターにはリーダーがいるからです。',
       hint: 'リーダーと、最近ハートビートを受け取ったフォロワーは、どの候補者も無視します。それぞれで `ignoresVoteRequest` は何を返しますか。',
     }),
     'ignores-every-request': ({ node, silence }) => ({
       found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
       expected: '投票します。クラスターには新しいリーダーが必要です。',
-      hint: 'リーダーが本当に停止したら、次のリーダーには票が必要です。そのとき投票していますか。',
+      hint: 'ここで `ignoresVoteRequest` が true を返すのはなぜですか。リーダーでないノードが無視するのは、`electionTimeout.min` 以内にハートビートが届いた場合だけです。',
     }),
     'removal-not-sent': ({ node, member }) => ({
-      found: `${node} は ${member} を削除しましたが、それを記したエントリを ${member} に送りませんでした。`,
-      expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことを知らずに選挙を始めます。`,
+      found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,
+      expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことが分かりません。`,
       hint: '学習者のほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
     }),
-    'two-open-changes': ({ node, entries }) => ({
-      found: `リーダーの ${node} のログには、コミットされていないメンバー変更が ${entries.length} つあります（エントリ ${entries.join('、')}）。`,
-      expected: '多くても 1 つです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
-      hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
-    }),
-    'several-voters': ({ node, version }) => ({
-      found: `${node} は、メンバーのバージョン ${version} で 2 つ以上の投票者を変えました。`,
-      expected: '変える投票者は 1 つずつです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
-      hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
+    'sent-after-removal': ({ node, member }) => ({
+      found: `${member} は自分を削除するエントリを保存したと返信しましたが、${node} はまだハートビートを送っています。`,
+      expected: `${member} にはもう送りません。`,
+      hint: '`logReceivers` は、削除されたノードのうちどれを返していますか。`formerMembers` と比べてください。',
     }),
   },
 };
