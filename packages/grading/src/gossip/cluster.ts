@@ -49,14 +49,11 @@ export class Cluster {
     check(stopped !== 'steps', 'endless-messages', { steps, seconds: Math.round(time / 1000) });
   }
 
-  /**
-   * Waits until all running members have this status for `member`. At most `exceptions` of them may have a different status for
-   * it.
-   */
-  agreeOn(member: Address, status: Status, within: Millis, exceptions = 0, since = this.sim.now): void {
+  /** Waits until all running members have this status for `member`. */
+  agreeOn(member: Address, status: Status, within: Millis, since = this.sim.now): void {
     const end = since + within;
-    while (this.#dissenters(member, status).length > exceptions && this.sim.now < end) this.passes(500);
-    const dissenter = this.#dissenters(member, status)[exceptions];
+    while (this.#findDissenter(member, status) && this.sim.now < end) this.passes(500);
+    const dissenter = this.#findDissenter(member, status);
     if (!dissenter) return;
     const actual = dissenter.members[member]?.status ?? 'unknown';
     throw failure('no-agreement', {
@@ -71,17 +68,17 @@ export class Cluster {
   /** Waits until all running members consider each other alive. */
   allAlive(within: Millis): void {
     const since = this.sim.now;
-    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, 0, since);
+    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, since);
     // Checks the first members again, because their lists can have changed while the later members were checked.
-    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, 0, since);
+    for (const { me } of this.states()) this.agreeOn(me, 'alive', within, since);
   }
 
   states(): State[] {
     return this.sim.nodes.map((name) => this.sim.state(name)).filter((state) => state !== undefined);
   }
 
-  #dissenters(member: Address, status: Status): State[] {
-    return this.states().filter(({ me, members }) => me !== member && members[member]?.status !== status);
+  #findDissenter(member: Address, status: Status): State | undefined {
+    return this.states().find(({ me, members }) => me !== member && members[member]?.status !== status);
   }
 }
 

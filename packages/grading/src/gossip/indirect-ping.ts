@@ -3,9 +3,7 @@
  * ack.
  */
 import { indirectProbes, type Membership } from '@weekend/gossip';
-import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { earliestTimers } from '../test-node.ts';
 import { check } from './check.ts';
 import {
   type GossipScenario,
@@ -15,6 +13,7 @@ import {
   probes,
   probesWell,
   runGossipScenarios,
+  seededChoices,
   sentOf,
   statusOf,
 } from './test-members.ts';
@@ -24,8 +23,7 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
     stage,
     ['onProbe', 'onProbeTimeout', 'onPing', 'onAck', 'onIndirectPing'],
     [
-      ...[0, 1, 2, 3].map((i) => asksThreeOthers(seed + i)),
-      ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((i) => asksWhoeverIsLeft(seed + i)),
+      ...Array.from({ length: 15 }, (_, i) => asksOthers(seed + i, 6 - (i % 5), i >= 10)),
       asksNobodyAfterAnAck,
       trustsARelayedAck,
       passesAcksOn,
@@ -35,31 +33,17 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
     ],
   );
 
-const randomLuck = (seed: number) => {
-  const random = new Random(seed, 'helpers');
-  return { ...earliestTimers, draw: (options: number) => random.below(options) };
-};
-
-const asksThreeOthers =
-  (seed: number): GossipScenario =>
+/** `live`: the number of live members. In a small cluster, fewer than three of them can ping the target. */
+const asksOthers =
+  (seed: number, live: number, areSuspects: boolean): GossipScenario =>
   (testNodes) => {
-    const n1 = testNodes.member(names(8), randomLuck(seed));
+    const n1 = testNodes.member(names(live), seededChoices(seed, 'helpers'));
     knows(n1, 'n7', 'dead', 1);
     knows(n1, 'n8', 'left', 1);
     const target = probes(n1).to;
+    if (areSuspects) for (const name of names(live).slice(1)) knows(n1, name, 'suspect', 1);
     n1.fires('probe-timeout');
-    checkHelpers(n1, target, indirectProbes);
-  };
-
-/** In a small cluster, fewer than three other members can ping the target. */
-const asksWhoeverIsLeft =
-  (seed: number): GossipScenario =>
-  (testNodes) => {
-    const size = 2 + (seed % 3);
-    const n1 = testNodes.member(names(size), randomLuck(seed));
-    const target = probes(n1).to;
-    n1.fires('probe-timeout');
-    checkHelpers(n1, target, size - 2);
+    checkHelpers(n1, target, Math.min(indirectProbes, live - 2));
   };
 
 function checkHelpers(node: Node, target: string, expected: number): void {
@@ -91,18 +75,22 @@ const trustsARelayedAck: GossipScenario = (testNodes) => {
   check(status === 'alive', 'relayed-ack-ignored', { node: n1.me, target, helper: request?.to ?? 'n2', status });
 };
 
+/** A new period of the helper begins between the request and the ack. */
 const passesAcksOn: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(4));
+  n1.now = (n1.timers.get('probe') ?? n1.now) - 1;
   const sequence = isAskedToPing(n1, 'n2', 'n3', 41);
   const early = sentOf(n1, 'ack').find(({ to }) => to === 'n2');
   check(early === undefined, 'ack-invented', { node: n1.me, requester: 'n2', target: 'n3' });
+  probes(n1);
   n1.hears('n3', { kind: 'ack', sequence });
   passesOn(n1, 'n2', 'n3', 41);
 };
 
-/** Several requests wait at once. Some have the same requester, target or sequence number. */
+/** Several requests wait at once. Some have the same requester, target or sequence number. n1 does not know n6. */
 const keepsRequestersApart: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(6));
+  const n1 = testNodes.member(names(5));
+  knows(n1, 'n5', 'dead', 1);
   const requests = (
     [
       ['n2', 'n4', 7],

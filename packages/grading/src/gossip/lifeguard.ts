@@ -16,6 +16,7 @@ import {
   probes,
   probesWell,
   runGossipScenarios,
+  sentUpdates,
   statusOf,
   timePasses,
   update,
@@ -57,14 +58,17 @@ const doubtsItselfWhenAccused: GossipScenario = (testNodes) => {
  * A member must inform the suspect of the suspicion, even if it has already sent this update as often as necessary to the others.
  */
 const tellsTheSuspect: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
+  const n1 = testNodes.member(names(25));
   hearsUpdates(n1, 'n3', update('suspect', 'n2', 1, 'n3'));
   for (let sequence = 1; sequence < 100; sequence++) n1.hears('n4', { kind: 'ping', sequence });
-  n1.hears('n2', { kind: 'ping', sequence: 100 });
-  const isTold = n1.sent.some(({ message }) =>
-    message.updates?.some((each) => each.kind === 'suspect' && each.member === 'n2' && each.incarnation === 1),
-  );
-  check(isTold, 'suspect-not-told', { node: n1.me, member: 'n2' });
+  // The first message to the suspect has no other updates. Newer updates would fill the second one.
+  for (const others of [[], names(25).slice(5)]) {
+    n1.hears('n2', { kind: 'ping', sequence: 100, updates: others.map((name) => update('suspect', name, 1, 'n3')) });
+    const isSent = sentUpdates(n1).some(
+      (each) => each.kind === 'suspect' && each.member === 'n2' && each.incarnation === 1,
+    );
+    check(isSent, 'suspect-not-told', { node: n1.me, member: 'n2' });
+  }
 };
 
 const needsLessTimeWithMoreAccusers: GossipScenario = (testNodes) => {
@@ -80,16 +84,17 @@ const countsEachAccuserOnce: GossipScenario = (testNodes) => {
 };
 
 /**
- * A member must also forward the suspicion of a second accuser. The other members need it to calculate how much time
- * the suspect has.
+ * A member must also forward the suspicion of a second and a third accuser. The other members need it to calculate
+ * how much time the suspect has.
  */
 const forwardsFurtherAccusers: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(12));
-  for (const accuser of ['n3', 'n4']) hearsUpdates(n1, accuser, update('suspect', 'n2', 1, accuser));
-  n1.hears('n5', { kind: 'ping', sequence: 1 });
-  const updates = n1.sent.flatMap(({ message }) => message.updates ?? []);
-  const isForwarded = updates.some((each) => each.kind === 'suspect' && each.from === 'n4');
-  check(isForwarded, 'accuser-not-forwarded', { node: n1.me, member: 'n2', accuser: 'n4' });
+  hearsUpdates(n1, 'n3', update('suspect', 'n2', 1, 'n3'));
+  for (const accuser of ['n4', 'n5']) {
+    n1.hears('n6', { kind: 'ping', sequence: 1, updates: [update('suspect', 'n2', 1, accuser)] });
+    const isForwarded = sentUpdates(n1).some((each) => each.kind === 'suspect' && each.from === accuser);
+    check(isForwarded, 'accuser-not-forwarded', { node: n1.me, member: 'n2', accuser });
+  }
 };
 
 function secondsToLive(node: Node, accusers: readonly string[]): number {

@@ -6,6 +6,7 @@ import type { Membership, Status } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
+  entryOf,
   type GossipScenario,
   knows,
   type Node,
@@ -15,7 +16,6 @@ import {
   runGossipScenarios,
   sentOf,
   statusOf,
-  view,
 } from './test-members.ts';
 
 export const pingAndAck: MilestoneTest<Membership> = (stage) =>
@@ -24,23 +24,29 @@ export const pingAndAck: MilestoneTest<Membership> = (stage) =>
     ['onProbe', 'onPing', 'onAck'],
     [
       acknowledgesEachPing,
-      usesNewNumbers,
-      trustsWhoAnswers,
+      trustsAcks,
       suspectsTheSilent,
       ignoresLateAcks,
       isAlone,
+      endsTheLastProbe,
       ...(['alive', 'dead', 'left'] as const).map(keepsWhatItKnows),
     ],
   );
 
 const acknowledgesEachPing: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(4));
+  knows(n1, 'n4', 'suspect', 1);
+  knows(n1, 'n5', 'dead', 1);
+  knows(n1, 'n6', 'left', 1);
   for (const [from, sequence] of [
     ['n2', 7],
     ['n3', 7],
     ['n2', 0],
     ['n9', 2 ** 32 - 1],
     ['n2', 7],
+    ['n4', 1],
+    ['n5', 2],
+    ['n6', 3],
   ] as const) {
     n1.hears(from, { kind: 'ping', sequence });
     const acks = sentOf(n1, 'ack').filter(({ to, message }) => to === from && message.sequence === sequence);
@@ -48,24 +54,22 @@ const acknowledgesEachPing: GossipScenario = (testNodes) => {
   }
 };
 
-const usesNewNumbers: GossipScenario = (testNodes) => {
+const trustsAcks: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(4));
+  const probed = new Set<string>();
   const used: number[] = [];
   for (let period = 0; period < 12; period++) {
     const { to, sequence } = probes(n1);
     check(!used.includes(sequence), 'number-used-twice', { node: n1.me, sequence });
     used.push(sequence);
+    for (const target of probed)
+      check(statusOf(n1, target) === 'alive', 'accused-despite-ack', {
+        node: n1.me,
+        target,
+        status: statusOf(n1, target),
+      });
+    probed.add(to);
     n1.hears(to, { kind: 'ack', sequence });
-  }
-};
-
-const trustsWhoAnswers: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(4));
-  for (let period = 0; period < 8; period++) {
-    const target = probesWell(n1);
-    probesWell(n1);
-    const status = statusOf(n1, target);
-    check(status === 'alive', 'accused-despite-ack', { node: n1.me, target, status });
   }
 };
 
@@ -104,10 +108,21 @@ const keepsWhatItKnows =
     knows(n1, target, known, 12);
     n1.fires('probe-timeout');
     n1.fires('probe');
-    const status = `${statusOf(n1, target)}@${view(n1, target)?.incarnation ?? 0}`;
+    const status = entryOf(n1, target);
     const expected = `${known === 'alive' ? 'suspect' : known}@12`;
     check(status === expected, 'wrong-accusation', { node: n1.me, target, known: `${known}@12`, status, expected });
   };
+
+/** For one period, there is no member to probe. The probe before it must not fail a second time. */
+const endsTheLastProbe: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(2));
+  probes(n1);
+  knows(n1, 'n2', 'dead', 1);
+  n1.fires('probe');
+  knows(n1, 'n2', 'alive', 2);
+  probes(n1);
+  check(statusOf(n1, 'n2') === 'alive', 'accused-at-once', { node: n1.me, target: 'n2', status: statusOf(n1, 'n2') });
+};
 
 const isAlone: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(['n1']);

@@ -6,6 +6,7 @@ import { type Membership, type Status, statuses } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import {
+  entryOf,
   type GossipScenario,
   hearsUpdates,
   knows,
@@ -16,7 +17,7 @@ import {
 } from './test-members.ts';
 
 export const precedence: MilestoneTest<Membership> = (stage) =>
-  runGossipScenarios(stage, ['onUpdate'], [...allPairs, learnsOfNewMembers, changesOnlyThatMember]);
+  runGossipScenarios(stage, ['onUpdate'], [changesOnlyThatMember, ...allPairs, learnsOfNewMembers]);
 
 /** The numbers 9 and 10 show whether incarnations are compared as numbers or as texts. */
 const incarnations = [0, 9, 10];
@@ -36,14 +37,9 @@ const allPairs = statements.flatMap((known) =>
         );
         const expected = isNewer(received, known) ? received : known;
         const { status = 'unknown', incarnation = 0 } = view(n1, 'n2') ?? {};
+        const result = { status, incarnation };
         const isRight = status === expected.status && incarnation === expected.incarnation;
-        check(isRight, 'wrong-precedence', {
-          node: n1.me,
-          known,
-          heard: received,
-          result: { status, incarnation },
-          expected,
-        });
+        check(isRight, 'wrong-precedence', { node: n1.me, known, heard: received, result, expected });
       },
   ),
 );
@@ -53,7 +49,7 @@ interface Statement {
   incarnation: number;
 }
 
-export function isNewer(received: Statement, known: Statement): boolean {
+function isNewer(received: Statement, known: Statement): boolean {
   if (received.incarnation !== known.incarnation) return received.incarnation > known.incarnation;
   return statuses.indexOf(received.status) > statuses.indexOf(known.status);
 }
@@ -61,7 +57,7 @@ export function isNewer(received: Statement, known: Statement): boolean {
 const learnsOfNewMembers: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(['n1', 'n2']);
   hearsUpdates(n1, 'n2', update('alive', 'n3', 4, 'n3'));
-  const status = `${statusOf(n1, 'n3')}@${view(n1, 'n3')?.incarnation ?? 0}`;
+  const status = entryOf(n1, 'n3');
   check(status === 'alive@4', 'new-member-ignored', { node: n1.me, member: 'n3', status });
 };
 

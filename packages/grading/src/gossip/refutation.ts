@@ -2,11 +2,10 @@
  * §4.2: tests that a suspect has time to refute, and that only the member itself can do this, with a higher incarnation
  * than that of the accusation.
  */
-import { type Membership, probeInterval } from '@weekend/gossip';
+import { type Membership, probeInterval, type Status, statuses } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { crashesAndPauses } from './crashes-and-pauses.ts';
-import { everyOrderOfARefutation } from './every-order.ts';
 import {
   type GossipScenario,
   hearsUpdates,
@@ -26,15 +25,14 @@ export const refutation: MilestoneTest<Membership> = (stage, randomOptions) =>
     [
       refutesEachAccusation,
       ignoresOldAccusations,
-      accusesWithTheKnownIncarnation,
+      ...statuses.map((before) => diesAfterSuspicion(8, before)),
+      // In a cluster of two, no third member can confirm the suspicion.
+      diesAfterSuspicion(2, 'alive'),
       isDeadWithoutRefutation,
-      isDeadInAPair,
       endsEachSuspicionSeparately,
       diesDespiteRepetitions,
     ],
-  ) ??
-  everyOrderOfARefutation(stage) ??
-  crashesAndPauses(stage, randomOptions);
+  ) ?? crashesAndPauses(stage, randomOptions);
 
 const refutesEachAccusation: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
@@ -43,6 +41,8 @@ const refutesEachAccusation: GossipScenario = (testNodes) => {
     ['dead', 6],
     ['suspect', 7],
     ['suspect', 20],
+    ['dead', 21],
+    ['left', 22],
     ['left', 100],
   ] as const) {
     hearsUpdates(n1, 'n2', update(kind, 'n1', incarnation, 'n3'));
@@ -66,7 +66,7 @@ const ignoresOldAccusations: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
   hearsUpdates(n1, 'n2', update('suspect', 'n1', 9, 'n3'));
   const before = view(n1, 'n1')?.incarnation ?? 0;
-  for (const incarnation of [9, 9, 4, 1]) hearsUpdates(n1, 'n2', update('suspect', 'n1', incarnation, 'n3'));
+  for (const kind of statuses) hearsUpdates(n1, 'n2', update(kind, 'n1', 9, 'n3'), update(kind, 'n1', 4, 'n3'));
   hearsUpdates(n1, 'n2', update('alive', 'n1', before, 'n1'), update('alive', 'n1', 2, 'n1'));
   const after = view(n1, 'n1')?.incarnation ?? 0;
   check(after === before, 'refuted-again', { node: n1.me, accused: 9, before, after });
@@ -106,14 +106,6 @@ const endsEachSuspicionSeparately: GossipScenario = (testNodes) => {
   });
 };
 
-/** In a cluster of two, no third member can confirm the suspicion. */
-const isDeadInAPair: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(2));
-  hearsUpdates(n1, 'n2', update('suspect', 'n2', 1, 'n1'));
-  timePasses(n1, mostTime, 'n2');
-  isDead(n1);
-};
-
 /**
  * The accusation is repeated again and again, and other members confirm it. The suspect must still be declared dead in
  * time.
@@ -139,17 +131,20 @@ function isDead(node: Node): void {
   check(status === 'dead', 'never-dead', { node: node.me, member: 'n2', status, periods: mostTime / probeInterval });
 }
 
-const accusesWithTheKnownIncarnation: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(8));
-  hearsUpdates(n1, 'n3', update('alive', 'n2', 4, 'n2'));
-  hearsUpdates(n1, 'n3', update('suspect', 'n2', 4, 'n3'));
-  timePasses(n1, mostTime, 'n2');
-  const { status = 'unknown', incarnation = 0 } = view(n1, 'n2') ?? {};
-  check(incarnation === 4, 'incarnation-raised-by-others', {
-    node: n1.me,
-    member: 'n2',
-    known: 4,
-    status,
-    incarnation,
-  });
-};
+/** The suspect still replies to pings, but an ack is no refutation. `before`: its status before the suspicion. */
+const diesAfterSuspicion =
+  (size: number, before: Status): GossipScenario =>
+  (testNodes) => {
+    const n1 = testNodes.member(names(size));
+    hearsUpdates(n1, 'n3', update(before, 'n2', 3, 'n3'), update('suspect', 'n2', 4, 'n3'));
+    timePasses(n1, mostTime, 'nobody');
+    const { status = 'unknown', incarnation = 4 } = view(n1, 'n2') ?? {};
+    check(incarnation === 4, 'incarnation-raised-by-others', {
+      node: n1.me,
+      member: 'n2',
+      known: 4,
+      status,
+      incarnation,
+    });
+    isDead(n1);
+  };

@@ -4,9 +4,7 @@
  */
 import type { Membership } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
-import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { earliestTimers } from '../test-node.ts';
 import { check } from './check.ts';
 import {
   type GossipScenario,
@@ -16,6 +14,7 @@ import {
   names,
   probesWell,
   runGossipScenarios,
+  seededChoices,
   update,
 } from './test-members.ts';
 
@@ -23,13 +22,8 @@ export const roundRobin: MilestoneTest<Membership> = (stage, { seed }) =>
   runGossipScenarios(
     stage,
     ['onProbe', 'onAck'],
-    [...Array.from({ length: 4 }, (_, i) => leavesNobodyOut(seed + i)), probesSuspects, spreadsOut(seed)],
+    [...Array.from({ length: 4 }, (_, i) => leavesNobodyOut(seed + i)), probesInRounds(seed), spreadsOut(seed)],
   );
-
-const luckOf = (seed: number, name: string) => {
-  const random = new Random(seed, name);
-  return { ...earliestTimers, draw: (options: number) => random.below(options) };
-};
 
 const size = 8;
 const periods = 70;
@@ -37,7 +31,7 @@ const periods = 70;
 const leavesNobodyOut =
   (seed: number): GossipScenario =>
   (testNodes) => {
-    const n1 = testNodes.member(names(size), luckOf(seed, 'n1'));
+    const n1 = testNodes.member(names(size), seededChoices(seed, 'n1'));
     const longest = 2 * (size - 1) - 1;
     const probedAt = new Map<Address, number>(names(size).map((name) => [name, 0]));
     for (let period = 1; period <= periods; period++) {
@@ -68,12 +62,17 @@ function changeMembers(node: Node, probedAt: Map<Address, number>, period: numbe
   }
 }
 
-/** A suspect is still probed, so that it hears of the suspicion. */
-const probesSuspects: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(2));
-  knows(n1, 'n2', 'suspect', 1);
-  probesWell(n1);
-};
+/** Each round contains every live member. This includes a suspect, so that it hears of the suspicion. */
+const probesInRounds =
+  (seed: number): GossipScenario =>
+  (testNodes) => {
+    const n1 = testNodes.member(names(5), seededChoices(seed, 'n1'));
+    knows(n1, 'n2', 'suspect', 1);
+    for (let round = 0; round < 4; round++) {
+      const targets = Array.from({ length: 4 }, () => probesWell(n1));
+      check(new Set(targets).size === 4, 'incomplete-round', { node: n1.me, targets });
+    }
+  };
 
 /** If all members used the same order, they would all ping the same member at the same time. */
 const spreadsOut =
@@ -81,7 +80,7 @@ const spreadsOut =
   (testNodes) => {
     const rounds = 2 * (size - 1);
     const targets: Address[][] = names(size).map((me) => {
-      const node = testNodes.member([me, ...names(size).filter((name) => name !== me)], luckOf(seed, me));
+      const node = testNodes.member([me, ...names(size).filter((name) => name !== me)], seededChoices(seed, me));
       return Array.from({ length: rounds }, () => probesWell(node));
     });
     const distinct = Array.from({ length: rounds }, (_, round) => new Set(targets.map((each) => each[round])).size);

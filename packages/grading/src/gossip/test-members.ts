@@ -11,12 +11,13 @@ import {
   type Update,
 } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol, type Sent } from '@weekend/protocol';
+import { Random } from '@weekend/simulator';
 import { formatTranscript } from '@weekend/trace-view/text';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import type { RuleViolation } from '../suite.ts';
-import type { RandomChoices, TestNode } from '../test-node.ts';
+import { earliestTimers, type RandomChoices, type TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 import { wellFormed } from './well-formed.ts';
 
@@ -53,6 +54,12 @@ class TestMembers {
   }
 }
 
+/** Returns random choices that depend on the seed and the name. */
+export function seededChoices(seed: number, name: string): RandomChoices {
+  const random = new Random(seed, name);
+  return { ...earliestTimers, draw: (options) => random.below(options) };
+}
+
 /** Sets what a member knows about another one. */
 export function knows(node: Node, member: Address, status: Status, incarnation: number): void {
   const accusers = status === 'suspect' ? ['accuser'] : [];
@@ -68,6 +75,12 @@ export const view = (node: Node, member: Address): Member | undefined => node.st
 
 export const statusOf = (node: Node, member: Address): Status | 'unknown' => view(node, member)?.status ?? 'unknown';
 
+/** Returns the status and the incarnation that a node lists for a member, as in `alive@3`. */
+export function entryOf(node: Node, member: Address): string {
+  const known = view(node, member);
+  return known ? `${known.status}@${known.incarnation}` : 'unknown';
+}
+
 type Kind = Message['kind'];
 type OfKind<K extends Kind> = Extract<Message, { kind: K }>;
 
@@ -81,6 +94,7 @@ export function probes(node: Node): { to: Address; sequence: number } {
   const live = sentOf(node, 'ping').filter(({ to }) => ['alive', 'suspect'].includes(statusOf(node, to)));
   const ping = live.find(({ to }) => to !== node.me);
   check(ping !== undefined, 'no-ping', { node: node.me, pinged: node.sent.map(({ to }) => to) });
+  check(live.length === 1, 'several-pings', { node: node.me, pings: live.length });
   return { to: ping.to, sequence: ping.message.sequence };
 }
 
@@ -91,20 +105,18 @@ export function probesWell(node: Node): Address {
   return to;
 }
 
-/** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. Returns the sent updates. */
-export function timePasses(node: Node, time: Millis, silent: Address, eachPeriod: () => void = () => {}): Update[] {
+/** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. */
+export function timePasses(node: Node, time: Millis, silent: Address, eachPeriod: () => void = () => {}): void {
   const end = node.now + time;
-  const sent: Update[] = [];
   while (node.now < end) {
     const [next] = [...node.timers].sort(([, a], [, b]) => a - b);
     if (!next || next[1] > end) break;
     if (next[0] === 'probe') eachPeriod();
     node.fires(next[0]);
-    sent.push(...sentUpdates(node));
     for (const { to, message } of sentOf(node, 'ping'))
       if (to !== silent) node.hears(to, { kind: 'ack', sequence: message.sequence });
   }
-  return sent;
+  node.now = Math.max(node.now, end);
 }
 
 /** Returns the updates that the node sent in its last handler call. */

@@ -5,11 +5,17 @@ export const probeMistakes = {
   'ping-without-ack': (values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number>) => ({
     found: `${values.from} sent ping #${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
     expected: `one ack with number ${values.sequence}, to ${values.from}.`,
+    hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
-    found: `A period began, and ${node} sent no ping to a live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
+    found: `A period began, and ${node} sent no ping to another live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
     expected: 'one ping to another member that is alive or suspect.',
     hint: 'Which members can be the target of a probe? Their status can change during a round.',
+  }),
+  'several-pings': ({ node, pings }: { node: string; pings: number }) => ({
+    found: `A period began, and ${node} sent ${pings} pings to live members.`,
+    expected: 'one ping per period.',
+    hint: 'How often does your `onProbe` call `world.send`?',
   }),
   'number-used-twice': ({ node, sequence }: { node: string; sequence: number }) => ({
     found: `${node} used the sequence number ${sequence} for two pings.`,
@@ -19,11 +25,12 @@ export const probeMistakes = {
   'accused-despite-ack': ({ node, target, status }: Accused) => ({
     found: `${target} acknowledged the ping of ${node} in time, but ${node} lists ${target} as ${status}.`,
     expected: '`alive`.',
+    hint: 'What does `onAck` do with `state.probe`, and how does `onProbe` see that the ack has arrived?',
   }),
   'accused-at-once': ({ node, target, status }: Accused) => ({
     found: `${node} has just sent a ping to ${target}, but already lists it as ${status}.`,
     expected: `\`alive\`, because ${target} has until the end of the period to reply.`,
-    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
+    hint: 'Only the probe of the previous period can fail. When do you read `state.probe`, and do you reset it if there is no member to probe?',
   }),
   'silence-ignored': ({ node, target, status }: Accused) => ({
     found: `${target} did not acknowledge the ping of ${node} within the period, but ${node} lists ${target} as ${status}.`,
@@ -42,9 +49,9 @@ export const probeMistakes = {
     hintsOf: 'precedence',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({
-    found: `${target} did not acknowledge the ping of ${node}. ${node} accepted ack #${sequence}, which belongs to another ping.`,
+    found: `${target} did not acknowledge the ping of ${node}. Only ack #${sequence} arrived, which belongs to another ping, but ${node} does not suspect ${target}.`,
     expected: `${target} is a suspect, because an ack confirms only the ping with the same number.`,
-    hint: 'Does each ping have its own number? Where do you compare it with the number of the ack?',
+    hint: 'Which lines change `state.probe`? Only an ack with the number of this probe may end it early.',
   }),
   'pings-itself': ({ node }: { node: string }) => ({
     found: `${node} is the only member and sent a message to itself.`,
@@ -67,7 +74,7 @@ export const probeMistakes = {
   'wrong-number-of-helpers': (
     values: Record<'node' | 'target', string> & { helpers: string[] } & { expected: number },
   ) => ({
-    found: `${values.node} has no ack from ${values.target} and asked ${values.helpers.length} members to ping it (${values.helpers.join(', ') || 'none'}).`,
+    found: `${values.node} has no ack from ${values.target} and asked ${values.helpers.length} of the other members to ping it (${values.helpers.join(', ') || 'none'}).`,
     expected: `${values.expected}, because a member asks three others, or all others if there are fewer.`,
     hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
   }),
@@ -89,7 +96,7 @@ export const probeMistakes = {
   'ack-invented': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}. ${node} sent an ack to ${requester} before ${target} had replied.`,
     expected: `an ack only after ${target} has acknowledged the ping of ${node}.`,
-    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
+    hint: 'A helper forwards an ack only when the ack for its own ping arrives. Where do you send the ack, and does each ping have a new number?',
   }),
   'ack-not-passed-on': ({
     node,
@@ -103,7 +110,7 @@ export const probeMistakes = {
         ? `${target} acknowledged the ping that ${node} sent for ${requester}, but ${node} did not forward the ack to ${requester}.`
         : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded it as ack #${sent}.`,
     expected: `ack #${expected} to ${requester}, because the request of ${requester} has this number.`,
-    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
+    hint: 'Is this request still in `state.relays` when the ack arrives? Which of its two numbers finds the entry, and which one goes to the requester?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
     found: `${node} pinged ${target} for ${requester}, got no ack, and lists ${target} as ${status}.`,
@@ -113,6 +120,12 @@ export const probeMistakes = {
   'left-out': (values: Record<'node' | 'member', string> & Record<'periods' | 'longest', number>) => ({
     found: `${values.node} has not probed ${values.member} for ${values.periods} periods.`,
     expected: `at most ${values.longest}. If the members are probed in turn, each one is probed once per round.`,
+    hint: 'Does `state.probeOrder` get all live members for each round? Do you probe all of them before you choose a new order?',
+  }),
+  'incomplete-round': ({ node, targets }: { node: string; targets: string[] }) => ({
+    found: `In one round, ${node} probed ${targets.join(', ')}.`,
+    expected: `each of the ${targets.length} other members once, including suspects.`,
+    hint: 'Which members do you put into `state.probeOrder`, and when do you start a new round?',
   }),
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({
     found: `In each period, ${members} members together probed only ${targets} different members on average.`,

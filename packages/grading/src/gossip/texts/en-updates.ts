@@ -21,6 +21,7 @@ export const updateMistakes = {
   'not-refuted': (values: Record<'node' | 'kind' | 'status', string> & Record<'accused' | 'incarnation', number>) => ({
     found: `${values.node} received an update about itself: ${values.kind}@${values.accused}. Now it lists itself as ${values.status}@${values.incarnation}.`,
     expected: `\`alive\` with an incarnation above ${values.accused}. A lower incarnation does not override the accusation.`,
+    hint: 'A member refutes `suspect`, `dead` and `left` about itself. Does it stay `alive`, and is its new incarnation higher than that of the update?',
   }),
   'refuted-again': (values: { node: string } & Record<'accused' | 'before' | 'after', number>) => ({
     found: `${values.node} had refuted incarnation ${values.accused}. It received only old updates about itself, and changed its incarnation from ${values.before} to ${values.after}.`,
@@ -34,8 +35,7 @@ export const updateMistakes = {
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
     found: `${member} did not refute its suspicion, and ${periods} periods later ${node} lists it as ${status}.`,
-    expected:
-      '`dead`. The time to refute starts with the first accusation. Copies of this accusation do not restart the time.',
+    expected: '`dead`. Only a newer update ends a suspicion, and a repeated accusation does not extend it.',
     hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'dead-despite-refutation': ({ node, member, status }: { node: string; member: string; status: string }) => ({
@@ -50,14 +50,9 @@ export const updateMistakes = {
     status,
     incarnation,
   }: Statement & { node: string; member: string; known: number }) => ({
-    found: `${node} knew ${member} with incarnation ${known}. ${member} became silent, and ${node} lists it as ${status}@${incarnation}.`,
+    found: `${node} received the update that ${member} is suspect@${known}. No refutation arrived, and ${node} now lists it as ${status}@${incarnation}.`,
     expected: `incarnation ${known}. Only ${member} itself raises its incarnation.`,
-    hint: 'Which incarnation does your `dead` update have?',
-  }),
-  'accused-after-refutation': (values: Record<'node' | 'member' | 'status', string> & { incarnation: number }) => ({
-    found: `${values.member} refuted with incarnation ${values.incarnation}. After that, ${values.node} listed it as ${values.status}@${values.incarnation}.`,
-    expected: '`alive`, because no member has accused this incarnation.',
-    hint: 'Is the member still a suspect when its timer fires?',
+    hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',
   }),
   'handler-threw': () => ({ found: 'A handler threw an error.', expected: 'no error.' }),
   'endless-messages': ({ steps, seconds }: { steps: number; seconds: number }) => ({
@@ -67,7 +62,7 @@ export const updateMistakes = {
   'no-agreement': (values: Record<'node' | 'member' | 'status' | 'expected', string> & { seconds: number }) => ({
     found: `After ${values.seconds} s, ${values.node} lists ${values.member} as ${values.status}.`,
     expected: `\`${values.expected}\` on all members.`,
-    hint: 'Find the last update about this member in the events. Which member should have sent or accepted a newer one?',
+    hint: 'Do the others still probe this member? Find the last update about it in the events. Which member should have sent or accepted a newer one?',
   }),
 
   'too-many-updates': ({ node, updates, limit }: { node: string; updates: number; limit: number }) => ({
@@ -75,45 +70,36 @@ export const updateMistakes = {
     expected: `at most ${limit}, so that the message fits into a packet.`,
     hint: 'Does your result have at most `limit` items, also after you have added one?',
   }),
-  'sent-too-rarely': ({ node, member, times, members }: Transmitted) => ({
-    found: `${node} sent the update about ${member} ${times} times, in a cluster of ${members}.`,
-    expected: 'about log n times (see `retransmitLimit`). Otherwise, some members never receive the update.',
-    hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
-  }),
-  'sent-too-often': ({ node, member, times, members }: Transmitted) => ({
-    found: `${node} sent the update about ${member} ${times} times, in a cluster of ${members}.`,
-    expected: 'about log n times (see `retransmitLimit`).',
-    hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
+  'sent-too-often': ({ node, update, times, limit }: Transmitted) => ({
+    found: `${node} sent the update \`${update}\` in ${times} messages.`,
+    expected: `${limit} messages (\`retransmitLimit\`).`,
+    hint: 'When does your code increase or reset `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'never-silent': ({ node }: { node: string }) => ({
     found: `Nothing has changed for a long time, and ${node} still sends updates.`,
     expected: 'messages without updates.',
     hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
   }),
-  'new-update-waits': ({ node, member, updates }: { node: string; member: string; updates: number }) => ({
-    found: `${node} received the update that ${member} is dead. Its next message contains ${updates} updates, but not this one.`,
-    expected: 'the updates that were sent least often go first, and this one was never sent.',
+  'update-waits': ({ node, update }: { node: string; update: string }) => ({
+    found: `${node} left \`${update}\` out of a full message, but included an update that it had sent more often.`,
+    expected: 'the updates that were sent least often go first.',
+    hint: 'Is this update in `state.outgoing`, with the right number in `sent`? In which order does `selectUpdates` choose?',
   }),
   'old-news-again': ({ node, update }: { node: string; update: string }) => ({
-    found: `${node} had finished sending its updates. Only old updates arrived, and ${node} sent \`${update}\`.`,
-    expected:
-      'no further message with this update. If every member did this, the members would forward the update forever.',
-    hint: 'Does your code also forward an update that has changed nothing?',
-  }),
-  'refutation-not-sent': ({ node, accused }: { node: string; accused: number }) => ({
-    found: `${node} received an update about itself: suspect@${accused}. Its next message does not refute the suspicion.`,
-    expected: `an \`alive\` update about ${node} with a higher incarnation.`,
-    hint: 'Which update about itself does the member add to `state.outgoing`, and with which incarnation?',
+    found: `${node} sent \`${update}\`, which is neither a new change of its member list nor a new event.`,
+    expected: 'only updates that changed something. Otherwise, the members can forward an update forever.',
+    hint: 'Does your code forward an update that has changed nothing, or send a different update than it stored?',
   }),
 
   'event-count': (values: Record<'node' | 'name' | 'payload', string> & Record<'time' | 'times', number>) => ({
     found: `\`state.events\` of ${values.node} contains ${values.times} copies of the event "${values.name}" with the payload "${values.payload}" and the time ${values.time}.`,
     expected: 'one. Messages with the same time, name and payload are copies of one event.',
+    hint: 'Do you compare a new event with all stored events? Compare `time`, `name` and `payload` separately.',
   }),
-  'update-dropped': ({ node, update, times }: { node: string; update: string; times: number }) => ({
-    found: `${node} ${times === 0 ? 'never sent' : 'sent only one message with'} the update \`${update}\`.`,
-    expected: 'each new event and each change of the member list is sent about log n times.',
-    hint: 'Which line adds this update to `state.outgoing`? Which lines remove entries, and can they remove this one too early?',
+  'update-dropped': ({ node, update, times, limit }: Transmitted) => ({
+    found: `${node} sent the update \`${update}\` in ${times} of its messages, and now sends no more updates.`,
+    expected: `${limit} messages (\`retransmitLimit\`).`,
+    hint: 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
     hintsOf: 'dissemination',
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({
@@ -124,15 +110,16 @@ export const updateMistakes = {
   'comes-back': ({ node, heard, status }: { node: string; heard: string; status: string }) => ({
     found: `${node} has left. It received the update that it is ${heard}, and now lists or announces itself as ${status}.`,
     expected: '`left`. A member that leaves does not refute.',
-    hint: 'Does `onLeave` change the own status? Do you check it before you refute?',
+    hint: 'Does `onLeave` change this member’s own status? Do you check it before you refute?',
   }),
 
   'no-doubt': ({ node, reason, periods }: { node: string; reason: 'probes-failed' | 'accused'; periods: number }) => ({
     found:
       reason === 'accused'
-        ? `${node} was suspected and waits ${periods} periods until its next probe.`
-        : `Three probes of ${node} failed in a row, and it waits ${periods} periods until its next probe.`,
+        ? `${node} was suspected and waits ${periods} period until its next probe.`
+        : `Three probes of ${node} failed in a row, and it waits ${periods} period until its next probe.`,
     expected: 'more than 1 period. A member that seems to be slow waits longer for the others.',
+    hint: 'Do you call `changeHealthScore` after a failed probe, and also after a refutation?',
   }),
   'doubts-for-ever': ({ node, periods }: { node: string; periods: number }) => ({
     found: `All probes of ${node} succeed again, but it still waits ${periods} periods until its next probe.`,
@@ -162,4 +149,5 @@ export const updateMistakes = {
   }),
 };
 
-const stated = ({ status, incarnation }: Statement): string => `${status}@${incarnation}`;
+const stated = ({ status, incarnation }: Statement): string =>
+  status === 'unknown' ? status : `${status}@${incarnation}`;

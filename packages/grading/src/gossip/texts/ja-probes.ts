@@ -6,11 +6,17 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
     found: `${from} が ping #${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
     expected: `${from} に、番号 ${sequence} の ack を 1 つ返します。`,
+    hint: '`onPing` は、どの送信元のどの ping にも返信していますか。ack にどの番号を入れていますか。',
   }),
   'no-ping': ({ node, pinged }) => ({
-    found: `周期が始まりましたが、${node} は動いているメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,
+    found: `周期が始まりましたが、${node} は、動いているほかのメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,
     expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
     hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
+  }),
+  'several-pings': ({ node, pings }) => ({
+    found: `周期が始まり、${node} は動いているメンバーに ping を ${pings} 個送りました。`,
+    expected: 'ping は 1 周期に 1 つです。',
+    hint: '`onProbe` は `world.send` を何回呼んでいますか。',
   }),
   'number-used-twice': ({ node, sequence }) => ({
     found: `${node} は、シーケンス番号 ${sequence} を 2 つの ping に使いました。`,
@@ -20,11 +26,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'accused-despite-ack': ({ node, target, status }) => ({
     found: `${target} は時間内に応答しましたが、${node} の一覧では ${status} です。`,
     expected: '`alive` のままです。',
+    hint: '`onAck` は `state.probe` をどうしますか。ack が届いたことを、`onProbe` はどうやって知りますか。',
   }),
   'accused-at-once': ({ node, target, status }) => ({
     found: `${node} は ${target} に ping を送ったばかりですが、もう ${status} としています。`,
     expected: `\`alive\` のままです。${target} は周期の終わりまでに応答すればよいからです。`,
-    hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
+    hint: '失敗になるのは、直前の周期の確認だけです。`state.probe` をいつ読んでいますか。調べる相手がいないときは `null` に戻していますか。',
   }),
   'silence-ignored': ({ node, target, status }) => ({
     found: `${target} は周期の終わりまでに応答しませんでしたが、${node} の一覧では ${status} です。`,
@@ -42,9 +49,9 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
-    found: `${target} は応答していません。${node} は、別の ping への応答である ack #${sequence} を受け入れました。`,
+    found: `${target} は応答していません。届いたのは別の ping への ack #${sequence} だけですが、${node} は ${target} を疑っていません。`,
     expected: `${target} を \`suspect\` にします。ack は、同じ番号の ping への応答だけを意味します。`,
-    hint: 'ping ごとに別の番号を使っていますか。それを ack の番号とどこで比べていますか。',
+    hint: '`state.probe` を変えるのはどの行ですか。確認を途中で終えてよいのは、同じ番号の ack が届いたときだけです。',
   }),
   'pings-itself': ({ node }) => ({
     found: `メンバーは ${node} だけですが、自分自身にメッセージを送りました。`,
@@ -87,7 +94,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'ack-invented': ({ node, requester, target }) => ({
     found: `${requester} が ${target} への ping を頼みました。${target} が応答する前に、${node} は ${requester} に ack を送りました。`,
     expected: `${target} が ${node} の ping に応答してから、ack を送ります。`,
-    hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
+    hint: 'ack を転送するのは、自分の ping への ack が届いたときだけです。ack をどこで送っていますか。ping ごとに新しい番号を使っていますか。',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
     found:
@@ -95,7 +102,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
         ? `${target} は ${node} の ping に応答しましたが、${node} はそれを ${requester} に伝えませんでした。`
         : `${target} は ${node} の ping に応答しました。${node} は、それを ack #${sent} として伝えました。`,
     expected: `${requester} に ack #${expected} を送ります。頼まれたときの番号です。`,
-    hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
+    hint: 'ack が届いたとき、この依頼はまだ `state.relays` にありますか。2 つの番号のうち、要素を探すのに使うのはどちらで、依頼元に返すのはどちらですか。',
   }),
   'accused-for-another': ({ node, requester, target, status }) => ({
     found: `${node} は ${requester} の代わりに ${target} に ping を送り、応答がなかったので ${status} としました。`,
@@ -105,6 +112,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'left-out': ({ node, member, periods, longest }) => ({
     found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
     expected: `長くても ${longest} 周期です。順番に調べれば、1 ラウンドに 1 回ずつ全員を調べられます。`,
+    hint: 'ラウンドごとに、動いているメンバー全員を `state.probeOrder` に入れていますか。全員を調べてから、次の順番を決めていますか。',
+  }),
+  'incomplete-round': ({ node, targets }) => ({
+    found: `${node} が 1 ラウンドで調べた相手は ${targets.join('、')} です。`,
+    expected: `\`suspect\` も含め、ほかの ${targets.length} つのメンバーを 1 回ずつ調べます。`,
+    hint: '`state.probeOrder` にどのメンバーを入れていますか。新しいラウンドをいつ始めていますか。',
   }),
   'same-order': ({ members, targets }) => ({
     found: `${members} つのメンバーが 1 周期に調べた相手は、合わせて平均 ${targets} つだけでした。`,

@@ -112,6 +112,7 @@ export const ja: Translation<typeof en> = {
     'not-refuted': ({ node, kind, accused, status, incarnation }) => ({
       found: `${node} は、自分が ${kind}@${accused} だという知らせを受け取りました。今、自分を ${status}@${incarnation} としています。`,
       expected: `${accused} より大きいインカーネーションの \`alive\` にします。そうしないと、疑いに勝てません。`,
+      hint: '自分についての `suspect`、`dead`、`left` には反論します。`alive` のままですか。新しいインカーネーションは、更新のものより大きいですか。',
     }),
     'refuted-again': ({ node, accused, before, after }) => ({
       found: `${node} はインカーネーション ${accused} に反論済みです。自分についての古い更新だけが届きましたが、インカーネーションを ${before} から ${after} に変えました。`,
@@ -125,7 +126,7 @@ export const ja: Translation<typeof en> = {
     }),
     'never-dead': ({ node, member, status, periods }) => ({
       found: `${member} は反論しませんでした。${periods} 周期後も、${node} は ${status} としています。`,
-      expected: '`dead` にします。時間は最初の疑いから数えます。同じ疑いが届いても、数え直しません。',
+      expected: '`dead` です。疑いを解くのは新しい更新だけです。同じ疑いが繰り返されても、時間は延びません。',
       hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
     }),
     'dead-despite-refutation': ({ node, member, status }) => ({
@@ -134,14 +135,9 @@ export const ja: Translation<typeof en> = {
       hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
     }),
     'incarnation-raised-by-others': ({ node, member, known, status, incarnation }) => ({
-      found: `${node} が知っていた ${member} のインカーネーションは ${known} でした。応答がなくなると、${node} は ${status}@${incarnation} としました。`,
+      found: `${node} は、${member} が suspect@${known} だという更新を受け取りました。反論は届いていませんが、今は ${status}@${incarnation} としています。`,
       expected: `インカーネーションは ${known} のままです。上げてよいのは ${member} だけです。`,
-      hint: '`dead` の更新には、どのインカーネーションを入れていますか。',
-    }),
-    'accused-after-refutation': ({ node, member, status, incarnation }) => ({
-      found: `${member} はインカーネーション ${incarnation} で反論しました。その後、${node} は ${status}@${incarnation} としました。`,
-      expected: '`alive` のままです。このインカーネーションを疑ったメンバーはいません。',
-      hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
+      hint: 'メンバーを `suspect` や `dead` にするとき、どのインカーネーションを保存していますか。',
     }),
     'handler-threw': () => ({ found: 'ハンドラーがエラーを投げました。', expected: 'エラーは起きません。' }),
     'endless-messages': ({ steps, seconds }) => ({
@@ -151,7 +147,7 @@ export const ja: Translation<typeof en> = {
     'no-agreement': ({ node, member, status, expected, seconds }) => ({
       found: `${seconds} 秒たっても、${node} は ${member} を ${status} としています。`,
       expected: `全員が \`${expected}\` と認識します。`,
-      hint: 'このメンバーについての最後の更新を探してください。より新しい更新を送るか受け入れるべきだったのは、どのメンバーですか。',
+      hint: 'ほかのメンバーは、このメンバーをまだ調べていますか。このメンバーについての最後の更新を探してください。より新しい更新を送る、または受け入れるはずだったのはどのメンバーですか。',
     }),
 
     'too-many-updates': ({ node, updates, limit }) => ({
@@ -159,44 +155,36 @@ export const ja: Translation<typeof en> = {
       expected: `パケットに収まるように、${limit} 個までにします。`,
       hint: '後から加えた場合も、結果は `limit` 個以下ですか。',
     }),
-    'sent-too-rarely': ({ node, member, times, members }) => ({
-      found: `${members} つのメンバーがいるクラスターで、${node} は ${member} についての更新を ${times} 回だけ送りました。`,
-      expected: '`retransmitLimit` の返す回数（log n 回ほど）です。少ないと、知らせの届かないメンバーが残ります。',
-      hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
-    }),
-    'sent-too-often': ({ node, member, times, members }) => ({
-      found: `${members} つのメンバーがいるクラスターで、${node} は ${member} についての更新を ${times} 回送りました。`,
-      expected: '`retransmitLimit` の返す回数（log n 回ほど）です。',
-      hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
+    'sent-too-often': ({ node, update, times, limit }) => ({
+      found: `${node} は更新 \`${update}\` を ${times} 回送りました。`,
+      expected: `${limit} 回（\`retransmitLimit\`）送ります。`,
+      hint: '`sent` を増やしたり 0 に戻したりするのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
     'never-silent': ({ node }) => ({
       found: `長い間何も変わっていませんが、${node} はまだ更新を送っています。`,
       expected: '更新を載せずにメッセージを送ります。',
       hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
-    'new-update-waits': ({ node, member, updates }) => ({
-      found: `${node} は ${member} が停止したことを知りました。次のメッセージには ${updates} 個の更新がありますが、それは入っていません。`,
-      expected: '送った回数の少ない更新を先に送ります。この更新は、まだ 1 回も送っていません。',
+    'update-waits': ({ node, update }) => ({
+      found: `${node} は、上限まで更新を載せたメッセージに \`${update}\` を入れず、送った回数がもっと多い更新を入れました。`,
+      expected: '送った回数の少ない更新を先に送ります。',
+      hint: 'この更新は、正しい `sent` の値で `state.outgoing` に入っていますか。`selectUpdates` はどの順に選んでいますか。',
     }),
     'old-news-again': ({ node, update }) => ({
-      found: `${node} は更新を送り終えていました。古い更新だけが届きましたが、\`${update}\` を送りました。`,
+      found: `${node} は \`${update}\` を送りました。これは、メンバーの一覧の新しい変更でも、新しいイベントでもありません。`,
       expected: '送りません。全員がそうすると、更新はいつまでも回り続けます。',
-      hint: '何も変えなかった更新も転送していませんか。',
-    }),
-    'refutation-not-sent': ({ node, accused }) => ({
-      found: `${node} は、自分が suspect@${accused} だという知らせを受け取りました。次のメッセージに反論が入っていません。`,
-      expected: `より大きいインカーネーションで、${node} が \`alive\` だという更新を送ります。`,
-      hint: '自分についてのどの更新を、どのインカーネーションで `state.outgoing` に入れていますか。',
+      hint: '何も変えなかった更新を転送していませんか。保存したものとは違う更新を送っていませんか。',
     }),
 
     'event-count': ({ node, name, payload, time, times }) => ({
       found: `${node} の \`state.events\` には、時刻 ${time}、内容「${payload}」のイベント「${name}」が ${times} 個あります。`,
       expected: '1 個です。時刻、名前、内容がすべて同じなら、同じイベントです。',
+      hint: '新しいイベントを、保存したすべてのイベントと比べていますか。`time`、`name`、`payload` を別々に比べてください。',
     }),
-    'update-dropped': ({ node, update, times }) => ({
+    'update-dropped': ({ node, update, times, limit }) => ({
       found: `${node} が更新 \`${update}\` を送ったのは ${times} 回でした。`,
-      expected: '新しいイベントとメンバーの一覧の変更は、それぞれ約 log n 回送ります。',
-      hint: 'この更新を `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
+      expected: `${limit} 回（\`retransmitLimit\`）送ります。`,
+      hint: 'この更新を `sent: 0` で `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
     }),
     'leaves-silently': ({ node, incarnation }) => ({
       found: `${node} は抜けるように頼まれましたが、自分のインカーネーション ${incarnation} の \`left\` を送りませんでした。`,
@@ -215,6 +203,7 @@ export const ja: Translation<typeof en> = {
           ? `${node} は疑われましたが、次の確認までの間隔は ${periods} 周期です。`
           : `${node} の確認は 3 回続けて失敗しましたが、次の確認までの間隔は ${periods} 周期です。`,
       expected: '1 周期より長くします。自分が遅いかもしれないときは、相手を長く待ちます。',
+      hint: '確認が失敗したときと反論したときの両方で、`changeHealthScore` を呼んでいますか。',
     }),
     'doubts-for-ever': ({ node, periods }) => ({
       found: `${node} の確認は、すべて成功するようになりました。それでも、次の確認まで ${periods} 周期待ちます。`,
@@ -244,4 +233,5 @@ export const ja: Translation<typeof en> = {
   },
 };
 
-const stated = ({ status, incarnation }: Statement): string => `${status}@${incarnation}`;
+const stated = ({ status, incarnation }: Statement): string =>
+  status === 'unknown' ? status : `${status}@${incarnation}`;

@@ -20,9 +20,9 @@ export interface Relayed {
 
 export interface Transmitted {
   node: string;
-  member: string;
+  update: string;
   times: number;
-  members: number;
+  limit: number;
 }
 
 export interface Waited {

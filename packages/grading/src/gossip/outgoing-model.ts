@@ -1,0 +1,109 @@
+/** §4.1: a model of the updates that one member has to send. Checks each message of the member against this model. */
+import { retransmitLimit, type Update, updatesPerMessage } from '@weekend/gossip';
+import type { Address } from '@weekend/protocol';
+import { check } from './check.ts';
+import { entryOf, hearsUpdates, type Node, sentUpdates, update, view } from './test-members.ts';
+
+/** A member that still sends updates after this number of messages never stops. */
+const maxMessages = 1_000;
+
+export class OutgoingModel {
+  readonly #node: Node;
+  readonly #limit: number;
+  /** Each event, and the newest update about each member, with the number of messages that contained it. */
+  readonly #due = new Map<string, { update: string; times: number }>();
+  /** All updates that the member may send. */
+  readonly #news = new Set<string>();
+
+  constructor(node: Node) {
+    this.#node = node;
+    this.#limit = retransmitLimit(Object.keys(node.state.members).length);
+  }
+
+  /** Delivers updates in one message. Those that change something must be sent. */
+  receive(...updates: Update[]): void {
+    const node = this.#node;
+    const before = updates.map((each) => each.kind !== 'event' && entryOf(node, each.member));
+    hearsUpdates(node, 'n2', ...updates);
+    for (const [i, each] of updates.entries()) {
+      if (each.kind === 'event') this.#expect(each);
+      else if (entryOf(node, each.member) === before[i]) continue;
+      else if (each.member === node.me && each.kind === 'alive') this.#due.delete(node.me);
+      else this.expectEntryOf(each.member);
+    }
+    this.count();
+  }
+
+  /** Expects that the member sends what its list now says about `member`. */
+  expectEntryOf(member: Address): void {
+    const known = view(this.#node, member);
+    if (known) this.#expect(update(known.status, member, known.incarnation, this.#node.me));
+  }
+
+  /** Pings the member. Returns whether its ack contains updates. */
+  ping(from: Address = 'n2'): boolean {
+    this.#node.hears(from, { kind: 'ping', sequence: 1 });
+    this.count();
+    return sentUpdates(this.#node).length > 0;
+  }
+
+  /** Pings the member until its acks have no updates. Then checks that it has sent each update often enough. */
+  drain(): void {
+    const { me: node } = this.#node;
+    for (let messages = 0; this.ping(); messages++) check(messages < maxMessages, 'never-silent', { node });
+    for (const due of this.#due.values())
+      check(due.times >= this.#limit, 'update-dropped', { node, ...due, limit: this.#limit });
+    this.#news.clear();
+  }
+
+  /** Checks and counts the updates that the member sent in its last handler call. */
+  count(): void {
+    const { me: node, sent } = this.#node;
+    for (const { to, message } of sent) {
+      const texts = (message.updates ?? []).map(formatUpdate);
+      check(texts.length <= updatesPerMessage, 'too-many-updates', {
+        node,
+        updates: texts.length,
+        limit: updatesPerMessage,
+      });
+      // A member may repeat its refutation at any time, and a suspicion in each message to the suspect.
+      const isLimited = (text: string): boolean =>
+        !text.startsWith(`${node} alive`) && !text.startsWith(`${to} suspect`);
+      for (const text of texts.filter(isLimited)) check(this.#news.has(text), 'old-news-again', { node, update: text });
+      if (texts.length === updatesPerMessage && view(this.#node, to)?.status !== 'suspect') this.#checkOrder(texts);
+      for (const due of this.#due.values()) {
+        if (!texts.includes(due.update)) continue;
+        due.times += 1;
+        check(!isLimited(due.update) || due.times <= 3 * this.#limit, 'sent-too-often', {
+          node,
+          ...due,
+          limit: this.#limit,
+        });
+      }
+    }
+  }
+
+  /** Checks that a full message contains the updates that were sent least often. */
+  #checkOrder(texts: readonly string[]): void {
+    const all = [...this.#due.values()];
+    const most = Math.max(...all.filter((due) => texts.includes(due.update)).map(({ times }) => times));
+    for (const due of all)
+      check(due.times >= most || texts.includes(due.update), 'update-waits', {
+        node: this.#node.me,
+        update: due.update,
+      });
+  }
+
+  #expect(each: Update): void {
+    const text = formatUpdate(each);
+    const key = each.kind === 'event' ? text : each.member;
+    if (this.#due.get(key)?.update === text) return;
+    this.#due.set(key, { update: text, times: 0 });
+    this.#news.add(text);
+  }
+}
+
+const formatUpdate = (each: Update): string =>
+  each.kind === 'event'
+    ? `event ${each.name}("${each.payload}")@${each.time}`
+    : `${each.member} ${each.kind}@${each.incarnation}`;
