@@ -18,7 +18,7 @@ export const election: Election = {
     notWritten('onElectionTimeout – start an election');
   },
 
-  /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Always send a reply. */
+  /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it. */
   onRequestVote(_state, _from, _message, _world) {
     notWritten('onRequestVote – decide whether the candidate gets the vote of this node, and reply');
   },

@@ -47,7 +47,7 @@ export const election: Election = {
     leadIfElected(state, world);
   },
 
-  /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Always send a reply. */
+  /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it. */
   onRequestVote(state, from, message, world) {
     // stub: decide whether the candidate gets the vote of this node, and reply
     const currentTerm = message.term === state.currentTerm;

@@ -3,10 +3,10 @@
  * `setTimer`.
  */
 import type { Millis } from '@weekend/protocol';
-import { type Election, heartbeatInterval } from '@weekend/raft';
+import { type Election, heartbeatInterval, type Message, type Term } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { standing } from '../raft/check.ts';
-import { heartbeat, heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.ts';
+import { emptyLog, heartbeat, heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { earliestTimers, type RandomChoices } from '../test-node.ts';
 import { check } from './check.ts';
@@ -20,19 +20,16 @@ import {
   runElectionScenarios,
   type TestNodes,
 } from './test-nodes.ts';
-import type { RestartEvent } from './texts/timer.en.ts';
+import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
 import { timerHistories } from './timer-histories.ts';
-import { isNotInterrupted, keepsWaitingOn, type TimerRule, timerRules } from './timer-rules.ts';
+import { isNotInterrupted, type TimerRule, timerRules } from './timer-rules.ts';
 import { checkVoteGranted } from './vote-checks.ts';
 
 export const electionTimer: MilestoneTest<Election> = (stage, randomOptions) =>
   runElectionScenarios(stage, handlers, [
     theLeaderIsHeard,
     ...[[1], [1, 2, 3, 3]].flatMap((log) => timerRules.map((rule) => withLog(rule, log))),
-    oneVoteComesAgainAndAgain,
-    aDeposedLeaderIsHeard,
-    anOldRequestIsHeard,
-    lateAnswersAreHeard,
+    ...irrelevantMessages.flatMap(([event, message]) => roles.map((role) => keepsItsDeadline(role, event, message))),
     aLeaderIsNotInterrupted,
     aDeposedLeaderWaits,
     aLoserWaits,
@@ -61,30 +58,30 @@ const theLeaderIsHeard: ElectionScenario = (testNodes) => {
   check(!stood, 'timer-not-restarted', { node: 'n1', event: 'heartbeat' });
 };
 
-/** A candidate receives copies of a vote that it has already counted. They must not restart its election timer. */
-const oneVoteComesAgainAndAgain: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(four, { term: 5 });
-  keepsWaitingOn(n1, 'same-vote', () => n1.hears('n2', vote(n1.state.currentTerm)));
-};
+const roles = ['follower', 'candidate'] as const;
 
-const aDeposedLeaderIsHeard: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  keepsWaitingOn(n1, 'old-leader', () => n1.hears('n2', heartbeat(4, 'n2')));
-};
+/** Messages of n2 that must not restart the timer of a node in `term`. */
+const irrelevantMessages: readonly (readonly [IrrelevantEvent, (term: Term) => Message])[] = [
+  ['same-vote', vote],
+  ['old-leader', (term) => heartbeat(term - 1, 'n2')],
+  ['old-candidate', (term) => requestVote(term - 1, 'n2')],
+  ['outdated-log', (term) => requestVote(term + 1, 'n2', emptyLog)],
+  ['late-replies', (term) => vote(term - 1)],
+  ['late-replies', (term) => refusal(term - 1)],
+  ['late-replies', heartbeatRefused],
+];
 
-const anOldRequestIsHeard: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  keepsWaitingOn(n1, 'old-candidate', () => n1.hears('n2', requestVote(4, 'n2')));
-};
-
-const lateAnswersAreHeard: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  keepsWaitingOn(n1, 'late-replies', () => {
-    n1.hears('n2', vote(4));
-    n1.hears('n3', refusal(4));
-    n1.hears('n3', heartbeatRefused(5));
-  });
-};
+/** The message arrives twice just before the timer fires, so that even a single restart delays the election. */
+const keepsItsDeadline =
+  (role: (typeof roles)[number], only: IrrelevantEvent, message: (term: Term) => Message): ElectionScenario =>
+  (testNodes) => {
+    const n1 = testNodes[role](four, { term: 5, log: [1] });
+    const { currentTerm } = n1.state;
+    const wait = timeout(n1);
+    n1.now += wait - 3;
+    for (let copy = 0; copy < 2; copy++) n1.hears('n2', message(currentTerm));
+    check(startsElectionWithin(n1, wait / 2), 'timer-restarted', { node: 'n1', ms: Math.round(1.5 * wait), only });
+  };
 
 const aLeaderIsNotInterrupted: ElectionScenario = (testNodes) =>
   isNotInterrupted(testNodes.follower(three, { term: 3, randomChoices: earliestTimers }));

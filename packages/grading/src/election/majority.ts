@@ -23,8 +23,8 @@ export const majority: MilestoneTest<Election> = (stage, randomOptions) =>
     stage,
     ['onNewerTerm', 'onElectionTimeout', 'onRequestVote', 'onRequestVoteReply'],
     [
-      ...sizes.map(neitherMoreNorLess),
-      ...sizes.map(refusalsDoNotCount),
+      ...sizes.map((size) => winsWithMajority(size, 0)),
+      ...sizes.slice(2).map((size) => winsWithMajority(size, Math.floor((size - 1) / 2))),
       aloneWithALog,
       ...unusualNames.map(withUnusualNames),
       aNoIsAnAnswer,
@@ -41,33 +41,21 @@ export const majority: MilestoneTest<Election> = (stage, randomOptions) =>
 /** Clusters of 1, 2 and 4 nodes reveal the most common mistakes. */
 const sizes = [1, 2, 3, 4, 5, 6, 7];
 
-const neitherMoreNorLess =
-  (size: number): ElectionScenario =>
+/** The first `against` nodes refuse, because they are candidates too. The others grant their votes. */
+const winsWithMajority =
+  (size: number, against: number): ElectionScenario =>
   (testNodes) => {
     const n1 = testNodes.candidate(names(size), { term: 3 });
     const { currentTerm } = n1.state;
     checkLeadsExactlyWith(n1, 1, size);
-    n1.peers.forEach((peer, i) => {
-      n1.hears(peer, vote(currentTerm));
-      checkLeadsExactlyWith(n1, i + 2, size);
-    });
-  };
-
-const refusalsDoNotCount =
-  (size: number): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.candidate(names(size), { term: 3 });
-    const { currentTerm } = n1.state;
-    const others = size - 1;
-    // The largest possible minority refuses. The candidate must still win.
-    const against = Math.floor(others / 2);
     for (const peer of n1.peers.slice(0, against)) {
       n1.hears(peer, refusal(currentTerm));
+      n1.hears(peer, requestVote(currentTerm, peer));
       checkLeadsExactlyWith(n1, 1, size);
     }
     n1.peers.slice(against).forEach((peer, i) => {
       n1.hears(peer, vote(currentTerm));
-      checkLeadsExactlyWith(n1, i + 2, size);
+      checkLeadsExactlyWith(n1, i + 2, size, currentTerm);
     });
   };
 
@@ -91,7 +79,7 @@ const withUnusualNames =
     for (const [i, peer] of voters.entries()) {
       zero.hears(peer, vote(currentTerm));
       zero.hears(peer, vote(currentTerm));
-      checkLeadsExactlyWith(zero, i + 2, 5);
+      checkLeadsExactlyWith(zero, i + 2, 5, currentTerm);
     }
   };
 

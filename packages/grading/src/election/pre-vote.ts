@@ -109,7 +109,7 @@ const comparesLogs =
 const aloneItNeedsNobody: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(['n1']);
   makeCandidate(n1);
-  check(isLeader(n1), 'majority-ignored', { ...standing(n1.state), votes: 1, size: 1 });
+  check(isLeader(n1), 'majority-ignored', { ...standing(n1.state), votes: 1, size: 1, votedIn: n1.state.currentTerm });
 };
 
 const answeringChangesNothing: ElectionScenario = (testNodes) => {

@@ -154,13 +154,18 @@ export function makeLeader(node: Node): void {
     node.hears(peer, vote(currentTerm));
   }
   const size = node.peers.length + 1;
-  check(isLeader(node), 'majority-ignored', { ...standing(node.state), votes: size, size });
+  check(isLeader(node), 'majority-ignored', { ...standing(node.state), votes: size, size, votedIn: currentTerm });
 }
 
-/** Fails if the node leads with fewer votes than a majority, or does not lead although it has a majority. */
-export function checkLeadsExactlyWith(node: Node, votes: number, size: number): void {
+/** Fails if the node leads with fewer votes than a majority, or does not lead although it has a majority in term `votedIn`. */
+export function checkLeadsExactlyWith(
+  node: Node,
+  votes: number,
+  size: number,
+  votedIn: number = node.state.currentTerm,
+): void {
   const needed = Math.floor(size / 2) + 1;
   const { me, state } = node;
-  if (votes >= needed) check(isLeader(node), 'majority-ignored', { ...standing(state), votes, size });
+  if (votes >= needed) check(isLeader(node), 'majority-ignored', { ...standing(state), votes, size, votedIn });
   else check(!isLeader(node), 'leader-too-early', { node: me, term: state.currentTerm, votes, size, needed });
 }

@@ -3,56 +3,72 @@
  */
 import type { Election } from '@weekend/raft';
 import { standing } from '../raft/check.ts';
-import { heartbeat, requestVote, vote } from '../raft/messages.ts';
+import { heartbeat, refusal, requestVote, vote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { handlers, names } from './node.ts';
-import { type ElectionScenario, makeLeader, type Node, runElectionScenarios, stillLeads } from './test-nodes.ts';
+import { handlers } from './node.ts';
+import {
+  type ElectionScenario,
+  makeCandidate,
+  makeLeader,
+  type Node,
+  runElectionScenarios,
+  stillLeads,
+} from './test-nodes.ts';
 import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
 export const yieldsToTheLeader: MilestoneTest<Election> = (stage) =>
   runElectionScenarios(stage, handlers, [
-    aFollower,
-    aCandidateInTheSameTerm,
-    aCandidateWithSomeVotes,
-    aCandidateInAnOlderTerm,
+    ...starts.flatMap((start) => [0, 1].map((termsAhead) => followsLeader(start, termsAhead))),
     aCandidateWhoseTermIsNewer,
     aLeaderWhoseTermIsNewer,
-    aFollowerWhoseTermIsNewer,
     aVoterHasHeardNobody,
     theVoteStays,
-    itsCandidateHasLost('n2', 'n3'),
-    itsCandidateHasLost('n3', 'n2'),
-    aCandidateWithALaterName,
     withUnusualNames,
     twoNodesTogether,
   ]);
 
 const three = ['n1', 'n2', 'n3'];
 
-const aCandidateInTheSameTerm: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(three, { term: 3 });
-  const { currentTerm } = n1.state;
-  n1.hears('n2', heartbeat(currentTerm, 'n2'));
-  follows(n1, 'n2', currentTerm);
-};
+/** Brings a new follower into the state in which the heartbeat arrives. */
+type Start = (node: Node) => void;
 
-/** Another node is the leader, so this candidate has lost even if it was missing only one vote. */
-const aCandidateWithSomeVotes: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(names(7), { term: 3 });
-  const { currentTerm } = n1.state;
-  n1.hears('n2', vote(currentTerm));
-  n1.hears('n3', vote(currentTerm));
-  n1.hears('n4', heartbeat(currentTerm, 'n4'));
-  follows(n1, 'n4', currentTerm);
-};
+const starts: readonly Start[] = [
+  () => {},
+  makeCandidate,
+  (node) => {
+    makeCandidate(node);
+    for (const peer of ['n1', 'n3']) node.hears(peer, vote(node.state.currentTerm));
+  },
+  // The node votes for a candidate that loses.
+  (node) => checkVoteGranted(node, requestVote(5, 'n1')),
+  (node) => checkVoteGranted(node, requestVote(5, 'n7')),
+];
 
-const aCandidateInAnOlderTerm: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.candidate(three, { term: 3 });
-  const newer = n1.state.currentTerm + 1;
-  n1.hears('n3', heartbeat(newer, 'n3'));
-  follows(n1, 'n3', newer);
-};
+/** The node follows the sender of a heartbeat, whichever name comes first. Late messages do not change its leader. */
+const followsLeader =
+  (start: Start, termsAhead: number): ElectionScenario =>
+  (testNodes) => {
+    const node = testNodes.follower(['n4', 'n1', 'n2', 'n3', 'n5', 'n6', 'n7'], { term: 4 });
+    start(node);
+    const term = node.state.currentTerm + termsAhead;
+    const leader = termsAhead === 0 ? 'n2' : 'n6';
+    const late = [
+      heartbeat(term - 1, 'n5'),
+      requestVote(term, 'n5'),
+      requestVote(term - 1, 'n5'),
+      refusal(term),
+      vote(term - 1),
+    ];
+    for (const message of late) {
+      node.hears(leader, heartbeat(term, leader));
+      follows(node, leader, term);
+      node.hears('n5', message);
+      follows(node, leader, term);
+    }
+    node.hears('n3', heartbeat(term + 1, 'n3'));
+    follows(node, 'n3', term + 1);
+  };
 
 /** The heartbeat comes from an outdated leader. The candidate continues and can win. */
 const aCandidateWhoseTermIsNewer: ElectionScenario = (testNodes) => {
@@ -69,42 +85,6 @@ const aLeaderWhoseTermIsNewer: ElectionScenario = (testNodes) => {
   const { currentTerm } = n1.state;
   n1.hears('n2', heartbeat(currentTerm - 1, 'n2'));
   stillLeads(n1, currentTerm, 'old-heartbeat');
-};
-
-const aFollower: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  n1.hears('n2', heartbeat(5, 'n2'));
-  follows(n1, 'n2', 5);
-  n1.hears('n2', heartbeat(5, 'n2'));
-  follows(n1, 'n2', 5);
-  n1.hears('n3', heartbeat(6, 'n3'));
-  follows(n1, 'n3', 6);
-};
-
-const aFollowerWhoseTermIsNewer: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5 });
-  n1.hears('n2', heartbeat(5, 'n2'));
-  n1.hears('n3', heartbeat(4, 'n3'));
-  follows(n1, 'n2', 5);
-};
-
-/**
- * The node has voted for a candidate that has lost. It follows the new leader, whichever of the two names comes first.
- */
-const itsCandidateHasLost =
-  (loser: string, winner: string): ElectionScenario =>
-  (testNodes) => {
-    const n1 = testNodes.follower(three, { term: 4 });
-    checkVoteGranted(n1, requestVote(5, loser));
-    n1.hears(winner, heartbeat(5, winner));
-    follows(n1, winner, 5);
-  };
-
-const aCandidateWithALaterName: ElectionScenario = (testNodes) => {
-  const n3 = testNodes.candidate(['n3', 'n2', 'n1'], { term: 3 });
-  const { currentTerm } = n3.state;
-  n3.hears('n1', heartbeat(currentTerm, 'n1'));
-  follows(n3, 'n1', currentTerm);
 };
 
 /**

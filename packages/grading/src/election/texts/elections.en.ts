@@ -47,7 +47,7 @@ export const elections = {
   'no-timer': (found: Standing) => ({
     found: `${found.node} is ${standing(found)}, but its election timer is not running.`,
     expected: 'the timer is running, because only the timer can start the next election.',
-    hint: 'A timer fires only once, and a leader may have none. Do you set it for every election, and when a leader steps down?',
+    hint: 'A timer fires only once. Where do you clear it? Do you set it for every election, and when a leader steps down?',
     hintsOf: 'election-timer',
   }),
   'no-election': ({ node, times, term }: { node: string; times: number; term: number }) => ({
@@ -67,22 +67,27 @@ export const elections = {
   'nodes-not-asked': ({ node, term, missing }: { node: string; term: number; missing: string[] }) => ({
     found: `${node} started an election in term ${term}, but sent no RequestVote to ${list(missing)}.`,
     expected: 'every other node receives a RequestVote.',
+    hint: '`state.peers` contains all other nodes. To which nodes do you send the request?',
   }),
   'asked-itself': ({ node }: { node: string }) => ({
     found: `${node} sent a RequestVote to itself.`,
     expected: 'only the other nodes receive a RequestVote.',
+    hint: '`state.peers` contains all other nodes. To which nodes do you send the request?',
   }),
   'wrong-request': ({ node, to, kind, field, found, expected }: WrongField) => ({
     found: `${node} sent ${to} a ${kind} in which \`${field}\` is ${found}.`,
     expected: `\`${field}\` is ${expected}.`,
-    hint: 'Compare your RequestVote with its four arguments in Figure 2. Is `term` the new term? Does every other node receive the request?',
+    hint: `Read what \`${field}\` means under "RequestVote RPC" in Figure 2. Where does your value come from, and when do you read it?`,
   }),
 
   // the majority
-  'majority-ignored': ({ votes, size, ...found }: Standing & Count) => ({
-    found: `${found.node} has ${votes} of ${size} votes in term ${found.term}, but is ${standing(found)}.`,
+  'majority-ignored': ({ votes, size, votedIn, ...found }: Standing & Count & { votedIn: number }) => ({
+    found: `${found.node} has ${votes} of ${size} votes in term ${votedIn}, but is ${standing(found)}.`,
     expected: `leader, because ${size === 1 ? 'its own vote is a majority of one' : `${votes} votes are a majority`}.`,
-    hint: 'Which vote did the candidate miss or discard? It counts its own vote, keeps counting after a refusal, and may win without any reply.',
+    hint:
+      found.role === 'candidate' && found.term === votedIn
+        ? 'How many votes does your code require, and which votes did it count? A candidate counts its own vote, and may win without any reply.'
+        : 'The candidate ended an election that it could still win. Which message changed its role or its term?',
     hintsOf: 'majority',
   }),
   'leader-too-early': ({
@@ -94,7 +99,7 @@ export const elections = {
   }: { node: string; term: number; needed: number } & Count) => ({
     found: `${node} has ${votes} of ${size} votes in term ${term}, and is already the leader.`,
     expected: `not the leader, because a majority needs ${needed} votes in this term, each from a different node.`,
-    hint: 'A majority is more than half of all nodes. Which replies did you count? Look at their senders, their terms and `voteGranted`.',
+    hint: 'A majority is more than half of all nodes. Which votes did you count? Each node counts once, and only if it voted for this candidate in this term.',
   }),
   'asked-after-refusal': ({ node, refusals, requests }: { node: string; refusals: number; requests: number }) => ({
     found: `${node} received ${refusals} refusals and sent ${requests} more vote requests at once.`,

@@ -42,7 +42,7 @@ export const elections: MistakesTranslation<typeof en> = {
   'no-timer': (found) => ({
     found: `${found.node} は${standing(found)}ですが、選挙タイマーが動いていません。`,
     expected: '次の選挙を始められるのはタイマーだけなので、タイマーは動いています。',
-    hint: 'タイマーは 1 回しか切れず、リーダーでは止まっていることもあります。選挙のたびと、リーダーが退くときに設定していますか。',
+    hint: 'タイマーは 1 回だけ切れます。どこで止めていますか。選挙のたびと、リーダーでなくなったときに設定していますか。',
   }),
   'no-election': ({ node, times, term }) => ({
     found: `${node} の選挙タイマーは ${times} 回切れましたが、${node} はターム ${term} より新しいタームの候補者になりませんでした。`,
@@ -60,28 +60,33 @@ export const elections: MistakesTranslation<typeof en> = {
   'nodes-not-asked': ({ node, term, missing }) => ({
     found: `${node} はターム ${term} で選挙を始めましたが、${list(missing)} に RequestVote を送っていません。`,
     expected: 'ほかのすべてのノードに RequestVote を送ります。',
+    hint: '`state.peers` には、ほかのすべてのノードが入っています。依頼をどのノードに送っていますか。',
   }),
   'asked-itself': ({ node }) => ({
     found: `${node} は自分自身に RequestVote を送りました。`,
     expected: 'RequestVote は、ほかのノードだけに送ります。',
+    hint: '`state.peers` には、ほかのすべてのノードが入っています。依頼をどのノードに送っていますか。',
   }),
   'wrong-request': ({ node, to, kind, field, found, expected }) => ({
     found: `${node} が ${to} に送った ${kind} の \`${field}\` は ${found} です。`,
     expected: `\`${field}\` は ${expected} です。`,
-    hint: '送った RequestVote を、図 2 にある 4 つの引数と比べてください。`term` は新しいタームですか。ほかのすべてのノードに届きますか。',
+    hint: `図 2 の「RequestVote RPC」で、\`${field}\` の意味を読んでください。あなたの値は、どこから、いつ読んだものですか。`,
   }),
-  'majority-ignored': ({ votes, size, ...found }) => ({
-    found: `${found.node} はターム ${found.term} で ${size} 票のうち ${votes} 票を得ましたが、まだ${standing(found)}です。`,
+  'majority-ignored': ({ votes, size, votedIn, ...found }) => ({
+    found: `${found.node} はターム ${votedIn} で ${size} 票のうち ${votes} 票を得ましたが、${standing(found)}です。`,
     expected:
       size === 1
         ? '1 ノードのクラスターでは自分の票だけで過半数なので、リーダーになります。'
         : `${votes} 票で過半数なので、リーダーになります。`,
-    hint: '候補者が数え忘れた、または捨てた票はどれですか。自分の票も数え、断られた後も数え続けます。返信なしで当選することもあります。',
+    hint:
+      found.role === 'candidate' && found.term === votedIn
+        ? 'あなたのコードは何票を必要とし、どの票を数えましたか。候補者は自分の票も数え、返信なしで当選することもあります。'
+        : '候補者は、まだ勝てる選挙をやめました。どのメッセージで役割やタームが変わりましたか。',
   }),
   'leader-too-early': ({ node, term, votes, size, needed }) => ({
     found: `${node} はターム ${term} で ${size} 票のうち ${votes} 票しか得ていませんが、もうリーダーになっています。`,
     expected: `過半数には、このタームで別々のノードからの ${needed} 票が必要なので、まだリーダーではありません。`,
-    hint: '過半数とは、全ノードの半分より多い数です。どの返信を数えましたか。送信元、ターム、`voteGranted` を見てください。',
+    hint: '過半数とは、全ノードの半分より多い数です。どの票を数えましたか。このタームでこの候補者に投票したノードだけを、1 回ずつ数えます。',
   }),
   'asked-after-refusal': ({ node, refusals, requests }) => ({
     found: `${node} は ${refusals} 回拒否され、すぐにまた投票依頼を ${requests} 通送りました。`,

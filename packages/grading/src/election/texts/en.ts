@@ -89,7 +89,7 @@ export const en = {
       title: 'A healthy cluster elects a leader quickly and keeps it',
       rule: 'Raft §5.2, §5.6',
       hints: [
-        'Read the events from the end. Which node started the last election, and why?',
+        'Which nodes started the last elections, and when? Compare the range of your timeouts with the time that a message needs.',
         'If no node started an election: which timer should have fired, and when was it last set?',
         'If every election fails: how much time is there between the elections of two nodes? §9.3 shows how much randomness is enough.',
       ],
@@ -98,7 +98,7 @@ export const en = {
       title: 'Under any faults, a term never has two leaders',
       rule: 'Election Safety (§5.2)',
       hints: [
-        'Two leaders in one term mean two majorities, so at least one node voted for both. Which one?',
+        'Which votes did each leader receive in this term? Either a node voted twice, or a node became the leader without a majority.',
         'Follow this node through the events. What had it saved when the second request arrived?',
         'Compare each reply of this node with the data that it had saved by then. Where do they differ?',
       ],

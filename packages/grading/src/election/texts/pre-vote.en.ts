@@ -9,12 +9,12 @@ export const preVote = {
     hint: 'Every election begins with a PreVote, also the second one of a candidate. What does `onElectionTimeout` send?',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }: Standing & PreVoteCount) => ({
-    found: `${found.node} asked for PreVotes and received yes from ${votes - 1} of the ${size - 1} other nodes. Now it is ${standing(found)}.`,
+    found: `In its latest round of PreVotes, ${found.node} received yes from ${votes - 1} of the ${size - 1} other nodes. Now it is ${standing(found)}.`,
     expected: `the node stays in its term and waits for more replies. With its own vote, it has ${votes} of ${size} votes.`,
     hint: 'Count PreVotes like votes. Which replies count, and when does the node discard them?',
   }),
   'pre-vote-majority-ignored': ({ votes, size, ...found }: Standing & PreVoteCount) => ({
-    found: `${found.node} asked for PreVotes and received yes from ${votes - 1} of the ${size - 1} other nodes, but is ${standing(found)}.`,
+    found: `In its latest round of PreVotes, ${found.node} received yes from ${votes - 1} of the ${size - 1} other nodes, but is ${standing(found)}.`,
     expected: `the node starts an election in the next term. With its own vote, it has ${votes} of ${size} votes.`,
     hint: 'Count PreVotes like votes. Which replies count, and when does the node discard them?',
   }),

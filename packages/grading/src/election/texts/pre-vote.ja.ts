@@ -10,12 +10,12 @@ export const preVote: MistakesTranslation<typeof en> = {
     hint: '候補者の 2 回目の選挙も、PreVote から始めます。`onElectionTimeout` は何を送っていますか。',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }) => ({
-    found: `${found.node} は PreVote を送り、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取って、${standing(found)}になりました。`,
+    found: `${found.node} は最後に送った PreVote で、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取って、${standing(found)}になりました。`,
     expected: `自分を含めて ${size} 票中 ${votes} 票なので、同じタームのまま、ほかの返信を待ちます。`,
     hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
   }),
   'pre-vote-majority-ignored': ({ votes, size, ...found }) => ({
-    found: `${found.node} は PreVote を送り、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取りましたが、${standing(found)}です。`,
+    found: `${found.node} は最後に送った PreVote で、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取りましたが、${standing(found)}です。`,
     expected: `自分を含めて ${size} 票中 ${votes} 票なので、次のタームで選挙を始めます。`,
     hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
   }),

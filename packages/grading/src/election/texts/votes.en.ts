@@ -14,9 +14,11 @@ export const votes = {
     found: `${candidate} requested a vote in term ${term}, and ${node} ${reply === 'refused' ? 'refused it' : 'sent no reply'}.`,
     expected: `${node} grants its vote, because ${whyGrant(reason, candidate)}.`,
     hint:
-      reason.kind === 'same-candidate'
-        ? 'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?'
-        : 'A vote has three conditions: the term, `votedFor` and the log (§5.4.1). Which of them is false in your code, and why?',
+      reply === 'none'
+        ? 'Which path through `onRequestVote` returns without a reply, and why does this request take it?'
+        : reason.kind === 'same-candidate'
+          ? 'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?'
+          : 'A vote has three conditions: the term, `votedFor` and the log (§5.4.1). Which of them is false in your code, and why?',
   }),
   'vote-granted': ({ node, candidate, term, reason }: VoteRequested & { reason: WhyRefuse }) => ({
     found: `${candidate} requested a vote in term ${term}, and ${node} granted it.`,
@@ -109,9 +111,9 @@ function whyRefuse(reason: WhyRefuse, node: string, candidate: string, term: num
 const refusalHints: Record<WhyRefuse['kind'], string> = {
   'old-term': 'Read step 1 of the receiver under "RequestVote RPC" in Figure 2. Which two terms does it compare?',
   'already-voted':
-    'The node already voted in this term. Do you check `votedFor`, and save it? Does any line reset it within a term?',
+    'The node already voted in this term. Do you check `votedFor`, and save it with the term? Does any line reset it within a term?',
   'outdated-log':
-    'The last paragraph of §5.4.1 defines which of two logs is more up to date. Which number does it compare first?',
+    'The last paragraph of §5.4.1 defines which of two logs is more up to date. Which numbers does your code compare, and does it do so for every request?',
 };
 
 const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>

@@ -8,9 +8,11 @@ export const votes: MistakesTranslation<typeof en> = {
     found: `${candidate} がターム ${term} で投票を依頼したところ、${node} は${reply === 'refused' ? '拒否しました' : '返信しませんでした'}。`,
     expected: `${node} は賛成します。${whyGrant(reason, candidate)}からです。`,
     hint:
-      reason.kind === 'same-candidate'
-        ? '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。'
-        : '投票の条件は、ターム、`votedFor`、ログ（§5.4.1）の 3 つです。あなたのコードで偽になるのはどれですか。それはなぜですか。',
+      reply === 'none'
+        ? '`onRequestVote` で、返信せずに終わる経路はどれですか。この依頼がそこを通るのはなぜですか。'
+        : reason.kind === 'same-candidate'
+          ? '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。'
+          : '投票の条件は、ターム、`votedFor`、ログ（§5.4.1）の 3 つです。あなたのコードで偽になるのはどれですか。それはなぜですか。',
   }),
   'vote-granted': ({ node, candidate, term, reason }) => ({
     found: `${candidate} がターム ${term} で投票を依頼したところ、${node} は賛成しました。`,
@@ -72,8 +74,9 @@ function whyRefuse(reason: WhyRefuse, candidate: string, term: number): string {
 const refusalHints: Record<WhyRefuse['kind'], string> = {
   'old-term': '図 2 の「RequestVote RPC」で、受信側の手順 1 を読んでください。どの 2 つのタームを比べていますか。',
   'already-voted':
-    'このタームでは投票済みです。`votedFor` を確認し、保存していますか。タームの途中で消している行はありませんか。',
-  'outdated-log': '§5.4.1 の最後の段落は、2 つのログのどちらが新しいかを定めています。最初に比べる数はどれですか。',
+    'このタームでは投票済みです。`votedFor` を確認し、タームと一緒に保存していますか。タームの途中で消している行はありませんか。',
+  'outdated-log':
+    '§5.4.1 の最後の段落は、2 つのログのどちらが新しいかを定めています。あなたのコードはどの数を比べていますか。どの依頼でも比べていますか。',
 };
 
 const logEnd = ({ lastLogIndex, lastLogTerm }: LogEnd): string =>

@@ -1,0 +1,11 @@
+/** A candidate restarts its timer when it sees a newer term, even if it grants no vote (§5.2). */
+import type { Election } from '@weekend/raft';
+import { election as reference } from '../../election.ts';
+
+export const election: Election = {
+  ...reference,
+  onNewerTerm(state, term, world) {
+    if (state.role.kind === 'candidate') world.setTimer('election', 150, 300);
+    reference.onNewerTerm(state, term, world);
+  },
+};
