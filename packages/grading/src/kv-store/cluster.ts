@@ -62,6 +62,8 @@ export interface ClientRequest {
   /** The node to which the request was sent most recently. */
   node: Address;
   answers: Answer[];
+  /** Whether the request was sent more than once, so that it may get several replies. */
+  isRepeated?: boolean;
 }
 
 /** Whether a message is delayed. */
@@ -121,6 +123,7 @@ export class Cluster {
   /** Delivers the same request again, as after a repeated message or a retry of the client. */
   askAgain(asked: ClientRequest, node: Address): void {
     asked.node = node;
+    asked.isRepeated = true;
     this.#deliver(asked);
   }
 
@@ -175,12 +178,7 @@ export class Cluster {
 
   /** Makes a node the leader by an election. */
   elects(node: Address): void {
-    for (let attempt = 0; attempt < 10 && !this.leads(node); attempt++) {
-      this.sim.fire(node, 'election');
-      this.#goOn();
-      this.within(10, () => this.leads(node));
-    }
-    check(this.leads(node), 'no-election', { nodes: node });
+    this.electsOneOf([node]);
   }
 
   /**
@@ -257,6 +255,17 @@ export class Cluster {
     this.isFresh(asked, value);
   }
 
+  /** Expects a reply from a node that is not the leader: `not-leader`, or this value if the node asks the leader. */
+  refusesOrReads(asked: ClientRequest, value: string | undefined): void {
+    const answer = this.answered(asked);
+    const isRight = answer.kind === 'not-leader' || answer.kind === 'read';
+    check(isRight, 'wrong-reply', { ...describe(asked), reply: JSON.stringify(answer), expected: 'not-leader' });
+    const named = answer.kind === 'not-leader' ? answer.leader : null;
+    const expected = this.sim.nodes.find((node) => this.leads(node)) ?? null;
+    check(named !== asked.node, 'wrong-leader-named', { node: asked.node, found: asked.node, expected });
+    this.isFresh(asked, value);
+  }
+
   /** Expects that a read returns this value or gets no answer. */
   isFresh(asked: ClientRequest, value: string | undefined): void {
     for (const answer of asked.answers) {
@@ -294,7 +303,8 @@ export class Cluster {
     const expected = isWrite ? ('write-result' as const) : ('read-result' as const);
     const values = { node, request: formatRequest(asked.ask), reply: JSON.stringify(answer), expected };
     check(fits, 'wrong-reply', values);
-    asked.answers.push(answer);
+    const replies = asked.answers.push(answer);
+    check(asked.isRepeated || replies === 1, 'several-replies', { ...describe(asked), replies });
   }
 
   #isNode(address: Address): boolean {

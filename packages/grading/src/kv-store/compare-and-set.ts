@@ -22,6 +22,8 @@ const emptyIsThere: FollowerScenario = (n1) => {
   n1.applies(put('foo', ''));
   is(n1, cas('foo', 'b', 0), '', 1);
   is(n1, cas('foo', 'b', 1), 'b', 3);
+  is(n1, put('foo', ''), '', 4);
+  is(n1, remove('foo', 4), undefined);
 };
 
 /** Only the `modifyIndex` of the key is valid, not an older or newer index, and not the `createIndex`. */
@@ -51,9 +53,12 @@ const refusedLeavesNothing: FollowerScenario = (n1) => {
   n1.applies(put('foo', 'b', { flags: 4, cas: 9 }));
   n1.applies(cas('bar', 'b', 1));
   n1.applies(remove('foo', 2));
+  n1.applies(remove('bar', 1));
   const { pairs, index } = n1.lists('');
   const isUnchanged = pairs.length === 1 && pairs[0]?.value === 'a' && pairs[0].flags === 3 && index === 1;
   check(isUnchanged, 'refused-write-changed-data', { pairs: JSON.stringify(pairs), index });
+  const found = n1.gets('bar').index;
+  check(found === 1, 'wrong-index', { request: 'get bar', found, expected: 1, source: 'store' });
 };
 
 const deletes: FollowerScenario = (n1) => {

@@ -21,6 +21,7 @@ import {
   runScenarios,
 } from './cluster.ts';
 import { outdatedLeader } from './dangerous-states.ts';
+import { checkLeaderFields } from './stale-reads.ts';
 
 export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
@@ -29,7 +30,7 @@ export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
     [
       ...[1, 2, 3, 4, 5].map(isAnswered),
       ...[1, 3].map(roundAfterRound),
-      askedAgainWhenLost,
+      ...[0, 100].map(askedAgainWhenLost),
       oneAfterAnother,
       leadsAgain,
       cutOff,
@@ -37,7 +38,7 @@ export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
       farAway,
       manyAtOnce,
       severalOfOneClient,
-      followerBehind,
+      followerBehind('consistent'),
       cameTooLateForThatRound,
       ...[1, 2, 8, 300].map((reads) => answersToAnOlderQuestion(reads, get('x', 'consistent'))),
       answersToAnOlderQuestion(1, list('x', 'consistent')),
@@ -60,7 +61,10 @@ const isAnswered = (size: number): KvScenario =>
     const down = names(size).slice(1 + Math.floor(size / 2));
     for (const node of down) cluster.crashes(node);
     const request = [get('x', 'consistent'), list('x', 'consistent'), get('x', 'consistent')] as const;
-    for (const each of request.map((ask) => cluster.ask('n1', ask))) cluster.reads(each, 'b');
+    for (const each of request.map((ask) => cluster.ask('n1', ask))) {
+      cluster.reads(each, 'b');
+      checkLeaderFields(each);
+    }
   });
 
 /** Reads must still work after many rounds of confirmation. */
@@ -74,17 +78,23 @@ const roundAfterRound = (size: number): KvScenario =>
     }
   });
 
-/** Only heartbeats are delivered for a while, so the leader must repeat its request for confirmation. */
-const askedAgainWhenLost = kvScenario(3, (cluster) => {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'a'));
-  const request = cluster.ask('n1', get('x', 'consistent'));
-  for (let ms = 0; ms < 60; ms++) {
-    cluster.loses(({ message }) => isEmpty(message) === false);
-    cluster.passes(1);
-  }
-  cluster.reads(request, 'a');
-});
+/** Only heartbeats are delivered for a while, so the leader must repeat its round. Later reads must not delay this. */
+const askedAgainWhenLost = (laterReads: number): KvScenario =>
+  largeScenario(3, (cluster) => {
+    cluster.elects('n1');
+    cluster.puts('n1', put('x', 'a'));
+    const request = cluster.ask('n1', get('x', 'consistent'));
+    for (let ms = 0; ms < 60; ms++) {
+      cluster.loses(({ message }) => isEmpty(message) === false);
+      cluster.passes(1);
+    }
+    for (let reads = 1; reads <= laterReads && request.answers.length === 0; reads++) {
+      check(reads < laterReads, 'later-reads-delay-earlier', { reads });
+      cluster.ask('n1', get('x', 'consistent'));
+      cluster.passes(5);
+    }
+    cluster.reads(request, 'a');
+  });
 
 const isEmpty = (message: Message): boolean => message.kind === 'AppendEntries' && message.entries.length === 0;
 
@@ -179,19 +189,20 @@ const severalOfOneClient = kvScenario(3, (cluster) => {
   for (const each of requests) cluster.reads(each, each.id.seq === 2 ? undefined : 'old');
 });
 
-/** The follower may refuse or ask the leader, but must not reply from its own data. */
-const followerBehind = kvScenario(3, (cluster) => {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  cluster.passes(100);
-  cluster.holds(({ to, message }) => to === 'n3' && message.kind === 'AppendEntries');
-  cluster.puts('n1', put('x', 'new'));
-  const request = cluster.ask('n3', get('x', 'consistent'));
-  cluster.passes(50);
-  cluster.heals();
-  cluster.answered(request);
-  cluster.isFresh(request, 'new');
-});
+/** A follower or a candidate may refuse or ask the leader, but must not reply from its own data. */
+export const followerBehind = (mode: ReadMode): KvScenario =>
+  kvScenario(3, (cluster) => {
+    oldStands(cluster);
+    cluster.reads(cluster.ask('n1', get('x', mode)), 'old');
+    cluster.holds(({ to, message }) => to === 'n3' && message.kind === 'AppendEntries');
+    cluster.puts('n1', put('x', 'new'));
+    const requests = [get('x', mode), list('x', mode)].map((read) => cluster.ask('n3', read));
+    cluster.passes(50);
+    cluster.sim.fire('n3', 'election');
+    requests.push(cluster.ask('n3', get('x', mode)));
+    cluster.heals();
+    for (const request of requests) cluster.refusesOrReads(request, 'new');
+  });
 
 const isConfirmReply = ({ message }: { message: Message }): boolean => message.kind === 'ConfirmLeaderReply';
 
@@ -293,7 +304,7 @@ const aCandidateKnowsBetter = kvScenario(3, (cluster) => {
 });
 
 /** Makes n1 the leader and writes x=old on all nodes. */
-function oldStands(cluster: Cluster): void {
+export function oldStands(cluster: Cluster): void {
   cluster.elects('n1');
   cluster.puts('n1', put('x', 'old'));
   cluster.passes(60);

@@ -8,7 +8,7 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
 import { type Cluster, type KvScenario, kvScenario, runScenarios } from './cluster.ts';
-import { withoutMajority } from './confirmed-reads.ts';
+import { followerBehind, oldStands, withoutMajority } from './confirmed-reads.ts';
 
 export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
@@ -19,7 +19,7 @@ export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
       leaseEnds,
       neverHadOne,
       countsFromTheQuestion,
-      followerBehind,
+      followerBehind('default'),
       deposed,
       ...[2, 4, 5].map((size) => withoutMajority(size, 'default')),
     ],
@@ -50,9 +50,7 @@ const leaseEnds = kvScenario(3, (cluster) => {
 
 /** The leader receives its first read two seconds after it was disconnected, so it has no lease. */
 const neverHadOne = kvScenario(5, (cluster) => {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  cluster.passes(60);
+  oldStands(cluster);
   const cutOffAt = cluster.sim.clock('n1');
   replaced(cluster);
   cluster.passes(2000);
@@ -64,9 +62,7 @@ const neverHadOne = kvScenario(5, (cluster) => {
  * is still no other leader.
  */
 const countsFromTheQuestion = kvScenario(3, (cluster) => {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  cluster.passes(60);
+  oldStands(cluster);
   cluster.holds(({ message }) => message.kind === 'ConfirmLeaderReply');
   const askedAt = cluster.sim.clock('n1');
   cluster.ask('n1', get('x', 'default'));
@@ -77,18 +73,6 @@ const countsFromTheQuestion = kvScenario(3, (cluster) => {
     if (packet.to === 'n1' && packet.message.kind === 'ConfirmLeaderReply') cluster.sim.deliver(packet);
   cluster.passes(Math.max(0, askedAt + 5 + electionTimeout.min + 2 - cluster.sim.clock('n1')));
   isNotStale(cluster, askedAt + 5);
-});
-
-const followerBehind = kvScenario(3, (cluster) => {
-  confirmed(cluster);
-  cluster.passes(100);
-  cluster.holds(({ to, message }) => to === 'n3' && message.kind === 'AppendEntries');
-  cluster.puts('n1', put('x', 'new'));
-  const request = cluster.ask('n3', get('x', 'default'));
-  cluster.passes(50);
-  cluster.heals();
-  cluster.answered(request);
-  cluster.isFresh(request, 'new');
 });
 
 /** The node knows that it is no longer the leader, so its lease has ended. */
@@ -103,10 +87,8 @@ const deposed = kvScenario(3, (cluster) => {
 });
 
 /** Makes n1 the leader and lets it answer a default read. */
-function confirmed(cluster: Cluster): void {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  cluster.passes(60);
+export function confirmed(cluster: Cluster): void {
+  oldStands(cluster);
   cluster.reads(cluster.ask('n1', get('x', 'default')), 'old');
 }
 

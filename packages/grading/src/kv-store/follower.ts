@@ -21,7 +21,7 @@ export interface LargeScenario {
   large: FollowerScenario;
 }
 
-export type FollowerResult = Extract<Answer, { kind: 'read' }>;
+type FollowerResult = Extract<Answer, { kind: 'read' }>;
 
 /** Runs these scenarios in order and returns the first failure. Only the handlers in `needed` must be written. */
 export function runFollowerScenarios(

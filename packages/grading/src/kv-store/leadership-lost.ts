@@ -52,8 +52,7 @@ const mayYetBeDone = kvScenario(3, (cluster) => {
   const answer = cluster.answered(request);
   cluster.puts('n2', put('y', 'B'));
   cluster.reads(cluster.ask('n2', get('x', 'stale')), 'A');
-  const isDenied = answer.kind === 'not-leader' || request.answers.some(({ kind }) => kind === 'not-leader');
-  check(!isDenied, 'unsure-write-refused', { write: formatRequest(request.ask) });
+  check(answer.kind !== 'not-leader', 'unsure-write-refused', { write: formatRequest(request.ask) });
 });
 
 /**
@@ -87,8 +86,9 @@ const readsToo = kvScenario(3, (cluster) => {
   cluster.passes(5);
   cluster.heals();
   cluster.answered(first);
-  cluster.answered(second);
-  cluster.isFresh(second, 'new');
+  cluster.refusesOrReads(second, 'new');
+  // A read that is still stored would get a second reply now.
+  cluster.passes(120);
 });
 
 /** Disconnects a leader, then sends it `count` writes. */
@@ -107,11 +107,9 @@ const lastOf = (requests: readonly ClientRequest[]): ClientRequest => requests.a
 function isTold(cluster: Cluster, ...lost: readonly ClientRequest[]): void {
   for (const each of lost) cluster.answered(each, 1000);
   cluster.passes(200);
-  for (const { ask, client, answers } of lost)
-    for (const answer of answers)
-      check(answer.kind !== 'written', 'lost-write-confirmed', {
-        write: formatRequest(ask),
-        client,
-        reply: JSON.stringify(answer),
-      });
+  for (const { node, ask, client, answers } of lost) {
+    const [write, reply, kind] = [formatRequest(ask), JSON.stringify(answers[0]), answers[0]?.kind];
+    check(kind !== 'written', 'lost-write-confirmed', { write, client, reply });
+    check(kind !== 'expired', 'wrong-reply', { node, request: write, reply, expected: 'unknown' });
+  }
 }

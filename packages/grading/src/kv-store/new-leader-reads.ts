@@ -34,6 +34,8 @@ const notBeforeItKnows = (mode: ReadMode, ask: Read): KvScenario =>
     const request = cluster.ask('n2', ask);
     cluster.passes(100);
     cluster.isFresh(request, 'new');
+    // A majority has confirmed n2 by now, but a lease does not show which entries are committed.
+    cluster.isFresh(cluster.ask('n2', ask), 'new');
     cluster.heals();
     cluster.within(500, () => request.answers.length > 0);
     cluster.isFresh(request, 'new');

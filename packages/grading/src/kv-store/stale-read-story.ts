@@ -9,6 +9,7 @@ import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
 import { type Cluster, type KvScenario, names, runScenarios } from './cluster.ts';
+import { confirmed } from './default-reads.ts';
 
 export const staleReadStory: MilestoneTest<KeyValue> = (stage, randomOptions) =>
   runScenarios(
@@ -25,7 +26,7 @@ const slowLeaseholder: KvScenario = {
   nodes: names(3),
   clocks: { n1: 1 / 3 },
   act(cluster) {
-    isConfirmed(cluster);
+    confirmed(cluster);
     const cutOffAt = cluster.sim.clock('n1');
     cluster.parts(['n1'], ['n2', 'n3']);
     cluster.passes(electionTimeout.max);
@@ -49,7 +50,7 @@ const atRandom = ({ seed, seeds }: RandomOptions): KvScenario[] =>
   });
 
 function twoLeaders(cluster: Cluster, random: Random): void {
-  isConfirmed(cluster);
+  confirmed(cluster);
   cluster.passes(random.below(200));
   cluster.ask('n1', get('x', 'default'));
   cluster.passes(random.below(8));
@@ -64,13 +65,6 @@ function twoLeaders(cluster: Cluster, random: Random): void {
     cluster.passes(random.below(100));
   }
   itGoesOn(cluster);
-}
-
-function isConfirmed(cluster: Cluster): void {
-  cluster.elects('n1');
-  cluster.puts('n1', put('x', 'old'));
-  cluster.passes(60);
-  cluster.reads(cluster.ask('n1', get('x', 'default')), 'old');
 }
 
 /** Waits until one of the other nodes is the new leader and has written an entry. */
@@ -101,7 +95,5 @@ function itGoesOn(cluster: Cluster): void {
   cluster.within(500, () => !cluster.leads('n1'));
   const leader = cluster.sim.nodes.find((node) => cluster.leads(node)) ?? last;
   cluster.reads(cluster.ask(leader, get('x', 'consistent')), 'new');
-  const refused = cluster.answered(cluster.ask('n1', get('x', 'consistent')));
-  const isRight = leader === 'n1' || refused.kind !== 'read' || refused.pairs[0]?.value === 'new';
-  check(isRight, 'deposed-leader-answered', { reply: JSON.stringify(refused) });
+  if (leader !== 'n1') cluster.refusesOrReads(cluster.ask('n1', get('x', 'consistent')), 'new');
 }

@@ -5,7 +5,7 @@ import { longSleep } from '../long-sleep.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
-import { type Cluster, kvScenario, runScenarios } from './cluster.ts';
+import { type ClientRequest, type Cluster, kvScenario, runScenarios } from './cluster.ts';
 
 export const staleReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
@@ -96,6 +96,13 @@ function reads(cluster: Cluster, node: Address, value: string | undefined): Foun
   check(answer.kind === 'read', 'wrong-reply', values);
   cluster.isFresh(asked, value);
   return answer;
+}
+
+/** Checks `knownLeader` and `lastContact` in a leader's reply to a read. */
+export function checkLeaderFields({ node, answers: [answer] }: ClientRequest): void {
+  if (answer?.kind !== 'read') return;
+  knows(node, answer, true);
+  wasHeard(node, answer, 0);
 }
 
 const knows = (node: Address, { knownLeader }: Found, expected: boolean): void =>

@@ -7,7 +7,9 @@ export const clients = {
   'no-reply': ({ node, request, ms }: Asked & { ms: number }) => ({
     found: `${node} received \`${request}\` and did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
     expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
-    hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply? Does that event happen?',
+    hint: /consistent|default/.test(request)
+      ? 'What does this read still wait for: a round that starts and is repeated, a majority, or an entry of this term? Does it stay in your list until it gets a reply, also when the leader steps down?'
+      : 'Follow this request through your handlers. Which handler should reply: `onRequest`, `apply` or `onDeposed`? Does that handler still find the client?',
   }),
   'client-without-reply': ({ client, request, ms }: { client: string; request: string; ms: number }) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
@@ -32,16 +34,18 @@ export const clients = {
   'wrong-reply': ({ node, request, reply, expected }: Asked & { reply: string; expected: ExpectedReply }) => ({
     found: `${node} replied to \`${request}\` with ${reply}.`,
     expected: expectedReplies[expected],
-    hint: 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
+    hint: String(reply).includes('expired')
+      ? 'When do you reply `expired`? Every node must remember the sessions, also after an election.'
+      : 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
   }),
   'wrong-value': ({ node, request, found, expected }: Asked & { found: string | null; expected: string | null }) => ({
-    found: `${node} replied to \`${request}\` with ${found ?? 'no value'}.`,
-    expected: `${expected ?? 'no value'}, the latest value when the request arrived.`,
+    found: `${node} replied to \`${request}\` with ${formatValue(found)}.`,
+    expected: `${formatValue(expected)}, the result of the writes before this request.`,
   }),
   'wrong-write-index': ({ write, index, reply }: { write: string; index: number; reply: string }) => ({
     found: `\`${write}\` is entry ${index} of the log, but the reply is ${reply}.`,
     expected: `\`index\` is ${index}.`,
-    hint: '`apply` receives the index of the entry. Which index do you put into the reply?',
+    hint: '`apply` receives the index of the entry. Which index do you put into the reply? A write without a session is never a copy.',
     hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: { write: string; reply: string }) => ({
@@ -88,6 +92,7 @@ export const clients = {
   'not-linearizable': () => ({
     found: 'The replies in these events contradict each other. No order of the requests explains them.',
     expected: 'replies as from a single store that executes one request after the other.',
+    hint: 'Which reply in the events contradicts the others? Look for an outdated read, a write that was executed twice, or a write that was confirmed but never committed.',
   }),
   'not-decided': ({ why }: { why: string }) => ({
     found: `The checker could not decide whether the replies are consistent. ${why}`,
@@ -95,7 +100,11 @@ export const clients = {
   }),
 } satisfies MistakeTexts;
 
+const formatValue = (value: string | null): string => (value === null ? 'no value' : `"${value}"`);
+
 const expectedReplies = {
+  'not-leader': '`not-leader`, because this node is not the leader.',
+  unknown: '`unknown`, because this node stepped down while the write was waiting.',
   read: '`read` with the pairs.',
   written: '`written`.',
   done: '`written` with `done` true.',

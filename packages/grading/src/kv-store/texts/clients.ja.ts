@@ -7,7 +7,9 @@ export const clients: MistakesTranslation<typeof en> = {
   'no-reply': ({ node, request, ms }) => ({
     found: `${node} は \`${request}\` を受け取りましたが、${ms === 0 ? '' : `${ms} ms 経っても`}返信しませんでした。`,
     expected: ms === 0 ? '自分のデータからすぐに返信します。' : '返信します。',
-    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どの出来事で返信するはずですか。その出来事は起きますか。',
+    hint: /consistent|default/.test(request)
+      ? 'この読み取りは何を待っていますか。ラウンドの開始と再送、過半数、このタームのエントリのどれですか。リーダーでなくなる場合も含めて、返信するまでリストに残っていますか。'
+      : 'この依頼をハンドラーの中で追ってください。返信するはずなのは `onRequest`、`apply`、`onDeposed` のどれですか。そのハンドラーはクライアントを見つけられますか。',
   }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
@@ -32,16 +34,18 @@ export const clients: MistakesTranslation<typeof en> = {
   'wrong-reply': ({ node, request, reply, expected }) => ({
     found: `${node} は \`${request}\` に ${reply} を返信しました。`,
     expected: expectedReplies[expected],
-    hint: '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
+    hint: String(reply).includes('expired')
+      ? '`expired` を返すのはどんなときですか。選挙の後も、すべてのノードがセッションを覚えている必要があります。'
+      : '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
   }),
   'wrong-value': ({ node, request, found, expected }) => ({
-    found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` ${found} `}を返信しました。`,
-    expected: `依頼が届いた時点では、${expected === null ? '値がないのが最新です' : `${expected} が最新の値です`}。`,
+    found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` "${found}" `}を返信しました。`,
+    expected: `依頼が届いた時点では、${expected === null ? '値がないのが最新です' : `"${expected}" が最新の値です`}。`,
   }),
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `\`${write}\` はログのエントリ ${index} ですが、返信は ${reply} でした。`,
     expected: `\`index\` は ${index} です。`,
-    hint: '`apply` はエントリのインデックスを受け取ります。返信にはどのインデックスを入れていますか。',
+    hint: '`apply` はエントリのインデックスを受け取ります。返信にはどのインデックスを入れていますか。セッションのない書き込みを、再送として扱ってはいけません。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` のエントリを保存したのは 5 台のうち 2 台だけですが、n1 はもう ${reply} を返信しました。`,
@@ -86,6 +90,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'not-linearizable': () => ({
     found: 'これらの出来事にある返信は、互いに矛盾しています。依頼をどの順に並べても説明できません。',
     expected: '依頼を 1 つずつ順に実行する、1 つのストアと同じ返信になります。',
+    hint: '出来事のうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
   }),
   'not-decided': ({ why: _ }) => ({
     found: '返信に一貫性があるかどうかを判定できませんでした。',
@@ -94,6 +99,8 @@ export const clients: MistakesTranslation<typeof en> = {
 };
 
 const expectedReplies: Record<ExpectedReply, string> = {
+  'not-leader': 'このノードはリーダーではないので、`not-leader` を返信します。',
+  unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
   read: 'ペアの入った `read` を返信します。',
   written: '`written` を返信します。',
   done: '`done` が true の `written` を返信します。',

@@ -32,7 +32,7 @@ export const en = {
       title: 'A write with `cas` changes a key only at the expected index',
       rule: 'Consul KV: check-and-set',
       hints: [
-        'Is `cas` compared with `createIndex` or with `modifyIndex`? What does a `cas` of 0 mean?',
+        '`cas` must equal the `modifyIndex` of the key. What does your condition compare? How does it treat a `cas` of 0, a missing key and an empty value?',
         'Other writes can be applied between the request and its entry. When do you check the condition?',
         'Compare `state.kv.machine` before and after a refused write. What changed?',
       ],
@@ -50,7 +50,7 @@ export const en = {
       title: 'A repeated write is executed once and gets the same reply',
       rule: 'Raft §8; dissertation §6.3',
       hints: [
-        'Read §8 from "However, as described so far Raft can execute a command multiple times". What does the state machine store for each client?',
+        'Find the write that was executed twice, or never. What had the state machine stored for its `session` and `seq`, and which handler stored it?',
         'The next leader must recognise the repeated write too. In which part of `state.kv` do all nodes have the same data?',
         'Find both copies of the write in the events, with session and number. What did the state machine know about this session when it applied the second copy?',
       ],
@@ -95,7 +95,7 @@ export const en = {
       title: 'A new leader answers reads only when it knows what is committed',
       rule: 'Raft §8',
       hints: [
-        'Read the last paragraph of §8. What does a leader do at the start of its term?',
+        'A new leader must commit and apply an entry of its own term before it answers a read (§8). Does every kind of read wait for this entry?',
         'The `commitIndex` of a new leader can be too low. What increases it if no client writes?',
         'When the read was answered: which term did the entry at `commitIndex` have, and which term was the leader in?',
       ],
@@ -113,7 +113,7 @@ export const en = {
       title: 'While there are two leaders, consistent reads are still correct',
       rule: 'Consul: consistency modes `default` and `consistent`',
       hints: [
-        'An old leader may answer default reads until its lease ends. Which clock measures the lease?',
+        'An old leader may answer only default reads, and only until its lease ends. Which reads use the lease in your code?',
         'Which messages does a leader need before it answers a consistent read?',
         'Compare both leaders at the time of the read: their terms, and what each of them has committed.',
       ],

@@ -44,7 +44,7 @@ export const leaders = {
     hint: 'Another leader may have been elected. What proves that this node was still the leader when the read arrived?',
   }),
   'wrong-known-leader': ({ node, found }: { node: string; found: boolean }) => ({
-    found: `${node} answered a stale read with \`knownLeader\` ${found}.`,
+    found: `${node} answered a read with \`knownLeader\` ${found}.`,
     expected: `${!found}, because ${node} ${found ? 'does not know' : 'knows'} the leader of its term.`,
     hint: 'Which part of `state.role` shows the leader of the current term? Check all three roles.',
   }),
@@ -59,7 +59,7 @@ export const leaders = {
     least: number | null;
     most: number;
   }) => ({
-    found: `${node} answered a stale read with \`lastContact\` ${found}.`,
+    found: `${node} answered a read with \`lastContact\` ${found}.`,
     expected:
       least === null
         ? `null, because ${node} has received no message from a leader since it started.`
@@ -67,9 +67,9 @@ export const leaders = {
     hint: 'Compare `lastContact` in your reply with `world.now`. What does a leader report? What does a node report that has never heard from a leader?',
   }),
   'later-reads-delay-earlier': ({ reads }: { reads: number }) => ({
-    found: `${reads} consistent reads arrived at n1, the leader, one every half millisecond. The first one is still not answered.`,
+    found: `${reads} consistent reads arrived at n1, the leader, one after the other. The first one is still not answered.`,
     expected: 'later reads do not delay earlier ones.',
-    hint: 'Does each new read start a new round or restart the timer? Then the running round never finishes.',
+    hint: 'Does a new read start a new round, restart the timer, or get its reply before the earlier reads?',
   }),
   'question-for-each-read': ({ reads, questions }: { reads: number; questions: number }) => ({
     found: `${reads} consistent reads arrived at the same time, and n1 sent ${questions} ConfirmLeader messages.`,
@@ -83,14 +83,10 @@ export const leaders = {
     hint: 'Which nodes did you count for this read, and when did they reply? Each counts once, and exactly half is not a majority.',
   }),
   'lease-too-long': ({ ms, most }: { ms: number; most: number }) => ({
-    found: `n2 became the leader and wrote a new value. n1 still answered a default read with the old value, although no majority had confirmed a request that it sent in the last ${ms} ms.`,
+    found: `Another node became the leader and wrote a new value. n1 still answered a default read with the old value, although no majority had confirmed a request that it sent in the last ${ms} ms.`,
     expected: `the lease ends ${most} ms after the leader asked for confirmation.`,
     hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it?',
     hintsOf: 'default-reads',
-  }),
-  'deposed-leader-answered': ({ reply }: { reply: string }) => ({
-    found: `n1 is no longer the leader and answered a consistent read with ${reply}.`,
-    expected: '`not-leader`.',
   }),
   'answered-without-majority': ({ replies }: { replies: number }) => ({
     found: `Three of five nodes were down. During this time, ${replies} writes and consistent reads were answered.`,

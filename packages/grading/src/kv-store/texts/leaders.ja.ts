@@ -33,12 +33,12 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: '別のリーダーが選ばれていたかもしれません。読み取りが届いたとき、このノードがまだリーダーだったことは、何からわかりますか。',
   }),
   'wrong-known-leader': ({ node, found }) => ({
-    found: `${node} は stale の読み取りに、\`knownLeader\` ${found} で答えました。`,
+    found: `${node} は読み取りに、\`knownLeader\` ${found} で答えました。`,
     expected: `現在のタームのリーダーを${found ? '知らない' : '知っている'}ので、${!found} です。`,
     hint: '現在のタームのリーダーは、`state.role` のどこでわかりますか。3 つの役割すべてで確認してください。',
   }),
   'wrong-last-contact': ({ node, found, least, most }) => ({
-    found: `${node} は stale の読み取りに、\`lastContact\` ${found} で答えました。`,
+    found: `${node} は読み取りに、\`lastContact\` ${found} で答えました。`,
     expected:
       least === null
         ? '起動してからリーダーのメッセージが届いていないので、null です。'
@@ -46,9 +46,9 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: '返信の `lastContact` を `world.now` と比べてください。リーダー自身は何を報告しますか。まだリーダーを知らないノードはどうですか。',
   }),
   'later-reads-delay-earlier': ({ reads }) => ({
-    found: `リーダー n1 に consistent の読み取りが 0.5 ms ごとに ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
+    found: `リーダー n1 に consistent の読み取りが次々に ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
     expected: '後から届いた読み取りが、先の読み取りを遅らせることはありません。',
-    hint: '読み取りが届くたびに、新しいラウンドを始めたり、タイマーを動かし直したりしていませんか。それでは進行中のラウンドが終わりません。',
+    hint: '新しい読み取りが、新しいラウンドを始めたり、タイマーを動かし直したり、先の読み取りを追い越したりしていませんか。',
   }),
   'question-for-each-read': ({ reads, questions }) => ({
     found: `consistent の読み取りが同時に ${reads} 件届くと、n1 は ConfirmLeader を ${questions} 通送りました。`,
@@ -61,13 +61,9 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'この読み取りで数えたノードはどれで、いつ返信しましたか。各ノードは 1 回だけ数えます。ちょうど半分は過半数ではありません。',
   }),
   'lease-too-long': ({ ms, most }) => ({
-    found: `n2 がリーダーになり、新しい値を書き込みました。n1 が直近 ${ms} ms に送った確認には過半数が答えていないのに、n1 は default の読み取りに古い値を返しました。`,
+    found: `別のノードがリーダーになり、新しい値を書き込みました。n1 が直近 ${ms} ms に送った確認には過半数が答えていないのに、n1 は default の読み取りに古い値を返しました。`,
     expected: `リーダーが確認を求めてから ${most} ms でリースが終わります。`,
     hint: 'リースはラウンドを最初に送った時点から始まり、過半数が必要です。終了時刻をどこで設定し、どこで確認していますか。',
-  }),
-  'deposed-leader-answered': ({ reply }) => ({
-    found: `もうリーダーではない n1 が、consistent の読み取りに ${reply} を返信しました。`,
-    expected: '`not-leader` を返信します。',
   }),
   'answered-without-majority': ({ replies }) => ({
     found: `5 台のうち 3 台が止まっている間に、書き込みと consistent の読み取り ${replies} 件に返信がありました。`,

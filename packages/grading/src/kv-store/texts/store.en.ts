@@ -8,14 +8,14 @@ export const store = {
     request,
     found,
     expected,
-  }: {
-    request: string;
-    found: string | null;
-    expected: string | null;
-  }) => ({
-    found: `\`${request}\` returned ${found ?? 'no pair'}.`,
-    expected: `${expected ?? 'no pair'}.`,
-    hint: 'Compare the two results field by field. Which write did `apply` handle differently, or does the read select other keys?',
+    hasSessions,
+  }: Values<'request' | 'found' | 'expected'> & { hasSessions?: boolean }) => ({
+    found: `\`${request}\` returned ${found}.`,
+    expected: `${expected}.`,
+    // In a log with sessions, the hints of the milestone fit better.
+    ...(!hasSessions && {
+      hint: 'Compare the two results field by field. Which write did `apply` handle differently, or does the read select other keys?',
+    }),
   }),
   'wrong-index': ({
     request,
@@ -32,18 +32,8 @@ export const store = {
     expected: `${expected}, the index of ${sources[source]}.`,
     hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
   }),
-  'index-out-of-range': ({ request, found, most }: { request: string; found: number; most: number }) => ({
-    found: `\`${request}\` found nothing and returned the index ${found}.`,
-    expected: `the index of the last change to the store, which is at most ${most}.`,
-    hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
-  }),
-  'index-did-not-grow': ({ request, before, after, write }: Indexes) => ({
-    found: `\`${request}\` returned the index ${before}. After \`${write}\` it returns ${after}.`,
-    expected: 'a larger index, because the result changed. Clients that watch this key wait for a larger index.',
-    hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
-  }),
-  'index-decreased': ({ request, before, after, write }: Indexes) => ({
-    found: `\`${request}\` returned the index ${before}. After \`${write}\` it returns ${after}.`,
+  'index-decreased': ({ request, before, after }: Values<'request', 'before' | 'after'>) => ({
+    found: `\`${request}\` returned the index ${before}. After more writes, it returns ${after}.`,
     expected: 'an index that never decreases. Otherwise clients that watch this prefix miss changes.',
   }),
   'wrong-cas': ({ write, before, after, expected }: Cas) => ({
@@ -51,9 +41,9 @@ export const store = {
     expected: `${expected ?? 'no key foo'}.`,
   }),
   'refused-write-changed-data': ({ pairs, index }: { pairs: string; index: number }) => ({
-    found: `\`put foo=a\` was applied at index 1, and then three writes were refused. A list of all keys now returns ${pairs} with the index ${index}.`,
-    expected: 'the pair and the index as before. A refused write changes nothing.',
-    hint: 'Compare `state.kv.machine` before and after a refused write. What changed?',
+    found: `\`put foo=a\` was applied at index 1, and then four writes with a \`cas\` that does not match. A list of all keys now returns ${pairs} with the index ${index}.`,
+    expected: 'the pair and the index as before. Such a write changes nothing.',
+    hint: 'Do a put and a delete both check `cas` before they change a pair or an index?',
   }),
   'data-differs': ({ first, second, applied, field }: Values<'first' | 'second' | 'field', 'applied'>) => ({
     found: `${first} and ${second} applied the same ${applied} entries, but \`${field}\` differs.`,
@@ -81,11 +71,4 @@ interface Cas {
   before: string | null;
   after: string | null;
   expected: string | null;
-}
-
-interface Indexes {
-  request: string;
-  before: number;
-  after: number;
-  write: string;
 }

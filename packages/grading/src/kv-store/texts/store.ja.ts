@@ -3,29 +3,20 @@ import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { store as en } from './store.en.ts';
 
 export const store: MistakesTranslation<typeof en> = {
-  'wrong-pairs': ({ request, found, expected }) => ({
-    found: `\`${request}\` の結果は ${found ?? '0 件'} でした。`,
-    expected: `${expected ?? '0 件'} です。`,
-    hint: '2 つの結果をフィールドごとに比べてください。`apply` の扱いが違う書き込みはどれですか。それとも、読み取りが別のキーを選んでいますか。',
+  'wrong-pairs': ({ request, found, expected, hasSessions }) => ({
+    found: `\`${request}\` の結果は ${found} でした。`,
+    expected: `${expected} です。`,
+    ...(!hasSessions && {
+      hint: '2 つの結果をフィールドごとに比べてください。`apply` の扱いが違う書き込みはどれですか。それとも、読み取りが別のキーを選んでいますか。',
+    }),
   }),
   'wrong-index': ({ request, found, expected, source }) => ({
     found: `\`${request}\` が返したインデックスは ${found} でした。`,
     expected: `${sources[source]}のインデックス ${expected} です。`,
     hint: 'この結果を最後に変えたエントリはどれですか。削除は数え、何も変えないエントリは数えません。そのインデックスをどこで保存し、どこで読みますか。',
   }),
-  'index-out-of-range': ({ request, found, most }) => ({
-    found: `\`${request}\` では何も見つからず、返したインデックスは ${found} でした。`,
-    expected: `ストアの最後の変更のインデックス（${most} 以下）です。`,
-    hint: 'この結果を最後に変えたエントリはどれですか。削除は数え、何も変えないエントリは数えません。そのインデックスをどこで保存し、どこで読みますか。',
-  }),
-  'index-did-not-grow': ({ request, before, after, write }) => ({
-    found: `\`${request}\` が返したインデックスは ${before} でしたが、\`${write}\` の後は ${after} です。`,
-    expected:
-      '結果が変わったので、前より大きいインデックスを返します。監視しているクライアントは、それを待っています。',
-    hint: 'この結果を最後に変えたエントリはどれですか。削除は数え、何も変えないエントリは数えません。そのインデックスをどこで保存し、どこで読みますか。',
-  }),
-  'index-decreased': ({ request, before, after, write }) => ({
-    found: `\`${request}\` が返したインデックスは ${before} でしたが、\`${write}\` の後は ${after} です。`,
+  'index-decreased': ({ request, before, after }) => ({
+    found: `\`${request}\` のインデックスは ${before} でしたが、その後の書き込みで ${after} になりました。`,
     expected: 'インデックスは減りません。減ると、監視しているクライアントが変更を見落とします。',
   }),
   'wrong-cas': ({ write, before, after, expected }) => ({
@@ -33,9 +24,9 @@ export const store: MistakesTranslation<typeof en> = {
     expected: `${expected ?? 'キー foo がない状態'}になります。`,
   }),
   'refused-write-changed-data': ({ pairs, index }) => ({
-    found: `インデックス 1 で \`put foo=a\` を適用した後、書き込みが 3 回拒否されました。すべてのキーの一覧は ${pairs}、インデックスは ${index} になっています。`,
-    expected: '拒否された書き込みは何も変えないので、ペアもインデックスも元のままです。',
-    hint: '拒否された書き込みの前後で `state.kv.machine` を比べてください。何が変わりましたか。',
+    found: `インデックス 1 で \`put foo=a\` を適用した後、\`cas\` の一致しない書き込みを 4 つ適用しました。すべてのキーの一覧は ${pairs}、インデックスは ${index} になっています。`,
+    expected: 'このような書き込みは何も変えないので、ペアもインデックスも元のままです。',
+    hint: 'put も delete も、ペアやインデックスを変える前に `cas` を確認していますか。',
   }),
   'data-differs': ({ first, second, applied, field }) => ({
     found: `${first} と ${second} は同じ ${applied} 個のエントリを適用しましたが、\`${field}\` が違います。`,
