@@ -15,6 +15,10 @@ export const checkContract: ReturnType<typeof createCheck<{ mistakes: typeof con
 });
 
 const messages: readonly (readonly [RegExp, (first: string, second: string) => CheckFailed])[] = [
+  [
+    /(\S+) and (\S+) are one and the same object/,
+    (first, second) => contractFailure('stored-twice', { first, second }),
+  ],
   [/must be plain data: (\S+)/, (path) => contractFailure('not-plain-data', { path })],
   [/deterministic: .*, (\S+) differed$/, (field) => contractFailure('not-deterministic', { field, places: [] })],
   [

@@ -34,6 +34,7 @@ function chanceOf<S extends Shape>(
   make: CreateRun<S>,
   mostTurns: number,
 ): { chance?: FailureRate } {
+  if (randomOptions.seeds < fewest) return {};
   const end = randomOptions.seed + randomOptions.seeds;
   let failing = 1;
   let tried = first - randomOptions.seed + 1;

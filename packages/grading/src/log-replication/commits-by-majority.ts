@@ -258,6 +258,7 @@ const yes = ({ node }: LeaderChecker, matchIndex: Index): AppendEntriesReply => 
 
 /** Checks that the followers learned within the last ten heartbeats that the entry is committed. */
 function isAnnounced(leader: LeaderChecker, index: Index): void {
+  checkCommitted(leader, index);
   for (const peer of leader.node.peers) {
     const { commitIndex: known } = leader.peer(peer);
     check(known >= index, 'commit-not-announced', { node: 'n1', index, follower: peer, known, heartbeats: 10 });

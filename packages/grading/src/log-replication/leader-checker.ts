@@ -28,10 +28,11 @@ export interface PendingMessage {
 export type LeaderRule = 'messages' | 'commit';
 
 /**
- * The maximum number of messages between two heartbeats. A leader that sends more never stops, because it answers each
+ * Returns the maximum number of messages between two heartbeats. A leader that sends more never stops, because it answers each
  * reply with another message.
  */
-const mostInARound = 5_000;
+const maxMessagesPerRound = ({ peers, state }: Node): number =>
+  Math.min(5_000, 200 + 20 * peers.length * state.log.length);
 
 export class LeaderChecker {
   readonly node: Node;
@@ -96,8 +97,9 @@ export class LeaderChecker {
   }
 
   talk(within: readonly Address[] = this.node.peers): void {
-    for (let said = 0; this.letters.length > 0; said++) {
-      check(said < mostInARound, 'messages-without-end', { node: this.node.me, messages: mostInARound });
+    const messages = maxMessagesPerRound(this.node);
+    for (let sent = 0; this.letters.length > 0; sent++) {
+      check(sent < messages, 'messages-without-end', { node: this.node.me, messages });
       const letter = this.letters.shift() as PendingMessage;
       if (within.includes(letter.to)) this.reply(letter.to, this.peer(letter.to).answer(letter.message));
     }

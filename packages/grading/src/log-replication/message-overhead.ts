@@ -62,8 +62,11 @@ const idle: Day = {
     isThere(cluster, 3 * lastIndex(leader.log) + 50);
     cluster.passes(4 * heartbeatInterval);
     cluster.forgetCosts();
-    cluster.passes(40 * heartbeatInterval);
-    hasCost(cluster, { entries: 0, appends: 40 * slack });
+    // Checks after each heartbeat, so that a run with too many messages ends early.
+    for (let heartbeat = 0; heartbeat < 40; heartbeat++) {
+      cluster.passes(heartbeatInterval);
+      hasCost(cluster, { entries: 0, appends: 40 * slack });
+    }
   },
 };
 

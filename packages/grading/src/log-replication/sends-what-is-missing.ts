@@ -5,7 +5,13 @@ import { check } from './check.ts';
 import { CorrectFollower } from './correct-followers.ts';
 import { logOf } from './entries.ts';
 import { LeaderChecker } from './leader-checker.ts';
-import { cluster, type ReplicationScenario, runReplicationScenarios, type TestNodes } from './test-nodes.ts';
+import {
+  cluster,
+  type ReplicationScenario,
+  runReplicationScenarios,
+  type TestNodes,
+  withoutHandlerChecks,
+} from './test-nodes.ts';
 
 export const sendsWhatIsMissing: MilestoneTest<Replication> = (stage) =>
   runReplicationScenarios(
@@ -18,7 +24,7 @@ export const sendsWhatIsMissing: MilestoneTest<Replication> = (stage) =>
       answersHoldUpNoHeartbeat,
       neverFallsSilent,
       ...[10, 200, 600].map(largeAndSmall),
-      manyEntries,
+      withoutHandlerChecks(manyEntries),
       withUnusualNames,
       twoNodesTogether,
     ],

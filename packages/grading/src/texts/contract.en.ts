@@ -17,12 +17,18 @@ export const contract = {
     rule: 'State and messages are plain data',
     hint: 'A `Set` or a `Map` cannot be saved or sent. Which array or object can hold the same data?',
   }),
+  'stored-twice': ({ first, second }: { first: string; second: string }) => ({
+    found: `\`${first}\` and \`${second}\` are the same object.`,
+    expected: 'two separate objects. Otherwise, a change to one also changes the other.',
+    rule: 'State and messages are plain data',
+    hint: 'An assignment does not copy an object. Which line stores this object a second time?',
+  }),
   /** `value` is written as JSON, `type` in the notation of TypeScript. */
   'wrong-type': ({ path, value, type }: { path: string; value: string; type: string }) => ({
     found: `\`${path}\` is ${value}.`,
     expected: `a value of the type \`${type}\`.`,
     rule: 'States and messages have the fields that their types define',
-    hint: 'Which line writes this field? The type checker finds the mistake if you use neither `any` nor `as`.',
+    hint: 'Which line writes this field, and where does the value come from? Look for `any`, `as`, an index outside an array, or a number that is not finite.',
   }),
   'async-handler': ({ handler }: { handler: string }) => ({
     found: `\`${handler}\` returned a promise.`,

@@ -10,7 +10,7 @@ export const followers = {
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
-    found: `${node} has the log ${log} and accepted ${describe(append)}.`,
+    found: `${node} had the log ${log} and accepted ${describe(append)}.`,
     expected: `a refusal, because ${whyNot(reason)}.`,
     hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
     hintsOf: 'consistency-check',
@@ -22,9 +22,9 @@ export const followers = {
     reply,
     index,
   }: OnAppend & { log: string; reply: 'refused' | 'none'; index: number }) => ({
-    found: `${node} has the log ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
+    found: `${node} had the log ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
     expected: `success, because the two logs agree at index ${index}.`,
-    hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
+    hint: 'Steps 1 and 2 of the receiver in Figure 2 name the only reasons to refuse. Which condition does your code use? Does it change the log before this check?',
     hintsOf: 'consistency-check',
   }),
   'refusal-changed-log': ({ node, append, before, after }: OnAppend & { before: string; after: string }) => ({
@@ -53,7 +53,7 @@ export const followers = {
   }: OnAppend & { before: string; found: number; expected: number }) => ({
     found: `${node} had the log ${before} and replied to ${describe(append)} with \`matchIndex\` ${found}.`,
     expected: `${expected}, because this message shows that the two logs agree up to this index.`,
-    hint: '`matchIndex` is the index up to which the two logs agree. What does the last entry of your log have to do with it?',
+    hint: '`matchIndex` is the index of the last entry that this message confirms. How do you compute it from `prevLogIndex` and `entries`?',
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
     found: `${node} acknowledged its log up to index ${index} (${log}), but saved ${saved}.`,
@@ -76,7 +76,7 @@ export const followers = {
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
     expected: '`commitIndex` never decreases, because committed entries stay committed.',
     rule: 'Figure 2, Volatile state on all servers',
-    hint: 'The value that you assign can be below `commitIndex`, even in step 5 of Figure 2. What keeps the larger value?',
+    hint: 'Look at each line that assigns `commitIndex`. Can the new value be lower than the old one?',
     hintsOf: 'follower-commits',
   }),
   'entries-not-applied': ({ node, commit, applied }: { node: string; commit: number; applied: number }) => ({
@@ -115,7 +115,7 @@ export const followers = {
     index,
     most,
   }: OnAppend & { log: string; index: number; most: number }) => ({
-    found: `${node} has the log ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
+    found: `${node} had the log ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
     expected: `an index from 1 to ${most}. Otherwise the leader sends the same message again.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
@@ -127,7 +127,7 @@ export const followers = {
     term,
     expected,
   }: OnAppend & { log: string; term: number; expected: number | null }) => ({
-    found: `${node} has the log ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
+    found: `${node} had the log ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
     expected: `${expected}, the term of its own entry at that index.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',

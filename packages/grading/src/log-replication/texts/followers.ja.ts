@@ -9,14 +9,14 @@ export const followers: MistakesTranslation<typeof en> = {
     hint: '`onAppendEntries` のどの経路でも返信が必要です。返信せずに戻る経路はどれですか。',
   }),
   'wrong-success': ({ node, log, append, reason }) => ({
-    found: `ログが ${log} の ${node} は${describe(append)}を受け入れました。`,
+    found: `ログが ${log} だった ${node} は${describe(append)}を受け入れました。`,
     expected: `拒否します。${whyNot(reason)}からです。`,
     hint: '図 2 の「AppendEntries RPC」で、受信側の手順 1 と 2 を読んでください。フォロワーが拒否するのはどんなときですか。',
   }),
   'wrong-refusal': ({ node, log, append, reply, index }) => ({
-    found: `ログが ${log} の ${node} は${describe(append)}${reply === 'refused' ? 'を拒否しました' : 'に返信しませんでした'}。`,
+    found: `ログが ${log} だった ${node} は${describe(append)}${reply === 'refused' ? 'を拒否しました' : 'に返信しませんでした'}。`,
     expected: `インデックス ${index} で 2 つのログが一致しているので、成功を返します。`,
-    hint: '図 2 の「AppendEntries RPC」で、受信側の手順 1 と 2 を読んでください。フォロワーが拒否するのはどんなときですか。',
+    hint: '拒否する理由は、図 2 の受信側の手順 1 と 2 だけです。あなたのコードはどの条件を使っていますか。その確認の前にログを変えていませんか。',
   }),
   'refusal-changed-log': ({ node, append, before, after }) => ({
     found: `${node} は${describe(append)}を拒否しましたが、ログが ${before} から ${after} に変わりました。`,
@@ -31,7 +31,7 @@ export const followers: MistakesTranslation<typeof en> = {
   'wrong-match-index': ({ node, before, append, found, expected }) => ({
     found: `ログが ${before} の ${node} は${describe(append)}に \`matchIndex\` ${found} を返しました。`,
     expected: `このメッセージからわかるのはそこまでの一致なので、${expected} を返します。`,
-    hint: '`matchIndex` は、2 つのログがどこまで一致しているかを表します。自分のログの最後のエントリと関係がありますか。',
+    hint: '`matchIndex` は、このメッセージで確認できた最後のエントリのインデックスです。`prevLogIndex` と `entries` からどう計算しますか。',
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }) => ({
     found: `${node} はインデックス ${index} までのログ（${log}）に確認応答を返しましたが、保存されているのは ${saved} です。`,
@@ -47,7 +47,7 @@ export const followers: MistakesTranslation<typeof en> = {
     found: `${node} の \`commitIndex\` が ${before} から ${after} に戻りました。`,
     expected: 'コミットされたエントリは取り消されないので、`commitIndex` は減りません。',
     rule: '図 2「Volatile state on all servers」',
-    hint: '図 2 の手順 5 のとおりでも、代入する値が `commitIndex` より小さいことがあります。大きいほうを残していますか。',
+    hint: '`commitIndex` に代入している行をすべて見てください。新しい値が前の値より小さくなることはありませんか。',
   }),
   'entries-not-applied': ({ node, commit, applied }) => ({
     found: `${node} はインデックス ${commit} までコミットしましたが、適用したのは ${applied} 個だけです。`,
@@ -79,13 +79,13 @@ export const followers: MistakesTranslation<typeof en> = {
     hint: '送っている返信を見てください。宛先と `term` はどこから取っていますか。',
   }),
   'conflict-not-before': ({ node, log, append, index, most }) => ({
-    found: `ログが ${log} の ${node} は${describe(append)}を \`conflict.index\` ${index} で拒否しました。`,
+    found: `ログが ${log} だった ${node} は${describe(append)}を \`conflict.index\` ${index} で拒否しました。`,
     expected: `1 から ${most} までのインデックスです。それ以外では、リーダーが同じメッセージをもう一度送ります。`,
     rule: 'Raft §5.3：任意の最適化（プロトコルの往復を減らす方法）',
     hint: '`messages.ts` の `conflict` のコメントを読んでください。フォロワーのどのエントリを表しますか。',
   }),
   'conflict-with-wrong-term': ({ node, log, append, term, expected }) => ({
-    found: `ログが ${log} の ${node} は${describe(append)}を \`conflict.term\` ${term} で拒否しました。`,
+    found: `ログが ${log} だった ${node} は${describe(append)}を \`conflict.term\` ${term} で拒否しました。`,
     expected: `そのインデックスにある自分のエントリのターム（${expected}）です。`,
     rule: 'Raft §5.3：任意の最適化（プロトコルの往復を減らす方法）',
     hint: '`messages.ts` の `conflict` のコメントを読んでください。フォロワーのどのエントリを表しますか。',

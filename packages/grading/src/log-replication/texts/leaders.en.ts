@@ -56,11 +56,14 @@ export const leaders = {
   }) => ({
     found: `${node} is the leader of term ${term}, and its log ended at index ${end}. A client sent a command. Now \`onCommand\` returned ${returned} and the log is ${log}.`,
     expected: `the command is entry ${end + 1} with term ${term}, and \`onCommand\` returns ${end + 1}.`,
-    hint: 'Look at three things after a command: `state.log`, the log that you saved, and the index that you returned. Is the new entry the last one in both logs, and is the index its position?',
+    hint:
+      returned === null
+        ? 'A leader accepts every command. When does your `onCommand` return null?'
+        : 'Look at the new entry and at the index that you return. Does the entry have the current term, and do you count indexes from 1?',
     hintsOf: 'leader-appends',
   }),
   'leader-log-replaced': ({ node, term, before, after }: Values<'node' | 'before' | 'after', 'term'>) => ({
-    found: `${node} is the leader of term ${term}. Its log was ${before}, and is ${after} now.`,
+    found: `${node} is the leader of term ${term}. ${before === after ? `It replaced a command in its log ${before}` : `Its log was ${before}, and is ${after} now`}.`,
     expected: 'a leader only appends to its log. An entry that has no majority yet may still reach one.',
     rule: 'Leader Append-Only (§5.3)',
     hint: 'Which line changes existing entries on a leader? Look for `replaceAfter`, `splice` and assignments.',
@@ -105,7 +108,7 @@ export const leaders = {
   'wrong-entries': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: 'the entries that follow `prevLogIndex` in the log, without a gap.',
-    hint: 'Compare your message with the six arguments in Figure 2. Do the entries begin directly after `prevLogIndex`? Does every follower get a message, even if there is nothing new?',
+    hint: 'Do the entries begin directly after `prevLogIndex`, and is none left out? Is `nextIndex` always at least 1?',
     hintsOf: 'sends-what-is-missing',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }: Sent & { commit: number }) => ({
@@ -134,7 +137,7 @@ export const leaders = {
   }) => ({
     found: `${node} is the leader of term ${term} with the log ${log}. After ${heartbeats} heartbeats, the log of ${follower.name} is still ${follower.log}.`,
     expected: 'the follower has the same log as the leader. A leader repeats its messages until both logs are equal.',
-    hint: 'Follow `nextIndex` of this follower. How does it change with each message, success and refusal, and which entries do you send then?',
+    hint: 'Follow `nextIndex` and `matchIndex` of the follower that is behind. How do they start, how does each reply change them, and which entries do you send then?',
     hintsOf: 'repairs-logs',
   }),
   'entry-never-sent': ({ node, follower, index, heartbeats }: Values<'node' | 'follower', 'index' | 'heartbeats'>) => ({

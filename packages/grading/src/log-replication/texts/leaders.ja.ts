@@ -29,10 +29,13 @@ export const leaders: MistakesTranslation<typeof en> = {
   'command-not-appended': ({ node, term, end, returned, log }) => ({
     found: `ターム ${term} のリーダー ${node} のログは、インデックス ${end} で終わっていました。クライアントのコマンドが届くと、\`onCommand\` は ${returned} を返し、ログは ${log} になりました。`,
     expected: `コマンドはターム ${term} のエントリ ${end + 1} になり、\`onCommand\` は ${end + 1} を返します。`,
-    hint: 'コマンドの後の 3 つを見てください。`state.log`、保存したログ、返したインデックスです。新しいエントリはどちらのログでも最後にありますか。インデックスはその位置ですか。',
+    hint:
+      returned === null
+        ? 'リーダーはすべてのコマンドを受け付けます。`onCommand` が null を返すのはどんなときですか。'
+        : '新しいエントリと、返すインデックスを見てください。エントリのタームは現在のタームですか。インデックスは 1 から数えていますか。',
   }),
   'leader-log-replaced': ({ node, term, before, after }) => ({
-    found: `ターム ${term} のリーダー ${node} のログが、${before} から ${after} に変わりました。`,
+    found: `ターム ${term} のリーダー ${node} のログ${before === after ? ` ${before} の中のコマンドが` : `が、${before} から ${after} に`}変わりました。`,
     expected: 'リーダーは自分のログに追加するだけです。まだ過半数に届いていないエントリも、後で届くかもしれません。',
     rule: 'Leader Append-Only（§5.3）',
     hint: 'リーダーで既存のエントリを変えているのはどの行ですか。`replaceAfter`、`splice`、代入を探してください。',
@@ -75,7 +78,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'wrong-entries': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected: 'ログの中で `prevLogIndex` のすぐ後に続くエントリを、途中を抜かさずに送ります。',
-    hint: 'メッセージを、図 2 の 6 つの引数と比べてください。エントリは `prevLogIndex` のすぐ後から始まっていますか。新しいエントリがなくても、すべてのフォロワーにメッセージが届きますか。',
+    hint: 'エントリは `prevLogIndex` の直後から始まり、抜けがありませんか。`nextIndex` はつねに 1 以上ですか。',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
@@ -90,7 +93,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'follower-stays-behind': ({ node, term, log, follower, heartbeats }) => ({
     found: `ターム ${term} のリーダー ${node} のログは ${log} ですが、ハートビート ${heartbeats} 回の後も ${follower.name} のログは ${follower.log} のままです。`,
     expected: 'フォロワーのログがリーダーと同じになります。リーダーは、そうなるまでメッセージを送り直します。',
-    hint: 'このフォロワーの `nextIndex` を追ってください。送信、成功、拒否のたびにどう変わり、どのエントリを送りますか。',
+    hint: '遅れているフォロワーの `nextIndex` と `matchIndex` を追ってください。最初の値は何で、返信のたびにどう変わり、その後どのエントリを送りますか。',
   }),
   'entry-never-sent': ({ node, follower, index, heartbeats }) => ({
     found: `リーダー ${node} のハートビート ${heartbeats} 回の後も、${follower} にはエントリ ${index} がありません。`,

@@ -27,10 +27,11 @@ export const runs = {
     found: `The network worked for ${heartbeats} heartbeats and a client sent a command. But ${applied.length === 0 ? 'no node' : `only ${list(applied)}`} applied the whole log: ${states(nodes)}.`,
     expected: 'all nodes commit and apply the whole log of a stable leader.',
     rule: liveness,
+    hint: 'Follow `nextIndex` and `matchIndex` of the follower that is behind. How do they start, how does each reply change them, and which entries do you send then?',
   }),
   'too-many-entries': ({ size, entries, most }: { size: number; entries: number; most: number }) => ({
-    found: `The leader of ${size} nodes sent ${entries} entries, including repeated ones.`,
-    expected: `at most ${most}. A follower does not need entries that it has acknowledged.`,
+    found: `The leader of ${size} nodes sent ${entries} entries${most === 0 ? ' after all followers had its whole log' : ', including repeated ones'}.`,
+    expected: `${most === 0 ? 'only heartbeats' : `at most ${most}`}. A follower does not need entries that it has acknowledged.`,
   }),
   'too-many-messages': ({ size, messages, most }: { size: number; messages: number; most: number }) => ({
     found: `The leader of ${size} nodes sent ${messages} AppendEntries.`,
@@ -54,6 +55,7 @@ export const runs = {
   }) => ({
     found: `n2 is ${behind} entries behind. n1, the leader, sent n2 ${requests} AppendEntries and reached index ${index}.`,
     expected: `the leader finds the last matching entry with at most ${most} messages.`,
+    hint: 'Follow `prevLogIndex` in the events. How far does each refusal move it back, and what limits it? The end of §5.3 describes larger steps.',
   }),
   'entries-missing': ({ agreed, received, all }: { agreed: number; received: number; all: number }) => ({
     found: `n1, the leader, found that its log agrees with n2 up to index ${agreed}. One minute later, n2 has ${received} of ${all} entries.`,
