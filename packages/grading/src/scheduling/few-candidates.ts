@@ -11,8 +11,9 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
     (calls) => checkSelection(calls, [machine('m1', 2, 2)], task('t1'), 2),
     (calls) => checkSelection(calls, [machine('m1', 2, 2)], task('t1', { cpu: 3 }), 2),
     (calls) => checkSelection(calls, [], task('t1'), 2),
-    // Only one machine has room. The other task of the job already runs there, so the machine's score is below 0.
-    (calls) => checkSelection(calls, [machine('m1', 9, 9, [ofPair('t2')])], ofPair('t1'), 2),
+    // The best score is below 0 in the first example, and exactly 0 in the second.
+    (calls) => checkSelection(calls, [gpuMachine('m1', 9)], taskAvoidingGpu(), 2),
+    (calls) => checkSelection(calls, [gpuMachine('m1', 1), gpuMachine('m2', 9)], taskAvoidingGpu(), 2),
     ...[1, 2, 3, 100].map((limit) => (calls: StageCalls) => checkSelection(calls, mixedMachines(), task('t1'), limit)),
     // The scores differ very little, and the best machine is the last candidate.
     (calls) =>
@@ -28,15 +29,12 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
     const machines = Array.from({ length: size + 1 }, (_, i) =>
       randomMachine(random, `m${i + 1}`, 4, random.happens(0.3) ? job : {}),
     );
-    checkSelection(
-      calls,
-      machines,
-      randomTask(random, 't1', { ...job, affinities: randomAffinities(random) }),
-      random.between(1, size + 1),
-    );
+    const newTask = randomTask(random, 't1', { ...job, affinities: randomAffinities(random) });
+    checkSelection(calls, machines, newTask, random.between(1, size + 1));
   });
 
-const ofPair = (id: string): Task => task(id, { job: 'pair', count: 2 });
+const gpuMachine = (id: string, size: number): Machine => ({ ...machine(id, size, size), labels: ['gpu'] });
+const taskAvoidingGpu = (): Task => task('t1', { affinities: [{ label: 'gpu', weight: -50 }] });
 
 /** `m1` and `m3` are full. If two machines with room are compared, `m2` is the best one. If three are compared, it is `m5`. */
 const mixedMachines = (): Machine[] => [

@@ -215,7 +215,7 @@ export const en = {
       found: `\`commit\` rejected ${list(tasks)}, but the planned machine has enough free resources.`,
       expected:
         'a rejection only if the task no longer fits on the planned machine, or if this machine has left the cell.',
-      hint: '`commit` returns only the rejected placements. Which line puts this one into the result?',
+      hint: '`commit` returns only the rejected placements. Which line adds this one? In the mode `incremental`, one conflict must not reject other placements.',
     }),
     'gang-split': ({ started, rejected }: { started: readonly string[]; rejected: readonly string[] }) => ({
       found: `In the mode all-or-nothing, \`commit\` returned ${list(rejected)} as rejected, but not ${list(started)}.`,

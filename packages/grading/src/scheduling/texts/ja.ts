@@ -194,7 +194,7 @@ export const ja: Translation<typeof en> = {
     'needless-conflict': ({ tasks }) => ({
       found: `\`commit\` は ${list(tasks)} を拒否しましたが、空きはあります。`,
       expected: '拒否するのは、計画したマシンにもう空きがないか、そのマシンがセルから外れたときだけです。',
-      hint: '`commit` が返すのは、拒否した配置だけです。この配置を結果に入れているのはどの行ですか。',
+      hint: '`commit` が返すのは、拒否した配置だけです。この配置を入れているのはどの行ですか。`incremental` では、衝突していない配置は拒否しません。',
     }),
     'gang-split': ({ started, rejected }) => ({
       found: `all-or-nothing で、\`commit\` は拒否した配置として ${list(rejected)} を返しましたが、${list(started)} は返しませんでした。`,

@@ -41,7 +41,7 @@ const resultHints: Record<WrongResult['cause'], string> = {
   terms:
     'Print each term. Does every coefficient get one, with the right power of x? Do you take the remainder of the sum?',
   recover:
-    'Does each point get a term, with the x of every other point in it? Do you divide by multiplying with the inverse?',
+    'Does each point get a term, with the x of every other point in it? Do you divide by multiplying with the inverse? Do you take the remainder of the sum?',
   product:
     'If you shift bits: do you add with XOR, and reduce a ninth bit with 0x11b? If you use logarithms: the powers repeat after 255 steps.',
   quotient: 'Your result multiplied by `b` must give `a`. Which of the two do you invert? What if `a` is 0?',
