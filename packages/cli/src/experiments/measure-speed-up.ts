@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { asSvg, asText, measure } from '@weekend/concurrency/speed-up';
+import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { root } from '@weekend/workshop/paths';
 
@@ -12,8 +13,8 @@ export async function* measureSpeedUp(_stage: unknown, url: string): AsyncGenera
   const most = Math.min(processors + 2, 16);
   yield t('try-threads', { most });
   const measured = await measure(url, { most });
-  yield asText(measured, processors);
+  yield asText(measured, processors, language());
   const file = 'exercises/01-concurrency/speed-up.svg';
-  writeFileSync(join(root, file), asSvg(measured, processors));
+  writeFileSync(join(root, file), asSvg(measured, processors, language()));
   yield t('try-chart', { file });
 }

@@ -1,12 +1,14 @@
 /** Shows the speed-up as a table and a curve for a terminal. */
 import { amdahl, parallelShare, speedUps } from './amdahl.ts';
 import type { Measured } from './measure.ts';
+import { type Language, texts } from './texts.ts';
 
 const height = 14;
 const columnsEach = 8;
 
 /** Points with more workers than `processors` are not used to find the parallel share. */
-export function asText(measured: readonly Measured[], processors: number): string {
+export function asText(measured: readonly Measured[], processors: number, language: Language = 'en'): string {
+  const text = texts[language];
   const points = speedUps(measured);
   const share = parallelShare(points.filter(({ workers }) => workers <= processors));
   const rows = measured.map(({ workers, ms }, index) =>
@@ -17,16 +19,15 @@ export function asText(measured: readonly Measured[], processors: number): strin
       amdahl(share, workers).toFixed(2).padStart(8),
     ].join(' '),
   );
-  const limit =
-    share < 1 ? `at most ${amdahl(share, Number.POSITIVE_INFINITY).toFixed(1)} times` : 'any number of times';
+  const limit = share < 1 ? amdahl(share, Number.POSITIVE_INFINITY).toFixed(1) : undefined;
   return [
-    'workers      time  speed-up   Amdahl',
+    text.header,
     ...rows,
     '',
     ...curve(points, share),
     '',
-    `This fits P = ${share.toFixed(3)}: with endless workers, ${limit} faster.`,
-    `● measured   · Amdahl for that P   on ${processors} ${processors === 1 ? 'processor' : 'processors'}`,
+    text.conclusion(share.toFixed(3), limit),
+    text.legend(processors),
   ].join('\n');
 }
 

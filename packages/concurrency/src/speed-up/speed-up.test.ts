@@ -33,7 +33,7 @@ test('as text: a table, and the points on their curve', () => {
   const text = asText(times(0.9, 1, 2, 3, 4), 4);
 
   expect(text).toContain('      2    550 ms      1.82     1.82');
-  expect(text).toContain('This fits P = 0.900: with endless workers, at most 10.0 times faster.');
+  expect(text).toContain('This fits P = 0.900: with more workers, the speed-up is at most 10.0.');
   expect(text.match(/●/g)).toHaveLength(5);
   expect(text).toMatchInlineSnapshot(`
     "workers      time  speed-up   Amdahl
@@ -59,14 +59,20 @@ test('as text: a table, and the points on their curve', () => {
            └─────────────────────────
             1       2       3       4
 
-    This fits P = 0.900: with endless workers, at most 10.0 times faster.
+    This fits P = 0.900: with more workers, the speed-up is at most 10.0.
     ● measured   · Amdahl for that P   on 4 processors"
   `);
 });
 
 test('as text: points with more workers than processors do not count for the parallel share', () => {
   const stuck = [...times(1, 1, 2), { workers: 3, ms: 500 }, { workers: 4, ms: 500 }];
-  expect(asText(stuck, 2)).toContain('P = 1.000: with endless workers, any number of times faster');
+  expect(asText(stuck, 2)).toContain('P = 1.000: with more workers, the speed-up has no limit');
+});
+
+test('in Japanese: the table and the picture contain no English words', () => {
+  const measured = times(0.9, 1, 2);
+  expect(asText(measured, 2, 'ja')).not.toMatch(/[a-z]{3}/);
+  expect(asSvg(measured, 2, 'ja').replace(/<.*?>|countPrimesOn/g, '')).not.toMatch(/[a-z]{3}/);
 });
 
 test('as a picture: contains every point and no invalid number', () => {
