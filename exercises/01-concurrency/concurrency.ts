@@ -19,7 +19,7 @@ export const concurrency: Concurrency = {
 
   /**
    * Starts all tasks before it waits for any of them. Returns their results in the order of the tasks. If tasks fail, fails with
-   * the error that occurred first. No other rejection stays unhandled.
+   * the error that occurred first. Here, tasks fail only by rejecting.
    */
   allAtOnce<T>(_tasks: readonly Task<T>[]): Promise<T[]> {
     // Main path.
@@ -93,7 +93,8 @@ export const concurrency: Concurrency = {
   /**
    * Transfers money. Holds the locks of both accounts from the first read to the last write, and releases both however
    * it ends. If `from` has less than `amount`, fails with an Error that you create, and transfers nothing. Concurrent
-   * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing.
+   * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing, and
+   * need not check the balance.
    */
   transfer(_from: Account, _to: Account, _amount: number): Promise<void> {
     // Going further: you can skip this function.

@@ -12,8 +12,8 @@ export const consistency: Consistency = {
   // —— eventual: each replica replies at once and regularly sends its data to the others ——
 
   /**
-   * Returns the version that wins: the one with the higher `time`. If the times are equal, the `writer` decides, by any
-   * rule that is the same on all replicas.
+   * Returns the version that wins: the one with the higher `time`. If the times are equal, all replicas must choose
+   * the same version: compare `writer`, for example.
    */
   newest(_a, _b) {
     // Main path.

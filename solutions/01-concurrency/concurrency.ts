@@ -31,12 +31,11 @@ export const concurrency: Concurrency = {
 
   /**
    * Starts all tasks before it waits for any of them. Returns their results in the order of the tasks. If tasks fail, fails with
-   * the error that occurred first. No other rejection stays unhandled.
+   * the error that occurred first. Here, tasks fail only by rejecting.
    */
   allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // stub: start all tasks at once, and wait for their results
-    // `async`: if a task throws when it is called, the others still start, and all of their errors are handled.
-    return Promise.all(tasks.map(async (task) => task()));
+    return Promise.all(tasks.map((task) => task()));
   },
 
   /**
@@ -198,7 +197,8 @@ export const concurrency: Concurrency = {
   /**
    * Transfers money. Holds the locks of both accounts from the first read to the last write, and releases both however
    * it ends. If `from` has less than `amount`, fails with an Error that you create, and transfers nothing. Concurrent
-   * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing.
+   * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing, and
+   * need not check the balance.
    */
   async transfer(from: Account, to: Account, amount: number): Promise<void> {
     // stub: transfer money while you hold the locks of both accounts

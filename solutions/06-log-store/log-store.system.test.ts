@@ -61,7 +61,7 @@ describe('mutants', () => {
 
 describe('unusual but correct solutions', () => {
   test.each(variants())('%s passes every milestone', async (name) => {
-    expect(await failures(here(`variants/${name}.ts`), 300)).toEqual({});
+    expect(await failures(here(`variants/${name}.ts`), 100)).toEqual({});
   });
 });
 

@@ -4,14 +4,14 @@ import { event } from './check.ts';
 import { FairLock } from './fair-lock.ts';
 import type { SchedulePoints } from './interleavings.ts';
 
-/** The balance of every account at the start. */
-export const balance = 100;
+/** Returns the balance at the start. One account differs, so that a transfer must check the right one. */
+export const initialBalance = (id: number): number => (id === 2 ? 300 : 100);
 
 /** A planned failure: this read or write of the account throws `error`. */
 export interface FailingAccess {
   id: number;
   access: 'read' | 'write';
-  error: Error;
+  error: unknown;
 }
 
 interface BankOptions {
@@ -42,7 +42,7 @@ export class Bank {
   }
 
   balance(id: number): number {
-    return this.#balances.get(id) ?? balance;
+    return this.#balances.get(id) ?? initialBalance(id);
   }
 
   /** The ids of the accounts whose locks are held. */
@@ -92,7 +92,7 @@ export class Bank {
     scenario.record(event('account-lock-acquired', { id }));
     if (this.held.some((other) => other !== id)) return;
     const found = [...this.#accounts.keys()].reduce((sum, each) => sum + this.balance(each), 0);
-    const expected = balance * this.#accounts.size;
+    const expected = [...this.#accounts.keys()].reduce((sum, each) => sum + initialBalance(each), 0);
     scenario.expect(found === expected, 'money-in-transit', { found: `${found}`, expected });
   }
 }

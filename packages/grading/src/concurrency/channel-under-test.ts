@@ -110,10 +110,10 @@ export class ChannelUnderTest {
   }
 }
 
-export const newChannel = (scenario: CoroutineTest, stage: Concurrency, capacity: number): Channel<unknown> =>
+const newChannel = (scenario: CoroutineTest, stage: Concurrency, capacity: number): Channel<unknown> =>
   scenario.make(`channel(${capacity})`, ['send', 'receive', 'close'], () => stage.channel<unknown>(capacity));
 
-export function checkReceived<T>(received: Received<T>): Received<T> {
+function checkReceived<T>(received: Received<T>): Received<T> {
   const kind = (received as Received<T> | undefined)?.kind;
   check(kind === 'value' || kind === 'closed', 'wrong-received-object', { result: shown(received) });
   return received;

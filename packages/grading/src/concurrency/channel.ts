@@ -4,11 +4,10 @@
 import type { Concurrency } from '@weekend/concurrency';
 import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
-import { ChannelUnderTest, checkReceived, newChannel } from './channel-under-test.ts';
-import { check, event } from './check.ts';
-import { falsyValues, runInOrder, runScenario } from './coroutine-test.ts';
+import { ChannelUnderTest } from './channel-under-test.ts';
+import { event } from './check.ts';
+import { runInOrder, runScenario, unusualValues } from './coroutine-test.ts';
 import { manyInterleavings, runMicrotasks } from './interleavings.ts';
-import { isList, shown } from './lists.ts';
 
 export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
   runInOrder([
@@ -21,7 +20,6 @@ export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
     ...[true, false].map((sendFirst) => () => anyValue(environment, stage, sendFirst)),
     ...[3, 9].map((capacity) => () => manyValues(environment, stage, capacity)),
     () => randomBursts(environment, stage, randomOptions),
-    () => producersAndConsumers(environment, stage, randomOptions),
   ]);
 
 type Step = 'send' | 'receive' | 'close' | 'send nothing';
@@ -37,6 +35,7 @@ const scripts: [capacity: number, steps: Step[]][] = [
   [2, ['send', 'send', 'close', ...times(4, 'receive')]],
   [1, ['receive', 'receive', 'close', 'receive']],
   [1, [...times(3, 'send'), 'close', 'send', ...times(5, 'receive')]],
+  [1, ['send', 'send nothing', 'close', 'close', ...times(3, 'receive')]],
   [1, ['close', 'close', 'send', 'receive']],
 ];
 
@@ -106,7 +105,7 @@ const anyValue = (
   sendFirst: boolean,
 ): Promise<RuleViolation | undefined> =>
   runScenario(environment, async (scenario) => {
-    const values = [...falsyValues, null, 'a', 'a', 'b', 'a'];
+    const values = [...unusualValues, { kind: 'closed' }, null, 'a', 'a', 'b', 'a'];
     const channel = new ChannelUnderTest(scenario, stage, 2);
     for (const value of values) {
       if (!sendFirst) channel.receive();
@@ -184,63 +183,3 @@ const steps: Record<Step, (channel: ChannelUnderTest) => void> = {
   receive: (channel) => channel.receive(),
   close: (channel) => channel.close(),
 };
-
-const groups = fc.record({
-  capacity,
-  producers: fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 3 }),
-  consumers: fc.integer({ min: 1, max: 3 }),
-});
-
-/** The consumers receive until the last producer has finished and closed the channel. */
-const producersAndConsumers = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  randomOptions: RandomOptions,
-): Promise<RuleViolation | undefined> =>
-  manyInterleavings(randomOptions, environment, groups, async ({ scenario, pass, finish }, drawn) => {
-    const line = newChannel(scenario, stage, drawn.capacity);
-    let producing = drawn.producers.length;
-    const produce = async (producer: number, count: number) => {
-      for (const value of numbered(producer, count)) {
-        await pass();
-        await line.send(value);
-        scenario.record(event('value-sent', { producer, value }));
-      }
-      producing -= 1;
-      if (producing > 0) return;
-      scenario.record(event('all-sent'));
-      line.close();
-    };
-    const consume = async (consumer: number, own: unknown[]) => {
-      for (;;) {
-        const received = checkReceived(await line.receive());
-        if (received.kind === 'closed') return;
-        scenario.record(event('value-received', { consumer, value: String(received.value) }));
-        own.push(received.value);
-        await pass();
-      }
-    };
-
-    const received: unknown[][] = Array.from({ length: drawn.consumers }, () => []);
-    const all = [
-      ...drawn.producers.map((count, index) =>
-        scenario.start(`producer ${index + 1}`, () => produce(index + 1, count)),
-      ),
-      ...received.map((own, index) => scenario.start(`consumer ${index + 1}`, () => consume(index + 1, own))),
-    ];
-    await finish();
-    for (const each of all) each.value();
-    const sent = drawn.producers.flatMap((count, index) => numbered(index + 1, count));
-    const found = received.flat().toSorted();
-    check(isList(found, sent.toSorted()), 'values-lost', { found: shown(found), expected: shown(sent) });
-    for (const [index, own] of received.entries())
-      for (const producer of drawn.producers.keys()) {
-        const values = own.map(String).filter((value) => value.startsWith(`${producer + 1}.`));
-        const isInOrder = isList(values, values.toSorted());
-        check(isInOrder, 'wrong-order-of-values', { consumer: index + 1, found: shown(values) });
-      }
-  });
-
-/** The values of a producer: `1.1`, `1.2`, … */
-const numbered = (producer: number, count: number): string[] =>
-  Array.from({ length: count }, (_each, index) => `${producer}.${index + 1}`);

@@ -59,10 +59,10 @@ export class Coroutine<T> {
 const describeThrown = (thrown: unknown): string => (thrown instanceof Error ? `"${thrown.message}"` : shown(thrown));
 
 /** Unusual values that a task can throw. They are not `Error` objects, and one of them is undefined. */
-export const unusualErrors: readonly unknown[] = [undefined, 'oops'];
+export const unusualErrors: readonly unknown[] = [undefined, null, 'oops'];
 
-/** Valid results that code can mistake for a missing result. */
-export const falsyValues: readonly unknown[] = [undefined, null, 0, '', false];
+/** Valid results that code can mistake for a missing result, for several results, or for a failure. */
+export const unusualValues: readonly unknown[] = [undefined, null, 0, '', false, [], [1, 2], new Error('a value')];
 
 /** An error that the grader throws on purpose. Other errors come from the student's code. */
 export class ExpectedError extends Error {
@@ -123,6 +123,9 @@ export class CoroutineTest {
 
 /** The maximum number of recorded events. Without a limit, an endless loop could fill the memory. */
 const mostEvents = 1_000;
+
+/** Returns an ordinary error of `source`, followed by the unusual ones. */
+export const errorsOf = (source: string): unknown[] => [new ExpectedError(`error of ${source}`), ...unusualErrors];
 
 /** Runs one scenario. Returns the failure, or nothing. */
 export async function runScenario(

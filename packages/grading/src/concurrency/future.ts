@@ -1,26 +1,23 @@
 /** Tests futures. A future passes one value to any number of readers, before and after the value is known. */
 import type { Concurrency, Future } from '@weekend/concurrency';
 import { allCoroutinesBlocked } from '@weekend/concurrency';
-import type { MilestoneTest, RuleViolation, TestEnvironment } from '../suite.ts';
+import type { MilestoneTest } from '../suite.ts';
 import { check, failure } from './check.ts';
 import {
   type Coroutine,
   type CoroutineTest,
   ExpectedError,
-  falsyValues,
+  errorsOf,
   runInOrder,
   runScenario,
-  unusualErrors,
+  unusualValues,
 } from './coroutine-test.ts';
 import { shown } from './lists.ts';
 
-export const future: MilestoneTest<Concurrency> = (stage, _dice, environment) =>
-  runInOrder(steps.map((step) => () => run(environment, stage, step)));
+export const future: MilestoneTest<Concurrency> = (stage, _randomOptions, environment) =>
+  runInOrder(steps.map((step) => () => runScenario(environment, (scenario) => step(scenario, stage))));
 
 type Step = (scenario: CoroutineTest, stage: Concurrency) => Promise<void>;
-
-const run = (environment: TestEnvironment, stage: Concurrency, step: Step): Promise<RuleViolation | undefined> =>
-  runScenario(environment, (scenario) => step(scenario, stage));
 
 /** Calls the student's future, and records and checks the results. */
 class ObservedFuture {
@@ -70,84 +67,27 @@ function checkWaits(reader: Coroutine<unknown>): void {
   throw failure('read-too-early', { call: reader.name, found: shown(reader.value()) });
 }
 
-const readersFirst: Step = async (scenario, stage) => {
-  const future = new ObservedFuture(scenario, stage);
-  const readers = [future.read(), future.read(), future.read()];
-  await allCoroutinesBlocked();
-  for (const reader of readers) checkWaits(reader);
-  future.resolve('tea', true);
-  const rightAfter = future.read();
-  await allCoroutinesBlocked();
-  for (const reader of [...readers, rightAfter, future.read()]) {
-    await allCoroutinesBlocked();
-    checkValue(reader, 'tea');
-  }
-};
-
-const firstCallCounts: Step = async (scenario, stage) => {
-  const future = new ObservedFuture(scenario, stage);
-  const early = future.read();
-  future.resolve('tea', true);
-  future.resolve('coffee', false);
-  future.reject(new ExpectedError('no milk'), false);
-  await allCoroutinesBlocked();
-  future.resolve('cocoa', false);
-  const late = future.read();
-  await allCoroutinesBlocked();
-  checkValue(early, 'tea');
-  checkValue(late, 'tea');
-};
-
-const errorCounts: Step = async (scenario, stage) => {
-  const future = new ObservedFuture(scenario, stage);
-  const error = new ExpectedError('no tea');
-  const early = [future.read(), future.read()];
-  await allCoroutinesBlocked();
-  future.reject(error, true);
-  future.resolve('coffee', false);
-  future.reject(new ExpectedError('no coffee'), false);
-  await allCoroutinesBlocked();
-  const late = future.read();
-  await allCoroutinesBlocked();
-  for (const reader of [...early, late]) reader.failedWith(error);
-};
-
-const errorBeforeFirstReader: Step = async (scenario, stage) => {
-  const future = new ObservedFuture(scenario, stage);
-  const error = new ExpectedError('no tea');
-  future.reject(error, true);
-  await allCoroutinesBlocked();
-  const late = [future.read(), future.read()];
-  await allCoroutinesBlocked();
-  for (const reader of late) reader.failedWith(error);
-};
-
-const anyValue =
-  (value: unknown): Step =>
+/** Settles a future while `waiting` readers wait, and then tries to settle it again. All readers must get the first result. */
+const settlesOnce =
+  (how: 'resolve' | 'reject', result: unknown, waiting: number): Step =>
   async (scenario, stage) => {
     const future = new ObservedFuture(scenario, stage);
-    const early = future.read();
-    future.resolve(value, true);
-    future.resolve('another', false);
+    const readers = Array.from({ length: waiting }, () => future.read());
     await allCoroutinesBlocked();
-    const late = future.read();
+    for (const reader of readers) checkWaits(reader);
+    future[how](result, true);
+    if (waiting > 0) readers.push(future.read());
+    for (const other of ['coffee', result, 'cocoa']) {
+      future.reject(new ExpectedError('no milk'), false);
+      future.resolve(other, false);
+      await allCoroutinesBlocked();
+      readers.push(future.read());
+    }
     await allCoroutinesBlocked();
-    checkValue(early, value);
-    checkValue(late, value);
-  };
-
-const anyError =
-  (error: unknown): Step =>
-  async (scenario, stage) => {
-    const future = new ObservedFuture(scenario, stage);
-    const early = future.read();
-    future.reject(error, true);
-    future.resolve('tea', false);
-    future.reject(new ExpectedError('no tea'), false);
-    await allCoroutinesBlocked();
-    const late = future.read();
-    await allCoroutinesBlocked();
-    for (const reader of [early, late]) reader.failedWith(error);
+    for (const reader of readers) {
+      if (how === 'resolve') checkValue(reader, result);
+      else reader.failedWith(result);
+    }
   };
 
 const independentFutures: Step = async (scenario, stage) => {
@@ -167,11 +107,9 @@ const independentFutures: Step = async (scenario, stage) => {
 };
 
 const steps: readonly Step[] = [
-  readersFirst,
-  firstCallCounts,
-  errorCounts,
-  errorBeforeFirstReader,
-  ...[...falsyValues, new Error('an error is a value too')].map(anyValue),
-  ...unusualErrors.map(anyError),
+  ...[3, 0].flatMap((waiting) => [
+    ...['tea', ...unusualValues].map((value) => settlesOnce('resolve', value, waiting)),
+    ...errorsOf('the producer').map((error) => settlesOnce('reject', error, waiting)),
+  ]),
   independentFutures,
 ];

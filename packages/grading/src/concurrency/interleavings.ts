@@ -15,10 +15,8 @@ export interface SchedulePoints {
   scenario: CoroutineTest;
   /** Waits until the scheduler lets this coroutine continue. */
   pass(): Promise<void>;
-  /** How many times the scheduler has let a coroutine continue. Events with the same number happen at the same time. */
-  turn(): number;
-  /** Continues until no coroutine waits for the scheduler. Calls `each` whenever all coroutines wait. */
-  finish(each?: () => void): Promise<void>;
+  /** Continues until no coroutine waits for the scheduler. */
+  finish(): Promise<void>;
 }
 
 type RandomScenario<Drawn> = (schedule: SchedulePoints, drawn: Drawn) => Promise<void>;
@@ -101,11 +99,9 @@ const runOrder = (
     return act({
       scenario,
       pass: () => scheduler.schedule(Promise.resolve()),
-      turn: () => turns,
-      finish: async (each = () => {}) => {
+      finish: async () => {
         for (;;) {
           await allCoroutinesBlocked();
-          each();
           if (scheduler.count() === 0) return;
           check(turns < mostTurns, 'endless-turns', { turns: mostTurns });
           turns += 1;

@@ -5,22 +5,18 @@ import type { Concurrency } from '@weekend/concurrency';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
-import { ExpectedError, runInOrder, unusualErrors } from './coroutine-test.ts';
+import { errorsOf, runInOrder } from './coroutine-test.ts';
 import { inVirtualTime, type Timed } from './in-virtual-time.ts';
 import { shown } from './lists.ts';
 
 export const longLoop: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
   runInOrder([
-    () => letsOthersRun(environment, stage, [even(1, 200)], longestWait),
-    () => letsOthersRun(environment, stage, [even(5, 60)], longestWait),
-    () => letsOthersRun(environment, stage, [uneven], longestWait),
-    () => letsOthersRun(environment, stage, [even(0, 50)], longestWait),
-    () => letsOthersRun(environment, stage, [even(0, 0)], longestWait),
+    ...[even(1, 200), even(5, 61), [...even(0, 50), ...even(5, 9)], even(5, 5), even(1, 1), []].map(
+      (loop) => () => letsOthersRun(environment, stage, [loop], longestWait),
+    ),
     () => letsOthersRun(environment, stage, [even(2, 100), even(3, 100)], 2 * longestWait),
     ...randomLoops(randomOptions).map((loop) => () => letsOthersRun(environment, stage, [loop], longestWait)),
-    ...[new ExpectedError('error of step 7'), ...unusualErrors].map(
-      (error) => () => aStepFails(environment, stage, error),
-    ),
+    ...errorsOf('step 7').map((error) => () => aStepFails(environment, stage, error)),
   ]);
 
 /** The longest allowed delay in milliseconds. The stub states this limit, and that a step takes at most 5 ms. */
@@ -30,7 +26,6 @@ const longestWait = 20;
 type Loop = readonly number[];
 
 const even = (ms: number, count: number): Loop => Array.from({ length: count }, () => ms);
-const uneven: Loop = Array.from({ length: 120 }, (_step, index) => (index * 7) % 6);
 
 /** A step can take any time up to 5 ms, so a loop that pauses only slightly too late is found in one of these loops. */
 const randomLoops = ({ seed, seeds }: RandomOptions): Loop[] =>
@@ -48,13 +43,10 @@ const letsOthersRun = (
 ): Promise<RuleViolation | undefined> =>
   inVirtualTime(environment, async (timed) => {
     // Starts the measurement before the loops, because they may block the thread until they end.
-    const latest = measureDelay(timed, () => running.some(({ coroutine }) => coroutine.running));
+    const latest = measureDelay(timed, () => running.some((coroutine) => coroutine.running));
     const running = loops.map((loop, index) => start(timed, stage, loop, index));
     await timed.finish();
-    for (const { coroutine, done, loop } of running) {
-      coroutine.value();
-      check(done() === loop.length, 'steps-missing', { found: done(), expected: loop.length });
-    }
+    for (const coroutine of running) coroutine.value();
     check(latest.late <= most, 'thread-blocked', { due: latest.due, late: latest.late, most });
   });
 
@@ -70,8 +62,10 @@ function start({ scenario, world, record }: Timed, stage: Concurrency, loop: Loo
     world.block(loop[index] ?? 0);
     if (index % 10 === 9) record(event('loop-progress', { loop: which + 1, steps: done }));
   };
-  const coroutine = scenario.start('longLoop', () => stage.longLoop(world, loop.length, step));
-  return { coroutine, loop, done: () => done };
+  return scenario.start('longLoop', async () => {
+    await stage.longLoop(world, loop.length, step);
+    check(done === loop.length, 'steps-missing', { found: done, expected: loop.length });
+  });
 }
 
 /** Waits again and again for a quarter of a millisecond. Returns the longest delay. */

@@ -2,7 +2,7 @@
 import type { Cell, Concurrency } from '@weekend/concurrency';
 import type { MilestoneTest, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
-import { type Coroutine, type CoroutineTest, ExpectedError, runInOrder } from './coroutine-test.ts';
+import { type Coroutine, type CoroutineTest, errorsOf, runInOrder } from './coroutine-test.ts';
 import { FairLock } from './fair-lock.ts';
 import { inVirtualTime } from './in-virtual-time.ts';
 import { everyInterleaving, type SchedulePoints } from './interleavings.ts';
@@ -14,8 +14,9 @@ export const lostUpdate: MilestoneTest<Concurrency> = (stage, _randomOptions, en
     () => callsAtOnce(environment, stage, 'incrementSafely', 1, 1),
     () => callsAtOnce(environment, stage, 'incrementSafely', 10, 10),
     ...(['incrementUnsafely', 'incrementSafely'] as const).flatMap((way) => [
-      () => cellFails(environment, stage, way, 'write'),
-      () => cellFails(environment, stage, way, 'read'),
+      ...(['write', 'read'] as const).flatMap((access) =>
+        errorsOf(`${access}()`).map((error) => () => cellFails(environment, stage, way, access, error)),
+      ),
       () => othersWriteBetween(environment, stage, way),
     ]),
     () => everyInterleaving(environment, (schedule) => withOtherWriter(schedule, stage, 2)),
@@ -79,11 +80,11 @@ const cellFails = (
   stage: Concurrency,
   way: Way,
   access: 'read' | 'write',
+  error: unknown,
 ): Promise<RuleViolation | undefined> =>
   inVirtualTime(environment, async (timed) => {
     const { world, record, scenario } = timed;
     const lock = new FairLock();
-    const error = new ExpectedError(`error of ${access}()`);
     let value = 5;
     let hasFailed = false;
     const mayFail = async (current: 'read' | 'write') => {
@@ -108,6 +109,7 @@ const cellFails = (
     const first = start(scenario, stage, { way, number: 1 }, cell, lock);
     await timed.finish();
     first.failedWith(error);
+    check(!lock.held, 'lock-not-released', { way });
     const second = start(scenario, stage, { way, number: 2 }, cell, lock);
     await timed.finish();
     second.value();

@@ -3,7 +3,7 @@ import type { Concurrency, Mutex } from '@weekend/concurrency';
 import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check } from './check.ts';
-import { type CoroutineTest, falsyValues, runInOrder, unusualErrors } from './coroutine-test.ts';
+import { type CoroutineTest, runInOrder, unusualErrors, unusualValues } from './coroutine-test.ts';
 import { everyInterleaving, manyInterleavings, type SchedulePoints } from './interleavings.ts';
 import { shown } from './lists.ts';
 import { type CriticalSection, MutexObserver } from './mutex-observer.ts';
@@ -121,7 +121,7 @@ async function passesOnResults({ scenario, finish }: SchedulePoints, stage: Conc
     await finish();
     failing.failedWith(error);
   }
-  for (const value of falsyValues) {
+  for (const value of unusualValues) {
     const returning = scenario.start('run', () => lock.run(async () => value));
     await finish();
     const result = returning.value();

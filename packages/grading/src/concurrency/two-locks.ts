@@ -2,23 +2,23 @@
 import type { Concurrency } from '@weekend/concurrency';
 import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
-import { Bank, balance, type FailingAccess } from './bank.ts';
+import { Bank, type FailingAccess, initialBalance } from './bank.ts';
 import { check } from './check.ts';
-import { type Coroutine, type CoroutineTest, ExpectedError, runInOrder } from './coroutine-test.ts';
+import { type Coroutine, type CoroutineTest, errorsOf, runInOrder } from './coroutine-test.ts';
 import { everyInterleaving, manyInterleavings, type SchedulePoints } from './interleavings.ts';
 import { isList, shown } from './lists.ts';
 
 export const twoLocks: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
   runInOrder([
-    ...[oneWay, wholeBalance, bothWays, toItself].map(
+    ...[...singleTransfers.map((each) => [each]), bothWays, toItself].map(
       (all) => () => everyInterleaving(environment, (schedule) => runTransfers(schedule, stage, all)),
     ),
-    ...[balance + 1, 5 * balance].map(
-      (amount) => () => everyInterleaving(environment, (schedule) => balanceTooLow(schedule, stage, amount)),
+    ...overdrafts.map(
+      (overdraft) => () => everyInterleaving(environment, (schedule) => balanceTooLow(schedule, stage, overdraft)),
     ),
-    ...[1, 2].flatMap((id) =>
-      (['read', 'write'] as const).map(
-        (access) => () => everyInterleaving(environment, (schedule) => accountFails(schedule, stage, id, access)),
+    ...failingAccesses.flatMap((failing) =>
+      bothWays.map(
+        (each) => () => everyInterleaving(environment, (schedule) => accountFails(schedule, stage, each, failing)),
       ),
     ),
     () => inRandomOrder(environment, stage, randomOptions),
@@ -26,8 +26,22 @@ export const twoLocks: MilestoneTest<Concurrency> = (stage, randomOptions, envir
 
 type Transfer = readonly [from: number, to: number, amount: number];
 
-const oneWay: Transfer[] = [[1, 2, 30.5]];
-const wholeBalance: Transfer[] = [[1, 2, balance]];
+const singleTransfers: Transfer[] = [
+  [1, 2, 30.5],
+  [1, 2, 100],
+  [2, 1, 300],
+  [1, 1, 40],
+];
+const overdrafts: Transfer[] = [
+  [1, 2, 101],
+  [3, 2, 100.25],
+  [2, 1, 500],
+];
+const failingAccesses: FailingAccess[] = (['read', 'write'] as const).flatMap((access) =>
+  errorsOf(`${access}()`)
+    .slice(0, 2)
+    .flatMap((error) => [1, 2].map((id) => ({ id, access, error }))),
+);
 const bothWays: Transfer[] = [
   [1, 2, 30],
   [2, 1, 50],
@@ -70,9 +84,15 @@ async function runTransfers(schedule: SchedulePoints, stage: Concurrency, all: r
   for (const id of accounts) {
     const expected = all.reduce(
       (sum, [from, to, amount]) => sum + (to === id ? amount : 0) - (from === id ? amount : 0),
-      balance,
+      initialBalance(id),
     );
-    const values = { id, before: balance, found: `${bank.balance(id)}`, expected, transfers: all.map(formatTransfer) };
+    const values = {
+      id,
+      before: initialBalance(id),
+      found: `${bank.balance(id)}`,
+      expected,
+      transfers: all.map(formatTransfer),
+    };
     check(bank.balance(id) === expected, 'wrong-balance', values);
   }
 }
@@ -89,6 +109,9 @@ const start = (scenario: CoroutineTest, stage: Concurrency, bank: Bank, transfer
 function checkFinished(coroutines: readonly Coroutine<void>[], bank: Bank): void {
   const waiting = coroutines.filter(({ running }) => running).map(({ name }) => name);
   check(waiting.length === 0, 'deadlock', { transfers: waiting, accounts: bank.held });
+  for (const { name, status } of coroutines)
+    if (status.kind === 'failed' && status.error instanceof Error)
+      check(status.error.name !== 'Error', 'transfer-refused', { transfer: name, error: status.error.message });
   for (const coroutine of coroutines) coroutine.value();
   checkLocksReleased(bank);
 }
@@ -96,16 +119,17 @@ function checkFinished(coroutines: readonly Coroutine<void>[], bank: Bank): void
 const checkLocksReleased = (bank: Bank): void =>
   check(bank.held.length === 0, 'account-locks-not-released', { accounts: bank.held });
 
-async function balanceTooLow(schedule: SchedulePoints, stage: Concurrency, amount: number): Promise<void> {
+async function balanceTooLow(schedule: SchedulePoints, stage: Concurrency, overdraft: Transfer): Promise<void> {
+  const [from, to] = overdraft;
   const bank = new Bank(schedule, { isForOneTransfer: true });
-  const transfer = start(schedule.scenario, stage, bank, [1, 2, amount]);
+  const transfer = start(schedule.scenario, stage, bank, overdraft);
   await schedule.finish();
   const { name, status } = transfer;
   const hangs = status.kind === 'running';
-  check(status.kind === 'failed', 'overdraft-accepted', { transfer: name, balance, hangs });
+  check(status.kind === 'failed', 'overdraft-accepted', { transfer: name, balance: initialBalance(from), hangs });
   check(status.error instanceof Error, 'no-error-object', { transfer: name, error: shown(status.error) });
-  const balances = [bank.balance(1), bank.balance(2)];
-  check(isList(balances, [balance, balance]), 'failed-transfer-moved-money', {
+  const balances = [bank.balance(from), bank.balance(to)];
+  check(isList(balances, [from, to].map(initialBalance)), 'failed-transfer-moved-money', {
     transfer: name,
     balances: balances.map(String),
   });
@@ -115,13 +139,12 @@ async function balanceTooLow(schedule: SchedulePoints, stage: Concurrency, amoun
 async function accountFails(
   schedule: SchedulePoints,
   stage: Concurrency,
-  id: number,
-  access: FailingAccess['access'],
+  planned: Transfer,
+  failing: FailingAccess,
 ): Promise<void> {
-  const error = new ExpectedError(`error of ${access}()`);
-  const bank = new Bank(schedule, { isForOneTransfer: true, failing: { id, access, error } });
-  const transfer = start(schedule.scenario, stage, bank, [1, 2, 10]);
+  const bank = new Bank(schedule, { isForOneTransfer: true, failing });
+  const transfer = start(schedule.scenario, stage, bank, planned);
   await schedule.finish();
-  transfer.failedWith(error);
+  transfer.failedWith(failing.error);
   checkLocksReleased(bank);
 }

@@ -4,7 +4,7 @@ import { allCoroutinesBlocked } from '@weekend/concurrency';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event, failure } from './check.ts';
-import { type CoroutineTest, ExpectedError, runInOrder, runScenario } from './coroutine-test.ts';
+import { type CoroutineTest, errorsOf, runInOrder, runScenario } from './coroutine-test.ts';
 import { inVirtualTime, type Timed } from './in-virtual-time.ts';
 import { shown } from './lists.ts';
 import type { JobRunner } from './thread-jobs.ts';
@@ -14,7 +14,9 @@ export const workers: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
   runInOrder([
     () => countsPrimes(environment, stage),
     ...[...ranges, ...randomRanges(randomOptions)].map((range) => () => dividesWork(environment, stage, range)),
-    ...[0, 15, 29].map((number) => () => workerFails(environment, stage, number)),
+    ...errorsOf('a worker').flatMap((error) =>
+      [0, 15, 29].map((number) => () => workerFails(environment, stage, { number, error })),
+    ),
     () => onRealThreads(environment, stage),
   ]);
 
@@ -22,6 +24,9 @@ const primes: [from: number, to: number, count: number][] = [
   [0, 10, 4],
   [0, 2, 0],
   [2, 3, 1],
+  [2, 2, 0],
+  [1, 4, 2],
+  [3, 6, 2],
   [7, 7, 0],
   [7, 8, 1],
   [24, 29, 0],
@@ -54,12 +59,13 @@ interface Job extends Range {
 
 const ranges: Job[] = [
   { from: 0, to: 1000, count: 4 },
-  { from: 2 ** 32, to: 2 ** 32 + 6400, count: 32 },
   { from: 500, to: 1503, count: 4 },
   { from: 900, to: 1000, count: 4 },
+  { from: 2 ** 32, to: 2 ** 32 + 6400, count: 32 },
   { from: 0, to: 1000, count: 1 },
   { from: 10, to: 13, count: 8 },
   { from: 7, to: 7, count: 2 },
+  { from: 7, to: 8, count: 3 },
 ];
 
 /** A range can begin anywhere, and its length need not be a multiple of the number of workers. */
@@ -73,7 +79,7 @@ const randomRanges = ({ seed, seeds }: RandomOptions): Job[] =>
 /** A number in the range. The worker that receives it fails. */
 interface FailingNumber {
   number: number;
-  error: Error;
+  error: unknown;
 }
 
 /**
@@ -103,8 +109,9 @@ class SimulatedWorkers implements Workers {
     if (this.#busy === this.count) await new Promise<void>((turn) => this.#waiting.push(turn));
     else this.#busy += 1;
     record(event('worker-starts', { from, to }));
-    await world.wait(Math.max(to - from, 0));
     const fails = this.#failing && from <= this.#failing.number && this.#failing.number < to;
+    // A failing worker ends before the others, so its error must already have a handler.
+    await world.wait(fails ? 0 : Math.max(to - from, 0));
     record(event(fails ? 'worker-fails' : 'worker-ends', { from, to }));
     const next = this.#waiting.shift();
     if (next) next();
@@ -148,20 +155,20 @@ function checkParts(parts: readonly Range[], from: number, to: number): void {
     check(part.from === next, 'number-counted-twice', { number: part.from, from, to });
     next = part.to;
   }
+  check(next >= to, 'number-left-out', { number: next, from, to });
   check(next === to, 'wrong-end-of-range', { found: next, expected: to });
 }
 
 const workerFails = (
   environment: TestEnvironment,
   stage: Concurrency,
-  number: number,
+  failing: FailingNumber,
 ): Promise<RuleViolation | undefined> =>
   inVirtualTime(environment, async (timed) => {
-    const error = new ExpectedError('error of a worker');
-    const pool = new SimulatedWorkers(timed, 3, { number, error });
+    const pool = new SimulatedWorkers(timed, 3, failing);
     const sum = timed.scenario.start('countPrimesOn', () => stage.countPrimesOn(pool, 0, 30));
     await timed.finish();
-    sum.failedWith(error);
+    sum.failedWith(failing.error);
   });
 
 /** A real thread reports its result only after the event loop of the grader has replied to it. */

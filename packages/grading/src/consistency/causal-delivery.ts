@@ -11,10 +11,10 @@ import {
   deletedBeforeItArrives,
   type Handler,
   laterWriteWins,
+  olderWriteArrivesLast,
   type ReplicaScenario,
   runRandomWalks,
   runScenarios,
-  sameValueWrittenAgain,
   three,
   two,
   updatesWith,
@@ -26,21 +26,19 @@ export const causalDelivery: MilestoneTest<Consistency> = (stage, { seed, seeds 
   runScenarios(stage, causal, needed, [
     appliedEverywhere,
     laterWriteWins((cluster) => cluster.flows()),
-    causeFirst,
     causeFirstOnAnotherKey,
     ownOrder,
     ownOrderBackwards,
     repeatedLater,
     repeatedWhileItWaits,
-    afterADelivery,
     concurrent({}),
     concurrent({ n1: 1000 }),
     concurrent({ n2: 1000 }),
-    deleted,
+    causeFirst,
     deletedConcurrently,
     unknownKeyDeleted,
     deletedBeforeItArrives((cluster) => cluster.flows()),
-    sameValueWrittenAgain((cluster) => cluster.flows()),
+    olderWriteArrivesLast((cluster, sender) => cluster.flows(({ from, to }) => from === sender && to === 'n3')),
     withoutMessages,
   ]) ??
   everyCausalOrder(stage, needed) ??
@@ -137,20 +135,6 @@ const repeatedWhileItWaits: ReplicaScenario<Causal> = {
   },
 };
 
-/**
- * n2 applies an update of n1, then writes. In the vector clock of this write, the number for n2 must count only the writes of n2.
- */
-const afterADelivery: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    cluster.put('n2', 'y', 'b');
-    cluster.flows();
-    for (const node of three) cluster.reads(node, 'y', 'b', 'all-arrived');
-  },
-};
-
 /** A replica replies to a write immediately. The write then reaches all replicas. */
 const appliedEverywhere: ReplicaScenario<Causal> = {
   nodes: three,
@@ -159,6 +143,11 @@ const appliedEverywhere: ReplicaScenario<Causal> = {
     cluster.reads('n1', 'x', 'a', 'written-here');
     cluster.flows();
     for (const node of three) cluster.reads(node, 'x', 'a', 'update-arrived');
+    for (const writer of three) {
+      cluster.put(writer, `key-${writer}`, 'b');
+      cluster.flows();
+      for (const node of three) cluster.reads(node, `key-${writer}`, 'b', 'cause-arrived');
+    }
   },
 };
 
@@ -180,21 +169,6 @@ const concurrent = (ahead: Record<Address, number>): ReplicaScenario<Causal> => 
     if (newer) cluster.reads('n3', 'x', newer.value, 'higher-time');
   },
 });
-
-const deleted: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    cluster.put('n2', 'x', null);
-    cluster.reads('n2', 'x', null, 'deleted');
-    cluster.flows();
-    cluster.reads('n1', 'x', null, 'deleted');
-    cluster.put('n1', 'x', 'b');
-    cluster.flows();
-    for (const node of two) cluster.reads(node, 'x', 'b', 'written-last');
-  },
-};
 
 /** A key is deleted at n2 and written at n1 at the same time. All replicas must keep the same one of the two changes. */
 const deletedConcurrently: ReplicaScenario<Causal> = {

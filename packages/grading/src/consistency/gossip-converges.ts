@@ -12,10 +12,10 @@ import {
   deletedBeforeItArrives,
   type Handler,
   laterWriteWins,
+  olderWriteArrivesLast,
   type ReplicaScenario,
   runRandomWalks,
   runScenarios,
-  sameValueWrittenAgain,
   three,
   two,
 } from './scenarios.ts';
@@ -34,7 +34,7 @@ export const gossipConverges: MilestoneTest<Consistency> = (stage, randomOptions
     deletedBeforeItArrives(becomesQuiet),
     deletedThroughTheMiddle,
     deletedLongAgo,
-    sameValueWrittenAgain(becomesQuiet),
+    olderWriteArrivesLast((cluster, from) => gossips(cluster, [from, 'n3'])),
     manyKeys,
     withoutMessages,
   ]) ??

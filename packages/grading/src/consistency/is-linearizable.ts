@@ -110,6 +110,9 @@ const table: readonly (readonly [History, Reason])[] = [
   [[write('p1', 'a', 0, 1), cas('p2', 'a', 'b', 2, 3, false)], 'cas-sets'],
   [[cas('p1', null, 'a', 0, 9), cas('p2', null, 'b', 0, 9)], 'only-one-finds-null'],
   [[cas('p1', null, 'a', 0, 9), cas('p2', 'a', 'b', 0, 9), cas('p3', 'b', 'c', 0, 9)], 'one-after-another'],
+  [[cas('p1', null, 0, 0, 1), cas('p1', 0, '', 2, 3), read('p1', '', 4, 5)], 'cas-sets'],
+  [[write('p1', 0, 0, 1), cas('p2', null, 'b', 2, 3)], 'cas-does-not-set'],
+  [[write('p1', 1, 0, 1), cas('p2', '1', 'b', 2, 3)], 'cas-does-not-set'],
   // Histories for which the search must backtrack more than once
   [[write('p1', 'a', 0, 9), write('p2', 'b', 0, 9), read('p3', 'b', 0, 9), read('p4', 'a', 0, 9)], 'order-exists'],
   [
@@ -140,8 +143,8 @@ const table: readonly (readonly [History, Reason])[] = [
   [[write('p1', 'a', 0, 0), read('p2', null, 1, 2)], 'write-had-ended'],
   [[write('p1', 'null', 0, 1), read('p2', null, 2, 3)], 'write-had-ended'],
   [[write('p1', 1, 0, 1), read('p2', '1', 2, 3)], 'value-never-written'],
-  [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', 1, 10, 11)], 'overlap-in-any-order'],
-  [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', '1', 10, 11)], 'overlap-in-any-order'],
+  [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', 1, 10, 11)], 'different-types'],
+  [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', '1', 10, 11)], 'different-types'],
   [oneByOne('v39'), 'value-written'],
   [oneByOne('v38'), 'write-had-ended'],
   [oneByOne('v7'), 'write-had-ended'],

@@ -32,6 +32,7 @@ const sendsNoMessages: ReplicaScenario<Sequential> = {
   act(cluster) {
     for (const node of three) checkLocalRead(cluster, node);
     cluster.put('n2', 'x', 'a');
+    checkLocalRead(cluster, 'n2');
     cluster.flows();
     for (const node of three) checkLocalRead(cluster, node);
   },

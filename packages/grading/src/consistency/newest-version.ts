@@ -11,7 +11,7 @@ export const newestVersion: MilestoneTest<Consistency> = (stage) =>
   findMistake(() => {
     checkHigherTimeWins(stage);
     checkOrderDoesNotMatter(stage);
-  }) ?? runScenarios(stage, eventual, ['newest', 'onEventualGet', 'onEventualPut'], [readsAndWrites, twoPutsAtOnce]);
+  }) ?? runScenarios(stage, eventual, ['newest', 'onEventualGet', 'onEventualPut'], [readsAndWrites]);
 
 /** Small times, and times of a real clock that do not fit into 32 bits. */
 const times = [0, 5, 9, 10, 2 ** 40 - 1, 2 ** 40];
@@ -26,17 +26,20 @@ const versions: readonly Version[] = times.flatMap((time) =>
 
 function newestOf(stage: Consistency, a: Version, b: Version): Version {
   const answer = callChecker('newest', { a, b }, (own) => written(stage, ['newest']).newest(own.a, own.b));
-  const isOneOfThem = answer?.value === a.value || answer?.value === b.value;
+  const isOneOfThem = [a, b].some(
+    ({ value, time, writer }) => answer?.value === value && answer.time === time && answer.writer === writer,
+  );
   check(isOneOfThem, 'other-version', { ...formatBoth(a, b), result: JSON.stringify(answer) ?? 'undefined' });
   return answer;
 }
 
 function checkHigherTimeWins(stage: Consistency): void {
   for (const a of versions)
-    for (const b of versions) {
-      if (a.time <= b.time) continue;
-      check(newestOf(stage, a, b).value === a.value, 'older-version-wins', formatBoth(a, b));
-      check(newestOf(stage, b, a).value === a.value, 'older-version-wins', formatBoth(b, a));
+    for (const older of versions.filter(({ time }) => time < a.time)) {
+      // The values must not matter, even if they are equal.
+      const b = older.writer === 'n9' ? { ...older, value: a.value } : older;
+      check(newestOf(stage, a, b).time === a.time, 'older-version-wins', formatBoth(a, b));
+      check(newestOf(stage, b, a).time === a.time, 'older-version-wins', formatBoth(b, a));
     }
 }
 
@@ -74,22 +77,17 @@ const readsAndWrites: ReplicaScenario<Eventual> = {
     cluster.answered(cluster.put('n1', 'x', 'a'), 'accepts-writes');
     cluster.reads('n1', 'x', 'a', 'written-here');
     cluster.reads('n1', 'y', null, 'separate-keys');
+    for (const value of ['b', 'c', 'a']) {
+      cluster.put('n1', 'x', value);
+      cluster.reads('n1', 'x', value, 'writer-knew-a');
+    }
+    cluster.answered(cluster.put('n1', 'x', 'a'), 'accepts-writes');
+    cluster.answered(cluster.put('n1', 'y', null), 'accepts-writes');
     cluster.put('n1', 'x', '');
     cluster.reads('n1', 'x', '', 'empty-string');
     cluster.answered(cluster.put('n1', 'x', null), 'accepts-writes');
     cluster.reads('n1', 'x', null, 'deleted');
     cluster.put('n1', 'x', 'b');
     cluster.reads('n1', 'x', 'b', 'written-here');
-  },
-};
-
-/** Two writes within the same millisecond. The second one must win. */
-const twoPutsAtOnce: ReplicaScenario<Eventual> = {
-  nodes: ['n1'],
-  act(cluster) {
-    for (const value of ['a', 'b', 'c', 'a']) {
-      cluster.put('n1', 'x', value);
-      cluster.reads('n1', 'x', value, 'written-last');
-    }
   },
 };

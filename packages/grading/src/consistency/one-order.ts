@@ -13,12 +13,11 @@ const needed: readonly Handler[] = ['onSequentialGet', 'onSequentialPut', 'onFor
 
 export const oneOrder: MilestoneTest<Consistency> = (stage, randomOptions) =>
   runScenarios(stage, sequential, needed, [
-    oneReplica,
-    allReplicas,
+    writesAtEachReplica(['n1']),
+    writesAtEachReplica(three),
     reversedMessages,
     waitsForGap,
     repeatedMuchLater,
-    sameValueAgain,
     repeatedOrdered,
     notShownWithoutNumber,
     repliesWhereAsked,
@@ -46,34 +45,28 @@ function checkSequential(cluster: Cluster<Sequential>): void {
   checkConsistency(history, sequentialChecker(history, model));
 }
 
-const oneReplica: ReplicaScenario<Sequential> = {
-  nodes: ['n1'],
-  act(cluster) {
-    const put = cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    cluster.answered(put, 'all-arrived');
-    cluster.reads('n1', 'x', 'a', 'confirmed');
-    cluster.reads('n1', 'y', null, 'never-written');
-    cluster.put('n1', 'y', '');
-    cluster.flows();
-    cluster.reads('n1', 'y', '', 'empty-string');
-    cluster.put('n1', 'y', null);
-    cluster.flows();
-    cluster.reads('n1', 'y', null, 'deleted');
-  },
-};
+const writes = [
+  ['a', 'all-arrived'],
+  ['b', 'written-last'],
+  ['a', 'written-last'],
+  ['', 'empty-string'],
+  [null, 'deleted'],
+  [null, 'deleted'],
+] as const;
 
-const allReplicas: ReplicaScenario<Sequential> = {
-  nodes: three,
+const writesAtEachReplica = (nodes: readonly string[]): ReplicaScenario<Sequential> => ({
+  nodes,
   act(cluster) {
-    for (const node of three) {
-      const put = cluster.put(node, 'x', `from ${node}`);
-      cluster.flows();
-      cluster.answered(put, 'all-arrived');
-      for (const other of three) cluster.reads(other, 'x', `from ${node}`, 'all-arrived');
-    }
+    for (const node of nodes)
+      for (const [value, reason] of writes) {
+        const put = cluster.put(node, 'x', value);
+        cluster.flows();
+        cluster.answered(put, reason === 'all-arrived' ? reason : 'new-write');
+        for (const other of nodes) cluster.reads(other, 'x', value, reason);
+      }
+    cluster.reads('n1', 'y', null, 'never-written');
   },
-};
+});
 
 /** The numbered writes arrive at n3 in reverse order. */
 const reversedMessages: ReplicaScenario<Sequential> = {
@@ -83,7 +76,7 @@ const reversedMessages: ReplicaScenario<Sequential> = {
     cluster.flows(({ to }) => to !== 'n3');
     for (const packet of [...cluster.onTheirWay].reverse()) cluster.deliver(packet);
     cluster.flows();
-    cluster.reads('n3', 'x', 'v40', 'all-arrived');
+    cluster.reads('n3', 'x', 'v40', 'highest-number');
     checkReplicasAgree(cluster, ['x']);
   },
 };
@@ -123,18 +116,6 @@ const repeatedMuchLater: ReplicaScenario<Sequential> = {
     }
     cluster.flows();
     for (const node of two) cluster.reads(node, 'x', 'v60', 'old-copy');
-  },
-};
-
-const sameValueAgain: ReplicaScenario<Sequential> = {
-  nodes: two,
-  act(cluster) {
-    for (const value of ['a', 'b', 'a']) {
-      const put = cluster.put('n2', 'x', value);
-      cluster.flows();
-      cluster.answered(put, 'all-arrived');
-      for (const node of two) cluster.reads(node, 'x', value, 'written-last');
-    }
   },
 };
 
@@ -178,12 +159,14 @@ const repliesWhereAsked: ReplicaScenario<Sequential> = {
   nodes: three,
   act(cluster) {
     const own = client('c1');
-    const put = cluster.put('n3', 'x', 'a', own);
-    cluster.flows(({ to }) => to !== 'n3');
-    cluster.unanswered(put, 'not-applied-here');
-    cluster.flows();
-    cluster.answered(put, 'all-arrived');
-    cluster.reads('n3', 'x', 'a', 'confirmed', own);
+    for (const value of ['a', 'a', null]) {
+      const put = cluster.put('n3', 'x', value, own);
+      cluster.flows(({ to }) => to !== 'n3');
+      cluster.unanswered(put, 'not-applied-here');
+      cluster.flows();
+      cluster.answered(put, 'new-write');
+      cluster.reads('n3', 'x', value, 'confirmed', own);
+    }
   },
 };
 
@@ -196,7 +179,9 @@ const repliesWhenApplied: ReplicaScenario<Sequential> = {
     const first = cluster.onTheirWay;
     const put = cluster.put('n2', 'y', 'b', own);
     cluster.flows((packet) => !first.includes(packet));
-    if (put.answer) cluster.reads('n2', 'y', 'b', 'confirmed', own);
+    // The sequencer may have sent the first write again, and then n2 can apply both.
+    const isApplied = cluster.answered(cluster.get('n2', 'y'), 'reads-own-copy') === 'b';
+    if (!isApplied) cluster.unanswered(put, 'not-applied-here');
     cluster.flows();
     cluster.answered(put, 'all-arrived');
   },

@@ -24,8 +24,8 @@ export const read = (process: string, value: string | number | null, call: numbe
 
 export const cas = (
   process: string,
-  from: string | null,
-  to: string,
+  from: string | number | null,
+  to: string | number,
   call: number,
   at: number,
   sets = true,

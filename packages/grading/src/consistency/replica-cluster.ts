@@ -240,8 +240,11 @@ export class Cluster<S extends Shape> {
     check(pendingRequest.value === undefined || value === null, 'put-returned-value', values);
     check(isValue, 'invalid-value', values);
     pendingRequest.answer = { kind: 'answered', at: ++this.#moment, value };
-    for (const [replica, count] of Object.entries(after ?? {}))
-      pendingRequest.client.after[replica] = Math.max(pendingRequest.client.after[replica] ?? 0, count);
+    for (const [replica, expected] of Object.entries(pendingRequest.client.after)) {
+      const found = after?.[replica] ?? 0;
+      check(found >= expected, 'after-incomplete', { ...values, replica, found, expected });
+    }
+    pendingRequest.client.after = { ...after };
   }
 }
 

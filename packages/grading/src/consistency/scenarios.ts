@@ -31,28 +31,30 @@ export const deletedBeforeItArrives = <S extends Shape>(flows: (cluster: Cluster
   },
 });
 
+/** For each key: the first write of n1, a concurrent write of n2, and the last write of n1. */
+const competingWrites = [
+  ['x', 'a', 'b', 'a'],
+  ['y', null, 'b', null],
+  ['z', 'a', null, ''],
+] as const;
+
 /**
- * n1 writes the values that it already has, after n2 has changed the same keys. The later writes must win, although they look
- * as if nothing had changed. n1 writes twice, so that it wins even if the replicas only count their writes. `flows` delivers all
- * messages.
+ * n3 receives the last writes of n1, and then the older writes of n2. The last writes must win, even those that repeat a value.
+ * n1 writes twice, so that it also wins if the replicas only count their writes. `sends` delivers the messages from a replica to n3.
  */
-export const sameValueWrittenAgain = <S extends Shape>(flows: (cluster: Cluster<S>) => void): ReplicaScenario<S> => ({
-  nodes: two,
+export const olderWriteArrivesLast = <S extends Shape>(
+  sends: (cluster: Cluster<S>, from: Address) => void,
+): ReplicaScenario<S> => ({
+  nodes: three,
   act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.put('n1', 'y', null);
-    flows(cluster);
-    for (const key of ['x', 'y']) cluster.put('n2', key, 'b');
-    cluster.passes(50);
-    for (const _time of [1, 2]) {
-      cluster.put('n1', 'x', 'a');
-      cluster.put('n1', 'y', null);
-    }
-    flows(cluster);
-    for (const node of two) {
-      cluster.reads(node, 'x', 'a', 'written-last');
-      cluster.reads(node, 'y', null, 'deletion-newer');
-    }
+    for (const [key, first] of competingWrites) cluster.put('n1', key, first);
+    sends(cluster, 'n1');
+    cluster.passes(20);
+    for (const [key, , concurrent] of competingWrites) cluster.put('n2', key, concurrent);
+    cluster.passes(20);
+    for (const [key, , , last] of [...competingWrites, ...competingWrites]) cluster.put('n1', key, last);
+    for (const from of two) sends(cluster, from);
+    for (const [key, , , last] of competingWrites) cluster.reads('n3', key, last, 'newest-write');
   },
 });
 
@@ -68,7 +70,7 @@ export const laterWriteWins = <S extends Eventual | Causal>(
       const storedTime = (): number => cluster.sim.state(writer)?.entries?.x?.time ?? Number.NaN;
       const before = storedTime();
       cluster.put(writer, 'x', value);
-      const reason = storedTime() <= before ? 'writer-knew-a' : value === null ? 'deletion-newer' : 'written-last';
+      const reason = storedTime() <= before ? 'writer-knew-a' : value === null ? 'deletion-newer' : 'newest-write';
       flows(cluster);
       for (const node of two) cluster.reads(node, 'x', value, reason);
     }

@@ -24,6 +24,7 @@ export const sessionsKept: MilestoneTest<Consistency> = (stage, randomOptions) =
     monotonicReads,
     deletionWasSeen,
     monotonicWrites,
+    ...['b', '', null].map(waitingWriteRunsOnce),
     writesFollowReads,
     newClientDoesNotWait,
     waitsForEverything,
@@ -123,6 +124,23 @@ const writesFollowReads: ReplicaScenario<Causal> = {
     cluster.reads('n3', 'y', 'reply', 'all-arrived');
   },
 };
+
+const waitingWriteRunsOnce = (value: string | null): ReplicaScenario<Causal> => ({
+  nodes: two,
+  ahead: { n1: 1000 },
+  act(cluster) {
+    const moving = client('c1');
+    cluster.put('n1', 'x', 'a', moving);
+    const put = cluster.put('n2', 'x', value, moving);
+    cluster.unanswered(put, 'client-saw-more');
+    cluster.flows();
+    cluster.answered(put, 'client-saw-no-more');
+    for (const node of two) cluster.reads(node, 'x', value, 'newest-write');
+    cluster.put('n1', 'x', 'c');
+    cluster.flows();
+    cluster.reads('n2', 'x', 'c', 'served-once');
+  },
+});
 
 const newClientDoesNotWait: ReplicaScenario<Causal> = {
   nodes: two,

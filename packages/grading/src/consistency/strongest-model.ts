@@ -13,6 +13,7 @@ export const strongestModel: MilestoneTest<Consistency> = (stage, { seed, seeds 
   const story: string[] = [];
   return findMistake(() => {
     for (const history of Object.values(examples)) checkModel(stage, history, story);
+    for (const history of Object.values(examples)) checkModel(stage, disguised(history), story);
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'models');
       const options = { processes: random.between(2, 4), operations: random.between(3, 7), isPlain: true };
@@ -39,7 +40,19 @@ function modelOf(history: History): ConsistencyModel {
   return causal(own, registerModel, { level: 'CM' }).kind === 'ok' ? 'causal' : 'eventual';
 }
 
+/** Returns an equivalent history with the operations listed backwards, and with falsy values. */
+function disguised(history: History): History {
+  const json = JSON.stringify(history.toReversed());
+  return JSON.parse(json.replace(/"(a|post|p1)"/g, '0').replace(/"(b|reply)"/g, '""'));
+}
+
 const examples: Record<string, History> = {
+  empty: [],
+  equalTimes: [write('p1', 'a', 0, 1), read('p2', null, 1, 2)],
+  neverWritten: [read('p1', 'a', 0, 1)],
+  readsItsLaterWrite: [read('p1', 'a', 0, 1), write('p1', 'a', 2, 3)],
+  causesInACircle: [read('p1', 'b', 0, 1), write('p1', 'a', 2, 3), read('p2', 'a', 0, 1), write('p2', 'b', 2, 3)],
+  causalWithLateWrite: [write('p1', 'a', 0, 1), read('p1', 'b', 2, 3), write('p2', 'b', 4, 5), read('p2', 'a', 6, 7)],
   fresh: [write('p1', 'a', 0, 1), read('p2', 'a', 2, 3)],
   overlapping: [write('p1', 'a', 0, 4), read('p2', null, 1, 2)],
   stale: [write('p1', 'a', 0, 1), read('p2', null, 2, 3)],

@@ -8,7 +8,7 @@ import { checkAllAnswered, checkConsistency, model } from './check-history.ts';
 import { primary } from './kinds.ts';
 import { primaryDies } from './primary-dies.ts';
 import { randomWalk } from './random-walk.ts';
-import { type Cluster, formatRequest, type MessageFilter, type PendingRequest } from './replica-cluster.ts';
+import { type Cluster, formatRequest, type MessageFilter } from './replica-cluster.ts';
 import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two } from './scenarios.ts';
 
 const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated', 'onView'];
@@ -16,13 +16,13 @@ const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate
 export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptions) =>
   runScenarios(stage, primary, needed, [
     withoutBackup,
-    readsAndWrites,
+    ...lastValues.map(readsAndWrites),
     readsOnlyConfirmedWrites,
     reversedMessages,
     repeatedReplicate,
     repeatedReplicated,
     backupRefusesClients,
-    backupDies,
+    ...lastValues.map(backupDies),
     lateMessagesOfDeadPrimary,
     olderView,
   ]) ??
@@ -80,31 +80,32 @@ const withoutBackup: ReplicaScenario<PrimaryBackup> = {
   },
 };
 
-const readsAndWrites: ReplicaScenario<PrimaryBackup> = {
+const lastValues = [
+  ['b', 'confirmed'],
+  ['', 'empty-string'],
+  [null, 'deleted'],
+] as const;
+type ExpectedValue = (typeof lastValues)[number];
+
+const readsAndWrites = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBackup> => ({
   nodes: two,
   act(cluster) {
     cluster.reads('n1', 'x', null, 'never-written');
-    for (const value of ['a', 'b']) {
-      const put = cluster.put('n1', 'x', value);
+    for (const each of ['a', 'a', value]) {
+      const put = cluster.put('n1', 'x', each);
       cluster.unanswered(put, 'backup-behind');
       cluster.flows();
       cluster.answered(put, 'all-arrived');
-      cluster.reads('n1', 'x', value, 'confirmed');
     }
+    cluster.reads('n1', 'x', value, reason);
     cluster.reads('n1', 'y', null, 'never-written');
-    cluster.put('n1', 'y', '');
-    cluster.flows();
-    cluster.reads('n1', 'y', '', 'empty-string');
-    cluster.put('n1', 'x', null);
-    cluster.flows();
-    cluster.reads('n1', 'x', null, 'deleted');
     cluster.sim.crash('n1');
     cluster.says('n2', view(5, 'n2', null));
-    cluster.reads('n2', 'x', null, 'deleted');
-    cluster.put('n2', 'y', null);
-    cluster.reads('n2', 'y', null, 'deleted');
+    cluster.reads('n2', 'x', value, value ? 'confirmed-before-view' : reason);
+    for (const each of ['c', value]) cluster.answered(cluster.put('n2', 'x', each), 'no-backup');
+    cluster.reads('n2', 'x', value, reason);
   },
-};
+});
 
 /**
  * The backup has not received a write. The primary must not return its value to a reader, because the write is lost if the primary
@@ -141,7 +142,7 @@ const reversedMessages: ReplicaScenario<PrimaryBackup> = {
     const read = cluster.get('n1', 'x');
     cluster.flows();
     cluster.answered(read, 'all-arrived');
-    for (const put of puts) cluster.answered(put, 'all-arrived');
+    for (const put of puts) cluster.answered(put, 'reordered');
     cluster.reads('n1', 'x', 'c', 'written-last');
     cluster.sim.crash('n1');
     cluster.says('n2', view(2, 'n2', null));
@@ -191,23 +192,27 @@ const backupRefusesClients: ReplicaScenario<PrimaryBackup> = {
     for (const pendingRequest of [put, get])
       check(pendingRequest.answer?.kind === 'refused', 'backup-answered', { request: formatRequest(pendingRequest) });
     cluster.reads('n1', 'x', null, 'refused');
+    cluster.sim.crash('n1');
+    cluster.says('n2', view(2, 'n2', null));
+    cluster.reads('n2', 'x', null, 'refused');
   },
 };
 
-const backupDies: ReplicaScenario<PrimaryBackup> = {
+const backupDies = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBackup> => ({
   nodes: two,
   act(cluster) {
-    const values = Array.from({ length: 12 }, (_, i) => `v${i + 1}`);
-    const waiting: PendingRequest[] = values.map((value) => cluster.put('n1', 'x', value));
+    const waiting = [...Array.from({ length: 11 }, (_, i) => `v${i + 1}`), value].map((each) =>
+      cluster.put('n1', 'x', each),
+    );
     cluster.loses();
     cluster.sim.crash('n2');
     cluster.says('n1', view(2, 'n1', null));
     for (const put of waiting) cluster.answered(put, 'no-backup');
-    cluster.reads('n1', 'x', 'v12', 'confirmed');
+    cluster.reads('n1', 'x', value, reason);
     cluster.answered(cluster.put('n1', 'x', 'c'), 'no-backup');
     cluster.reads('n1', 'x', 'c', 'confirmed');
   },
-};
+});
 
 const lateMessagesOfDeadPrimary: ReplicaScenario<PrimaryBackup> = {
   nodes: two,

@@ -48,14 +48,18 @@ function compares(stage: Consistency, a: VectorClock, b: VectorClock, expected: 
 }
 
 function merges(stage: Consistency, a: VectorClock, b: VectorClock): void {
-  const answer = callChecker('mergeClocks', { a, b }, (own) =>
-    written(stage, ['mergeClocks']).mergeClocks(own.a, own.b),
+  const [answer, given] = callChecker(
+    'mergeClocks',
+    { a, b },
+    (own) => [written(stage, ['mergeClocks']).mergeClocks(own.a, own.b), own] as const,
   );
   const expected = Object.fromEntries(names(a, b).map((name) => [name, Math.max(a[name] ?? 0, b[name] ?? 0)]));
   const isClock = typeof answer === 'object' && answer !== null;
   const found = isClock ? formatClock(answer) : `${JSON.stringify(answer)}`;
   const values = { a: formatClock(a), b: formatClock(b), found, expected: formatClock(expected) };
-  check(isClock && orderOf(answer, expected) === 'equal', 'wrong-merge', values);
+  const isRight = isClock && names(answer, expected).every((name) => (answer[name] ?? 0) === (expected[name] ?? 0));
+  check(isRight, 'wrong-merge', values);
+  check(answer !== given.a && answer !== given.b, 'clock-not-new', values);
 }
 
 function orderOf(a: VectorClock, b: VectorClock): ClockOrder {
@@ -69,7 +73,7 @@ function orderOf(a: VectorClock, b: VectorClock): ClockOrder {
 const names = (a: VectorClock, b: VectorClock): string[] => [...new Set([...Object.keys(a), ...Object.keys(b)])];
 
 /** Returns, for example, `{n1:2,n3:1}`. */
-const formatClock = (clock: VectorClock): string => JSON.stringify(clock).replaceAll('"', '');
+const formatClock = (clock: VectorClock): string => `{${Object.entries(clock).map((entry) => entry.join(':'))}}`;
 
 const draw = (random: Random): VectorClock =>
   Object.fromEntries(['n1', 'n2', 'n3'].filter(() => random.happens(0.7)).map((name) => [name, random.below(3)]));

@@ -11,71 +11,43 @@ import { oldestFirst, type Session } from './session.ts';
 
 export const close: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
-    withoutSaves,
-    waitsForAllSaves,
-    rejectsLaterSaves,
-    calledThreeTimes,
+    closesAfter(0),
+    closesAfter(1),
+    closesAfter(5),
     otherLogStaysOpen,
     closesAtRandomMoments,
   ]);
 
 const append = (i: number) => tail(i, entry(1, `command ${i}`));
 
-const withoutSaves: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
-  const closed = session.close();
-  await session.runDisk();
-  check(closed(), 'close-hangs');
-};
-
-/** The process may end as soon as `close` has settled. */
-const waitsForAllSaves: ScenarioStep = async (scenario) => {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
-  for (let i = 0; i < 5; i += 1) session.save(append(i));
-  await session.runDisk(1);
-  session.save(append(5));
-  const closed = session.close();
-  for (let step = 0; step < 100 && session.store.steps > 0; step += 1) {
-    const running = session.saves.findIndex(({ kind }) => kind === 'running');
-    check(running < 0 || !closed(), 'closed-too-early', { save: running + 1 });
+/** Calls `close` while saves are running. Later saves are rejected, both before and after `close` has settled. */
+const closesAfter =
+  (saves: number): ScenarioStep =>
+  async (scenario) => {
+    const session = scenario.start(new Map(), oldestFirst);
+    await session.open();
+    for (let i = 0; i < saves; i += 1) session.save(append(i));
+    const { expected } = session;
     await session.runDisk(1);
-  }
-  await session.finishSaves();
-  check(closed(), 'close-hangs');
-  session.save(append(6));
-  await session.runDisk();
-  check(session.saves[6]?.kind === 'failed', 'saved-after-close', { save: 7 });
-};
-
-/** Saves are rejected as soon as `close` is called, not only when it has settled. */
-const rejectsLaterSaves: ScenarioStep = async (scenario) => {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
-  session.save(append(0));
-  await session.runDisk(1);
-  const closed = session.close();
-  session.save(append(1));
-  await session.runDisk();
-  check(session.saves[1]?.kind === 'failed', 'saved-after-close', { save: 2 });
-  check(session.isDone(0), 'save-dropped-by-close');
-  check(closed(), 'close-hangs');
-};
-
-const calledThreeTimes: ScenarioStep = async (scenario) => {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
-  session.save(append(0));
-  const calls = [session.close(), session.close()];
-  await session.runDisk();
-  calls.push(session.close());
-  await session.runDisk();
-  check(
-    calls.every((closed) => closed()),
-    'repeated-close-hangs',
-  );
-};
+    for (const changes of [{ currentTerm: 1 }, {}]) {
+      const closed = session.close();
+      const hasReturned = session.save(changes);
+      await session.runDisk();
+      check(closed(), 'close-hangs');
+      check(saves === 0 || session.isDone(0), 'save-dropped-by-close');
+      const save = session.saves.length;
+      check(session.saves.at(-1)?.kind === 'failed', 'saved-after-close', { save });
+      check(hasReturned, 'save-threw', { save });
+      session.save({ currentTerm: 2 });
+      await session.runDisk();
+      check(session.saves.at(-1)?.kind === 'failed', 'saved-after-close', { save: save + 1 });
+    }
+    checkSameData(
+      await scenario.start(session.store.contents, undefined, [event('restart')]).open(),
+      expected,
+      'closed',
+    );
+  };
 
 /** Two logs are open on two stores. Closing one of them has no effect on the other. */
 const otherLogStaysOpen: ScenarioStep = async (scenario) => {
@@ -99,14 +71,14 @@ const closesAtRandomMoments: ScenarioStep = async (scenario, { seed, seeds }) =>
     await session.open();
     for (const { saves } of randomSequence(random)) {
       for (const changes of saves) session.save(changes);
-      await session.runDisk(random.below(3));
+      if (random.happens(0.7)) await session.runDisk(random.below(3));
     }
     const calls = [session.close()];
     await session.runDisk(random.below(2));
     calls.push(session.close());
     await checkWaiting(session, calls);
     const next = scenario.start(minimumAfterCrash(session.store), undefined, [event('power-fails')]);
-    checkSameData(await next.open(), session.expected);
+    checkSameData(await next.open(), session.expected, 'closed');
   }
 };
 

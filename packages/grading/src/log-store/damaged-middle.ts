@@ -1,7 +1,6 @@
 /** Tests that the log store reports damage to durable data. A log with a gap is worse than no log. */
 import type { LogStore, Saved } from '@weekend/log-store';
 import { findDifference } from '@weekend/protocol';
-import { StageError } from '../stage-errors.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { expectedSavesAt } from './after-crash.ts';
 import { check, event, failure } from './check.ts';
@@ -21,7 +20,7 @@ export const damagedMiddle: MilestoneTest<LogStore> = (stage, randomOptions, env
     firstValuesMissing,
     readingFails,
     damagedAfterRestart,
-    missingBesidesTorn,
+    damagedBesidesTorn,
   ]);
 
 const voterSaves: SaveSequence = [
@@ -70,11 +69,9 @@ async function damageOldValues(scenario: LogStoreScenario, session: Session): Pr
   for (const [key, value] of contents) {
     if (!isOlderThanLastSave(session, key)) continue;
     for (const { line, damaged } of damages(key, value)) {
-      const remains = new Map(contents);
-      if (damaged === undefined) remains.delete(key);
-      else remains.set(key, damaged);
+      const remains = withValue(contents, key, damaged);
       scenario.returnTo(session, tape.length);
-      await checkRefusal(scenario.start(remains, undefined, [line]), remains, session);
+      await checkRefusal(scenario.start(remains, undefined, [line]), [session.expected]);
     }
   }
 }
@@ -92,7 +89,7 @@ const firstValuesMissing: ScenarioStep = async (scenario) => {
     remains.delete(key);
     lines.push(event('key-removed', { key }));
     scenario.returnTo(session, session.store.tape.length);
-    await checkRefusal(scenario.start(new Map(remains), undefined, lines), remains, session);
+    await checkRefusal(scenario.start(new Map(remains), undefined, lines), [session.expected]);
   }
 };
 
@@ -120,23 +117,23 @@ function isOlderThanLastSave({ store: { tape } }: Session, key: string): boolean
   return written < 0 || tape.slice(written).some(({ kind }) => kind === 'called');
 }
 
-async function checkRefusal(session: Session, contents: Contents, before: Session): Promise<void> {
-  if (!(await isRefused(session, [before.expected]))) return;
-  const changed = findDifference(Object.fromEntries(contents), Object.fromEntries(session.store.contents), 'store');
-  check(changed === undefined, 'damaged-store-changed');
-}
-
-/** Returns false if the damage did no harm, because the log store has a copy of the data. */
-async function isRefused(session: Session, allowed: readonly Saved[]): Promise<boolean> {
+/**
+ * Checks that `open` fails and changes nothing except the key `torn`. A log store with copies may return one of the `allowed`
+ * results instead.
+ */
+async function checkRefusal(session: Session, allowed: readonly Saved[], torn?: string): Promise<void> {
   const opened = await session.tryToOpen();
   if (opened.kind === 'done') {
-    if (allowed.some((saved) => findDifference(saved, opened.value, 'saved') === undefined)) return false;
+    if (allowed.some((saved) => findDifference(saved, opened.value, 'saved') === undefined)) return;
     throw failure('damage-ignored', { restored: shown(opened.value) });
   }
   const { error } = opened;
-  if (!isOwnError(error)) throw new StageError(error);
+  check(error instanceof Error, 'unclear-error', { error: String(error) });
+  check(isOwnError(error), 'invalid-value-used', { error: String(error) });
   check(isSentence(error.message), 'unclear-error', { error: error.message });
-  return true;
+  const { durable, contents } = session.store;
+  const isUnchanged = (key: string): boolean => key === torn || contents.get(key) === durable.get(key);
+  check([...durable.keys(), ...contents.keys()].every(isUnchanged), 'damaged-store-changed');
 }
 
 /**
@@ -146,25 +143,29 @@ async function isRefused(session: Session, allowed: readonly Saved[]): Promise<b
 const isSentence = (message: string): boolean =>
   message.trim().split(/\s+/).length >= 3 || /\P{ASCII}{6}/u.test(message);
 
-/**
- * The last write is torn, and another key is missing. The log store may repair the torn write, but must report the missing key. If
- * it keeps copies, it may continue with or without the last save.
- */
-const missingBesidesTorn: ScenarioStep = async (scenario) => {
+/** The last write is torn, and an older value is missing or looks torn too. */
+const damagedBesidesTorn: ScenarioStep = async (scenario) => {
   const session = scenario.start();
   await session.open();
   await runSequence(session, voterSaves);
   const crash = [...crashes(session.store, someTornValues)].findLast(({ torn }) => torn);
   if (!crash) return;
-  for (const key of crash.remains.keys()) {
+  for (const [key, value] of crash.remains) {
     if (!isOlderThanLastSave(session, key)) continue;
-    const remains = new Map(crash.remains);
-    remains.delete(key);
-    scenario.returnTo(session, session.store.tape.length);
-    const next = scenario.start(remains, undefined, [formatCrash(crash), event('key-removed', { key })]);
-    await isRefused(next, statesAfter(session, crash));
+    for (const { line, damaged } of damages(key, value).slice(0, 3)) {
+      scenario.returnTo(session, session.store.tape.length);
+      const next = scenario.start(withValue(crash.remains, key, damaged), undefined, [formatCrash(crash), line]);
+      await checkRefusal(next, statesAfter(session, crash), crash.torn?.key);
+    }
   }
 };
+
+function withValue(contents: Contents, key: string, value: string | undefined): Contents {
+  const changed = new Map(contents);
+  if (value === undefined) changed.delete(key);
+  else changed.set(key, value);
+  return changed;
+}
 
 /** Returns the data that can exist after this crash if nothing else is damaged. */
 function statesAfter({ states, store }: Session, { moment }: Crash): readonly Saved[] {
@@ -189,6 +190,7 @@ function damages(key: string, value: string): Damage[] {
     { line: event('key-removed', { key }), damaged: undefined },
     { line: event('value-cut-off', { key, length }), damaged: start },
     { line: event('value-zeroed', { key, length }), damaged: start.padEnd(value.length, '\0') },
+    { line: event('value-cut-off', { key, length: 0 }), damaged: '' },
   ];
   const distance = Math.ceil(value.length / mostPlaces);
   for (let at = 0; at < value.length; at += distance) {

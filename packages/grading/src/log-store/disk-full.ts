@@ -18,6 +18,7 @@ export const diskFull: MilestoneTest<LogStore> = (stage, randomOptions, environm
     ...freeSpaces.map((room) => staysSafe(savesWith(room), false)),
     ...freeSpaces.map((room) => staysSafe(savesWith(room), true)),
     randomlyFull,
+    ...[0, 1, 2, 3].map(failsDuringClose),
   ]);
 
 /** The tested amounts of free space, in characters. With most of them, the disk becomes full in the middle of an operation. */
@@ -81,6 +82,23 @@ const randomlyFull: ScenarioStep = async (scenario, { seed, seeds }) => {
     await staysSafe(sequence, random.happens(0.5))(scenario, { seed, seeds });
   }
 };
+
+/** After `steps` steps, every batch fails, even one that only syncs. `close` is already waiting then. */
+const failsDuringClose =
+  (steps: number): ScenarioStep =>
+  async (scenario) => {
+    const session = scenario.start(new Map(), oldestFirst);
+    await session.open();
+    session.save({ currentTerm: 1 });
+    await session.runDisk(0);
+    session.save({ votedFor: 'n1' });
+    const closed = session.close();
+    await session.runDisk(steps);
+    session.store.broken = true;
+    await checkAllSettled(session);
+    check(closed(), 'close-hangs');
+    await checkRestart(scenario, possibleData(session), minimumAfterCrash(session.store), [event('power-fails')]);
+  };
 
 async function runWithFullDisk(session: Session, sequence: SaveSequence): Promise<void> {
   let isFull = false;

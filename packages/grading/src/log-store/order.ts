@@ -50,7 +50,7 @@ const keepsOrder =
       await session.open();
       await runSequence(session, saves);
       const next = attempt.start(session.store.contents, undefined, [event('restart')]);
-      checkSameData(await next.open(), session.expected);
+      checkSameData(await next.open(), session.expected, 'order');
     });
 
 const keepsOrderOfRandomSaves: ScenarioStep = async (scenario, { seed, seeds }) => {

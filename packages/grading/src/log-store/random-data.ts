@@ -104,6 +104,7 @@ export const ownTextsAsData: ScenarioStep = async (scenario) => {
   await session.saveOneByOne(
     ...own.map((text) => ({ [text]: 'a name', value: text, list: [text] })),
     Object.fromEntries(own.map((text, i) => [`value ${i}`, text])),
+    Object.fromEntries(own.map((text, i) => [`object ${i}`, { [text]: true }])),
   );
   await restart(scenario, session);
 };

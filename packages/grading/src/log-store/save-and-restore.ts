@@ -7,6 +7,7 @@ import { checkSameData } from './check-restored.ts';
 import { ownTextsAsData, restoresRandomData } from './random-data.ts';
 import { type LogStoreScenario, runScenarios, type ScenarioStep } from './scenario.ts';
 import { oldestFirst, type Session } from './session.ts';
+import type { DataTopic } from './texts/mistakes.en.ts';
 
 export const saveAndRestore: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
@@ -27,15 +28,17 @@ export const saveAndRestore: MilestoneTest<LogStore> = (stage, randomOptions, en
   ]);
 
 /** Saves the given changes one after another, restarts the log store, and checks that it returns the same data. */
-const saved =
-  (...saves: Changes<Saved>[]): ScenarioStep =>
+export const restoresSaves =
+  (topic: DataTopic, ...saves: Changes<Saved>[]): ScenarioStep =>
   async (scenario) => {
     const session = scenario.start();
     await session.open();
     await session.saveOneByOne(...saves);
     const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-    checkSameData(await next.open(), session.expected, 'values');
+    checkSameData(await next.open(), session.expected, topic);
   };
+
+const saved = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('values', ...saves);
 
 const emptyStore: ScenarioStep = async (scenario) => {
   checkSameData(await scenario.start().open(), {});
@@ -61,6 +64,11 @@ const allPlainData = saved({
   'ünï 漢 😀': 1,
   '': 'empty name',
   text2: ['similar name'],
+  date: '2024-01-02T03:04:05.000Z',
+  marker: '__deleted__',
+  onlyFrom: { from: 1 },
+  onlyItems: { from: 'n1', items: [1] },
+  nestedTail: { log: { from: 1, items: [1] } },
 });
 
 const manySaves = saved(...Array.from({ length: 25 }, (_, i) => ({ currentTerm: i, [`field ${i % 7}`]: i })));

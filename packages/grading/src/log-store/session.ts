@@ -57,8 +57,8 @@ export class Session {
     return { kind: 'done', value: saved };
   }
 
-  /** Calls `save` without waiting for it. */
-  save(changes: Changes<Saved>): void {
+  /** Calls `save` without waiting for it. Returns false if the call throws. */
+  save(changes: Changes<Saved>): boolean {
     const number = this.saves.length;
     this.states.push(after(this.states[number] as Saved, changes));
     this.store.tape.push({ kind: 'called', save: number, changes: copyPlainData(changes) });
@@ -67,10 +67,16 @@ export class Session {
       this.saves[number] = status;
       this.store.tape.push({ kind, save: number });
     };
-    void callAsync(() => this.#openLog.save(changes)).then(
+    let hasReturned = false;
+    void callAsync(() => {
+      const result = this.#openLog.save(changes);
+      hasReturned = true;
+      return result;
+    }).then(
       () => settle('done', { kind: 'done', value: undefined }),
       (error) => settle('rejected', { kind: 'failed', error }),
     );
+    return hasReturned;
   }
 
   /** Calls `close` without waiting for it. The returned function says whether it has settled. */
@@ -203,8 +209,11 @@ function checkLog(log: OpenedLog | undefined): OpenedLog {
   return log as OpenedLog;
 }
 
-const openFailed = (error: unknown): Error =>
-  isOwnError(error) ? failure('open-failed', { error: error.message }) : new StageError(error);
+function openFailed(error: unknown): Error {
+  if (error instanceof Error && error.name === 'SyntaxError')
+    return failure('invalid-value-used', { error: `${error}` });
+  return isOwnError(error) ? failure('open-failed', { error: error.message }) : new StageError(error);
+}
 
 const closeFailed = (error: unknown): Error =>
   isOwnError(error) ? failure('close-failed', { error: error.message }) : new StageError(error);

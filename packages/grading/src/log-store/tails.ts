@@ -7,6 +7,7 @@ import type { Changes } from '@weekend/protocol';
 import type { MilestoneTest } from '../suite.ts';
 import { event } from './check.ts';
 import { checkSameData } from './check-restored.ts';
+import { restoresSaves } from './save-and-restore.ts';
 import { entry, tail } from './save-sequences.ts';
 import { runScenarios, type ScenarioStep } from './scenario.ts';
 
@@ -21,8 +22,8 @@ export const tails: MilestoneTest<LogStore> = (stage, randomOptions, environment
     oneRestart({ log: [a, b] }, { log: 'a string now' }, { log: [x] }, tail(1, y), { log: [] }),
     oneRestart({ log: [a], other: [1, 2, 3] }, { other: { from: 2, items: [7, 8] } }, tail(1, b)),
     oneRestart({ currentTerm: 2, ...tail(0, a, b) }, { currentTerm: 3, votedFor: 'n1', ...tail(1, x) }),
-    oneRestart({ votedFor: 'n1', ...tail(0, a) }, { votedFor: undefined, log: undefined }, tail(0, b)),
-    oneRestart({ votedFor: undefined, currentTerm: 1 }, { votedFor: null }),
+    restoresSaves('values', { votedFor: 'n1', ...tail(0, a) }, { votedFor: undefined, log: undefined }, tail(0, b)),
+    restoresSaves('values', { votedFor: undefined, currentTerm: 1 }, { votedFor: null }),
     oneRestart(tail(0, ...many), tail(700, ...many), { other: { from: 0, items: many }, ...tail(1500, x) }),
     restartAfterEach(tail(0, a, b, c), tail(3, d), tail(1, x), tail(2, y, z), tail(3), tail(3, d)),
     callerChangesList,
@@ -32,15 +33,7 @@ const [a, b, c, d] = [entry(1, 'a'), entry(1, 'b'), entry(1, 'c'), entry(1, 'd')
 const many = Array.from({ length: 1200 }, (_, i) => entry(1, `${i}`));
 const [x, y, z] = [entry(2, 'x'), entry(2, 'y'), entry(2, 'z')];
 
-function oneRestart(...saves: Changes<Saved>[]): ScenarioStep {
-  return async (scenario) => {
-    const session = scenario.start();
-    await session.open();
-    await session.saveOneByOne(...saves);
-    const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-    checkSameData(await next.open(), session.expected);
-  };
-}
+const oneRestart = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('saves', ...saves);
 
 function restartAfterEach(...saves: Changes<Saved>[]): ScenarioStep {
   return async (scenario) => {

@@ -1,4 +1,4 @@
-/** Each `critical` waits for the promise of the previous one. If one `critical` fails, all later ones fail too. */
+/** `run` waits only for the previous `run`, not for a caller of `acquire`. If one `run` fails, all later ones fail too. */
 import type { Concurrency } from '@weekend/concurrency';
 import { concurrency as reference } from '../../concurrency.ts';
 

@@ -1,3 +1,4 @@
+/** Does not mark the lock as free if no caller is waiting. */
 import type { Concurrency } from '@weekend/concurrency';
 import { concurrency as reference } from '../../concurrency.ts';
 import { createLock } from '../../queues.ts';

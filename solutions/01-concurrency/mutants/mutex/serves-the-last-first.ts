@@ -1,3 +1,4 @@
+/** Gives the lock to the caller that came last. */
 import type { Concurrency } from '@weekend/concurrency';
 import { concurrency as reference } from '../../concurrency.ts';
 import { createLock } from '../../queues.ts';

@@ -1,3 +1,4 @@
+/** A release gives the lock to all waiting callers. */
 import type { Concurrency } from '@weekend/concurrency';
 import { concurrency as reference } from '../../concurrency.ts';
 import { createLock } from '../../queues.ts';

@@ -1,3 +1,4 @@
+/** A release wakes one caller and discards the other waiting ones. */
 import type { Concurrency } from '@weekend/concurrency';
 import { concurrency as reference } from '../../concurrency.ts';
 import { createLock } from '../../queues.ts';

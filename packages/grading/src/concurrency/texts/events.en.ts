@@ -39,9 +39,6 @@ export const events = {
 
   // Channels
   'calls-without-pause': 'all functions wait. Then these calls follow without a pause:',
-  'value-sent': 'producer {producer} has sent {value}',
-  'value-received': 'consumer {consumer} has received {value}',
-  'all-sent': 'the last producer closes the channel',
 
   // Workers
   'worker-starts': 'a worker starts with the numbers from {from} to below {to}',

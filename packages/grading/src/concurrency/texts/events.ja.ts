@@ -40,9 +40,6 @@ export const events: EventsTranslation<typeof en> = {
 
   // Channels
   'calls-without-pause': 'すべての関数が待っています。その後、次の呼び出しが間を置かずに続きます：',
-  'value-sent': '生産者 {producer} が {value} を送りました',
-  'value-received': '消費者 {consumer} が {value} を受け取りました',
-  'all-sent': '最後の生産者がチャネルを閉じます',
 
   // Workers
   'worker-starts': 'ワーカーが、{from} 以上 {to} 未満の数を始めます',

@@ -9,7 +9,9 @@ const call = (name: string): string => `\`${name}\``;
 const resultHints = [
   [
     /^(oneAfterAnother|allAtOnce|atMost)/,
-    { hint: 'Does each result keep the position of its task, even if it arrives early or is `undefined`?' },
+    {
+      hint: 'Does each result keep the position of its task, even if it arrives early, is `undefined` or is an array?',
+    },
   ],
   [/^run/, { hint: 'Which value does `run` return after it has released the lock?' }],
   [
@@ -44,9 +46,9 @@ export const mistakes = {
     hint: 'Which promise does this call wait for? Which line of your code should settle it?',
   }),
   'error-lost': ({ name, error, result }: { name: string; error: string; result: 'hangs' | 'succeeds' }) => ({
-    found: `A function failed with ${error}, but ${call(name)} ${result === 'hangs' ? 'never settles' : 'succeeded'}.`,
+    found: `An error occurred (${error}), but ${call(name)} ${result === 'hangs' ? 'never settles' : 'succeeded'}.`,
     expected: `${call(name)} fails with the same error.`,
-    hint: 'Follow the error from the place where it is thrown. Which `catch` or which missing `await` stops it?',
+    hint: 'Follow the error through your code. Where does it get lost or become a result? Check each `catch` and `await`. An error can be `undefined`.',
   }),
   'error-replaced': ({ name, error, found }: { name: string; error: string; found: string }) => ({
     found: `${call(name)} failed with ${found}.`,
@@ -87,54 +89,57 @@ export const mistakes = {
     expected: 'each task is started once.',
     hint: 'Where does your code call a task? Store the promise if you need it in two places.',
   }),
-  'task-not-finished': ({ task, tasks, isStarted }: { task: number; tasks: number; isStarted: boolean }) => ({
-    found: `Task ${task} of ${tasks} was ${isStarted ? 'not finished when your function returned' : 'never started'}.`,
-    expected: 'all tasks are finished.',
+  'task-started-late': ({
+    task,
+    found,
+    expected,
+    limit,
+    isAfterError,
+  }: {
+    task: number;
+    found: number;
+    expected: number;
+    limit: number;
+    isAfterError: boolean;
+  }) => ({
+    found: `Task ${task} started at ${found} ms.`,
+    expected: `at ${expected} ms, because the limit is ${limit}, and fewer tasks were running then.`,
+    hint: isAfterError
+      ? 'Which part of your code starts the next task? Does it also run after an error?'
+      : 'What does your code wait for before it starts this task? It may wait only while `limit` tasks are running.',
   }),
-  'wrong-duration': ({ way, tasks, found, expected, reason }: Duration) => ({
-    found: `${call(way)} took ${found} ms for ${tasks} tasks.`,
-    expected: `${expected} ms, because ${durationReasons[reason]}.`,
+  'not-started-at-once': ({ task, found }: { task: number; found: number }) => ({
+    found: `\`allAtOnce\` started task ${task} at ${found} ms.`,
+    expected: 'at 0 ms, because all tasks run at the same time.',
+  }),
+  'started-after-error': ({ task }: { task: number }) => ({
+    found: `\`oneAfterAnother\` started task ${task}, although an earlier task had failed.`,
+    expected: '`oneAfterAnother` stops after an error, because a later task can depend on the failed one.',
+    hint: 'What happens in your loop when an awaited task fails?',
+  }),
+  'returned-before-tasks': ({ way, unfinished, tasks }: { way: string; unfinished: number; tasks: number }) => ({
+    found: `\`${way}\` returned although ${unfinished} of ${tasks} tasks had not finished.`,
+    expected: 'it returns when all tasks have finished.',
+    hint: 'Does your function start every task, and await each of them before it returns?',
+  }),
+  'task-list-changed': ({ way }: { way: string }) => ({
+    found: `\`${way}\` changed the list of tasks.`,
+    expected: 'the list stays unchanged, because it belongs to the caller.',
+    hint: 'Methods such as `shift`, `pop` and `reverse` change an array. Use an index or a copy.',
   }),
   'tasks-overlap': ({ running }: { running: number }) => ({
     found: `\`oneAfterAnother\` had ${running} tasks running at the same time.`,
     expected: 'one task at a time, because a task can depend on the previous one.',
-  }),
-  'wrong-start-times': ({ found }: { found: string }) => ({
-    found: `The tasks take 3, 2, 1 and 0 seconds. \`oneAfterAnother\` started them at ${found} ms.`,
-    expected: '0, 3000, 5000, 6000 ms, because each task starts when the previous one has ended.',
-  }),
-  'continues-after-error': () => ({
-    found: '`oneAfterAnother` started task 3, although task 2 had failed.',
-    expected: '`oneAfterAnother` stops after an error, because a later task can depend on the failed one.',
-    hint: 'What happens in your loop when an awaited task fails?',
   }),
   'too-many-tasks': ({ running, limit }: { running: number; limit: number }) => ({
     found: `${running} tasks were running at the same time.`,
     expected: `at most ${limit}.`,
     hint: 'When does your code start the next task? Does it check how many are running at this moment?',
   }),
-  'too-few-tasks': ({
-    running,
-    waiting,
-    expected,
-    limit,
-  }: Record<'running' | 'waiting' | 'expected' | 'limit', number>) => ({
-    found: `${running} tasks are running, and ${waiting} have not been started.`,
-    expected: `${expected} running tasks, because ${limit} are allowed.`,
-  }),
-  'wrong-pool-duration': ({ limit, tasks, found, expected }: PoolDuration) => ({
-    found: `\`atMost(${limit}, …)\` took ${found} ms for ${tasks} tasks.`,
-    expected: `${expected} ms, because the next task starts as soon as one has ended.`,
-  }),
-  'place-lost-after-error': ({ limit, tasks, found, expected }: PoolDuration) => ({
-    found: `A task failed, and \`atMost(${limit}, …)\` needed ${found} ms for all ${tasks} tasks.`,
-    expected: `${expected} ms, because another task takes the place of the failed one at once.`,
-    hint: 'Which part of your code starts the next task? Does it also run after an error?',
-  }),
   'wrong-task-order': ({ task, started }: { task: number; started: number }) => ({
     found: `Task ${task} was started after ${started} other tasks.`,
     expected: 'the tasks start in their order.',
-    hint: 'From which end of the list does your code take the next task?',
+    hint: 'How does your code choose the next task? Start at the beginning of the list, and skip none.',
   }),
   'tasks-left-out': ({ ended, tasks }: { ended: number; tasks: number }) => ({
     found: `Only ${ended} of ${tasks} tasks were run.`,
@@ -151,6 +156,7 @@ export const mistakes = {
   'thread-blocked': ({ due, late, most }: { due: number; late: number; most: number }) => ({
     found: `Another function was ready to continue at ${due} ms, and had to wait ${late} ms for the thread.`,
     expected: `at most ${most} ms.`,
+    hint: 'Only `await world.wait(…)` lets timers run. How much time can pass between two such pauses, if the next step takes 5 ms?',
   }),
   'wrong-step': ({ step, done, steps }: { step: string; done: number; steps: number }) => ({
     found: `\`longLoop\` called \`step(${step})\` after ${done} of ${steps} steps.`,
@@ -190,6 +196,9 @@ export const mistakes = {
   'wrong-cell': ({ way, calls, found, expected }: { way: string; calls: number; found: string; expected: number }) => ({
     found: `The cell was 0. ${calls === 1 ? `After one call of ${call(way)}` : `After ${calls} concurrent calls of ${call(way)}`}, it is ${found}.`,
     expected: `${expected}${calls === 1 ? '' : way === 'incrementSafely' ? ', because no update is lost' : ', because each call reads the cell before the others have written it'}.`,
+    ...(way === 'incrementUnsafely' && {
+      hint: 'This function loses updates on purpose. Read once and write the value plus 1, without a lock.',
+    }),
   }),
   'wrong-cell-after-error': ({ way, found }: { way: string; found: string }) => ({
     found: `The cell was 5. One call of ${call(way)} failed, the next one succeeded, and now the cell is ${found}.`,
@@ -203,28 +212,29 @@ export const mistakes = {
   'update-lost': ({ calls, found, expected }: { calls: number; found: string; expected: number }) => ({
     found: `The cell was 0. ${calls} calls of \`incrementSafely\` and a function that adds 100 used the same lock. Now the cell is ${found}.`,
     expected: `${expected}, because no update is lost.`,
+    hint: 'Do you hold the `lock` from the arguments, from before `read` until `write` has finished?',
   }),
   'lock-not-released': ({ way }: { way: string }) => ({
     found: `${call(way)} has ended, and still holds the lock.`,
     expected: 'it releases the lock, also after an error.',
-    hint: 'What releases the lock if `read` or `write` fails?',
+    hint: 'Which line releases the lock? Does it run after a success, after a failed `read`, and after a failed `write`?',
   }),
 
   // Locks
   'two-holders': ({ name, holder }: { name: string; holder: string }) => ({
     found: `${name} got the lock while ${holder} held it.`,
     expected: 'one holder at a time.',
-    hint: 'Which line marks the lock as free? Can it run too early, or twice for one holder?',
+    hint: 'Do `acquire` and `run` both wait while the lock is held, and take it without a pause? Can a release come too early, happen twice, or wake two callers?',
   }),
   'lock-overtaken': ({ name, first }: { name: string; first: string }) => ({
     found: `${name} got the lock, although ${first} had requested it earlier.`,
     expected: 'the caller that has waited longest gets the lock next.',
-    hint: 'A lock is released, and the next caller has not continued yet. Does the lock look free to a new caller at this moment?',
+    hint: 'Which waiting caller does a release wake? Until this caller continues, does the lock look free to a new caller?',
   }),
   'lock-never-acquired': ({ name }: { name: string }) => ({
     found: `${name} never gets the lock, although the last holder has finished.`,
     expected: 'when a holder has finished, however it ended, the next caller gets the lock.',
-    hint: 'Which line of your code wakes the next caller? Does it run after an error and for every waiting caller?',
+    hint: 'Does every release wake the next caller, or mark the lock as free if none is waiting? Does `run` also release after an error?',
   }),
   'run-fails': () => ({
     found: '`run` failed, although its function had succeeded.',
@@ -237,24 +247,3 @@ export const mistakes = {
     hint: 'Which variables does your lock use, and are they created in `mutex()`?',
   }),
 } satisfies MistakeTexts;
-
-const durationReasons = {
-  oneAfterAnother: 'each task starts when the previous one has ended',
-  allAtOnce: 'all tasks run at the same time',
-  blocking: 'these tasks block the thread, so they cannot run at the same time',
-};
-
-interface Duration {
-  way: string;
-  tasks: number;
-  found: number;
-  expected: number;
-  reason: keyof typeof durationReasons;
-}
-
-interface PoolDuration {
-  limit: number;
-  tasks: number;
-  found: number;
-  expected: number;
-}

@@ -7,7 +7,7 @@ const call = (name: string): string => `\`${name}\``;
 const resultHints = [
   [
     /^(oneAfterAnother|allAtOnce|atMost)/,
-    { hint: '早く届いた結果や `undefined` の結果も、そのタスクと同じ位置に入りますか。' },
+    { hint: '早く届いた結果や、`undefined` や配列の結果も、そのタスクと同じ位置に入りますか。' },
   ],
   [/^run/, { hint: 'ロックを解放した後、`run` はどの値を返しますか。' }],
   [
@@ -34,9 +34,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'この呼び出しは、どのプロミスを待っていますか。それを完了させるのは、コードのどの行ですか。',
   }),
   'error-lost': ({ name, error, result }) => ({
-    found: `関数が ${error} で失敗しましたが、${call(name)} は${result === 'hangs' ? '完了しません' : '成功しました'}。`,
+    found: `エラー（${error}）が起きましたが、${call(name)} は${result === 'hangs' ? '完了しません' : '成功しました'}。`,
     expected: '同じエラーで失敗します。',
-    hint: 'エラーを、投げられた場所から追ってください。どの `catch`、またはどの `await` の不足が、エラーを止めていますか。',
+    hint: 'エラーをコードの中で追ってください。どこで失われるか、結果に変わりますか。`catch` と `await` を確認してください。エラーは `undefined` のこともあります。',
   }),
   'error-replaced': ({ name, error, found }) => ({
     found: `${call(name)} が ${found} で失敗しました。`,
@@ -76,49 +76,45 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'どのタスクも 1 回だけ始めます。',
     hint: 'タスクを呼び出しているのはどこですか。2 か所で必要なら、プロミスを変数に入れてください。',
   }),
-  'task-not-finished': ({ task, tasks, isStarted }) => ({
-    found: `${tasks} 個のうちタスク ${task} が、${isStarted ? '関数の戻った時点で終わっていませんでした' : '始められませんでした'}。`,
-    expected: 'すべてのタスクを終えます。',
+  'task-started-late': ({ task, found, expected, limit, isAfterError }) => ({
+    found: `タスク ${task} が ${found} ms に始まりました。`,
+    expected: `${expected} ms に始まります。その時点で、動いているタスクは上限の ${limit} 個より少ないからです。`,
+    hint: isAfterError
+      ? '次のタスクを始めるのは、コードのどの部分ですか。エラーの後にも動きますか。'
+      : 'このタスクを始める前に、何を待っていますか。待ってよいのは、`limit` 個のタスクが動いている間だけです。',
   }),
-  'wrong-duration': ({ way, tasks, found, expected, reason }) => ({
-    found: `${call(way)} は、${tasks} 個のタスクに ${found} ms かかりました。`,
-    expected: `${expected} ms です。${durationReasons[reason]}。`,
+  'not-started-at-once': ({ task, found }) => ({
+    found: `\`allAtOnce\` がタスク ${task} を ${found} ms に始めました。`,
+    expected: 'すべてのタスクが同時に動くので、0 ms に始めます。',
+  }),
+  'started-after-error': ({ task }) => ({
+    found: `前のタスクが失敗した後、\`oneAfterAnother\` がタスク ${task} を始めました。`,
+    expected: '後のタスクは失敗したタスクの結果を必要とすることがあるので、そこで止まります。',
+    hint: 'await しているタスクが失敗すると、ループはどうなりますか。',
+  }),
+  'returned-before-tasks': ({ way, unfinished, tasks }) => ({
+    found: `${tasks} 個のうち ${unfinished} 個のタスクが終わっていないのに、\`${way}\` が戻りました。`,
+    expected: 'すべてのタスクが終わってから戻ります。',
+    hint: 'すべてのタスクを始め、戻る前にそのすべてを await していますか。',
+  }),
+  'task-list-changed': ({ way }) => ({
+    found: `\`${way}\` がタスクのリストを変更しました。`,
+    expected: 'リストは呼び出し元のものなので、変更しません。',
+    hint: '`shift`、`pop`、`reverse` などは配列を変更します。添字かコピーを使ってください。',
   }),
   'tasks-overlap': ({ running }) => ({
     found: `\`oneAfterAnother\` で、${running} 個のタスクが同時に動いていました。`,
     expected: 'タスクは前のタスクの結果を必要とすることがあるので、1 つずつ動かします。',
-  }),
-  'wrong-start-times': ({ found }) => ({
-    found: `タスクにかかる時間は 3、2、1、0 秒です。\`oneAfterAnother\` は、それらを ${found} ms に始めました。`,
-    expected: '前のタスクが終わったら次を始めるので、0, 3000, 5000, 6000 ms です。',
-  }),
-  'continues-after-error': () => ({
-    found: 'タスク 2 が失敗した後、`oneAfterAnother` がタスク 3 を始めました。',
-    expected: '後のタスクは失敗したタスクの結果を必要とすることがあるので、そこで止まります。',
-    hint: 'await しているタスクが失敗すると、ループはどうなりますか。',
   }),
   'too-many-tasks': ({ running, limit }) => ({
     found: `${running} 個のタスクが同時に動いていました。`,
     expected: `多くても ${limit} 個です。`,
     hint: '次のタスクを始めるのはいつですか。その時点で動いているタスクの数を確認していますか。',
   }),
-  'too-few-tasks': ({ running, waiting, expected, limit }) => ({
-    found: `動いているタスクは ${running} 個で、${waiting} 個はまだ始まっていません。`,
-    expected: `${limit} 個まで動けるので、${expected} 個が動きます。`,
-  }),
-  'wrong-pool-duration': ({ limit, tasks, found, expected }) => ({
-    found: `\`atMost(${limit}, …)\` は、${tasks} 個のタスクに ${found} ms かかりました。`,
-    expected: `1 つ終わるとすぐに次が始まるので、${expected} ms です。`,
-  }),
-  'place-lost-after-error': ({ limit, tasks, found, expected }) => ({
-    found: `タスクが 1 つ失敗し、\`atMost(${limit}, …)\` は ${tasks} 個のタスクすべてに ${found} ms かかりました。`,
-    expected: `失敗したタスクの代わりにすぐ次が始まるので、${expected} ms です。`,
-    hint: '次のタスクを始めるのは、コードのどの部分ですか。エラーの後にも動きますか。',
-  }),
   'wrong-task-order': ({ task, started }) => ({
     found: `ほかの ${started} 個のタスクの後に、タスク ${task} が始まりました。`,
     expected: 'タスクは順番どおりに始まります。',
-    hint: '次のタスクを、リストのどちらの端から取っていますか。',
+    hint: '次のタスクをどう選んでいますか。リストの先頭から、飛ばさずに始めてください。',
   }),
   'tasks-left-out': ({ ended, tasks }) => ({
     found: `${tasks} 個のうち、実行されたタスクは ${ended} 個だけです。`,
@@ -135,6 +131,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'thread-blocked': ({ due, late, most }) => ({
     found: `別の関数が ${due} ms に再開する予定でしたが、スレッドが空くまで ${late} ms 待ちました。`,
     expected: `待つのは長くても ${most} ms です。`,
+    hint: 'タイマーが動けるのは `await world.wait(…)` の間だけです。次のステップに 5 ms かかるとき、休止から次の休止まで最長で何 ms ですか。',
   }),
   'wrong-step': ({ step, done, steps }) => ({
     found: `\`longLoop\` が、${steps} ステップのうち ${done} ステップの後に \`step(${step})\` を呼び出しました。`,
@@ -174,6 +171,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-cell': ({ way, calls, found, expected }) => ({
     found: `セルは 0 でした。${call(way)} を${calls === 1 ? ' 1 回' : `同時に ${calls} 回`}呼び出すと、${found} になりました。`,
     expected: `${calls === 1 ? '' : way === 'incrementSafely' ? '失われる更新はないので、' : 'どの呼び出しも、ほかの呼び出しが書き込む前にセルを読むので、'}${expected} です。`,
+    ...(way === 'incrementUnsafely' && {
+      hint: 'この関数は、わざと更新を失います。ロックを使わずに 1 回読み、その値に 1 を足して書いてください。',
+    }),
   }),
   'wrong-cell-after-error': ({ way, found }) => ({
     found: `セルは 5 でした。${call(way)} が 1 回失敗し、次に 1 回成功すると、${found} になりました。`,
@@ -187,28 +187,29 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'update-lost': ({ calls, found, expected }) => ({
     found: `セルは 0 でした。\`incrementSafely\` の ${calls} 回の呼び出しと、100 を足す関数が同じロックを使うと、${found} になりました。`,
     expected: `失われる更新はないので、${expected} です。`,
+    hint: '引数の `lock` を、`read` の前から `write` が終わるまで持っていますか。',
   }),
   'lock-not-released': ({ way }) => ({
     found: `${call(way)} は終わりましたが、ロックを持ったままです。`,
     expected: 'エラーの後でも、ロックを解放します。',
-    hint: '`read` や `write` が失敗したとき、ロックを解放するのはどの部分ですか。',
+    hint: 'ロックを解放するのはどの行ですか。成功したときも、`read` や `write` が失敗したときも動きますか。',
   }),
 
   // Locks
   'two-holders': ({ name, holder }) => ({
     found: `${holder} がロックを持っている間に、${name} もロックを取得しました。`,
     expected: 'ロックを持つのは 1 つずつです。',
-    hint: 'ロックを空きにするのはどの行ですか。その行が早すぎる時点で、または同じ保持者のために 2 回動くことはありませんか。',
+    hint: '`acquire` も `run` も、ロックが使用中なら待ち、空いていればすぐに取得しますか。解放が早すぎたり、2 回起きたり、2 つの呼び出し元を起こしたりしませんか。',
   }),
   'lock-overtaken': ({ name, first }) => ({
     found: `${first} のほうが先に要求していましたが、${name} がロックを取得しました。`,
     expected: '次にロックを取得するのは、いちばん長く待っている呼び出し元です。',
-    hint: 'ロックが解放され、次の呼び出し元がまだ再開していない瞬間があります。そのとき新しい呼び出し元には、ロックが空いて見えますか。',
+    hint: '解放したとき、待っている呼び出し元のどれを起こしますか。それが再開するまでの間、新しい呼び出し元にロックが空いて見えませんか。',
   }),
   'lock-never-acquired': ({ name }) => ({
     found: `最後にロックを持っていた関数は終わりましたが、${name} がロックを取得できません。`,
     expected: 'ロックを持つ関数がどのように終わっても、次の呼び出し元がロックを取得します。',
-    hint: '次の呼び出し元を起こすのは、コードのどの行ですか。エラーの後にも、待っている呼び出し元すべてに対しても動きますか。',
+    hint: '解放のたびに次の呼び出し元を起こし、誰も待っていなければロックを空きにしていますか。`run` はエラーの後にも解放しますか。',
   }),
   'run-fails': () => ({
     found: '渡した関数は成功しましたが、`run` が失敗しました。',
@@ -220,10 +221,4 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '`mutex()` を呼び出すたびに、独立したロックができます。',
     hint: 'ロックはどの変数を使っていますか。その変数は `mutex()` の中で作られていますか。',
   }),
-};
-
-const durationReasons = {
-  oneAfterAnother: '前のタスクが終わったら、次のタスクを始めます',
-  allAtOnce: 'すべてのタスクが同時に動きます',
-  blocking: 'これらのタスクはスレッドを占有するので、同時には動けません',
 };

@@ -13,12 +13,12 @@ export const resources = {
   'wrong-receiver': ({ receive, value, due }: { receive: number; value: string; due: number }) => ({
     found: `\`receive() #${receive}\` returned ${value}.`,
     expected: `\`receive() #${due}\` returns this value, because values and callers keep their order.`,
-    hint: 'A caller was woken and has not continued yet. What can a new caller do with the value or the free place in this moment?',
+    hint: 'Do you always take the oldest value and the oldest waiting caller? Can a new caller overtake one that was woken but has not continued yet?',
   }),
   'send-overtaken': ({ send }: { send: string }) => ({
     found: `${call(send)} is still waiting, but a later \`send\` has succeeded.`,
     expected: 'the sender that has waited longest gets the next free place.',
-    hint: 'A sender was woken and has not continued yet. Can a new sender take its place in this moment?',
+    hint: 'Which waiting sender gets a free place? Can your code skip it, or can a new sender take the place first?',
   }),
   'send-after-close': ({ send, hangs }: { send: string; hangs: boolean }) => ({
     found: `${call(send)} was called after \`close\`, and ${hangs ? 'it waits' : 'it succeeded'}.`,
@@ -32,7 +32,7 @@ export const resources = {
   }),
   'wrong-waiting-sends': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the sends are waiting.`,
-    expected: `${expected}, because the other values have a free place or a receiver.`,
+    expected: `${expected}, because a send waits exactly as long as its value has neither a free place nor a receiver.`,
     hint: 'When is the channel full? Which line wakes a waiting sender when a place becomes free?',
   }),
   'wrong-received-values': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
@@ -48,6 +48,7 @@ export const resources = {
   'value-received-twice': ({ value }: { value: string }) => ({
     found: `${value} was received twice, but sent once.`,
     expected: 'each value is received once.',
+    hint: 'When a receiver gets a value, does the value also stay in your queue?',
   }),
   'value-never-sent': ({ value }: { value: string }) => ({
     found: `${value} was received, but never sent.`,
@@ -58,14 +59,6 @@ export const resources = {
     found: `\`receive()\` returned ${result}.`,
     expected: "`{ kind: 'value', value }` or `{ kind: 'closed' }`.",
     hint: 'Compare the result with the type `Received` in `packages/concurrency/src/stage.ts`.',
-  }),
-  'values-lost': ({ found, expected }: { found: string; expected: string }) => ({
-    found: `The consumers received ${found}.`,
-    expected: `each of these values once: ${expected}.`,
-  }),
-  'wrong-order-of-values': ({ consumer, found }: { consumer: number; found: string }) => ({
-    found: `Consumer ${consumer} received the values of one producer in the order ${found}.`,
-    expected: 'the order in which they were sent.',
   }),
 
   // Accounts
@@ -97,9 +90,14 @@ export const resources = {
     hint: 'What releases each of the two locks if `read` or `write` fails?',
   }),
   'overdraft-accepted': ({ transfer, balance, hangs }: { transfer: string; balance: number; hangs: boolean }) => ({
-    found: `Account 1 has ${balance}, but ${call(transfer)} ${hangs ? 'never ends' : 'succeeded'}.`,
+    found: `The account \`from\` has ${balance}, but ${call(transfer)} ${hangs ? 'never ends' : 'succeeded'}.`,
     expected: 'the transfer fails, because the account has too little money.',
     hint: 'When does your code compare the balance with the amount?',
+  }),
+  'transfer-refused': ({ transfer, error }: { transfer: string; error: string }) => ({
+    found: `\`${transfer}\` failed with "${error}".`,
+    expected: 'it succeeds, because the account has enough money.',
+    hint: 'When does your code refuse a transfer? Refuse it only if `from` has less than `amount`.',
   }),
   'no-error-object': ({ transfer, error }: { transfer: string; error: string }) => ({
     found: `${call(transfer)} failed with ${error}.`,
@@ -108,7 +106,7 @@ export const resources = {
   }),
   'failed-transfer-moved-money': ({ transfer, balances }: { transfer: string; balances: readonly string[] }) => ({
     found: `${call(transfer)} failed, and the accounts have ${balances.join(' and ')}.`,
-    expected: '100 and 100, because a failed transfer changes nothing.',
+    expected: 'the same balances as before, because a refused transfer changes nothing.',
     hint: 'Does your code check the balance before it writes for the first time?',
   }),
 
@@ -131,12 +129,12 @@ export const resources = {
   'number-left-out': ({ number, from, to }: { number: number; from: number; to: number }) => ({
     found: `For the range from ${from} to below ${to}, no worker received the number ${number}.`,
     expected: 'each number is checked by one worker.',
-    hint: 'Write down the first and the last number of each part. Where does the next part begin?',
+    hint: 'Write down the range of each call of `workers.run`. Do these calls cover the whole range, including the borders and the remainder?',
   }),
   'number-counted-twice': ({ number, from, to }: { number: number; from: number; to: number }) => ({
     found: `For the range from ${from} to below ${to}, the number ${number} was given to two workers, or it is outside the range.`,
     expected: 'each number of the range is checked by one worker.',
-    hint: 'Write down the first and the last number of each part. Where does the next part begin?',
+    hint: 'Write down the range of each part. Does the first part begin at `from`, and each other part where the previous one ends?',
   }),
   'wrong-end-of-range': ({ found, expected }: Numbers) => ({
     found: `The parts of the workers end before ${found}.`,

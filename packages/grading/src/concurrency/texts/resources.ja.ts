@@ -19,12 +19,12 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-receiver': ({ receive, value, due }) => ({
     found: `\`receive() #${receive}\` が ${value} を返しました。`,
     expected: `値も呼び出し元も順番を守るので、この値を返すのは \`receive() #${due}\` です。`,
-    hint: '呼び出し元が起こされ、まだ再開していない瞬間があります。そのとき新しい呼び出し元は、値や空いた場所をどうできますか。',
+    hint: 'いつも、最も古い値と、最も長く待っている呼び出し元を選んでいますか。起こされてまだ再開していない呼び出し元を、新しい呼び出し元が追い越せませんか。',
   }),
   'send-overtaken': ({ send }) => ({
     found: `${call(send)} がまだ待っている間に、後の \`send\` が成功しました。`,
     expected: '次に空いた場所は、いちばん長く待っている送り手のものです。',
-    hint: '送り手が起こされ、まだ再開していない瞬間があります。そのとき新しい送り手は、その場所を取れますか。',
+    hint: '空いた場所は、待っている送り手のどれに渡しますか。その送り手を飛ばしたり、新しい送り手が先に場所を取ったりしませんか。',
   }),
   'send-after-close': ({ send, hangs }) => ({
     found: `\`close\` の後に呼び出された ${call(send)} が、${hangs ? '待っています' : '成功しました'}。`,
@@ -38,7 +38,7 @@ export const resources: MistakesTranslation<typeof en> = {
   }),
   'wrong-waiting-sends': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}待っている send は ${found} 個です。`,
-    expected: `ほかの send には場所か受け手があるので、${expected} 個です。`,
+    expected: `${expected} 個です。send が待つのは、その値に空きも受け手もない間だけです。`,
     hint: 'チャネルが満杯になるのはいつですか。空きができたとき、待っている送信者を起こすのはどの行ですか。',
   }),
   'wrong-received-values': ({ found, expected, ...rest }) => ({
@@ -54,6 +54,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'value-received-twice': ({ value }) => ({
     found: `1 回だけ送られた ${value} が、2 回受け取られました。`,
     expected: 'どの値も、受け取られるのは 1 回です。',
+    hint: '受け手に渡した値が、キューにも残っていませんか。',
   }),
   'value-never-sent': ({ value }) => ({
     found: `送られていない ${value} が受け取られました。`,
@@ -64,14 +65,6 @@ export const resources: MistakesTranslation<typeof en> = {
     found: `\`receive()\` が ${result} を返しました。`,
     expected: "`{ kind: 'value', value }` か `{ kind: 'closed' }` を返します。",
     hint: '結果を、`packages/concurrency/src/stage.ts` の型 `Received` と比べてください。',
-  }),
-  'values-lost': ({ found, expected }) => ({
-    found: `消費者が受け取ったのは ${found} です。`,
-    expected: `次の値を 1 回ずつ受け取ります：${expected}。`,
-  }),
-  'wrong-order-of-values': ({ consumer, found }) => ({
-    found: `消費者 ${consumer} が、1 人の生産者の値を ${found} の順に受け取りました。`,
-    expected: '送られた順に受け取ります。',
   }),
 
   // Accounts
@@ -103,9 +96,14 @@ export const resources: MistakesTranslation<typeof en> = {
     hint: '`read` や `write` が失敗したとき、2 つのロックをそれぞれ解放するのはどの部分ですか。',
   }),
   'overdraft-accepted': ({ transfer, balance, hangs }) => ({
-    found: `口座 1 の残高は ${balance} ですが、${call(transfer)} は${hangs ? '終わりません' : '成功しました'}。`,
+    found: `口座 \`from\` の残高は ${balance} ですが、${call(transfer)} は${hangs ? '終わりません' : '成功しました'}。`,
     expected: '口座のお金が足りないので、失敗します。',
     hint: '残高と金額を比べるのはいつですか。',
+  }),
+  'transfer-refused': ({ transfer, error }) => ({
+    found: `\`${transfer}\` が「${error}」で失敗しました。`,
+    expected: '残高は足りているので、成功します。',
+    hint: 'どんな条件で送金を拒否していますか。拒否するのは、`from` の残高が `amount` より少ないときだけです。',
   }),
   'no-error-object': ({ transfer, error }) => ({
     found: `${call(transfer)} が ${error} で失敗しました。`,
@@ -114,7 +112,7 @@ export const resources: MistakesTranslation<typeof en> = {
   }),
   'failed-transfer-moved-money': ({ transfer, balances }) => ({
     found: `${call(transfer)} は失敗しましたが、口座の残高は ${balances.join(' と ')} です。`,
-    expected: '失敗した送金は何も変えないので、100 と 100 です。',
+    expected: '拒否された送金は何も変えないので、残高は元のままです。',
     hint: '最初に書き込む前に、残高を確認していますか。',
   }),
 
@@ -137,12 +135,12 @@ export const resources: MistakesTranslation<typeof en> = {
   'number-left-out': ({ number, from, to }) => ({
     found: `${from} 以上 ${to} 未満の範囲のうち、${number} がどのワーカーにも渡されませんでした。`,
     expected: 'どの数も、1 つのワーカーが調べます。',
-    hint: '各部分の最初と最後の数を書き出してください。次の部分はどこから始まりますか。',
+    hint: '`workers.run` の各呼び出しの範囲を書き出してください。境界や余りも含めて、範囲全体を覆っていますか。',
   }),
   'number-counted-twice': ({ number, from, to }) => ({
     found: `${from} 以上 ${to} 未満の範囲で、${number} が 2 つのワーカーに渡されたか、範囲の外にあります。`,
     expected: '範囲の中のどの数も、1 つのワーカーが調べます。',
-    hint: '各部分の最初と最後の数を書き出してください。次の部分はどこから始まりますか。',
+    hint: '各部分の範囲を書き出してください。最初の部分は `from` から、ほかの部分は前の部分の終わりから始まっていますか。',
   }),
   'wrong-end-of-range': ({ found, expected }) => ({
     found: `ワーカーの部分が ${found} の手前で終わっています。`,

@@ -19,16 +19,35 @@ interface Sent {
 const hints: TopicHints = {
   time: 'Look at the `time` that your Put handler gives a new version. Is it always higher than the time of the stored version?',
   empty: 'An empty string is falsy. Where does your code use `||` or `if (value)`?',
-  deletion: 'A deletion is a write of `null`. Does your code store it and send it like every other write?',
+  deletion: 'A deletion is a write of `null`. Does your code store it, send it and keep it like every other write?',
   copy: 'A message arrived twice. How does your handler recognize the copy, even much later?',
   merge: 'A version arrives for a key that already has one. Which function decides between the two?',
   delivery:
     'Follow this write through the events. Was it sent to this replica? Was it applied, dropped, or left waiting?',
   entry: 'Compare the entry that your Put handler writes with the entry that your Get handler reads.',
   session:
-    'Does the `after` of each reply contain all that the client has seen? Do you compare all of it with `state.applied`?',
+    'Does the `after` of each reply contain all that the client has seen? Does each Get and Put wait until `state.applied` has reached every entry of its `after`?',
   reply: 'Which replica replies to a write, and what must it have applied before?',
   view: 'Each message has the number of its view. Which of your handlers compare it with `state.view`?',
+  version:
+    'Does every Put create and send a new version, even with an equal value? Does the receiver store exactly the version that `newest` chooses?',
+  clock:
+    'Compare the clock of this update with `state.applied`. Does each write count once? Do you keep an early update, and check it again after each applied one?',
+  served: 'Does a request stay in `state.waiting` after you have replied to it?',
+  early:
+    'Do you keep all writes that arrive too early, and apply them in the order of their numbers? One message can complete several writes.',
+  identity: 'How does the sequencer recognize a repeated Forward? Can two different writes look the same there?',
+  confirmation:
+    'Which number may the backup confirm if a write is missing? Does the primary reply only to the writes up to the confirmed number?',
+  failover: 'Does each write get a new number, and does the backup apply it? Does `onView` keep the data?',
+  alone:
+    'Without a backup, no confirmation arrives. Which handler completes new writes, and which completes all waiting ones?',
+  immediate: 'This request must not wait. Does its handler always send a `Reply` with the `id` of the request?',
+  shared: 'Do you store data in a variable outside `state`? All replicas share such a variable.',
+  value:
+    'The register starts with `null`. Does your search compare and remember values exactly, so that 1 and "1" differ?',
+  search:
+    'Does your search try every operation that can come next, and use each only once? Does it undo a failed attempt completely?',
   overlap: 'One operation ends when another one starts. Does your comparison use `<` or `<=`?',
   outcome: 'Read the comments at `fail` and `info` in `history.ts`. When can each of these operations take effect?',
   cas: 'When does a `cas` write? Does your code compare this with the recorded result?',
@@ -44,11 +63,12 @@ export const mistakes = {
   'other-version': ({ a, b, result }: { a: string; b: string; result: string }) => ({
     found: `\`newest\` received the versions ${a} and ${b}, and returned ${result}.`,
     expected: 'one of the two versions, unchanged.',
+    hint: 'Does every path through `newest` return `a` or `b`?',
   }),
   'older-version-wins': ({ a, b }: { a: string; b: string }) => ({
     found: `\`newest\` received the versions ${a} and ${b}, and returned the older one.`,
     expected: 'the version with the higher `time`.',
-    hint: 'Which of the two fields does your function compare first?',
+    hint: 'If the times differ, nothing else matters. Do you compare the unchanged times first, and return the higher one?',
   }),
   'order-of-arguments': ({ a, b, first, second }: { a: string; b: string; first: string; second: string }) => ({
     found: `\`newest\` returned ${first} for the versions ${a} and ${b}. With the arguments swapped, it returned ${second}.`,
@@ -67,7 +87,12 @@ export const mistakes = {
   'wrong-merge': ({ a, b, found, expected }: Record<'a' | 'b' | 'found' | 'expected', string>) => ({
     found: `\`mergeClocks\` returned ${found} for the clocks ${a} and ${b}.`,
     expected: `${expected}, the larger entry for each replica.`,
-    hint: 'The merged clock contains everything that `a` and `b` know. Which entry does each replica get?',
+    hint: 'The merged clock contains everything that `a` and `b` know. Which entry does each replica get, also if one clock has none?',
+  }),
+  'clock-not-new': ({ a, b }: { a: string; b: string }) => ({
+    found: `\`mergeClocks\` returned one of its arguments for the clocks ${a} and ${b}.`,
+    expected: 'a new object, because the caller may change the result.',
+    hint: 'Which `return` gives back `a` or `b` without a copy?',
   }),
   'wrong-model': ({ found, expected }: { found: string; expected: string }) => ({
     found: `\`strongestModel\` returned ${found} for this history.`,
@@ -81,18 +106,25 @@ export const mistakes = {
     found: `\`isLinearizable\` returned ${found} for this history of ${operations} ${operations === 1 ? 'operation' : 'operations'}.`,
     expected: `${expected}${reason === null ? '' : `, because ${reasons[reason]}`}.`,
     ...hintFor(reason, hints),
+    ...(operations > 32 && {
+      hint: 'This history is long. Does your search use bit operations? They work with only 32 bits.',
+    }),
+    ...(found === '"unknown"' && {
+      hint: 'When does your search give up? It must decide every history with up to 12 operations.',
+    }),
   }),
 
   // Replies to clients
   'no-reply': ({ client, node, request, reason }: Sent) => ({
     found: `${client} sent \`${request}\` to ${node} and received no reply.`,
     expected: `a reply, because ${reasons[reason]}.`,
-    hint: 'Which handler replies to this request? If the request has to wait, which event continues it?',
+    hint: 'Which handler replies to this request? Does the request wait only if it must, and which event continues it?',
+    ...(reason !== 'all-arrived' && hintFor(reason, hints)),
   }),
   'request-refused': ({ client, node, request, reason }: Sent) => ({
     found: `${client} sent \`${request}\` to ${node} and was refused.`,
     expected: `a reply with a value, because ${reasons[reason]}.`,
-    hint: 'Under which condition does your code send `Refused`?',
+    hint: 'Do you send `Refused` only if `state.view` names another primary? Does `onView` store every newer view, and no older one?',
   }),
   'early-reply': ({ client, node, request, reason }: Sent) => ({
     found: `${client} sent \`${request}\` to ${node} and has already received a reply.`,
@@ -112,6 +144,23 @@ export const mistakes = {
     found: `${node} replied to \`${request}\` with the value ${value}.`,
     expected: 'a string, or `null` if there is no value.',
     hint: 'A key that was never written has no entry. What does your code send then?',
+  }),
+  'after-incomplete': ({
+    node,
+    request,
+    replica,
+    found,
+    expected,
+  }: {
+    node: string;
+    request: string;
+    replica: string;
+    found: number;
+    expected: number;
+  }) => ({
+    found: `${node} replied to \`${request}\` with \`after.${replica}\` = ${found}.`,
+    expected: `at least ${expected}, as in the request, because the client has seen these writes.`,
+    hint: hints.session,
   }),
   'put-returned-value': ({ node, request, value }: { node: string; request: string; value: string }) => ({
     found: `${node} replied to \`${request}\` with the value ${value}.`,
@@ -138,6 +187,7 @@ export const mistakes = {
   'read-sent-messages': ({ node }: { node: string }) => ({
     found: `${node} sent messages to other replicas because a client read.`,
     expected: 'it replies from its own copy without asking the others.',
+    hint: 'Which messages does `onSequentialGet` send besides the reply?',
   }),
 
   // Data of the replicas
@@ -145,7 +195,7 @@ export const mistakes = {
     found: `All messages have arrived, but ${node} has ${key}=${value}, and ${other} has ${key}=${otherValue}.`,
     expected: 'the same value on all replicas.',
     rule: 'Convergence: replicas with the same updates have the same data',
-    hint: 'Follow this key through the events. Where does one replica choose another version than the other?',
+    hint: 'Follow this key through the events. Which replica drops or changes a version? A deletion is a version too, and must stay stored.',
   }),
   'older-value-returned': ({ node, key, before, after }: Record<'node' | 'key' | 'before' | 'after', string>) => ({
     found: `${node} had ${key}=${before}, and now it has the older ${key}=${after}.`,

@@ -9,16 +9,33 @@ import { violations } from './violations.ja.ts';
 const hints: TopicHints = {
   time: 'Put のハンドラーが新しいバージョンに付ける `time` を見てください。保存されているバージョンの時刻より必ず大きいですか。',
   empty: '空の文字列は偽として扱われます。`||` や `if (value)` を使っているのはどこですか。',
-  deletion: '削除は `null` の書き込みです。ほかの書き込みと同じように保存し、送っていますか。',
+  deletion: '削除は `null` の書き込みです。ほかの書き込みと同じように保存し、送り、残し続けていますか。',
   copy: '同じメッセージが 2 回届きました。ずっと後に届いたコピーも見分けられますか。',
   merge: 'すでにバージョンのあるキーに、別のバージョンが届きます。どちらを残すかを決めるのはどの関数ですか。',
   delivery:
     'この書き込みを出来事の中で追ってください。このレプリカに送られましたか。適用されましたか、捨てられましたか、待ったままですか。',
   entry: 'Put のハンドラーが書くエントリと、Get のハンドラーが読むエントリを比べてください。',
   session:
-    '返信の `after` には、クライアントが見たものがすべて入っていますか。そのすべてを `state.applied` と比べていますか。',
+    '返信の `after` には、クライアントが見たものがすべて入っていますか。Get も Put も、`state.applied` が `after` のすべての要素に追いつくまで待ちますか。',
   reply: '書き込みに返信するのはどのレプリカですか。その前に何を適用していなければなりませんか。',
   view: 'メッセージにはビューの番号があります。それを `state.view` と比べているのはどのハンドラーですか。',
+  version:
+    '値が同じでも、Put のたびに新しいバージョンを作って送っていますか。受け取る側は、`newest` が選んだバージョンをそのまま保存しますか。',
+  clock:
+    'この更新のクロックを `state.applied` と比べてください。書き込みを 1 回ずつ数えていますか。早く届いた更新を保存し、更新を適用するたびに調べ直していますか。',
+  served: '返信した後も、要求が `state.waiting` に残っていませんか。',
+  early:
+    '早く届いた書き込みをすべて保存し、番号の順に適用していますか。1 つのメッセージで、複数の書き込みが完了することもあります。',
+  identity: 'シーケンサーは、繰り返された Forward をどう見分けますか。別々の書き込みが同じに見えることはありませんか。',
+  confirmation:
+    '書き込みが欠けているとき、バックアップが確認してよい番号はどれですか。プライマリは、確認された番号までの書き込みにだけ返信していますか。',
+  failover: '書き込みごとに新しい番号を付け、バックアップはそれを適用していますか。`onView` はデータを残しますか。',
+  alone:
+    'バックアップがなければ、確認は届きません。新しい書き込みと、待っているすべての書き込みを完了させるのは、どのハンドラーですか。',
+  immediate: 'この要求は待たせてはいけません。ハンドラーは、要求の `id` を付けた `Reply` を必ず送っていますか。',
+  shared: '`state` の外の変数にデータを入れていませんか。その変数は、すべてのレプリカが共有します。',
+  value: 'レジスターの初期値は `null` です。探索では、1 と "1" を区別して、値を正確に比べ、記録していますか。',
+  search: '次に来られる操作をすべて試し、どの操作も 1 回だけ使っていますか。失敗した試みは、完全に元に戻していますか。',
   overlap: 'ある操作が終わる時刻に、別の操作が始まります。比較に使っているのは `<` ですか、`<=` ですか。',
   outcome: '`history.ts` の `fail` と `info` のコメントを読んでください。それぞれの操作が効果を持てるのはいつですか。',
   cas: '`cas` が書き込むのはどんなときですか。それを記録された結果と比べていますか。',
@@ -34,11 +51,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'other-version': ({ a, b, result }) => ({
     found: `\`newest\` にバージョン ${a} と ${b} を渡すと、${result} を返しました。`,
     expected: '2 つのバージョンのどちらかを、そのまま返します。',
+    hint: '`newest` は、どの場合にも `a` か `b` を返していますか。',
   }),
   'older-version-wins': ({ a, b }) => ({
     found: `\`newest\` にバージョン ${a} と ${b} を渡すと、古いほうを返しました。`,
     expected: '`time` の大きいほうを返します。',
-    hint: '2 つのフィールドのうち、先に比べているのはどちらですか。',
+    hint: '時刻が違えば、ほかのフィールドは関係ありません。最初に時刻をそのまま比べ、大きいほうを返していますか。',
   }),
   'order-of-arguments': ({ a, b, first, second }) => ({
     found: `\`newest\` にバージョン ${a} と ${b} を渡すと ${first} を、引数を入れ替えると ${second} を返しました。`,
@@ -57,7 +75,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-merge': ({ a, b, found, expected }) => ({
     found: `\`mergeClocks\` が、クロック ${a} と ${b} に対して ${found} を返しました。`,
     expected: `レプリカごとに大きいほうを取った ${expected} を返します。`,
-    hint: '合わせたクロックには、`a` と `b` が知っていることがすべて入ります。各レプリカの値はいくつになりますか。',
+    hint: '合わせたクロックには、`a` と `b` が知っていることがすべて入ります。片方にしかないレプリカも含めて、値はいくつになりますか。',
+  }),
+  'clock-not-new': ({ a, b }) => ({
+    found: `\`mergeClocks\` が、クロック ${a} と ${b} に対して、引数そのものを返しました。`,
+    expected: '呼び出し元が結果を変更することがあるので、新しいオブジェクトを返します。',
+    hint: '`a` や `b` をコピーせずに返している `return` はどれですか。',
   }),
   'wrong-model': ({ found, expected }) => ({
     found: `\`strongestModel\` が、この履歴に対して ${found} を返しました。`,
@@ -71,18 +94,25 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `\`isLinearizable\` が、操作が ${operations} 個のこの履歴に対して ${found} を返しました。`,
     expected: `${expected} を返します。${reason === null ? '' : `${reasons[reason]}。`}`,
     ...hintFor(reason, hints),
+    ...(operations > 32 && {
+      hint: '長い履歴です。探索でビット演算を使っていませんか。ビット演算は 32 ビットしか扱えません。',
+    }),
+    ...(found === '"unknown"' && {
+      hint: '探索をあきらめるのはいつですか。操作が 12 個までの履歴は、必ず判定してください。',
+    }),
   }),
 
   // Replies to clients
   'no-reply': ({ client, node, request, reason }) => ({
     found: `${client} が \`${request}\` を ${node} に送りましたが、応答がありませんでした。`,
     expected: `応答が返ります。${reasons[reason]}。`,
-    hint: 'この要求に応答するのはどのハンドラーですか。要求が待つ場合、どの出来事で再開しますか。',
+    hint: 'この要求に応答するのはどのハンドラーですか。必要なときだけ待たせていますか。どの出来事で再開しますか。',
+    ...(reason !== 'all-arrived' && hintFor(reason, hints)),
   }),
   'request-refused': ({ client, node, request, reason }) => ({
     found: `${client} が \`${request}\` を ${node} に送ると、拒否されました。`,
     expected: `値の入った応答が返ります。${reasons[reason]}。`,
-    hint: '`Refused` を送る条件は何ですか。',
+    hint: '`Refused` を送るのは、`state.view` のプライマリが自分でないときだけですか。`onView` は新しいビューを必ず保存し、古いビューは無視しますか。',
   }),
   'early-reply': ({ client, node, request, reason }) => ({
     found: `${client} が \`${request}\` を ${node} に送り、すでに応答を受け取りました。`,
@@ -99,6 +129,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
     expected: '文字列、または値がないことを表す `null` で応答します。',
     hint: '一度も書き込まれていないキーには、エントリがありません。そのとき何を送っていますか。',
+  }),
+  'after-incomplete': ({ node, request, replica, found, expected }) => ({
+    found: `${node} が \`${request}\` に、\`after.${replica}\` = ${found} で返信しました。`,
+    expected: `クライアントはそこまでの書き込みを見ているので、要求と同じ ${expected} 以上です。`,
+    hint: hints.session,
   }),
   'put-returned-value': ({ node, request, value }) => ({
     found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
@@ -125,6 +160,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'read-sent-messages': ({ node }) => ({
     found: `クライアントの読み取りのために、${node} がほかのレプリカにメッセージを送りました。`,
     expected: 'ほかのレプリカに聞かず、自分のコピーから応答します。',
+    hint: '`onSequentialGet` は、返信のほかにどんなメッセージを送っていますか。',
   }),
 
   // Data of the replicas
@@ -132,7 +168,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `すべてのメッセージが届きましたが、${node} では ${key}=${value}、${other} では ${key}=${otherValue} です。`,
     expected: 'すべてのレプリカが同じ値を持ちます。',
     rule: '収束：同じ更新が届いたレプリカは、同じデータを持つ',
-    hint: 'このキーを出来事の中で追ってください。2 つのレプリカが違うバージョンを選ぶのはどこですか。',
+    hint: 'このキーを出来事の中で追ってください。バージョンを捨てたり変えたりしているのはどのレプリカですか。削除もバージョンなので、保存し続けます。',
   }),
   'older-value-returned': ({ node, key, before, after }) => ({
     found: `${node} の値は ${key}=${before} でしたが、古い ${key}=${after} に戻りました。`,

@@ -25,27 +25,32 @@ export const reasons = {
   'writer-knew-a':
     'the replica that accepted the last write already had the older version. So the last write wins, whatever the clocks show',
   'higher-time': 'the writes are concurrent, and this version has the higher `time`',
+  'newest-write': 'this is the newest write of the key',
 
   // Causality and sessions
-  'cause-missing': 'the client that wrote the newer value had seen another write, which has not arrived here yet',
-  'cause-arrived': 'everything that the client had seen before it wrote this value has arrived here',
+  'cause-missing': 'the newer value depends on another write, which has not arrived here yet',
+  'cause-arrived': 'this write and all writes that it depends on have arrived here',
   independent: 'this write does not depend on another one',
   'client-saw-more': 'the client has seen a write that has not arrived here yet',
   'client-saw-no-more': 'everything that the client has seen has arrived here',
+  'served-once': 'it was written last, after the waiting Put had received its reply',
 
   // Numbered writes
-  'not-applied-here': 'n3 has not applied the write yet, so the client could not read it there',
+  'not-applied-here': 'this replica cannot apply the write yet, so the client could not read it there',
   'new-write': 'no earlier write has the same `client` and `id`, and the messages for this write have arrived',
   'applied-here': 'n1 has applied the write and does not wait for n2',
   disconnected: 'no message reaches n2, so it still has the old value',
+  'highest-number': 'this write is the last one in the order of the sequencer, and all writes have arrived',
 
   // Primary and backup
   'serves-clients': 'only a backup refuses clients',
   'no-backup': 'there is no backup to wait for',
-  'backup-behind': 'the backup has not confirmed this write yet, and n1 could die',
+  'backup-behind': 'the backup has not received all writes up to this one, and n1 could die',
   confirmed: 'the write was confirmed',
   refused: 'a refused write has no effect',
   'older-view': 'later messages belong to an older view',
+  reordered: 'all writes have reached the backup, in reverse order',
+  'confirmed-before-view': 'the old primary had confirmed this write to its client',
 
   // Histories
   'nothing-happened': 'an empty history is always possible',
@@ -70,6 +75,7 @@ export const reasons = {
   'one-after-another': 'they can take effect one after another',
   'order-exists': 'this order explains all results: write "b", read "b", write "a", read "a"',
   'order-of-reads': 'the writes can take effect in the order of the reads',
+  'different-types': 'the writes of 1 and "1" overlap, so either one can be the last',
   'written-again': '"a" was written again',
 } as const;
 

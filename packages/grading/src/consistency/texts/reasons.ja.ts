@@ -27,27 +27,32 @@ export const reasons: Record<Reason, string> = {
   'writer-knew-a':
     '最後の書き込みを受け付けたレプリカは、古いバージョンを持っていました。時計が何を示していても、最後の書き込みが残ります',
   'higher-time': '2 つの書き込みは並行していて、このバージョンのほうが `time` が大きいです',
+  'newest-write': 'これが、このキーの最も新しい書き込みです',
 
   // Causality and sessions
-  'cause-missing': '書き込んだクライアントが見ていた別の書き込みが、まだここに届いていません',
-  'cause-arrived': '書き込んだクライアントが見ていたものは、すべてここに届いています',
+  'cause-missing': '新しい値が依存する別の書き込みが、まだここに届いていません',
+  'cause-arrived': 'この書き込みと、それが依存する書き込みは、すべてここに届いています',
   independent: 'ほかの書き込みに依存していません',
   'client-saw-more': 'クライアントが見た書き込みの中に、まだここに届いていないものがあります',
   'client-saw-no-more': 'クライアントが見たものは、すべてここに届いています',
+  'served-once': '待っていた Put が返信を受け取った後で、最後に書き込まれた値です',
 
   // Numbered writes
-  'not-applied-here': 'n3 はこの書き込みをまだ適用していないので、クライアントは n3 でそれを読めません',
+  'not-applied-here': 'このレプリカは書き込みをまだ適用できないので、クライアントはここでそれを読めません',
   'new-write': '`client` と `id` が同じ書き込みはこれまでになく、この書き込みのメッセージは届いています',
   'applied-here': 'n1 は書き込みを適用済みで、n2 を待ちません',
   disconnected: 'n2 にはメッセージが届かないので、古い値のままです',
+  'highest-number': 'シーケンサーの順序で最後の書き込みで、すべての書き込みが届いています',
 
   // Primary and backup
   'serves-clients': 'クライアントを拒否するのはバックアップだけです',
   'no-backup': '待つべきバックアップがありません',
-  'backup-behind': 'バックアップがこの書き込みをまだ確認しておらず、n1 が停止するかもしれません',
+  'backup-behind': 'ここまでの書き込みがバックアップにそろっておらず、n1 が停止するかもしれません',
   confirmed: 'この書き込みは確認済みです',
   refused: '拒否された書き込みは効果を持ちません',
   'older-view': '後から届いたメッセージは、古いビューのものです',
+  reordered: 'すべての書き込みが、逆の順番でバックアップに届いています',
+  'confirmed-before-view': '前のプライマリが、この書き込みの完了をクライアントに伝えていました',
 
   // Histories
   'nothing-happened': '空の履歴は必ず成り立ちます',
@@ -73,5 +78,6 @@ export const reasons: Record<Reason, string> = {
   'order-exists':
     '"b" の書き込み、"b" の読み取り、"a" の書き込み、"a" の読み取りという順番なら、すべての結果を説明できます',
   'order-of-reads': '書き込みは、読み取りの順番どおりに効果を持つことができます',
+  'different-types': '1 と "1" の書き込みは重なっているので、どちらが最後でもかまいません',
   'written-again': '"a" はもう一度書き込まれました',
 };

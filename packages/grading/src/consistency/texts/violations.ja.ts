@@ -12,6 +12,7 @@ export const violations: Record<Violation, MistakeText> = {
   'sequential consistency': {
     found: '次の操作の結果を説明できる順序がありません',
     expected: '各クライアントの操作の順番を保つ、全クライアントに共通の順序が 1 つあります。',
+    hint: '次の番号の書き込みを適用するとき以外に、値を変えたり見せたりしていませんか。',
   },
   convergence: {
     found: '書き込みはもうありませんが、次の読み取りが、違う値か、どのクライアントも書き込んでいない値を返しました',

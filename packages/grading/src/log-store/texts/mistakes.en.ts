@@ -10,6 +10,10 @@ const dataHints = {
   values: {
     hint: 'Find this field in the events. Does the store contain its last change? Does `open` read it unchanged, and in the right order?',
   },
+  order: {
+    hint: 'Compare the calls with the batches in the events. Is every save written, in the order of the calls?',
+  },
+  closed: { hint: 'Is every save written that was called before `close`, and none that was called after it?' },
   copy: { hint: 'The caller changes its objects after the call. Does your code still use one of them then?' },
   'two-logs': { hint: 'Two logs are open. Which of your variables is declared outside `open`?' },
 };
@@ -33,6 +37,12 @@ export const mistakes = {
     expected:
       'the log opens, because this store contains only what your code wrote before a restart, a crash or a full disk.',
     hint: 'Which keys and values cause this error? Should `open` accept them, or should `save` never have written them?',
+  }),
+  'invalid-value-used': ({ error }: { error: string }) => ({
+    found: `\`open\` failed with "${error}".`,
+    expected:
+      '`open` checks each value before using it. It ignores a torn last write, and reports other damage with its own `Error`.',
+    hint: 'Do you verify a `checksum` of the whole text of every value before you parse it? Do you parse exactly the text that `save` encoded?',
   }),
   'open-hangs': () => ({
     found: '`open` does not settle, although the store has finished all its work.',
@@ -82,7 +92,12 @@ export const mistakes = {
   'saved-after-close': ({ save }: { save: number }) => ({
     found: `Save ${save} was called after \`close\`, but it did not fail.`,
     expected: 'it fails, because the log is closed.',
-    hint: 'At which moment must `save` know that the log is closed: when `close` is called, or when `close` settles?',
+    hint: 'Does `close` mark the log as closed before it waits? Does `save` check this before anything else?',
+  }),
+  'save-threw': ({ save }: { save: number }) => ({
+    found: `Save ${save} was called after \`close\`, and threw an error instead of returning a promise.`,
+    expected: 'a rejected promise, so that `save(…).catch(…)` receives the error.',
+    hint: 'Make `save` an `async` function, or return `Promise.reject(…)`.',
   }),
 
   // Data that is found when the log is opened
@@ -93,13 +108,13 @@ export const mistakes = {
     topic,
   }: Record<'path' | 'found' | 'expected', string> & { topic: DataTopic }) => ({
     found: `When the log was opened again, \`${path}\` was ${found}.`,
-    expected: `${expected}, ${topic === 'opened' ? 'because the previous `open` returned this' : 'the result of all saves so far'}.`,
+    expected: `${expected}, ${topic === 'opened' ? 'because the previous `open` returned this' : 'the result of all accepted saves'}.`,
     ...dataHints[topic],
   }),
   'successful-save-lost': ({ restored, first, last }: { restored: string; first: number; last: number }) => ({
     found: `\`open\` returned ${restored}. ${first === last ? `Save ${last} is missing, although it` : `Saves ${first} to ${last} are missing, although save ${last}`} had succeeded.`,
     expected: 'all data up to the last successful save, because the node may already have acted on it.',
-    hint: 'Find this save in the events. When did it succeed, and when was its data synced?',
+    hint: 'Find this save in the events. Was its data written and then synced before it succeeded? Did a later write overwrite it?',
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
     found: `\`open\` returned ${restored}. This is not the data after any of the saves.`,
@@ -111,14 +126,16 @@ export const mistakes = {
     hint: 'Does your code still use an object after `open` has returned it?',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }: { restored: string; expected: string }) => ({
-    found: `The disk was full for a while. Then \`open\` returned ${restored}.`,
+    found: `A write to the disk failed. Then \`open\` returned ${restored}.`,
     expected: `${expected}, the result of all successful saves. Saves that failed may be there too, but only as a whole.`,
+    hint: 'Can a save resolve although its batch failed or was never written? Can it follow a torn value, or a failed save that it needs?',
   }),
 
   // Damaged data and a full disk
   'damage-ignored': ({ restored }: { restored: string }) => ({
     found: `Durable data was damaged or removed, but \`open\` returned ${restored}.`,
     expected: '`open` fails and says what is wrong. A node that has lost its vote could vote twice in a term.',
+    hint: 'Only the last write can be torn. Does `open` fail for every other value that is missing, or that differs from its `checksum`?',
   }),
   'read-error-ignored': ({ restored }: { restored: string }) => ({
     found: `The store reported an error while \`open\` was reading, but \`open\` returned ${restored}.`,
@@ -127,7 +144,7 @@ export const mistakes = {
   }),
   'unclear-error': ({ error }: { error: string }) => ({
     found: `Durable data was damaged, and \`open\` failed with the error "${error}".`,
-    expected: 'a whole sentence that says what is wrong.',
+    expected: 'an `Error` with a whole sentence that says what is wrong.',
     hint: 'Which record is damaged? What does a person need to know to find it?',
   }),
   'damaged-store-changed': () => ({
@@ -136,7 +153,7 @@ export const mistakes = {
     hint: 'Does your code delete or write something before it has checked all data?',
   }),
   'save-hangs-on-full-disk': ({ save }: { save: number }) => ({
-    found: `The disk is full, and save ${save} neither succeeds nor fails.`,
+    found: `A write to the disk failed, and save ${save} neither succeeds nor fails.`,
     expected: 'it fails, so that the caller knows that its data may be missing after a restart.',
     hint: 'Some saves wait for a batch that fails. Which line of your code rejects their promises?',
   }),

@@ -8,6 +8,8 @@ const dataHints = {
   values: {
     hint: 'このフィールドを出来事の中で探してください。最後の変更はストアにありますか。`open` はそれを変えずに、正しい順番で読んでいますか。',
   },
+  order: { hint: '出来事の中で、呼び出しとバッチを比べてください。すべての save を、呼び出しの順に書いていますか。' },
+  closed: { hint: '`close` の前に呼び出された save はすべて書き、後の save は書かないようになっていますか。' },
   copy: {
     hint: '呼び出し側は、呼び出しの後でオブジェクトを変更します。そのとき、まだそのオブジェクトを使っていませんか。',
   },
@@ -31,6 +33,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected:
       'このストアには、再起動、クラッシュ、容量不足の前にあなたのコードが書いたものしかないので、ログは開きます。',
     hint: 'このエラーの原因はどのキーと値ですか。`open` が受け入れるべきものですか。それとも `save` が書いてはいけなかったものですか。',
+  }),
+  'invalid-value-used': ({ error }) => ({
+    found: `\`open\` が「${error}」で失敗しました。`,
+    expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
+    hint: 'どの値についても、解析する前に文字列全体の `checksum` を確認していますか。解析するのは、`save` が作った文字列そのものですか。',
   }),
   'open-hangs': () => ({
     found: 'ストアの処理はすべて終わりましたが、`open` が完了しません。',
@@ -80,20 +87,25 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'saved-after-close': ({ save }) => ({
     found: `\`close\` の後に呼び出した save ${save} が失敗しませんでした。`,
     expected: 'ログは閉じているので、失敗します。',
-    hint: '`save` は、ログが閉じていることをいつ知る必要がありますか。`close` が呼ばれたときですか、完了したときですか。',
+    hint: '`close` は、待つ前にログを閉じた状態にしていますか。`save` は、最初にそれを確認していますか。',
+  }),
+  'save-threw': ({ save }) => ({
+    found: `\`close\` の後の save ${save} が、プロミスを返さずに例外を投げました。`,
+    expected: '`save(…).catch(…)` がエラーを受け取れるように、失敗したプロミスを返します。',
+    hint: '`save` を `async` 関数にするか、`Promise.reject(…)` を返してください。',
   }),
 
   // Data that is found when the log is opened
   'value-differs': ({ path, found, expected, topic }) => ({
     found: `ログを開き直すと、\`${path}\` は ${found} でした。`,
-    expected: `${topic === 'opened' ? '前回の `open` が返した値' : 'これまでのすべての保存の結果'}は ${expected} です。`,
+    expected: `${topic === 'opened' ? '前回の `open` が返した値' : '受け付けたすべての保存の結果'}は ${expected} です。`,
     ...dataHints[topic],
   }),
   'successful-save-lost': ({ restored, first, last }) => ({
     found: `\`open\` が ${restored} を返しました。save ${last} は成功していましたが、${first === last ? `save ${last}` : `save ${first} から ${last} まで`}のデータがありません。`,
     expected:
       '最後に成功した save までのデータをすべて返します。ノードがそのデータに基づいてすでに動いていることがあるからです。',
-    hint: '出来事の中からこの save を探してください。いつ成功し、データはいつ sync されましたか。',
+    hint: '出来事の中からこの save を探してください。成功する前に、データを書いてから sync しましたか。後の書き込みが上書きしていませんか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
     found: `\`open\` が ${restored} を返しました。どの save の後のデータとも一致しません。`,
@@ -105,8 +117,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`open` が返した後のオブジェクトを、コードの中でまだ使っていませんか。',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }) => ({
-    found: `ディスクが一時的にいっぱいになりました。その後、\`open\` が ${restored} を返しました。`,
+    found: `ディスクへの書き込みが失敗しました。その後、\`open\` が ${restored} を返しました。`,
     expected: `成功した save の結果は ${expected} です。失敗した save が加わっていてもかまいませんが、一部だけが残ることはありません。`,
+    hint: 'バッチが失敗した save や、書いていない save が成功していませんか。途中で切れた値や、前提となる save の失敗の後に、書き続けていませんか。',
   }),
 
   // Damaged data and a full disk
@@ -114,6 +127,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `永続化されたデータが壊れているか、なくなっていますが、\`open\` は ${restored} を返しました。`,
     expected:
       '`open` は失敗し、何が問題かを伝えます。投票先を失ったノードは、同じタームで 2 回投票するおそれがあります。',
+    hint: '途中で切れるのは最後の書き込みだけです。ほかの値が欠けていたり、`checksum` と合わなかったりしたとき、`open` は必ず失敗しますか。',
   }),
   'read-error-ignored': ({ restored }) => ({
     found: `\`open\` の読み込み中にストアがエラーを報告しましたが、\`open\` は ${restored} を返しました。`,
@@ -123,7 +137,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'unclear-error': ({ error }) => ({
     found: `永続化されたデータが壊れていて、\`open\` がエラー「${error}」で失敗しました。`,
-    expected: '何が問題かを 1 つの文で伝えます。',
+    expected: '何が問題かを 1 つの文で伝える `Error` を投げます。',
     hint: '壊れているのはどのレコードですか。それを見つけるには、どんな情報が必要ですか。',
   }),
   'damaged-store-changed': () => ({
@@ -132,7 +146,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'すべてのデータを確認する前に、削除や書き込みをしていませんか。',
   }),
   'save-hangs-on-full-disk': ({ save }) => ({
-    found: `ディスクがいっぱいのとき、save ${save} が成功も失敗もしません。`,
+    found: `ディスクへの書き込みが失敗した後、save ${save} が成功も失敗もしません。`,
     expected: '失敗します。再起動後にデータがない可能性を、呼び出し元に伝えるためです。',
     hint: '失敗するバッチを待っている save があります。それらのプロミスを失敗させるのは、コードのどの行ですか。',
   }),
