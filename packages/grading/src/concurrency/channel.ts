@@ -105,7 +105,7 @@ const anyValue = (
   sendFirst: boolean,
 ): Promise<RuleViolation | undefined> =>
   runScenario(environment, async (scenario) => {
-    const values = [...unusualValues, { kind: 'closed' }, null, 'a', 'a', 'b', 'a'];
+    const values = [...unusualValues, 'closed', null, 'a', 'a', 'b', 'a'];
     const channel = new ChannelUnderTest(scenario, stage, 2);
     for (const value of values) {
       if (!sendFirst) channel.receive();

@@ -61,8 +61,8 @@ const describeThrown = (thrown: unknown): string => (thrown instanceof Error ? `
 /** Unusual values that a task can throw. They are not `Error` objects, and one of them is undefined. */
 export const unusualErrors: readonly unknown[] = [undefined, null, 'oops'];
 
-/** Valid results that code can mistake for a missing result, for several results, or for a failure. */
-export const unusualValues: readonly unknown[] = [undefined, null, 0, '', false, [], [1, 2], new Error('a value')];
+/** Valid results that code can mistake for a missing result or for a failure. */
+export const unusualValues: readonly unknown[] = [undefined, null, 0, '', false, new Error('a value')];
 
 /** An error that the grader throws on purpose. Other errors come from the student's code. */
 export class ExpectedError extends Error {

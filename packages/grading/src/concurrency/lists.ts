@@ -13,8 +13,8 @@ export function shown(value: unknown, depth = 3): string {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-/** Returns whether the value is an array with exactly these items in this order. */
+/** Returns whether the value is an array with exactly these items in this order. Inner arrays may be copies, as in `class grade`. */
 export const isList = (value: unknown, expected: readonly unknown[]): boolean =>
   Array.isArray(value) &&
   value.length === expected.length &&
-  expected.every((each, index) => Object.is(value[index], each));
+  expected.every((each, index) => (Array.isArray(each) ? isList(value[index], each) : Object.is(value[index], each)));

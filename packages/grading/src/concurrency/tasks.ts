@@ -33,7 +33,7 @@ export const commonPlans: readonly Plan[][] = [
   waits(3, 1, 2, 1),
   waits(1),
   [],
-  [...unusualValues, 'a', 'a'].map((value) => ({ takes: 0, value })),
+  [...unusualValues, [], [1, 2], 'a', 'a'].map((value) => ({ takes: 0, value })),
   [...waits(1), failsAfter(1), ...waits(1, 1, 1)],
   [...waits(3), failsAfter(2), failsAfter(1)],
   [failsAfter(2), failsAfter(1)],
@@ -60,7 +60,8 @@ export const checkTasks = (
   inVirtualTime(environment, async (timed) => {
     const { way } = runner;
     const tasks = new Tasks(timed, runner, plans);
-    const list = [...tasks.list];
+    // The list is frozen, so a change throws an error. In `class grade`, the student's code only receives a copy.
+    const list = Object.freeze(tasks.list);
     let unfinished = 0;
     const call = timed.scenario.start(
       way,
@@ -71,9 +72,9 @@ export const checkTasks = (
       },
     );
     await timed.finish();
-    check(isList(list, tasks.list), 'task-list-changed', { way });
 
     const { status } = call;
+    check(status.kind !== 'failed' || !frozenArrayError.test(String(status.error)), 'task-list-changed', { way });
     // If several tasks fail first at the same time, each of their errors is correct.
     const errors = tasks.failures.filter(({ at }) => at === tasks.failures[0]?.at).map(({ error }) => error);
     if (errors.length > 0) {
@@ -89,6 +90,8 @@ export const checkTasks = (
     const expected = plans.map(outcomeOf);
     check(isList(value, expected), 'wrong-result', { call: way, found: shown(value), expected: shown(expected) });
   });
+
+const frozenArrayError = /^TypeError: Cannot (assign to read only|delete) property .*\[object Array\]/;
 
 function outcomeOf(plan: Plan, index: number): unknown {
   if ('value' in plan) return plan.value;
