@@ -59,7 +59,7 @@ export const en = {
     },
     'one-pass': {
       title: 'One pass starts important tasks first and never uses a resource twice',
-      rule: 'Borg §3.2: the queue is scanned from high to low priority',
+      rule: 'Borg §3.2: tasks get the resources that are still free, from high to low priority',
       hints: [
         'Two tasks start in the same pass. When you place the second task, have you already subtracted what the first one uses?',
         'If a large task has to wait, what happens to the smaller tasks behind it?',
