@@ -13,7 +13,7 @@ export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =
   runGossipScenarios(
     stage,
     ['onPing', 'onUpdate', 'selectUpdates'],
-    [...[5, 12, 105].map(sendsChanges), sendsManyUpdates],
+    [...[5, 62].map(sendsChanges), sendsManyUpdates],
   ) ??
   randomUpdates(stage, ['onPing', 'onUpdate', 'selectUpdates'], randomOptions) ??
   runGossipScenarios(

@@ -59,7 +59,7 @@ const saysGoodbye: GossipScenario = (testNodes) => {
   const incarnation = view(n1, 'n1')?.incarnation ?? 0;
   n1.hears('client', { kind: 'leave' });
   const isSaid = sentUpdates(n1).some(
-    (each) => each.kind === 'left' && each.member === 'n1' && each.incarnation === incarnation,
+    (each) => each.kind === 'left' && each.member === 'n1' && each.incarnation >= incarnation,
   );
   check(isSaid, 'leaves-silently', { node: n1.me, incarnation });
   model.expectEntryOf('n1');

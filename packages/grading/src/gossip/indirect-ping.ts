@@ -35,13 +35,13 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
 
 /** `live`: the number of live members. In a small cluster, fewer than three of them can ping the target. */
 const asksOthers =
-  (seed: number, live: number, areSuspects: boolean): GossipScenario =>
+  (seed: number, live: number, isSuspect: boolean): GossipScenario =>
   (testNodes) => {
     const n1 = testNodes.member(names(live), seededChoices(seed, 'helpers'));
     knows(n1, 'n7', 'dead', 1);
     knows(n1, 'n8', 'left', 1);
     const target = probes(n1).to;
-    if (areSuspects) for (const name of names(live).slice(1)) knows(n1, name, 'suspect', 1);
+    if (isSuspect) knows(n1, target, 'suspect', 1);
     n1.fires('probe-timeout');
     checkHelpers(n1, target, Math.min(indirectProbes, live - 2));
   };
@@ -90,7 +90,6 @@ const passesAcksOn: GossipScenario = (testNodes) => {
 /** Several requests wait at once. Some have the same requester, target or sequence number. n1 does not know n6. */
 const keepsRequestersApart: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
-  knows(n1, 'n5', 'dead', 1);
   const requests = (
     [
       ['n2', 'n4', 7],

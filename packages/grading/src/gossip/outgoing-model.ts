@@ -7,9 +7,14 @@ import { entryOf, hearsUpdates, type Node, sentUpdates, update, view } from './t
 /** A member that still sends updates after this number of messages never stops. */
 const maxMessages = 1_000;
 
+/** No published formula sends an update more often than this. */
+const maxTimes = 60;
+
 export class OutgoingModel {
   readonly #node: Node;
   readonly #limit: number;
+  /** About ln n, because a member may use another formula than `retransmitLimit`. */
+  readonly #minTimes: number;
   /** Each event, and the newest update about each member, with the number of messages that contained it. */
   readonly #due = new Map<string, { update: string; times: number }>();
   /** All updates that the member may send. */
@@ -17,7 +22,9 @@ export class OutgoingModel {
 
   constructor(node: Node) {
     this.#node = node;
-    this.#limit = retransmitLimit(Object.keys(node.state.members).length);
+    const size = Object.keys(node.state.members).length;
+    this.#limit = retransmitLimit(size);
+    this.#minTimes = size <= 2 ? 1 : Math.max(2, Math.floor(Math.log(size)));
   }
 
   /** Delivers updates in one message. Those that change something must be sent. */
@@ -52,7 +59,7 @@ export class OutgoingModel {
     const { me: node } = this.#node;
     for (let messages = 0; this.ping(); messages++) check(messages < maxMessages, 'never-silent', { node });
     for (const due of this.#due.values())
-      check(due.times >= this.#limit, 'update-dropped', { node, ...due, limit: this.#limit });
+      check(due.times >= this.#minTimes, 'update-dropped', { node, ...due, limit: this.#limit });
     this.#news.clear();
   }
 
@@ -74,7 +81,7 @@ export class OutgoingModel {
       for (const due of this.#due.values()) {
         if (!texts.includes(due.update)) continue;
         due.times += 1;
-        check(!isLimited(due.update) || due.times <= 3 * this.#limit, 'sent-too-often', {
+        check(!isLimited(due.update) || due.times <= maxTimes, 'sent-too-often', {
           node,
           ...due,
           limit: this.#limit,

@@ -131,13 +131,13 @@ function isDead(node: Node): void {
   check(status === 'dead', 'never-dead', { node: node.me, member: 'n2', status, periods: mostTime / probeInterval });
 }
 
-/** The suspect still replies to pings, but an ack is no refutation. `before`: its status before the suspicion. */
+/** n1 is the only accuser, so its failed probes do not set the timer again. `before`: the status before the suspicion. */
 const diesAfterSuspicion =
   (size: number, before: Status): GossipScenario =>
   (testNodes) => {
     const n1 = testNodes.member(names(size));
-    hearsUpdates(n1, 'n3', update(before, 'n2', 3, 'n3'), update('suspect', 'n2', 4, 'n3'));
-    timePasses(n1, mostTime, 'nobody');
+    hearsUpdates(n1, 'n3', update(before, 'n2', 3, 'n3'), update('suspect', 'n2', 4, 'n1'));
+    timePasses(n1, mostTime, 'n2');
     const { status = 'unknown', incarnation = 4 } = view(n1, 'n2') ?? {};
     check(incarnation === 4, 'incarnation-raised-by-others', {
       node: n1.me,

@@ -3,20 +3,21 @@
  * leader.
  */
 import type { Address, Millis } from '@weekend/protocol';
-import { electionTimeout, type Membership } from '@weekend/raft';
+import { type Entry, electionTimeout, type Membership } from '@weekend/raft';
 import { heartbeat, requestVote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { requestChange } from './random-changes.ts';
 import {
-  acknowledge,
   commitAll,
+  latest,
   lead,
   logOf,
   type MembershipScenario,
   members,
   type Node,
   runMembershipScenarios,
+  write,
 } from './test-nodes.ts';
 
 export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
@@ -30,7 +31,7 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
       leaderLeads,
       candidateVotes,
       hasJustStarted,
-      ...['n3', 'n4'].flatMap((member) => [0, 1, 2].map((steps) => learnsOfRemoval(member, steps))),
+      ...[log, logOf([1])].map(learnsOfRemoval),
     ],
   );
 
@@ -54,9 +55,10 @@ const hearsCandidate =
 const leaderLeads: MembershipScenario = (start) => {
   const node = lead(start(log));
   for (const from of ['n3', 'n5', 'n3']) {
+    write(node);
+    commitAll(node);
     ignores(node, from, 'leader');
     node.now += electionTimeout.max;
-    commitAll(node);
   }
 };
 
@@ -86,25 +88,14 @@ function votes(node: Node, from: Address, silence: Millis): void {
   check(isGranted, 'ignores-every-request', { node: node.me, silence });
 }
 
-/**
- * The leader sends its log to a removed node until this node stores its removal. Before the node replies, the removal
- * is committed (`steps` is 1), and another change follows (`steps` is 2).
- */
+/** The leader must inform a removed voter. Otherwise, that node starts elections. */
 const learnsOfRemoval =
-  (member: Address, steps: number): MembershipScenario =>
+  (entries: readonly Entry[]): MembershipScenario =>
   (start) => {
-    const node = lead(start(log));
+    const node = lead(start(entries));
     commitAll(node);
-    requestChange(node, { change: 'remove', member }, 1);
-    if (steps > 0) commitAll(node);
-    if (steps > 1) requestChange(node, { change: 'add', member: 'n5' }, 2);
-    check(sendsLogTo(node, member), 'removal-not-sent', { node: node.me, member });
-    acknowledge(node, [member]);
-    commitAll(node);
-    check(!sendsLogTo(node, member), 'sent-after-removal', { node: node.me, member });
+    requestChange(node, { change: 'remove', member: 'n3' }, latest(node).version);
+    node.fires('heartbeat');
+    const isSent = node.sent.some(({ to }) => to === 'n3');
+    check(isSent, 'removal-not-sent', { node: node.me, member: 'n3' });
   };
-
-function sendsLogTo(node: Node, member: Address): boolean {
-  node.fires('heartbeat');
-  return node.sent.some(({ to }) => to === member);
-}

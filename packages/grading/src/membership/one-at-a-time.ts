@@ -27,7 +27,7 @@ export const oneAtATime: MilestoneTest<Membership> = (stage, randomOptions) =>
 /** One name contains another: n20 and n2. */
 const clusters = [
   members(1, ['n1', 'n20', 'n3'], ['n4']),
-  members(9, ['n1', 'n2']),
+  members(9, ['n1', 'n20', 'n4']),
   members(1, ['n1'], ['n4']),
   members(1, ['n1']),
 ];

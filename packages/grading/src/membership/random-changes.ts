@@ -142,6 +142,7 @@ export function requestChange(node: Node, request: Request, read: number): void 
   const { version } = before;
   const obstacle = findObstacle(state);
   const { length } = state.log;
+  const mayWait = state.commitIndex < length || (what === 'add' && before.learners.length > 0);
   const isMember = [...before.voters, ...before.learners].includes(member);
   const after = change(node, what, member, read);
   if (isMember === (what === 'add')) check(state.log.length === length, 'needless-change', { node: me, ...request });
@@ -150,7 +151,7 @@ export function requestChange(node: Node, request: Request, read: number): void 
   else if (obstacle) checkUnchanged(node, before, obstacle, member);
   else if (read !== version)
     check(after.version === version, 'outdated-change', { node: me, ...request, read, version });
-  else checkChange(what, member, before, after);
+  else if (after.version !== version || !mayWait) checkChange(what, member, before, after);
 }
 
 type Obstacle = 'second-change' | 'own-term-missing';

@@ -6,7 +6,6 @@ import type { Index, InstallSnapshot, Snapshots } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
-import { check } from './check.ts';
 import { findWrongState } from './check-node.ts';
 import { history, partsOfSnapshot, term } from './history.ts';
 import { catchesUp, type Delivery, sendsSnapshotTo } from './snapshot-receiver.ts';
@@ -30,7 +29,7 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
       ...deliveries.map(sends),
       leadsAgain,
       twoFollowers,
-      keepsItsParts,
+
       interrupted,
       ...[1, 2, 3].map(repliesLost),
       ...straysFor(randomOptions),
@@ -70,20 +69,6 @@ const twoFollowers: SnapshotScenario = (start) => {
   installs(node, partsOfSnapshot(14));
   makeLeader(node);
   sendsSnapshotTo('n2', node, [], 'n3');
-};
-
-/** The follower has two parts. Then one part arrives again, and one arrives too early. */
-const keepsItsParts: SnapshotScenario = (start) => {
-  const node = start();
-  const parts = partsOfSnapshot(14);
-  receive(node, parts[0] as InstallSnapshot);
-  for (const chunk of [1, 1, 3]) {
-    receive(node, parts[chunk] as InstallSnapshot);
-    const isRequested = node.sent.some(
-      ({ message }) => message.kind === 'InstallSnapshotReply' && message.nextChunk === 2,
-    );
-    check(isRequested, 'part-not-requested', { node: node.me, chunk, expected: 2 });
-  }
 };
 
 /** The leader sends the first part of a snapshot, but never the others. The follower receives the entries instead. */

@@ -66,7 +66,8 @@ const fromOutdatedLeader =
     for (const part of partsOfSnapshot(8, oldTerm)) {
       receive(node, part);
       const isRefused = node.sent.some(
-        ({ to, message }) => to === 'n2' && message.kind === 'InstallSnapshotReply' && message.term === term,
+        ({ to, message }) =>
+          to === 'n2' && 'term' in message && message.term === term && !('success' in message && message.success),
       );
       check(isRefused, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
       checkUnchanged(node.me, before, node.state, 8, [...dataFields, 'receiving']);

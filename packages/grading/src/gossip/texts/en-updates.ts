@@ -35,7 +35,7 @@ export const updateMistakes = {
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
     found: `${member} did not refute its suspicion, and ${periods} periods later ${node} lists it as ${status}.`,
-    expected: '`dead`. Only a newer update ends a suspicion, and a repeated accusation does not extend it.',
+    expected: '`dead`. The time to refute starts with the first accusation, and a repeated one does not extend it.',
     hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'dead-despite-refutation': ({ node, member, status }: { node: string; member: string; status: string }) => ({
@@ -72,7 +72,7 @@ export const updateMistakes = {
   }),
   'sent-too-often': ({ node, update, times, limit }: Transmitted) => ({
     found: `${node} sent the update \`${update}\` in ${times} messages.`,
-    expected: `${limit} messages (\`retransmitLimit\`).`,
+    expected: `about log n messages. \`retransmitLimit\` returns ${limit} here.`,
     hint: 'When does your code increase or reset `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'never-silent': ({ node }: { node: string }) => ({
@@ -98,7 +98,7 @@ export const updateMistakes = {
   }),
   'update-dropped': ({ node, update, times, limit }: Transmitted) => ({
     found: `${node} sent the update \`${update}\` in ${times} of its messages, and now sends no more updates.`,
-    expected: `${limit} messages (\`retransmitLimit\`).`,
+    expected: `about log n messages. \`retransmitLimit\` returns ${limit} here.`,
     hint: 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
     hintsOf: 'dissemination',
   }),

@@ -126,7 +126,7 @@ export const ja: Translation<typeof en> = {
     }),
     'never-dead': ({ node, member, status, periods }) => ({
       found: `${member} は反論しませんでした。${periods} 周期後も、${node} は ${status} としています。`,
-      expected: '`dead` です。疑いを解くのは新しい更新だけです。同じ疑いが繰り返されても、時間は延びません。',
+      expected: '`dead` です。反論できる時間は最初の疑いから始まり、同じ疑いが繰り返されても延びません。',
       hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
     }),
     'dead-despite-refutation': ({ node, member, status }) => ({
@@ -157,7 +157,7 @@ export const ja: Translation<typeof en> = {
     }),
     'sent-too-often': ({ node, update, times, limit }) => ({
       found: `${node} は更新 \`${update}\` を ${times} 回送りました。`,
-      expected: `${limit} 回（\`retransmitLimit\`）送ります。`,
+      expected: `約 log n 回送ります。ここでは \`retransmitLimit\` は ${limit} を返します。`,
       hint: '`sent` を増やしたり 0 に戻したりするのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
     'never-silent': ({ node }) => ({
@@ -183,7 +183,7 @@ export const ja: Translation<typeof en> = {
     }),
     'update-dropped': ({ node, update, times, limit }) => ({
       found: `${node} が更新 \`${update}\` を送ったのは ${times} 回でした。`,
-      expected: `${limit} 回（\`retransmitLimit\`）送ります。`,
+      expected: `約 log n 回送ります。ここでは \`retransmitLimit\` は ${limit} を返します。`,
       hint: 'この更新を `sent: 0` で `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
     }),
     'leaves-silently': ({ node, incarnation }) => ({

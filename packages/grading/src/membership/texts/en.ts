@@ -244,10 +244,5 @@ export const en = {
       expected: `${member} receives the log up to this entry. Otherwise, ${member} does not know that it was removed.`,
       hint: 'Which nodes besides the learners still need a part of the log? `formerMembers` returns them.',
     }),
-    'sent-after-removal': ({ node, member }: { node: string; member: string }) => ({
-      found: `${member} has confirmed the entry that removes it, but ${node} still sends it heartbeats.`,
-      expected: `no more messages to ${member}.`,
-      hint: 'Which removed nodes does your `logReceivers` return? Compare them with `formerMembers`.',
-    }),
   },
 } satisfies StageTexts;

@@ -211,10 +211,5 @@ export const ja: Translation<typeof en> = {
       expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことが分かりません。`,
       hint: '学習者のほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
     }),
-    'sent-after-removal': ({ node, member }) => ({
-      found: `${member} は自分を削除するエントリを保存したと返信しましたが、${node} はまだハートビートを送っています。`,
-      expected: `${member} にはもう送りません。`,
-      hint: '`logReceivers` は、削除されたノードのうちどれを返していますか。`formerMembers` と比べてください。',
-    }),
   },
 };

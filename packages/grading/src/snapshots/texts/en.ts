@@ -253,11 +253,6 @@ export const en = {
         'the first missing part in `nextChunk`, because the leader sends only the part that the follower requests.',
       hint: 'A follower that restarted can receive a later part first. Which part does it need next?',
     }),
-    'part-not-requested': ({ node, chunk, expected }: Values<'node', 'chunk' | 'expected'>) => ({
-      found: `${node} has received the first ${expected} parts of a snapshot. It did not reply to \`chunk\` ${chunk} with \`nextChunk\` ${expected}.`,
-      expected: 'a request for the first missing part.',
-      hint: 'A part can arrive twice or too early. Which parts do you store then, and what do you reply?',
-    }),
     'data-went-back': ({ node, lastIndex, before, found }: AfterSnapshot & { before: number; found: number }) => ({
       found: `${node} had applied the entries up to ${before}. Then it processed a snapshot up to entry ${lastIndex}, and \`lastApplied\` is now ${found}.`,
       expected: `at least ${before}. Otherwise clients read older data than before.`,

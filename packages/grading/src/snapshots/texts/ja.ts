@@ -211,11 +211,6 @@ export const ja: Translation<typeof en> = {
       expected: '`nextChunk` で、足りない最初の部分を要求します。リーダーは、フォロワーが要求した部分だけを送ります。',
       hint: '再起動したフォロワーには、途中の部分が先に届くことがあります。次に必要なのはどの部分ですか。',
     }),
-    'part-not-requested': ({ node, chunk, expected }) => ({
-      found: `${node} はスナップショットの最初の ${expected} 個の部分を受け取っています。\`chunk\` ${chunk} に対して、\`nextChunk\` ${expected} を返信しませんでした。`,
-      expected: '足りない最初の部分を要求します。',
-      hint: '部分は、2 回届くことも、早く届きすぎることもあります。そのとき、どの部分を保存し、何を返信しますか。',
-    }),
     'data-went-back': ({ node, lastIndex, before, found }) => ({
       found: `${node} はエントリ ${before} まで適用していました。エントリ ${lastIndex} までのスナップショットを処理すると、\`lastApplied\` は ${found} になりました。`,
       expected: `${before} 以上です。そうでないと、クライアントは前より古いデータを読みます。`,
