@@ -6,7 +6,7 @@ import type { Millis } from '@weekend/protocol';
 import { type Election, heartbeatInterval, type Message, type Term } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { standing } from '../raft/check.ts';
-import { emptyLog, heartbeat, heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.ts';
+import { heartbeat, heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { earliestTimers, type RandomChoices } from '../test-node.ts';
 import { check } from './check.ts';
@@ -22,14 +22,14 @@ import {
 } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
 import { timerHistories } from './timer-histories.ts';
-import { isNotInterrupted, type TimerRule, timerRules } from './timer-rules.ts';
+import { isNotInterrupted, keepsWaitingOn, type TimerRule, timerRules } from './timer-rules.ts';
 import { checkVoteGranted } from './vote-checks.ts';
 
 export const electionTimer: MilestoneTest<Election> = (stage, randomOptions) =>
   runElectionScenarios(stage, handlers, [
     theLeaderIsHeard,
     ...[[1], [1, 2, 3, 3]].flatMap((log) => timerRules.map((rule) => withLog(rule, log))),
-    ...irrelevantMessages.flatMap(([event, message]) => roles.map((role) => keepsItsDeadline(role, event, message))),
+    ...irrelevantMessages.flatMap(([event, message]) => roles.map((role) => keepsWaiting(role, event, message))),
     aLeaderIsNotInterrupted,
     aDeposedLeaderWaits,
     aLoserWaits,
@@ -65,22 +65,17 @@ const irrelevantMessages: readonly (readonly [IrrelevantEvent, (term: Term) => M
   ['same-vote', vote],
   ['old-leader', (term) => heartbeat(term - 1, 'n2')],
   ['old-candidate', (term) => requestVote(term - 1, 'n2')],
-  ['outdated-log', (term) => requestVote(term + 1, 'n2', emptyLog)],
   ['late-replies', (term) => vote(term - 1)],
   ['late-replies', (term) => refusal(term - 1)],
   ['late-replies', heartbeatRefused],
 ];
 
-/** The message arrives twice just before the timer fires, so that even a single restart delays the election. */
-const keepsItsDeadline =
+const keepsWaiting =
   (role: (typeof roles)[number], only: IrrelevantEvent, message: (term: Term) => Message): ElectionScenario =>
   (testNodes) => {
     const n1 = testNodes[role](four, { term: 5, log: [1] });
     const { currentTerm } = n1.state;
-    const wait = timeout(n1);
-    n1.now += wait - 3;
-    for (let copy = 0; copy < 2; copy++) n1.hears('n2', message(currentTerm));
-    check(startsElectionWithin(n1, wait / 2), 'timer-restarted', { node: 'n1', ms: Math.round(1.5 * wait), only });
+    keepsWaitingOn(n1, only, () => n1.hears('n2', message(currentTerm)));
   };
 
 const aLeaderIsNotInterrupted: ElectionScenario = (testNodes) =>

@@ -1,5 +1,5 @@
 /** §5.3, §8: tests that a client gets the result of its write after the write was applied. */
-import type { KeyValue, Message } from '@weekend/raft';
+import type { Answer, KeyValue, Message } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { cas, formatRequest, get, put, remove, removeTree } from './client-requests.ts';
@@ -108,6 +108,8 @@ const eachItsOwn = kvScenario(3, (cluster) => {
   const indexes = requests.map(([each, done]) => cluster.written(each, done));
   const isInOrder = indexes.every((each, i) => i === 0 || each > (indexes[i - 1] as number));
   check(isInOrder, 'writes-out-of-order', { writes: indexes.length, indexes: indexes.join(' ') });
+  for (const [{ ask, node, answers }] of requests)
+    check(answers.length === 1, 'several-replies', { node, request: formatRequest(ask), replies: answers.length });
 });
 
 const manyAtOnce = largeScenario(3, (cluster) => {
@@ -159,14 +161,10 @@ const candidatesRefuse = kvScenario(3, (cluster) => {
 function isRefused(cluster: Cluster, asked: ClientRequest, leader: string | undefined): void {
   const [answer] = asked.answers;
   const { me: node, role, log } = cluster.state(asked.node);
+  const isRefusal = answer?.kind === 'not-leader' || answer?.kind === 'unknown';
   const reply = answer ? JSON.stringify(answer) : null;
-  check(answer?.kind === 'not-leader', 'not-refused', {
-    node,
-    role: role.kind,
-    request: formatRequest(asked.ask),
-    reply,
-  });
-  const named = answer.leader ?? null;
+  check(isRefusal, 'not-refused', { node, role: role.kind, request: formatRequest(asked.ask), reply });
+  const named = (answer as Extract<Answer, { kind: 'not-leader' }>).leader ?? null;
   const isRight = named === null || named === leader;
   check(isRight, 'wrong-leader-named', { node, found: named ?? '', expected: leader ?? null });
   const hasAppended = log.some(({ command }) => command.kind === 'write');

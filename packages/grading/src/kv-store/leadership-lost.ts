@@ -52,7 +52,8 @@ const mayYetBeDone = kvScenario(3, (cluster) => {
   const answer = cluster.answered(request);
   cluster.puts('n2', put('y', 'B'));
   cluster.reads(cluster.ask('n2', get('x', 'stale')), 'A');
-  check(answer.kind !== 'not-leader', 'unsure-write-refused', { write: formatRequest(request.ask) });
+  const isDenied = answer.kind === 'not-leader' || request.answers.some(({ kind }) => kind === 'not-leader');
+  check(!isDenied, 'unsure-write-refused', { write: formatRequest(request.ask) });
 });
 
 /**
@@ -86,9 +87,8 @@ const readsToo = kvScenario(3, (cluster) => {
   cluster.passes(5);
   cluster.heals();
   cluster.answered(first);
-  cluster.refusesOrReads(second, 'new');
-  // A read that is still stored would get a second reply now.
-  cluster.passes(120);
+  cluster.answered(second);
+  cluster.isFresh(second, 'new');
 });
 
 /** Disconnects a leader, then sends it `count` writes. */
@@ -107,9 +107,10 @@ const lastOf = (requests: readonly ClientRequest[]): ClientRequest => requests.a
 function isTold(cluster: Cluster, ...lost: readonly ClientRequest[]): void {
   for (const each of lost) cluster.answered(each, 1000);
   cluster.passes(200);
-  for (const { node, ask, client, answers } of lost) {
-    const [write, reply, kind] = [formatRequest(ask), JSON.stringify(answers[0]), answers[0]?.kind];
-    check(kind !== 'written', 'lost-write-confirmed', { write, client, reply });
-    check(kind !== 'expired', 'wrong-reply', { node, request: write, reply, expected: 'unknown' });
-  }
+  for (const { node, ask, client, answers } of lost)
+    for (const answer of answers) {
+      const [write, reply] = [formatRequest(ask), JSON.stringify(answer)];
+      check(answer.kind !== 'written', 'lost-write-confirmed', { write, client, reply });
+      check(answer.kind !== 'expired', 'wrong-reply', { node, request: write, reply, expected: 'unknown' });
+    }
 }

@@ -103,7 +103,6 @@ export const clients = {
 const formatValue = (value: string | null): string => (value === null ? 'no value' : `"${value}"`);
 
 const expectedReplies = {
-  'not-leader': '`not-leader`, because this node is not the leader.',
   unknown: '`unknown`, because this node stepped down while the write was waiting.',
   read: '`read` with the pairs.',
   written: '`written`.',

@@ -99,7 +99,6 @@ export const clients: MistakesTranslation<typeof en> = {
 };
 
 const expectedReplies: Record<ExpectedReply, string> = {
-  'not-leader': 'このノードはリーダーではないので、`not-leader` を返信します。',
   unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
   read: 'ペアの入った `read` を返信します。',
   written: '`written` を返信します。',

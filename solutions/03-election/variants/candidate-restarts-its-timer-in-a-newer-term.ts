@@ -1,6 +1,6 @@
-/** A candidate restarts its timer when it sees a newer term, even if it grants no vote (§5.2). */
+/** A candidate restarts its timer when it sees a newer term. This delays its next election only once. */
 import type { Election } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,
