@@ -109,7 +109,7 @@ export const concurrency: Concurrency = {
 
   /**
    * Like `countPrimes`, with workers: each number is checked by one worker. All workers run at the same time, on parts of about equal size.
-   * This thread only waits, so other coroutines can run.
+   * This thread only waits, so other coroutines can run. You may await the started workers one by one.
    */
   countPrimesOn(_workers: Workers, _from: number, _to: number): Promise<number> {
     // Going further: you can skip this function.

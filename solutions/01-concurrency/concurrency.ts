@@ -220,7 +220,7 @@ export const concurrency: Concurrency = {
 
   /**
    * Like `countPrimes`, with workers: each number is checked by one worker. All workers run at the same time, on parts of about equal size.
-   * This thread only waits, so other coroutines can run.
+   * This thread only waits, so other coroutines can run. You may await the started workers one by one.
    */
   async countPrimesOn(workers: Workers, from: number, to: number): Promise<number> {
     // stub: count the primes in a range with several workers

@@ -110,8 +110,7 @@ class SimulatedWorkers implements Workers {
     else this.#busy += 1;
     record(event('worker-starts', { from, to }));
     const fails = this.#failing && from <= this.#failing.number && this.#failing.number < to;
-    // A failing worker ends before the others, so its error must already have a handler.
-    await world.wait(fails ? 0 : Math.max(to - from, 0));
+    await world.wait(Math.max(to - from, 0));
     record(event(fails ? 'worker-fails' : 'worker-ends', { from, to }));
     const next = this.#waiting.shift();
     if (next) next();

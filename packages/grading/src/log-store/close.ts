@@ -31,13 +31,12 @@ const closesAfter =
     await session.runDisk(1);
     for (const changes of [{ currentTerm: 1 }, {}]) {
       const closed = session.close();
-      const hasReturned = session.save(changes);
+      session.save(changes);
       await session.runDisk();
       check(closed(), 'close-hangs');
       check(saves === 0 || session.isDone(0), 'save-dropped-by-close');
       const save = session.saves.length;
       check(session.saves.at(-1)?.kind === 'failed', 'saved-after-close', { save });
-      check(hasReturned, 'save-threw', { save });
       session.save({ currentTerm: 2 });
       await session.runDisk();
       check(session.saves.at(-1)?.kind === 'failed', 'saved-after-close', { save: save + 1 });

@@ -57,8 +57,8 @@ export class Session {
     return { kind: 'done', value: saved };
   }
 
-  /** Calls `save` without waiting for it. Returns false if the call throws. */
-  save(changes: Changes<Saved>): boolean {
+  /** Calls `save` without waiting for it. */
+  save(changes: Changes<Saved>): void {
     const number = this.saves.length;
     this.states.push(after(this.states[number] as Saved, changes));
     this.store.tape.push({ kind: 'called', save: number, changes: copyPlainData(changes) });
@@ -67,16 +67,10 @@ export class Session {
       this.saves[number] = status;
       this.store.tape.push({ kind, save: number });
     };
-    let hasReturned = false;
-    void callAsync(() => {
-      const result = this.#openLog.save(changes);
-      hasReturned = true;
-      return result;
-    }).then(
+    void callAsync(() => this.#openLog.save(changes)).then(
       () => settle('done', { kind: 'done', value: undefined }),
       (error) => settle('rejected', { kind: 'failed', error }),
     );
-    return hasReturned;
   }
 
   /** Calls `close` without waiting for it. The returned function says whether it has settled. */

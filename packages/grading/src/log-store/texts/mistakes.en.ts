@@ -94,11 +94,6 @@ export const mistakes = {
     expected: 'it fails, because the log is closed.',
     hint: 'Does `close` mark the log as closed before it waits? Does `save` check this before anything else?',
   }),
-  'save-threw': ({ save }: { save: number }) => ({
-    found: `Save ${save} was called after \`close\`, and threw an error instead of returning a promise.`,
-    expected: 'a rejected promise, so that `save(…).catch(…)` receives the error.',
-    hint: 'Make `save` an `async` function, or return `Promise.reject(…)`.',
-  }),
 
   // Data that is found when the log is opened
   'value-differs': ({

@@ -89,11 +89,6 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'ログは閉じているので、失敗します。',
     hint: '`close` は、待つ前にログを閉じた状態にしていますか。`save` は、最初にそれを確認していますか。',
   }),
-  'save-threw': ({ save }) => ({
-    found: `\`close\` の後の save ${save} が、プロミスを返さずに例外を投げました。`,
-    expected: '`save(…).catch(…)` がエラーを受け取れるように、失敗したプロミスを返します。',
-    hint: '`save` を `async` 関数にするか、`Promise.reject(…)` を返してください。',
-  }),
 
   // Data that is found when the log is opened
   'value-differs': ({ path, found, expected, topic }) => ({

@@ -1,5 +1,5 @@
 /** After `close`, `save` throws instead of returning a rejected promise. */
-import { withOpenLog } from '../../mutant-helpers.ts';
+import { withOpenLog } from '../mutant-helpers.ts';
 
 export const logStore = withOpenLog((log) => {
   let isClosed = false;

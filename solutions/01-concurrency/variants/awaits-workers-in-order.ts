@@ -1,6 +1,6 @@
-/** Starts all workers and awaits them in order. If a later worker fails first, its rejection is unhandled. */
+/** Starts all workers and awaits them in order. */
 import type { Concurrency } from '@weekend/concurrency';
-import { concurrency as reference } from '../../concurrency.ts';
+import { concurrency as reference } from '../concurrency.ts';
 
 export const concurrency: Concurrency = {
   ...reference,
