@@ -23,12 +23,11 @@ test.for(stagesWithUnusualValues)('%s with class instances passes with both grad
   expect(new Set(Object.values(inClass))).toEqual(new Set([true]));
 });
 
-test('a variant that imports other files passes with both graders', longTimeout, async () => {
-  const stage = findStage('coordinates', 'test');
-  const results = await gradeTwice(stage, `${dirname(referenceFile(stage))}/variants/a-class.ts`, {
-    milestone: 'distance',
-  });
-  expect(results).toEqual({ atHome: { distance: true }, inClass: { distance: true } });
+test('a variant that imports other files and leaves an iterator early passes with both graders', async () => {
+  const stage = findStage('log-store', 'test');
+  const milestone = 'damaged-middle';
+  const results = await gradeTwice(stage, `${dirname(referenceFile(stage))}/variants/reads-by-get.ts`, { milestone });
+  expect(results).toEqual({ atHome: { [milestone]: true }, inClass: { [milestone]: true } });
 });
 
 test.for(asyncStages)('a mutant of $name fails with both graders', longTimeout, async (stage) => {

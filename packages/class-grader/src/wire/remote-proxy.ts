@@ -40,12 +40,15 @@ class Prefetcher {
     this.#request = request;
   }
 
-  next(): Promise<unknown> {
+  /** Returns a new promise, so that an error that the caller ignores is still an unhandled rejection. */
+  async next(): Promise<unknown> {
     if (this.#requested.length === 0) {
       this.#count = Math.min(2 * this.#count, maxPrefetched);
       for (let i = 0; i < this.#count; i += 1) this.#requested.push(this.#request());
+      // The caller may leave its loop early. It cannot handle the error of an item that it never requested.
+      for (const item of this.#requested) item.catch(() => {});
     }
-    return this.#requested.shift() as Promise<unknown>;
+    return this.#requested.shift();
   }
 }
 
