@@ -1,6 +1,7 @@
 // The configuration for all tests. The `test` script of each package names this file.
-import { PagesFirst } from './packages/tools/src/test-run/pages-first.ts';
+
 import { requirements } from './packages/tools/src/test-run/requirements.ts';
+import { PagesFirst } from './packages/tools/testing/pages-first.ts';
 
 export default {
   test: {
