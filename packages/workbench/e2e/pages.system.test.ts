@@ -29,6 +29,7 @@ describe('the pages', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.getByRole('button', { name: 'Grade now' }).click();
     await page.getByRole('heading', { name: /^Next: / }).waitFor(waiting);
     await page.getByText(/^Graded in/).waitFor(waiting);
+    await page.locator('.source .to-write', { hasText: 'onNewerTerm' }).waitFor(waiting);
     expect(await axeFinds(walk)).toEqual([]);
 
     whole.save('election', (text) => text.replace(/(onRequestVote\([^{]*\{\n)/, '$1    state.votedFor = null;\n'));

@@ -8,7 +8,7 @@ export const grade = {
   task: 'Task',
   yourFile: 'Your code',
   gradedOnSave: 'Change this file in your editor. Each save is graded.',
-  linesRan: 'The marked lines ran in this event.',
+  linesRan: 'The marked lines ran in this step.',
   now: 'Grade now',
   again: 'Grade again',
   underWay: (saved: boolean, done: number, count: number) =>
@@ -22,7 +22,8 @@ export const grade = {
   mainPath: 'main path',
   goingFurther: 'going further',
   mainPathDone: 'The main path of this stage is done. Next: ',
-  nextStage: 'Continue with the next stage. ',
+  nextStage: 'Next stage: ',
+  lastStage: 'This is the last stage.',
   startCluster: 'start a real cluster',
   howThisWorks: 'How this works',
   inALetter: 'Failures appear here',

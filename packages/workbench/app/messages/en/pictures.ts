@@ -21,10 +21,11 @@ export const pictures = {
     install: 'n3 restarts. The leader (★) no longer has the entries that n3 needs, so it must send its snapshot.',
     join: 'n3 joins n1 and n2. It should be a learner first (in parentheses), and become a voter when it has caught up.',
     leave: 'The leader n1 removes itself. When that entry is committed, the others should elect a new leader (★).',
-    crash: 'Member 9 crashes. Which status do the others report for it?',
+    crash: 'Member 9 crashes at 0 s. Which status do the others report for it?',
     pause: 'Member 9 is paused for 3 s.',
     map: 'Twenty cloud regions find their positions from round-trip times alone.',
-    polynomial: 'Five shares of the secret 42. They must lie on the curve 42 + 3x + 4x² modulo 101.',
+    polynomial:
+      'Five shares of the secret 42. They must lie on the curve 42 + 3x + 4x² modulo 101. Three shares recover the secret; two are too few.',
     spread:
       'The share of the members that know about the crash, after each round. The dashed line is the prediction of Serf’s own simulator for the same number of members. A round takes 1 s here and 0.2 s in Serf.',
     cell: 'Small tasks arrive first, then twelve tasks that each need a whole machine.',

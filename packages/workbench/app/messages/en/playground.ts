@@ -107,7 +107,7 @@ export const playground = {
   heartbeatsToo: 'heartbeats too',
   eventList: 'Events, newest last',
   goThere: 'Go to this event',
-  nothingYet: 'No events yet. Press Play or step forward.',
+  nothingYet: 'No events yet. Press Play.',
 
   spaceTime: 'Space-time diagram',
   spaceAndTime: 'Space and time',

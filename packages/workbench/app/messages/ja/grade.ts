@@ -9,7 +9,7 @@ export const grade: Words['grade'] = {
   task: '課題',
   yourFile: 'あなたのコード',
   gradedOnSave: 'エディターで編集してください。保存するたびに採点します。',
-  linesRan: '印の付いた行が、この出来事で実行されました。',
+  linesRan: '印の付いた行が、このステップで実行されました。',
   now: '採点する',
   again: 'もう一度採点',
   underWay: (saved, done, count) =>
@@ -23,7 +23,8 @@ export const grade: Words['grade'] = {
   mainPath: 'メインパス',
   goingFurther: '発展',
   mainPathDone: 'このステージのメインパスは完了です。次は ',
-  nextStage: '次のステージへ進みましょう。',
+  nextStage: '次のステージ：',
+  lastStage: 'これが最後のステージです。',
   startCluster: '本物のクラスターを起動する',
   howThisWorks: 'このページの使い方',
   inALetter: '失敗はここに表示されます',

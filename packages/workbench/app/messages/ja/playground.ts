@@ -31,7 +31,7 @@ export const playground: Words['playground'] = {
     `分岐 ${id}${origin ? `、分岐 ${origin.branch} の出来事 ${origin.index} の後で分かれた` : ''}、出来事 ${events} 個`,
 
   nodes: 'ノード。矢印キーで隣へ移動します。',
-  roles: { leader: 'リーダー', candidate: '候補者', follower: 'フォロワー', down: '停止', played: '台本' },
+  roles: { leader: 'リーダー', candidate: '候補者', follower: 'フォロワー', down: '停止', played: 'テスト用' },
   paused: '一時停止',
   rolePaused: (role) => `${role}、一時停止`,
   nodeIs: (state, log, committed) => `${state}、ログ ${log} 件、コミット済み ${committed}`,
@@ -106,7 +106,7 @@ export const playground: Words['playground'] = {
   heartbeatsToo: 'ハートビートも表示',
   eventList: '起きたこと（新しいものが下）',
   goThere: 'ここへ移動',
-  nothingYet: 'まだ何も起きていません。再生するか、一歩進めてください。',
+  nothingYet: 'まだ何も起きていません。「再生」を押してください。',
 
   spaceTime: '時空図',
   spaceAndTime: '時空図',

@@ -38,12 +38,13 @@ export const FailureView = ({
     );
   return (
     <section class="card pane letter" aria-label={w.whatBroke}>
-      <p class="kicker" lang={failure.language}>
-        <InlineCode text={problem === undefined ? failure.rule : w.notToItsEnd} />
-      </p>
-      <h2>
+      <h2 class="failed">
+        <span aria-hidden="true">✘ </span>
         <InlineCode text={problem === undefined ? result.title : failure.rule} />
       </h2>
+      <p class="quiet rule" lang={failure.language}>
+        <InlineCode text={problem === undefined ? failure.rule : w.notToItsEnd} />
+      </p>
       <p class="letter-text" lang={failure.language}>
         <InlineCode text={sentence(failure.message)} />
       </p>
@@ -65,16 +66,19 @@ export const FailureView = ({
   );
 };
 
-const Story = ({ failure: { story, kind } }: { failure: WireFailure }) => {
-  if (story.length === 0) return null;
+const Story = ({ failure: { story, kind, rule } }: { failure: WireFailure }) => {
+  // The rule is already shown above the events.
+  const lines = story.at(-1) === `✘ ${rule}` ? story.slice(0, -1) : story;
+  if (lines.length === 0) return null;
   return (
     <>
       <h3>{kind === 'problem' ? words.value.grade.where : words.value.grade.story}</h3>
       <Scroller class="scroll story" label={words.value.grade.storyLines}>
         <ol>
-          {story.map((line, i) => (
+          {lines.map((line, i) => (
             <li key={`${i} ${line}`}>
-              <code>{line}</code>
+              {/* Many fonts have no symbol for a line feed. */}
+              <code>{line.replaceAll('␊', '\\n')}</code>
             </li>
           ))}
         </ol>
@@ -106,6 +110,6 @@ const Again = ({ failure: { replay } }: { failure: WireFailure }) => {
 
 function sentence(text: string): string {
   const ended = words.value.shell.ended(text);
-  // Starts the sentence with a capital letter, except if it begins with a node's name, such as `n1`.
-  return /^n\d/.test(ended) ? ended : `${ended.charAt(0).toUpperCase()}${ended.slice(1)}`;
+  // Starts an English sentence with a capital letter, except if it begins with a name, such as `c2` or `evaluate(`.
+  return ended.replace(/^[a-z](?=[a-z]*,? [ -~])/, (letter) => letter.toUpperCase());
 }

@@ -32,7 +32,7 @@ export const Milestones = ({
   useEffect(() => {
     const item = list.current?.children[card.milestones.findIndex(({ id }) => id === current)];
     if (item instanceof HTMLElement) list.current?.scrollTo({ top: item.offsetTop - 70 });
-  }, [current]);
+  }, [current, card.title]);
   return (
     <ol ref={list} class="milestones pane goals" aria-label={words.value.grade.milestones}>
       {card.milestones.map((milestone) => (
@@ -71,7 +71,7 @@ const Milestone = ({
             {marks[state]}
           </span>
           <span class="what">
-            <InlineCode text={milestone.title} />
+            <InlineCode text={milestone.title} />{' '}
             {path && <small class={path === 'mainPath' ? 'path main' : 'path'}>{w[path]}</small>}
           </span>
           <span class="visually-hidden">, {w[state]}, </span>

@@ -3,12 +3,12 @@
 import { hasFailed, isWritten } from '@weekend/workshop/grade';
 import { chooseMilestone, passesMainPath } from '@weekend/workshop/main-path';
 import { useEffect } from 'preact/hooks';
-import type { StageCard } from '../../../server/http-types.ts';
+import type { StageCard, WireFailure } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { useCompleteAddress } from '../../router.ts';
 import { Scroller } from '../../scroller.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
-import { MainPathOffer } from './main-path-offer.tsx';
+import { MainPathOffer, Passed } from './next-steps.tsx';
 import '../parts/parts.css';
 import { stageNames } from '../../../run/index.ts';
 import { Pictures } from '../pictures/pictures.tsx';
@@ -100,7 +100,7 @@ const StageView = ({ card }: { card: StageCard }) => {
           <Task stage={card.stage} />
         </div>
         <div class="result">
-          {passesMainPath(card, results) && <MainPathOffer card={card} />}
+          {(first || !now?.grade?.passed) && passesMainPath(card, results) && <MainPathOffer card={card} />}
           {first?.failure ? (
             <FailureView
               key={`${first.id} ${first.failure.message}`}
@@ -115,7 +115,7 @@ const StageView = ({ card }: { card: StageCard }) => {
           {!hasRun && !isInPlayground && <Pictures stage={card.stage} />}
         </div>
         <div>
-          <Source stage={card.stage} executed={executed} />
+          <Source stage={card.stage} executed={executed} missing={missingFunction(first?.failure)} />
           {event && (
             <Scroller class="card event-changes" label={words.value.playground.changedNow}>
               <Changes event={event} />
@@ -135,6 +135,10 @@ const StageView = ({ card }: { card: StageCard }) => {
     </>
   );
 };
+
+/** Returns the name of the function that is not written yet. In each language, it follows the message's colon. */
+const missingFunction = (failure: WireFailure | undefined): string | undefined =>
+  failure?.kind === 'not-written' ? /[:：]\W*(\w+)/.exec(failure.message)?.[1] : undefined;
 
 /** Returns the points of a stage. While grading, counts only the milestones that have a result. */
 function pointsOf(card: StageCard, now: Shown | undefined): { earned: number; possible: number } {
@@ -159,16 +163,7 @@ const Status = ({ now, count }: { now: Shown | undefined; count: number }) => {
 
 const NoLetter = ({ card, now }: { card: StageCard; now: Shown | undefined }) => {
   const w = words.value.grade;
-  if (now?.grade?.passed)
-    return (
-      <section class="card good-card" aria-label={w.allHolds}>
-        <h2>{words.value.shell.ended(w.allHolds)}</h2>
-        <p>
-          {card.playable ? w.seeItLead : w.nextStage}
-          {card.playable && <a href="#/cluster">{w.startCluster}</a>}
-        </p>
-      </section>
-    );
+  if (now?.grade?.passed) return <Passed card={card} />;
   return (
     <section class="card" aria-label={w.howThisWorks}>
       <h2>{w.inALetter}</h2>

@@ -4,11 +4,12 @@ import { useEffect } from 'preact/hooks';
 import { words } from '../../messages/words.ts';
 import { Events } from '../playground/events.tsx';
 import { Logs } from '../playground/logs.tsx';
-import { close, open, openStory, play, playing, trouble } from '../playground/model.ts';
+import { act, close, open, openStory, play, playing, scene, trouble } from '../playground/model.ts';
 import { whoRuns } from '../playground/node-panel.tsx';
 import { Notices } from '../playground/notices.tsx';
 import { Ring } from '../playground/ring.tsx';
 import '../playground/style.css';
+import './run.css';
 
 export const Run: FunctionComponent<{ storyId: string | undefined }> = ({ storyId }) => {
   useEffect(() => {
@@ -24,6 +25,7 @@ export const Run: FunctionComponent<{ storyId: string | undefined }> = ({ storyI
       {storyId === undefined && (
         <header>
           <h2>{w.clusterRuns(whoRuns('n1'))}</h2>
+          <WriteButton />
           <button type="button" class="small" onClick={() => play()}>
             {playing.value ? w.pause : w.play}
           </button>
@@ -31,9 +33,28 @@ export const Run: FunctionComponent<{ storyId: string | undefined }> = ({ storyI
       )}
       <div class="run-picture">
         <Ring />
-        <Logs />
+        <Events />
       </div>
-      <Events />
+      <Logs />
     </section>
+  );
+};
+
+/** Sends a write to the leader, so that the logs have an entry to replicate. */
+const WriteButton: FunctionComponent = () => {
+  const leader = scene.value?.view.nodes.find(({ role }) => role === 'leader');
+  const write = async (): Promise<void> => {
+    if (!leader) return;
+    await act({
+      kind: 'ask',
+      node: leader.address,
+      ask: { kind: 'put', key: 'x', value: String(leader.log.length), flags: 0 },
+    });
+    play(true);
+  };
+  return (
+    <button type="button" class="small" disabled={!leader} onClick={write}>
+      {words.value.tour.write}
+    </button>
   );
 };

@@ -10,15 +10,17 @@ import { useJson } from './use-json.ts';
 interface SourceProps {
   stage: string;
   executed: readonly { file: string; line: number }[];
+  /** The name of the function to write next. Its call of `notWritten` is marked. */
+  missing: string | undefined;
 }
 
-export const Source: FunctionComponent<SourceProps> = ({ stage, executed }) => {
+export const Source: FunctionComponent<SourceProps> = ({ stage, executed, missing }) => {
   const files = useJson<SourceFiles>(`/api/source/${stage}`, code.value);
   const pane = useRef<HTMLElement>(null);
   useEffect(() => {
-    const first = pane.current?.querySelector<HTMLElement>('.ran');
-    if (first) pane.current?.scrollTo({ top: first.offsetTop - 110 });
-  }, [files, JSON.stringify(executed)]);
+    const first = pane.current?.querySelector<HTMLElement>('.ran, .to-write');
+    if (first) pane.current?.scrollTo({ top: first.offsetTop - 160 });
+  }, [files, missing, words.value, JSON.stringify(executed)]);
   const w = words.value.grade;
   return (
     <Scroller place={pane} class="card pane source" label={w.yourFile}>
@@ -32,7 +34,11 @@ export const Source: FunctionComponent<SourceProps> = ({ stage, executed }) => {
             </header>
             <ol>
               {text.split(/\r?\n/).map((line, i) => (
-                <li key={i} class={ran.has(i + 1) ? 'ran' : undefined} style={{ '--indent': line.search(/\S|$/) }}>
+                <li
+                  key={i}
+                  class={ran.has(i + 1) ? 'ran' : missing && line.includes(`'${missing} – `) ? 'to-write' : undefined}
+                  style={{ '--indent': line.search(/\S|$/) }}
+                >
                   <code class={/^\s*(\/\/|\/?\*)/.test(line) ? 'comment' : undefined}>{line.trimStart()}</code>
                 </li>
               ))}

@@ -18,7 +18,7 @@ export const Changes: FunctionComponent<{ event: RunEvent }> = ({ event }) => {
       {event.changes.length === 0 && <p class="quiet">{w.nothingChanged}</p>}
       {event.changes.slice(0, maxChanges).map(({ path, before, after }) => (
         <p key={path} class="change">
-          <strong>{path}</strong> {valueText(before)} → <ins>{valueText(after)}</ins>
+          <strong>{path}</strong> {before !== undefined && valueText(before)} → <ins>{valueText(after)}</ins>
         </p>
       ))}
     </div>

@@ -3,6 +3,7 @@
  * colour.
  */
 import { Component } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../run/index.ts';
 import type { Words } from '../../messages/en.ts';
 import { words } from '../../messages/words.ts';
@@ -12,11 +13,17 @@ import { scene } from './model.ts';
 
 export const Logs = () => {
   const nodes = scene.value?.view.nodes ?? [];
+  const rows = useRef<HTMLElement>(null);
+  const longest = Math.max(0, ...nodes.map(({ log }) => log.length));
+  // Keeps the newest entries visible.
+  useEffect(() => {
+    rows.current?.scrollTo({ left: rows.current.scrollWidth });
+  }, [longest]);
   const w = words.value.playground;
   return (
     <section class="card logs" aria-label={w.logs}>
       <h2>{w.logs}</h2>
-      <Scroller class="log-rows" label={w.logRows}>
+      <Scroller place={rows} class="log-rows" label={w.logRows}>
         {nodes.map((node) => (
           <LogRow key={node.address} node={node} w={w} />
         ))}

@@ -8,13 +8,15 @@ import { words } from '../../../messages/words.ts';
 import { type Frame, frameTime, memberCount, quietTime, type Recording } from './recording.ts';
 
 const size = 420;
-const radius = 170;
+const radius = 190;
 /** The number of frames for which the line of a message stays visible. */
 const visibleFrames = 4;
 
 export const Ring = ({ subject, frames }: Recording) => {
   const last = frames.length - 1;
-  const shown = useSignal(0);
+  // Starts at a moment in which the suspicion is spreading, because nothing happens in the first frames.
+  const spreading = frames.findIndex(({ opinions }) => opinions.filter((each) => each === 'suspect').length > 5);
+  const shown = useSignal(Math.max(0, spreading));
   const isPlaying = useSignal(false);
   const w = words.value.gossip.ring;
   useEffect(() => {
@@ -67,7 +69,7 @@ export const Ring = ({ subject, frames }: Recording) => {
           const { x, y } = placeOf(i);
           return (
             <g key={i} class={i === subject ? 'subject' : opinion}>
-              <circle cx={x} cy={y} r={i === subject ? 15 : 11} />
+              <circle cx={x} cy={y} r={i === subject ? 18 : 14} />
               <text x={x} y={y + 4} text-anchor="middle">
                 {i + 1}
               </text>
