@@ -22,3 +22,9 @@ test('finds a block of free ports', async () => {
   const first = await findFreePorts(4, 'start the cluster');
   await checkPortsAreFree([first, first + 1, first + 2, first + 3], 'start the cluster');
 });
+
+test('never returns the same ports twice, although they are still free', async () => {
+  const found = new Set<number>();
+  for (let i = 0; i < 100; i++) found.add(await findFreePorts(2, 'start the cluster'));
+  expect(found.size).toBe(100);
+});

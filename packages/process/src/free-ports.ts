@@ -1,22 +1,26 @@
 /** Checks and finds free ports on the loopback address. */
-import { createSocket } from 'node:dgram';
+import { createSocket, type Socket } from 'node:dgram';
 import { createServer } from 'node:net';
 
 /** Lies below the range from which systems choose ports automatically, so a port stays free until the caller uses it. */
 export const portRange = { lowest: 20_000, highest: 32_000 };
 
-/** Where the next search starts. It only moves on, so that two searches of one process find different ports. */
-let offset = Math.floor(Math.random() * (portRange.highest - portRange.lowest));
+/** The range is divided into blocks of this many ports. A process reserves a block by holding its first port for UDP. */
+const blockSize = 24;
 
-/** Returns the first of `count` consecutive ports that are free for TCP and UDP. Throws if it finds none. */
+/**
+ * Returns the first of `count` consecutive ports that are free for TCP and UDP. Throws if it finds none. Their block stays
+ * reserved until this process ends, so that no other search returns it before the caller has opened the ports.
+ */
 export async function freePort(count = 1): Promise<number> {
   const { lowest, highest } = portRange;
   for (let attempts = 0; attempts < 200; attempts++) {
-    if (lowest + offset + count > highest) offset = 0;
-    const first = lowest + offset;
-    offset += count;
-    const ports = Array.from({ length: count }, (_, i) => first + i);
-    if ((await areFree(ports)) && (await Promise.all(ports.map(isFreeForUdp))).every(Boolean)) return first;
+    const block = lowest + blockSize * Math.floor((Math.random() * (highest - lowest - count)) / blockSize);
+    const reservation = await bindUdp(block);
+    if (!reservation) continue;
+    const ports = Array.from({ length: count }, (_, i) => block + 1 + i);
+    if ((await areFree(ports)) && (await Promise.all(ports.map(isFreeForUdp))).every(Boolean)) return block + 1;
+    reservation.close();
   }
   throw new Error(`Cannot find ${count} consecutive free ports from ${lowest} to ${highest}`);
 }
@@ -32,9 +36,16 @@ export const checkPort = (port: number): Promise<string | undefined> =>
     server.listen({ port, host: '127.0.0.1', exclusive: true }, () => server.close(() => resolve(undefined)));
   });
 
-const isFreeForUdp = (port: number): Promise<boolean> =>
+async function isFreeForUdp(port: number): Promise<boolean> {
+  const socket = await bindUdp(port);
+  await socket?.[Symbol.asyncDispose]();
+  return socket !== undefined;
+}
+
+/** Returns a socket that does not keep the process alive, or `undefined` if the port is in use. */
+const bindUdp = (port: number): Promise<Socket | undefined> =>
   new Promise((resolve) => {
     const socket = createSocket('udp4');
-    socket.once('error', () => socket.close(() => resolve(false)));
-    socket.bind(port, '127.0.0.1', () => socket.close(() => resolve(true)));
+    socket.once('error', () => socket.close(() => resolve(undefined)));
+    socket.bind(port, '127.0.0.1', () => resolve(socket.unref()));
   });
