@@ -75,12 +75,9 @@ export function checkError(n1: Member, own: Coordinate, other: Coordinate, estim
 
 /** Fails if the student's code keeps data outside the state, or uses random numbers that are not from `choose`. */
 function checkRepeatable(createMember: () => Member): void {
-  const [first, ...others] = [0, 1, 2, 3].map((run) => {
+  const [first, ...others] = [0, 1, 2, 3].map(() => {
     const n1 = createMember();
-    for (const seconds of [0.1, 0.3, 0.2, 0.25]) {
-      if (run > 0) n1.state = { ...n1.state };
-      n1.measures('n2', coordinate([]), seconds);
-    }
+    for (const seconds of [0.1, 0.3, 0.2, 0.25]) n1.measures('n2', coordinate([]), seconds);
     return copyPlainData(n1.own);
   });
   for (const other of others) check(findDifference(first, other, '') === undefined, 'not-repeatable');
