@@ -55,8 +55,6 @@ test(
     await page.goto(`${origin}/#/playground?nodes=3&seed=7&net=quick&who=rrr`);
     await page.locator('.node').first().waitFor();
 
-    const start = await clock();
-
     // Runs the cluster step by step until it has a leader.
     while ((await leader().count()) === 0) await oneStep('n');
     const first = (await leader().getAttribute('data-node')) ?? '';
@@ -73,7 +71,7 @@ test(
     // Goes to the start, then forward to the crash, and steps back with the arrow key until no node is stopped.
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     await key('Home');
-    await eventually(clock).toBe(start);
+    await eventually(clock).toContain('event 0 of');
     while ((await page.locator('.node.down').count()) === 0) await oneStep('n');
     while ((await page.locator('.node.down').count()) > 0) await oneStep('ArrowLeft');
     expect(await leader().getAttribute('data-node')).toBe(first);
