@@ -57,13 +57,21 @@ async function refuseIfNotStarted(cluster: RunningCluster, id: string): Promise<
   );
 }
 
-/** Returns the last log entry of a node, from its last line with a date. This is where a crash is reported. */
+/** Returns the lines without a date at the end of a node's log. This is where a crash is reported. */
 export async function lastLogLines(cluster: RunningCluster, id: string): Promise<string> {
   let text = '';
   await cluster.logs(id, (more) => {
     text += more;
   });
   const lines = text.trimEnd().split('\n');
-  const lastDated = lines.findLastIndex((line) => /^\d{4}-\d\d-\d\dT/.test(line));
-  return lines.slice(lastDated + 1).join('\n');
+  // Docker reads stdout and stderr separately, so the error of a failed node can appear before its last dated lines.
+  const [lastDated = '', next = ''] = lines.slice(lines.findLastIndex(isDated));
+  const isReordered = lastDated.includes(' down failure=') && !/^(\S+ crashed|Cannot )/.test(next);
+  const start = lines.findLastIndex((line) => isDated(line) && (!isReordered || / up listen=/.test(line)));
+  return lines
+    .slice(start + 1)
+    .filter((line) => !isDated(line))
+    .join('\n');
 }
+
+const isDated = (line: string): boolean => /^\d{4}-\d\d-\d\dT/.test(line);

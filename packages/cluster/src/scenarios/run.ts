@@ -16,6 +16,7 @@ import { hasClients } from '../cluster-lineup.ts';
 import { type NodeObservation, readStatuses } from '../cluster-status.ts';
 import { openCluster } from '../open-cluster.ts';
 import { findFreePorts } from '../ports.ts';
+import { waitUntil } from '../wait-until.ts';
 import {
   clientCount,
   type Outcome,
@@ -23,6 +24,7 @@ import {
   type Scenario,
   type ScenarioContext,
   ScenarioFailed,
+  timeout,
   waitForEqualLogs,
 } from './scenario-context.ts';
 
@@ -103,7 +105,10 @@ async function startClients(stage: ScenarioContext): Promise<Clients> {
   } catch (error) {
     if (!(error instanceof RequestFailed)) throw error;
     // If the scenario failed because a node has crashed, throws an error that describes the crash.
-    await observeCluster(stage, []);
+    // Docker can need several seconds to report that a container has stopped.
+    const allRespond = async (): Promise<true | undefined> =>
+      (await observeCluster(stage, [])).every(({ view }) => view) || undefined;
+    await waitUntil(allRespond, { within: timeout, every: 100, signal: stage.signal });
     throw new ScenarioFailed(t('awaited-clients', { why: error.message }));
   }
 }

@@ -44,7 +44,8 @@ test('files that solve only the main path pass the hands-on scenarios', {
 
   // The containers run the student's code: a mistake in it stops them.
   appendFileSync(lineup['kv-store'] as string, "kvStore.apply = () => { throw new Error('my own mistake'); };");
-  expect(await weekend('cluster scenario steady --runtime docker --nodes 3 --json')).toContain('my own mistake');
+  const crashed = await weekend('cluster scenario steady --runtime docker --nodes 3 --json');
+  expect(crashed, crashed).toContain('my own mistake');
 });
 
 /** Returns the output whatever the exit code is, because a grade below 100 points exits with 1. */

@@ -1,0 +1,18 @@
+/** Tests that the error of a crashed node is found in its log. */
+import { expect, test } from 'vitest';
+import type { RunningCluster } from './running-cluster.ts';
+import { lastLogLines } from './wait-for-nodes.ts';
+
+const dated = (event: string) => `2026-01-01T00:00:00.000Z n1 ${event}`;
+const read = (...lines: string[]) =>
+  lastLogLines({ logs: async (_id, print) => print(lines.join('\n')) } as RunningCluster, 'n1');
+const error = ['n1 crashed: a mistake', '    at apply'];
+
+test.each([0, 1, 2])('finds the whole error if the last dated line follows %i of its lines', async (count) => {
+  const end = error.toSpliced(count, 0, dated('down failure=handler'));
+  expect(await read('an earlier error', dated('up listen=x'), ...end)).toBe(error.join('\n'));
+});
+
+test('ignores the error of an earlier start', async () => {
+  expect(await read(dated('down failure=handler'), ...error, dated('up listen=x'))).toBe('');
+});
