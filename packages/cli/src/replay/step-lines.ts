@@ -4,7 +4,14 @@ import { basename } from 'node:path';
 import { t } from '@weekend/messages/t';
 import type { RecordedCall, Shape } from '@weekend/protocol';
 import type { Change, Step } from '@weekend/trace-view/text';
-import { colorize, fitLine, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import {
+  colorize,
+  displayWidth,
+  fitLine,
+  stripControlCharacters,
+  width,
+  wrapText,
+} from '@weekend/workshop/terminal/text';
 
 /** The maximum number of changes that are listed. For the others, only their number is shown. */
 const maxChanges = 12;
@@ -36,8 +43,8 @@ export const outputLines = (output: readonly string[], indent: string): string[]
   output.flatMap((text) => stripControlCharacters(text).split('\n')).map((line) => `${indent}│ ${line}`);
 
 export function changeLines(changes: readonly Change[], max: number, prefix: string): string[] {
-  const more = changes.length > max ? [t('step-more', { count: changes.length - max })] : [];
-  return [...changes.slice(0, max).map(formatChange), ...more].map((text) => fitLine(text, prefix));
+  const more = changes.length > max ? [fitLine(t('step-more', { count: changes.length - max }), prefix)] : [];
+  return [...changes.slice(0, max).flatMap((change) => formatChange(change, prefix)), ...more];
 }
 
 /** Returns the node's state, one field per line. */
@@ -48,8 +55,11 @@ export function stateLines({ node, state }: Step<Shape>): string[] {
   return [`  ${t('step-knows', { node })}`, ...fields];
 }
 
-function formatChange({ path, before, after }: Change): string {
-  if (before === undefined) return `${path} = ${JSON.stringify(after)}`;
-  if (after === undefined) return t('step-gone', { path, value: JSON.stringify(before) });
-  return `${path}: ${JSON.stringify(before)} → ${JSON.stringify(after)}`;
+/** Returns two lines if the change does not fit into one, so that a long old value does not hide the new one. */
+function formatChange({ path, before, after }: Change, prefix: string): string[] {
+  if (before === undefined) return [fitLine(`${path} = ${JSON.stringify(after)}`, prefix)];
+  if (after === undefined) return [fitLine(t('step-gone', { path, value: JSON.stringify(before) }), prefix)];
+  const [from, to] = [`${path}: ${JSON.stringify(before)}`, `→ ${JSON.stringify(after)}`];
+  if (displayWidth(`${prefix}${from} ${to}`) <= width) return [fitLine(`${from} ${to}`, prefix)];
+  return [fitLine(from, prefix), fitLine(to, ' '.repeat(displayWidth(prefix) + 2))];
 }
