@@ -75,9 +75,9 @@ export class WatchSession {
       (progress) => {
         if (this.#round !== round) return;
         addProgress(round, progress);
+        this.#show.onProgress(round, progress);
         // Starts the process for the next save while the current one still grades the remaining milestones.
         if (progress.kind === 'result') judge.prepare();
-        this.#show.onProgress(round, progress);
       },
     );
     this.#verdict.grade.then(
