@@ -4,16 +4,14 @@
  */
 import { join } from 'node:path';
 import { findMutants } from '@weekend/grading/mutants';
-import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
-import { translateGrade } from '@weekend/runner/grade/translate-grade';
-import { root } from '@weekend/workshop/paths';
-import { stages } from '@weekend/workshop/stages';
 import { expect, test, vi } from 'vitest';
 
-/** Sets the language before any module is loaded, because the Japanese texts are loaded only if they are needed. */
-vi.hoisted(() => {
-  process.env.WEEKEND_LANG = 'ja';
-});
+// Sets the language before these modules load, because the Japanese texts are loaded only if they are needed.
+vi.stubEnv('WEEKEND_LANG', 'ja');
+const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
+const { translateGrade } = await import('@weekend/runner/grade/translate-grade');
+const { root } = await import('@weekend/workshop/paths');
+const { stages } = await import('@weekend/workshop/stages');
 
 /** One mutant of each stage. The tests in `solutions` check the Japanese text of every mistake. */
 const mutants = stages.flatMap((stage) => {

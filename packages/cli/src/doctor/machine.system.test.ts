@@ -1,17 +1,18 @@
 /** Tests the reports about problems of the computer itself. */
-import * as fs from 'node:fs';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { mayWrite } from './machine.ts';
 
-vi.mock('node:fs', async (original) => {
-  const real = await original<typeof fs>();
-  return { ...real, writeFileSync: vi.fn(real.writeFileSync) };
-});
-
 test('reports a full disk, although it accepts an empty file', () => {
-  vi.mocked(fs.writeFileSync).mockImplementationOnce((_, data) => {
+  const write = vi.spyOn(fs, 'writeFileSync').mockImplementationOnce((_, data) => {
     if (data !== '') throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    write.mockRestore();
+    syncBuiltinESMExports();
   });
   const check = mayWrite('temporary files', tmpdir());
   expect(check.ok).toBe(false);

@@ -1,14 +1,19 @@
-import { expect, test, vi } from 'vitest';
-import { askMember } from './control.ts';
-import { event } from './requests.ts';
-
-vi.mock('./control.ts', () => ({ askMember: vi.fn(async () => ({ reply: null })) }));
-vi.mock('@weekend/workshop/terminal/output');
+import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('an event of 512 encoded bytes is sent, and a larger one is refused', async () => {
+  vi.spyOn(workspacePaths, 'home', 'get').mockReturnValue(createTestWorkspace().home);
+  // These modules read the workspace's path when they load.
+  const { serveControl } = await import('./control.ts');
+  const { event } = await import('./requests.ts');
+
+  const onRequest = vi.fn();
+  const member = await serveControl('student', onRequest);
+  onTestFinished(() => void member.close());
   // The payload has 476 bytes. The name and the encoding add 36 bytes.
   const payload = 'é'.repeat(238);
   await expect(event('deploy', `${payload}x`, { name: 'student' })).rejects.toThrow('513 bytes, and Serf allows 512');
   await event('deploy', payload, { name: 'student' });
-  expect(askMember).toHaveBeenCalledExactlyOnceWith('student', { kind: 'event', name: 'deploy', payload });
+  expect(onRequest).toHaveBeenCalledExactlyOnceWith({ kind: 'event', name: 'deploy', payload });
 });

@@ -11,6 +11,9 @@ import type { Step } from './steps.ts';
 /** The tests start hundreds of processes. With this cache, Node.js compiles each file only once. */
 const env: NodeJS.ProcessEnv = { ...process.env, NODE_COMPILE_CACHE: enableCompileCache().directory };
 
+/** Lets Node.js load the modules, as it does for users. Code that Vite has transformed runs more slowly. */
+const nativeModules: readonly string[] = ['--experimental.viteModuleRunner=false', '--experimental.nodeLoader=false'];
+
 /** Resolves to the results of the step. `causes`: see `resultsOfFile`. */
 export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<Result[]> {
   const path = join(root, '.results', step.name.replaceAll(' ', '-'));
@@ -36,6 +39,6 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
 
 function argumentsOf(step: Step, reportFile: string): string[] {
   if (step.kind === 'script') return ['--run', ...step.script.split(' ')];
-  const options = ['--reporter=verbose', '--reporter=json', `--outputFile=${reportFile}`];
+  const options = [...nativeModules, '--reporter=verbose', '--reporter=json', `--outputFile=${reportFile}`];
   return [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...options, ...step.vitestArguments];
 }
