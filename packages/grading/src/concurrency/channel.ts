@@ -1,12 +1,13 @@
 /**
  * Tests a channel with a limited capacity. `send` waits for room, `receive` waits for a value, and the channel can be closed.
  */
-import type { Concurrency } from '@weekend/concurrency';
+import type { Channel, Concurrency } from '@weekend/concurrency';
 import * as fc from 'fast-check';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { ChannelUnderTest } from './channel-under-test.ts';
 import { event } from './check.ts';
 import { runInOrder, runScenario, unusualValues } from './coroutine-test.ts';
+import { callsOverlap } from './in-virtual-time.ts';
 import { manyInterleavings, runMicrotasks } from './interleavings.ts';
 
 export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
@@ -20,7 +21,14 @@ export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
     ...[true, false].map((sendFirst) => () => anyValue(environment, stage, sendFirst)),
     ...[3, 9].map((capacity) => () => manyValues(environment, stage, capacity)),
     () => randomBursts(environment, stage, randomOptions),
+    () => callsOverlap(environment, 'channel', (_world, number) => sendAndClose(stage.channel(1), number)),
   ]);
+
+async function sendAndClose(channel: Channel<number>, value: number): Promise<unknown> {
+  const [first] = await Promise.all([channel.receive(), channel.send(value)]);
+  const rest = await Promise.all([channel.send(1), channel.send(value), channel.close(), channel.receive()]);
+  return [first, rest[3], await channel.receive()].map((each) => each.kind === 'value' && each.value);
+}
 
 type Step = 'send' | 'receive' | 'close' | 'send nothing';
 
@@ -175,11 +183,8 @@ const randomBursts = (
     },
   );
 
-const take = (channel: ChannelUnderTest, step: Step): void => steps[step](channel);
-
-const steps: Record<Step, (channel: ChannelUnderTest) => void> = {
-  send: (channel) => channel.sendNext(),
-  'send nothing': (channel) => channel.send(undefined),
-  receive: (channel) => channel.receive(),
-  close: (channel) => channel.close(),
-};
+function take(channel: ChannelUnderTest, step: Step): void {
+  if (step === 'send') channel.sendNext();
+  else if (step === 'send nothing') channel.send(undefined);
+  else channel[step]();
+}

@@ -48,7 +48,8 @@ export class Coroutine<T> {
       status.error instanceof Error && /^(Type|Reference|BusyWait)Error$/.test(status.error.name);
     if (isNotWritten(status.error) || (isProgrammingError && thrown instanceof Error))
       throw new StageError(status.error);
-    throw failure('error-replaced', { name, error, found: describeThrown(status.error) });
+    const found = thrown instanceof Error ? describeThrown(status.error) : shown(status.error);
+    throw failure('error-replaced', { name, error, found });
   }
 
   get running(): boolean {

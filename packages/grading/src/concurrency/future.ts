@@ -91,11 +91,8 @@ const settlesOnce =
   };
 
 const independentFutures: Step = async (scenario, stage) => {
-  const [tea, coffee, never] = [
-    new ObservedFuture(scenario, stage),
-    new ObservedFuture(scenario, stage),
-    new ObservedFuture(scenario, stage),
-  ];
+  const create = () => new ObservedFuture(scenario, stage);
+  const [tea, coffee, never] = [create(), create(), create()];
   const waiting = never.read();
   coffee.resolve('coffee', true);
   tea.resolve('tea', true);

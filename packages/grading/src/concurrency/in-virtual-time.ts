@@ -3,6 +3,7 @@ import { allCoroutinesBlocked, VirtualWorld, type World } from '@weekend/concurr
 import type { RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
 import { type CoroutineTest, runScenario } from './coroutine-test.ts';
+import { shown } from './lists.ts';
 
 export interface Timed {
   scenario: CoroutineTest;
@@ -25,6 +26,22 @@ export const inVirtualTime = (
       record: (text) => scenario.record(event('at', { ms: world.now, event: text })),
       finish: () => finish(world),
     });
+  });
+
+/** Runs `use` three times in sequence, and then three times concurrently. The results and errors must be the same. */
+export const callsOverlap = (
+  environment: TestEnvironment,
+  name: string,
+  use: (world: World, number: number) => Promise<unknown>,
+): Promise<RuleViolation | undefined> =>
+  inVirtualTime(environment, async ({ scenario, world, finish }) => {
+    const run = async (...numbers: number[]) => {
+      const calls = numbers.map((number) => scenario.start(name, () => use(world, number)));
+      await finish();
+      return calls.map(({ status }) => shown(status, 4));
+    };
+    const alone = [...(await run(1)), ...(await run(2)), ...(await run(3))];
+    check(alone.join() === (await run(1, 2, 3)).join(), 'calls-not-independent', { name });
   });
 
 async function finish(world: VirtualWorld): Promise<void> {

@@ -3,7 +3,7 @@
  */
 import type { Concurrency } from '@weekend/concurrency';
 import { Random } from '@weekend/simulator';
-import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
+import type { MilestoneTest, RandomOptions, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
 import { errorsOf, runInOrder } from './coroutine-test.ts';
 import { inVirtualTime, type Timed } from './in-virtual-time.ts';
@@ -12,11 +12,12 @@ import { shown } from './lists.ts';
 export const longLoop: MilestoneTest<Concurrency> = (stage, randomOptions, environment) =>
   runInOrder([
     ...[even(1, 200), even(5, 61), [...even(0, 50), ...even(5, 9)], even(5, 5), even(1, 1), []].map(
-      (loop) => () => letsOthersRun(environment, stage, [loop], longestWait),
+      (loop) => () => letsOthersRun(environment, stage, [loop]),
     ),
-    () => letsOthersRun(environment, stage, [even(2, 100), even(3, 100)], 2 * longestWait),
-    ...randomLoops(randomOptions).map((loop) => () => letsOthersRun(environment, stage, [loop], longestWait)),
-    ...errorsOf('step 7').map((error) => () => aStepFails(environment, stage, error)),
+    ...randomLoops(randomOptions).map((loop) => () => letsOthersRun(environment, stage, [loop])),
+    () => letsOthersRun(environment, stage, [even(2, 100), even(3, 100)]),
+    // The step fails before the first pause, or after it.
+    ...errorsOf('step 7').flatMap((error) => [0, 5].map((ms) => () => aStepFails(environment, stage, error, ms))),
   ]);
 
 /** The longest allowed delay in milliseconds. The stub states this limit, and that a step takes at most 5 ms. */
@@ -35,18 +36,14 @@ const randomLoops = ({ seed, seeds }: RandomOptions): Loop[] =>
   });
 
 /** While the loops run, another function wants to run four times per millisecond. */
-const letsOthersRun = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  loops: readonly Loop[],
-  most: number,
-): Promise<RuleViolation | undefined> =>
+const letsOthersRun = (environment: TestEnvironment, stage: Concurrency, loops: readonly Loop[]) =>
   inVirtualTime(environment, async (timed) => {
     // Starts the measurement before the loops, because they may block the thread until they end.
     const latest = measureDelay(timed, () => running.some((coroutine) => coroutine.running));
     const running = loops.map((loop, index) => start(timed, stage, loop, index));
     await timed.finish();
     for (const coroutine of running) coroutine.value();
+    const most = loops.length * longestWait;
     check(latest.late <= most, 'thread-blocked', { due: latest.due, late: latest.late, most });
   });
 
@@ -83,17 +80,13 @@ function measureDelay({ world, record, scenario }: Timed, continues: () => boole
   return latest;
 }
 
-const aStepFails = (
-  environment: TestEnvironment,
-  stage: Concurrency,
-  error: unknown,
-): Promise<RuleViolation | undefined> =>
+const aStepFails = (environment: TestEnvironment, stage: Concurrency, error: unknown, stepMs: number) =>
   inVirtualTime(environment, async ({ scenario, world, finish }) => {
     let last = -1;
     const loop = scenario.start('longLoop', () =>
       stage.longLoop(world, 50, (index) => {
         last = index;
-        world.block(2);
+        world.block(stepMs);
         if (index === 7) throw error;
       }),
     );

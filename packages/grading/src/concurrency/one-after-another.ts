@@ -2,7 +2,7 @@
 import type { Concurrency } from '@weekend/concurrency';
 import type { MilestoneTest } from '../suite.ts';
 import { runInOrder } from './coroutine-test.ts';
-import { checkTasks, commonPlans, manyTasks, type TaskRunner, throwsAtOnce } from './tasks.ts';
+import { checkOverlap, checkTasks, commonPlans, manyTasks, type TaskRunner, throwsAtOnce } from './tasks.ts';
 
 export const oneAfterAnother: MilestoneTest<Concurrency> = (stage, _randomOptions, environment) => {
   const serial: TaskRunner = { way: 'oneAfterAnother', limit: 1, run: (tasks) => stage.oneAfterAnother(tasks) };
@@ -12,5 +12,6 @@ export const oneAfterAnother: MilestoneTest<Concurrency> = (stage, _randomOption
       (plans) => () => checkTasks(environment, serial, plans),
     ),
     ...[...commonPlans, manyTasks].map((plans) => () => checkTasks(environment, concurrent, plans)),
+    ...[serial, concurrent].map((runner) => () => checkOverlap(environment, runner)),
   ]);
 };

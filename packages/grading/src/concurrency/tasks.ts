@@ -4,7 +4,7 @@ import { Random } from '@weekend/simulator';
 import type { RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event } from './check.ts';
 import { ExpectedError, unusualErrors, unusualValues } from './coroutine-test.ts';
-import { inVirtualTime, type Timed } from './in-virtual-time.ts';
+import { callsOverlap, inVirtualTime, type Timed } from './in-virtual-time.ts';
 import { isList, shown } from './lists.ts';
 
 export interface Plan {
@@ -89,6 +89,13 @@ export const checkTasks = (
     check(unfinished === 0, 'returned-before-tasks', { way, unfinished, tasks: plans.length });
     const expected = plans.map(outcomeOf);
     check(isList(value, expected), 'wrong-result', { call: way, found: shown(value), expected: shown(expected) });
+  });
+
+/** Tests concurrent calls. Only the second call has a task that fails. */
+export const checkOverlap = (environment: TestEnvironment, { way, run }: TaskRunner) =>
+  callsOverlap(environment, way, (world, call) => {
+    const end = (ms: number) => (ms === 21 ? Promise.reject(new ExpectedError('error of a task')) : ms);
+    return run([3, 1, 2].map((task) => 10 * call + task).map((ms) => () => world.wait(ms).then(() => end(ms))));
   });
 
 const frozenArrayError = /^TypeError: Cannot (assign to read only|delete) property .*\[object Array\]/;

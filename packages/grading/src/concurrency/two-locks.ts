@@ -21,6 +21,7 @@ export const twoLocks: MilestoneTest<Concurrency> = (stage, randomOptions, envir
         (each) => () => everyInterleaving(environment, (schedule) => accountFails(schedule, stage, each, failing)),
       ),
     ),
+    () => everyInterleaving(environment, (schedule) => enoughForOne(schedule, stage)),
     () => inRandomOrder(environment, stage, randomOptions),
   ]);
 
@@ -86,15 +87,13 @@ async function runTransfers(schedule: SchedulePoints, stage: Concurrency, all: r
       (sum, [from, to, amount]) => sum + (to === id ? amount : 0) - (from === id ? amount : 0),
       initialBalance(id),
     );
-    const values = {
-      id,
-      before: initialBalance(id),
-      found: `${bank.balance(id)}`,
-      expected,
-      transfers: all.map(formatTransfer),
-    };
-    check(bank.balance(id) === expected, 'wrong-balance', values);
+    checkBalance(bank, id, expected, all.map(formatTransfer));
   }
+}
+
+function checkBalance(bank: Bank, id: number, expected: number, transfers: string[]): void {
+  const values = { id, before: initialBalance(id), found: `${bank.balance(id)}`, expected, transfers };
+  check(bank.balance(id) === expected, 'wrong-balance', values);
 }
 
 const accountsOf = (all: readonly Transfer[]): Set<number> => new Set(all.flatMap((each) => each.slice(0, 2)));
@@ -134,6 +133,14 @@ async function balanceTooLow(schedule: SchedulePoints, stage: Concurrency, overd
     balances: balances.map(String),
   });
   checkLocksReleased(bank);
+}
+
+/** Runs two transfers at the same time. The balance is enough for only one of them. */
+async function enoughForOne(schedule: SchedulePoints, stage: Concurrency): Promise<void> {
+  const bank = new Bank(schedule, { isForOneTransfer: false });
+  const transfers = [2, 3].map((to) => start(schedule.scenario, stage, bank, [1, to, 60]).name);
+  await schedule.finish();
+  checkBalance(bank, 1, 40, transfers);
 }
 
 async function accountFails(

@@ -5,7 +5,8 @@ import { Random } from '@weekend/simulator';
 import type { MilestoneTest, RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
 import { check, event, failure } from './check.ts';
 import { type CoroutineTest, errorsOf, runInOrder, runScenario } from './coroutine-test.ts';
-import { inVirtualTime, type Timed } from './in-virtual-time.ts';
+import { FairLock } from './fair-lock.ts';
+import { callsOverlap, inVirtualTime, type Timed } from './in-virtual-time.ts';
 import { shown } from './lists.ts';
 import type { JobRunner } from './thread-jobs.ts';
 import { withThreads } from './threads.ts';
@@ -17,6 +18,10 @@ export const workers: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
     ...errorsOf('a worker').flatMap((error) =>
       [0, 15, 29].map((number) => () => workerFails(environment, stage, { number, error })),
     ),
+    () =>
+      callsOverlap(environment, 'countPrimesOn', (world, call) =>
+        stage.countPrimesOn({ count: 2, run: (from, to) => world.wait(call).then(() => to - from) }, 0, 10 * call),
+      ),
     () => onRealThreads(environment, stage),
   ]);
 
@@ -174,7 +179,7 @@ const workerFails = (
 const onRealThreads = (environment: TestEnvironment, stage: Concurrency): Promise<RuleViolation | undefined> =>
   runScenario(environment, (scenario) =>
     withThreads(environment, 1, async (threads) => {
-      const pool = new RealWorkers(scenario, threads);
+      const pool = new RealWorkers(scenario, threads[0] as JobRunner);
       const call = 'countPrimesOn(workers, 0, 3000)';
       const sum = scenario.start(call, () => stage.countPrimesOn(pool, 0, 3000));
       await pool.idle();
@@ -184,20 +189,24 @@ const onRealThreads = (environment: TestEnvironment, stage: Concurrency): Promis
   );
 
 class RealWorkers implements Workers {
-  readonly count: number;
+  readonly count = 1;
   readonly #scenario: CoroutineTest;
-  readonly #free: JobRunner[];
-  readonly #waiting: ((thread: JobRunner) => void)[] = [];
+  readonly #thread: JobRunner;
+  readonly #lock = new FairLock();
   readonly #running = new Set<Promise<unknown>>();
 
-  constructor(scenario: CoroutineTest, threads: readonly JobRunner[]) {
+  constructor(scenario: CoroutineTest, thread: JobRunner) {
     this.#scenario = scenario;
-    this.#free = [...threads];
-    this.count = threads.length;
+    this.#thread = thread;
   }
 
   async run(from: number, to: number): Promise<number> {
-    const running = this.#run(from, to);
+    const running = this.#lock.run(async () => {
+      this.#scenario.record(event('worker-starts', { from, to }));
+      const count = await this.#thread.do({ kind: 'count-primes', from, to });
+      this.#scenario.record(event('worker-ends', { from, to }));
+      return count as number;
+    });
     this.#running.add(running);
     return running.finally(() => this.#running.delete(running));
   }
@@ -208,20 +217,6 @@ class RealWorkers implements Workers {
     while (this.#running.size > 0) {
       await Promise.allSettled(this.#running);
       await allCoroutinesBlocked();
-    }
-  }
-
-  async #run(from: number, to: number): Promise<number> {
-    const thread = this.#free.pop() ?? (await new Promise<JobRunner>((turn) => this.#waiting.push(turn)));
-    try {
-      this.#scenario.record(event('worker-starts', { from, to }));
-      const count = await thread.do({ kind: 'count-primes', from, to });
-      this.#scenario.record(event('worker-ends', { from, to }));
-      return count as number;
-    } finally {
-      const next = this.#waiting.shift();
-      if (next) next(thread);
-      else this.#free.push(thread);
     }
   }
 }

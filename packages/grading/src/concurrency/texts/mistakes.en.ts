@@ -55,6 +55,11 @@ export const mistakes = {
     expected: `it fails with ${error}, the value that was thrown first, unchanged.`,
     hint: 'Do you create a new error, or is there more than one error? Any value can be thrown, also `undefined`.',
   }),
+  'calls-not-independent': ({ name }: { name: string }) => ({
+    found: `The test used ${call(name)} three times in sequence, and then three times concurrently. The outcomes were different.`,
+    expected: 'the same results and errors, because the calls are independent.',
+    hint: 'Does your function change a variable that is declared outside it? All calls share this variable.',
+  }),
   'busy-loop': () => ({
     found: 'A loop reads `world.now` again and again without waiting.',
     expected:
@@ -155,7 +160,7 @@ export const mistakes = {
   }),
   'thread-blocked': ({ due, late, most }: { due: number; late: number; most: number }) => ({
     found: `Another function was ready to continue at ${due} ms, and had to wait ${late} ms for the thread.`,
-    expected: `at most ${most} ms.`,
+    expected: `at most ${most} ms${most > 20 ? ', because two loops were running, and each may block the thread for 20 ms' : ''}.`,
     hint: 'Only `await world.wait(…)` lets timers run. How much time can pass between two such pauses, if the next step takes 5 ms?',
   }),
   'wrong-step': ({ step, done, steps }: { step: string; done: number; steps: number }) => ({

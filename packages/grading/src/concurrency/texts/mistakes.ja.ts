@@ -43,6 +43,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `最初に投げられた値 ${error} のまま失敗します。`,
     hint: '新しいエラーを作っていませんか。エラーが 2 つ以上ありませんか。`undefined` を含め、どんな値でも投げられます。',
   }),
+  'calls-not-independent': ({ name }) => ({
+    found: `テストは ${call(name)} を順番に 3 回使い、次に並行して 3 回使いました。両者の結果が異なりました。`,
+    expected: '呼び出しは互いに独立しているので、結果もエラーも同じです。',
+    hint: '関数の外で宣言した変数を変更していませんか。その変数は、すべての呼び出しで共有されます。',
+  }),
   'busy-loop': () => ({
     found: 'ループが、待たずに `world.now` を繰り返し読んでいます。',
     expected: 'ループは `await world.wait(…)` で待ちます。それまで時間は進まず、ほかの関数も動けません。',
@@ -130,7 +135,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'thread-blocked': ({ due, late, most }) => ({
     found: `別の関数が ${due} ms に再開する予定でしたが、スレッドが空くまで ${late} ms 待ちました。`,
-    expected: `待つのは長くても ${most} ms です。`,
+    expected: `待つのは長くても ${most} ms です。${most > 20 ? '2 つのループが動いていて、それぞれ 20 ms までスレッドを使えるためです。' : ''}`,
     hint: 'タイマーが動けるのは `await world.wait(…)` の間だけです。次のステップに 5 ms かかるとき、休止から次の休止まで最長で何 ms ですか。',
   }),
   'wrong-step': ({ step, done, steps }) => ({

@@ -75,7 +75,7 @@ export const resources = {
   'wrong-balance': ({ id, before, found, expected, transfers }: Balance) => ({
     found: `Account ${id} had ${before}. After ${transfers.map(call).join(' and ')}, it has ${found}.`,
     expected: `${expected}.`,
-    hint: 'Compare each written balance in the events with the read before it. Is the difference `amount`? Was the read still current?',
+    hint: 'Compare each written balance in the events with the read before it. Is the difference `amount`? Did you hold both locks from the check of the balance to the last write?',
   }),
   deadlock: ({ transfers, accounts }: { transfers: readonly string[]; accounts: readonly number[] }) => ({
     found: `${transfers.map(call).join(' and ')} never ${transfers.length === 1 ? 'ends' : 'end'}. ${accounts.length === 0 ? 'No lock is held' : `The locks of these accounts are held: ${accounts.join(', ')}`}.`,

@@ -81,7 +81,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-balance': ({ id, before, found, expected, transfers }) => ({
     found: `口座 ${id} の残高は ${before} でした。${transfers.map(call).join('、')} の後は ${found} です。`,
     expected: `${expected} です。`,
-    hint: '書き込んだ残高を、その前に読んだ残高と比べてください。差は `amount` ですか。読んだ値はまだ最新でしたか。',
+    hint: '書き込んだ残高を、その前に読んだ残高と比べてください。差は `amount` ですか。残高の確認から最後の書き込みまで、両方のロックを持っていましたか。',
   }),
   deadlock: ({ transfers, accounts }) => ({
     found: `${transfers.map(call).join('、')} が終わりません。${accounts.length === 0 ? '持たれているロックはありません' : `ロックが持たれたままの口座は ${accounts.join('、')} です`}。`,
