@@ -62,6 +62,12 @@ const oneByOne = (last: string): History => [
   read('p9', last, 90, 91),
 ];
 
+/** A dozen operations. Seven writes overlap, so a search can need thousands of steps. */
+const manyOverlap = (last: string): History => [
+  ...Array.from({ length: 7 }, (_, i) => write(`p${i}`, `v${i}`, i, 9)),
+  ...['v0', 'v0', 'v0', 'v0', last].map((value, i) => read('p9', value, 10 + 2 * i, 11 + 2 * i)),
+];
+
 const table: readonly (readonly [History, Reason])[] = [
   [[], 'nothing-happened'],
   [[read('p1', null, 0, 1)], 'null-at-first'],
@@ -145,6 +151,8 @@ const table: readonly (readonly [History, Reason])[] = [
   [[write('p1', 1, 0, 1), read('p2', '1', 2, 3)], 'value-never-written'],
   [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', 1, 10, 11)], 'different-types'],
   [[write('p1', 1, 0, 9), write('p2', '1', 0, 9), read('p3', '1', 10, 11)], 'different-types'],
+  [manyOverlap('v0'), 'overlap-in-any-order'],
+  [manyOverlap('v1'), 'no-way-back'],
   [oneByOne('v39'), 'value-written'],
   [oneByOne('v38'), 'write-had-ended'],
   [oneByOne('v7'), 'write-had-ended'],

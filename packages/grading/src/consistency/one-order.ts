@@ -30,7 +30,7 @@ export const oneOrder: MilestoneTest<Consistency> = (stage, randomOptions) =>
     { ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 2) },
     (random) => ({ nodes: random.pick([two, three, three]) }),
     (cluster, random) => {
-      randomWalk(cluster, random, { steps: 50, clients: 5, keys });
+      randomWalk(cluster, random, { steps: 50, clients: 5, keys, repeats: random.happens(0.4) });
       cluster.flows();
       checkAllAnswered(cluster);
       checkSequential(cluster);

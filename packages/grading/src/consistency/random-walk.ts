@@ -15,6 +15,8 @@ export interface WalkProbabilities {
   /** Whether messages can be lost, such as all messages of a disconnected replica. By default, these messages wait. */
   loses?: boolean;
   deletes?: boolean;
+  /** Whether clients write the same few values, including null. By default, each write has a new value. */
+  repeats?: boolean;
   /** The prefix of the clients' names. If a test calls `randomWalk` twice for one cluster, the prefixes must differ. */
   names?: string;
 }
@@ -56,7 +58,8 @@ function asks<S extends Shape>(
   const node = probabilities.moves ? random.pick(cluster.sim.nodes) : walker.home;
   if (!cluster.sim.isUp(node)) return;
   const key = random.pick(probabilities.keys);
-  const value = probabilities.deletes && random.happens(0.2) ? null : `v${step}`;
+  const written = probabilities.repeats ? random.pick(['a', 'a', '', null]) : `v${step}`;
+  const value = probabilities.deletes && random.happens(0.2) ? null : written;
   walker.open = cluster.ask(node, random.happens(0.5) ? { key } : { key, value }, walker.client);
 }
 

@@ -18,7 +18,7 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
     withoutBackup,
     ...lastValues.map(readsAndWrites),
     readsOnlyConfirmedWrites,
-    reversedMessages,
+    ...[[], ['b', 'c', 'c', null, null], Array.from({ length: 40 }, (_, i) => `v${i}`)].map(reversedMessages),
     repeatedReplicate,
     repeatedReplicated,
     backupRefusesClients,
@@ -35,7 +35,7 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
     () => ({ nodes: two }),
     (cluster, random) => {
       const dies = random.pick([undefined, 'n1', 'n1', 'n2']);
-      randomWalk(cluster, random, { steps: 30, clients: 3, keys, moves: true });
+      randomWalk(cluster, random, { steps: 30, clients: 3, keys, moves: true, repeats: random.happens(0.4) });
       if (dies) {
         replaces(cluster, dies, random);
         randomWalk(cluster, random, { steps: 15, clients: 3, keys, moves: true, names: 'd' });
@@ -98,6 +98,9 @@ const readsAndWrites = ([value, reason]: ExpectedValue): ReplicaScenario<Primary
       cluster.answered(put, 'all-arrived');
     }
     cluster.reads('n1', 'x', value, reason);
+    const equalPuts = [value, value].map((each) => cluster.put('n1', 'z', each));
+    cluster.flows();
+    for (const put of equalPuts) cluster.answered(put, 'all-arrived');
     cluster.reads('n1', 'y', null, 'never-written');
     cluster.sim.crash('n1');
     cluster.says('n2', view(5, 'n2', null));
@@ -126,16 +129,15 @@ const readsOnlyConfirmedWrites: ReplicaScenario<PrimaryBackup> = {
 };
 
 /**
- * Many writes arrive at the backup in reverse order. The primary must not confirm any of them before the first one has
- * arrived.
+ * Writes arrive at the backup in reverse order. The primary must not confirm any of them before the first one has
+ * arrived. `between`: the values between the first and the last write.
  */
-const reversedMessages: ReplicaScenario<PrimaryBackup> = {
+const reversedMessages = (between: readonly (string | null)[]): ReplicaScenario<PrimaryBackup> => ({
   nodes: two,
   act(cluster) {
     const isNotFirst: MessageFilter<PrimaryBackup> = ({ message }) =>
       message.kind !== 'Replicate' || message.value !== 'a';
-    const values = ['a', ...Array.from({ length: 40 }, (_, i) => `v${i}`), 'c'];
-    const puts = values.map((value) => cluster.put('n1', 'x', value));
+    const puts = ['a', ...between, 'c'].map((value) => cluster.put('n1', 'x', value));
     for (const packet of [...cluster.onTheirWay].reverse()) if (isNotFirst(packet)) cluster.deliver(packet);
     cluster.flows(isNotFirst);
     for (const put of puts) cluster.unanswered(put, 'backup-behind');
@@ -148,7 +150,7 @@ const reversedMessages: ReplicaScenario<PrimaryBackup> = {
     cluster.says('n2', view(2, 'n2', null));
     cluster.reads('n2', 'x', 'c', 'written-last');
   },
-};
+});
 
 const repeatedReplicate: ReplicaScenario<PrimaryBackup> = {
   nodes: two,
@@ -218,10 +220,12 @@ const lateMessagesOfDeadPrimary: ReplicaScenario<PrimaryBackup> = {
   nodes: two,
   act(cluster) {
     const lost = cluster.put('n1', 'x', 'a');
+    const copies = cluster.copies(cluster.onTheirWay);
     cluster.sim.crash('n1');
     cluster.givesUp(lost);
     cluster.says('n2', view(2, 'n2', null));
-    cluster.reads('n2', 'x', null, 'not-received');
+    cluster.delivers(copies);
+    cluster.reads('n2', 'x', null, 'older-view');
     cluster.answered(cluster.put('n2', 'x', 'b'), 'no-backup');
     cluster.flows();
     cluster.reads('n2', 'x', 'b', 'older-view');

@@ -49,7 +49,7 @@ export const reasons = {
   confirmed: 'the write was confirmed',
   refused: 'a refused write has no effect',
   'older-view': 'later messages belong to an older view',
-  reordered: 'all writes have reached the backup, in reverse order',
+  reordered: 'all messages of the primary have reached the backup, in reverse order',
   'confirmed-before-view': 'the old primary had confirmed this write to its client',
 
   // Histories

@@ -51,7 +51,7 @@ export const reasons: Record<Reason, string> = {
   confirmed: 'この書き込みは確認済みです',
   refused: '拒否された書き込みは効果を持ちません',
   'older-view': '後から届いたメッセージは、古いビューのものです',
-  reordered: 'すべての書き込みが、逆の順番でバックアップに届いています',
+  reordered: 'プライマリのすべてのメッセージが、逆の順番でバックアップに届いています',
   'confirmed-before-view': '前のプライマリが、この書き込みの完了をクライアントに伝えていました',
 
   // Histories
