@@ -15,6 +15,7 @@ export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =
     (calls) => checkProbe(calls, [0, 0, 0, 0, 0, 0, 0, 0, 0, 4], 1),
     (calls) => checkPlace(calls, [7, 0, 9, 5], [2, 0, 3, 1], 2),
     (calls) => checkPlace(calls, [7, 3, 9, 5], [11, 9, 100, 10], 2),
+    checkEachWorkerIsProbed,
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const workers = checkProbe(calls, drawWorkers(random, 8 * size, size), size);
@@ -56,22 +57,18 @@ function checkWorkers(call: 'probe' | 'place', workers: readonly number[], given
   check(workers.length === length, 'wrong-number-of-workers', { call, workers: workers.length, expected: length });
 }
 
+/** Probes 2 of 3 workers 12 times. Each worker is at each position of `draws` equally often. */
+function checkEachWorkerIsProbed(calls: StageCalls): void {
+  const orders = '012 021 102 120 201 210 0121 0212 1020 1202 2010 2101'.split(' ');
+  const probed = orders.flatMap((order) => checkProbe(calls, [...order].map(Number), 1));
+  for (const worker of [0, 1, 2]) check(probed.includes(worker), 'worker-never-probed', { worker });
+}
+
 /** Checks that `probe` prefers no part of the cluster. By chance, the mean of its 1,000 workers differs from 5,000 by about 90. */
 function checkLargeJobs(calls: StageCalls, random: Random): void {
-  const probed = Array.from({ length: 5 }, () =>
-    checkProbe(
-      calls,
-      Array.from({ length: 500 }, () => random.below(10_000)),
-      100,
-    ),
-  );
+  const numbers = (length: number, below: number): number[] => Array.from({ length }, () => random.below(below));
+  const probed = Array.from({ length: 5 }, () => checkProbe(calls, numbers(500, 10_000), 100));
   const mean = Math.round(sum(probed.flat()) / 1000);
   check(Math.abs(mean - 5000) < 600, 'biased-probes', { mean });
-  for (const workers of probed)
-    checkPlace(
-      calls,
-      workers,
-      workers.map(() => random.below(2000)),
-      100,
-    );
+  for (const workers of probed) checkPlace(calls, workers, numbers(workers.length, 2000), 100);
 }

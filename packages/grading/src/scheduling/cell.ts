@@ -42,22 +42,32 @@ export const randomTask = (random: Random, id: string, changes: Partial<Task> = 
 /** Returns a random multiple of 0.5, because a task can need a part of a CPU, or none. */
 const randomSize = (random: Random): number => (random.happens(0.1) ? random.below(2) : random.between(2, 8)) / 2;
 
-/** Returns a machine with up to `most` running tasks. `changes` applies to each of them. */
+/** Returns a machine with up to `most` running tasks. `changes` applies to most of them. */
 export function randomMachine(random: Random, id: string, most: number, changes: Partial<Task> = {}): Machine {
   const created = machine(id, random.between(4, 12), random.between(4, 12));
   created.labels = randomLabels(random);
   const count = random.between(0, most);
   for (let i = 1; i <= count; i++) {
-    const running = randomTask(random, `${id}-t${i}`, changes);
+    const running = randomTask(random, `${id}-t${i}`, random.happens(0.7) ? changes : {});
     if (hasRoom(created, running)) startTask(created, running);
   }
   return created;
 }
 
-const randomLabels = (random: Random): string[] => ['ssd', 'gpu', 'gpu2'].filter(() => random.happens(0.5));
+/** Sometimes resizes the machine, so that the task needs exactly its free CPU, its free memory, or both. */
+export function withExactFit(random: Random, on: Machine, next: Task): Machine {
+  const exact = random.pick<string[]>([[], [], [], ['cpu'], ['memory'], ['cpu', 'memory']]);
+  const total = (resource: 'cpu' | 'memory'): number =>
+    (exact.includes(resource) && on.tasks.reduce((sum, each) => sum + each[resource], next[resource])) || on[resource];
+  return { ...machine(on.id, total('cpu'), total('memory'), on.tasks), labels: on.labels };
+}
 
+const labels = ['ssd', 'gpu', 'gpu2'];
+const randomLabels = (random: Random): string[] => labels.filter(() => random.happens(0.5));
+
+/** Returns up to three affinities. Several of them can have the same label. */
 export const randomAffinities = (random: Random): Task['affinities'] =>
-  randomLabels(random).map((label) => ({ label, weight: random.pick([-100, -50, 0.5, 50, 100]) }));
+  randomLabels(random).map(() => ({ label: random.pick(labels), weight: random.pick([-100, -50, 0.5, 50, 100]) }));
 
 export const copyMachine = (original: Machine): Machine => ({ ...original, tasks: [...original.tasks] });
 

@@ -1,7 +1,7 @@
 /** Tests that only a few random machines with room are compared, as in Nomad, and that the best one is chosen. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../suite.ts';
-import { hasRoom, machine, randomAffinities, randomMachine, randomTask, task } from './cell.ts';
+import { hasRoom, machine, randomAffinities, randomMachine, randomTask, task, withExactFit } from './cell.ts';
 import { check } from './check.ts';
 import { bestOf, isAsGood, scoreOf } from './expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from './stage-calls.ts';
@@ -26,10 +26,10 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const job = { job: 'web', count: 8 };
-    const machines = Array.from({ length: size + 1 }, (_, i) =>
-      randomMachine(random, `m${i + 1}`, 4, random.happens(0.3) ? job : {}),
-    );
     const newTask = randomTask(random, 't1', { ...job, affinities: randomAffinities(random) });
+    const machines = Array.from({ length: size + 1 }, (_, i) =>
+      withExactFit(random, randomMachine(random, `m${i + 1}`, 4, random.happens(0.4) ? job : {}), newTask),
+    );
     checkSelection(calls, machines, newTask, random.between(1, size + 1));
   });
 

@@ -35,13 +35,14 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
         Array.from({ length: 80 }, (_, i) => task(`t${i + 1}`)),
         1,
       ),
-    finishesOneOfTwo,
+    (calls) => checkFinish(calls, machine('m1', 4, 4, ['t1', 't10'].map(ofPair)), 't1'),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const machines = Array.from({ length: random.between(1, 3) }, (_, i) => randomMachine(random, `m${i + 1}`, 2));
     for (let round = 1; round <= 3; round++) {
-      // The ids are not in the order of arrival, and some tasks belong to one job.
-      const job = { job: `web${round}`, count: 8, affinities: randomAffinities(random) };
+      // The ids are not in the order of arrival, and some tasks belong to one job, which grows in each round.
+      const sameSize = random.happens(0.5) && { cpu: 1, memory: 1, priority: 2 };
+      const job = { job: 'web', count: 3 * size, affinities: randomAffinities(random), ...sameSize };
       const queue = Array.from({ length: size }, (_, i) =>
         randomTask(random, `r${round}-t${(5 * i + 3) % 7}`, random.happens(0.5) ? job : {}),
       );
@@ -50,6 +51,7 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     }
   });
 
+const ofPair = (id: string): Task => task(id, { job: 'pair', count: 2 });
 const ofTwo = (id: string): Task => task(id, { cpu: 2, memory: 2 });
 
 /** Repeats the pass on a copy with the student's choices, and checks each of them. */
@@ -83,12 +85,6 @@ function checkPass(calls: StageCalls, machines: readonly Machine[], queue: reado
   machines.forEach((each, i) => {
     checkMachine(each, expected[i] as Machine, 'schedule');
   });
-}
-
-/** Ends one of two tasks of the same job. The other one must continue. */
-function finishesOneOfTwo(calls: StageCalls): void {
-  const pair = { job: 'pair', count: 2 };
-  checkFinish(calls, machine('m1', 4, 4, [task('t1', pair), task('t10', pair)]), 't1');
 }
 
 /** Ends some tasks. Reports some of them twice, and some with the wrong machine. */

@@ -7,10 +7,10 @@ import { runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const preemption: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
-    // The machines are nearly full, so that tasks must be evicted. On the first one, all tasks have the same size.
+    // The machines are nearly full, so that tasks must be evicted. On the first one, most tasks have the same size.
     for (const shared of [{ cpu: 1, memory: 1 }, {}, { job: 'web', count: 9 }]) {
       const tasks = Array.from({ length: random.between(size - 1, size + 1) }, (_, i) =>
-        randomTask(random, `t${i + 2}`, shared),
+        randomTask(random, `t${i + 2}`, random.happens(0.8) ? shared : {}),
       );
       const total = (resource: 'cpu' | 'memory'): number =>
         tasks.reduce((sum, each) => sum + each[resource], random.between(0, 4) / 2) || 4;

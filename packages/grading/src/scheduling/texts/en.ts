@@ -138,7 +138,7 @@ export const en = {
     }),
     'machine-overlooked': ({ machine }: { machine: string }) => ({
       found: `\`select\` returned undefined, but the task fits on ${machine}.`,
-      expected: 'a machine, because a low score is better than no machine.',
+      expected: 'a machine on which the task fits, even if it is late in the list or has a low score.',
       hint: 'Which machines count towards the limit, and which of them wins? A score can be 0 or negative.',
     }),
     'unknown-machine': ({ call, machine }: { call: string; machine: string }) => ({
@@ -283,6 +283,11 @@ export const en = {
       found: `The queues that \`place\` chose contain ${waitsFor} tasks in total.`,
       expected: `at most ${expected}, in the shortest queues of all probed workers.`,
       hint: 'Sort all workers by the lengths of their queues, as numbers, the shortest first. Does each length stay with its worker?',
+    }),
+    'worker-never-probed': ({ worker }: { worker: number }) => ({
+      found: `Worker ${worker} was in \`draws\` in each of these calls, but \`probe\` never returned it.`,
+      expected: 'each worker has the same chance, whatever its number.',
+      hint: 'Does your code skip worker 0, or change the random order? Sorting changes it, and so do numbers as the keys of an object.',
     }),
     'biased-probes': ({ mean }: { mean: number }) => ({
       found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,

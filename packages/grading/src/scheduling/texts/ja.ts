@@ -138,7 +138,7 @@ export const ja: Translation<typeof en> = {
     }),
     'machine-overlooked': ({ machine }) => ({
       found: `\`select\` は undefined を返しましたが、${machine} にはタスクの入る空きがあります。`,
-      expected: 'スコアが低くても、空きのあるマシンがあればその id を返します。',
+      expected: 'リストの後ろにあっても、スコアが低くても、空きのあるマシンがあればその id を返します。',
       hint: '上限に数えるのはどのマシンで、そのうちどれを選びますか。スコアは 0 や負になることもあります。',
     }),
     'unknown-machine': ({ call, machine }) => ({
@@ -262,6 +262,11 @@ export const ja: Translation<typeof en> = {
       found: `\`place\` が選んだキューには、合わせて ${waitsFor} 個のタスクがあります。`,
       expected: `調べたワーカーの中で最も短いキューを選べば、多くても ${expected} 個です。`,
       hint: 'すべてのワーカーを、キューの長さの数値で短い順に並べてください。長さとワーカーの対応は保たれていますか。',
+    }),
+    'worker-never-probed': ({ worker }) => ({
+      found: `ワーカー ${worker} はどの呼び出しでも \`draws\` にありましたが、\`probe\` は一度も返しませんでした。`,
+      expected: '番号に関係なく、どのワーカーも同じ確率で選びます。',
+      hint: 'ワーカー 0 を飛ばしたり、ランダムな順番を変えたりしていませんか。ソートしたり、数をオブジェクトのキーにしたりすると、順番が変わります。',
     }),
     'biased-probes': ({ mean }) => ({
       found: `ワーカーの番号は 0 から 9999 です。調べたワーカーの番号の平均は ${mean} でした。`,
