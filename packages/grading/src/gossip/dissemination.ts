@@ -13,7 +13,7 @@ export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =
   runGossipScenarios(
     stage,
     ['onPing', 'onUpdate', 'selectUpdates'],
-    [...[5, 62].map(sendsChanges), sendsManyUpdates],
+    [...[5, 150].map(sendsChanges), sendsManyUpdates, joinsALargeCluster],
   ) ??
   randomUpdates(stage, ['onPing', 'onUpdate', 'selectUpdates'], randomOptions) ??
   runGossipScenarios(
@@ -22,12 +22,12 @@ export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =
     [spreadsItsAccusations],
   );
 
-/** The member forwards an update, and sends two refutations. How often depends on the size of the cluster. */
+/** The member forwards an update, and refutes suspicions. How often depends on the size of the cluster. */
 const sendsChanges =
   (size: number): GossipScenario =>
   (testNodes) => {
     const model = new OutgoingModel(testNodes.member(names(size)));
-    for (const incarnation of [5, 500]) {
+    for (const incarnation of size < 10 ? [5, 500] : [5]) {
       model.receive(update('alive', 'n3', incarnation, 'n3'), update('suspect', 'n1', incarnation, 'n3'));
       model.drain();
     }
@@ -35,19 +35,26 @@ const sendsChanges =
 
 /** The updates do not fit into one message, and new ones arrive in the meantime. Some messages go to a suspect. */
 const sendsManyUpdates: GossipScenario = (testNodes) => {
-  const model = new OutgoingModel(testNodes.member(names(72)));
-  const updates = names(70).map((name) => update('alive', name, 2, name));
+  const model = new OutgoingModel(testNodes.member(names(47)));
+  const updates = names(45).map((name) => update('alive', name, 2, name));
   for (let i = 2; i < updates.length; i += updatesPerMessage) model.receive(...updates.slice(i, i + updatesPerMessage));
-  for (const late of [update('dead', 'n9', 7, 'n3'), update('alive', 'n71', 2, 'n71')]) {
+  for (const late of [update('dead', 'n9', 7, 'n3'), update('alive', 'n46', 2, 'n46')]) {
     for (let message = 0; message < 5; message++) model.ping();
     model.receive(late);
   }
   model.drain();
-  model.receive(update('suspect', 'n72', 2, 'n3'));
-  model.receive(update('suspect', 'n72', 1, 'n4'));
+  model.receive(update('suspect', 'n47', 2, 'n3'));
+  model.receive(update('suspect', 'n47', 1, 'n4'));
   model.drain();
   model.receive(...updates.slice(-updatesPerMessage).map((each) => ({ ...each, incarnation: 3 })));
-  model.ping('n72');
+  model.ping('n47');
+};
+
+/** A new member learns of all other members at once. It sends each update once before it repeats any. */
+const joinsALargeCluster: GossipScenario = (testNodes) => {
+  const model = new OutgoingModel(testNodes.member(names(2)));
+  model.receive(...names(142).map((name) => update('alive', name, 1, name)));
+  for (let sent = 0; sent < 140; sent += updatesPerMessage) model.ping();
 };
 
 /** A member also sends what it has found out itself: first the suspicion, then the death. */

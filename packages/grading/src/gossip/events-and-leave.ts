@@ -11,8 +11,10 @@ import { randomUpdates } from './random-updates.ts';
 import {
   type GossipScenario,
   hearsUpdates,
+  type Node,
   names,
   runGossipScenarios,
+  sentOf,
   sentUpdates,
   statusOf,
   update,
@@ -37,19 +39,25 @@ const receivesEachEventOnce: GossipScenario = (testNodes) => {
     event(6, 'deploy', 'v1'),
     // These events differ, although their fields can be joined to the same text.
     ...['', ...' :|,-/_'].flatMap((mark) => [event(6, `a${mark}b`, 'c'), event(6, 'a', `b${mark}c`)]),
-    ...Array.from({ length: 70 }, (_, i) => event(70 - i, 'tick')),
+    ...Array.from({ length: 280 }, (_, i) => event(500 - i, 'tick')),
   ];
   const model = new OutgoingModel(n1);
-  for (let copy = 0; copy < 2; copy++)
-    for (let i = 0; i < events.length; i += 15) model.receive(...events.slice(i, i + 15));
+  const first = events.slice(0, 40);
+  for (let copy = 0; copy < 2; copy++) model.receive(...first);
+  hasEachOnce(n1, first);
+  model.ping();
+  model.receive(update('dead', 'n4', 1, 'n3'));
+  model.drain();
+  for (const each of [events, first]) hearsUpdates(n1, 'n2', ...each);
+  hasEachOnce(n1, events);
+};
+
+function hasEachOnce(n1: Node, events: readonly EventUpdate[]): void {
   for (const { time, name, payload } of events) {
     const times = n1.state.events.filter((e) => e.time === time && e.name === name && e.payload === payload).length;
     check(times === 1, 'event-count', { node: n1.me, name, payload, time, times });
   }
-  model.ping();
-  model.receive(update('dead', 'n4', 1, 'n3'));
-  model.drain();
-};
+}
 
 /** The member leaves after a refutation, and while other updates still wait to be sent. */
 const saysGoodbye: GossipScenario = (testNodes) => {
@@ -74,8 +82,8 @@ const staysAway: GossipScenario = (testNodes) => {
   for (const kind of statuses) {
     hearsUpdates(n1, 'n2', ...[1, 5].map((incarnation) => update(kind, 'n1', incarnation, 'n2')));
     n1.hears('n3', { kind: 'ping', sequence: 1 });
-    const updates = n1.sent.flatMap(({ message }) => message.updates ?? []);
-    const isBack = updates.some((each) => each.kind === 'alive' && each.member === 'n1');
+    check(sentOf(n1, 'ack').length > 0, 'ping-without-ack', { node: n1.me, from: 'n3', sequence: 1, acks: 0 });
+    const isBack = sentUpdates(n1).some((each) => each.kind === 'alive' && each.member === 'n1');
     const status = isBack ? 'alive' : statusOf(n1, 'n1');
     check(status === 'left', 'comes-back', { node: n1.me, heard: kind, status });
   }

@@ -23,8 +23,7 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
     stage,
     ['onProbe', 'onProbeTimeout', 'onPing', 'onAck', 'onIndirectPing'],
     [
-      ...Array.from({ length: 15 }, (_, i) => asksOthers(seed + i, 6 - (i % 5), i >= 10)),
-      asksNobodyAfterAnAck,
+      ...Array.from({ length: 8 }, (_, i) => asksOthers(seed + i, 6 - (i % 5), i >= 5)),
       trustsARelayedAck,
       passesAcksOn,
       keepsRequestersApart,
@@ -40,10 +39,16 @@ const asksOthers =
     const n1 = testNodes.member(names(live), seededChoices(seed, 'helpers'));
     knows(n1, 'n7', 'dead', 1);
     knows(n1, 'n8', 'left', 1);
-    const target = probes(n1).to;
-    if (isSuspect) knows(n1, target, 'suspect', 1);
-    n1.fires('probe-timeout');
-    checkHelpers(n1, target, Math.min(indirectProbes, live - 2));
+    for (const isAcknowledged of [false, false, true]) {
+      const { to: target, sequence } = probes(n1);
+      if (isSuspect) knows(n1, target, 'suspect', 1);
+      if (isAcknowledged) n1.hears(target, { kind: 'ack', sequence });
+      n1.fires('probe-timeout');
+      if (isAcknowledged) check(sentOf(n1, 'indirect-ping').length === 0, 'help-after-ack', { node: n1.me, target });
+      else checkHelpers(n1, target, Math.min(indirectProbes, live - 2));
+      n1.hears(target, { kind: 'ack', sequence });
+      knows(n1, target, 'alive', 1);
+    }
   };
 
 function checkHelpers(node: Node, target: string, expected: number): void {
@@ -56,13 +61,6 @@ function checkHelpers(node: Node, target: string, expected: number): void {
     check(false, 'useless-helper', { node: node.me, target, helper: useless, status: statusOf(node, useless) });
   check(helpers.length === expected, 'wrong-number-of-helpers', { node: node.me, target, helpers, expected });
 }
-
-const asksNobodyAfterAnAck: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(6));
-  const target = probesWell(n1);
-  n1.fires('probe-timeout');
-  check(sentOf(n1, 'indirect-ping').length === 0, 'help-after-ack', { node: n1.me, target });
-};
 
 const trustsARelayedAck: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(6));
@@ -90,20 +88,12 @@ const passesAcksOn: GossipScenario = (testNodes) => {
 /** Several requests wait at once. Some have the same requester, target or sequence number. n1 does not know n6. */
 const keepsRequestersApart: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
-  const requests = (
-    [
-      ['n2', 'n4', 7],
-      ['n3', 'n5', 7],
-      ['n2', 'n6', 0],
-      ['n3', 'n4', 9],
-    ] as const
-  ).map(([requester, target, number]) => ({
-    requester,
-    target,
-    number,
-    ping: isAskedToPing(n1, requester, target, number),
-  }));
-  for (const at of [1, 2, 0, 0])
+  knows(n1, 'n5', 'suspect', 1);
+  const requests = [7, 7, 0, 9, 10, 11].map((number, i) => {
+    const [requester, target] = [`n${2 + (i % 2)}`, `n${4 + (i % 3)}`];
+    return { requester, target, number, ping: isAskedToPing(n1, requester, target, number) };
+  });
+  for (const at of [1, 2, 0, 2, 0, 0])
     for (const { requester, target, number, ping } of requests.splice(at, 1)) {
       n1.hears(target, { kind: 'ack', sequence: ping });
       passesOn(n1, requester, target, number);

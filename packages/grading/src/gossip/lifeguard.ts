@@ -72,14 +72,14 @@ const tellsTheSuspect: GossipScenario = (testNodes) => {
 };
 
 const needsLessTimeWithMoreAccusers: GossipScenario = (testNodes) => {
-  const first = secondsToLive(testNodes.member(names(12)), ['n3']);
-  const last = secondsToLive(testNodes.member(names(12)), ['n3', 'n4', 'n5']);
+  const first = secondsToLive(testNodes.member(names(12)), ['n1']);
+  const last = secondsToLive(testNodes.member(names(12)), ['n1', 'n4', 'n5']);
   check(last < first, 'more-accusers-change-nothing', { node: 'n1', member: 'n2', first, last });
 };
 
 const countsEachAccuserOnce: GossipScenario = (testNodes) => {
-  const once = secondsToLive(testNodes.member(names(12)), ['n3']);
-  const repeated = secondsToLive(testNodes.member(names(12)), ['n3', 'n3', 'n3', 'n3']);
+  const once = secondsToLive(testNodes.member(names(12)), ['n1']);
+  const repeated = secondsToLive(testNodes.member(names(12)), ['n1', 'n1', 'n1', 'n1']);
   check(repeated === once, 'accuser-counts-twice', { node: 'n1', member: 'n2', once, repeated });
 };
 
@@ -97,10 +97,11 @@ const forwardsFurtherAccusers: GossipScenario = (testNodes) => {
   }
 };
 
+/** Returns how long the silent n2 stays a suspect. `accusers` must include n1, because its probes of n2 fail. */
 function secondsToLive(node: Node, accusers: readonly string[]): number {
-  for (const accuser of accusers) hearsUpdates(node, accuser, update('suspect', 'n2', 1, accuser));
+  for (const accuser of accusers) hearsUpdates(node, 'n3', update('suspect', 'n2', 1, accuser));
   let seconds = 0;
-  for (; seconds < 60 && statusOf(node, 'n2') === 'suspect'; seconds++) timePasses(node, 1_000, 'nobody');
+  for (; seconds < 60 && statusOf(node, 'n2') === 'suspect'; seconds++) timePasses(node, 1_000, 'n2');
   return seconds;
 }
 

@@ -16,6 +16,7 @@ import {
   runGossipScenarios,
   sentOf,
   statusOf,
+  update,
 } from './test-members.ts';
 
 export const pingAndAck: MilestoneTest<Membership> = (stage) =>
@@ -28,8 +29,8 @@ export const pingAndAck: MilestoneTest<Membership> = (stage) =>
       suspectsTheSilent,
       ignoresLateAcks,
       isAlone,
-      endsTheLastProbe,
       ...(['alive', 'dead', 'left'] as const).map(keepsWhatItKnows),
+      endsTheLastProbe,
     ],
   );
 
@@ -73,10 +74,12 @@ const trustsAcks: GossipScenario = (testNodes) => {
   }
 };
 
+/** The target can send, but not receive. Its ping and its old update do not replace the ack. */
 const suspectsTheSilent: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(4));
-  const { to } = probes(n1);
+  const { to, sequence } = probes(n1);
   check(statusOf(n1, to) === 'alive', 'accused-at-once', { node: n1.me, target: to, status: statusOf(n1, to) });
+  n1.hears(to, { kind: 'ping', sequence, updates: [update('alive', to, 1, to), update('alive', 'n5', 1, 'n5')] });
   n1.fires('probe-timeout');
   probes(n1);
   isSuspect(n1, to);

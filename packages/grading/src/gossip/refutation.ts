@@ -58,10 +58,7 @@ const refutesEachAccusation: GossipScenario = (testNodes) => {
   }
 };
 
-/**
- * An old accusation must not raise the incarnation again. Otherwise, two old messages that circulate would raise it for
- * ever.
- */
+/** An old accusation must not raise the incarnation again. Otherwise, old messages would raise it forever. */
 const ignoresOldAccusations: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(5));
   hearsUpdates(n1, 'n2', update('suspect', 'n1', 9, 'n3'));
@@ -106,10 +103,7 @@ const endsEachSuspicionSeparately: GossipScenario = (testNodes) => {
   });
 };
 
-/**
- * The accusation is repeated again and again, and other members confirm it. The suspect must still be declared dead in
- * time.
- */
+/** Other members keep repeating the accusation. The suspect must still be declared dead in time. */
 const diesDespiteRepetitions: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(8));
   let accusers = 0;

@@ -2,7 +2,7 @@
  * §4.3: tests that members are probed in turn, in an order that each member chooses at random, so that every crash is
  * found in time.
  */
-import type { Membership } from '@weekend/gossip';
+import type { Membership, Status } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
@@ -22,20 +22,22 @@ export const roundRobin: MilestoneTest<Membership> = (stage, { seed }) =>
   runGossipScenarios(
     stage,
     ['onProbe', 'onAck'],
-    [...Array.from({ length: 4 }, (_, i) => leavesNobodyOut(seed + i)), probesInRounds(seed), spreadsOut(seed)],
+    [...Array.from({ length: 3 }, (_, i) => leavesNobodyOut(seed + i)), probesInRounds(seed), spreadsOut(seed)],
   );
 
 const size = 8;
-const periods = 70;
+const periods = 60;
 
 const leavesNobodyOut =
   (seed: number): GossipScenario =>
   (testNodes) => {
     const n1 = testNodes.member(names(size), seededChoices(seed, 'n1'));
-    const longest = 2 * (size - 1) - 1;
+    // In every second run, members keep joining and dying. Each new member can make a round one period longer.
+    const hasChurn = seed % 2 === 0;
+    const longest = 2 * (size - 1) - 1 + (hasChurn ? 5 : 0);
     const probedAt = new Map<Address, number>(names(size).map((name) => [name, 0]));
     for (let period = 1; period <= periods; period++) {
-      if (period === 30) changeMembers(n1, probedAt, period);
+      changeMembers(n1, changesAt(period, hasChurn), probedAt, period);
       probedAt.set(probesWell(n1), period);
       for (const [member, last] of probedAt)
         check(member === n1.me || period - last <= longest, 'left-out', {
@@ -47,16 +49,17 @@ const leavesNobodyOut =
     }
   };
 
-/** In the middle of a round, one member dies, one leaves, and one joins. */
-function changeMembers(node: Node, probedAt: Map<Address, number>, period: number): void {
-  for (const [member, status] of [
-    ['n2', 'dead'],
-    ['n3', 'left'],
-    ['n9', 'alive'],
-  ] as const) {
+function changesAt(period: number, hasChurn: boolean): Record<Address, Status> {
+  if (!hasChurn) return period === 30 ? { n2: 'dead', n3: 'left', n9: 'alive' } : {};
+  return period % 4 === 0 ? { [`n${size + period / 4 - 1}`]: 'dead', [`n${size + period / 4}`]: 'alive' } : {};
+}
+
+/** Changes the status of members in the middle of a round. `period` is also their new incarnation. */
+function changeMembers(node: Node, to: Record<Address, Status>, probedAt: Map<Address, number>, period: number): void {
+  for (const [member, status] of Object.entries(to)) {
     // Also sends the update, for a stage that maintains its order in `onUpdate`. That handler may not be written yet.
-    hearsUpdates(node, 'n4', update(status, member, 1, member));
-    knows(node, member, status, 1);
+    hearsUpdates(node, 'n4', update(status, member, period, member));
+    knows(node, member, status, period);
     if (status === 'alive') probedAt.set(member, period);
     else probedAt.delete(member);
   }
@@ -68,10 +71,19 @@ const probesInRounds =
   (testNodes) => {
     const n1 = testNodes.member(names(5), seededChoices(seed, 'n1'));
     knows(n1, 'n2', 'suspect', 1);
-    for (let round = 0; round < 4; round++) {
-      const targets = Array.from({ length: 4 }, () => probesWell(n1));
+    for (let round = 0; round < 6; round++) {
+      const targets = Array.from({ length: 4 }, (_, i) => {
+        const target = probesWell(n1);
+        // These updates do not change which members are live, so the round continues.
+        if (round > 1 && i < 2) hearsUpdates(n1, 'n3', update(i === 0 ? 'alive' : 'suspect', target, round, 'n3'));
+        return target;
+      });
       check(new Set(targets).size === 4, 'incomplete-round', { node: n1.me, targets });
     }
+    // All members that remain in this round die.
+    const survivor = probesWell(n1);
+    for (const name of names(5).slice(1)) if (name !== survivor) changeMembers(n1, { [name]: 'dead' }, new Map(), 9);
+    probesWell(n1);
   };
 
 /** If all members used the same order, they would all ping the same member at the same time. */

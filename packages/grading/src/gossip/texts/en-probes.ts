@@ -5,7 +5,7 @@ export const probeMistakes = {
   'ping-without-ack': (values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number>) => ({
     found: `${values.from} sent ping #${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
     expected: `one ack with number ${values.sequence}, to ${values.from}.`,
-    hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
+    hint: 'Does `onPing` reply to every ping from every sender, also after `onLeave`? Which number does it put into the ack?',
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began, and ${node} sent no ping to another live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
@@ -35,7 +35,7 @@ export const probeMistakes = {
   'silence-ignored': ({ node, target, status }: Accused) => ({
     found: `${target} did not acknowledge the ping of ${node} within the period, but ${node} lists ${target} as ${status}.`,
     expected: '`suspect`.',
-    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
+    hint: 'Is `state.probe` still set when the next period begins? Does your code then replace `alive` with `suspect`, although the incarnation is the same?',
   }),
   'dead-at-once': ({ node, target }: { node: string; target: string }) => ({
     found: `${target} did not acknowledge one ping, and ${node} lists ${target} as dead.`,
