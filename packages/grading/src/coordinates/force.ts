@@ -15,6 +15,8 @@ const examples: readonly Push[] = [
   ...[0.01, -0.01, -0.06, 0, 2].map(
     (force): Push => [coordinate([0.03], { height: 0.01 }), force, coordinate([0, 0.04], { height: 0.02 })],
   ),
+  // The formula gives heights just below and just above `minHeight`.
+  ...[-0.01, 0.01].map((force): Push => [coordinate([0.04]), force, coordinate([])]),
   // These positions are different, although they are close or have the same numbers.
   [coordinate([0.00005]), -0.001, coordinate([])],
   [coordinate([0.03]), 0.01, coordinate([0, 0.03])],

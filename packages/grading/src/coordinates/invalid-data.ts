@@ -32,8 +32,7 @@ const brokenCoordinates: readonly Coordinate[] = [
     ...[0, 3, 7].map((axis) => ({ ...other, vector: other.vector.with(axis, value) })),
     ...['height', 'error', 'adjustment'].map((field) => ({ ...other, [field]: value })),
   ]),
-  { ...other, vector: [0, 0, 0] },
-  { ...other, vector: [...other.vector, 0] },
+  ...[3, 0, 7, 9].map((length) => ({ ...other, vector: Array.from({ length }, () => 0) })),
 ];
 
 function ignores(member: Member, sent: Coordinate, seconds: number): void {

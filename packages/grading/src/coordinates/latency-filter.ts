@@ -23,13 +23,15 @@ export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
     const measured = new Map<string, number[]>();
     /** The numbers of times whose median explains all moves so far. The task allows two. */
     let windows = [3, 5];
-    for (let i = 0; i < 90; i++) {
-      const name = i < 8 ? 'n2' : random.pick(['n2', 'n3', 'n4']);
-      const seconds = random.pick([0.02, 0.05, 0.08, 0.13, 0.2, 0.3, 2, ...(i < 30 ? [] : [0, 10])]);
+    for (const [name, seconds] of drawMeasurements(random)) {
       const times = [...(measured.get(name) ?? []), seconds];
       measured.set(name, times);
       const used = usedTime(n1, name, seconds);
-      const last = times.slice(-(windows[0] ?? 0));
+      const count = n1.state.latencies[name]?.length ?? 0;
+      // If the member stores only three times, a move that matches the median of five is a coincidence.
+      if (count === 3 && times.length > 3 && windows.includes(3)) windows = [3];
+      const [window = 0] = windows;
+      const last = times.slice(-window);
       const isUsed = (time: number): boolean => Math.abs(time - used) < 0.002 + time / 100;
       windows = windows.filter((size) => medians(times.slice(-size)).some(isUsed));
       check(windows.length > 0, 'wrong-median', {
@@ -41,11 +43,19 @@ export const latencyFilter: MilestoneTest<Coordinates> = (stage, { seed }) => {
       const time = medians(times.slice(-(windows[0] ?? 0))).find(isUsed);
       // The task does not say which small time replaces 0.
       if (time) checkError(n1, own, other, estimate, time);
-      const count = n1.state.latencies[name]?.length ?? 0;
       check(count <= 5, 'too-many-times', { name, count });
     }
   }, story);
 };
+
+/** Returns names and times. As in a large cluster, many members are measured between two pings to the same member. */
+function drawMeasurements(random: Random): (readonly [name: string, seconds: number])[] {
+  const drawn = Array.from({ length: 90 }, (_, i) => {
+    const name = i < 8 ? 'n2' : random.pick(['n2', 'n3', 'n4']);
+    return [name, random.pick([0.02, 0.05, 0.08, 0.13, 0.2, 0.3, 2, ...(i < 30 ? [] : [0, 10])])] as const;
+  });
+  return drawn.toSpliced(70, 0, ...Array.from({ length: 135 }, (_, i) => [`n${i + 5}`, 0.2] as const));
+}
 
 /** Returns the time that explains the move of a member, which starts at the same place each time. The weight is 0.5. */
 function usedTime(n1: Member, name: string, seconds: number): number {
