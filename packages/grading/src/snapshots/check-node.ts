@@ -6,9 +6,8 @@ import { findDifference } from '@weekend/protocol';
 import {
   type Durable,
   type Index,
-  type Members,
   machineOf,
-  type SnapshotHeader,
+  type SnapshotRequest,
   type State,
   type StateMachine,
   termAt,
@@ -49,11 +48,7 @@ export function checkDisk({ me: node, state, disk }: { me: string; state: State;
 }
 
 /** Checks that a snapshot contains the data and the members after `index` entries. */
-export function checkContent(
-  node: string,
-  { machine, members }: { machine: StateMachine; members: Members },
-  index: Index,
-): void {
+export function checkContent(node: string, { machine, members }: SnapshotRequest, index: Index): void {
   const field = wrongField(machine, index);
   check(!field, 'snapshot-data', { node, index, field: field ?? '' });
   const expected = membersAfter(index);
@@ -63,7 +58,7 @@ export function checkContent(
 
 export function checkLastTerm(
   node: string,
-  { lastIndex: index, lastTerm }: Pick<SnapshotHeader, 'lastIndex' | 'lastTerm'>,
+  { lastIndex: index, lastTerm }: Pick<SnapshotRequest, 'lastIndex' | 'lastTerm'>,
 ): void {
   const expected = termOf(index);
   check(lastTerm === expected, 'wrong-last-term', { node, index, found: lastTerm ?? null, expected });

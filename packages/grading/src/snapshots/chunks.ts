@@ -29,7 +29,6 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
       ...deliveries.map(sends),
       leadsAgain,
       twoFollowers,
-
       interrupted,
       ...[1, 2, 3].map(repliesLost),
       ...straysFor(randomOptions),

@@ -28,7 +28,7 @@ const nothingFollows: SnapshotScenario = (start) => {
   }
   commitUntilSnapshot(node);
   finishSnapshot(node);
-  checkLog(node, node.state.lastApplied);
+  checkLog(node);
 };
 
 /** Some entries are committed while the snapshot is written, and others are not. */
@@ -41,16 +41,15 @@ const entriesArrive: SnapshotScenario = (start) => {
     commit(node, lastIndex + 1);
     append(node, end, end + 2, lastIndex);
     finishSnapshot(node);
-    checkLog(node, end + 2);
+    checkLog(node);
     append(node, lastIndex, end + 3, lastIndex);
-    checkLog(node, end + 3);
+    checkLog(node);
   }
 };
 
-/** Checks that the log ends at `end`, and that only the entries after the snapshot still have their commands. */
-function checkLog({ me: node, state }: Node, end: number): void {
+/** Checks that only the entries after the snapshot still have their commands. */
+function checkLog({ me: node, state }: Node): void {
   const lastIndex = state.snapshot?.lastIndex ?? 0;
-  check(state.log.length === end, 'log-length', { node, found: state.log.length, expected: end, lastIndex });
   for (const [i, entry] of state.log.entries()) {
     const index = i + 1;
     if (index > lastIndex)

@@ -21,6 +21,9 @@ export const term: Term = 6;
 /** The size of each part of a snapshot in characters. The data of a few keys has several parts. */
 export const chunkSize = 100;
 
+/** A size with which every snapshot of these tests has one part. */
+export const onePart = 10_000;
+
 const nodes = ['n1', 'n2', 'n3'];
 
 const changes: Record<Index, Members> = {
@@ -70,11 +73,13 @@ const commands: readonly Command[] = [
   put('c2', 3, 'k1', 'v18'),
   put('c3', 1, '2', 'v12', { flags: 3 }),
   put('c1', 3, 'k0', 'v20'),
+  // Leaves room for two snapshots at the longest interval that the task allows, and for entries after them.
+  ...[4, 5, 6, 7, 8].map((seq) => put('c1', seq, 'k0', `v${17 + seq}`)),
 ];
 
-export const history: readonly Entry[] = [1, 1, 1, 2, 2, 2, 2, 4, 4, 4, 4, 4, 5, 5, 5, 5, 5, 5, 5, 5].map(
-  (entryTerm, i) => ({ term: entryTerm, command: commands[i] as Command }),
-);
+const firstTerms = [1, 1, 1, 2, 2, 2, 2, 4, 4, 4, 4, 4];
+
+export const history: readonly Entry[] = commands.map((command, i) => ({ term: firstTerms[i] ?? 5, command }));
 
 /** Returns the term of a committed entry. A leader of the next term appends a no-op after `history`. */
 export const termOf = (index: Index): Term => (index > history.length ? term + 1 : (history[index - 1]?.term ?? 0));

@@ -5,7 +5,7 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { findWrongState } from './check-node.ts';
 import { checkRestored } from './check-restored.ts';
-import { chunkSize, history, partsOfSnapshot, term } from './history.ts';
+import { chunkSize, history, onePart, partsOfSnapshot, term } from './history.ts';
 import { catchesUp, sendsSnapshotTo } from './snapshot-receiver.ts';
 import {
   append,
@@ -21,9 +21,6 @@ import {
 
 const lastIndex = 8;
 
-/** A size with which every snapshot of these tests has one part. */
-const onePart = 10_000;
-
 export const install: MilestoneTest<Snapshots> = (stage) =>
   runSnapshotScenarios(
     stage,
@@ -38,6 +35,8 @@ export const install: MilestoneTest<Snapshots> = (stage) =>
       // The deleted entries are of a later term than the last entry of the snapshot.
       replaces([...history.slice(0, 4), ...uncommitted(6)], 3, partsOfSnapshot(7)),
       replaces(history.slice(0, 5), 5, partsOfSnapshot(lastIndex, term, onePart)),
+      // More than ten parts.
+      replaces([], 0, partsOfSnapshot(15, term, 1)),
       keepsAcknowledged(0),
       keepsAcknowledged(3),
       keepsAcknowledged(3, 14),
@@ -68,8 +67,8 @@ const replaces =
     check(state.log.length === lastIndex, 'conflict-kept', { node: me, lastIndex, found: state.log.length });
     node.crashes();
     checkRestored(node, lastIndex);
-    append(node, lastIndex, 11, 10);
-    commit(node, 11);
+    append(node, lastIndex, lastIndex + 3, lastIndex + 2);
+    commit(node, lastIndex + 3);
   };
 
 /** Figure 13, rule 6: the follower has already acknowledged later entries, and the leader may have committed them. */
@@ -126,9 +125,11 @@ const sendsWhatItInstalled: SnapshotScenario = (start) => {
   sendsSnapshotTo('n2', node);
 };
 
-/** n3 stores the leader's whole log. n2 stores nothing, so it needs the snapshot that the leader has just taken. */
+/** n3 stores the leader's whole log. n2 stores nothing, which must not delay the leader's second snapshot. */
 const compactsWhileLeading: SnapshotScenario = (start) => {
-  const node = start(history);
+  const node = start();
+  installs(node, partsOfSnapshot(5));
+  append(node, 5, history.length, 5);
   makeLeader(node);
   sendsNextSnapshot(node);
 };

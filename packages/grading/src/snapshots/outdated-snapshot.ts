@@ -6,7 +6,7 @@ import { copyPlainData, findDifference } from '@weekend/protocol';
 import type { Index, Snapshots, State, Term } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { history, partsOfSnapshot, term } from './history.ts';
+import { history, onePart, partsOfSnapshot, term } from './history.ts';
 import { append, commit, install, receive, runSnapshotScenarios, type SnapshotScenario } from './test-nodes.ts';
 
 export const outdatedSnapshot: MilestoneTest<Snapshots> = (stage) =>
@@ -48,11 +48,12 @@ function withSameLog(state: State, { log, snapshot }: State): object {
 
 const olderThanSnapshot: SnapshotScenario = (start) => {
   const node = start(history.slice(0, 2));
-  const old = partsOfSnapshot(5);
   install(node, partsOfSnapshot(12));
   const before = copyPlainData(node.state);
-  for (const part of [...old, ...old]) receive(node, part);
-  checkUnchanged(node.me, before, node.state, 5);
+  for (const part of [...partsOfSnapshot(5), ...partsOfSnapshot(5), ...partsOfSnapshot(7, term, onePart)]) {
+    receive(node, part);
+    checkUnchanged(node.me, before, node.state, part.snapshot.lastIndex);
+  }
 };
 
 /** The node stores `stored` entries, and is receiving a snapshot from the current leader. */

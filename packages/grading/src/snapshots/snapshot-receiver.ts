@@ -38,6 +38,7 @@ export function sendsSnapshotTo(
   const other = unstable && new SnapshotReceiver(unstable, node, Array(rounds).fill('restart'));
   for (let round = 0; round < rounds && follower.received < count; round++) {
     node.fires('heartbeat');
+    checkOnePart(node, peer, unstable);
     for (const { to, message } of node.sent)
       if (to === peer) follower.hear(message);
       else if (other && to === unstable) other.hear(message);
@@ -95,7 +96,14 @@ class SnapshotReceiver {
 
   #reply(message: Message): void {
     this.#leader.hears(this.#me, message);
+    checkOnePart(this.#leader, this.#me);
   }
+}
+
+/** Checks that the leader has sent at most one part, and only to `peer`. Parts for `other` do not count. */
+function checkOnePart({ me: node, sent }: Node, peer: Address, other?: Address): void {
+  const receivers = sent.flatMap(({ to, message }) => (message.kind === 'InstallSnapshot' && to !== other ? to : []));
+  check(receivers.length === 0 || receivers.join() === peer, 'needless-parts', { node, peer, receivers });
 }
 
 /** Checks the fields of an InstallSnapshot message (Figure 13). */

@@ -106,10 +106,13 @@ export function commitUntilSnapshot(node: Node): SnapshotRequest {
 export function finishSnapshot(node: Node): void {
   const { lastIndex = 0 } = node.state.writing?.request ?? {};
   const { lastApplied } = node.state;
+  const expected = node.state.log.length;
   // The node writes one part each time the timer fires. 20 times are enough, because the snapshots of these tests have fewer parts.
   for (let part = 0; part < 20 && node.fires('snapshot'); part++) throwIfWrong(node);
   const saved = node.disk.snapshot?.lastIndex ?? null;
   check(saved === lastIndex, 'snapshot-not-saved', { node: node.me, saved, lastIndex });
+  const found = node.state.log.length;
+  check(found === expected, 'log-length', { node: node.me, found, expected, lastIndex });
   checkProgress(node, lastApplied, lastIndex);
   checkDisk(node);
 }
@@ -182,7 +185,7 @@ function checkReply(
   for (const field of ['term', 'lastIndex'] as const)
     check(reply[field] === expected[field], 'wrong-reply-field', { node, field, part: part.chunk + 1 });
   for (let missing = 0; missing < reply.nextChunk; missing++)
-    check(delivered.has(missing), 'part-skipped', { node, requested: reply.nextChunk + 1, missing: missing + 1 });
+    check(delivered.has(missing), 'part-skipped', { node, requested: reply.nextChunk, missing });
   return reply.nextChunk;
 }
 

@@ -18,6 +18,9 @@ interface AfterSnapshot {
   lastIndex: number;
 }
 
+/** `matched` is null if the node sent no successful reply. */
+type Confirmed = AfterSnapshot & { matched: number | null };
+
 /** `found` is null if the value is missing. */
 interface Numbers {
   found: number | null;
@@ -147,6 +150,8 @@ export const en = {
     'log-length': ({ node, found, expected, lastIndex }: AfterSnapshot & { found: number; expected: number }) => ({
       found: `${node} compacted its log up to entry ${lastIndex}, and the log now ends at ${found}.`,
       expected: `the log still ends at ${expected}, because later entries stay and each entry keeps its index.`,
+      hint: 'Which entries do you pass to `logAfter`? The log needs exactly those after `snapshot.lastIndex`.',
+      hintsOf: 'compaction',
     }),
     'later-entry-changed': ({ node, index, lastIndex }: At & AfterSnapshot) => ({
       found: `${node} compacted its log up to entry ${lastIndex}, and entry ${index} is now a different one.`,
@@ -193,12 +198,7 @@ export const en = {
       expected: 'the committed entry. It must never be lost or replaced.',
       hint: 'Which entries do you pass to `logAfter`, and when do you keep the old log?',
     }),
-    'not-installed': ({
-      node,
-      lastIndex,
-      matched,
-      lastApplied,
-    }: AfterSnapshot & { matched: number | null; lastApplied: number }) => ({
+    'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & { lastApplied: number }) => ({
       found: `The leader sent ${node} each requested part of a snapshot up to entry ${lastIndex}. \`lastApplied\` of ${node} is ${lastApplied}, and ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
       expected: `the data up to entry ${lastIndex}, and a successful AppendEntriesReply with this index, so that the leader continues after it.`,
       hint: 'Does `onInstallSnapshot` skip this snapshot by mistake? If not, does each reply name the first missing part, and what do you install and reply after the last part?',
@@ -207,12 +207,7 @@ export const en = {
       found: `${node} installed a snapshot up to entry ${lastIndex}. Its log did not contain this entry of the leader, and now ends at ${found}.`,
       expected: `the end at ${lastIndex}, because the later entries belong to another history (rule 7).`,
     }),
-    'acknowledged-lost': ({
-      node,
-      lastIndex,
-      found,
-      expected,
-    }: AfterSnapshot & { found: number; expected: number }) => ({
+    'acknowledged-lost': ({ node, lastIndex, found, expected }: AfterSnapshot & Numbers) => ({
       found: `${node} stored entries up to ${expected}. Then a snapshot up to ${lastIndex} arrived that agrees with its log, and the log now ends at ${found}.`,
       expected:
         'all later entries stay (rule 6). The leader may have committed them, because the node acknowledged them.',
@@ -227,6 +222,11 @@ export const en = {
       found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has ${received} of the snapshot’s ${count} parts.`,
       expected: 'each time the part that the follower needs next, until the follower has all parts.',
       hint: 'Does each follower get the part that it requested last? Check what `sendSnapshot` sends, and which lines change `state.role`. A follower may restart, or need a second snapshot.',
+    }),
+    'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({
+      found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
+      expected: `at most one part, and only to ${peer}, because each part is large.`,
+      hint: 'Which lines send a part, how often, and to which node? `sendSnapshot` is called again for each part.',
     }),
     'wrong-first-part': ({ node, peer, chunk }: Values<'node' | 'peer', 'chunk'>) => ({
       found: `${node} began to send a snapshot to ${peer} with \`chunk\` ${chunk}.`,
@@ -248,7 +248,7 @@ export const en = {
       expected: `an AppendEntries message with the entries after ${lastIndex}.`,
     }),
     'part-skipped': ({ node, requested, missing }: { node: string; requested: number; missing: number }) => ({
-      found: `${node} requested part ${requested} of a snapshot, but it has never received part ${missing}.`,
+      found: `${node} requested \`chunk\` ${requested} of a snapshot, but it has never received \`chunk\` ${missing}.`,
       expected:
         'the first missing part in `nextChunk`, because the leader sends only the part that the follower requests.',
       hint: 'A follower that restarted can receive a later part first. Which part does it need next?',
@@ -266,12 +266,7 @@ export const en = {
       rule: 'Raft Figure 2: persistent state on all servers',
       hint: 'Which of your lines changes or saves `votedFor` or `currentTerm`?',
     }),
-    'outdated-not-acknowledged': ({
-      node,
-      lastIndex,
-      applied,
-      matched,
-    }: AfterSnapshot & { applied: number; matched: number | null }) => ({
+    'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }: Confirmed & { applied: number }) => ({
       found: `${node} had applied ${applied} entries when a snapshot up to entry ${lastIndex} arrived. Then ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
       expected: `a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}. Otherwise the leader sends the snapshot again and again.`,
       hint: 'The leader sends the snapshot until the follower confirms it. What do you reply if the node already has everything?',

@@ -124,6 +124,7 @@ export const ja: Translation<typeof en> = {
     'log-length': ({ node, found, expected, lastIndex }) => ({
       found: `${node} がログをエントリ ${lastIndex} まで圧縮すると、ログの末尾は ${found} になりました。`,
       expected: `末尾は ${expected} のままです。後のエントリは残り、どのエントリのインデックスも変わりません。`,
+      hint: '`logAfter` にどのエントリを渡していますか。必要なのは、`snapshot.lastIndex` より後のエントリすべてです。',
     }),
     'later-entry-changed': ({ node, index, lastIndex }) => ({
       found: `${node} がログをエントリ ${lastIndex} まで圧縮すると、エントリ ${index} が別のものに変わりました。`,
@@ -187,6 +188,11 @@ export const ja: Translation<typeof en> = {
       expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
       hint: 'どのフォロワーにも、最後に要求された部分を送っていますか。`sendSnapshot` が送るものと、`state.role` を変える行を確認してください。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
     }),
+    'needless-parts': ({ node, peer, receivers }) => ({
+      found: `${node} は 1 回の処理で、スナップショットの部分を ${receivers.join('、次に ')} に送りました。`,
+      expected: `各部分は大きいので、${peer} だけに、多くても 1 つ送ります。`,
+      hint: 'どの行が、何回、どのノードに部分を送っていますか。`sendSnapshot` は部分ごとに呼ばれます。',
+    }),
     'wrong-first-part': ({ node, peer, chunk }) => ({
       found: `${node} は、${peer} へのスナップショットを \`chunk\` ${chunk} から送り始めました。`,
       expected: '`chunk` 0 から送ります。このフォロワーには、このスナップショットの部分がまだありません。',
@@ -207,7 +213,7 @@ export const ja: Translation<typeof en> = {
       expected: `エントリ ${lastIndex} より後を、AppendEntries で送ります。`,
     }),
     'part-skipped': ({ node, requested, missing }) => ({
-      found: `${node} はスナップショットの ${requested} 番目の部分を要求しましたが、${missing} 番目の部分をまだ受け取っていません。`,
+      found: `${node} はスナップショットの \`chunk\` ${requested} を要求しましたが、\`chunk\` ${missing} をまだ受け取っていません。`,
       expected: '`nextChunk` で、足りない最初の部分を要求します。リーダーは、フォロワーが要求した部分だけを送ります。',
       hint: '再起動したフォロワーには、途中の部分が先に届くことがあります。次に必要なのはどの部分ですか。',
     }),
