@@ -9,6 +9,7 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { requestChange } from './random-changes.ts';
 import {
+  acknowledge,
   commitAll,
   latest,
   lead,
@@ -25,21 +26,22 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
     stage,
     ['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'],
     [
-      ...['n1', 'n4'].flatMap((me) =>
-        ['n3', 'n5'].flatMap((from) => silences.map((silence) => hearsCandidate(me, from, silence))),
+      ...['n1', 'n4', 'n5'].flatMap((me) =>
+        ['n3', 'n4', 'n6'].flatMap((from) => (from === me ? [] : silences.map((ms) => hearsCandidate(me, from, ms)))),
       ),
       leaderLeads,
       candidateVotes,
       hasJustStarted,
-      ...[log, logOf([1])].map(learnsOfRemoval),
+      learnsOfRemoval(logOf([1]), ['n3']),
+      learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2']),
     ],
   );
 
-/** n4 is a learner, and n5 is not in this log. Both can be voters in the log of the candidate. */
+/** n4 is a learner, and n5 and n6 are not in this log. All can be voters in the log of the candidate. */
 const log = logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) });
 
 /** The times between the last heartbeat and the vote request. 0: no heartbeat has arrived. */
-const silences = [0, 1, electionTimeout.min - 1, electionTimeout.min + 1, 2 * electionTimeout.max];
+const silences = [0, 1, electionTimeout.min - 1, 2 * electionTimeout.max];
 
 const hearsCandidate =
   (me: Address, from: Address, silence: Millis): MembershipScenario =>
@@ -48,16 +50,20 @@ const hearsCandidate =
     if (silence > 0) node.hears('n2', heartbeat(4, 'n2'));
     // The delivery of the request takes 1 ms.
     node.now += Math.max(0, silence - 1);
-    if (silence > 0 && silence < electionTimeout.min) ignores(node, from, 'follower');
-    else votes(node, from, silence);
+    if (silence === 0 || silence > electionTimeout.min) return votes(node, from, silence);
+    ignores(node, from, 'follower');
+    node.now += electionTimeout.min - silence;
+    votes(node, from, electionTimeout.min + 1);
   };
 
 const leaderLeads: MembershipScenario = (start) => {
   const node = lead(start(log));
-  for (const from of ['n3', 'n5', 'n3']) {
-    write(node);
-    commitAll(node);
-    ignores(node, from, 'leader');
+  const removeLeader = () => requestChange(node, { change: 'remove', member: 'n1' }, 1);
+  for (const step of [write, commitAll, removeLeader]) {
+    step(node);
+    // The milestone `removed-leader` reports a leader that steps down too early.
+    if (node.state.role.kind !== 'leader') return;
+    for (const from of ['n3', 'n4', 'n5']) ignores(node, from, 'leader');
     node.now += electionTimeout.max;
   }
 };
@@ -90,12 +96,17 @@ function votes(node: Node, from: Address, silence: Millis): void {
 
 /** The leader must inform a removed voter. Otherwise, that node starts elections. */
 const learnsOfRemoval =
-  (entries: readonly Entry[]): MembershipScenario =>
+  (entries: readonly Entry[], removed: readonly Address[]): MembershipScenario =>
   (start) => {
     const node = lead(start(entries));
-    commitAll(node);
-    requestChange(node, { change: 'remove', member: 'n3' }, latest(node).version);
-    node.fires('heartbeat');
-    const isSent = node.sent.some(({ to }) => to === 'n3');
-    check(isSent, 'removal-not-sent', { node: node.me, member: 'n3' });
+    for (const member of removed) {
+      commitAll(node);
+      const remove = () => requestChange(node, { change: 'remove', member }, latest(node).version);
+      for (const step of [remove, write, () => acknowledge(node, [member], node.state.commitIndex)]) {
+        step(node);
+        node.fires('heartbeat');
+        const isSent = node.sent.some(({ to }) => to === member);
+        check(isSent, 'removal-not-sent', { node: node.me, member });
+      }
+    }
   };

@@ -2,7 +2,7 @@
 import type { Membership } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { randomChanges } from './random-changes.ts';
+import { catchUp, randomChanges } from './random-changes.ts';
 import {
   acknowledge,
   change,
@@ -26,28 +26,16 @@ export const learnersFirst: MilestoneTest<Membership> = (stage, randomOptions) =
 const catchesUp: MembershipScenario = (start) => {
   const node = withLearner(start(logOf([1, 1, 1, 1])));
   commitAll(node);
-  const { me } = node;
   for (const stored of [2, node.state.commitIndex - 1]) staysLearner(node, stored);
-  const { version } = latest(node);
-  for (let round = 0; round < 10 && !latest(node).voters.includes('n4'); round++) {
-    node.fires('heartbeat');
-    acknowledge(node, ['n4']);
-  }
-  const { voters, learners, version: found } = latest(node);
-  check(voters.includes('n4') && !learners.includes('n4'), 'never-votes', { node: me, member: 'n4' });
-  check(found === version + 1, 'wrong-version', { node: me, found: found ?? null, expected: version + 1 });
+  catchUp(node, 'n4');
 };
 
 /** The learner has caught up before the entry that adds it is committed. */
 const waitsForTheLastChange: MembershipScenario = (start) => {
   const node = withLearner(start(logOf([1])));
-  acknowledge(node, ['n4']);
-  check(!latest(node).voters.includes('n4'), 'second-change', { node: node.me, member: 'n4' });
+  catchUp(node, 'n4');
   commitAll(node);
-  write(node);
-  commitAll(node);
-  acknowledge(node, ['n4']);
-  check(latest(node).voters.includes('n4'), 'never-votes', { node: node.me, member: 'n4' });
+  catchUp(node, 'n4');
 };
 
 /** The learner replies late. It stores the entry that added it, but many others have followed since. */
@@ -64,7 +52,7 @@ const isFarBehind: MembershipScenario = (start) => {
 const joinsAgain: MembershipScenario = (start) => {
   const node = withLearner(start(logOf([1])));
   commitAll(node);
-  acknowledge(node, ['n4']);
+  catchUp(node, 'n4');
   commitAll(node);
   change(node, 'remove', 'n4', latest(node).version);
   commitAll(node);
@@ -72,6 +60,7 @@ const joinsAgain: MembershipScenario = (start) => {
   commitAll(node);
   node.fires('heartbeat');
   staysLearner(node, 1);
+  catchUp(node, 'n4');
 };
 
 /** The learner stores only a part of the committed entries. */

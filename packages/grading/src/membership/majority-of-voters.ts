@@ -54,7 +54,8 @@ const randomCases = (): Case[] =>
     const length = random.between(8, 14);
     const others = ['n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'].slice(0, random.between(1, 7));
     const voters = others.length === 7 || random.happens(0.4) ? others : ['n1', ...others];
-    const stored = Object.fromEntries(others.map((name) => [name, random.between(length - 7, length)]));
+    const drawIndex = () => (random.happens(0.25) ? 0 : random.between(length - 7, length));
+    const stored = Object.fromEntries(others.map((name) => [name, drawIndex()]));
     const sorted = voters.map((name) => stored[name] ?? length).sort((a, b) => b - a);
     return { length, voters, stored, expected: sorted[Math.floor(sorted.length / 2)] as Index };
   });

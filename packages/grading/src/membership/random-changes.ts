@@ -37,7 +37,8 @@ export const randomChanges = ({ seed, seeds }: RandomOptions, focus: Focus): Ran
       const random = new Random(seed + i, 'members');
       const voters = names.slice(0, 1 + ((seed + i) % 7));
       const learners = names.slice(voters.length, voters.length + (random.happens(0.5) ? 0 : random.between(1, 2)));
-      const node = lead(start(logOf([1, 1, 1], { 2: members(1, voters, learners) })));
+      // As after a snapshot, the log does not contain all earlier versions.
+      const node = lead(start(logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) })));
       if (random.happens(0.7)) commitAll(node);
       const history = new History(node, focus);
       for (const event of part) history.continue(new Random(seed + i, `event ${event}`));
@@ -58,6 +59,7 @@ class History {
   continue(random: Random): void {
     const node = this.#node;
     this.#committed = Math.max(this.#committed, node.state.commitIndex);
+    const { learners } = latest(node);
     const dice = random.below(100);
     if (dice < 40) this.#request(random);
     else if (dice < 60) commitAll(node);
@@ -65,7 +67,7 @@ class History {
     else if (dice < 75) acknowledge(node, node.state.peers.slice(0, 1), random.between(1, node.state.log.length));
     else if (dice < 80) this.#loseLeadership(random);
     else if (dice < 83) this.#restart();
-    else if (this.#focus === 'learners') this.#hearLearner(random);
+    else if (this.#focus === 'learners' && learners.length > 0) catchUp(node, random.pick(learners));
     else commitAll(node);
   }
 
@@ -79,32 +81,6 @@ class History {
     if (what === 'remove' && member === 'n1' && voters.length > 1) return;
     if (findObstacle(state) === 'own-term-missing' && this.#focus === 'requests') return;
     requestChange(this.#node, { change: what, member }, read);
-  }
-
-  #hearLearner(random: Random): void {
-    const node = this.#node;
-    const before = latest(node);
-    if (before.learners.length === 0) return;
-    const reason = findObstacle(node.state);
-    node.fires('heartbeat');
-    const served = node.sent.flatMap(({ to, message }) => (message.kind === 'AppendEntries' ? [to] : []));
-    const missing = before.learners.find((learner) => !served.includes(learner));
-    check(reason !== undefined || missing === undefined, 'not-sent', { node: node.me, member: missing ?? '' });
-    const member = random.pick(before.learners);
-    const isComplete = node.state.commitIndex === node.state.log.length;
-    acknowledge(node, [member]);
-    if (reason) {
-      checkUnchanged(node, before, reason, member);
-      return;
-    }
-    for (let round = 0; isComplete && round < 10 && latest(node).version === before.version; round++) {
-      node.fires('heartbeat');
-      acknowledge(node, [member]);
-    }
-    const after = latest(node);
-    if (after.version === before.version && !isComplete) return;
-    check(after.voters.includes(member) && !after.learners.includes(member), 'never-votes', { node: node.me, member });
-    checkChange('add', member, before, after);
   }
 
   /** Another voter leads for a moment and overwrites all entries that are not committed. Then n1 leads again. */
@@ -127,6 +103,30 @@ class History {
     this.#node.crashes();
     lead(this.#node);
   }
+}
+
+/** Lets a learner store the whole log, and checks whether the leader promotes it. */
+export function catchUp(node: Node, member: Address): void {
+  const before = latest(node);
+  const reason = findObstacle(node.state);
+  node.fires('heartbeat');
+  const served = node.sent.flatMap(({ to, message }) => (message.kind === 'AppendEntries' ? [to] : []));
+  const missing = before.learners.find((learner) => !served.includes(learner));
+  check(reason !== undefined || missing === undefined, 'not-sent', { node: node.me, member: missing ?? '' });
+  const isComplete = node.state.commitIndex === node.state.log.length;
+  acknowledge(node, [member]);
+  if (reason) {
+    checkUnchanged(node, before, reason, member);
+    return;
+  }
+  for (let round = 0; isComplete && round < 10 && latest(node).version === before.version; round++) {
+    node.fires('heartbeat');
+    acknowledge(node, [member]);
+  }
+  const after = latest(node);
+  if (after.version === before.version && !isComplete) return;
+  check(after.voters.includes(member) && !after.learners.includes(member), 'never-votes', { node: node.me, member });
+  checkChange('add', member, before, after);
 }
 
 interface Request {

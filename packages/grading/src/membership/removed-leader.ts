@@ -29,9 +29,9 @@ export const removedLeader: MilestoneTest<Membership> = (stage) =>
   );
 
 const stepsDown =
-  (others: readonly Address[]): MembershipScenario =>
+  (others: readonly Address[], i: number): MembershipScenario =>
   (start) => {
-    const node = lead(start(logOf([1, 1], { 2: members(1, ['n1', ...others]) })));
+    const node = lead(start(logOf([1, 1], { 2: members(1, ['n1', ...others], i % 2 === 0 ? [] : ['n6']) })));
     commitAll(node);
     const { voters } = change(node, 'remove', 'n1', 1);
     check(!voters.includes('n1'), 'not-changed', { node: 'n1', change: 'remove', member: 'n1' });
@@ -80,9 +80,13 @@ const startsElection =
     const first = having(1, leaderCommit > 0 ? 'voter' : before);
     const node = start(logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) }), 'n4');
     if (leaderCommit > 0) node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: 3, prevLogTerm: 1, leaderCommit });
-    node.fires('election');
-    const stands = node.state.currentTerm > 4;
-    if (after === 'voter') check(stands, 'voter-does-not-stand', { node: 'n4' });
-    else if (before !== 'voter' || leaderCommit === 3) check(!stands, 'non-voter-stands', { node: 'n4', kind: after });
-    else check(stands, 'removal-stops-elections', { node: 'n4' });
+    // The first election has no winner, so the timer fires again.
+    for (const term of [4, 5]) {
+      node.fires('election');
+      const stands = node.state.currentTerm > term;
+      if (after === 'voter') check(stands, 'voter-does-not-stand', { node: 'n4' });
+      else if (before !== 'voter' || leaderCommit === 3)
+        check(!stands, 'non-voter-stands', { node: 'n4', kind: after });
+      else check(stands, 'removal-stops-elections', { node: 'n4' });
+    }
   };

@@ -105,9 +105,9 @@ export const members = (version: number, voters: readonly Address[], learners: r
 /** Makes n1 the leader of the next term, usually 5. It appends an entry of this term. */
 export function lead(node: Node): Node {
   node.fires('election');
+  check(node.state.role.kind !== 'follower', 'voter-does-not-stand', { node: node.me });
   for (const peer of node.state.peers)
     if (node.state.role.kind !== 'leader') node.hears(peer, vote(node.state.currentTerm));
-  check(node.state.role.kind === 'leader', 'voter-does-not-stand', { node: node.me });
   return node;
 }
 
