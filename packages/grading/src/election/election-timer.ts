@@ -3,7 +3,7 @@
  * `setTimer`.
  */
 import type { Millis } from '@weekend/protocol';
-import { type Election, heartbeatInterval, type Message, type Term } from '@weekend/raft';
+import { type Election, electionTimeout, heartbeatInterval, type Message, type Term } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { standing } from '../raft/check.ts';
 import { heartbeat, heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.ts';
@@ -22,43 +22,48 @@ import {
 } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
 import { timerHistories } from './timer-histories.ts';
-import { isNotInterrupted, keepsWaitingOn, type TimerRule, timerRules } from './timer-rules.ts';
-import { checkVoteGranted } from './vote-checks.ts';
+import { isNotInterrupted, keepsWaitingOn, type Restart, restarts, type TimerRule, timerRules } from './timer-rules.ts';
 
 export const electionTimer: MilestoneTest<Election> = (stage, randomOptions) =>
   runElectionScenarios(stage, handlers, [
-    theLeaderIsHeard,
+    (testNodes) => hearsHeartbeats(testNodes.follower(three, withShortTimeouts), 100, heartbeatInterval),
     ...[[1], [1, 2, 3, 3]].flatMap((log) => timerRules.map((rule) => withLog(rule, log))),
     ...irrelevantMessages.flatMap(([event, message]) => roles.map((role) => keepsWaiting(role, event, message))),
-    aLeaderIsNotInterrupted,
+    everyHeartbeatCounts,
+    (testNodes) => isNotInterrupted(testNodes.follower(three, withShortTimeouts)),
     aDeposedLeaderWaits,
     aLoserWaits,
     manyElectionsLater,
     everyNodeWaitsAnotherTime,
     everyTimeAnotherTime,
-    afterMessagesTheyWaitAnotherTime(threeHeartbeats),
-    afterMessagesTheyWaitAnotherTime(aVote),
+    ...[...restarts, threeHeartbeats, stepsDown].map(waitsRandomlyAfter),
     ...timerHistories(randomOptions),
   ]);
 
 const three = ['n1', 'n2', 'n3'];
 const four = ['n1', 'n2', 'n3', 'n4'];
+const withShortTimeouts = { term: 5, randomChoices: earliestTimers };
 
 const withLog =
   (rule: TimerRule, log: readonly number[]): ElectionScenario =>
   (testNodes) =>
     rule(testNodes.follower(four, { term: 5, log }));
 
-const theLeaderIsHeard: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 5, randomChoices: earliestTimers });
-  n1.hears('n2', heartbeat(5, 'n2'));
-  const stood = startsElectionWithin(n1, 100 * heartbeatInterval, heartbeatInterval - 1, () =>
-    n1.hears('n2', heartbeat(5, 'n2')),
-  );
-  check(!stood, 'timer-not-restarted', { node: 'n1', event: 'heartbeat' });
+/** A busy leader sends messages more often than once per heartbeat interval. Each of them delays the election. */
+const everyHeartbeatCounts: ElectionScenario = (testNodes) => {
+  let previous = 0;
+  for (const count of [12, 13, 14]) {
+    const n1 = testNodes.follower(three, withShortTimeouts);
+    hearsHeartbeats(n1, count, 8);
+    const heardAt = n1.now;
+    // A node may also note the heartbeat and extend its timer later, as long as it waits for a full timeout.
+    const isFullTimeout = nextElectionAt(n1) - heardAt >= Math.min(electionTimeout.min, timeout(n1));
+    check(isFullTimeout || n1.now !== previous, 'heartbeat-without-effect', { node: 'n1' });
+    previous = n1.now;
+  }
 };
 
-const roles = ['follower', 'candidate'] as const;
+const roles = ['follower', 'follower-with-leader', 'candidate'] as const;
 
 /** Messages of n2 that must not restart the timer of a node in `term`. */
 const irrelevantMessages: readonly (readonly [IrrelevantEvent, (term: Term) => Message])[] = [
@@ -73,13 +78,11 @@ const irrelevantMessages: readonly (readonly [IrrelevantEvent, (term: Term) => M
 const keepsWaiting =
   (role: (typeof roles)[number], only: IrrelevantEvent, message: (term: Term) => Message): ElectionScenario =>
   (testNodes) => {
-    const n1 = testNodes[role](four, { term: 5, log: [1] });
+    const n1 = testNodes[role === 'candidate' ? role : 'follower'](four, { term: 5, log: [1] });
+    if (role === 'follower-with-leader') n1.hears('n2', heartbeat(5, 'n2'));
     const { currentTerm } = n1.state;
     keepsWaitingOn(n1, only, () => n1.hears('n2', message(currentTerm)));
   };
-
-const aLeaderIsNotInterrupted: ElectionScenario = (testNodes) =>
-  isNotInterrupted(testNodes.follower(three, { term: 3, randomChoices: earliestTimers }));
 
 /**
  * A leader that steps down must start its election timer, whatever message ended its leadership, and even if the timer
@@ -147,27 +150,33 @@ const everyTimeAnotherTime: ElectionScenario = (testNodes) => {
   }
 };
 
-/** The nodes start their timers with the same event, because they receive the same messages. */
-const afterMessagesTheyWaitAnotherTime =
-  (happens: (node: Node) => void): ElectionScenario =>
+/** Each event that restarts the timer must choose a random timeout. */
+const waitsRandomlyAfter =
+  ({ to, happens }: Omit<Restart, 'event'>): ElectionScenario =>
   (testNodes) => {
-    differ(
-      twentyDraws().map((randomChoices) => {
-        const n1 = testNodes.follower(three, { term: 3, randomChoices });
-        happens(n1);
-        const heardAt = n1.now;
-        startsElectionWithin(n1, 4 * timeout(n1));
-        return n1.now - heardAt;
-      }),
-    );
+    const times: Millis[] = [];
+    for (const randomChoices of twentyDraws()) {
+      const n1 = testNodes[to](four, { term: 5, log: [1], randomChoices });
+      happens(n1);
+      const heardAt = n1.now;
+      times.push(Math.round(nextElectionAt(n1) - heardAt));
+      if (new Set(times).size > 1) return;
+    }
+    differ(times);
   };
 
-const threeHeartbeats = (node: Node): void => {
-  for (let beat = 0; beat < 3; beat++) node.hears('n2', heartbeat(3, 'n2'));
-};
+const threeHeartbeats = { to: 'follower', happens: (node: Node) => hearsHeartbeats(node, 3, 1) } as const;
+const stepsDown = { to: 'leader', happens: (node: Node) => node.hears('n2', heartbeatRefused(100)) } as const;
 
-/** The candidate that all nodes have voted for stops before it becomes the leader. */
-const aVote = (node: Node): void => checkVoteGranted(node, requestVote(4, 'n2'));
+function hearsHeartbeats(node: Node, count: number, gap: Millis): void {
+  const hasStarted = startsElectionWithin(node, count * gap, gap - 1, () => node.hears('n2', heartbeat(5, 'n2')));
+  check(!hasStarted, 'timer-not-restarted', { node: node.me, event: 'heartbeat' });
+}
+
+function nextElectionAt(node: Node): Millis {
+  startsElectionWithin(node, maxElectionWait);
+  return node.now;
+}
 
 /** Fails if all times are equal. Nodes with equal timeouts would split their votes again and again. */
 function differ(times: readonly number[]): void {

@@ -25,6 +25,7 @@ export const majority: MilestoneTest<Election> = (stage, randomOptions) =>
     [
       ...sizes.map((size) => winsWithMajority(size, 0)),
       ...sizes.slice(2).map((size) => winsWithMajority(size, Math.floor((size - 1) / 2))),
+      ...[3, 4, 5].map((size) => winsWithMajority(size, Math.floor((size - 1) / 2), true)),
       aloneWithALog,
       ...unusualNames.map(withUnusualNames),
       aNoIsAnAnswer,
@@ -43,9 +44,16 @@ const sizes = [1, 2, 3, 4, 5, 6, 7];
 
 /** The first `against` nodes refuse, because they are candidates too. The others grant their votes. */
 const winsWithMajority =
-  (size: number, against: number): ElectionScenario =>
+  (size: number, against: number, isSecondElection = false): ElectionScenario =>
   (testNodes) => {
     const n1 = testNodes.candidate(names(size), { term: 3 });
+    if (isSecondElection) {
+      // Other nodes refuse in the first election. Late refusals also arrive during the second one.
+      const old = refusal(n1.state.currentTerm);
+      for (const peer of n1.peers.slice(-against)) n1.hears(peer, old);
+      makeCandidate(n1);
+      for (const peer of n1.peers) n1.hears(peer, old);
+    }
     const { currentTerm } = n1.state;
     checkLeadsExactlyWith(n1, 1, size);
     for (const peer of n1.peers.slice(0, against)) {

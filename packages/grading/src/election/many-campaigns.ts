@@ -54,7 +54,7 @@ const lateMessage = (from: Address, term: Term, random: Random): Message =>
   random.pick([vote(term), refusal(term), requestVote(term, from)]);
 
 function replies(node: Node, { term, granted, refused }: Campaign, peer: Address, random: Random): void {
-  const grants = granted.has(peer) || (!refused.has(peer) && random.happens(0.8));
+  const grants = granted.has(peer) || (!refused.has(peer) && random.happens(term % 2 === 0 ? 0.8 : 0.5));
   (grants ? granted : refused).add(peer);
   node.hears(peer, grants ? vote(term) : refusal(term));
 }

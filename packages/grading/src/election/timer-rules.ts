@@ -5,7 +5,7 @@ import { check } from './check.ts';
 import { startsElectionWithin, timeout } from './election-timeouts.ts';
 import { makeCandidate, makeLeader, type Node, stillLeads } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
-import { checkVoteGranted } from './vote-checks.ts';
+import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
 /**
  * Checks one rule. The node is a follower in a cluster of four, has a log, and has neither voted nor received a heartbeat in this
@@ -16,55 +16,37 @@ export type TimerRule = (node: Node) => void;
 /** The end of a log that is at least as up to date as the logs of these tests. */
 export const upToDate = { lastLogIndex: 4, lastLogTerm: 3 };
 
-interface Restart {
+export interface Restart {
   event: RestartEvent;
-  to: 'follower' | 'candidate';
+  to: 'follower' | 'candidate' | 'leader';
   happens(node: Node): void;
 }
 
+const hearsLeader = (termsAhead: number) => (node: Node) =>
+  node.hears('n2', heartbeat(node.state.currentTerm + termsAhead, 'n2'));
+const grantsVote = (termsAhead: number) => (node: Node) =>
+  checkVoteGranted(node, requestVote(node.state.currentTerm + termsAhead, 'n2', upToDate));
+
 /** Events that must restart the timer. */
-const restarts: readonly Restart[] = [
-  { event: 'heartbeat', to: 'follower', happens: (node) => node.hears('n2', heartbeat(node.state.currentTerm, 'n2')) },
-  {
-    event: 'new-leader',
-    to: 'follower',
-    happens: (node) => node.hears('n2', heartbeat(node.state.currentTerm + 1, 'n2')),
-  },
-  {
-    event: 'lost-election',
-    to: 'candidate',
-    happens: (node) => node.hears('n2', heartbeat(node.state.currentTerm, 'n2')),
-  },
-  {
-    event: 'new-leader',
-    to: 'candidate',
-    happens: (node) => node.hears('n2', heartbeat(node.state.currentTerm + 1, 'n2')),
-  },
+export const restarts: readonly Restart[] = [
+  { event: 'heartbeat', to: 'follower', happens: hearsLeader(0) },
+  { event: 'new-leader', to: 'follower', happens: hearsLeader(1) },
+  { event: 'lost-election', to: 'candidate', happens: hearsLeader(0) },
+  { event: 'new-leader', to: 'candidate', happens: hearsLeader(1) },
+  { event: 'vote', to: 'follower', happens: grantsVote(0) },
+  { event: 'vote', to: 'follower', happens: grantsVote(1) },
   {
     event: 'vote',
     to: 'follower',
-    happens: (node) => checkVoteGranted(node, requestVote(node.state.currentTerm, 'n2', upToDate)),
-  },
-  {
-    event: 'vote',
-    to: 'follower',
-    happens: (node) => checkVoteGranted(node, requestVote(node.state.currentTerm + 1, 'n2', upToDate)),
-  },
-  {
-    event: 'vote',
-    to: 'follower',
-    // The node has refused another candidate of the same term.
+    // The node has refused another candidate of the same term, and has heard an outdated leader.
     happens(node) {
       const term = node.state.currentTerm + 1;
-      node.hears('n3', requestVote(term, 'n3', emptyLog));
+      checkVoteRefused(node, requestVote(term, 'n3', emptyLog));
+      node.hears('n4', heartbeat(term - 2, 'n4'));
       checkVoteGranted(node, requestVote(term, 'n2', upToDate));
     },
   },
-  {
-    event: 'vote',
-    to: 'candidate',
-    happens: (node) => checkVoteGranted(node, requestVote(node.state.currentTerm + 1, 'n2', upToDate)),
-  },
+  { event: 'vote', to: 'candidate', happens: grantsVote(1) },
 ];
 
 /** The event happens just before the timer fires. */
@@ -90,7 +72,7 @@ const ignoresRefusals: TimerRule = (node) => {
 const ignoresRefusedCandidate: TimerRule = (node) => {
   const term = node.state.currentTerm + 1;
   checkVoteGranted(node, requestVote(term, 'n2', upToDate));
-  keepsWaitingOn(node, 'refused-candidate', () => node.hears('n3', requestVote(term, 'n3', upToDate)));
+  keepsWaitingOn(node, 'refused-candidate', () => checkVoteRefused(node, requestVote(term, 'n3', upToDate)));
 };
 
 /**

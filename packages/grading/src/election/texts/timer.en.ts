@@ -10,6 +10,11 @@ export const timer = {
         : 'the election timer starts again with a full timeout.',
     hint: 'After this event, the node must wait before it starts an election. Does its handler set the timer, and with which delay?',
   }),
+  'heartbeat-without-effect': ({ node }: { node: string }) => ({
+    found: `The test ran ${node} again with one more heartbeat from its leader. This heartbeat did not delay the election.`,
+    expected: 'every heartbeat of the current leader restarts the election timer.',
+    hint: 'When does your `onLeaderHeard` return without setting the timer?',
+  }),
   'timer-restarted': ({ node, ms, only }: { node: string; ms: number; only: IrrelevantEvent }) => ({
     found: `For ${ms} ms, ${node} received only ${irrelevantEvents[only]}, and it did not start an election.`,
     expected: 'these messages do not restart the election timer.',

@@ -11,6 +11,11 @@ export const timer: MistakesTranslation<typeof en> = {
         : '選挙タイマーを最初から動かし直します。',
     hint: 'この出来事の後、ノードは選挙を始める前に待つ必要があります。ハンドラーはタイマーを設定していますか。時間はいくつですか。',
   }),
+  'heartbeat-without-effect': ({ node }) => ({
+    found: `リーダーのハートビートを 1 つ増やして ${node} をもう一度動かしましたが、選挙の始まる時刻は変わりませんでした。`,
+    expected: '現在のリーダーのハートビートが届くたびに、選挙タイマーを動かし直します。',
+    hint: '`onLeaderHeard` がタイマーを設定せずに戻るのは、どんなときですか。',
+  }),
   'timer-restarted': ({ node, ms, only }) => ({
     found: `${ms} ms の間、${node} に届いたのは${irrelevantEvents[only]}だけでしたが、選挙を始めませんでした。`,
     expected: 'これらのメッセージでは、選挙タイマーを動かし直しません。',
