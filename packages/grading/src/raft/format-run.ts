@@ -14,7 +14,9 @@ const dependsOn = ['votedFor', 'role.leader', 'role.matchIndex', 'commitIndex', 
 export function formatRun(trace: Trace<Raft>): string[] {
   const told = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
   const before = disks(trace);
-  return [...before, ...formatTranscript(told, formatRaft, { lines: maxEventLines - before.length, dependsOn })];
+  const lines = formatTranscript(told, formatRaft, { lines: maxEventLines - before.length, dependsOn });
+  // Shortens large values, which would fill thousands of lines.
+  return [...before, ...lines.map((line) => line.replace(/\S{200,}/g, (value) => `${value.slice(0, 30)}…`))];
 }
 
 /** Leaves out sent messages that never arrive, except those of the last handler call. */
