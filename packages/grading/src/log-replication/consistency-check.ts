@@ -27,7 +27,7 @@ const three = cluster(3);
 const from = { term: 5, leader: 'n2' };
 
 const fromTheBeginning: ReplicationScenario = (testNodes) => {
-  const n1 = new FollowerChecker(testNodes.follower(three, { term: 4 }), 'answers');
+  const n1 = new FollowerChecker(testNodes.follower(three, { term: 5, votedFor: 'n2' }), 'answers');
   n1.hears(entriesBetween([], { ...from, prev: 0 }));
   n1.hears(entriesBetween(logOf([5, 5]), { ...from, prev: 0 }));
 };

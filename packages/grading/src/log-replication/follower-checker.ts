@@ -35,14 +35,16 @@ export class FollowerChecker {
   hears(message: AppendEntries): void {
     const { state } = this.node;
     const before = { term: state.currentTerm, log: copyPlainData(state.log), commit: state.commitIndex };
+    const [kept, hasVotedForSender] = [electionData(this.node), state.votedFor === message.leaderId];
     this.node.hears(message.leaderId, message);
     this.#checkReplies(message);
     const reason = whyNotMatching(message, before);
-    if (!reason) this.#accepted(message, before);
-    else {
-      this.#refused(message, before, reason);
-      if (reason.kind !== 'old-term') this.#explained(message, before);
-    }
+    if (reason) this.#refused(message, before, reason);
+    else this.#accepted(message, before);
+    const isOld = message.term < before.term;
+    if (reason && !isOld) this.#explained(message, before);
+    const isVoteLost = message.term === before.term && hasVotedForSender && state.votedFor !== message.leaderId;
+    check(isOld ? kept === electionData(this.node) : !isVoteLost, 'election-data-changed', { node: state.me, isOld });
   }
 
   /** Restarts the node with its saved data, and forgets up to which index the two logs match. */
@@ -83,18 +85,9 @@ export class FollowerChecker {
     const lastNew = prevLogIndex + entries.length;
     const replies = this.#replies();
     const reply = replies.length > 0 ? ('refused' as const) : ('none' as const);
-    const values = {
-      node,
-      log: formatEntries(before.log),
-      append: describeAppend(message),
-      reply,
-      index: prevLogIndex,
-    };
-    check(
-      replies.some(({ success }) => success),
-      'wrong-refusal',
-      values,
-    );
+    const [append, log] = [describeAppend(message), formatEntries(before.log)];
+    const isAccepted = replies.some(({ success }) => success);
+    check(isAccepted, 'wrong-refusal', { node, log, append, reply, index: prevLogIndex });
     if (this.#concern === 'answers') return;
     const expected = expectedLog(before.log, message);
     // An entry of this term comes from the same leader, so the two logs match up to there (§5.3, Log Matching).
@@ -182,6 +175,10 @@ export class FollowerChecker {
     return ofKind('AppendEntriesReply', this.node.sent).map(({ message }) => message);
   }
 }
+
+/** Returns the data of stage 03 as a text, for comparison. */
+const electionData = ({ state: { currentTerm, votedFor, role }, timers }: Node): string =>
+  [currentTerm, votedFor, role.kind === 'follower' ? role.leader : role.kind, timers.get('election')].join();
 
 /** Returns the expected log, according to Figure 2, AppendEntries receiver 3 and 4. */
 export function expectedLog(log: readonly Entry[], { prevLogIndex, entries }: AppendEntries): readonly Entry[] {

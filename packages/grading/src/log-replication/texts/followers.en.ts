@@ -9,6 +9,11 @@ export const followers = {
     expected: 'a refusal, so that the leader learns that the logs differ.',
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
   }),
+  'election-data-changed': ({ node, isOld }: { node: string; isOld: boolean }) => ({
+    found: `An AppendEntries of ${isOld ? 'an older term changed the election timer, role, term or' : 'the current term changed the'} vote of ${node}.`,
+    expected: isOld ? 'an outdated leader changes none of them.' : 'the node keeps its vote until the term ends.',
+    hint: 'Stage 03 handles the election timer, `role`, `currentTerm` and `votedFor`. Which of them does your `onAppendEntries` change?',
+  }),
   'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
     found: `${node} had the log ${log} and accepted ${describe(append)}.`,
     expected: `a refusal, because ${whyNot(reason)}.`,

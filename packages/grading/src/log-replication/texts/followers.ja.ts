@@ -8,6 +8,11 @@ export const followers: MistakesTranslation<typeof en> = {
     expected: 'ログの食い違いがリーダーに伝わるように、拒否を返します。',
     hint: '`onAppendEntries` のどの経路でも返信が必要です。返信せずに戻る経路はどれですか。',
   }),
+  'election-data-changed': ({ node, isOld }) => ({
+    found: `${isOld ? '古い' : '現在の'}タームの AppendEntries で、${node} の${isOld ? '選挙タイマー、役割、ターム、投票先のどれか' : '投票先'}が変わりました。`,
+    expected: isOld ? '古いリーダーのメッセージでは、どれも変えません。' : 'タームが終わるまで、投票先を保ちます。',
+    hint: '選挙タイマー、`role`、`currentTerm`、`votedFor` はステージ 03 が扱います。`onAppendEntries` はどれを変えていますか。',
+  }),
   'wrong-success': ({ node, log, append, reason }) => ({
     found: `ログが ${log} だった ${node} は${describe(append)}を受け入れました。`,
     expected: `拒否します。${whyNot(reason)}からです。`,
