@@ -34,3 +34,11 @@ test('a log with a few large entries is compacted, unless the last snapshot is l
   const chunks = Array.from({ length: 70 }, () => 'x'.repeat(million));
   expect([69, 70].map((size) => starts(10, size * million, chunks))).toEqual([false, true]);
 });
+
+test('a snapshot keeps the addresses of added nodes, also if the stage leaves them out', () => {
+  const withAddresses = { ...members, addresses: { n1: 'first:7000' } };
+  const snapshot = { lastIndex: 0, lastTerm: 0, members: withAddresses, terms: [], chunks: [] };
+  const state = { ...bootedState('n1', [], { snapshot }), lastApplied: 10_000 };
+  startSnapshot(stages, state, new Turn<Raft>(0, () => 0));
+  expect(state.writing?.request.members).toEqual(withAddresses);
+});
