@@ -2,7 +2,7 @@
 import type { Answer, KeyValue, Message } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { cas, formatRequest, get, put, remove, removeTree } from './client-requests.ts';
+import { cas, formatReply, formatRequest, get, put, remove, removeTree } from './client-requests.ts';
 import {
   type ClientRequest,
   type Cluster,
@@ -38,7 +38,7 @@ const isWritten = (size: number): KvScenario =>
       const [answer] = asked.answers;
       const { log } = cluster.state('n1');
       const index = log.findLastIndex(({ command }) => command.kind === 'write') + 1;
-      const values = { write: `put x=${value}`, index, reply: JSON.stringify(answer) };
+      const values = { write: `put x=${value}`, index, reply: formatReply(answer) };
       check(answer?.kind === 'written' && answer.index === index, 'wrong-write-index', values);
       cluster.reads(cluster.ask('n1', get('x', 'stale')), value);
     }
@@ -83,7 +83,7 @@ const notBeforeCommit = kvScenario(5, (cluster) => {
   // Waits so briefly that disconnected nodes do not start an election.
   cluster.passes(80);
   const [early] = asked.answers;
-  const values = { write: formatRequest(asked.ask), reply: JSON.stringify(early ?? null) };
+  const values = { write: formatRequest(asked.ask), reply: formatReply(early) };
   check(early === undefined, 'replied-before-commit', values);
   cluster.reads(cluster.ask('n1', get('x', 'stale')), 'old');
   cluster.holds(() => false);
@@ -162,7 +162,7 @@ function isRefused(cluster: Cluster, asked: ClientRequest, leader: string | unde
   const [answer] = asked.answers;
   const { me: node, role, log } = cluster.state(asked.node);
   const isRefusal = answer?.kind === 'not-leader' || answer?.kind === 'unknown';
-  const reply = answer ? JSON.stringify(answer) : null;
+  const reply = answer ? formatReply(answer) : null;
   check(isRefusal, 'not-refused', { node, role: role.kind, request: formatRequest(asked.ask), reply });
   const named = (answer as Extract<Answer, { kind: 'not-leader' }>).leader ?? null;
   const isRight = named === null || named === leader;

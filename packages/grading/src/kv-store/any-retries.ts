@@ -56,9 +56,9 @@ function changesLeader(cluster: Cluster, random: Random, old: string): string {
   return old;
 }
 
-/** Sends the request again until the client learns that it is done. */
+/** Sends the request again until the client gets a reply other than `unknown`. */
 function completes(cluster: Cluster, request: ClientRequest, leader: string): void {
-  const isDone = () => request.answers.some(({ kind }) => kind === 'written');
+  const isDone = () => withoutUnknown(request).length > 0;
   for (let attempt = 0; attempt < 5 && !cluster.within(100, isDone); attempt++) cluster.askAgain(request, leader);
   request.answers = withoutUnknown(request);
   cluster.written(request, true);

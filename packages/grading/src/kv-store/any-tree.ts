@@ -24,6 +24,7 @@ export const anyTree = ({ seed, seeds }: RandomOptions): RandomScenario<Follower
         model.compareList(someText(random, parts));
         model.compareKey(someText(random, parts));
       }
+      for (const key of model.changes.keys()) model.compareList(key);
     },
   }));
 

@@ -1,5 +1,5 @@
 /** Short ways to write client requests in scenarios. */
-import type { Index, Read, ReadMode, RequestId, Write } from '@weekend/raft';
+import type { Answer, Index, Read, ReadMode, RequestId, Write } from '@weekend/raft';
 
 type Put = Extract<Write, { kind: 'put' }>;
 
@@ -28,6 +28,13 @@ export const list = (prefix: string, mode: ReadMode): Read => ({ kind: 'list', p
 
 /** The id of a client without exactly-once writes. */
 export const noSession: RequestId = { session: null, seq: 1 };
+
+/** Returns, for example, `"s1"#2`. The id in a student's reply can be missing. */
+export const formatId = (id: RequestId | undefined): string => `${id && `${JSON.stringify(id.session)}#${id.seq}`}`;
+
+/** Returns the kind of a reply, with the result if it is `written`. */
+export const formatReply = (answer: Answer | undefined): string =>
+  answer?.kind === 'written' ? `\`written\` (done ${answer.done}, index ${answer.index})` : `\`${answer?.kind}\``;
 
 /** Returns, for example, `put x=1 (cas 7)`. */
 export function formatRequest(ask: Read | Write): string {

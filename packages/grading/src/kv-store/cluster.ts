@@ -12,7 +12,7 @@ import type { SimulateOptions } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
 import { check, failure } from './check.ts';
-import { formatRequest, noSession } from './client-requests.ts';
+import { formatId, formatReply, formatRequest, noSession } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
@@ -233,7 +233,7 @@ export class Cluster {
     const answer = this.answered(asked);
     const isRight = answer.kind === 'written' && (done === undefined || answer.done === done);
     const expected = done === undefined ? 'written' : done ? 'done' : 'refused';
-    check(isRight, 'wrong-reply', { ...describe(asked), reply: JSON.stringify(answer), expected });
+    check(isRight, 'wrong-reply', { ...describe(asked), reply: formatReply(answer), expected });
     return answer.kind === 'written' ? answer.index : 0;
   }
 
@@ -247,8 +247,7 @@ export class Cluster {
   /** Expects that a read returns this value. */
   reads(asked: ClientRequest, value: string | undefined): void {
     const answer = this.answered(asked);
-    const values = { ...describe(asked), reply: JSON.stringify(answer), expected: 'read' as const };
-    check(answer.kind === 'read', 'wrong-reply', values);
+    check(answer.kind === 'read', 'wrong-reply', { ...describe(asked), reply: formatReply(answer), expected: 'read' });
     this.isFresh(asked, value);
   }
 
@@ -291,13 +290,11 @@ export class Cluster {
     const ofClient = this.#asked.filter((each) => each.client === client);
     if (ofClient.length === 0) return;
     const asked = ofClient.find((each) => id?.session === each.id.session && id.seq === each.id.seq);
-    const expectedId = JSON.stringify(ofClient[0]?.id);
-    check(asked !== undefined, 'wrong-request-id', { node, found: JSON.stringify(id), expected: expectedId });
+    check(asked !== undefined, 'wrong-request-id', { node, found: formatId(id), expected: formatId(ofClient[0]?.id) });
     const isWrite = asked.ask.kind !== 'get' && asked.ask.kind !== 'list';
     const fits = isWrite ? answer.kind !== 'read' : answer.kind !== 'written' && answer.kind !== 'expired';
     const expected = isWrite ? ('write-result' as const) : ('read-result' as const);
-    const values = { node, request: formatRequest(asked.ask), reply: JSON.stringify(answer), expected };
-    check(fits, 'wrong-reply', values);
+    check(fits, 'wrong-reply', { node, request: formatRequest(asked.ask), reply: formatReply(answer), expected });
     asked.answers.push(answer);
   }
 

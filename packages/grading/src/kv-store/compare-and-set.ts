@@ -4,6 +4,7 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { cas, formatRequest, put, remove } from './client-requests.ts';
 import { type Follower, type FollowerScenario, runFollowerScenarios } from './follower.ts';
+import { formatPairs } from './store-model.ts';
 
 export const compareAndSet: MilestoneTest<KeyValue> = (stage) =>
   runFollowerScenarios(
@@ -36,10 +37,9 @@ const onlyIfUnchanged: FollowerScenario = (n1) => {
   is(n1, cas('foo', 'c', 4), 'b', 3);
   is(n1, cas('foo', 'c', 6), 'b', 3);
   is(n1, cas('foo', 'd', 3), 'd', 8);
-  const [pair] = n1.gets('foo').pairs;
-  const expected = JSON.stringify({ ...pair, createIndex: 1 });
-  const values = { request: 'get foo', found: JSON.stringify(pair ?? null), expected };
-  check(pair?.createIndex === 1, 'wrong-pairs', values);
+  const { pairs } = n1.gets('foo');
+  const expected = formatPairs(pairs.map((pair) => ({ ...pair, createIndex: 1 })));
+  check(pairs[0]?.createIndex === 1, 'wrong-pairs', { request: 'get foo', found: formatPairs(pairs), expected });
 };
 
 /** Indexes must be compared completely, not only in their last digits or bits. */
@@ -56,7 +56,7 @@ const refusedLeavesNothing: FollowerScenario = (n1) => {
   n1.applies(remove('bar', 1));
   const { pairs, index } = n1.lists('');
   const isUnchanged = pairs.length === 1 && pairs[0]?.value === 'a' && pairs[0].flags === 3 && index === 1;
-  check(isUnchanged, 'refused-write-changed-data', { pairs: JSON.stringify(pairs), index });
+  check(isUnchanged, 'refused-write-changed-data', { pairs: formatPairs(pairs), index });
   const found = n1.gets('bar').index;
   check(found === 1, 'wrong-index', { request: 'get bar', found, expected: 1, source: 'store' });
 };

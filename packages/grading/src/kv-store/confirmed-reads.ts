@@ -21,7 +21,7 @@ import {
   runScenarios,
 } from './cluster.ts';
 import { outdatedLeader } from './dangerous-states.ts';
-import { checkLeaderFields } from './stale-reads.ts';
+import { checkLeaderFields, readsStale } from './stale-reads.ts';
 
 export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
@@ -150,6 +150,7 @@ export const withoutMajority = (size: number, mode: ReadMode): KvScenario =>
     if (mode === 'default') cluster.passes(electionTimeout.min + 2);
     for (const ask of [get('x', mode), list('x', mode)]) {
       const { answers } = cluster.ask('n1', ask);
+      readsStale(cluster, 'n1', 'old');
       const isAnswered = cluster.within(2 * heartbeatInterval + 5, () => answers.some(({ kind }) => kind === 'read'));
       check(!isAnswered, 'read-without-majority', { request: formatRequest(ask), reached, size });
     }

@@ -3,7 +3,7 @@
  * lease.
  */
 import type { Millis } from '@weekend/protocol';
-import { electionTimeout, type KeyValue } from '@weekend/raft';
+import { electionTimeout, type KeyValue, type Message } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
@@ -18,7 +18,7 @@ export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
       ...[1, 2, 3, 5].map(isAnswered),
       leaseEnds,
       neverHadOne,
-      countsFromTheQuestion,
+      ...(['ConfirmLeaderReply', 'AppendEntriesReply'] as const).map(countsFromTheQuestion),
       followerBehind('default'),
       deposed,
       ...[2, 4, 5].map((size) => withoutMajority(size, 'default')),
@@ -59,21 +59,28 @@ const neverHadOne = kvScenario(5, (cluster) => {
 
 /**
  * The lease starts when the leader sends its request, not when the replies arrive. A late reply does not prove that there
- * is still no other leader.
+ * is still no other leader. Neither does a later read, or the late commit of a new leader's first entry.
  */
-const countsFromTheQuestion = kvScenario(3, (cluster) => {
-  oldStands(cluster);
-  cluster.holds(({ message }) => message.kind === 'ConfirmLeaderReply');
-  const askedAt = cluster.sim.clock('n1');
-  cluster.ask('n1', get('x', 'default'));
-  cluster.passes(5);
-  replaced(cluster, false);
-  cluster.passes(Math.max(0, askedAt + 100 - cluster.sim.clock('n1')));
-  for (const packet of cluster.sim.packets)
-    if (packet.to === 'n1' && packet.message.kind === 'ConfirmLeaderReply') cluster.sim.deliver(packet);
-  cluster.passes(Math.max(0, askedAt + 5 + electionTimeout.min + 2 - cluster.sim.clock('n1')));
-  isNotStale(cluster, askedAt + 5);
-});
+const countsFromTheQuestion = (late: Message['kind']): KvScenario =>
+  kvScenario(3, (cluster) => {
+    oldStands(cluster);
+    if (late === 'AppendEntriesReply') {
+      cluster.crashes('n1');
+      cluster.restarts('n1');
+      cluster.elects('n1');
+    }
+    cluster.holds(({ message }) => message.kind === late);
+    const askedAt = cluster.sim.clock('n1');
+    cluster.ask('n1', get('x', 'default'));
+    cluster.passes(5);
+    replaced(cluster, false);
+    cluster.passes(Math.max(0, askedAt + 100 - cluster.sim.clock('n1')));
+    cluster.ask('n1', get('x', 'default'));
+    for (const packet of cluster.sim.packets)
+      if (packet.to === 'n1' && packet.message.kind === late) cluster.sim.deliver(packet);
+    cluster.passes(Math.max(0, askedAt + 5 + electionTimeout.min + 2 - cluster.sim.clock('n1')));
+    isNotStale(cluster, askedAt + 5);
+  });
 
 /** The node knows that it is no longer the leader, so its lease has ended. */
 const deposed = kvScenario(3, (cluster) => {

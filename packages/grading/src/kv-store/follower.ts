@@ -10,7 +10,7 @@ import { type RandomScenario, runScenarios } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
-import { formatRequest, get, list, noSession } from './client-requests.ts';
+import { formatId, formatReply, formatRequest, get, list, noSession } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
@@ -97,10 +97,9 @@ export class Follower {
     check(replies.length === 1, 'several-replies', { ...asked, replies: replies.length });
     const { id: repliedTo, answer } = reply.message;
     const isOwnId = repliedTo?.session === null && repliedTo.seq === id.seq;
-    const ids = { found: JSON.stringify(repliedTo), expected: JSON.stringify(id) };
-    check(isOwnId, 'wrong-request-id', { node: 'n1', ...ids });
+    check(isOwnId, 'wrong-request-id', { node: 'n1', found: formatId(repliedTo), expected: formatId(id) });
     const isRead = answer?.kind === 'read' && Array.isArray(answer.pairs);
-    check(isRead, 'wrong-reply', { ...asked, reply: JSON.stringify(answer), expected: 'read' });
+    check(isRead, 'wrong-reply', { ...asked, reply: formatReply(answer), expected: 'read' });
     return answer;
   }
 }

@@ -2,7 +2,7 @@
 import { type KeyValue, lastIndex } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { formatRequest, get, put } from './client-requests.ts';
+import { formatReply, formatRequest, get, list, put } from './client-requests.ts';
 import { type ClientRequest, type Cluster, kvScenario, largeScenario, runScenarios } from './cluster.ts';
 import { overwritten } from './dangerous-states.ts';
 
@@ -71,24 +71,25 @@ const leadsAgain = kvScenario(3, (cluster) => {
 });
 
 /**
- * Both reads were waiting when the node lost its leadership. They must get a reply, which can be a refusal. The first
- * one may return the old value, but not the second one, which arrived after the new value was written.
+ * The reads were waiting when the node lost its leadership. They must get a reply, which can be a refusal. Those of
+ * c2 may return the old value, but not the last one, which arrived after the new value was written.
  */
 const readsToo = kvScenario(3, (cluster) => {
   cluster.elects('n1');
   cluster.puts('n1', put('x', 'old'));
   cluster.passes(60);
   cluster.parts(['n1'], ['n2', 'n3']);
-  const first = cluster.ask('n1', get('x', 'consistent'));
+  const earlier = [get('x', 'consistent'), list('x', 'consistent'), get('x', 'default')].map((read, i) =>
+    cluster.ask('n1', read, { session: null, seq: i + 1 }, 'c2'),
+  );
   cluster.passes(20);
   cluster.elects('n2');
   cluster.puts('n2', put('x', 'new'));
-  const second = cluster.ask('n1', get('x', 'consistent'));
+  const last = cluster.ask('n1', get('x', 'consistent'));
   cluster.passes(5);
   cluster.heals();
-  cluster.answered(first);
-  cluster.answered(second);
-  cluster.isFresh(second, 'new');
+  for (const each of [...earlier, last]) cluster.answered(each);
+  cluster.isFresh(last, 'new');
 });
 
 /** Disconnects a leader, then sends it `count` writes. */
@@ -109,7 +110,7 @@ function isTold(cluster: Cluster, ...lost: readonly ClientRequest[]): void {
   cluster.passes(200);
   for (const { node, ask, client, answers } of lost)
     for (const answer of answers) {
-      const [write, reply] = [formatRequest(ask), JSON.stringify(answer)];
+      const [write, reply] = [formatRequest(ask), formatReply(answer)];
       check(answer.kind !== 'written', 'lost-write-confirmed', { write, client, reply });
       check(answer.kind !== 'expired', 'wrong-reply', { node, request: write, reply, expected: 'unknown' });
     }

@@ -20,6 +20,7 @@ export const lists: MilestoneTest<KeyValue> = (stage, randomOptions) =>
       listsAfter(['a/1', 'a/2', 'b/1', 'a'], [removeTree('a/'), put('a/2', 'again')], ['a', 'b', 'a/2']),
       listsAfter(['a', 'b'], [removeTree('')], ['']),
       listsAfter(['a/1', 'b'], [remove('a/2'), removeTree('a/3')], ['a/', '']),
+      listsAfter(['ab', 'b'], [remove('ab'), put('a', '1'), remove('a'), put('ac', '2')], ['ab', 'a']),
       { large: manyKeys },
       { large: manyDeletions },
       ...anyTree(randomOptions),

@@ -48,9 +48,13 @@ const thoughNobodyWrites = (mode: ReadMode): KvScenario =>
     cluster.elects('n1');
     cluster.puts('n1', put('x', 'new'));
     cluster.passes(100);
-    cluster.crashes('n1');
-    cluster.elects('n3');
-    comesToKnow(cluster, 'n3', mode, 'new');
+    // The second time, n3 has lost its `commitIndex`, and its log can end with the no-op of an older term.
+    for (const leader of ['n1', 'n3']) {
+      cluster.crashes(leader);
+      if (leader === 'n3') cluster.restarts(leader);
+      cluster.elects('n3');
+      comesToKnow(cluster, 'n3', mode, 'new');
+    }
   });
 
 /** n1 had a lease before it was replaced. It is the leader again, but the other leader has written in between. */

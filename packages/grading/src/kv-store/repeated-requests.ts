@@ -1,7 +1,7 @@
 /** Checks the replies to repeated requests. A copy gets the same reply as the original, and changes nothing. */
 import type { Answer } from '@weekend/raft';
 import { check } from './check.ts';
-import { formatRequest, get } from './client-requests.ts';
+import { formatId, formatReply, formatRequest, get } from './client-requests.ts';
 import type { ClientRequest, Cluster } from './cluster.ts';
 
 /** Sends the same request to this node, and checks that the reply is the same as the first one. */
@@ -18,8 +18,7 @@ export function agree(asked: ClientRequest): void {
 }
 
 function checkSame({ ask, id }: ClientRequest, one: Answer | undefined, other: Answer): void {
-  const [first, second] = [JSON.stringify(one ?? null), JSON.stringify(other)];
-  const values = { request: formatRequest(ask), id: `${JSON.stringify(id.session)}#${id.seq}`, first, second };
+  const values = { request: formatRequest(ask), id: formatId(id), first: formatReply(one), second: formatReply(other) };
   check(isSame(one, other), 'different-reply-to-copy', values);
 }
 

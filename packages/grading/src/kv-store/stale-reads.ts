@@ -31,7 +31,7 @@ const allWell = kvScenario(3, (cluster) => {
   cluster.puts('n1', put('x', 'a'));
   cluster.passes(130);
   for (const node of cluster.sim.nodes) {
-    const found = reads(cluster, node, 'a');
+    const found = readsStale(cluster, node, 'a');
     knows(node, found, true);
     const most = node === 'n1' ? 0 : heartbeatInterval * 1.5 + slack;
     wasHeard(node, found, 0, most);
@@ -47,13 +47,13 @@ const leaderGone = kvScenario(3, (cluster) => {
   cluster.crashes('n2');
   cluster.loses(() => true);
   cluster.passes(40);
-  wasHeard('n3', reads(cluster, 'n3', 'a'), 40, 40 + heartbeatInterval + slack);
+  wasHeard('n3', readsStale(cluster, 'n3', 'a'), 40, 40 + heartbeatInterval + slack);
   cluster.passes(2000);
-  const found = reads(cluster, 'n3', 'a');
+  const found = readsStale(cluster, 'n3', 'a');
   wasHeard('n3', found, 2040, 2040 + heartbeatInterval + slack);
   knows('n3', found, false);
   cluster.sleeps('n3');
-  wasHeard('n3', reads(cluster, 'n3', 'a'), 2040 + longSleep, 2040 + longSleep + heartbeatInterval + slack);
+  wasHeard('n3', readsStale(cluster, 'n3', 'a'), 2040 + longSleep, 2040 + longSleep + heartbeatInterval + slack);
 });
 
 /** n3 has heard from the old leader but not from the new one, which was a follower until now. */
@@ -62,13 +62,13 @@ const leaderChanges = kvScenario(3, (cluster) => {
   cluster.passes(60);
   cluster.holds(({ message }) => message.kind === 'AppendEntries');
   cluster.elects('n2');
-  wasHeard('n2', reads(cluster, 'n2', undefined), 0);
-  knows('n3', reads(cluster, 'n3', undefined), false);
+  wasHeard('n2', readsStale(cluster, 'n2', undefined), 0);
+  knows('n3', readsStale(cluster, 'n3', undefined), false);
 });
 
 const neverHeard = kvScenario(3, (cluster) => {
   cluster.passes(5);
-  const found = reads(cluster, 'n2', undefined);
+  const found = readsStale(cluster, 'n2', undefined);
   knows('n2', found, false);
   wasHeard('n2', found, null);
 });
@@ -82,20 +82,18 @@ const afterACrash = kvScenario(3, (cluster) => {
   cluster.parts(['n3'], ['n1', 'n2']);
   cluster.restarts('n3');
   cluster.passes(10);
-  const found = reads(cluster, 'n3', undefined);
+  const found = readsStale(cluster, 'n3', undefined);
   knows('n3', found, false);
   wasHeard('n3', found, null);
 });
 
-function reads(cluster: Cluster, node: Address, value: string | undefined): Found {
+/** Checks that a node replies to a stale read immediately, with this value. */
+export function readsStale(cluster: Cluster, node: Address, value: string | undefined): Found {
   const asked = cluster.ask(node, get('x', 'stale'));
   const [answer] = asked.answers;
   check(answer !== undefined, 'no-reply', { node, request: 'get x (stale)', ms: 0 });
-  const reply = JSON.stringify(answer);
-  const values = { node, request: 'get x (stale)', reply, expected: 'read' as const };
-  check(answer.kind === 'read', 'wrong-reply', values);
-  cluster.isFresh(asked, value);
-  return answer;
+  cluster.reads(asked, value);
+  return answer as Found;
 }
 
 /** Checks `knownLeader` and `lastContact` in a leader's reply to a read. */

@@ -95,7 +95,7 @@ export class StoreModel {
 const fieldsOf = (pair: Pair): unknown[] => [pair.key, pair.value, pair.flags, pair.createIndex, pair.modifyIndex];
 
 /** Returns, for example, `["a"="v1" (flags 0, createIndex 1, modifyIndex 1)]`. Shows only the ends of a long list. */
-function formatPairs(pairs: readonly Pair[]): string {
+export function formatPairs(pairs: readonly Pair[]): string {
   const texts = pairs.map(
     ({ key, value, flags, createIndex, modifyIndex }) =>
       `${formatText(key)}=${formatText(value)} (flags ${flags}, createIndex ${createIndex}, modifyIndex ${modifyIndex})`,

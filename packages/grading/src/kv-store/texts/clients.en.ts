@@ -73,7 +73,7 @@ export const clients = {
     expected: 'only a leader appends writes.',
   }),
   'different-reply-to-copy': ({ request, id, first, second }: Values<'request' | 'id' | 'first' | 'second'>) => ({
-    found: `\`${request}\` arrived twice with the id ${id}. The replies were ${first} and ${second}.`,
+    found: `\`${request}\` arrived twice with the id ${id}. The first reply was ${first}, but a later reply was ${second}.`,
     expected: 'the same reply both times, because the write is executed only once.',
     hint: id.startsWith('""')
       ? 'The name of this session is the empty string. Does your code treat it like `null`?'

@@ -71,7 +71,7 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: '書き込みを追加するのはリーダーだけです。',
   }),
   'different-reply-to-copy': ({ request, id, first, second }) => ({
-    found: `\`${request}\` が ID ${id} で 2 回届きました。返信は ${first} と ${second} でした。`,
+    found: `\`${request}\` が ID ${id} で 2 回届きました。最初の返信は ${first} でしたが、後の返信は ${second} でした。`,
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
     hint: id.startsWith('""')
       ? 'このセッションの名前は空文字列です。`null` と同じに扱っていませんか。'
