@@ -52,5 +52,5 @@ function wrongSaves(restored: Saved, states: readonly Saved[], { least, most }: 
 /** Returns the value at a path such as `saved.log[3].term`. */
 function at(value: unknown, path: string): unknown {
   const steps = path.match(/[^.[\]]+/g)?.slice(1) ?? [];
-  return steps.reduce<unknown>((inner, step) => (inner as Record<string, unknown> | undefined)?.[step], value);
+  return steps.reduce<unknown>((inner, step) => Object.getOwnPropertyDescriptor(inner ?? {}, step)?.value, value);
 }

@@ -5,6 +5,7 @@ import { expectedSavesAt } from './after-crash.ts';
 import { event } from './check.ts';
 import { checkSameData, countRestoredSaves, type ExpectedSaves } from './check-restored.ts';
 import { crashes, formatCrash, minimumAfterCrash, noTornValues, someTornValues } from './crashes.ts';
+import { runWithFullDisk } from './disk-full.ts';
 import { runSequence, type SaveSequence, shortSequences, typicalSaves } from './save-sequences.ts';
 import { type LogStoreScenario, runScenarios, type ScenarioStep, type TraceLine } from './scenario.ts';
 import { oldestFirst, type Session } from './session.ts';
@@ -13,10 +14,13 @@ import { contentsAfter, durableEvents, type SimulatedStore, type StoreAfterCrash
 
 export const crashAgain: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
-    ...[...shortSequences, typicalSaves].map(powerFailsAfterKill),
+    ...[...shortSequences, typicalSaves, ...tornGroups].map(powerFailsAfterKill),
     ...[...shortSequences, typicalSaves].map(powerFailsDuringRestart),
-    ...shortSequences.map(diskFailsDuringRestart),
+    ...[...shortSequences, ...tornGroups].map(diskFailsDuringRestart),
   ]);
+
+/** The disk becomes full during a group of saves. This can leave a torn value after complete ones that are not durable. */
+const tornGroups = [120, 200].map((room) => [{ saves: [1, 2, 3, 4, 5].map((currentTerm) => ({ currentTerm })), room }]);
 
 /** The process is killed while the disk is busy, restarts, and then the power fails. */
 const powerFailsAfterKill =
@@ -74,7 +78,7 @@ const powerFailsDuringRestart =
 async function runSaves(scenario: LogStoreScenario, sequence: SaveSequence): Promise<Session> {
   const session = scenario.start(new Map(), oldestFirst);
   await session.open();
-  await runSequence(session, sequence);
+  await (sequence[0]?.room === undefined ? runSequence : runWithFullDisk)(session, sequence);
   return session;
 }
 

@@ -100,7 +100,7 @@ const failsDuringClose =
     await checkRestart(scenario, possibleData(session), minimumAfterCrash(session.store), [event('power-fails')]);
   };
 
-async function runWithFullDisk(session: Session, sequence: SaveSequence): Promise<void> {
+export async function runWithFullDisk(session: Session, sequence: SaveSequence): Promise<void> {
   let isFull = false;
   for (const { saves, steps, room } of sequence) {
     if (room !== undefined) session.store.room = room;

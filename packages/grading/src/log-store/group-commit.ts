@@ -1,5 +1,5 @@
 /** Tests that saves that are called while the disk is busy share the next sync. */
-import type { LogStore } from '@weekend/log-store';
+import type { LogStore, Saved } from '@weekend/log-store';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
 import { check, event } from './check.ts';
@@ -13,7 +13,8 @@ import type { SavePattern } from './texts/mistakes.en.ts';
 export const groupCommit: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
     alone,
-    atOnce,
+    atOnce(200, everyKindOfChange),
+    atOnce(64, (i) => tail(i, entry(1, 'x'.repeat(12_000)))),
     duringSyncOneByOne,
     manyCallers,
     continuousSaves,
@@ -28,6 +29,9 @@ export const groupCommit: MilestoneTest<LogStore> = (stage, randomOptions, envir
 const savesPerSync = 8;
 
 const append = (i: number) => tail(i, entry(1, `command ${i}`));
+
+/** Returns a save with a vote, a whole list and a removed field. Every second save replaces an entry. */
+const everyKindOfChange = (i: number) => ({ currentTerm: i, votedFor: 'n1', a: [i], b: undefined, ...append(i >> 1) });
 
 async function openLog(scenario: LogStoreScenario): Promise<{ session: Session; syncs: () => number }> {
   const session = scenario.start(new Map(), oldestFirst);
@@ -47,13 +51,15 @@ const alone: ScenarioStep = async (scenario) => {
   await session.saveOneByOne(append(0), append(1));
 };
 
-const atOnce: ScenarioStep = async (scenario) => {
-  const { session, syncs } = await openLog(scenario);
-  for (let i = 0; i < 200; i += 1) session.save(append(i));
-  await session.finishSaves();
-  checkSyncCount(200, syncs(), 'at-once');
-  await checkRestart(scenario, session);
-};
+const atOnce =
+  (saves: number, changesOf: (i: number) => Saved): ScenarioStep =>
+  async (scenario) => {
+    const { session, syncs } = await openLog(scenario);
+    for (let i = 0; i < saves; i += 1) session.save(changesOf(i));
+    await session.finishSaves();
+    checkSyncCount(saves, syncs(), 'at-once');
+    await checkRestart(scenario, session);
+  };
 
 /** Saves arrive during a sync. Other code runs between the calls, so they cannot be collected until the caller returns. */
 const duringSyncOneByOne: ScenarioStep = async (scenario) => {

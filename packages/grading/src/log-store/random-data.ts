@@ -87,7 +87,8 @@ function randomValue(random: Random, depth: number): unknown {
   const length = random.below(3);
   const inner = () => randomValue(random, depth - 1);
   if (kind === 4) return Array.from({ length }, inner);
-  return Object.fromEntries(Array.from({ length }, () => [random.pick([...fields, 'from', 'items']), inner()]));
+  const names = [...fields, 'from', 'items', '__proto__'];
+  return Object.fromEntries(Array.from({ length }, () => [random.pick(names), inner()]));
 }
 
 /**
