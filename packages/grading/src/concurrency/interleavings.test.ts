@@ -39,13 +39,13 @@ describe('every interleaving', () => {
     expect(new Set(orders).size).toBe(count);
   });
 
-  test('stops at the first failure, and shows how fast-check can repeat it', async () => {
+  test('stops at the first failure, and shows only the events of this run', async () => {
     const broken = await everyInterleaving(environment, async (schedule) => {
       const order = await takeSteps(schedule, [2, 2]);
+      schedule.scenario.record(order);
       check(order !== '1100', 'run-fails');
     });
-    expect(broken).toMatchObject({ mistake: { id: 'run-fails' } });
-    expect(broken?.story.at(-1)).toBe('fast-check: fc.schedulerFor([2,3,1,4])');
+    expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, story: ['1100'] });
   });
 
   test('reports coroutines that never end', async () => {
@@ -68,11 +68,9 @@ describe('many interleavings', () => {
       check(!order.startsWith('11'), 'run-fails');
     });
 
-  test('find a rare order, and the smallest scenario for it, with its seed and path', async () => {
+  test('find a rare order, and the smallest scenario for it, with its seed', async () => {
     const broken = await find(5);
-    expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, seed: 5 });
-    expect(broken?.story[0]).toBe('1 steps');
-    expect(broken?.story.at(-1)).toMatch(/^fast-check: seed 5, path "\d+(:\d+)*"$/);
+    expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, seed: 5, story: ['1 steps'] });
   });
 
   test('are the same for the same seed', async () => {

@@ -44,18 +44,11 @@ export async function manyInterleavings<Drawn>(
     }
     return false;
   });
-  let counterexamplePath: string | null = null;
-  const notePath: fc.UniversalPlugin = () => ({
-    onAllRunsComplete(details) {
-      counterexamplePath = details.counterexamplePath;
-    },
-  });
   // Without its default plugins, fast-check does not throw for a counterexample.
-  await fc.assert(holds, { seed, numRuns: seeds, noDefaultPlugins: true, plugins: [notePath] });
+  await fc.assert(holds, { seed, numRuns: seeds, noDefaultPlugins: true });
   if (!last) return undefined;
   if ('thrown' in last) throw last.thrown;
-  const where = `fast-check: seed ${seed}, path "${counterexamplePath}"`;
-  return { ...last.broken, story: [...last.broken.story, where], seed };
+  return { ...last.broken, seed };
 }
 
 /** Runs the scenario in every possible order. */
@@ -78,7 +71,7 @@ export async function everyInterleaving(
       order.push(waiting[choice] as number);
     };
     const broken = await runOrder(environment, scheduler, choose, (schedule) => act(schedule, undefined));
-    if (broken) return { ...broken, story: [...broken.story, `fast-check: fc.schedulerFor([${order}])`] };
+    if (broken) return broken;
     const next = following(path, options);
     if (!next) return undefined;
     path = next;

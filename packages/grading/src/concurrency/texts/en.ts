@@ -12,7 +12,7 @@ export const en = {
   milestones: {
     'one-after-another': {
       title: 'Three waits of one second take 3 s in sequence and 1 s concurrently',
-      rule: 'Waits can run at the same time, but code that blocks the thread cannot',
+      rule: 'Each task runs once: in sequence in `oneAfterAnother`, concurrently in `allAtOnce`',
       hints: [
         'A task starts when you call it, and `await` waits for its result. How many tasks have you called before your first `await`?',
         'Compare your code with the comments above `oneAfterAnother` and `allAtOnce`. When may the second task start in each function?',
@@ -21,7 +21,7 @@ export const en = {
     },
     'at-most': {
       title: 'Every task runs, but only a limited number at the same time',
-      rule: 'When a task ends, the next one starts at once',
+      rule: 'Each task starts once, in order, as soon as fewer than `limit` tasks are running',
       hints: [
         'Imagine a few workers with one common list of tasks. What does a worker do when its task has ended, and what if the task has failed?',
         'Read the comment above `atMost` again, sentence by sentence. Which sentence does your code not fulfil?',
@@ -30,7 +30,7 @@ export const en = {
     },
     'long-loop': {
       title: 'A long loop lets other functions run',
-      rule: 'A coroutine keeps the thread until it awaits something',
+      rule: 'A long loop runs each step once, in order, and pauses for other coroutines',
       hints: [
         'How long has your loop kept the thread since its last pause? `world.now` shows it.',
         'If you `await` a promise that is already settled, only functions that wait for promises can run. What must you await so that timers can run too?',
@@ -39,7 +39,7 @@ export const en = {
     },
     future: {
       title: 'A future is settled once, and all readers get the same result',
-      rule: 'A future has one result, which never changes',
+      rule: 'The first `resolve` or `reject` sets the result, and every reader waits for it',
       hints: [
         'The result can arrive before the first reader, after it, or between two readers. Which of these orders does your code not support?',
         'The result can be any value or an error. How does your code know that the future is settled?',
@@ -48,7 +48,7 @@ export const en = {
     },
     'lost-update': {
       title: 'Ten unsafe increments add 1, and ten safe ones add 10',
-      rule: 'After an `await`, a value that you read before can be outdated',
+      rule: 'An increment awaits a read and then a write. A safe one holds the lock for both',
       hints: [
         'Other functions can run between `read` and `write`. Which of the two calls must happen while the lock is held?',
         'In the events, look at the last `read` before each `write`. Did another function write in between?',
@@ -57,7 +57,7 @@ export const en = {
     },
     mutex: {
       title: 'One caller at a time holds the lock, in the order of the requests',
-      rule: 'Mutual exclusion, with the waiting callers in order',
+      rule: 'Each lock has at most one holder. A release passes it to the first waiting caller',
       hints: [
         'A lock is released while another caller waits. Who holds the lock until this caller continues?',
         'The function in `run` can return, fail, or throw before its first `await`. Is the lock released in all three cases?',
@@ -66,7 +66,7 @@ export const en = {
     },
     channel: {
       title: 'A channel keeps the order of its values, loses none, and can be closed',
-      rule: 'A function that was woken must check the condition again',
+      rule: 'A channel delivers each value once, and serves its callers in order',
       hints: [
         'A function that waits is woken, but it continues only later. What can another call change in the meantime?',
         'List the waiting senders, the stored values and the waiting receivers. If a receiver is waiting, which of these lists must be empty?',
@@ -75,7 +75,7 @@ export const en = {
     },
     'two-locks': {
       title: 'Transfers between two accounts never block each other forever',
-      rule: 'To prevent deadlocks, all transfers take their locks in the same order',
+      rule: 'A transfer takes both locks, moves the money or throws an Error, and releases both',
       hints: [
         'One transfer holds lock A and waits for B, another holds B and waits for A. How could both decide to take the same lock first?',
         'In the events, find the lock that each transfer holds and the one that it waits for. Do they form a circle?',
@@ -84,7 +84,7 @@ export const en = {
     },
     workers: {
       title: 'Threads divide a calculation, and the event loop stays free',
-      rule: 'A long calculation blocks the event loop, unless another thread runs it',
+      rule: 'Workers count equal parts of the range at the same time, and their results are added',
       hints: [
         '`workers.run` returns a promise. How many workers have you started before you wait for the first result?',
         'How long is the range, and how long is each part? Try a range that does not begin at 0.',
@@ -93,7 +93,7 @@ export const en = {
     },
     'shared-counter': {
       title: 'Two threads count in shared memory, with and without lost updates',
-      rule: 'Reading and writing shared memory are two steps',
+      rule: 'Both functions add to `counter[0]`. Only `addSafely` reads and writes it in one step',
       hints: [
         'Another thread can change `counter[0]` between your read and your write. Which function of `Atomics` does both in one step?',
         'In the events, find the moment when the other thread adds 1. Which value does your thread write after it?',

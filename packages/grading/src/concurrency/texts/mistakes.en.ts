@@ -25,6 +25,7 @@ export const mistakes = {
   'wrong-result': ({ call: name, found, expected }: { call: string; found: string; expected: string }) => ({
     found: `${call(name)} returned ${found}.`,
     expected: `${expected}.`,
+    rule: 'A function returns the result that its comment describes',
     ...resultHints.find(([calls]) => calls.test(name))?.[1],
   }),
   'missing-functions': ({
@@ -48,16 +49,19 @@ export const mistakes = {
   'error-lost': ({ name, error, result }: { name: string; error: string; result: 'hangs' | 'succeeds' }) => ({
     found: `An error occurred (${error}), but ${call(name)} ${result === 'hangs' ? 'never settles' : 'succeeded'}.`,
     expected: `${call(name)} fails with the same error.`,
+    rule: 'The first error reaches the caller unchanged',
     hint: 'Follow the error through your code. Where does it get lost or become a result? Check each `catch` and `await`. An error can be `undefined`.',
   }),
   'error-replaced': ({ name, error, found }: { name: string; error: string; found: string }) => ({
     found: `${call(name)} failed with ${found}.`,
     expected: `it fails with ${error}, the value that was thrown first, unchanged.`,
+    rule: 'The first error reaches the caller unchanged',
     hint: 'Do you create a new error, or is there more than one error? Any value can be thrown, also `undefined`.',
   }),
   'calls-not-independent': ({ name }: { name: string }) => ({
     found: `The test used ${call(name)} three times in sequence, and then three times concurrently. The outcomes were different.`,
     expected: 'the same results and errors, because the calls are independent.',
+    rule: 'Each call has its own state',
     hint: 'Does your function change a variable that is declared outside it? All calls share this variable.',
   }),
   'busy-loop': () => ({
@@ -120,6 +124,7 @@ export const mistakes = {
   'started-after-error': ({ task }: { task: number }) => ({
     found: `\`oneAfterAnother\` started task ${task}, although an earlier task had failed.`,
     expected: '`oneAfterAnother` stops after an error, because a later task can depend on the failed one.',
+    rule: 'A sequence stops at its first error',
     hint: 'What happens in your loop when an awaited task fails?',
   }),
   'returned-before-tasks': ({ way, unfinished, tasks }: { way: string; unfinished: number; tasks: number }) => ({
@@ -130,6 +135,7 @@ export const mistakes = {
   'task-list-changed': ({ way }: { way: string }) => ({
     found: `\`${way}\` changed the list of tasks.`,
     expected: 'the list stays unchanged, because it belongs to the caller.',
+    rule: 'The list of tasks belongs to the caller',
     hint: 'Methods such as `shift`, `pop` and `reverse` change an array. Use an index or a copy.',
   }),
   'tasks-overlap': ({ running }: { running: number }) => ({
@@ -161,7 +167,7 @@ export const mistakes = {
   'thread-blocked': ({ due, late, most }: { due: number; late: number; most: number }) => ({
     found: `Another function was ready to continue at ${due} ms, and had to wait ${late} ms for the thread.`,
     expected: `at most ${most} ms${most > 20 ? ', because two loops were running, and each may block the thread for 20 ms' : ''}.`,
-    hint: 'Only `await world.wait(…)` lets timers run. How much time can pass between two such pauses, if the next step takes 5 ms?',
+    hint: 'Only `await world.wait(…)` lets timers run. Does each pause stop the whole loop? How much time can pass between two pauses, if the next step takes 5 ms?',
   }),
   'wrong-step': ({ step, done, steps }: { step: string; done: number; steps: number }) => ({
     found: `\`longLoop\` called \`step(${step})\` after ${done} of ${steps} steps.`,
@@ -171,6 +177,7 @@ export const mistakes = {
   'step-after-error': ({ step }: { step: number }) => ({
     found: `\`step(7)\` threw an error, and \`longLoop\` continued up to \`step(${step})\`.`,
     expected: 'the loop stops.',
+    rule: 'A sequence stops at its first error',
     hint: 'Does your code catch the errors of a step?',
   }),
 
@@ -222,6 +229,7 @@ export const mistakes = {
   'lock-not-released': ({ way }: { way: string }) => ({
     found: `${call(way)} has ended, and still holds the lock.`,
     expected: 'it releases the lock, also after an error.',
+    rule: 'A function releases its lock, also after an error',
     hint: 'Which line releases the lock? Does it run after a success, after a failed `read`, and after a failed `write`?',
   }),
 

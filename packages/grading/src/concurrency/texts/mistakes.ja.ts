@@ -21,6 +21,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-result': ({ call: name, found, expected }) => ({
     found: `${call(name)} が ${found} を返しました。`,
     expected: `${expected} を返します。`,
+    rule: '関数は、コメントに書かれた結果を返す',
     ...resultHints.find(([calls]) => calls.test(name))?.[1],
   }),
   'missing-functions': ({ name, result, functions }) => ({
@@ -36,16 +37,19 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'error-lost': ({ name, error, result }) => ({
     found: `エラー（${error}）が起きましたが、${call(name)} は${result === 'hangs' ? '完了しません' : '成功しました'}。`,
     expected: '同じエラーで失敗します。',
+    rule: '最初のエラーは、そのまま呼び出し元に届く',
     hint: 'エラーをコードの中で追ってください。どこで失われるか、結果に変わりますか。`catch` と `await` を確認してください。エラーは `undefined` のこともあります。',
   }),
   'error-replaced': ({ name, error, found }) => ({
     found: `${call(name)} が ${found} で失敗しました。`,
     expected: `最初に投げられた値 ${error} のまま失敗します。`,
+    rule: '最初のエラーは、そのまま呼び出し元に届く',
     hint: '新しいエラーを作っていませんか。エラーが 2 つ以上ありませんか。`undefined` を含め、どんな値でも投げられます。',
   }),
   'calls-not-independent': ({ name }) => ({
     found: `テストは ${call(name)} を順番に 3 回使い、次に並行して 3 回使いました。両者の結果が異なりました。`,
     expected: '呼び出しは互いに独立しているので、結果もエラーも同じです。',
+    rule: '呼び出しごとに別の状態を持つ',
     hint: '関数の外で宣言した変数を変更していませんか。その変数は、すべての呼び出しで共有されます。',
   }),
   'busy-loop': () => ({
@@ -95,6 +99,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'started-after-error': ({ task }) => ({
     found: `前のタスクが失敗した後、\`oneAfterAnother\` がタスク ${task} を始めました。`,
     expected: '後のタスクは失敗したタスクの結果を必要とすることがあるので、そこで止まります。',
+    rule: '順番に行う処理は、最初のエラーで止まる',
     hint: 'await しているタスクが失敗すると、ループはどうなりますか。',
   }),
   'returned-before-tasks': ({ way, unfinished, tasks }) => ({
@@ -105,6 +110,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'task-list-changed': ({ way }) => ({
     found: `\`${way}\` がタスクのリストを変更しました。`,
     expected: 'リストは呼び出し元のものなので、変更しません。',
+    rule: 'タスクのリストは呼び出し元のもの',
     hint: '`shift`、`pop`、`reverse` などは配列を変更します。添字かコピーを使ってください。',
   }),
   'tasks-overlap': ({ running }) => ({
@@ -136,7 +142,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'thread-blocked': ({ due, late, most }) => ({
     found: `別の関数が ${due} ms に再開する予定でしたが、スレッドが空くまで ${late} ms 待ちました。`,
     expected: `待つのは長くても ${most} ms です。${most > 20 ? '2 つのループが動いていて、それぞれ 20 ms までスレッドを使えるためです。' : ''}`,
-    hint: 'タイマーが動けるのは `await world.wait(…)` の間だけです。次のステップに 5 ms かかるとき、休止から次の休止まで最長で何 ms ですか。',
+    hint: 'タイマーが動けるのは `await world.wait(…)` の間だけです。休止のたびにループ全体が止まりますか。次のステップに 5 ms かかるとき、休止から次の休止まで最長で何 ms ですか。',
   }),
   'wrong-step': ({ step, done, steps }) => ({
     found: `\`longLoop\` が、${steps} ステップのうち ${done} ステップの後に \`step(${step})\` を呼び出しました。`,
@@ -146,6 +152,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'step-after-error': ({ step }) => ({
     found: `\`step(7)\` が例外を投げた後、\`longLoop\` が \`step(${step})\` まで続きました。`,
     expected: 'そこでループが止まります。',
+    rule: '順番に行う処理は、最初のエラーで止まる',
     hint: 'ステップのエラーを catch していませんか。',
   }),
 
@@ -197,6 +204,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'lock-not-released': ({ way }) => ({
     found: `${call(way)} は終わりましたが、ロックを持ったままです。`,
     expected: 'エラーの後でも、ロックを解放します。',
+    rule: '関数は、エラーの後でもロックを解放する',
     hint: 'ロックを解放するのはどの行ですか。成功したときも、`read` や `write` が失敗したときも動きますか。',
   }),
 

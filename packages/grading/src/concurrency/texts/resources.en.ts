@@ -23,6 +23,7 @@ export const resources = {
   'send-after-close': ({ send, hangs }: { send: string; hangs: boolean }) => ({
     found: `${call(send)} was called after \`close\`, and ${hangs ? 'it waits' : 'it succeeded'}.`,
     expected: 'it fails, because the channel is closed.',
+    rule: 'After `close`, new sends fail, and receivers get the remaining values and then `closed`',
     hint: 'At which point does `send` check whether the channel is closed?',
   }),
   'early-send-rejected': ({ send, error }: { send: string; error: string }) => ({
@@ -33,6 +34,7 @@ export const resources = {
   'wrong-waiting-sends': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the sends are waiting.`,
     expected: `${expected}, because a send waits exactly as long as its value has neither a free place nor a receiver.`,
+    rule: 'A sender waits while the channel is full',
     hint: 'When is the channel full? Which line wakes a waiting sender when a place becomes free?',
   }),
   'wrong-received-values': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
@@ -43,6 +45,7 @@ export const resources = {
   'wrong-closed-receives': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
     found: `${situation(rest)} ${found} of the receives returned \`{ kind: 'closed' }\`.`,
     expected: `${expected}, because ${rest.isClosed ? 'no value is left for them' : 'the channel is open'}.`,
+    rule: 'After `close`, new sends fail, and receivers get the remaining values and then `closed`',
     hint: 'A receiver learns that the channel is closed when no value can arrive any more. Which receivers are still waiting then?',
   }),
   'value-received-twice': ({ value }: { value: string }) => ({
@@ -80,6 +83,7 @@ export const resources = {
   deadlock: ({ transfers, accounts }: { transfers: readonly string[]; accounts: readonly number[] }) => ({
     found: `${transfers.map(call).join(' and ')} never ${transfers.length === 1 ? 'ends' : 'end'}. ${accounts.length === 0 ? 'No lock is held' : `The locks of these accounts are held: ${accounts.join(', ')}`}.`,
     expected: 'every transfer ends, whatever the other transfers do.',
+    rule: 'Transfers take each lock once, all in the same order, and release it',
     ...(accounts.length === 1 && {
       hint: 'Does a transfer request a lock that it already holds, or that an earlier transfer never released?',
     }),
@@ -129,7 +133,7 @@ export const resources = {
   'number-left-out': ({ number, from, to }: { number: number; from: number; to: number }) => ({
     found: `For the range from ${from} to below ${to}, no worker received the number ${number}.`,
     expected: 'each number is checked by one worker.',
-    hint: 'Write down the range of each call of `workers.run`. Do these calls cover the whole range, including the borders and the remainder?',
+    hint: 'Does your code pass every part to `workers.run`? Do the parts cover the whole range, including the borders and the remainder?',
   }),
   'number-counted-twice': ({ number, from, to }: { number: number; from: number; to: number }) => ({
     found: `For the range from ${from} to below ${to}, the number ${number} was given to two workers, or it is outside the range.`,

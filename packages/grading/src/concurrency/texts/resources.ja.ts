@@ -29,6 +29,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'send-after-close': ({ send, hangs }) => ({
     found: `\`close\` の後に呼び出された ${call(send)} が、${hangs ? '待っています' : '成功しました'}。`,
     expected: 'チャネルは閉じているので、失敗します。',
+    rule: '`close` の後、新しい送信は失敗し、受信側は残りの値の後に `closed` を受け取る',
     hint: '`send` は、チャネルが閉じているかどうかをどの時点で確認しますか。',
   }),
   'early-send-rejected': ({ send, error }) => ({
@@ -39,6 +40,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-waiting-sends': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}待っている send は ${found} 個です。`,
     expected: `${expected} 個です。send が待つのは、その値に空きも受け手もない間だけです。`,
+    rule: 'チャネルが満杯の間、送信側は待つ',
     hint: 'チャネルが満杯になるのはいつですか。空きができたとき、待っている送信者を起こすのはどの行ですか。',
   }),
   'wrong-received-values': ({ found, expected, ...rest }) => ({
@@ -49,6 +51,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-closed-receives': ({ found, expected, ...rest }) => ({
     found: `${situation(rest)}\`{ kind: 'closed' }\` を返した receive は ${found} 個です。`,
     expected: `${rest.isClosed ? 'ほかの receive は値を返すので' : 'チャネルは開いているので'}、${expected} 個です。`,
+    rule: '`close` の後、新しい送信は失敗し、受信側は残りの値の後に `closed` を受け取る',
     hint: 'もう値が届かなくなると、受け手はチャネルが閉じたことを知ります。そのとき、まだ待っている受け手はどれですか。',
   }),
   'value-received-twice': ({ value }) => ({
@@ -86,6 +89,7 @@ export const resources: MistakesTranslation<typeof en> = {
   deadlock: ({ transfers, accounts }) => ({
     found: `${transfers.map(call).join('、')} が終わりません。${accounts.length === 0 ? '持たれているロックはありません' : `ロックが持たれたままの口座は ${accounts.join('、')} です`}。`,
     expected: 'ほかの送金が何をしていても、どの送金も終わります。',
+    rule: 'すべての送金は、各ロックを同じ順番で 1 回だけ取得し、解放する',
     ...(accounts.length === 1 && {
       hint: '自分がすでに持っているロックや、前の送金が解放しなかったロックを要求していませんか。',
     }),
@@ -135,7 +139,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'number-left-out': ({ number, from, to }) => ({
     found: `${from} 以上 ${to} 未満の範囲のうち、${number} がどのワーカーにも渡されませんでした。`,
     expected: 'どの数も、1 つのワーカーが調べます。',
-    hint: '`workers.run` の各呼び出しの範囲を書き出してください。境界や余りも含めて、範囲全体を覆っていますか。',
+    hint: 'すべての部分を `workers.run` に渡していますか。境界や余りも含めて、範囲全体を覆っていますか。',
   }),
   'number-counted-twice': ({ number, from, to }) => ({
     found: `${from} 以上 ${to} 未満の範囲で、${number} が 2 つのワーカーに渡されたか、範囲の外にあります。`,
