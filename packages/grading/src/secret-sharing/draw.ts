@@ -4,7 +4,11 @@ import type { Random } from '@weekend/simulator';
 
 export const allBytes: readonly Byte[] = Array.from({ length: 256 }, (_, byte) => byte);
 
-export const drawBytes = (random: Random, length: number): Byte[] => Array.from({ length }, () => random.below(256));
+/** Returns random bytes. Some lists have only 0, 1 and 255, so that zeros and equal bytes are frequent. */
+export function drawBytes(random: Random, length: number): Byte[] {
+  const bytes = length < 20 && random.happens(0.2) ? [0, 0, 1, 255] : allBytes;
+  return Array.from({ length }, () => random.pick(bytes));
+}
 
 /**
  * Returns `count` different random bytes that are not smaller than `min`. For the x values of shares, `min` is 1,

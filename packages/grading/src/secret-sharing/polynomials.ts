@@ -6,7 +6,7 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { compareNumber } from './call.ts';
-import { drawBytes, drawDifferent, pairsOfAllDistances } from './draw.ts';
+import { drawBytes, drawDifferent, drawSome, pairsOfAllDistances } from './draw.ts';
 
 export const polynomials: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
@@ -18,10 +18,13 @@ export const polynomials: MilestoneTest<SecretSharing> = (stage, { seed, seeds }
 function comparesRandom(stage: SecretSharing, random: Random): void {
   const coefficients = drawBytes(random, random.happens(0.04) ? 40 : random.between(1, 8));
   const xs = drawDifferent(random, coefficients.length + random.below(3), { min: 0 });
-  // Tests any x, and also the x of one of the given points.
-  for (const x of [0, 1, 255, random.below(256), random.pick(xs)]) {
+  const knownX = random.pick(xs);
+  // Sometimes moves the polynomial so that this point has y = 0.
+  if (random.happens(0.2)) coefficients[0] = evaluate(coefficients.with(0, 0), knownX);
+  // One x occurs twice, with the points in a new order.
+  for (const x of [0, random.pick([1, 255]), random.below(256), knownX, 0]) {
     evaluates(stage, coefficients, x);
-    interpolates(stage, coefficients, xs, x);
+    interpolates(stage, coefficients, drawSome(random, xs, xs.length), x);
   }
 }
 

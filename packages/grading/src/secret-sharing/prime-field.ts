@@ -9,7 +9,8 @@ import { compareNumber } from './call.ts';
 export const primeField: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (const { x, y } of published) evaluates(stage, [1234, 166, 94], x, 1613, y);
-    for (const points of [published.slice(0, 3), published.slice(3), published.slice(1, 5), withGaps, published])
+    const selections = [published.slice(0, 3), published.slice(3), published.slice(1, 5), withGaps, published];
+    for (const points of [...selections, withGaps.toReversed()])
       compareNumber(stage, 1234, 'recoverModulo', [points, 1613], () => 'recover');
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'prime field');

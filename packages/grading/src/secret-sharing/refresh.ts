@@ -14,14 +14,17 @@ import { checkSecret, checkShape } from './split-and-combine.ts';
 export const refresh: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (let i = 0; i < seeds; i++) keepsTheSecret(stage, new Random(seed + i, 'refresh'));
-    keepsTheSecret(stage, new Random(seed, 'most shares'), 255);
+    for (const size of [{ count: 255, length: 2 }, { threshold: 40, count: 41, length: 2 }, { length: 300 }])
+      keepsTheSecret(stage, new Random(seed, 'large'), size);
     checkSecrecy(refreshScheme(stage), [0, 1, 83, 255]);
   });
 
-function keepsTheSecret(stage: SecretSharing, random: Random, count?: number): void {
-  const threshold = random.between(2, 6);
+type Size = { count?: number; threshold?: number; length?: number };
+
+function keepsTheSecret(stage: SecretSharing, random: Random, size: Size = {}): void {
+  const { threshold = random.between(2, 6), length = random.between(1, 12), count } = size;
   const xs = drawDifferent(random, count ?? threshold + random.below(4), { min: 1 });
-  const secret = drawBytes(random, random.between(1, 12));
+  const secret = drawBytes(random, length);
   const old = split(secret, drawCoefficients(random, secret.length, threshold), xs);
   const drawn = drawBytes(random, secret.length * (threshold - 1));
   const shares = refreshed(stage, old, threshold, drawn);

@@ -15,7 +15,7 @@ export interface Scheme {
   share(secret: readonly Byte[], threshold: number, random: readonly Byte[]): Share[];
 }
 
-/** Runs all checks. For each of `secrets`, checks that allBytes single share is possible. */
+/** Runs all checks. For each of `secrets`, checks that every single share is possible. */
 export function checkSecrecy(scheme: Scheme, secrets: readonly Byte[]): void {
   checkRepeatable(scheme);
   checkSameX(scheme);

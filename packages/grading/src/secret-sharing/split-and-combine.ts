@@ -15,9 +15,12 @@ import { drawBytes, drawCoefficients, drawDifferent, drawSome, pairsOfAllDistanc
 export const splitAndCombine: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (const start of [0, 1, 2]) combines(stage, published.slice(start, start + 3), text);
+    combines(stage, published.slice(2).reverse(), text);
     splits(stage, text, 5, 3, new Random(seed, 'text'));
     for (let i = 0; i < seeds; i++) comparesRandom(stage, new Random(seed + i, 'split and combine'));
     for (const xs of pairsOfAllDistances) combines(stage, split([0, 7, 200], [[77], [0], [255]], xs), [0, 7, 200]);
+    // Another secret with the same length and the same x values as before.
+    for (const byte of [5, 6]) combines(stage, split([byte], [[byte]], [1, 2]), [byte]);
     const random = new Random(seed, 'large');
     combines(stage, split([9], drawCoefficients(random, 1, 255), drawDifferent(random, 255, { min: 1 })), [9]);
     const long = drawBytes(random, 300);
