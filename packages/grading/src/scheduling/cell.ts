@@ -31,10 +31,13 @@ export function startTask(on: Machine, started: Task): void {
 export const hasRoom = ({ freeCpu, freeMemory }: Machine, { cpu, memory }: Pick<Task, 'cpu' | 'memory'>): boolean =>
   cpu <= freeCpu && memory <= freeMemory;
 
+const noResources = { cpu: 0, memory: 0 };
+
 export const randomTask = (random: Random, id: string, changes: Partial<Task> = {}): Task =>
   task(id, {
     cpu: randomSize(random),
     memory: randomSize(random),
+    ...(random.happens(0.06) && noResources),
     priority: random.pick([-1, 0, 2, 2, 10, 100]),
     ...changes,
   });
@@ -61,6 +64,12 @@ export function withExactFit(random: Random, on: Machine, next: Task): Machine {
     (exact.includes(resource) && on.tasks.reduce((sum, each) => sum + each[resource], next[resource])) || on[resource];
   return { ...machine(on.id, total('cpu'), total('memory'), on.tasks), labels: on.labels };
 }
+
+/** Returns up to four machines, some of them full. Their ids are not sorted, and one id is the start of another. */
+export const randomMachines = (random: Random, count: number): Machine[] =>
+  ['m2', 'm10', 'm1', 'm3']
+    .slice(0, count)
+    .map((id) => withExactFit(random, randomMachine(random, id, 2), task('t0', noResources)));
 
 const labels = ['ssd', 'gpu', 'gpu2'];
 const randomLabels = (random: Random): string[] => labels.filter(() => random.happens(0.5));

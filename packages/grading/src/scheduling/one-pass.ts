@@ -11,7 +11,7 @@ import {
   hasRoom,
   machine,
   randomAffinities,
-  randomMachine,
+  randomMachines,
   randomTask,
   startTask,
   task,
@@ -35,10 +35,14 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
         Array.from({ length: 80 }, (_, i) => task(`t${i + 1}`)),
         1,
       ),
-    (calls) => checkFinish(calls, machine('m1', 4, 4, ['t1', 't10'].map(ofPair)), 't1'),
+    ...['t1', 't10'].map((id) => (calls: StageCalls) => {
+      const on = machine('m1', 4, 4, ['t1', 't10'].map(ofPair));
+      checkFinish(calls, on, id);
+      checkFinish(calls, on, id);
+    }),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
-    const machines = Array.from({ length: random.between(1, 3) }, (_, i) => randomMachine(random, `m${i + 1}`, 2));
+    const machines = randomMachines(random, random.between(1, 4));
     for (let round = 1; round <= 3; round++) {
       // The ids are not in the order of arrival, and some tasks belong to one job, which grows in each round.
       const sameSize = random.happens(0.5) && { cpu: 1, memory: 1, priority: 2 };

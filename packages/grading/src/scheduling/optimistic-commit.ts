@@ -5,14 +5,14 @@
 import type { CommitMode, Machine, Placement, Scheduling } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../suite.ts';
-import { checkMachine, copyMachine, hasRoom, randomMachine, randomTask, startTask } from './cell.ts';
+import { checkMachine, copyMachine, hasRoom, randomMachines, randomTask, startTask } from './cell.ts';
 import { check } from './check.ts';
 import { formatValue } from './format-values.ts';
 import { runRandomExamples, type StageCalls } from './stage-calls.ts';
 
 export const optimisticCommit: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
-    const cell = cellOf(...['m1', 'm2', 'm3'].map((id) => randomMachine(random, id, 2)));
+    const cell = cellOf(...randomMachines(random, 3));
     for (let plan = 1; plan <= 3; plan++)
       checkCommit(calls, cell, randomPlan(random, size, `p${plan}`), random.pick(modes));
   });
@@ -26,7 +26,7 @@ function randomPlan(random: Random, size: number, prefix: string): Placement[] {
   return Array.from({ length: random.between(0, size) }, (_, i) => ({
     task: randomTask(random, `${prefix}-t${i + 1}`, random.happens(0.5) ? { job: 'web', count: 20 } : {}),
     // `m9` has left the cluster.
-    machine: random.happens(0.1) ? 'm9' : `m${random.between(1, 3)}`,
+    machine: random.happens(0.1) ? 'm9' : random.pick(['m1', 'm2', 'm10']),
   }));
 }
 
