@@ -177,9 +177,12 @@ function drawInput(random: Random, nth: number, isPlain: boolean): RegisterInput
 const plainValue = (nth: number): string | number => (nth % 2 === 0 ? nth / 2 : `${(nth - 1) / 2}`);
 
 function changeResults(random: Random, drafts: readonly Draft[]): void {
-  const written = drafts.flatMap(({ input }) => (input.kind === 'write' ? [input.value] : []));
+  const written = drafts.flatMap(({ input }) =>
+    input.kind === 'read' ? [] : [input.kind === 'cas' ? input.to : input.value],
+  );
   const reads = drafts.filter(({ input, kind }) => input.kind === 'read' && kind === 'ok');
   for (const draft of reads) if (random.happens(0.5)) draft.output = random.pick([null, ...written]);
+  for (const draft of drafts) if (draft.input.kind === 'cas' && random.happens(0.2)) draft.output = !draft.output;
 }
 
 /** A process that received no result continues under another name, because its operation can still take effect. */

@@ -6,7 +6,15 @@ import { findMistake } from '../find-mistake.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { callChecker } from './call-checker.ts';
 import { failure } from './check.ts';
-import { formatHistory, randomHistory, read, shuffled, toCheckerHistory, write } from './register-histories.ts';
+import {
+  formatHistory,
+  randomHistory,
+  read,
+  shuffled,
+  toCheckerHistory,
+  withRealTimes,
+  write,
+} from './register-histories.ts';
 import { written } from './scenarios.ts';
 
 export const strongestModel: MilestoneTest<Consistency> = (stage, { seed, seeds }) => {
@@ -18,7 +26,11 @@ export const strongestModel: MilestoneTest<Consistency> = (stage, { seed, seeds 
       const random = new Random(seed + i, 'models');
       const options = { processes: random.between(2, 4), operations: random.between(3, 7), isPlain: true };
       const history = randomHistory(random, options);
-      checkModel(stage, i % 2 === 0 ? history : shuffled(random, history), story);
+      checkModel(
+        stage,
+        i % 2 === 0 ? history : shuffled(random, i % 4 === 1 ? history : withRealTimes(history)),
+        story,
+      );
     }
   }, story);
 };

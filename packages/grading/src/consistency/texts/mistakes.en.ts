@@ -99,7 +99,7 @@ export const mistakes = {
     expected: `"${expected}".`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
-        hint: 'Draw an arrow from each cause to its effect, also between processes. Does your causal order contain exactly these chains?',
+        hint: 'Does each process get its own order, with all writes and only its own reads? Does this order follow every chain of causes, and nothing else?',
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }: Verdict) => ({

@@ -87,7 +87,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `"${expected}" を返します。`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
-        hint: 'プロセスの間も含めて、原因から結果へ矢印を引いてください。あなたの因果順序は、このつながりと一致しますか。',
+        hint: 'プロセスごとに、すべての書き込みとそのプロセスの読み取りだけを並べていますか。順序の制約は、原因と結果のつながりと過不足なく一致しますか。',
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }) => ({
