@@ -61,7 +61,7 @@ function drawMeasurements(random: Random): (readonly [name: string, seconds: num
 function usedTime(n1: Member, name: string, seconds: number): number {
   n1.state.own = coordinate([place]);
   n1.measures(name, other, seconds);
-  return place + ((n1.own.vector[0] as number) - place) / (0.25 * 0.5);
+  return place + own.height + other.height + ((n1.own.vector[0] as number) - place) / (0.25 * 0.5);
 }
 
 /** Returns the accepted medians. For an even number of times, these are both middle ones and their mean. */

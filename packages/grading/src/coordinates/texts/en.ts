@@ -177,7 +177,7 @@ export const en = {
     }),
     'wrong-median': ({ name, times, result, expected }: Record<'name' | 'times' | 'result' | 'expected', string>) => ({
       found: `The last round trips to ${name} took ${times}. The member moved as if the time were ${result}.`,
-      expected: `their median, ${expected}. (The test puts the member back at 100 ms before each measurement.)`,
+      expected: `their median, ${expected}. The test puts the member back at 100 ms before each measurement.`,
       hint: 'Print `state.latencies`. Does it contain these times for this member, the oldest first? How do you find the middle one?',
     }),
     'too-many-times': ({ name, count }: { name: string; count: number }) => ({
