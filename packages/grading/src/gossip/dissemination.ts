@@ -3,11 +3,11 @@
  * least often go first.
  */
 
-import { type Membership, updatesPerMessage } from '@weekend/gossip';
+import { type Membership, statuses, updatesPerMessage } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { OutgoingModel } from './outgoing-model.ts';
 import { randomUpdates } from './random-updates.ts';
-import { type GossipScenario, names, probesWell, runGossipScenarios, statusOf, update } from './test-members.ts';
+import { type GossipScenario, knows, names, probesWell, runGossipScenarios, statusOf, update } from './test-members.ts';
 
 export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =>
   runGossipScenarios(
@@ -35,7 +35,10 @@ const sendsChanges =
 
 /** The updates do not fit into one message, and new ones arrive in the meantime. Some messages go to a suspect. */
 const sendsManyUpdates: GossipScenario = (testNodes) => {
-  const model = new OutgoingModel(testNodes.member(names(47)));
+  const model = new OutgoingModel(testNodes.member(names(50)));
+  // No kind of update has priority over updates that were sent less often.
+  model.receive(...statuses.map((kind, i) => update(kind, `n${47 + i}`, 2, 'n3')), update('dead', 'n1', 1, 'n3'));
+  model.ping();
   const updates = names(45).map((name) => update('alive', name, 2, name));
   for (let i = 2; i < updates.length; i += updatesPerMessage) model.receive(...updates.slice(i, i + updatesPerMessage));
   for (const late of [update('dead', 'n9', 7, 'n3'), update('alive', 'n46', 2, 'n46')]) {
@@ -52,14 +55,18 @@ const sendsManyUpdates: GossipScenario = (testNodes) => {
 
 /** A new member learns of all other members at once. It sends each update once before it repeats any. */
 const joinsALargeCluster: GossipScenario = (testNodes) => {
-  const model = new OutgoingModel(testNodes.member(names(2)));
-  model.receive(...names(142).map((name) => update('alive', name, 1, name)));
-  for (let sent = 0; sent < 140; sent += updatesPerMessage) model.ping();
+  const n1 = testNodes.member(names(2));
+  const model = new OutgoingModel(n1);
+  model.receive(...names(522).map((name) => update('alive', name, 1, name)));
+  // To save time, this stops after one message if all updates are still in the queue.
+  for (let sent = 0; sent < 520 && (sent === 0 || n1.state.outgoing.length < 520); sent += updatesPerMessage)
+    model.ping();
 };
 
 /** A member also sends what it has found out itself: first the suspicion, then the death. */
 const spreadsItsAccusations: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(['n1', 'n3']);
+  knows(n1, 'n3', 'alive', 12);
   const model = new OutgoingModel(n1);
   // A successful probe changes nothing, so there is nothing to send.
   probesWell(n1);

@@ -2,11 +2,13 @@
  * §3.1: tests indirect pings. If only one path is broken, three other members can still ping the target and forward its
  * ack.
  */
-import { indirectProbes, type Membership } from '@weekend/gossip';
+import { indirectProbes, type Membership, probeInterval, statuses } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
+import { isSuspect } from './ping-and-ack.ts';
 import {
   type GossipScenario,
+  hearsUpdates,
   knows,
   type Node,
   names,
@@ -16,6 +18,8 @@ import {
   seededChoices,
   sentOf,
   statusOf,
+  timePasses,
+  update,
 } from './test-members.ts';
 
 export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
@@ -25,10 +29,10 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
     [
       ...Array.from({ length: 8 }, (_, i) => asksOthers(seed + i, 6 - (i % 5), i >= 5)),
       trustsARelayedAck,
-      passesAcksOn,
       keepsRequestersApart,
       keepsItsOwnProbeApart,
       accusesNobodyForOthers,
+      keepsWaitingForAcks,
     ],
   );
 
@@ -73,26 +77,13 @@ const trustsARelayedAck: GossipScenario = (testNodes) => {
   check(status === 'alive', 'relayed-ack-ignored', { node: n1.me, target, helper: request?.to ?? 'n2', status });
 };
 
-/** A new period of the helper begins between the request and the ack. */
-const passesAcksOn: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(4));
-  n1.now = (n1.timers.get('probe') ?? n1.now) - 1;
-  const sequence = isAskedToPing(n1, 'n2', 'n3', 41);
-  const early = sentOf(n1, 'ack').find(({ to }) => to === 'n2');
-  check(early === undefined, 'ack-invented', { node: n1.me, requester: 'n2', target: 'n3' });
-  probes(n1);
-  n1.hears('n3', { kind: 'ack', sequence });
-  passesOn(n1, 'n2', 'n3', 41);
-};
-
-/** Several requests wait at once. Some have the same requester, target or sequence number. n1 does not know n6. */
-const keepsRequestersApart: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
-  knows(n1, 'n5', 'suspect', 1);
-  const requests = [7, 7, 0, 9, 10, 11].map((number, i) => {
-    const [requester, target] = [`n${2 + (i % 2)}`, `n${4 + (i % 3)}`];
+/** Checks several requests that wait while `meanwhile` runs. Some have the same requester, target or number. */
+function servesRequests(n1: Node, targets: readonly string[], first: number, meanwhile: () => void): void {
+  const requests = [7, 7, 0, 9, 10, 11].map((offset, i) => {
+    const [requester, target, number] = [`n${2 + (i % 2)}`, targets[i % targets.length] as string, first + offset];
     return { requester, target, number, ping: isAskedToPing(n1, requester, target, number) };
   });
+  meanwhile();
   for (const at of [1, 2, 0, 2, 0, 0])
     for (const { requester, target, number, ping } of requests.splice(at, 1)) {
       n1.hears(target, { kind: 'ack', sequence: ping });
@@ -104,6 +95,41 @@ const keepsRequestersApart: GossipScenario = (testNodes) => {
         check(!isEarly, 'ack-invented', { node: n1.me, requester: other.requester, target: other.target });
       }
     }
+}
+
+/** n1 suspects n5 and does not know n6. Its own probe starts, times out and succeeds while requests wait. */
+const keepsRequestersApart: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(5));
+  knows(n1, 'n5', 'suspect', 1);
+  let own = { to: 'n2', sequence: 0 };
+  n1.now = (n1.timers.get('probe') ?? n1.now) - 1;
+  servesRequests(n1, ['n4', 'n5', 'n6'], 0, () => {
+    own = probes(n1);
+  });
+  n1.now = (n1.timers.get('probe-timeout') ?? n1.now) - 1;
+  servesRequests(n1, ['n6', 'n7'], 2 ** 31, () => {
+    n1.fires('probe-timeout');
+    n1.hears(own.to, { kind: 'ack', sequence: own.sequence });
+  });
+};
+
+/** Updates arrive and a suspicion ends while n1 waits for acks: one for its own probe, and several for other members. */
+const keepsWaitingForAcks: GossipScenario = (testNodes) => {
+  const n1 = testNodes.member(names(10));
+  n1.now += 1;
+  hearsUpdates(n1, 'n3', update('suspect', 'n9', 1, 'n3'));
+  timePasses(n1, (n1.timers.get('suspicion n9') ?? n1.now) - n1.now - probeInterval, 'nobody');
+  const target = probes(n1).to;
+  const others = names(8).filter((name) => name > 'n3' && name !== target);
+  n1.now = Math.max(n1.now, n1.timers.get('suspicion n9') ?? 0);
+  servesRequests(n1, others.slice(0, 2), 0, () => {
+    n1.fires('suspicion n9');
+    const updates = statuses.map((kind, i) => update(kind, others[i] as string, 2, 'n3'));
+    hearsUpdates(n1, 'n3', ...updates, update('suspect', 'n1', 1, 'n3'));
+  });
+  n1.fires('probe-timeout');
+  probes(n1);
+  if (target !== 'n9') isSuspect(n1, target);
 };
 
 const keepsItsOwnProbeApart: GossipScenario = (testNodes) => {
@@ -114,7 +140,7 @@ const keepsItsOwnProbeApart: GossipScenario = (testNodes) => {
   n1.hears(other, { kind: 'ack', sequence });
   passesOn(n1, 'n5', other, own.sequence);
   n1.fires('probe-timeout');
-  probesWell(n1);
+  probes(n1);
   check(statusOf(n1, own.to) === 'suspect', 'wrong-ack-counts', { node: n1.me, target: own.to, sequence });
 };
 
@@ -136,6 +162,7 @@ function isAskedToPing(node: Node, requester: string, target: string, sequence: 
   node.hears(requester, { kind: 'indirect-ping', sequence, target });
   const ping = sentOf(node, 'ping').find(({ to }) => to === target);
   check(ping !== undefined, 'request-ignored', { node: node.me, requester, target });
+  check(!sentOf(node, 'ack').some(({ to }) => to === requester), 'ack-invented', { node: node.me, requester, target });
   return ping.message.sequence;
 }
 

@@ -41,10 +41,10 @@ const acknowledgesEachPing: GossipScenario = (testNodes) => {
   knows(n1, 'n6', 'left', 1);
   for (const [from, sequence] of [
     ['n2', 7],
+    ['n2', 7],
     ['n3', 7],
     ['n2', 0],
     ['n9', 2 ** 32 - 1],
-    ['n2', 7],
     ['n4', 1],
     ['n5', 2],
     ['n6', 3],
@@ -80,6 +80,7 @@ const suspectsTheSilent: GossipScenario = (testNodes) => {
   const { to, sequence } = probes(n1);
   check(statusOf(n1, to) === 'alive', 'accused-at-once', { node: n1.me, target: to, status: statusOf(n1, to) });
   n1.hears(to, { kind: 'ping', sequence, updates: [update('alive', to, 1, to), update('alive', 'n5', 1, 'n5')] });
+  n1.hears('client', { kind: 'send-event', name: 'deploy', payload: '' });
   n1.fires('probe-timeout');
   probes(n1);
   isSuspect(n1, to);
@@ -139,7 +140,7 @@ const isAlone: GossipScenario = (testNodes) => {
 };
 
 /** Checks that the target is a suspect. `late` is the sequence number of an ack that belongs to another ping. */
-function isSuspect(node: Node, target: string, late?: number): void {
+export function isSuspect(node: Node, target: string, late?: number): void {
   const status = statusOf(node, target);
   check(status !== 'dead', 'dead-at-once', { node: node.me, target });
   if (late === undefined) check(status === 'suspect', 'silence-ignored', { node: node.me, target, status });

@@ -26,15 +26,13 @@ const statements = statuses.flatMap((status) => incarnations.map((incarnation) =
 
 const allPairs = statements.flatMap((known) =>
   statements.map(
-    (received): GossipScenario =>
+    (received, i): GossipScenario =>
       (testNodes) => {
         const n1 = testNodes.member(['n1', 'n2', 'n3', 'n4']);
         knows(n1, 'n2', known.status, known.incarnation);
-        hearsUpdates(
-          n1,
-          'n3',
-          update(received.status, 'n2', received.incarnation, received.status === 'left' ? 'n2' : 'n4'),
-        );
+        // The reporter can be an unknown member, or n1 itself before a restart.
+        const from = received.status === 'left' ? 'n2' : (['n4', 'n9', 'n1'][i % 3] as string);
+        hearsUpdates(n1, 'n3', update(received.status, 'n2', received.incarnation, from));
         const expected = isNewer(received, known) ? received : known;
         const { status = 'unknown', incarnation = 0 } = view(n1, 'n2') ?? {};
         const result = { status, incarnation };

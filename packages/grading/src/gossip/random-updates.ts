@@ -21,7 +21,7 @@ export const randomUpdates = (
         const updates = steps.map((step) =>
           drawUpdate(new Random(seed + i, `update ${step}`), needed.includes('onEvent')),
         );
-        const model = new OutgoingModel(testNodes.member(names(6)));
+        const model = new OutgoingModel(testNodes.member([...names(5), 'n40']));
         for (const each of updates) {
           model.receive(each);
           if ((seed + i) % 2 === 0) model.ping();
@@ -41,8 +41,9 @@ function drawUpdate(random: Random, hasEvents: boolean): Update {
       name: random.pick(['deploy', 'n4']),
       payload: random.pick(['', 'v1']),
     };
-  const member = random.pick(['n1', 'n4', 'n5', 'n6', 'n7']);
-  // n7 is a new member.
+  const member = random.pick(['n1', 'n4', 'n5', 'n40', 'n7']);
+  // n7 is a new member. The name n40 starts with another name. An accuser can die or leave too.
   const kind = member === 'n7' ? 'alive' : random.pick(statuses);
-  return update(kind, member, random.between(1, 3), kind === 'alive' || kind === 'left' ? member : 'n3');
+  const accuser = member === 'n5' ? 'n4' : 'n5';
+  return update(kind, member, random.between(1, 3), kind === 'alive' || kind === 'left' ? member : accuser);
 }

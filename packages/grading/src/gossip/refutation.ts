@@ -48,13 +48,8 @@ const refutesEachAccusation: GossipScenario = (testNodes) => {
     hearsUpdates(n1, 'n2', update(kind, 'n1', incarnation, 'n3'));
     const own = view(n1, 'n1') ?? { status: 'unknown', incarnation: 0 };
     const isRefuted = own.status === 'alive' && own.incarnation > incarnation;
-    check(isRefuted, 'not-refuted', {
-      node: n1.me,
-      kind,
-      accused: incarnation,
-      status: own.status,
-      incarnation: own.incarnation,
-    });
+    const values = { node: n1.me, kind, accused: incarnation, status: own.status, incarnation: own.incarnation };
+    check(isRefuted, 'not-refuted', values);
   }
 };
 
@@ -133,12 +128,7 @@ const diesAfterSuspicion =
     hearsUpdates(n1, 'n3', update(before, 'n2', 3, 'n3'), update('suspect', 'n2', 4, 'n1'));
     timePasses(n1, mostTime, 'n2');
     const { status = 'unknown', incarnation = 4 } = view(n1, 'n2') ?? {};
-    check(incarnation === 4, 'incarnation-raised-by-others', {
-      node: n1.me,
-      member: 'n2',
-      known: 4,
-      status,
-      incarnation,
-    });
+    const values = { node: n1.me, member: 'n2', known: 4, status, incarnation };
+    check(incarnation === 4, 'incarnation-raised-by-others', values);
     isDead(n1);
   };

@@ -31,8 +31,9 @@ export function runGossipScenarios(
   scenarios: readonly (GossipScenario | RandomScenario<TestMembers>)[],
 ): RuleViolation | undefined {
   const protocol = checkHandlers(wellFormed(gossipNode(ignoreUnwrittenHandlers(stage, needed, ['selectUpdates']))));
+  const dependsOn = ['members', 'events', ...(needed.includes('onIndirectPing') ? ['probe'] : [])];
   const format = (trace: Parameters<typeof formatTranscript<Gossip>>[0]) =>
-    formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] });
+    formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn });
   return runScenarios<Gossip, TestMembers>(format, scenarios, (scenario) => new TestMembers(scenario, protocol));
 }
 

@@ -5,7 +5,7 @@ export const updateMistakes = {
   'wrong-precedence': (values: { node: string } & Record<'known' | 'heard' | 'result' | 'expected', Statement>) => ({
     found: `${values.node} listed n2 as ${stated(values.known)} and received the update ${stated(values.heard)}. Now it lists n2 as ${stated(values.result)}.`,
     expected: `${stated(values.expected)}.`,
-    hint: 'Compare the incarnations first, then the statuses. If the update wins, do you store both?',
+    hint: 'Compare the incarnations first, then the statuses. `from` does not matter. If the update wins, do you store both?',
   }),
   'new-member-ignored': ({ node, member, status }: { node: string; member: string; status: string }) => ({
     found: `${node} received the update that ${member} has joined, but lists it as ${status}.`,

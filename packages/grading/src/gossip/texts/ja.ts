@@ -96,7 +96,7 @@ export const ja: Translation<typeof en> = {
     'wrong-precedence': ({ node, known, heard, result, expected }) => ({
       found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
       expected: `${stated(expected)} です。`,
-      hint: '先にインカーネーションを、次に状態を比べます。更新が勝ったとき、両方を保存していますか。',
+      hint: '先にインカーネーションを、次に状態を比べます。`from` は結果に影響しません。更新が勝ったとき、両方を保存していますか。',
     }),
     'new-member-ignored': ({ node, member, status }) => ({
       found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
