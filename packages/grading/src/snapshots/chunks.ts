@@ -2,7 +2,7 @@
  * §7, Figure 13: tests that the parts of a snapshot can be lost, repeated and reordered, and mixed with the parts of an older
  * snapshot.
  */
-import type { Index, InstallSnapshot, Snapshots } from '@weekend/raft';
+import type { Index, InstallSnapshot, Snapshots, Term } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
@@ -30,7 +30,9 @@ export const chunks: MilestoneTest<Snapshots> = (stage, randomOptions) =>
       leadsAgain,
       twoFollowers,
       interrupted,
-      ...[1, 2, 3].map(repliesLost),
+      ...[1, 2, 3].map((count) => startsAgain(count, 14, term)),
+      startsAgain(2, 15, term),
+      ...[7, 12, 14, 15].map((lastIndex) => startsAgain(2, lastIndex, term + 1)),
       ...straysFor(randomOptions),
     ],
   );
@@ -77,14 +79,13 @@ const interrupted: SnapshotScenario = (start) => {
   commitUntilSnapshot(node);
 };
 
-/** The follower has the first parts, but its replies were lost, so the leader sends these parts again. */
-const repliesLost =
-  (count: number): SnapshotScenario =>
+/** The follower has `count` parts of a snapshot. Then a leader begins with part 0 of the same snapshot, or of another one. */
+const startsAgain =
+  (count: number, lastIndex: Index, leaderTerm: Term): SnapshotScenario =>
   (start) => {
     const node = start();
-    const parts = partsOfSnapshot(14);
-    for (const part of parts.slice(0, count)) receive(node, part);
-    installs(node, parts, 0, new Set(parts.keys()));
+    for (const part of partsOfSnapshot(14).slice(0, count)) receive(node, part);
+    installs(node, partsOfSnapshot(lastIndex, leaderTerm), 0, new Set(lastIndex === 14 ? Array(count).keys() : []));
   };
 
 /**

@@ -106,7 +106,7 @@ export function membersAfter(index: Index): Members {
   return (latest && changes[Number(latest)]) || { version: 0, voters: nodes, learners: [] };
 }
 
-/** Returns the messages with which a leader (n2 in the current term, n3 in the next one) sends its snapshot of the first `lastIndex` entries. */
+/** Returns the messages with which a leader (n2 in the current term, n3 in other terms) sends its snapshot of the first `lastIndex` entries. */
 export function partsOfSnapshot(lastIndex: Index, leaderTerm: Term = term, size = chunkSize): InstallSnapshot[] {
   const chunks = encodeMachine(machineAt(lastIndex), size);
   const snapshot = {
@@ -119,7 +119,7 @@ export function partsOfSnapshot(lastIndex: Index, leaderTerm: Term = term, size 
     kind: 'InstallSnapshot',
     ...{
       term: leaderTerm,
-      leaderId: leaderTerm > term ? 'n3' : 'n2',
+      leaderId: leaderTerm === term ? 'n2' : 'n3',
       snapshot,
       chunk,
       chunkCount: chunks.length,

@@ -15,8 +15,10 @@ import {
   installs,
   makeLeader,
   type Node,
+  receive,
   runSnapshotScenarios,
   type SnapshotScenario,
+  type StartNode,
 } from './test-nodes.ts';
 
 const lastIndex = 8;
@@ -41,7 +43,7 @@ export const install: MilestoneTest<Snapshots> = (stage) =>
       keepsAcknowledged(3),
       keepsAcknowledged(3, 14),
       keepsAcknowledged(10, 14, onePart),
-      severalSnapshots,
+      ...[0, 2].map(severalSnapshots),
       acknowledgesTheSnapshotOnly,
       (start) => catchesUp(start(history.slice(0, 14))),
       (start) => catchesUp(start(history.slice(0, 18), onePart), [], 2),
@@ -80,8 +82,8 @@ const keepsAcknowledged =
     keepsLaterEntries(node, stored, partSize);
   };
 
-function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize): void {
-  installs(node, partsOfSnapshot(lastIndex, term, partSize));
+function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize, first = 0): void {
+  installs(node, partsOfSnapshot(lastIndex, term, partSize), first, new Set(Array(first).keys()));
   const { me, state } = node;
   const found = state.log.length;
   check(found === stored, 'acknowledged-lost', { node: me, lastIndex, found, expected: stored });
@@ -90,12 +92,13 @@ function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize): voi
   commit(node, stored);
 }
 
-/** The follower is too far behind twice. Then it receives entries, and a third snapshot that contains some of them. */
-const severalSnapshots: SnapshotScenario = (start) => {
+/** The follower is too far behind twice. After `early` parts of a third snapshot, it receives the entries too. */
+const severalSnapshots = (early: number) => (start: StartNode) => {
   const node = start();
   for (const lastIndex of [5, 7]) installs(node, partsOfSnapshot(lastIndex));
+  for (const part of partsOfSnapshot(lastIndex).slice(0, early)) receive(node, part);
   append(node, 7, 14, 7);
-  keepsLaterEntries(node, 14);
+  keepsLaterEntries(node, 14, chunkSize, early);
 };
 
 /** The follower's log agrees with the snapshot, and its later entries conflict with the leader's log. */

@@ -3,11 +3,19 @@
  * nothing.
  */
 import { copyPlainData, findDifference } from '@weekend/protocol';
-import type { Index, Snapshots, State, Term } from '@weekend/raft';
+import type { Index, Role, Snapshots, State, Term } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { history, onePart, partsOfSnapshot, term } from './history.ts';
-import { append, commit, install, receive, runSnapshotScenarios, type SnapshotScenario } from './test-nodes.ts';
+import {
+  append,
+  commit,
+  install,
+  makeLeader,
+  receive,
+  runSnapshotScenarios,
+  type SnapshotScenario,
+} from './test-nodes.ts';
 
 export const outdatedSnapshot: MilestoneTest<Snapshots> = (stage) =>
   runSnapshotScenarios(
@@ -18,8 +26,8 @@ export const outdatedSnapshot: MilestoneTest<Snapshots> = (stage) =>
       olderThanLog(12),
       olderThanSnapshot,
       fromOutdatedLeader(2, 4),
-      fromOutdatedLeader(term - 1, 4),
       fromOutdatedLeader(term - 1, 9),
+      ...(['follower', 'candidate', 'leader'] as const).map((role) => fromOutdatedLeader(term - 1, 4, role)),
     ],
   );
 
@@ -56,22 +64,26 @@ const olderThanSnapshot: SnapshotScenario = (start) => {
   }
 };
 
-/** The node stores `stored` entries, and is receiving a snapshot from the current leader. */
+/** The node stores `stored` entries, and a part of a snapshot from n2. The outdated leader is n3. */
 const fromOutdatedLeader =
-  (oldTerm: Term, stored: Index): SnapshotScenario =>
+  (oldTerm: Term, stored: Index, role: Role['kind'] = 'follower'): SnapshotScenario =>
   (start) => {
     const node = start(history.slice(0, stored));
     commit(node, 3);
     for (const part of partsOfSnapshot(12).slice(0, 1)) receive(node, part);
-    const before = copyPlainData(node.state);
+    if (role === 'candidate') node.fires('election');
+    if (role === 'leader') makeLeader(node);
+    const observe = () => ({ ...node.state, timer: node.timers.get('election') ?? null });
+    const before = copyPlainData(observe());
+    const { currentTerm: term } = before;
     for (const part of partsOfSnapshot(8, oldTerm)) {
       receive(node, part);
       const isRefused = node.sent.some(
         ({ to, message }) =>
-          to === 'n2' && 'term' in message && message.term === term && !('success' in message && message.success),
+          to === 'n3' && 'term' in message && message.term === term && !('success' in message && message.success),
       );
       check(isRefused, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
-      checkUnchanged(node.me, before, node.state, 8, [...dataFields, 'receiving']);
+      checkUnchanged(node.me, before, observe(), 8, [...dataFields, 'receiving', 'lastContact', 'timer']);
     }
   };
 

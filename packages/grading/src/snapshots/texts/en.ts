@@ -27,6 +27,8 @@ interface Numbers {
   expected: number;
 }
 
+type Transfer = AfterSnapshot & { received: number; count: number; rounds: number };
+
 const or = (value: number | null, otherwise: string): string => (value === null ? otherwise : `${value}`);
 
 export const en = {
@@ -212,13 +214,7 @@ export const en = {
       expected:
         'all later entries stay (rule 6). The leader may have committed them, because the node acknowledged them.',
     }),
-    'parts-missing': ({
-      node,
-      lastIndex,
-      received,
-      count,
-      rounds,
-    }: AfterSnapshot & { received: number; count: number; rounds: number }) => ({
+    'parts-missing': ({ node, lastIndex, received, count, rounds }: Transfer) => ({
       found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has ${received} of the snapshot’s ${count} parts.`,
       expected: 'each time the part that the follower needs next, until the follower has all parts.',
       hint: 'Does each follower get the part that it requested last? Check what `sendSnapshot` sends, and which lines change `state.role`. A follower may restart, or need a second snapshot.',
@@ -240,8 +236,8 @@ export const en = {
     }),
     'wrong-reply-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} received part ${part} of a snapshot, and the field \`${field}\` of its reply is wrong.`,
-      expected: 'its own term, and the `lastIndex` of the snapshot that it is receiving.',
-      hint: 'Compare your reply with its type in `@weekend/raft`, field by field.',
+      expected: 'its own term, and the `lastIndex` of the snapshot that this part belongs to.',
+      hint: 'Where does each field of your reply come from? The stored parts can belong to another snapshot or term.',
     }),
     'does-not-continue': ({ node, lastIndex, sent }: AfterSnapshot & { sent: string | null }) => ({
       found: `A follower confirmed the snapshot of ${node} up to entry ${lastIndex}, and then ${node} sent the follower ${sent ?? 'nothing'}.`,
@@ -272,7 +268,7 @@ export const en = {
       hint: 'The leader sends the snapshot until the follower confirms it. What do you reply if the node already has everything?',
     }),
     'outdated-changes': ({ node, field, lastIndex }: AfterSnapshot & { field: string }) => ({
-      found: `${node} received an outdated snapshot up to entry ${lastIndex}, and \`state.${field}\` changed.`,
+      found: `${node} received an outdated snapshot up to entry ${lastIndex}, and ${field === 'timer' ? 'its election timer' : `\`state.${field}\``} changed.`,
       expected: 'no change if the sender has an older term, or if the node has already applied these entries.',
       hint: 'Do you check both the term of the message and its `lastIndex` before you change anything?',
     }),

@@ -205,8 +205,8 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-reply-field': ({ node, field, part }) => ({
       found: `${node} はスナップショットの ${part} 番目の部分を受け取りましたが、返信の \`${field}\` が間違っています。`,
-      expected: '自分のタームと、受け取っているスナップショットの `lastIndex` を返します。',
-      hint: '送った返信を、`@weekend/raft` の型とフィールドごとに比べてください。',
+      expected: '自分のタームと、この部分が属するスナップショットの `lastIndex` を返します。',
+      hint: '返信の各フィールドは、どこから取った値ですか。保存してある部分は、別のスナップショットやタームのものかもしれません。',
     }),
     'does-not-continue': ({ node, lastIndex, sent }) => ({
       found: `フォロワーは ${node} のスナップショットをエントリ ${lastIndex} まで取り込んだと返信しましたが、${node} が次に送ったのは${sent === null ? '何もありません' : ` ${sent} です`}。`,
@@ -236,7 +236,7 @@ export const ja: Translation<typeof en> = {
       hint: 'リーダーは、フォロワーが確認するまでスナップショットを送り続けます。すでに全部持っているノードは何と返信しますか。',
     }),
     'outdated-changes': ({ node, field, lastIndex }) => ({
-      found: `${node} がエントリ ${lastIndex} までの古いスナップショットを受け取ると、\`state.${field}\` が変わりました。`,
+      found: `${node} がエントリ ${lastIndex} までの古いスナップショットを受け取ると、${field === 'timer' ? '選挙タイマー' : `\`state.${field}\` `}が変わりました。`,
       expected: '送信元のタームが古い場合と、そのエントリを適用済みの場合は、何も変えません。',
       hint: '何かを変える前に、メッセージのタームと `lastIndex` の両方を確認していますか。',
     }),
