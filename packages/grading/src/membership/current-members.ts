@@ -5,7 +5,7 @@ import { check } from './check.ts';
 import { logOf, type MembershipScenario, members, type Node, runMembershipScenarios } from './test-nodes.ts';
 
 export const currentMembers: MilestoneTest<Membership> = (stage) =>
-  runMembershipScenarios(stage, ['members'], [followsTheLog, restarts, hasLongLog]);
+  runMembershipScenarios(stage, ['members'], [followsTheLog, restarts, hasLongLog, hasSnapshot]);
 
 const four = members(1, ['n1', 'n2', 'n3', 'n4']);
 const two = members(2, ['n1', 'n2'], ['n5']);
@@ -39,6 +39,8 @@ const hasLongLog: MembershipScenario = (start) => {
   const node = start(logOf(Array(1_500).fill(1), { 2: four }));
   checkPeers(node, ['n2', 'n3', 'n4'], 2);
 };
+
+const hasSnapshot: MembershipScenario = (start) => checkPeers(start(logOf([1], { 1: two }), 'n1', 1), ['n2'], 1);
 
 function append(node: Node, from: string, term: number, prev: number, entries: Entry[], leaderCommit: number): void {
   const prevLogTerm = node.state.log[prev - 1]?.term ?? 0;

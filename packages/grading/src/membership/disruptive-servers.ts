@@ -33,7 +33,7 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
       candidateVotes,
       hasJustStarted,
       learnsOfRemoval(logOf([1]), ['n3']),
-      learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2']),
+      learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
     ],
   );
 
@@ -96,9 +96,9 @@ function votes(node: Node, from: Address, silence: Millis): void {
 
 /** The leader must inform a removed voter. Otherwise, that node starts elections. */
 const learnsOfRemoval =
-  (entries: readonly Entry[], removed: readonly Address[]): MembershipScenario =>
+  (entries: readonly Entry[], removed: readonly Address[], compacted = 0): MembershipScenario =>
   (start) => {
-    const node = lead(start(entries));
+    const node = lead(start(entries, 'n1', compacted));
     for (const member of removed) {
       commitAll(node);
       const remove = () => requestChange(node, { change: 'remove', member }, latest(node).version);

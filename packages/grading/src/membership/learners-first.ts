@@ -11,6 +11,7 @@ import {
   lead,
   logOf,
   type MembershipScenario,
+  members,
   type Node,
   runMembershipScenarios,
   write,
@@ -20,7 +21,7 @@ export const learnersFirst: MilestoneTest<Membership> = (stage, randomOptions) =
   runMembershipScenarios(
     stage,
     ['members', 'onChangeMembers', 'logReceivers', 'onLearnerProgress'],
-    [catchesUp, waitsForTheLastChange, isFarBehind, joinsAgain, ...randomChanges(randomOptions, 'learners')],
+    [catchesUp, twoLearners, isFarBehind, joinsAgain, ...randomChanges(randomOptions, 'learners')],
   );
 
 const catchesUp: MembershipScenario = (start) => {
@@ -30,12 +31,11 @@ const catchesUp: MembershipScenario = (start) => {
   catchUp(node, 'n4');
 };
 
-/** The learner has caught up before the entry that adds it is committed. */
-const waitsForTheLastChange: MembershipScenario = (start) => {
-  const node = withLearner(start(logOf([1])));
-  catchUp(node, 'n4');
+/** Only the snapshot names the learners. The second one catches up first. */
+const twoLearners: MembershipScenario = (start) => {
+  const node = lead(start(logOf([1], { 1: members(2, ['n1', 'n2', 'n3'], ['n4', 'n5']) }), 'n1', 1));
   commitAll(node);
-  catchUp(node, 'n4');
+  catchUp(node, 'n5');
 };
 
 /** The learner replies late. It stores the entry that added it, but many others have followed since. */
@@ -51,6 +51,8 @@ const isFarBehind: MembershipScenario = (start) => {
 /** The node was a voter once. It was removed, lost its disk, and is added again. */
 const joinsAgain: MembershipScenario = (start) => {
   const node = withLearner(start(logOf([1])));
+  // The learner catches up before the entry that adds it is committed.
+  catchUp(node, 'n4');
   commitAll(node);
   catchUp(node, 'n4');
   commitAll(node);

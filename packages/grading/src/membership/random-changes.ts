@@ -37,8 +37,8 @@ export const randomChanges = ({ seed, seeds }: RandomOptions, focus: Focus): Ran
       const random = new Random(seed + i, 'members');
       const voters = names.slice(0, 1 + ((seed + i) % 7));
       const learners = names.slice(voters.length, voters.length + (random.happens(0.5) ? 0 : random.between(1, 2)));
-      // As after a snapshot, the log does not contain all earlier versions.
-      const node = lead(start(logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) })));
+      const log = logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) });
+      const node = lead(start(log, 'n1', (seed + i) % 2 === 0 ? 2 : 0));
       if (random.happens(0.7)) commitAll(node);
       const history = new History(node, focus);
       for (const event of part) history.continue(new Random(seed + i, `event ${event}`));
@@ -64,7 +64,7 @@ class History {
     if (dice < 40) this.#request(random);
     else if (dice < 60) commitAll(node);
     else if (dice < 70) write(node);
-    else if (dice < 75) acknowledge(node, node.state.peers.slice(0, 1), random.between(1, node.state.log.length));
+    else if (dice < 75) acknowledge(node, node.state.peers.slice(0, 1), random.between(2, node.state.log.length));
     else if (dice < 80) this.#loseLeadership(random);
     else if (dice < 83) this.#restart();
     else if (this.#focus === 'learners' && learners.length > 0) catchUp(node, random.pick(learners));

@@ -25,13 +25,15 @@ export const removedLeader: MilestoneTest<Membership> = (stage) =>
       staysOtherwise,
       ...[['n2', 'n3'], ['n2'], ['n2', 'n3', 'n4'], ['n2', 'n3', 'n4', 'n5']].map(stepsDown),
       ...changes.flatMap(([before, after]) => [0, 2, 3].map((commit) => startsElection(before, after, commit))),
+      ...changes.flatMap(([before, after]) => [2, 3].map((commit) => startsElection(before, after, commit, commit))),
     ],
   );
 
 const stepsDown =
   (others: readonly Address[], i: number): MembershipScenario =>
   (start) => {
-    const node = lead(start(logOf([1, 1], { 2: members(1, ['n1', ...others], i % 2 === 0 ? [] : ['n6']) })));
+    const log = logOf([1, 1], { 2: members(1, ['n1', ...others], i % 2 === 0 ? [] : ['n6']) });
+    const node = lead(start(log, 'n1', i < 2 ? 0 : 2));
     commitAll(node);
     const { voters } = change(node, 'remove', 'n1', 1);
     check(!voters.includes('n1'), 'not-changed', { node: 'n1', change: 'remove', member: 'n1' });
@@ -72,13 +74,13 @@ const changes: readonly (readonly [Status, Status])[] = [
 
 /** Entries 2 and 3 contain the two configurations. n4 knows that the entries up to `leaderCommit` are committed. */
 const startsElection =
-  (before: Status, after: Status, leaderCommit: number): MembershipScenario =>
+  (before: Status, after: Status, leaderCommit: number, compacted = 0): MembershipScenario =>
   (start) => {
     const having = (version: number, status: Status): Members =>
       members(version, status === 'voter' ? ['n2', 'n4'] : ['n2'], status === 'learner' ? ['n4'] : []);
     // It does not matter that n4 was a voter before a committed change.
     const first = having(1, leaderCommit > 0 ? 'voter' : before);
-    const node = start(logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) }), 'n4');
+    const node = start(logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) }), 'n4', compacted);
     if (leaderCommit > 0) node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: 3, prevLogTerm: 1, leaderCommit });
     // The first election has no winner, so the timer fires again.
     for (const term of [4, 5]) {

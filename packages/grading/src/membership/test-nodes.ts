@@ -3,17 +3,19 @@ import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
 import {
   type Entry,
   type Index,
+  logAfter,
   type Members,
   type Membership,
   membersAt,
   type NodeLimits,
   type Raft,
   raftNode,
+  type Snapshots,
   type Stages,
 } from '@weekend/raft';
 import { put } from '../kv-store/client-requests.ts';
 import { formatRun } from '../raft/format-run.ts';
-import { vote } from '../raft/messages.ts';
+import { heartbeat, vote } from '../raft/messages.ts';
 import { plainElection } from '../raft/plain-election.ts';
 import { plainKeyValue } from '../raft/plain-key-value.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
@@ -38,8 +40,22 @@ export const membershipNode = (
     ),
   );
 
-/** Starts n1 in term 4. Unless the log contains a configuration, the members are n1, n2 and n3. */
-export type StartNode = (log?: readonly Entry[], me?: Address) => Node;
+/** Starts n1 in term 4. The initial members are n1, n2 and n3. A snapshot replaces the log up to `compacted`. */
+export type StartNode = (log?: readonly Entry[], me?: Address, compacted?: Index) => Node;
+
+/** Takes one snapshot, of entries of term 1 without data. No scenario sends it. */
+const snapshots = {
+  take(state) {
+    const { snapshot, lastApplied: lastIndex, kv } = state;
+    const { members } = membersAt(state, lastIndex);
+    return snapshot ? null : { lastIndex, lastTerm: 1, members, machine: kv.machine };
+  },
+  onWritten(state, snapshot, world) {
+    Object.assign(state, { snapshot, log: logAfter(snapshot, state.log.slice(snapshot.lastIndex)) });
+    world.save({ snapshot, log: state.log });
+  },
+  onRestored: (state, { lastIndex }) => void Object.assign(state, { commitIndex: lastIndex, lastApplied: lastIndex }),
+} as Snapshots;
 
 export type MembershipScenario = (start: StartNode, stage: Membership) => void;
 
@@ -51,12 +67,17 @@ export function runMembershipScenarios(
   ours: Partial<Membership> = {},
 ): RuleViolation | undefined {
   const written = { ...withDefaults(stage, needed), ...ours };
-  const protocol = checkHandlers(membershipNode(written, {}, { voters: ['n1', 'n2', 'n3'] }));
   const acts = scenarios.map((act) => (typeof act === 'function' ? (start: StartNode) => act(start, written) : act));
-  return runScenarios<Raft, StartNode>(formatRun, acts, (scenario) => (log = [], me = 'n1') => {
+  return runScenarios<Raft, StartNode>(formatRun, acts, (scenario) => (log = [], me = 'n1', compacted = 0) => {
     const disk = { currentTerm: 4, votedFor: null, log: [...log] };
     const peers = ['n1', 'n2', 'n3'].filter((name) => name !== me);
-    return scenario.actor(protocol, { me, peers, disk });
+    const protocol = membershipNode(written, compacted > 0 ? { snapshots } : {}, { voters: ['n1', 'n2', 'n3'] });
+    const node = scenario.actor(checkHandlers(protocol), { me, peers, disk });
+    if (compacted === 0) return node;
+    node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: compacted, prevLogTerm: 1, leaderCommit: compacted });
+    node.fires('snapshot');
+    node.crashes();
+    return node;
   });
 }
 

@@ -16,6 +16,15 @@ interface Change {
 
 const list = (names: readonly string[]): string => (names.length === 0 ? 'none' : names.join(', '));
 
+type WrongPeers = { node: string; index: number; found: readonly string[]; expected: readonly string[] };
+
+interface WrongMajority extends Record<'voters' | 'learners', readonly string[]> {
+  length: number;
+  expected: number;
+  stored: Readonly<Record<string, number>>;
+  found: number | null;
+}
+
 export const en = {
   title: 'Membership changes',
   milestones: {
@@ -100,20 +109,10 @@ export const en = {
       ...clients['client-without-reply'](values),
       hint: 'Does the cluster have a leader at the end? If not, check `canStartElection` and `ignoresVoteRequest`. If it has one, check `majorityIndex`.',
     }),
-    'wrong-peers': ({
-      node,
-      index,
-      found,
-      expected,
-    }: {
-      node: string;
-      index: number;
-      found: readonly string[];
-      expected: readonly string[];
-    }) => ({
+    'wrong-peers': ({ node, index, found, expected }: WrongPeers) => ({
       found: `The other voters according to ${node} are: ${list(found)}.`,
-      expected: `${list(expected)}, from ${index === 0 ? 'the start of the cluster' : `entry ${index}`}. This is the latest configuration in its log.`,
-      hint: 'Does `members` return the latest configuration that is in the log now, committed or not? Are its voters and learners unchanged?',
+      expected: `${list(expected)}, from ${index === 0 ? 'the start of the cluster' : `entry ${index}`}. This is the latest configuration in its log or snapshot.`,
+      hint: 'Does `members` return the latest configuration that is in the log now, committed or not? Are its voters and learners unchanged? `membersAt` also searches the snapshot.',
     }),
     'not-changed': ({ node, change, member }: Change) => ({
       found: `${node} had to ${change} ${member}, but ${member} is ${change === 'add' ? 'not' : 'still'} in its latest configuration.`,
@@ -173,23 +172,9 @@ export const en = {
     'not-sent': ({ node, member }: { node: string; member: string }) => ({
       found: `The heartbeat timer of ${node} fired, but ${node} sent no AppendEntries message to the learner ${member}.`,
       expected: 'learners receive the log like all others.',
-      hint: 'A learner receives the log and has no vote. Which handler decides which nodes receive the log?',
+      hint: 'Does `logReceivers` return every learner? `membersAt` also finds the learners in a snapshot.',
     }),
-    'wrong-majority': ({
-      voters,
-      learners,
-      stored,
-      found,
-      expected,
-      length,
-    }: {
-      length: number;
-      voters: readonly string[];
-      learners: readonly string[];
-      stored: Readonly<Record<string, number>>;
-      found: number | null;
-      expected: number;
-    }) => ({
+    'wrong-majority': ({ voters, learners, stored, found, expected, length }: WrongMajority) => ({
       found: `n1 leads and stores ${length} entries. Voters: ${list(voters)}. Learners: ${list(learners)}. The others store ${list(Object.entries(stored).map(([name, index]) => `${index} (${name})`))}. \`majorityIndex\` returned ${found}.`,
       expected: `${expected}, the last entry that more than half of the voters store.`,
     }),

@@ -94,8 +94,8 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-peers': ({ node, index, found, expected }) => ({
       found: `${node} が使っている、ほかの投票者は次のとおりです：${list(found)}。`,
-      expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログにある最新のものです。`,
-      hint: '`members` は、コミット済みかどうかに関係なく、今ログにある最新の構成を返していますか。投票者と学習者をそのまま返していますか。',
+      expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログまたはスナップショットにある最新のものです。`,
+      hint: '`members` は、コミット済みかどうかに関係なく、今ログにある最新の構成を返していますか。投票者と学習者をそのまま返していますか。`membersAt` はスナップショットも調べます。',
     }),
     'not-changed': ({ node, change, member }) => ({
       found: `${node} は ${member} を${change === 'add' ? '追加' : '削除'}するはずですが、最新の構成はそうなっていません。`,
@@ -154,7 +154,7 @@ export const ja: Translation<typeof en> = {
     'not-sent': ({ node, member }) => ({
       found: `学習者の ${member} に、${node} はハートビートのときに何も送りませんでした。`,
       expected: '学習者も、ほかのノードと同じようにログを受け取ります。',
-      hint: '学習者はログを受け取りますが、投票はしません。ログを受け取るノードを決めるのは、どのハンドラーですか。',
+      hint: '`logReceivers` は、すべての学習者を返していますか。`membersAt` は、スナップショットにある学習者も見つけます。',
     }),
     'wrong-majority': ({ length, voters, learners, stored, found, expected }) => ({
       found: `リーダーの n1 は ${length} 個のエントリを保存しています。投票者：${list(voters)}。学習者：${list(learners)}。ほかのノードが保存している数：${list(Object.entries(stored).map(([name, index]) => `${name} は ${index}`))}。\`majorityIndex\` は ${found} を返しました。`,
