@@ -15,7 +15,8 @@ import type { Contents } from './simulated-store.ts';
 export const damagedMiddle: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
   runScenarios(stage, randomOptions, environment, [
     eachValueDamaged(voterSaves),
-    eachValueDamaged(largeSaves),
+    // No later save replaces the large value, so damage anywhere in it changes the result.
+    eachValueDamaged([...largeSaves.slice(0, 2), { saves: [{ currentTerm: 2 }] }]),
     eachValueDamaged(separateFields),
     firstValuesMissing,
     readingFails,
@@ -38,7 +39,7 @@ const voterSaves: SaveSequence = [
 const separateFields: SaveSequence = [
   { saves: [{ voter: 'ünï 漢字 é' }] },
   { saves: [{ currentTerm: 7 }] },
-  { saves: [{ votedFor: 'ü' }] },
+  { saves: [{ votedFor: 'ü' }, { a: 1 }, { b: 2 }] },
   { saves: [tail(0, entry(7, 'größer'))] },
   { saves: [{ peers: ['n1', 'n2'] }] },
 ];

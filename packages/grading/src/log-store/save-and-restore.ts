@@ -50,6 +50,8 @@ const lastValueOfEachField = saved({ currentTerm: 1, votedFor: 'n1' }, { current
 
 const allPlainData = saved({
   text: 'a "quote", a \\, a /, a\nline, a \0 and ünï 漢 😀 \ud800',
+  characters: String.fromCharCode(...Array(256).keys(), 0x2028, 0x2029, 0xfeff, 0xfffd, 0xffff),
+  escapes: ['\\n', '\\u0000', '%41%', '$&', 'e\u0301', '\\'],
   empty: ['', [], {}],
   emptyText: '',
   emptyList: [],
