@@ -25,7 +25,6 @@ export const answeredWhenApplied: MilestoneTest<KeyValue> = (stage) =>
       followersRefuse,
       candidatesRefuse,
       asOftenAsAsked,
-      nothingToDelete,
       notAnEarlierOne,
     ],
   );
@@ -44,16 +43,11 @@ const isWritten = (size: number): KvScenario =>
     }
     cluster.written(cluster.ask('n1', remove('x')), true);
     cluster.reads(cluster.ask('n1', get('x', 'stale')), undefined);
+    if (size === 1) for (const write of [remove('x'), remove('y'), removeTree('')]) cluster.puts('n1', write);
   });
 
 const isEntries = ({ message }: { message: Message }): boolean =>
   message.kind === 'AppendEntries' && message.entries.length > 0;
-
-/** Deleting a missing key succeeds, because only a `cas` can be refused. */
-const nothingToDelete = kvScenario(1, (cluster) => {
-  cluster.elects('n1');
-  for (const write of [remove('x'), removeTree('x'), removeTree('')]) cluster.puts('n1', write);
-});
 
 /**
  * An entry of the previous leader has the same id as the new request, because neither client uses a session. The new
@@ -90,7 +84,7 @@ const notBeforeCommit = kvScenario(5, (cluster) => {
   cluster.written(asked, true);
 });
 
-/** Several writes wait at the same time, with different results. */
+/** Several writes wait at the same time, with different results. The last three would not change the data applied so far. */
 const eachItsOwn = kvScenario(3, (cluster) => {
   cluster.elects('n1');
   const index = cluster.written(cluster.puts('n1', put('x', 'old')));
@@ -102,6 +96,8 @@ const eachItsOwn = kvScenario(3, (cluster) => {
     [cluster.ask('n1', cas('z', 'yes', 0)), true],
     [cluster.ask('n1', remove('x', index)), false],
     [cluster.ask('n1', remove('y')), true],
+    [cluster.ask('n1', removeTree('z')), true],
+    [cluster.ask('n1', put('x', 'old')), true],
   ];
   cluster.passes(20);
   cluster.holds(() => false);

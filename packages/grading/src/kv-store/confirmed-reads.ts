@@ -33,7 +33,7 @@ export const confirmedReads: MilestoneTest<KeyValue> = (stage) =>
       ...[0, 100].map(askedAgainWhenLost),
       oneAfterAnother,
       leadsAgain,
-      cutOff,
+      whileOthersWrite,
       ...[2, 3, 4, 5, 6, 7, 9, 11].map((size) => withoutMajority(size, 'consistent')),
       farAway,
       manyAtOnce,
@@ -127,16 +127,15 @@ const oneAfterAnother = largeScenario(3, (cluster) => {
   for (const each of requests) cluster.reads(each, 'a');
 });
 
-/**
- * A leader with a minority of the nodes: the others elect another leader and write. The old one still considers itself
- * the leader.
- */
-const cutOff = kvScenario(3, (cluster) => {
+/** A write arrives every millisecond, so the log always contains entries that are not applied yet. */
+const whileOthersWrite = largeScenario(3, (cluster) => {
   oldStands(cluster);
-  replaced(cluster, ['n1']);
-  const request = cluster.ask('n1', get('x', 'consistent'));
-  cluster.passes(400);
-  cluster.isFresh(request, 'new');
+  const { ask, answers } = cluster.ask('n1', get('x', 'consistent'));
+  for (let ms = 0; answers.length === 0; ms++) {
+    check(ms < 500, 'no-reply', { node: 'n1', request: formatRequest(ask), ms });
+    cluster.ask('n1', put('y', `${ms}`));
+    cluster.passes(1);
+  }
 });
 
 /** The leader reaches one node too few, and every message arrives twice. An earlier read was confirmed by all nodes. */
@@ -181,13 +180,13 @@ const manyAtOnce = largeScenario(3, (cluster) => {
   for (const each of requests) cluster.reads(each, 'old');
 });
 
-/** Each reply contains the id of its request, so the client can match them. */
+/** Different reads wait for the same round. Each reply contains the id and the result of its own request. */
 const severalOfOneClient = kvScenario(3, (cluster) => {
   oldStands(cluster);
-  const requests = [1, 2, 3].map((seq) =>
-    cluster.ask('n1', get(seq === 2 ? 'y' : 'x', 'consistent'), { session: null, seq }, 'c'),
-  );
-  for (const each of requests) cluster.reads(each, each.id.seq === 2 ? undefined : 'old');
+  cluster.puts('n1', put('ya', 'a'));
+  const asks = ['x', 'y', 'z'].flatMap((key) => [get(key, 'consistent'), list(key, 'consistent')]);
+  const requests = asks.map((ask, i) => cluster.ask('n1', ask, { session: null, seq: i + 1 }, 'c'));
+  for (const [i, each] of requests.entries()) cluster.reads(each, ['old', 'old', undefined, 'a'][i]);
 });
 
 /** A follower or a candidate may refuse or ask the leader, but must not reply from its own data. */
@@ -326,7 +325,7 @@ function replaced(cluster: Cluster, few: readonly Address[], kept?: Parameters<C
 }
 
 /** Delivers the delayed replies, and nothing else that would inform the old leader about the new one. */
-function lateRepliesCome(cluster: Cluster): void {
+export function lateRepliesCome(cluster: Cluster): void {
   const held = cluster.sim.packets.filter((packet) => isConfirmReply(packet) && packet.to === 'n1');
   for (const packet of held) cluster.sim.deliver(packet);
   cluster.passes(5);

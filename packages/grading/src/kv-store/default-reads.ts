@@ -8,7 +8,7 @@ import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { get, put } from './client-requests.ts';
 import { type Cluster, type KvScenario, kvScenario, runScenarios } from './cluster.ts';
-import { followerBehind, oldStands, withoutMajority } from './confirmed-reads.ts';
+import { followerBehind, lateRepliesCome, oldStands, withoutMajority } from './confirmed-reads.ts';
 
 export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
   runScenarios(
@@ -18,7 +18,8 @@ export const defaultReads: MilestoneTest<KeyValue> = (stage) =>
       ...[1, 2, 3, 5].map(isAnswered),
       leaseEnds,
       neverHadOne,
-      ...(['ConfirmLeaderReply', 'AppendEntriesReply'] as const).map(countsFromTheQuestion),
+      ...[true, false].map((isInTime) => countsFromTheQuestion('ConfirmLeaderReply', isInTime)),
+      countsFromTheQuestion('AppendEntriesReply', true),
       followerBehind('default'),
       deposed,
       ...[2, 4, 5].map((size) => withoutMajority(size, 'default')),
@@ -36,9 +37,10 @@ const isAnswered = (size: number): KvScenario =>
     }
   });
 
-/** A disconnected leader can use its lease only for a limited time, however many reads arrive. */
+/** A disconnected leader can use its lease only for a limited time, however many rounds and reads there are. */
 const leaseEnds = kvScenario(3, (cluster) => {
   confirmed(cluster);
+  for (let round = 0; round < 3; round++) cluster.reads(cluster.ask('n1', get('x', 'consistent')), 'old');
   const cutOffAt = cluster.sim.clock('n1');
   replaced(cluster);
   while (cluster.sim.clock('n1') < cutOffAt + electionTimeout.min + 2) {
@@ -60,8 +62,9 @@ const neverHadOne = kvScenario(5, (cluster) => {
 /**
  * The lease starts when the leader sends its request, not when the replies arrive. A late reply does not prove that there
  * is still no other leader. Neither does a later read, or the late commit of a new leader's first entry.
+ * `isInTime`: whether the replies arrive before the end of the lease.
  */
-const countsFromTheQuestion = (late: Message['kind']): KvScenario =>
+const countsFromTheQuestion = (late: Message['kind'], isInTime: boolean): KvScenario =>
   kvScenario(3, (cluster) => {
     oldStands(cluster);
     if (late === 'AppendEntriesReply') {
@@ -77,7 +80,7 @@ const countsFromTheQuestion = (late: Message['kind']): KvScenario =>
     cluster.passes(Math.max(0, askedAt + 100 - cluster.sim.clock('n1')));
     cluster.ask('n1', get('x', 'default'));
     for (const packet of cluster.sim.packets)
-      if (packet.to === 'n1' && packet.message.kind === late) cluster.sim.deliver(packet);
+      if (isInTime && packet.to === 'n1' && packet.message.kind === late) cluster.sim.deliver(packet);
     cluster.passes(Math.max(0, askedAt + 5 + electionTimeout.min + 2 - cluster.sim.clock('n1')));
     isNotStale(cluster, askedAt + 5);
   });
@@ -114,7 +117,8 @@ function replaced(cluster: Cluster, forgets = true): void {
 function isNotStale(cluster: Cluster, since: Millis): void {
   const request = cluster.ask('n1', get('x', 'default'));
   const ago = Math.round(cluster.sim.clock('n1') - since);
-  cluster.passes(100);
+  lateRepliesCome(cluster);
+  cluster.passes(95);
   const isOld = request.answers.some((answer) => answer.kind === 'read' && answer.pairs[0]?.value !== 'new');
   check(!isOld, 'lease-too-long', { ms: ago, most: electionTimeout.min });
 }

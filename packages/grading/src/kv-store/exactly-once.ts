@@ -23,7 +23,6 @@ export const exactlyOnce: MilestoneTest<KeyValue> = (stage, randomOptions) =>
       refusedStaysRefused,
       deletesNothingAgain,
       eachSessionCounts,
-      oldOneComesLate,
       anyTextIsASession,
       allHaveCrashed,
       ...anyRetries(randomOptions),
@@ -32,7 +31,7 @@ export const exactlyOnce: MilestoneTest<KeyValue> = (stage, randomOptions) =>
   runFollowerScenarios(
     stage,
     ['onRequest', 'apply'],
-    [{ large: manySessions }, ...anyLog(randomOptions, { sessions: true, trees: true })],
+    [{ large: manySessions }, transaction, ...anyLog(randomOptions, { sessions: true, trees: true })],
   ) ??
   duplicateInLog(stage);
 
@@ -111,16 +110,11 @@ const eachSessionCounts = kvScenario(3, (cluster) => {
   }
 });
 
-/** The first request is delivered again, after later ones of the same session. */
-const oldOneComesLate = kvScenario(3, (cluster) => {
-  cluster.elects('n1');
-  const first = cluster.puts('n1', put('x', 'first'), as('s1', 1));
-  cluster.puts('n1', put('x', 'second'), as('s1', 2));
-  cluster.puts('n1', put('y', 'third'), as('s1', 3));
-  cluster.askAgain(first, 'n1');
-  cluster.passes(100);
-  hasValue(cluster, 'n1', 'x', 'second');
-});
+/** The writes of a transaction have the same index and the same id, but they are not copies. */
+const transaction: FollowerScenario = (n1) => {
+  const index = n1.appliesTransaction(['x', 'y'], 'a');
+  for (const key of ['x', 'y']) check(n1.gets(key).pairs[0]?.value === 'a', 'transaction-write-lost', { index, key });
+};
 
 const anyTextIsASession = kvScenario(1, (cluster) => {
   cluster.elects('n1');

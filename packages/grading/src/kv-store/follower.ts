@@ -68,6 +68,12 @@ export class Follower {
     return this.#commits({ kind: 'no-op' });
   }
 
+  /** Commits one entry with a transaction that writes this value to all these keys. */
+  appliesTransaction(keys: readonly string[], value: string): Index {
+    const operations = keys.map((key) => ({ verb: 'set' as const, key, value, flags: 0, index: 0, session: '' }));
+    return this.#commits({ kind: 'no-op', lock: { at: 0, id: noSession, ask: { kind: 'transaction', operations } } });
+  }
+
   gets(key: string): FollowerResult {
     return this.#reads(get(key, 'stale'));
   }

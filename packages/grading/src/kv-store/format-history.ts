@@ -21,7 +21,7 @@ const formatter = {
 
 /** Returns, for example, `5@2 s1#4 put x=a`: index 5, term 2, request 4 of session s1. */
 export function formatEntry({ term, command }: Entry, index: Index): string {
-  if (command.kind === 'no-op') return `${index}@${term} no-op`;
+  if (command.kind === 'no-op') return `${index}@${term} ${command.lock?.ask.kind ?? 'no-op'}`;
   const { session, seq } = command.id;
   return `${index}@${term} ${session === null ? '' : `${session}#${seq} `}${formatRequest(command.write)}`;
 }

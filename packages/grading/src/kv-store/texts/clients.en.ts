@@ -8,7 +8,7 @@ export const clients = {
     found: `${node} received \`${request}\` and did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
     expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
     hint: /consistent|default/.test(request)
-      ? 'What does this read still wait for: a round that starts and is repeated, a majority, or an entry of this term? Does it stay in your list until it gets a reply, also when the leader steps down?'
+      ? 'What does this read still wait for: a round that starts and is repeated, a majority, an entry of this term, or later writes? Does it stay in your list until it gets a reply, also when the leader steps down?'
       : 'Follow this request through your handlers. Which handler should reply: `onRequest`, `apply` or `onDeposed`? Does that handler still find the client?',
   }),
   'client-without-reply': ({ client, request, ms }: { client: string; request: string; ms: number }) => ({
@@ -36,7 +36,9 @@ export const clients = {
     expected: expectedReplies[expected],
     hint: String(reply).includes('expired')
       ? 'When do you reply `expired`? Every node must remember the sessions, also after an election.'
-      : 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
+      : String(request).endsWith('(stale)')
+        ? 'Every node answers a `stale` read from its own data. Do you check the mode before the role?'
+        : 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
   }),
   'wrong-value': ({ node, request, found, expected }: Asked & { found: string | null; expected: string | null }) => ({
     found: `${node} replied to \`${request}\` with ${formatValue(found)}.`,
@@ -55,7 +57,7 @@ export const clients = {
   'writes-out-of-order': ({ writes, indexes }: { writes: number; indexes: string }) => ({
     found: `${writes} writes arrived one after the other. The replies contain the indexes ${indexes}.`,
     expected: 'each reply contains the index of its own entry, in this order.',
-    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index?',
+    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index? Does `onRequest` reply to a write itself?',
     hintsOf: 'answered-when-applied',
   }),
   'not-refused': ({ node, role, request, reply }: Asked & { role: Role['kind']; reply: string | null }) => ({
@@ -83,6 +85,11 @@ export const clients = {
     found: `Session s1 wrote, and then ${others} other sessions. After that, \`${request}\` arrived with the id ${id}, and now x=${found}.`,
     expected: `x=${expected}. The state machine remembers the last write of s1, because the client can still repeat it.`,
     hint: 'When does your state machine remove a session, or consider it unknown?',
+  }),
+  'transaction-write-lost': ({ index, key }: Values<'key', 'index'>) => ({
+    found: `Entry ${index} is a transaction with \`put x=a\` and \`put y=a\`. After it, \`get ${key}\` did not return "a".`,
+    expected: 'both writes are executed. A transaction calls `apply` once for each write, with the same `index`.',
+    hint: 'Does `apply` skip a write because of its `index` or its `seq`? A write without a session is never a copy.',
   }),
   'expired-session': ({ client, request }: { client: string; request: string }) => ({
     found: `${client} sends one write at a time and waits for its result. But the reply to \`${request}\` was \`expired\`.`,

@@ -8,7 +8,7 @@ export const clients: MistakesTranslation<typeof en> = {
     found: `${node} は \`${request}\` を受け取りましたが、${ms === 0 ? '' : `${ms} ms 経っても`}返信しませんでした。`,
     expected: ms === 0 ? '自分のデータからすぐに返信します。' : '返信します。',
     hint: /consistent|default/.test(request)
-      ? 'この読み取りは何を待っていますか。ラウンドの開始と再送、過半数、このタームのエントリのどれですか。リーダーでなくなる場合も含めて、返信するまでリストに残っていますか。'
+      ? 'この読み取りは何を待っていますか。ラウンドの開始と再送、過半数、このタームのエントリのどれですか。リーダーでなくなる場合も含めて、返信するまでリストに残っていますか。後から届いた書き込みを待っていませんか。'
       : 'この依頼をハンドラーの中で追ってください。返信するはずなのは `onRequest`、`apply`、`onDeposed` のどれですか。そのハンドラーはクライアントを見つけられますか。',
   }),
   'client-without-reply': ({ client, request, ms }) => ({
@@ -36,7 +36,9 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: expectedReplies[expected],
     hint: String(reply).includes('expired')
       ? '`expired` を返すのはどんなときですか。選挙の後も、すべてのノードがセッションを覚えている必要があります。'
-      : '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
+      : String(request).endsWith('(stale)')
+        ? '`stale` の読み取りには、どのノードも自分のデータで答えます。役割より先にモードを確認していますか。'
+        : '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
   }),
   'wrong-value': ({ node, request, found, expected }) => ({
     found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` "${found}" `}を返信しました。`,
@@ -54,7 +56,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'writes-out-of-order': ({ writes, indexes }) => ({
     found: `書き込みが ${writes} 回続けて届きました。返信のインデックスは ${indexes} です。`,
     expected: 'それぞれの返信に、自分のエントリのインデックスがこの順に入ります。',
-    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。',
+    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。`onRequest` が書き込みに直接返信していませんか。',
   }),
   'not-refused': ({ node, role, request, reply }) => ({
     found: `${roles[role]}の ${node} は \`${request}\` を受け取り${reply === null ? 'ましたが、返信しませんでした' : `、${reply} を返信しました`}。`,
@@ -81,6 +83,11 @@ export const clients: MistakesTranslation<typeof en> = {
     found: `セッション s1 が書き込み、その後、ほかの ${others} 個のセッションが書き込みました。それから \`${request}\` が ID ${id} で届き、x=${found} になりました。`,
     expected: `x=${expected} です。クライアントは最後の書き込みをまだ送り直すことがあるので、状態機械は s1 の最後の書き込みを覚えています。`,
     hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
+  }),
+  'transaction-write-lost': ({ index, key }) => ({
+    found: `エントリ ${index} は \`put x=a\` と \`put y=a\` のトランザクションです。その後の \`get ${key}\` が "a" を返しませんでした。`,
+    expected: '両方の書き込みを実行します。トランザクションは、書き込みごとに同じ `index` で `apply` を呼びます。',
+    hint: '`apply` が `index` や `seq` を見て書き込みを飛ばしていませんか。セッションのない書き込みは毎回実行します。',
   }),
   'expired-session': ({ client, request }) => ({
     found: `${client} は書き込みを 1 つずつ送り、結果を待っています。\`${request}\` への返信は \`expired\` でした。`,

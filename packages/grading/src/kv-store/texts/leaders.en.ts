@@ -85,7 +85,7 @@ export const leaders = {
   'lease-too-long': ({ ms, most }: { ms: number; most: number }) => ({
     found: `Another node became the leader and wrote a new value. n1 still answered a default read with the old value, although no majority had confirmed a request that it sent in the last ${ms} ms.`,
     expected: `the lease ends ${most} ms after the leader asked for confirmation.`,
-    hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it?',
+    hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it? Without a lease, does a read wait for the next round?',
     hintsOf: 'default-reads',
   }),
   'answered-without-majority': ({ replies }: { replies: number }) => ({

@@ -63,7 +63,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'lease-too-long': ({ ms, most }) => ({
     found: `別のノードがリーダーになり、新しい値を書き込みました。n1 が直近 ${ms} ms に送った確認には過半数が答えていないのに、n1 は default の読み取りに古い値を返しました。`,
     expected: `リーダーが確認を求めてから ${most} ms でリースが終わります。`,
-    hint: 'リースはラウンドを最初に送った時点から始まり、過半数が必要です。終了時刻をどこで設定し、どこで確認していますか。',
+    hint: 'リースはラウンドを最初に送った時点から始まり、過半数が必要です。終了時刻をどこで設定し、どこで確認していますか。リースがないとき、読み取りは次のラウンドを待ちますか。',
   }),
   'answered-without-majority': ({ replies }) => ({
     found: `5 台のうち 3 台が止まっている間に、書き込みと consistent の読み取り ${replies} 件に返信がありました。`,
