@@ -9,7 +9,14 @@ import { heartbeatRefused, refusal, requestVote, vote } from '../raft/messages.t
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { names } from './node.ts';
-import { checkLeadsExactlyWith, isLeader, makeCandidate, type Node, type TestNodes } from './test-nodes.ts';
+import {
+  checkLeadsExactlyWith,
+  followsNobody,
+  isLeader,
+  makeCandidate,
+  type Node,
+  type TestNodes,
+} from './test-nodes.ts';
 
 const eventsPerRun = 60;
 const largestCluster = 11;
@@ -48,6 +55,7 @@ function someEvent(node: Node, campaign: Campaign, random: Random): void {
   }
   const votes = campaign.term === node.state.currentTerm ? 1 + campaign.granted.size : 0;
   checkLeadsExactlyWith(node, votes, node.peers.length + 1);
+  followsNobody(node);
 }
 
 const lateMessage = (from: Address, term: Term, random: Random): Message =>

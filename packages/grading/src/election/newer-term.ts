@@ -1,44 +1,38 @@
 /** §5.1: tests that a node that sees a newer term updates its own term and becomes a follower. */
-import { copyPlainData, findDifference } from '@weekend/protocol';
+import { findDifference } from '@weekend/protocol';
 import type { Election } from '@weekend/raft';
 import { standing } from '../raft/check.ts';
 import { heartbeat, heartbeatRefused } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { type ElectionScenario, type Node, runElectionScenarios } from './test-nodes.ts';
+import { logOf } from './node.ts';
+import { type ElectionScenario, followsNobody, type Node, runElectionScenarios } from './test-nodes.ts';
 
 export const newerTerm: MilestoneTest<Election> = (stage) =>
   runElectionScenarios(
     stage,
     ['onNewerTerm'],
-    [aFollower, aFollowerFarBehind, aFollowerOfSomebody, aCandidate, aLeader, onTheDiskBeforeAnAnswer, nothingElse],
+    [aFollower, aFollowerFarBehind, aCandidate, aLeader, onTheDiskBeforeAnAnswer],
   );
 
 const three = ['n1', 'n2', 'n3'];
 
 const aFollower: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n2' });
+  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n2', log: [1, 3, 3] });
   n1.hears('n3', heartbeatRefused(5));
   isFreshFollower(n1, 5);
+  for (const { log } of [n1.state, n1.disk])
+    check(!findDifference(logOf([1, 3, 3]), log, 'log'), 'log-changed', { node: 'n1', field: 'log' });
 };
 
 const aFollowerFarBehind: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(three, { term: 1, votedFor: 'n1' });
   for (const term of [9, 5000]) {
+    // The node must forget this leader. Otherwise, it would still send clients there.
+    n1.state.role = { kind: 'follower', leader: 'n3' };
     n1.hears('n2', heartbeatRefused(term));
     isFreshFollower(n1, term);
   }
-};
-
-/** The node must forget the leader of the old term. Otherwise, it would still send clients to that leader. */
-const aFollowerOfSomebody: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4 });
-  n1.state.role = { kind: 'follower', leader: 'n2' };
-  n1.hears('n3', heartbeatRefused(5));
-  isFreshFollower(n1, 5);
-  const { role } = n1.state;
-  const leader = role.kind === 'follower' ? role.leader : null;
-  check(leader === null, 'unknown-leader', { node: 'n1', leader: leader ?? '', term: 5 });
 };
 
 const aCandidate: ElectionScenario = (testNodes) => {
@@ -64,13 +58,6 @@ const onTheDiskBeforeAnAnswer: ElectionScenario = (testNodes) => {
   noOldVoteOnDisk(n1);
 };
 
-const nothingElse: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, votedFor: 'n2', log: [1, 3, 3] });
-  const log = copyPlainData(n1.state.log);
-  n1.hears('n3', heartbeatRefused(5));
-  check(findDifference(log, n1.state.log, 'log') === undefined, 'log-changed', { node: 'n1' });
-};
-
 function isFreshFollower(node: Node, term: number): void {
   const { me, state } = node;
   const { currentTerm, votedFor } = state;
@@ -78,6 +65,7 @@ function isFreshFollower(node: Node, term: number): void {
   check(state.role.kind === 'follower', 'not-follower', { ...standing(state), newer: term });
   check(votedFor === null, 'old-vote-kept', { node: me, term, votedFor });
   noOldVoteOnDisk(node);
+  followsNobody(node);
 }
 
 /**

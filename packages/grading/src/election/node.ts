@@ -12,9 +12,24 @@ import {
 } from '@weekend/raft';
 import type { Random } from '@weekend/simulator';
 import { wellFormed } from '../raft/well-formed.ts';
+import { check } from './check.ts';
 
-export const electionNode = (election: Election): Protocol<Raft> =>
-  wellFormed(raftNode({ election, replication: heartbeatOnlyReplication, keyValue: emptyKeyValueStore }));
+export function electionNode(election: Election): Protocol<Raft> {
+  const node = wellFormed(raftNode({ election, replication: heartbeatOnlyReplication, keyValue: emptyKeyValueStore }));
+  return {
+    ...node,
+    onMessage: (state, from, message, world) => keepsLog(state, () => node.onMessage(state, from, message, world)),
+    onTimer: (state, timer, world) => keepsLog(state, () => node.onTimer(state, timer, world)),
+  };
+}
+
+/** Fails if the event deletes entries or changes `commitIndex`. */
+function keepsLog(state: Raft['State'], handleEvent: () => void): undefined {
+  const [length, commitIndex] = [state.log.length, state.commitIndex];
+  handleEvent();
+  check(state.log.length >= length, 'log-changed', { node: state.me, field: 'log' });
+  check(state.commitIndex === commitIndex, 'log-changed', { node: state.me, field: 'commitIndex' });
+}
 
 /** A log with entries of these terms. Elections ignore the commands of the entries. */
 export const logOf = (terms: readonly Term[]): Entry[] => terms.map((term) => ({ term, command: { kind: 'no-op' } }));

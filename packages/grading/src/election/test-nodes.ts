@@ -123,6 +123,12 @@ export function stillLeads(node: Node, led: number, event: LeaderEvent): void {
   check(isSame, 'leader-stepped-down', { ...standing(node.state), led, event });
 }
 
+/** Fails if the node names a leader. Call it only if no heartbeat has arrived in the node's term. */
+export function followsNobody({ me, state: { role, currentTerm: term } }: Node): void {
+  const leader = role.kind === 'follower' ? role.leader : null;
+  check(leader === null, 'unknown-leader', { node: me, leader: leader ?? '', term });
+}
+
 /** The maximum number of timeouts before a node must start a new election. It may resend requests or send PreVotes first. */
 const patience = 10;
 

@@ -20,6 +20,7 @@ export const timerHistories = ({ seed, seeds }: RandomOptions): RandomScenario<T
     events: eventsPerRun,
     act(testNodes, events) {
       const node = testNodes.follower(names(4), { term: 5, log: [1, 3] });
+      node.state.commitIndex = 1;
       for (const event of events) someEvent(node, new Random(seed + i, `timer history, event ${event}`));
       new Random(seed + i, 'timer rule').pick(timerRules)(node);
     },

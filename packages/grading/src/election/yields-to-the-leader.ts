@@ -9,6 +9,7 @@ import { check } from './check.ts';
 import { handlers } from './node.ts';
 import {
   type ElectionScenario,
+  followsNobody,
   makeCandidate,
   makeLeader,
   type Node,
@@ -94,9 +95,9 @@ const aLeaderWhoseTermIsNewer: ElectionScenario = (testNodes) => {
 const aVoterHasHeardNobody: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(three, { term: 4 });
   checkVoteGranted(n1, requestVote(5, 'n2'));
-  followsNobody(n1, 5);
+  followsNobody(n1);
   n1.hears('n3', heartbeat(4, 'n3'));
-  followsNobody(n1, 5);
+  followsNobody(n1);
 };
 
 /**
@@ -131,11 +132,6 @@ const twoNodesTogether: ElectionScenario = (testNodes) => {
   follows(n1, 'n3', 3);
   follows(n2, 'n4', 4);
 };
-
-function followsNobody({ me, state: { role } }: Node, term: number): void {
-  const leader = role.kind === 'follower' ? role.leader : null;
-  check(leader === null, 'unknown-leader', { node: me, leader: leader ?? '', term });
-}
 
 function follows({ me, state }: Node, leader: string, term: number): void {
   const { role, currentTerm } = state;

@@ -31,10 +31,10 @@ export const elections = {
     hint: '`role.leader` names the leader of the current term. When do you set it, and when is it `null`?',
     hintsOf: 'yields-to-the-leader',
   }),
-  'log-changed': ({ node }: { node: string }) => ({
-    found: `${node} saw a newer term and changed its log.`,
-    expected: 'the log stays the same.',
-    hint: 'An election only reads the log. Which of your lines changes it?',
+  'log-changed': ({ node, field }: { node: string; field: 'log' | 'commitIndex' }) => ({
+    found: `${node} changed its \`${field}\`.`,
+    expected: 'an election changes neither the log nor `commitIndex`.',
+    hint: `Stage 04 handles \`${field}\`. Which of your lines changes or saves it?`,
   }),
   'term-not-saved': ({ node, term, saved }: { node: string; term: number; saved: number | null }) => ({
     found: `${node} sent a reply in term ${term}, but ${saved === null ? 'saved no term' : `the saved term is ${saved}`}.`,

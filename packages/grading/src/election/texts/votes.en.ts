@@ -15,7 +15,7 @@ export const votes = {
     expected: `${node} grants its vote, because ${whyGrant(reason, candidate)}.`,
     hint:
       reply === 'none'
-        ? 'Which path through `onRequestVote` returns without a reply, and why does this request take it?'
+        ? 'Which path through `onRequestVote` returns without a reply? If you wrote `disregards`, does it return true here?'
         : reason.kind === 'same-candidate'
           ? 'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?'
           : 'A vote has three conditions: the term, `votedFor` and the log (§5.4.1). Which of them is false in your code, and why?',

@@ -9,7 +9,7 @@ export const votes: MistakesTranslation<typeof en> = {
     expected: `${node} は賛成します。${whyGrant(reason, candidate)}からです。`,
     hint:
       reply === 'none'
-        ? '`onRequestVote` で、返信せずに終わる経路はどれですか。この依頼がそこを通るのはなぜですか。'
+        ? '`onRequestVote` で、返信せずに終わる経路はどれですか。`disregards` を書いた場合は、ここで true を返していませんか。'
         : reason.kind === 'same-candidate'
           ? '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。'
           : '投票の条件は、ターム、`votedFor`、ログ（§5.4.1）の 3 つです。あなたのコードで偽になるのはどれですか。それはなぜですか。',
