@@ -146,6 +146,7 @@ const answersOfAnOlderTerm: ReplicationScenario = (testNodes) => {
  */
 const everyLeadershipAnew: ReplicationScenario = (testNodes) => {
   const { leader, index } = deposedAndBack(testNodes, 5);
+  leader.heartbeat();
   leader.reply('n2', yes(leader, 2));
   leader.reply('n3', yes(leader, index));
   leader.rounds(2, []);

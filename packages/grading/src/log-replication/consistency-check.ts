@@ -29,7 +29,7 @@ const from = { term: 5, leader: 'n2' };
 const fromTheBeginning: ReplicationScenario = (testNodes) => {
   const n1 = new FollowerChecker(testNodes.follower(three, { term: 5, votedFor: 'n2' }), 'answers');
   n1.hears(entriesBetween([], { ...from, prev: 0 }));
-  n1.hears(entriesBetween(logOf([5, 5]), { ...from, prev: 0 }));
+  for (const prev of [1, 0]) n1.hears(entriesBetween(logOf([5, 5]), { ...from, prev }));
 };
 
 /** The message was delayed. It would match the log, but its leader was replaced long ago. */

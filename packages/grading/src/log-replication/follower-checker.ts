@@ -43,8 +43,12 @@ export class FollowerChecker {
     else this.#accepted(message, before);
     const isOld = message.term < before.term;
     if (reason && !isOld) this.#explained(message, before);
-    const isVoteLost = message.term === before.term && hasVotedForSender && state.votedFor !== message.leaderId;
-    check(isOld ? kept === electionData(this.node) : !isVoteLost, 'election-data-changed', { node: state.me, isOld });
+    const { me: node, disk, timers } = this.node;
+    const needsVote = message.term === before.term && hasVotedForSender;
+    const isVoteLost = needsVote && [state, disk].some(({ votedFor }) => votedFor !== message.leaderId);
+    const follows = state.role.kind === 'follower' && state.role.leader === message.leaderId && timers.has('election');
+    const isKept = isOld ? kept === electionData(this.node) : follows && !isVoteLost;
+    check(isKept, 'election-data-changed', { node, handler: 'onAppendEntries' });
   }
 
   /** Restarts the node with its saved data, and forgets up to which index the two logs match. */
@@ -177,7 +181,7 @@ export class FollowerChecker {
 }
 
 /** Returns the data of stage 03 as a text, for comparison. */
-const electionData = ({ state: { currentTerm, votedFor, role }, timers }: Node): string =>
+export const electionData = ({ state: { currentTerm, votedFor, role }, timers }: Node): string =>
   [currentTerm, votedFor, role.kind === 'follower' ? role.leader : role.kind, timers.get('election')].join();
 
 /** Returns the expected log, according to Figure 2, AppendEntries receiver 3 and 4. */

@@ -7,6 +7,7 @@ import { heartbeatRefused } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
 import { formatEntries, logOf } from './entries.ts';
+import { electionData } from './follower-checker.ts';
 import { LeaderChecker } from './leader-checker.ts';
 import { answered, createRequest } from './recording-client.ts';
 import {
@@ -99,7 +100,7 @@ const twoNodesTogether: ReplicationScenario = (testNodes) => {
 
 function refuses(node: Node): void {
   const { me, state, disk } = node;
-  const role = state.role.kind;
+  const [role, kept] = [state.role.kind, electionData(node)];
   const before = copyPlainData({ log: state.log, disk: disk.log });
   node.hears('c1', createRequest('x'));
   const index = answered(state);
@@ -107,4 +108,5 @@ function refuses(node: Node): void {
   const isSame = findDifference(before, { log: state.log, disk: disk.log }, 'log') === undefined;
   const values = { node: me, role, before: formatEntries(before.log), after: formatEntries(state.log) };
   check(isSame, 'command-appended', values);
+  check(kept === electionData(node), 'election-data-changed', { node: me, handler: 'onCommand' });
 }

@@ -11,6 +11,7 @@ import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { CorrectFollower } from './correct-followers.ts';
 import { entriesBetween, entry, logOf } from './entries.ts';
+import { electionData } from './follower-checker.ts';
 import { LeaderChecker } from './leader-checker.ts';
 import { cluster, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
 
@@ -95,7 +96,13 @@ class LeaderHistory {
     n1.hears(other.me, entriesBetween(log, { term, leader: other.me, prev, commit }));
     this.#updateCommitted(term);
     const { commitIndex } = n1.state;
-    n1.fires('election');
+    if (random.happens(0.5)) n1.fires('election');
+    // A late reply reaches a follower or a candidate.
+    const late = random.pick([...this.#replies.slice(-2), { from: other.me, message: heartbeatRefused(term) }]);
+    const before = electionData(n1);
+    n1.hears(late.from, late.message);
+    check(before === electionData(n1), 'election-data-changed', { node: n1.me, handler: 'onAppendEntriesReply' });
+    if (n1.state.role.kind === 'follower') n1.fires('election');
     makeLeader(n1);
     this.#leader = new LeaderChecker(n1, this.#peers, 'commit', commitIndex);
   }

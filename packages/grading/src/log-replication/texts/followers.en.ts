@@ -9,10 +9,10 @@ export const followers = {
     expected: 'a refusal, so that the leader learns that the logs differ.',
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
   }),
-  'election-data-changed': ({ node, isOld }: { node: string; isOld: boolean }) => ({
-    found: `An AppendEntries of ${isOld ? 'an older term changed the election timer, role, term or' : 'the current term changed the'} vote of ${node}.`,
-    expected: isOld ? 'an outdated leader changes none of them.' : 'the node keeps its vote until the term ends.',
-    hint: 'Stage 03 handles the election timer, `role`, `currentTerm` and `votedFor`. Which of them does your `onAppendEntries` change?',
+  'election-data-changed': ({ node, handler }: { node: string; handler: string }) => ({
+    found: `\`${handler}\` changed the election timer, role, term or vote of ${node}.`,
+    expected: 'log replication changes none of them.',
+    hint: 'Stage 03 handles the election timer, `role`, `currentTerm` and `votedFor`. Which of them does your code change or save?',
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
     found: `${node} had the log ${log} and accepted ${describe(append)}.`,
@@ -34,7 +34,8 @@ export const followers = {
   }),
   'refusal-changed-log': ({ node, append, before, after }: OnAppend & { before: string; after: string }) => ({
     found: `${node} refused ${describe(append)}. Its log was ${before} before, and is ${after} now.`,
-    expected: 'the log stays the same.',
+    expected:
+      'the log stays the same. The follower may only delete an entry that conflicts with the current leader, and all later entries.',
     hint: 'Do you change the log before both checks have passed, or continue after a refusal?',
   }),
   'wrong-log': ({

@@ -8,10 +8,10 @@ export const followers: MistakesTranslation<typeof en> = {
     expected: 'ログの食い違いがリーダーに伝わるように、拒否を返します。',
     hint: '`onAppendEntries` のどの経路でも返信が必要です。返信せずに戻る経路はどれですか。',
   }),
-  'election-data-changed': ({ node, isOld }) => ({
-    found: `${isOld ? '古い' : '現在の'}タームの AppendEntries で、${node} の${isOld ? '選挙タイマー、役割、ターム、投票先のどれか' : '投票先'}が変わりました。`,
-    expected: isOld ? '古いリーダーのメッセージでは、どれも変えません。' : 'タームが終わるまで、投票先を保ちます。',
-    hint: '選挙タイマー、`role`、`currentTerm`、`votedFor` はステージ 03 が扱います。`onAppendEntries` はどれを変えていますか。',
+  'election-data-changed': ({ node, handler }) => ({
+    found: `\`${handler}\` が、${node} の選挙タイマー、役割、ターム、投票先のどれかを変えました。`,
+    expected: 'ログの複製では、どれも変えません。',
+    hint: '選挙タイマー、`role`、`currentTerm`、`votedFor` はステージ 03 が扱います。あなたのコードはどれを変更または保存していますか。',
   }),
   'wrong-success': ({ node, log, append, reason }) => ({
     found: `ログが ${log} だった ${node} は${describe(append)}を受け入れました。`,
@@ -25,7 +25,7 @@ export const followers: MistakesTranslation<typeof en> = {
   }),
   'refusal-changed-log': ({ node, append, before, after }) => ({
     found: `${node} は${describe(append)}を拒否しましたが、ログが ${before} から ${after} に変わりました。`,
-    expected: 'ログは変わりません。',
+    expected: 'ログは変わりません。削除してよいのは、現在のリーダーと矛盾するエントリとそれ以降だけです。',
     hint: '2 つの確認が済む前にログを変えたり、拒否した後も処理を続けたりしていませんか。',
   }),
   'wrong-log': ({ node, before, append, log, expected }) => ({
