@@ -110,7 +110,7 @@ function firstFailure(grade: Grade, stage: Stage, first: Result | undefined): st
     '',
     ...wrapText(sentence(failure.message), '  '),
   ];
-  if (failure.story.length > 1) lines.push('', ...storyLines(failure.story.slice(0, maxTraceLines)));
+  if (failure.story.length > 0) lines.push('', ...storyLines(failure.story.slice(0, maxTraceLines)));
   const hiddenLines = failure.story.length - maxTraceLines;
   if (hiddenLines > 0) lines.push(colorize('dim', `      ${t('letter-more', { count: hiddenLines })}`));
   lines.push(...executedLines(failure), ...printedLines(failure, maxTraceLines), '');
@@ -172,6 +172,9 @@ function printed(text: string | undefined): string[] {
 function next(grade: Grade, stage: Stage, file: string): string[] {
   const command = (texts: string) => colorize('cyan', `${weekendCommand()} ${texts}`);
   const isStudentFile = isSameFile(file, stubFile(stage));
+  const gradeArguments = isStudentFile ? stage.name : `${stage.name} --submission ${formatPath(file)}`;
+  if (grade.passed && grade.milestones.length < stage.milestones.length)
+    return [t('letter-one-milestone'), `  ${command(`grade ${gradeArguments}`)}`];
   if (grade.passed && !stage.runsInCluster && stage.mainPath && isStudentFile)
     return [colorize('green', passedSummary(grade.milestones))];
   if (grade.passed && !stage.runsInCluster)
@@ -184,7 +187,6 @@ function next(grade: Grade, stage: Stage, file: string): string[] {
       `${colorize('green', passedSummary(grade.milestones))} ${t(isStudentFile ? 'letter-cluster-mine' : 'letter-cluster-this')}`,
       `  ${command(`cluster up 5 --lineup ${stage.name}=${isStudentFile ? 'mine' : formatPath(file)}`)}`,
     ];
-  const gradeArguments = isStudentFile ? stage.name : `${stage.name} --submission ${formatPath(file)}`;
   const instruction = passesMainPath(stage, grade.milestones) ? 'further-next' : 'letter-next';
   return [t(instruction, { file: grade.submission }), `  ${command(`grade ${gradeArguments}`)}`];
 }

@@ -157,6 +157,7 @@ export const en = {
   'letter-cluster-this': 'Run this code as a real cluster:',
   'letter-next': 'Next: edit {file}, then run',
   'letter-holds': 'All milestones passed.',
+  'letter-one-milestone': 'Only this milestone ran. To grade the whole stage, run',
   'letter-required-passed': 'All required milestones passed.',
 
   'table-node': 'node',

@@ -160,6 +160,7 @@ const words = {
   'letter-cluster-this': 'このコードが本物のクラスターのリーダーになるのを見ましょう：',
   'letter-next': '次は {file} を編集して：',
   'letter-holds': 'すべて合格です。',
+  'letter-one-milestone': 'このマイルストーンだけを実行しました。ステージ全体を採点するには：',
   'letter-required-passed': '必須のマイルストーンはすべて合格です。',
 
   'table-node': 'ノード',

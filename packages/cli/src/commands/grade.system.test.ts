@@ -46,6 +46,12 @@ test('the reference gets all points, and exit code 0', async () => {
   expect(code).toBe(0);
 });
 
+test('one passed milestone is not reported as a passed stage', async () => {
+  const { stdout } = await weekend('grade', 'election', '--submission', votesForAll(), '--milestone', 'newer-term');
+  expect(stdout).toContain('Only this milestone ran.');
+  expect(stdout).not.toContain('milestones passed');
+});
+
 test('separates two stages by an empty line', async () => {
   const options = ['--milestone', 'random-faults', ...fewSeeds];
   const { stdout } = await weekend('grade', 'election', 'log-replication', ...options);

@@ -14,7 +14,9 @@ const maxIndent = 24;
 /** Returns the section "These lines ran" after an empty line, or nothing if no lines were recorded. */
 export function executedLines({ executed = [] }: Failure): string[] {
   return executed.flatMap((step, i) => {
-    const heading = t(i === 0 ? 'lines-ran' : 'lines-ran-earlier', { event: stripControlCharacters(step.text) });
+    const id = i === 0 ? 'lines-ran' : 'lines-ran-earlier';
+    // A call without an event includes code that ran after it returned, such as the `save` of an opened log.
+    const heading = t(step.event === undefined ? `${id}-since` : id, { event: stripControlCharacters(step.text) });
     return [
       '',
       ...wrapText(heading, '  ').map((line) => colorize('bold', line)),

@@ -150,7 +150,7 @@ function failureSection({ round, hints }: View): string[] {
     '',
     ...wrapText(failure.message, '  '),
     ...(hintLines.length > 0 ? ['', ...hintLines] : []),
-    ...(failure.story.length > 1 ? ['', ...failure.story.flatMap(storyLine)] : []),
+    ...(failure.story.length > 0 ? ['', ...failure.story.flatMap(storyLine)] : []),
     ...(isProblem ? [] : ['', `  ${colorize('cyan', failure.replay)}`]),
   ]);
 }

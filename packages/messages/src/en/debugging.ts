@@ -4,6 +4,8 @@ export const debuggingWords = {
     'Cannot grade {stage}: this computer is too busy, so the tests got almost no processor time. This says nothing about your code. Close other programs and grade again.',
   'lines-ran': 'These lines ran: {event}',
   'lines-ran-earlier': 'Other lines that ran earlier: {event}',
+  'lines-ran-since': 'These lines ran since the call of {event}',
+  'lines-ran-earlier-since': 'Other lines that ran since an earlier call of {event}',
   'lines-changed': 'changed',
   'lines-printed': 'Your code printed in this run',
   'lines-omitted': '… {count} earlier lines. The replay command shows them',

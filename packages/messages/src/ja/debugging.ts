@@ -4,6 +4,8 @@ export const debuggingWords = {
     '{stage} を採点できません：コンピューターの負荷が高く、テストに CPU 時間がほとんど割り当てられませんでした。コードの正誤とは関係ありません。ほかのプログラムを終了して、もう一度採点してください。',
   'lines-ran': '実行された行：{event}',
   'lines-ran-earlier': 'その前に実行されたほかの行：{event}',
+  'lines-ran-since': '{event} の呼び出し以降に実行された行',
+  'lines-ran-earlier-since': 'その前の {event} の呼び出し以降に実行されたほかの行',
   'lines-changed': '変更',
   'lines-printed': 'この実行でのコードの出力',
   'lines-omitted': '… この前に {count} 行あります。replay コマンドで表示できます',
