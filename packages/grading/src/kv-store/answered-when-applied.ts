@@ -64,7 +64,7 @@ const notAnEarlierOne = kvScenario(3, (cluster) => {
   cluster.holds(({ message }) => message.kind === 'AppendEntriesReply');
   const asked = cluster.ask('n2', cas('x', 'newer', 1_000));
   cluster.passes(20);
-  cluster.heals();
+  cluster.resetNetwork();
   cluster.written(asked, false);
 });
 

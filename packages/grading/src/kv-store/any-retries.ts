@@ -49,7 +49,7 @@ function changesLeader(cluster: Cluster, random: Random, old: string): string {
   const other = random.pick(nodes.filter((node) => node !== old));
   cluster.elects(other);
   cluster.passes(20);
-  cluster.heals();
+  cluster.resetNetwork();
   cluster.passes(120);
   if (random.happens(0.5)) return other;
   cluster.elects(old);

@@ -158,7 +158,7 @@ export class Cluster {
   }
 
   /** Drops all messages that are still on their way to a node, and does not delay later ones. */
-  heals(): void {
+  resetNetwork(): void {
     this.loses(() => true);
     this.holds(() => false);
   }

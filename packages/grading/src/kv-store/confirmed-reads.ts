@@ -105,7 +105,7 @@ const leadsAgain = kvScenario(3, (cluster) => {
   cluster.ask('n1', get('x', 'consistent'));
   cluster.passes(20);
   cluster.elects('n2');
-  cluster.heals();
+  cluster.resetNetwork();
   cluster.within(500, () => !cluster.leads('n1'));
   cluster.passes(60);
   cluster.elects('n1');
@@ -200,7 +200,7 @@ export const followerBehind = (mode: ReadMode): KvScenario =>
     cluster.passes(50);
     cluster.sim.fire('n3', 'election');
     requests.push(cluster.ask('n3', get('x', mode)));
-    cluster.heals();
+    cluster.resetNetwork();
     for (const request of requests) cluster.refusesOrReads(request, 'new');
   });
 

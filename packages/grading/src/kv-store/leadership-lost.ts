@@ -22,7 +22,7 @@ const anotherStandsThere = kvScenario(3, (cluster) => {
   cluster.elects('n2');
   const { log } = cluster.state('n1');
   while (lastIndex(cluster.state('n2').log) < lastIndex(log)) cluster.puts('n2', put('x', 'B'));
-  cluster.heals();
+  cluster.resetNetwork();
   isTold(cluster, lost);
 });
 
@@ -30,7 +30,7 @@ const anotherStandsThere = kvScenario(3, (cluster) => {
 const neverStandsThere = largeScenario(3, (cluster) => {
   const lost = writesAlone(cluster, 100);
   cluster.elects('n2');
-  cluster.heals();
+  cluster.resetNetwork();
   isTold(cluster, ...lost);
 });
 
@@ -48,7 +48,7 @@ const mayYetBeDone = kvScenario(3, (cluster) => {
   cluster.parts(['n1'], ['n2', 'n3']);
   cluster.loses(({ from }) => from !== 'n1');
   cluster.elects('n2');
-  cluster.heals();
+  cluster.resetNetwork();
   const answer = cluster.answered(request);
   cluster.puts('n2', put('y', 'B'));
   cluster.reads(cluster.ask('n2', get('x', 'stale')), 'A');
@@ -62,7 +62,7 @@ const mayYetBeDone = kvScenario(3, (cluster) => {
 const leadsAgain = kvScenario(3, (cluster) => {
   const lost = lastOf(writesAlone(cluster, 4));
   cluster.elects('n2');
-  cluster.heals();
+  cluster.resetNetwork();
   cluster.within(500, () => !cluster.leads('n1'));
   cluster.passes(150);
   cluster.elects('n1');
@@ -87,7 +87,7 @@ const readsToo = kvScenario(3, (cluster) => {
   cluster.puts('n2', put('x', 'new'));
   const last = cluster.ask('n1', get('x', 'consistent'));
   cluster.passes(5);
-  cluster.heals();
+  cluster.resetNetwork();
   for (const each of [...earlier, last]) cluster.answered(each);
   cluster.isFresh(last, 'new');
 });

@@ -36,7 +36,7 @@ const notBeforeItKnows = (mode: ReadMode, ask: Read): KvScenario =>
     cluster.isFresh(request, 'new');
     // A majority has confirmed n2 by now, but a lease does not show which entries are committed.
     cluster.isFresh(cluster.ask('n2', ask), 'new');
-    cluster.heals();
+    cluster.resetNetwork();
     cluster.within(500, () => request.answers.length > 0);
     cluster.isFresh(request, 'new');
     comesToKnow(cluster, 'n2', mode, 'new');
@@ -71,7 +71,7 @@ const leasesAreNotInherited = (mode: ReadMode): KvScenario =>
     const request = cluster.ask('n1', get('x', mode));
     cluster.passes(20);
     cluster.isFresh(request, 'new');
-    cluster.heals();
+    cluster.resetNetwork();
     comesToKnow(cluster, 'n1', mode, 'new');
   });
 

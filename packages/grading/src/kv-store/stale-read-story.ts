@@ -91,7 +91,7 @@ function readsBoth(cluster: Cluster, cutOffAt: number): void {
 /** Reconnects the old leader, and checks that all requests are answered. */
 function itGoesOn(cluster: Cluster): void {
   const [last] = cluster.sim.nodes.slice(-1) as [string];
-  cluster.heals();
+  cluster.resetNetwork();
   cluster.within(500, () => !cluster.leads('n1'));
   const leader = cluster.sim.nodes.find((node) => cluster.leads(node)) ?? last;
   cluster.reads(cluster.ask(leader, get('x', 'consistent')), 'new');
