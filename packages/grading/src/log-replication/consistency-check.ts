@@ -4,7 +4,9 @@
  */
 import type { Replication } from '@weekend/raft';
 import type { MilestoneTest } from '../suite.ts';
+import { earliestTimers, type RandomChoices } from '../test-node.ts';
 import { conversations } from './any-conversation.ts';
+import { check } from './check.ts';
 import { entriesBetween, logOf } from './entries.ts';
 import { FollowerChecker } from './follower-checker.ts';
 import { everyPair } from './follower-tables.ts';
@@ -20,6 +22,7 @@ export const consistencyCheck: MilestoneTest<Replication> = (stage, randomOption
       withSleep(aTermThatIsOver(3)),
       ...everyPair('answers'),
       ...conversations(randomOptions, 'answers', 10),
+      keepsRandomTimeout,
     ],
   );
 
@@ -43,3 +46,15 @@ const aTermThatIsOver =
     n1.hears(entriesBetween(logOf([1, 3]), { term: 3, leader: deposed, prev: 2 }));
     n1.hears(entriesBetween(logOf([1, 2]), { term: 2, leader: deposed, prev: 1 }));
   };
+
+/** Two followers receive the same message. One draws the smallest random values, and the other one the largest. */
+const keepsRandomTimeout: ReplicationScenario = (testNodes) => {
+  const latestTimers: RandomChoices = { delay: (_min, max) => max, draw: (options) => options - 1 };
+  const n1 = testNodes.follower(three, { term: 5 }, earliestTimers);
+  const n3 = testNodes.follower(three.toReversed(), { term: 5 }, latestTimers);
+  for (const prev of [1, 0, 1]) {
+    for (const node of [n1, n3]) node.hears('n2', entriesBetween(logOf([5]), { ...from, prev }));
+    const isRandom = n1.timers.get('election') !== n3.timers.get('election');
+    check(isRandom, 'election-data-changed', { node: n3.me, handler: 'onAppendEntries' });
+  }
+};

@@ -12,7 +12,7 @@ import { plainElection } from '../raft/plain-election.ts';
 import { wellFormed } from '../raft/well-formed.ts';
 import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
-import type { TestNode } from '../test-node.ts';
+import type { RandomChoices, TestNode } from '../test-node.ts';
 import { recordingClient } from './recording-client.ts';
 
 export type Node = TestNode<Raft>;
@@ -87,12 +87,16 @@ export class TestNodes {
   }
 
   /** Returns a node that has just started with this saved state. The first name is its own. */
-  follower([me, ...peers]: readonly Address[], { term = 0, votedFor = null, log = [] }: Start = {}): Node {
+  follower(
+    [me, ...peers]: readonly Address[],
+    { term = 0, votedFor = null, log = [] }: Start = {},
+    randomChoices?: RandomChoices,
+  ): Node {
     if (me === undefined) throw new Error('Cannot create a test node without a name');
     const disk = { currentTerm: term, votedFor, log: [...log] };
     const { naps = false, isUnchecked } = this.#options;
     const protocol = isUnchecked ? this.#protocol : checkHandlers(this.#protocol);
-    return this.#scene.actor(protocol, { me, peers, disk, naps });
+    return this.#scene.actor(protocol, { me, peers, disk, naps, ...(randomChoices && { randomChoices }) });
   }
 
   /** Returns a node that is a candidate in the term after `term`. */
