@@ -10,8 +10,8 @@ import { failure } from './check.ts';
 /** The data that this key-value stage adds to a node's state. */
 interface Kept extends State {
   applied?: { index: Index; command: Command }[];
-  /** The last result of `onCommand`. */
-  answered?: Index | null;
+  /** Students see this name among the changed fields of a failure. */
+  resultOfOnCommand?: Index | null;
 }
 
 export const recordingClient: KeyValue = {
@@ -19,7 +19,7 @@ export const recordingClient: KeyValue = {
 
   onRequest(state: Kept, _from, { id, ask }, _world, propose) {
     if (ask.kind !== 'put') return;
-    state.answered = propose({ kind: 'write', id, write: ask }) ?? null;
+    state.resultOfOnCommand = propose({ kind: 'write', id, write: ask }) ?? null;
   },
 
   apply(state: Kept, { command }, index) {
@@ -38,7 +38,7 @@ export const createRequest = (value: string): Request => ({
 export const valueIn = (command: Command): string | undefined =>
   command.kind === 'write' && command.write.kind === 'put' ? command.write.value : undefined;
 
-export const answered = (state: State): Index | null => (state as Kept).answered ?? null;
+export const answered = (state: State): Index | null => (state as Kept).resultOfOnCommand ?? null;
 
 /** Checks that a node applies each committed entry once, in order. Returns the first mistake, or undefined. */
 export function findWronglyApplied(state: State, from = 0): CheckFailed | undefined {

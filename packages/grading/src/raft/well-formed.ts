@@ -56,7 +56,7 @@ class Checked implements World<Raft> {
     const isValid = isValidMessage(message);
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
     if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
-    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: JSON.stringify(message).slice(0, 300) });
+    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: formatFields(message) });
     this.#world.send(to, message);
   }
 
@@ -199,3 +199,10 @@ function findWrongField(checks: Readonly<Record<string, Check>>, value: object, 
   }
   return undefined;
 }
+
+/** Shortens each field on its own, so that a long list of entries does not hide the other fields. */
+const formatFields = ({ kind: _, ...fields }: Message): string =>
+  Object.entries(fields)
+    .map(([name, value]) => `${name}=${String(JSON.stringify(value)).replace(/^(.{60}).+/s, '$1…')}`)
+    .join(', ')
+    .slice(0, 400);

@@ -38,7 +38,8 @@ function logOnDisk(log: NonNullable<Changes<Durable>['log']>, compacted: Index):
  * receiver has already committed them.
  */
 export function withoutCompacted(state: State, message: AppendEntries): AppendEntries {
-  const { lastIndex = 0, lastTerm = 0 } = state.snapshot ?? {};
+  if (!state.snapshot) return message;
+  const { lastIndex, lastTerm } = state.snapshot;
   const { prevLogIndex, entries } = message;
   if (prevLogIndex >= lastIndex) return message;
   return {

@@ -108,7 +108,7 @@ export const leaders = {
   'wrong-entries': ({ to, ...sent }: Sent) => ({
     found: `${sender(sent)} sent ${to} ${describe(sent.append)}.`,
     expected: 'the entries that follow `prevLogIndex` in the log, without a gap.',
-    hint: 'Do the entries begin directly after `prevLogIndex`, and is none left out? Is `nextIndex` always at least 1? The framework sends a negative `prevLogIndex` as 0 and drops the first entries.',
+    hint: 'Do the entries begin directly after `prevLogIndex`, and is none left out? Is `nextIndex` always at least 1?',
     hintsOf: 'sends-what-is-missing',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }: Sent & { commit: number }) => ({

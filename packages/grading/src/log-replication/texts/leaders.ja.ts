@@ -78,7 +78,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'wrong-entries': ({ to, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
     expected: 'ログの中で `prevLogIndex` のすぐ後に続くエントリを、途中を抜かさずに送ります。',
-    hint: 'エントリは `prevLogIndex` の直後から始まり、抜けがありませんか。`nextIndex` はつねに 1 以上ですか。`prevLogIndex` が負の場合、フレームワークは 0 に変え、先頭のエントリを除いて送ります。',
+    hint: 'エントリは `prevLogIndex` の直後から始まり、抜けがありませんか。`nextIndex` はつねに 1 以上ですか。',
   }),
   'wrong-leader-commit': ({ to, commit, ...sent }) => ({
     found: `${sender(sent)} ${to} に送ったのは${describe(sent.append)}です。`,
