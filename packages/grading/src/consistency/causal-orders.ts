@@ -9,9 +9,9 @@ import {
 } from '@weekend/consistency';
 import type { Injection } from '@weekend/explorer';
 import { type Address, copyPlainData, type Protocol, runHandler, Turn } from '@weekend/protocol';
-import { formatTranscript } from '@weekend/trace-view/text';
 import type { CheckFailed } from '../check.ts';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
+import { formatEvents } from '../format-events.ts';
 import { StageError } from '../stage-errors.ts';
 import type { RuleViolation } from '../suite.ts';
 import { failure } from './check.ts';
@@ -46,7 +46,7 @@ function search(
       past: { causes: {}, shown: {}, came: {}, end: null },
       invariants: [causality(node), convergence(values)],
     },
-    (trace) => formatTranscript(trace, formatCausal, { lines: 19 }),
+    (trace) => formatEvents(trace, formatCausal, { lines: 19 }),
   );
 }
 

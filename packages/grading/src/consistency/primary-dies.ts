@@ -3,9 +3,9 @@ import { type Completion, type History, type KvInput, type KvOutput, linearizabl
 import { type Consistency, formatPrimary, type PrimaryBackup, primaryNode, type Value } from '@weekend/consistency';
 import type { Cluster, Injection, Network } from '@weekend/explorer';
 import { type Address, type Protocol, runHandler, Turn } from '@weekend/protocol';
-import { formatTranscript } from '@weekend/trace-view/text';
 import { CheckFailed } from '../check.ts';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
+import { formatEvents } from '../format-events.ts';
 import type { RuleViolation } from '../suite.ts';
 import { checkConsistency, model } from './check-history.ts';
 import { type Handler, two, written } from './scenarios.ts';
@@ -55,7 +55,7 @@ function search(
       past: { operations: [], completed: 0 },
       invariants: [linearizability],
     },
-    (trace) => formatTranscript(trace, formatPrimary, { lines: 19 }),
+    (trace) => formatEvents(trace, formatPrimary, { lines: 19 }),
   );
 }
 

@@ -6,8 +6,9 @@ import type { Completion, History, KvInput, KvOutput } from '@weekend/checkers';
 import type { Key, Refused, SessionReply, Value, VectorClock } from '@weekend/consistency';
 import { type Address, checkHandlers, type Millis, type Protocol, type Shape } from '@weekend/protocol';
 import type { Fault, Packet, Simulation } from '@weekend/simulator';
-import { formatTranscript, type MessageFormatter } from '@weekend/trace-view/text';
+import type { MessageFormatter } from '@weekend/trace-view/text';
 import { CheckFailed } from '../check.ts';
+import { formatEvents } from '../format-events.ts';
 import { longSleep } from '../long-sleep.ts';
 import type { SimulateOptions } from '../run.ts';
 import { check } from './check.ts';
@@ -181,7 +182,7 @@ export class Cluster<S extends Shape> {
   }
 
   story(): string[] {
-    return formatTranscript(this.sim.trace, this.#kind.formatter, {
+    return formatEvents(this.sim.trace, this.#kind.formatter, {
       lines: 19,
       dependsOn: ['entries', 'values', 'applied', 'view'],
     });

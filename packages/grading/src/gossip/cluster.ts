@@ -2,7 +2,7 @@
 import { formatGossip, type Gossip, gossipNode, type Membership, type State, type Status } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol } from '@weekend/protocol';
 import type { Fault, Network, Simulation } from '@weekend/simulator';
-import { formatTranscript } from '@weekend/trace-view/text';
+import { formatEvents } from '../format-events.ts';
 import type { Run, SimulateOptions } from '../run.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import { check, failure } from './check.ts';
@@ -36,8 +36,7 @@ export class Cluster {
     return {
       sim: this.sim,
       act,
-      story: (trace) =>
-        formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] }),
+      story: (trace) => formatEvents(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] }),
     };
   }
 

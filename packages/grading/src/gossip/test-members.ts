@@ -12,7 +12,7 @@ import {
 } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol, type Sent } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
-import { formatTranscript } from '@weekend/trace-view/text';
+import { formatEvents } from '../format-events.ts';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts';
 import { maxEventLines } from '../shorten-trace.ts';
@@ -32,8 +32,8 @@ export function runGossipScenarios(
 ): RuleViolation | undefined {
   const protocol = checkHandlers(wellFormed(gossipNode(ignoreUnwrittenHandlers(stage, needed, ['selectUpdates']))));
   const dependsOn = ['members', 'events', ...(needed.includes('onIndirectPing') ? ['probe'] : [])];
-  const format = (trace: Parameters<typeof formatTranscript<Gossip>>[0]) =>
-    formatTranscript(trace, formatGossip, { lines: maxEventLines, dependsOn });
+  const format = (trace: Parameters<typeof formatEvents<Gossip>>[0]) =>
+    formatEvents(trace, formatGossip, { lines: maxEventLines, dependsOn });
   return runScenarios<Gossip, TestMembers>(format, scenarios, (scenario) => new TestMembers(scenario, protocol));
 }
 

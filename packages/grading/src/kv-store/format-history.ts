@@ -1,14 +1,14 @@
 /** Formats a run as clients see it: requests and replies, the entries and messages behind them, and the leader. */
 import type { Trace, TraceEvent } from '@weekend/protocol';
 import { type Entry, formatRaft, type Index, type Message, type Raft, type State } from '@weekend/raft';
-import { formatTranscript } from '@weekend/trace-view/text';
+import { formatEvents } from '../format-events.ts';
 import { isLongSleep } from '../long-sleep.ts';
 import { maxEventLines } from '../shorten-trace.ts';
 import { formatRequest } from './client-requests.ts';
 
 /** Leaves out heartbeats and votes, but shows when a leader wins or steps down. `room` is the maximum number of lines. */
 export const formatClientHistory = (trace: Trace<Raft>, room = maxEventLines): string[] =>
-  formatTranscript(shownEvents(trace), formatter, { lines: room, dependsOn: ['kv.leaseUntil'] });
+  formatEvents(shownEvents(trace), formatter, { lines: room, dependsOn: ['kv.leaseUntil'] });
 
 const formatter = {
   ...formatRaft,

@@ -2,7 +2,7 @@
 
 import type { Trace } from '@weekend/protocol';
 import { type Durable, formatRaft, type Raft } from '@weekend/raft';
-import { formatTranscript } from '@weekend/trace-view/text';
+import { formatEvents } from '../format-events.ts';
 import { formatEntries } from '../log-replication/entries.ts';
 import { isLongSleep } from '../long-sleep.ts';
 import { maxEventLines } from '../shorten-trace.ts';
@@ -14,9 +14,7 @@ const dependsOn = ['votedFor', 'role.leader', 'role.matchIndex', 'commitIndex', 
 export function formatRun(trace: Trace<Raft>): string[] {
   const told = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
   const before = disks(trace);
-  const lines = formatTranscript(told, formatRaft, { lines: maxEventLines - before.length, dependsOn });
-  // Shortens large values, which would fill thousands of lines.
-  return [...before, ...lines.map((line) => line.replace(/\S{200,}/g, (value) => `${value.slice(0, 30)}…`))];
+  return [...before, ...formatEvents(told, formatRaft, { lines: maxEventLines - before.length, dependsOn })];
 }
 
 /** Leaves out sent messages that never arrive, except those of the last handler call. */
@@ -45,11 +43,13 @@ function disks(trace: Trace<Raft>): string[] {
   });
 }
 
-function disk({ currentTerm, votedFor, log = [] }: Partial<Durable>): string {
+function disk({ currentTerm, votedFor, log = [], snapshot }: Partial<Durable>): string {
+  const compacted = snapshot?.lastIndex ?? 0;
   const changes = log.flatMap(({ command }, i) =>
     command.kind === 'no-op' && command.members
-      ? `, ${i + 1}: voters=[${command.members.voters}] learners=[${command.members.learners}]`
+      ? `, ${compacted + i + 1}: voters=[${command.members.voters}] learners=[${command.members.learners}]`
       : [],
   );
-  return `term ${currentTerm}, vote ${votedFor ?? 'free'}, log ${formatEntries(log)}${changes.join('')}`;
+  const start = snapshot ? `snapshot ${compacted}@${snapshot.lastTerm}, ` : '';
+  return `term ${currentTerm}, vote ${votedFor ?? 'free'}, ${start}log ${formatEntries(log, compacted)}${changes.join('')}`;
 }

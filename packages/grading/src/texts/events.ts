@@ -20,6 +20,9 @@ const en = {
   'more-events': '… and {count} more events',
   'more-lines': '… and {count} more like this',
   'more-rounds': '… and {count} more rounds like this',
+  'omitted event': '… {count} events',
+  'omitted routine event': '… {count} routine events',
+  'omitted more round': '… more rounds like this: {count}',
 } as const;
 
 const ja: EventsTranslation<typeof en> = {
@@ -27,6 +30,9 @@ const ja: EventsTranslation<typeof en> = {
   'more-events': '… ほかに {count} 個の出来事',
   'more-lines': '… ほかに同じようなものが {count} 個',
   'more-rounds': '… ほかに同じような繰り返しが {count} 回',
+  'omitted event': '… 出来事が {count} 個',
+  'omitted routine event': '… 通常の出来事が {count} 個',
+  'omitted more round': '… さらに {count} 回の繰り返し',
 };
 
 /** The lines that the trace of any stage can contain. */

@@ -13,7 +13,11 @@ export interface TranscriptOptions {
   routine?: boolean;
   /** The fields on which the broken rule depends, such as `role.matchIndex`. An event that changes one is not folded. */
   dependsOn?: readonly string[];
+  /** Formats the line that replaces several others. Default: in English. */
+  formatOmitted?: (count: number, what: OmittedKind) => string;
 }
+
+type OmittedKind = 'event' | 'routine event' | 'more round';
 
 /** Formats a trace. The last event is always shown in full, because it is the result of the run. */
 export function formatTranscript<S extends Shape>(
@@ -27,7 +31,7 @@ export function formatTranscript<S extends Shape>(
   if (story.length > maxLines) story = inRounds(story);
   if (story.length > maxLines) story = foldedFromTheStart(all, maxLines);
   if (story.length > maxLines) story = withoutMiddle(story, maxLines);
-  return story.map((part) => textOf(part, telling.times === true));
+  return story.map((part) => textOf(part, telling));
 }
 
 /** Combines messages to several receivers into one line: `n1@1 -> n2 n3 RequestVote last=0@0`. */
@@ -56,16 +60,18 @@ function joinedTo(before: Line, { message, weight }: Line): Line | undefined {
 }
 
 /** A line, or a number of lines that are left out. */
-type Part = { line: Line } | { omitted: number; what: string };
+type Part = { line: Line } | { omitted: number; what: OmittedKind };
 
 const whole = (line: Line): Part => ({ line });
 
 /** Combines repeated rounds, such as elections that fail again and again. */
 function inRounds(story: readonly Part[]): Part[] {
-  return findRepeatedRounds(story, (part) => textOf(part, false).replaceAll(/(?<=[@=#])\d+/g, '#')).flatMap((each) => {
-    if (!('between' in each)) return [each];
-    return [...each.first, { omitted: each.between, what: 'more round' }, ...each.last];
-  });
+  return findRepeatedRounds(story, (part) => textOf(part, {}).replaceAll(/(?<=[@=#])\d+/g, '#')).flatMap(
+    (each): Part[] => {
+      if (!('between' in each)) return [each];
+      return [...each.first, { omitted: each.between, what: 'more round' }, ...each.last];
+    },
+  );
 }
 
 /** Summarizes as little as necessary, starting with the oldest events, because the end matters most. */
@@ -82,7 +88,7 @@ function foldedFromTheStart(all: readonly Line[], maxLines: number): Part[] {
 }
 
 /** Replaces two or more neighbouring lines that can be left out by one line that says how many there were. */
-function fold(all: readonly Line[], needNotBeTold: (line: Line, place: number) => boolean, what: string): Part[] {
+function fold(all: readonly Line[], needNotBeTold: (line: Line, place: number) => boolean, what: OmittedKind): Part[] {
   const story: Part[] = [];
   let run: Line[] = [];
   for (const [i, line] of all.entries()) {
@@ -95,7 +101,7 @@ function fold(all: readonly Line[], needNotBeTold: (line: Line, place: number) =
   return story;
 }
 
-function folded(run: readonly Line[], what: string): Part[] {
+function folded(run: readonly Line[], what: OmittedKind): Part[] {
   return run.length < 2 ? run.map(whole) : [{ omitted: run.length, what }];
 }
 
@@ -108,7 +114,9 @@ function withoutMiddle(story: readonly Part[], maxLines: number): Part[] {
   return [...story.slice(0, head), { omitted, what: 'event' }, ...story.slice(story.length - tail)];
 }
 
-function textOf(part: Part, times: boolean): string {
-  if ('omitted' in part) return `… ${part.omitted} ${part.what}${part.omitted === 1 ? '' : 's'}`;
+const inEnglish = (count: number, what: OmittedKind): string => `… ${count} ${what}${count === 1 ? '' : 's'}`;
+
+function textOf(part: Part, { times, formatOmitted = inEnglish }: TranscriptOptions): string {
+  if ('omitted' in part) return formatOmitted(part.omitted, part.what);
   return times ? `${part.line.at.toFixed(1).padStart(8)}  ${part.line.text}` : part.line.text;
 }
