@@ -157,7 +157,10 @@ const waitsRandomlyAfter =
     const times: Millis[] = [];
     for (const randomChoices of twentyDraws()) {
       const n1 = testNodes[to](four, { term: 5, log: [1], randomChoices });
+      const due = n1.timers.get('election');
       happens(n1);
+      // A leader may run its timer at a fixed interval, and keep it running when it steps down.
+      if (to === 'leader' && due === n1.timers.get('election')) return;
       const heardAt = n1.now;
       times.push(Math.round(nextElectionAt(n1) - heardAt));
       if (new Set(times).size > 1) return;
