@@ -76,6 +76,8 @@ const fromOutdatedLeader =
     const observe = () => ({ ...node.state, timer: node.timers.get('election') ?? null });
     const before = copyPlainData(observe());
     const { currentTerm: term } = before;
+    // A candidate or a leader may drop its stored parts, because they belong to an older term.
+    const fields = [...dataFields, 'lastContact', 'timer', ...(role === 'follower' ? ['receiving'] : [])];
     for (const part of partsOfSnapshot(8, oldTerm)) {
       receive(node, part);
       const isRefused = node.sent.some(
@@ -83,7 +85,7 @@ const fromOutdatedLeader =
           to === 'n3' && 'term' in message && message.term === term && !('success' in message && message.success),
       );
       check(isRefused, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
-      checkUnchanged(node.me, before, observe(), 8, [...dataFields, 'receiving', 'lastContact', 'timer']);
+      checkUnchanged(node.me, before, observe(), 8, fields);
     }
   };
 
