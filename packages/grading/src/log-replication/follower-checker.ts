@@ -35,7 +35,8 @@ export class FollowerChecker {
   hears(message: AppendEntries): void {
     const { state } = this.node;
     const before = { term: state.currentTerm, log: copyPlainData(state.log), commit: state.commitIndex };
-    const [kept, hasVotedForSender] = [electionData(this.node), state.votedFor === message.leaderId];
+    const electionBefore = electionData(this.node);
+    const hasVotedForSender = message.term === before.term && state.votedFor === message.leaderId;
     this.node.hears(message.leaderId, message);
     this.#checkReplies(message);
     const reason = whyNotMatching(message, before);
@@ -43,12 +44,15 @@ export class FollowerChecker {
     else this.#accepted(message, before);
     const isOld = message.term < before.term;
     if (reason && !isOld) this.#explained(message, before);
-    const { me: node, disk, timers } = this.node;
-    const needsVote = message.term === before.term && hasVotedForSender;
-    const isVoteLost = needsVote && [state, disk].some(({ votedFor }) => votedFor !== message.leaderId);
-    const follows = state.role.kind === 'follower' && state.role.leader === message.leaderId && timers.has('election');
-    const isKept = isOld ? kept === electionData(this.node) : follows && !isVoteLost;
-    check(isKept, 'election-data-changed', { node, handler: 'onAppendEntries' });
+    const isKept = isOld ? electionBefore === electionData(this.node) : this.#follows(message, hasVotedForSender);
+    check(isKept, 'election-data-changed', { node: this.node.me, handler: 'onAppendEntries' });
+  }
+
+  /** Returns whether the node follows the sender, runs its election timer, and has not lost a vote for the sender. */
+  #follows({ leaderId }: AppendEntries, hasVotedForSender: boolean): boolean {
+    const { state, disk, timers } = this.node;
+    if (hasVotedForSender && (state.votedFor !== leaderId || disk.votedFor !== leaderId)) return false;
+    return state.role.kind === 'follower' && state.role.leader === leaderId && timers.has('election');
   }
 
   /** Restarts the node with its saved data, and forgets up to which index the two logs match. */

@@ -17,13 +17,13 @@ const followsTheLog: MembershipScenario = (start) => {
   // The only configuration entry is overwritten.
   append(node, 'n2', 5, 2, logOf([5]), 0);
   checkPeers(node, ['n2', 'n3'], 0);
-  append(node, 'n2', 6, 2, logOf([6, 6], { 1: four }), 0);
-  checkPeers(node, ['n2', 'n3', 'n4'], 3);
-  append(node, 'n2', 6, 4, logOf([6], { 1: two }), 3);
-  checkPeers(node, ['n2'], 5);
-  // Entries 4 and 5 are not committed, and the leader of the next term does not have them.
-  append(node, 'n3', 7, 3, logOf([7, 7]), 3);
-  checkPeers(node, ['n2', 'n3', 'n4'], 3);
+  append(node, 'n2', 5, 3, logOf([5, 5], { 1: four }), 0);
+  checkPeers(node, ['n2', 'n3', 'n4'], 4);
+  append(node, 'n2', 5, 5, logOf([5], { 1: two }), 4);
+  checkPeers(node, ['n2'], 6);
+  // Entries 5 and 6 are not committed, and the leader of the next term does not have them.
+  append(node, 'n3', 6, 4, logOf([6, 6]), 4);
+  checkPeers(node, ['n2', 'n3', 'n4'], 4);
 };
 
 const restarts: MembershipScenario = (start) => {

@@ -23,17 +23,20 @@ export const removedLeader: MilestoneTest<Membership> = (stage) =>
     [
       (start) => lead(start()),
       staysOtherwise,
-      ...[['n2', 'n3'], ['n2'], ['n2', 'n3', 'n4'], ['n2', 'n3', 'n4', 'n5']].map(stepsDown),
+      stepsDown(['n2', 'n3']),
+      stepsDown(['n2'], ['n6']),
+      stepsDown(['n2', 'n3', 'n4'], [], 2),
+      stepsDown(['n2', 'n3', 'n4', 'n5'], ['n6'], 2),
       ...changes.flatMap(([before, after]) => [0, 2, 3].map((commit) => startsElection(before, after, commit))),
       ...changes.flatMap(([before, after]) => [2, 3].map((commit) => startsElection(before, after, commit, commit))),
     ],
   );
 
 const stepsDown =
-  (others: readonly Address[], i: number): MembershipScenario =>
+  (others: readonly Address[], learners: readonly Address[] = [], compacted = 0): MembershipScenario =>
   (start) => {
-    const log = logOf([1, 1], { 2: members(1, ['n1', ...others], i % 2 === 0 ? [] : ['n6']) });
-    const node = lead(start(log, 'n1', i < 2 ? 0 : 2));
+    const log = logOf([1, 1], { 2: members(1, ['n1', ...others], learners) });
+    const node = lead(start(log, 'n1', compacted));
     commitAll(node);
     const { voters } = change(node, 'remove', 'n1', 1);
     check(!voters.includes('n1'), 'not-changed', { node: 'n1', change: 'remove', member: 'n1' });
