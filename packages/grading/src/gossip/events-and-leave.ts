@@ -14,7 +14,6 @@ import {
   type Node,
   names,
   runGossipScenarios,
-  sentOf,
   sentUpdates,
   statusOf,
   update,
@@ -82,7 +81,6 @@ const staysAway: GossipScenario = (testNodes) => {
   for (const kind of statuses) {
     hearsUpdates(n1, 'n2', ...[1, 5].map((incarnation) => update(kind, 'n1', incarnation, 'n2')));
     n1.hears('n3', { kind: 'ping', sequence: 1 });
-    check(sentOf(n1, 'ack').length > 0, 'ping-without-ack', { node: n1.me, from: 'n3', sequence: 1, acks: 0 });
     const isBack = sentUpdates(n1).some((each) => each.kind === 'alive' && each.member === 'n1');
     const status = isBack ? 'alive' : statusOf(n1, 'n1');
     check(status === 'left', 'comes-back', { node: n1.me, heard: kind, status });

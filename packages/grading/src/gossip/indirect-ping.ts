@@ -5,7 +5,7 @@
 import { indirectProbes, type Membership, probeInterval, statuses } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
-import { isSuspect } from './ping-and-ack.ts';
+import { checkSuspected } from './ping-and-ack.ts';
 import {
   type GossipScenario,
   hearsUpdates,
@@ -38,14 +38,14 @@ export const indirectPing: MilestoneTest<Membership> = (stage, { seed }) =>
 
 /** `live`: the number of live members. In a small cluster, fewer than three of them can ping the target. */
 const asksOthers =
-  (seed: number, live: number, isSuspect: boolean): GossipScenario =>
+  (seed: number, live: number, suspectsTarget: boolean): GossipScenario =>
   (testNodes) => {
     const n1 = testNodes.member(names(live), seededChoices(seed, 'helpers'));
     knows(n1, 'n7', 'dead', 1);
     knows(n1, 'n8', 'left', 1);
     for (const isAcknowledged of [false, false, true]) {
       const { to: target, sequence } = probes(n1);
-      if (isSuspect) knows(n1, target, 'suspect', 1);
+      if (suspectsTarget) knows(n1, target, 'suspect', 1);
       if (isAcknowledged) n1.hears(target, { kind: 'ack', sequence });
       n1.fires('probe-timeout');
       if (isAcknowledged) check(sentOf(n1, 'indirect-ping').length === 0, 'help-after-ack', { node: n1.me, target });
@@ -77,29 +77,34 @@ const trustsARelayedAck: GossipScenario = (testNodes) => {
   check(status === 'alive', 'relayed-ack-ignored', { node: n1.me, target, helper: request?.to ?? 'n2', status });
 };
 
-/** Checks several requests that wait while `meanwhile` runs. Some have the same requester, target or number. */
+/** n2 asks twice. Its second request means that its first probe has ended, so the first ack is optional. */
+const requesters = ['n2', 'n3', 'n10', 'n11', 'n12', 'n13', 'n2'];
+
+/** Checks several requests that wait while `meanwhile` runs. Some have the same target or sequence number. */
 function servesRequests(n1: Node, targets: readonly string[], first: number, meanwhile: () => void): void {
-  const requests = [7, 7, 0, 9, 10, 11].map((offset, i) => {
-    const [requester, target, number] = [`n${2 + (i % 2)}`, targets[i % targets.length] as string, first + offset];
-    return { requester, target, number, ping: isAskedToPing(n1, requester, target, number) };
+  const requests = requesters.map((requester, i) => {
+    const [target, number] = [targets[i % targets.length] as string, first + 7 * Math.floor(i / 3)];
+    return { requester, target, number, needsAck: i > 0, ping: isAskedToPing(n1, requester, target, number) };
   });
   meanwhile();
-  for (const at of [1, 2, 0, 2, 0, 0])
-    for (const { requester, target, number, ping } of requests.splice(at, 1)) {
+  // The acks arrive in another order than the requests.
+  for (const at of [2, 3, 0, 3, 0, 0, 0])
+    for (const { requester, target, number, needsAck, ping } of requests.splice(at, 1)) {
       n1.hears(target, { kind: 'ack', sequence: ping });
-      passesOn(n1, requester, target, number);
-      for (const other of requests.filter((each) => each.target !== target)) {
-        const isEarly = sentOf(n1, 'ack').some(
-          ({ to, message }) => to === other.requester && message.sequence === other.number,
-        );
-        check(!isEarly, 'ack-invented', { node: n1.me, requester: other.requester, target: other.target });
+      if (needsAck) passesOn(n1, requester, target, number);
+      for (const { to, message } of sentOf(n1, 'ack')) {
+        // One ack may complete all requests for the same target.
+        const other = requests.find((each) => each.requester === to && each.number === message.sequence);
+        if (!other) continue;
+        check(other.target === target, 'ack-invented', { node: n1.me, requester: to, target: other.target });
+        other.needsAck = false;
       }
     }
 }
 
-/** n1 suspects n5 and does not know n6. Its own probe starts, times out and succeeds while requests wait. */
+/** n1 suspects n5 and does not know n6 or n7. Its own probe starts, times out and succeeds while requests wait. */
 const keepsRequestersApart: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(5));
+  const n1 = testNodes.member([...names(5), ...requesters]);
   knows(n1, 'n5', 'suspect', 1);
   let own = { to: 'n2', sequence: 0 };
   n1.now = (n1.timers.get('probe') ?? n1.now) - 1;
@@ -115,12 +120,12 @@ const keepsRequestersApart: GossipScenario = (testNodes) => {
 
 /** Updates arrive and a suspicion ends while n1 waits for acks: one for its own probe, and several for other members. */
 const keepsWaitingForAcks: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(10));
+  const n1 = testNodes.member(names(13));
   n1.now += 1;
   hearsUpdates(n1, 'n3', update('suspect', 'n9', 1, 'n3'));
   timePasses(n1, (n1.timers.get('suspicion n9') ?? n1.now) - n1.now - probeInterval, 'nobody');
   const target = probes(n1).to;
-  const others = names(8).filter((name) => name > 'n3' && name !== target);
+  const others = ['n4', 'n5', 'n6', 'n7', 'n8'].filter((name) => name !== target);
   n1.now = Math.max(n1.now, n1.timers.get('suspicion n9') ?? 0);
   servesRequests(n1, others.slice(0, 2), 0, () => {
     n1.fires('suspicion n9');
@@ -129,7 +134,7 @@ const keepsWaitingForAcks: GossipScenario = (testNodes) => {
   });
   n1.fires('probe-timeout');
   probes(n1);
-  if (target !== 'n9') isSuspect(n1, target);
+  if (target !== 'n9') checkSuspected(n1, target);
 };
 
 const keepsItsOwnProbeApart: GossipScenario = (testNodes) => {

@@ -83,7 +83,7 @@ const suspectsTheSilent: GossipScenario = (testNodes) => {
   n1.hears('client', { kind: 'send-event', name: 'deploy', payload: '' });
   n1.fires('probe-timeout');
   probes(n1);
-  isSuspect(n1, to);
+  checkSuspected(n1, to);
 };
 
 /**
@@ -98,7 +98,7 @@ const ignoresLateAcks: GossipScenario = (testNodes) => {
     if (next.to === late.to) continue;
     n1.fires('probe-timeout');
     probesWell(n1);
-    isSuspect(n1, next.to, late.sequence);
+    checkSuspected(n1, next.to, late.sequence);
   }
 };
 
@@ -140,7 +140,7 @@ const isAlone: GossipScenario = (testNodes) => {
 };
 
 /** Checks that the target is a suspect. `late` is the sequence number of an ack that belongs to another ping. */
-export function isSuspect(node: Node, target: string, late?: number): void {
+export function checkSuspected(node: Node, target: string, late?: number): void {
   const status = statusOf(node, target);
   check(status !== 'dead', 'dead-at-once', { node: node.me, target });
   if (late === undefined) check(status === 'suspect', 'silence-ignored', { node: node.me, target, status });

@@ -5,7 +5,7 @@ export const probeMistakes = {
   'ping-without-ack': (values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number>) => ({
     found: `${values.from} sent ping #${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
     expected: `one ack with number ${values.sequence}, to ${values.from}.`,
-    hint: 'Does `onPing` reply to every ping from every sender, also after `onLeave`? Which number does it put into the ack?',
+    hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began, and ${node} sent no ping to another live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,

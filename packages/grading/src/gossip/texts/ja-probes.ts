@@ -6,7 +6,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
     found: `${from} が ping #${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
     expected: `${from} に、番号 ${sequence} の ack を 1 つ返します。`,
-    hint: '`onPing` は、どの送信元のどの ping にも返信していますか。`onLeave` の後も応答していますか。ack にどの番号を入れていますか。',
+    hint: '`onPing` は、どの送信元のどの ping にも返信していますか。ack にどの番号を入れていますか。',
   }),
   'no-ping': ({ node, pinged }) => ({
     found: `周期が始まりましたが、${node} は、動いているほかのメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,

@@ -1,6 +1,6 @@
-/** Ignores pings after `onLeave`, so no ack carries its last updates. */
+/** Ignores pings after `onLeave`, like a process that has ended. */
 import type { Membership } from '@weekend/gossip';
-import { gossip as reference } from '../../gossip.ts';
+import { gossip as reference } from '../gossip.ts';
 
 export const gossip: Membership = {
   ...reference,
