@@ -23,7 +23,7 @@ export const kvStore: KeyValue = {
     notWritten('onDeposed – reply to the clients that still wait when this node is no longer the leader');
   },
 
-  /** §5.3, §8. The entry at `index` is committed. This is called once for each entry, in the order of the log. */
+  /** §5.3, §8. The entry at `index` is committed. Called in log order. Several writes can have the same `index`. */
   apply(_state, _entry, _index, _world) {
     notWritten('apply – apply a committed entry to the key-value store, and reply to its client');
   },

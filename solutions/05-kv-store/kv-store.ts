@@ -70,7 +70,7 @@ export const kvStore: KeyValue = {
     world.clearTimer('confirm');
   },
 
-  /** §5.3, §8. The entry at `index` is committed. This is called once for each entry, in the order of the log. */
+  /** §5.3, §8. The entry at `index` is committed. Called in log order. Several writes can have the same `index`. */
   apply(state, entry, index, world) {
     // stub: apply a committed entry to the key-value store, and reply to its client
     const { term, command } = entry;

@@ -36,7 +36,7 @@ export const clients = {
     expected: expectedReplies[expected],
     hint: String(reply).includes('expired')
       ? 'When do you reply `expired`? Every node must remember the sessions, also after an election.'
-      : String(request).endsWith('(stale)')
+      : String(request).endsWith('(stale)') && /not-leader|unknown/.test(reply)
         ? 'Every node answers a `stale` read from its own data. Do you check the mode before the role?'
         : 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
   }),
@@ -88,7 +88,7 @@ export const clients = {
   }),
   'transaction-write-lost': ({ index, key }: Values<'key', 'index'>) => ({
     found: `Entry ${index} is a transaction with \`put x=a\` and \`put y=a\`. After it, \`get ${key}\` did not return "a".`,
-    expected: 'both writes are executed. A transaction calls `apply` once for each write, with the same `index`.',
+    expected: 'both writes are executed. The node calls `apply` once for each write, with the same `index`.',
     hint: 'Does `apply` skip a write because of its `index` or its `seq`? A write without a session is never a copy.',
   }),
   'expired-session': ({ client, request }: { client: string; request: string }) => ({
@@ -111,7 +111,7 @@ const formatValue = (value: string | null): string => (value === null ? 'no valu
 
 const expectedReplies = {
   unknown: '`unknown`, because this node stepped down while the write was waiting.',
-  read: '`read` with the pairs.',
+  read: '`read` with an array of pairs.',
   written: '`written`.',
   done: '`written` with `done` true.',
   refused: '`written` with `done` false.',

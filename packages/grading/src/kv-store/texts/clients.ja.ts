@@ -36,7 +36,7 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: expectedReplies[expected],
     hint: String(reply).includes('expired')
       ? '`expired` を返すのはどんなときですか。選挙の後も、すべてのノードがセッションを覚えている必要があります。'
-      : String(request).endsWith('(stale)')
+      : String(request).endsWith('(stale)') && /not-leader|unknown/.test(reply)
         ? '`stale` の読み取りには、どのノードも自分のデータで答えます。役割より先にモードを確認していますか。'
         : '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
   }),
@@ -86,7 +86,7 @@ export const clients: MistakesTranslation<typeof en> = {
   }),
   'transaction-write-lost': ({ index, key }) => ({
     found: `エントリ ${index} は \`put x=a\` と \`put y=a\` のトランザクションです。その後の \`get ${key}\` が "a" を返しませんでした。`,
-    expected: '両方の書き込みを実行します。トランザクションは、書き込みごとに同じ `index` で `apply` を呼びます。',
+    expected: '両方の書き込みを実行します。ノードは、書き込みごとに同じ `index` で `apply` を呼びます。',
     hint: '`apply` が `index` や `seq` を見て書き込みを飛ばしていませんか。セッションのない書き込みは毎回実行します。',
   }),
   'expired-session': ({ client, request }) => ({
@@ -107,7 +107,7 @@ export const clients: MistakesTranslation<typeof en> = {
 
 const expectedReplies: Record<ExpectedReply, string> = {
   unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
-  read: 'ペアの入った `read` を返信します。',
+  read: 'ペアの配列が入った `read` を返信します。',
   written: '`written` を返信します。',
   done: '`done` が true の `written` を返信します。',
   refused: '`done` が false の `written` を返信します。',
