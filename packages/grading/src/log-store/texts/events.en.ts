@@ -9,7 +9,7 @@ export const events = {
 
   // The caller
   'many-saves': '{count} more saves succeed, one after another',
-  'arguments-changed': 'the caller changes the objects that it passed to `save`',
+  'arguments-changed': 'right after the calls of `save` above, the caller changed the objects that it had passed',
   'result-changed': 'the caller changes the object that `open` returned',
 
   // The disk

@@ -12,7 +12,7 @@ export const events: EventsTranslation<typeof en> = {
 
   // The caller
   'many-saves': 'さらに {count} 回の save が、1 つずつ順番に成功します',
-  'arguments-changed': '呼び出し元が、`save` に渡したオブジェクトを変更します',
+  'arguments-changed': '呼び出し元は、上の `save` を呼んだ直後に、渡したオブジェクトを変更していました',
   'result-changed': '呼び出し元が、`open` の返したオブジェクトを変更します',
 
   // The disk

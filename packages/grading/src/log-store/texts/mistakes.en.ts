@@ -84,6 +84,7 @@ export const mistakes = {
   'closed-too-early': ({ save }: { save: number }) => ({
     found: `\`close\` settled while save ${save} was still being written.`,
     expected: '`close` waits for all earlier saves, because the process may end right after that.',
+    hint: '`close` can be called twice. Does each call wait for all saves, also those that still wait for the disk?',
   }),
   'save-dropped-by-close': () => ({
     found: '`close` was called while save 1 was being written, and save 1 did not succeed.',

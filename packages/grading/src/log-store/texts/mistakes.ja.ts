@@ -79,6 +79,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'closed-too-early': ({ save }) => ({
     found: `save ${save} をまだ書き込んでいる間に、\`close\` が完了しました。`,
     expected: 'それまでの save をすべて待ちます。直後にプロセスが終了することがあるからです。',
+    hint: '`close` は 2 回呼ばれることもあります。どちらの呼び出しも、ディスクを待っている save を含めて、すべての save を待ちますか。',
   }),
   'save-dropped-by-close': () => ({
     found: 'save 1 を書き込んでいる間に `close` を呼び出すと、save 1 が成功しませんでした。',
