@@ -19,6 +19,7 @@ export const amdahl: MilestoneTest<Concurrency> = (stage, randomOptions, environ
     }
   });
 
+/** Pairs of a parallel share and a number of workers. With 1e12 workers, the speed-up reaches its limit. */
 const table = [0.5, 0.95, 0, 1].flatMap((share) =>
   [2, 1, 8, share === 0.95 ? 1e12 : 64].map((workers) => [share, workers] as const),
 );

@@ -24,6 +24,7 @@ export const channel: MilestoneTest<Concurrency> = (stage, randomOptions, enviro
     () => callsOverlap(environment, 'channel', (_world, number) => sendAndClose(stage.channel(1), number)),
   ]);
 
+/** Lets a receiver wait, then a sender, and closes the channel. Returns the received values. */
 async function sendAndClose(channel: Channel<number>, value: number): Promise<unknown> {
   const [first] = await Promise.all([channel.receive(), channel.send(value)]);
   const rest = await Promise.all([channel.send(1), channel.send(value), channel.close(), channel.receive()]);

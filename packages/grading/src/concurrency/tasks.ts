@@ -94,8 +94,12 @@ export const checkTasks = (
 /** Tests concurrent calls. Only the second call has a task that fails. */
 export const checkOverlap = (environment: TestEnvironment, { way, run }: TaskRunner) =>
   callsOverlap(environment, way, (world, call) => {
-    const end = (ms: number) => (ms === 21 ? Promise.reject(new ExpectedError('error of a task')) : ms);
-    return run([3, 1, 2].map((task) => 10 * call + task).map((ms) => () => world.wait(ms).then(() => end(ms))));
+    const task = (ms: number) => async () => {
+      await world.wait(10 * call + ms);
+      if (call === 2 && ms === 1) throw new ExpectedError('error of a task');
+      return 10 * call + ms;
+    };
+    return run([3, 1, 2].map(task));
   });
 
 const frozenArrayError = /^TypeError: Cannot (assign to read only|delete) property .*\[object Array\]/;
