@@ -18,7 +18,8 @@ export function withDecidingEvent<Report extends FailureReport & { mistake?: Mis
   return { ...report, event: index < 0 ? null : index };
 }
 
-function handlingNode(event: TraceEvent<Shape>): string | undefined {
+/** Returns the node whose handler runs in this event. */
+export function handlingNode(event: TraceEvent<Shape>): string | undefined {
   if (event.kind === 'deliver') return event.to;
   return event.kind === 'boot' || event.kind === 'timer' ? event.node : undefined;
 }

@@ -53,7 +53,7 @@ const mayYetBeDone = kvScenario(3, (cluster) => {
   cluster.puts('n2', put('y', 'B'));
   cluster.reads(cluster.ask('n2', get('x', 'stale')), 'A');
   const isDenied = answer.kind === 'not-leader' || request.answers.some(({ kind }) => kind === 'not-leader');
-  check(!isDenied, 'unsure-write-refused', { write: formatRequest(request.ask) });
+  check(!isDenied, 'unsure-write-refused', { node: request.node, write: formatRequest(request.ask) });
 });
 
 /**
@@ -111,7 +111,7 @@ function isTold(cluster: Cluster, ...lost: readonly ClientRequest[]): void {
   for (const { node, ask, client, answers } of lost)
     for (const answer of answers) {
       const [write, reply] = [formatRequest(ask), formatReply(answer)];
-      check(answer.kind !== 'written', 'lost-write-confirmed', { write, client, reply });
+      check(answer.kind !== 'written', 'lost-write-confirmed', { node, write, client, reply });
       check(answer.kind !== 'expired', 'wrong-reply', { node, request: write, reply, expected: 'unknown' });
     }
 }

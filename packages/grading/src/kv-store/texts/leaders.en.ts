@@ -9,13 +9,23 @@ export const leaders = {
     expected:
       'a leader. This test uses the reference solution for the election, so your code must have changed `role`, `currentTerm` or `log`.',
   }),
-  'unsure-write-refused': ({ write }: { write: string }) => ({
-    found: `n1 appended \`${write}\`, lost its role and replied \`not-leader\`. Then n2 committed the same entry.`,
+  'unsure-write-refused': ({ node, write }: { node: string; write: string }) => ({
+    found: `${node} appended \`${write}\`, lost its role and replied \`not-leader\`. Then n2 committed the same entry.`,
     expected: '`unknown`. `not-leader` promises that the write was not executed.',
   }),
-  'lost-write-confirmed': ({ write, client, reply }: { write: string; client: string; reply: string }) => ({
-    found: `n1 appended \`${write}\` of ${client} without a majority, and a newer leader replaced the entry. But n1 replied with ${reply}.`,
-    expected: '`unknown`, because n1 cannot know whether the write was executed.',
+  'lost-write-confirmed': ({
+    node,
+    write,
+    client,
+    reply,
+  }: {
+    node: string;
+    write: string;
+    client: string;
+    reply: string;
+  }) => ({
+    found: `${node} appended \`${write}\` of ${client} without a majority, and a newer leader replaced the entry. But ${node} replied with ${reply}.`,
+    expected: '`unknown`, because the old leader cannot know whether the write was executed.',
   }),
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,

@@ -8,13 +8,13 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected:
       'リーダーが選ばれます。このテストの選挙は模範解答なので、あなたのコードが `role`、`currentTerm`、`log` のどれかを変えています。',
   }),
-  'unsure-write-refused': ({ write }) => ({
-    found: `n1 は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。その後、n2 が同じエントリをコミットしました。`,
+  'unsure-write-refused': ({ node, write }) => ({
+    found: `${node} は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。その後、n2 が同じエントリをコミットしました。`,
     expected: '`unknown` を返信します。`not-leader` は、書き込みが実行されなかったことを約束します。',
   }),
-  'lost-write-confirmed': ({ write, client, reply }) => ({
-    found: `n1 は過半数のないまま ${client} の \`${write}\` を追加し、そのエントリは新しいリーダーに置き換えられました。しかし n1 は ${reply} を返信しました。`,
-    expected: '実行されたかどうか n1 にはわからないので、`unknown` を返信します。',
+  'lost-write-confirmed': ({ node, write, client, reply }) => ({
+    found: `${node} は過半数のないまま ${client} の \`${write}\` を追加し、そのエントリは新しいリーダーに置き換えられました。しかし ${node} は ${reply} を返信しました。`,
+    expected: '実行されたかどうか元のリーダーにはわからないので、`unknown` を返信します。',
   }),
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
