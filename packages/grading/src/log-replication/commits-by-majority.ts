@@ -96,9 +96,11 @@ const randomReplies = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes
       for (const event of events) {
         const random = new Random(seed + i, `reply ${event}`);
         const [peer, success] = [random.pick(peers), random.happens(0.85)];
-        const index = Math.min(state.log.length, (stored.get(peer) ?? start) + random.below(5));
+        const index = Math.min(state.log.length, (stored.get(peer) as Index) + random.below(5));
         if (success) stored.set(peer, index);
-        leader.reply(peer, { ...yes(leader, index), success });
+        else leader.reply(peer, { ...yes(leader, index), success });
+        // A refusal may lower `matchIndex`, so an acknowledgement always follows.
+        leader.reply(peer, yes(leader, stored.get(peer) as Index));
         leader.round([]);
         const byMajority = [...stored.values()].sort((a, b) => b - a)[Math.ceil(peers.length / 2) - 1] as Index;
         if (byMajority > start) checkCommitted(leader, byMajority);
