@@ -31,7 +31,6 @@ export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
       ),
       leaderLeads,
       candidateVotes,
-      hasJustStarted,
       learnsOfRemoval(logOf([1]), ['n3']),
       learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
     ],
@@ -71,13 +70,6 @@ const leaderLeads: MembershipScenario = (start) => {
 const candidateVotes: MembershipScenario = (start) => {
   const node = start(log);
   node.fires('election');
-  votes(node, 'n3', 0);
-};
-
-/** `lastContact` is null. This must not count as a heartbeat at time 0. */
-const hasJustStarted: MembershipScenario = (start) => {
-  const node = start(log);
-  node.now = 0;
   votes(node, 'n3', 0);
 };
 

@@ -1,6 +1,6 @@
 /** Dissertation §4.2.2: tests that a removed leader continues until its removal is committed, and then steps down. */
 import type { Address } from '@weekend/protocol';
-import type { Members, Membership } from '@weekend/raft';
+import type { Entry, Members, Membership } from '@weekend/raft';
 import { heartbeat } from '../raft/messages.ts';
 import type { MilestoneTest } from '../suite.ts';
 import { check } from './check.ts';
@@ -75,23 +75,29 @@ const changes: readonly (readonly [Status, Status])[] = [
   ['removed', 'removed'],
 ];
 
+const having = (version: number, status: Status): Members =>
+  members(version, status === 'voter' ? ['n2', 'n4'] : ['n2'], status === 'learner' ? ['n4'] : []);
+
+function logWithChange(before: Status, after: Status, leaderCommit: number): Entry[] {
+  // It does not matter that n4 was a voter before a committed change.
+  const first = having(1, leaderCommit > 0 ? 'voter' : before);
+  return logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) });
+}
+
 /** Entries 2 and 3 contain the two configurations. n4 knows that the entries up to `leaderCommit` are committed. */
 const startsElection =
   (before: Status, after: Status, leaderCommit: number, compacted = 0): MembershipScenario =>
   (start) => {
-    const having = (version: number, status: Status): Members =>
-      members(version, status === 'voter' ? ['n2', 'n4'] : ['n2'], status === 'learner' ? ['n4'] : []);
-    // It does not matter that n4 was a voter before a committed change.
-    const first = having(1, leaderCommit > 0 ? 'voter' : before);
-    const node = start(logOf([1, 1, 1, 1], { 1: first, 2: having(2, before), 3: having(3, after) }), 'n4', compacted);
+    const node = start(logWithChange(before, after, leaderCommit), 'n4', compacted);
     if (leaderCommit > 0) node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: 3, prevLogTerm: 1, leaderCommit });
     // The first election has no winner, so the timer fires again.
     for (const term of [4, 5]) {
       node.fires('election');
       const stands = node.state.currentTerm > term;
       if (after === 'voter') check(stands, 'voter-does-not-stand', { node: 'n4' });
-      else if (before !== 'voter' || leaderCommit === 3)
+      else if (after === 'learner' || leaderCommit === 3)
         check(!stands, 'non-voter-stands', { node: 'n4', kind: after });
-      else check(stands, 'removal-stops-elections', { node: 'n4' });
+      // §4.2.2 lets any node outside an uncommitted configuration start an election. Only a former voter must do so.
+      else if (before === 'voter') check(stands, 'removal-stops-elections', { node: 'n4' });
     }
   };

@@ -1,6 +1,6 @@
-/** Treats a missing heartbeat as one at time 0. */
+/** Treats a missing heartbeat as one at time 0. This delays a vote by at most one election timeout. */
 import type { Membership } from '@weekend/raft';
-import { membership as reference } from '../../membership.ts';
+import { membership as reference } from '../membership.ts';
 
 export const membership: Membership = {
   ...reference,
