@@ -7,7 +7,16 @@ import { type Membership, statuses, updatesPerMessage } from '@weekend/gossip';
 import type { MilestoneTest } from '../suite.ts';
 import { OutgoingModel } from './outgoing-model.ts';
 import { randomUpdates } from './random-updates.ts';
-import { type GossipScenario, knows, names, probesWell, runGossipScenarios, statusOf, update } from './test-members.ts';
+import {
+  type GossipScenario,
+  knows,
+  names,
+  probesWell,
+  runGossipScenarios,
+  sentOf,
+  statusOf,
+  update,
+} from './test-members.ts';
 
 export const dissemination: MilestoneTest<Membership> = (stage, randomOptions) =>
   runGossipScenarios(
@@ -65,15 +74,20 @@ const joinsALargeCluster: GossipScenario = (testNodes) => {
 
 /** A member also sends what it has found out itself: first the suspicion, then the death. */
 const spreadsItsAccusations: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(['n1', 'n3']);
+  const n1 = testNodes.member(names(3));
   knows(n1, 'n3', 'alive', 12);
   const model = new OutgoingModel(n1);
   // A successful probe changes nothing, so there is nothing to send.
   probesWell(n1);
   model.drain();
+  let pingToN2: { sequence: number } | undefined;
   for (const status of ['suspect', 'dead']) {
-    for (let period = 0; period < 40 && statusOf(n1, 'n3') !== status; period++)
+    for (let period = 0; period < 40 && statusOf(n1, 'n3') !== status; period++) {
+      // Only n3 is silent.
+      if (pingToN2) n1.hears('n2', { kind: 'ack', sequence: pingToN2.sequence });
       if (!n1.fires('suspicion n3')) n1.fires('probe');
+      pingToN2 = sentOf(n1, 'ping').find(({ to }) => to === 'n2')?.message;
+    }
     // Earlier milestones report a wrong status.
     if (statusOf(n1, 'n3') !== status) return;
     model.expectEntryOf('n3');

@@ -30,7 +30,7 @@ const event = (time: number, name: string, payload = ''): EventUpdate => ({ kind
 
 /** Two members can send events at the same time, and a member can send the same event again later. */
 const receivesEachEventOnce: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(4));
+  const n1 = testNodes.member(names(9));
   const events = [
     event(5, 'deploy', 'v1'),
     event(5, 'deploy', 'v2'),
@@ -60,7 +60,7 @@ function hasEachOnce(n1: Node, events: readonly EventUpdate[]): void {
 
 /** The member leaves after a refutation, and while other updates still wait to be sent. */
 const saysGoodbye: GossipScenario = (testNodes) => {
-  const n1 = testNodes.member(names(4));
+  const n1 = testNodes.member(names(9));
   const model = new OutgoingModel(n1);
   model.receive(update('suspect', 'n1', 7, 'n2'), update('dead', 'n4', 1, 'n3'), event(5, 'deploy'));
   const incarnation = view(n1, 'n1')?.incarnation ?? 0;

@@ -24,7 +24,7 @@ export class OutgoingModel {
     this.#node = node;
     const size = Object.keys(node.state.members).length;
     this.#limit = retransmitLimit(size);
-    this.#minTimes = size <= 2 ? 1 : Math.max(2, Math.floor(Math.log(size)));
+    this.#minTimes = Math.max(1, Math.floor(Math.log(size)));
   }
 
   /** Delivers updates in one message. Those that change something must be sent. */

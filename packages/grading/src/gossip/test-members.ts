@@ -91,8 +91,12 @@ export const sentOf = <K extends Kind>(node: Node, kind: K): { to: Address; mess
 
 /** Starts a new period. Returns the ping, which must go to a member that is not dead. */
 export function probes(node: Node): { to: Address; sequence: number } {
+  const lastTarget = node.state.probe?.target;
   node.fires('probe');
   const live = sentOf(node, 'ping').filter(({ to }) => ['alive', 'suspect'].includes(statusOf(node, to)));
+  // One more ping may inform the last target that it is a suspect.
+  const extra = live.findLastIndex(({ to }) => to === lastTarget && statusOf(node, to) === 'suspect');
+  if (live.length === 2 && extra >= 0) live.splice(extra, 1);
   const ping = live.find(({ to }) => to !== node.me);
   check(ping !== undefined, 'no-ping', { node: node.me, pinged: node.sent.map(({ to }) => to) });
   check(live.length === 1, 'several-pings', { node: node.me, pings: live.length });
