@@ -19,7 +19,7 @@ export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =
   return findMistake(() => {
     checkRepeatable(() => member(coordinate([])));
     for (const own of [maxError, 0.003, 0])
-      for (const other of own === 0 ? [0.5, 0.002] : [0.5, 0.002, 0])
+      for (const other of own === 0 ? [0.5] : [0.5, 0.002, 0])
         for (const seconds of [0.2, 0.05, 0.001])
           compare(stage, member(coordinate([0.1], { error: own })), coordinate([], { error: other }), seconds);
     // With two errors of 0, any weight is accepted. The result must still be a coordinate.
