@@ -38,7 +38,7 @@ export const randomTask = (random: Random, id: string, changes: Partial<Task> = 
     cpu: randomSize(random),
     memory: randomSize(random),
     ...(random.happens(0.06) && noResources),
-    priority: random.pick([-1, 0, 2, 2, 10, 100]),
+    priority: random.pick([0, 1, 2, 2, 10, 100]),
     ...changes,
   });
 
