@@ -12,14 +12,27 @@ export function withDecidingEvent<Report extends FailureReport & { mistake?: Mis
   if (!trace || event !== undefined) return report;
   const thrownAt = trace.findIndex(({ kind }) => kind === 'throw');
   const nodes = trace.slice(0, thrownAt < 0 ? undefined : thrownAt).map(handlingNode);
-  const named: unknown = Reflect.get(mistake?.values ?? {}, 'node');
+  const named = namedNode(mistake);
   const isNamed = typeof named === 'string' && nodes.includes(named);
   const index = isNamed ? nodes.lastIndexOf(named) : nodes.findLastIndex((node) => node !== undefined);
   return { ...report, event: index < 0 ? null : index };
 }
 
-/** Returns the node whose handler runs in this event. */
-export function handlingNode(event: TraceEvent<Shape>): string | undefined {
+/**
+ * Returns the last event in which the failing node ran the student's code, up to the deciding event. Without a deciding event,
+ * the failing node is the one that the mistake names.
+ */
+export function lastEventWithCalls({ trace = [], event, mistake }: FailureReport & { mistake?: Mistake }): number {
+  const end = event ?? trace.length;
+  const nodes = trace.map(handlingNode);
+  const node = nodes[end] ?? namedNode(mistake);
+  const found = trace.findLastIndex((each, i) => i <= end && nodes[i] === node && 'calls' in each);
+  return found < 0 ? end : found;
+}
+
+const namedNode = (mistake: Mistake | undefined): unknown => Reflect.get(mistake?.values ?? {}, 'node');
+
+function handlingNode(event: TraceEvent<Shape>): string | undefined {
   if (event.kind === 'deliver') return event.to;
   return event.kind === 'boot' || event.kind === 'timer' ? event.node : undefined;
 }

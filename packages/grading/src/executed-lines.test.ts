@@ -10,8 +10,10 @@ test.each([
   ["ran the student's code", 1, [1, 0]],
   ['ran only the framework', 2, [0]],
   ["is at a node that never ran the student's code", 3, [1, 0]],
+  ['is missing', null, [0]],
 ])('selects the lines for a deciding event that %s', (_, event, shown) => {
   const trace = [timer('n1', 1), timer('n2', 2), timer('n1'), timer('n3')];
-  const { executed } = describeExecution('gossip', { story: [], trace, event }, { 'a.ts': ['one', 'two'] });
+  const report = { story: [], trace, event, mistake: { id: 'no-reply', values: { node: 'n1' } } };
+  const { executed } = describeExecution('gossip', report, { 'a.ts': ['one', 'two'] });
   expect(executed?.map((step) => step.event)).toEqual(shown);
 });

@@ -2,7 +2,7 @@
 import type { RecordedCall, Shape } from '@weekend/protocol';
 import { formatRaft } from '@weekend/raft';
 import { type Change, type MessageFormatter, steps } from '@weekend/trace-view/text';
-import { handlingNode } from './deciding-event.ts';
+import { lastEventWithCalls } from './deciding-event.ts';
 import { findStage } from './stages.ts';
 import type { FailureReport } from './suite.ts';
 
@@ -34,7 +34,7 @@ const maxPrintingSteps = 200;
 /** `report` comes from `repeatFailure`. `sources` contains the lines of each instrumented file. */
 export function describeExecution(stage: string, report: FailureReport, sources: Record<string, string[]>): Execution {
   const all = recordedSteps(stage, report);
-  const last = lastShownEvent(report);
+  const last = lastEventWithCalls(report);
   const listed = new Set<string>();
   const executed: ExecutedStep[] = [];
   for (const { calls, ...step } of all.toReversed()) {
@@ -48,14 +48,6 @@ export function describeExecution(stage: string, report: FailureReport, sources:
     .map(({ text, calls }) => ({ text, output: calls.flatMap((call) => call.printed) }))
     .filter(({ output }) => output.length > 0);
   return { executed, printed: printed.slice(-maxPrintingSteps) };
-}
-
-/** Returns the deciding event. If only the framework ran in it, returns the same node's last event with the student's code. */
-function lastShownEvent({ trace = [], event }: FailureReport): number {
-  if (event === undefined || event === null) return Number.POSITIVE_INFINITY;
-  const nodes = trace.map(handlingNode);
-  const found = trace.findLastIndex((each, i) => i <= event && nodes[i] === nodes[event] && 'calls' in each);
-  return found < 0 ? event : found;
 }
 
 function recordedSteps(stage: string, { trace = [], calls = [] }: FailureReport): RecordedStep[] {
