@@ -56,7 +56,7 @@ class Checked implements World<Raft> {
     const isValid = isValidMessage(message);
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
     if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
-    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: formatFields(message) });
+    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: formatValue(message) });
     this.#world.send(to, message);
   }
 
@@ -181,12 +181,11 @@ function checkFields(path: string, checks: Readonly<Record<string, Check>>, valu
   checkContract(false, 'wrong-type', { path: `${path}.${name}`, value: formatValue(found), type });
 }
 
-/** Returns JSON that also shows NaN and Infinity, which `JSON.stringify` writes as null. */
+/** Returns JSON that also shows NaN and Infinity, which `JSON.stringify` writes as null. Cuts the middle of a long value. */
 const formatValue = (value: unknown): string =>
-  `${JSON.stringify(value, (_name, each) => (typeof each === 'number' && !Number.isFinite(each) ? `<${each}>` : each))}`.replaceAll(
-    /"<(NaN|-?Infinity)>"/g,
-    '$1',
-  );
+  `${JSON.stringify(value, (_name, each) => (typeof each === 'number' && !Number.isFinite(each) ? `<${each}>` : each))}`
+    .replaceAll(/"<(NaN|-?Infinity)>"/g, '$1')
+    .replace(/^(.{150}).{50,}(.{80})$/s, '$1 … $2');
 
 type Matters = (name: string) => boolean;
 
@@ -199,10 +198,3 @@ function findWrongField(checks: Readonly<Record<string, Check>>, value: object, 
   }
   return undefined;
 }
-
-/** Shortens each field on its own, so that a long list of entries does not hide the other fields. */
-const formatFields = ({ kind: _, ...fields }: Message): string =>
-  Object.entries(fields)
-    .map(([name, value]) => `${name}=${String(JSON.stringify(value)).replace(/^(.{60}).+/s, '$1…')}`)
-    .join(', ')
-    .slice(0, 400);

@@ -84,7 +84,7 @@ function subject(ask: ClientOperation): string {
   }
 }
 
-/** Shortens a large value, which would fill thousands of lines. */
+/** Shortens a large value or list, which would fill thousands of lines. */
 const shorten = (value: string): string => String(value).replace(/^(.{30}).{170,}/s, '$1…');
 
 const onlyIf = (cas: number | undefined): string => (cas === undefined ? '' : ` cas=${cas}`);
@@ -94,7 +94,7 @@ function outcome(answer: Answer): string {
     case 'written':
       return `${answer.done ? 'written' : 'refused'} at=${answer.index}`;
     case 'read':
-      return `read [${answer.pairs.map(({ key, value }) => `${key}=${shorten(value)}`).join(' ')}] index=${answer.index}`;
+      return `read [${shorten(answer.pairs.map(({ key, value }) => `${key}=${value}`).join(' '))}] index=${answer.index}`;
     case 'not-leader':
     case 'unknown':
     case 'expired':
