@@ -70,7 +70,7 @@ const told = ({ session, seq }: RequestId): string => (session === null ? '' : `
 function subject(ask: ClientOperation): string {
   switch (ask.kind) {
     case 'put':
-      return `${ask.key}=${shorten(ask.value)}${onlyIf(ask.cas)}`;
+      return `${ask.key}=${ask.value}${onlyIf(ask.cas)}`;
     case 'get':
       return `${ask.key} (${ask.mode})`;
     case 'list':
@@ -84,9 +84,6 @@ function subject(ask: ClientOperation): string {
   }
 }
 
-/** Shortens a large value or list, which would fill thousands of lines. */
-const shorten = (value: string): string => String(value).replace(/^(.{30}).{170,}/s, '$1…');
-
 const onlyIf = (cas: number | undefined): string => (cas === undefined ? '' : ` cas=${cas}`);
 
 function outcome(answer: Answer): string {
@@ -94,7 +91,7 @@ function outcome(answer: Answer): string {
     case 'written':
       return `${answer.done ? 'written' : 'refused'} at=${answer.index}`;
     case 'read':
-      return `read [${shorten(answer.pairs.map(({ key, value }) => `${key}=${value}`).join(' '))}] index=${answer.index}`;
+      return `read [${answer.pairs.map(({ key, value }) => `${key}=${value}`).join(' ')}] index=${answer.index}`;
     case 'not-leader':
     case 'unknown':
     case 'expired':

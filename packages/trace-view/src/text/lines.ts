@@ -161,14 +161,18 @@ export function safeFormatter<S extends Shape>(teller: MessageFormatter<S>): Req
         return otherwise(about);
       }
     };
+  const formatMessage = or(teller.message, (message) => JSON.stringify(message));
   return {
-    message: or(teller.message, (message) => JSON.stringify(message)),
+    message: (message) => cutMiddle(String(formatMessage(message))),
     stamp: or(teller.stamp, () => ''),
     node: or(teller.node, () => ''),
     timer: or(teller.timer, (timer) => timer),
     isRoutine: or(teller.isRoutine, () => false),
   };
 }
+
+/** Shortens a message with a large value or a long list, which would fill hundreds of lines. */
+const cutMiddle = (text: string): string => (text.length > 300 ? `${text.slice(0, 140)} … ${text.slice(-70)}` : text);
 
 const maxChanges = 3;
 const maxValueLength = 24;

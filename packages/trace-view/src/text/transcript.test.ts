@@ -38,6 +38,12 @@ const boots: Trace<Chat> = ['n1', 'n2'].map((node) => ({
 const story = (events: Trace<Chat>, telling = {}) => formatTranscript([...boots, ...events], teller, telling);
 
 describe('a line', () => {
+  test('shows only the start and the end of a long message', () => {
+    const formatter = { message: () => `start ${'x'.repeat(10_000)} end` };
+    const [line] = formatTranscript([...boots, ping(1)], formatter);
+    expect(line).toMatch(/^n1 -> n2 start x{1,200} … x{1,200} end$/);
+  });
+
   test('shows the sender, the receiver, the message, and the receiver’s new state', () => {
     expect(story([{ at: 1, kind: 'deliver', ...hello(1), state: { mood: 'glad' } }])).toEqual([
       'n1@3 -> n2 hello => glad',
