@@ -28,10 +28,12 @@ export const twoLocks: MilestoneTest<Concurrency> = (stage, randomOptions, envir
 type Transfer = readonly [from: number, to: number, amount: number];
 
 const singleTransfers: Transfer[] = [
-  [1, 2, 30.5],
+  [1, 2, 30],
   [1, 2, 100],
   [2, 1, 300],
   [1, 1, 40],
+  [1, 2, 30.5],
+  [1, 2, 0],
 ];
 const overdrafts: Transfer[] = [
   [1, 2, 101],
@@ -52,7 +54,7 @@ const toItself: Transfer[] = [
   [1, 2, 10],
 ];
 
-const randomTransfer = fc.tuple(fc.nat({ max: 3 }), fc.nat({ max: 3 }), fc.integer({ min: 0, max: 9 }));
+const randomTransfer = fc.tuple(fc.nat({ max: 3 }), fc.nat({ max: 3 }), fc.integer({ min: 1, max: 9 }));
 /** Account ids whose order is different if they are sorted as strings. */
 const ids = [9, 10, 0, 111];
 
@@ -81,6 +83,11 @@ async function runTransfers(schedule: SchedulePoints, stage: Concurrency, all: r
   for (const id of accounts) bank.account(id);
   const coroutines = all.map((transfer) => start(scenario, stage, bank, transfer));
   await finish();
+  // A transfer may refuse an amount of 0 or a fraction. It must then change nothing and release its locks.
+  const mayRefuse = all.every(([, , amount]) => amount === 0 || !Number.isInteger(amount));
+  const isUnchanged = [...accounts].every((id) => bank.balance(id) === initialBalance(id));
+  const hasFailed = coroutines.every(({ status }) => status.kind === 'failed');
+  if (mayRefuse && hasFailed && isUnchanged) return checkLocksReleased(bank);
   checkFinished(coroutines, bank);
   for (const id of accounts) {
     const expected = all.reduce(
