@@ -1,5 +1,5 @@
 /** §4.1: a model of the updates that one member has to send. Checks each message of the member against this model. */
-import { retransmitLimit, type Update, updatesPerMessage } from '@weekend/gossip';
+import { type MemberUpdate, retransmitLimit, type Update, updatesPerMessage } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
 import { check } from './check.ts';
 import { entryOf, hearsUpdates, type Node, sentUpdates, update, view } from './test-members.ts';
@@ -34,7 +34,7 @@ export class OutgoingModel {
     hearsUpdates(node, 'n2', ...updates);
     for (const [i, each] of updates.entries()) {
       if (each.kind === 'event') this.#expect(each);
-      else if (entryOf(node, each.member) === before[i]) continue;
+      else if (entryOf(node, each.member) === before[i]) this.#allowCorrection(each);
       else if (each.member === node.me && each.kind === 'alive') this.#due.delete(node.me);
       else this.expectEntryOf(each.member);
     }
@@ -99,6 +99,12 @@ export class OutgoingModel {
         node: this.#node.me,
         update: due.update,
       });
+  }
+
+  /** Allows the member to send its own entry again if the received update is outdated. */
+  #allowCorrection(received: MemberUpdate): void {
+    const known = `${received.member} ${entryOf(this.#node, received.member)}`;
+    if (known !== formatUpdate(received)) this.#news.add(known);
   }
 
   #expect(each: Update): void {
