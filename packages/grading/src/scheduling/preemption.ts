@@ -42,12 +42,12 @@ function checkEviction(calls: StageCalls, on: Machine, expected: Task): void {
   for (const victim of victims) {
     const others = victims.filter((each) => each !== victim);
     check(!hasRoom(without(on, others), expected), 'needless-eviction', { task: victim.id });
+    // With victims of different sizes, the task allows more than one choice.
     const instead = lessImportant.find(
       (each) =>
         !victims.includes(each) &&
         each.priority < victim.priority &&
-        each.cpu === victim.cpu &&
-        each.memory === victim.memory,
+        victims.every(({ cpu, memory }) => cpu === each.cpu && memory === each.memory),
     );
     check(instead === undefined, 'evicts-the-wrong-task', { task: victim.id, instead: instead?.id ?? '' });
   }
