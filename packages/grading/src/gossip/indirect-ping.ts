@@ -82,9 +82,11 @@ const requesters = ['n2', 'n3', 'n10', 'n11', 'n12', 'n13', 'n2'];
 
 /** Checks several requests that wait while `meanwhile` runs. Some have the same target or sequence number. */
 function servesRequests(n1: Node, targets: readonly string[], first: number, meanwhile: () => void): void {
+  const pings: Record<string, number> = {};
   const requests = requesters.map((requester, i) => {
     const [target, number] = [targets[i % targets.length] as string, first + 7 * Math.floor(i / 3)];
-    return { requester, target, number, needsAck: i > 0, ping: isAskedToPing(n1, requester, target, number) };
+    pings[target] = isAskedToPing(n1, requester, target, number, pings[target]);
+    return { requester, target, number, needsAck: i > 0, ping: pings[target] };
   });
   meanwhile();
   // The acks arrive in another order than the requests.
@@ -162,13 +164,14 @@ const accusesNobodyForOthers: GossipScenario = (testNodes) => {
   check(status === 'alive', 'accused-for-another', { node: n1.me, requester: 'n2', target: 'n3', status });
 };
 
-/** Checks that the member pings the target, and returns the sequence number of this ping. */
-function isAskedToPing(node: Node, requester: string, target: string, sequence: number): number {
+/** Checks that the member pings the target or reuses its `pending` ping. Returns the ping's sequence number. */
+function isAskedToPing(node: Node, requester: string, target: string, sequence: number, pending?: number): number {
   node.hears(requester, { kind: 'indirect-ping', sequence, target });
-  const ping = sentOf(node, 'ping').find(({ to }) => to === target);
+  const reused = node.state.relays.find((each) => each.requester === requester && each.sequence === pending);
+  const ping = sentOf(node, 'ping').find(({ to }) => to === target)?.message ?? reused;
   check(ping !== undefined, 'request-ignored', { node: node.me, requester, target });
   check(!sentOf(node, 'ack').some(({ to }) => to === requester), 'ack-invented', { node: node.me, requester, target });
-  return ping.message.sequence;
+  return ping.sequence;
 }
 
 function passesOn(node: Node, requester: string, target: string, sequence: number): void {
