@@ -62,6 +62,11 @@ test('compacted entries are removed from a message', () => {
   expect(withoutCompacted(booted(), append(4, 1))).toEqual(append(4, 1));
 });
 
+test('a negative index is corrected only if no entries remain', () => {
+  expect(withoutCompacted(booted(), append(-1, 1))).toEqual(append(3, 0));
+  expect(withoutCompacted(booted(), append(-1, 9))).toEqual(append(-1, 9));
+});
+
 describe('a leader', () => {
   const kinds = (sends: [at: number, message: Message][], matched = 0) => {
     const state = booted();

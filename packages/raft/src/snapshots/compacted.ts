@@ -38,10 +38,11 @@ function logOnDisk(log: NonNullable<Changes<Durable>['log']>, compacted: Index):
  * receiver has already committed them.
  */
 export function withoutCompacted(state: State, message: AppendEntries): AppendEntries {
-  if (!state.snapshot) return message;
-  const { lastIndex, lastTerm } = state.snapshot;
+  const { lastIndex = 0, lastTerm = 0 } = state.snapshot ?? {};
   const { prevLogIndex, entries } = message;
   if (prevLogIndex >= lastIndex) return message;
+  // A message with a negative index may become a heartbeat. If entries would remain, it stays invalid, so that nodes refuse it.
+  if (prevLogIndex < 0 && prevLogIndex + entries.length > lastIndex) return message;
   return {
     ...message,
     prevLogIndex: lastIndex,
