@@ -4,7 +4,14 @@ import { describe, expect, test } from 'vitest';
 import { kvStore as reference } from './kv-store.ts';
 
 const machine = ['indexes', 'lists-and-deletes', 'compare-and-set'];
-const writes = [...machine, 'answered-when-applied', 'exactly-once', 'same-state-machine', 'stale-reads'];
+const writes = [
+  ...machine,
+  'answered-when-applied',
+  'exactly-once',
+  'same-state-machine',
+  'stale-reads',
+  'transactions',
+];
 
 await solutionSuite(
   { describe, test, expect },

@@ -31,7 +31,7 @@ export const exactlyOnce: MilestoneTest<KeyValue> = (stage, randomOptions) =>
   runFollowerScenarios(
     stage,
     ['onRequest', 'apply'],
-    [{ large: manySessions }, transaction, ...anyLog(randomOptions, { sessions: true, trees: true })],
+    [{ large: manySessions }, ...anyLog(randomOptions, { sessions: true, trees: true })],
   ) ??
   duplicateInLog(stage);
 
@@ -109,12 +109,6 @@ const eachSessionCounts = kvScenario(3, (cluster) => {
     hasValue(cluster, 'n1', 'x', `${seq} of ${session}`);
   }
 });
-
-/** The writes of a transaction have the same index and the same id, but they are not copies. */
-const transaction: FollowerScenario = (n1) => {
-  const index = n1.appliesTransaction(['x', 'y'], 'a');
-  for (const key of ['x', 'y']) check(n1.gets(key).pairs[0]?.value === 'a', 'transaction-write-lost', { index, key });
-};
 
 const anyTextIsASession = kvScenario(1, (cluster) => {
   cluster.elects('n1');

@@ -34,6 +34,7 @@ export const kvStore = {
     'stale-read-story': 5,
     histories: 5,
     'five-nodes': 5,
+    transactions: 0,
   },
   oldIds: { 'one-machine': 'same-state-machine', 'once-and-for-all': 'exactly-once' },
   mainPath: 'whole-stage',

@@ -16,6 +16,7 @@ import { sameStateMachine } from './same-state-machine.ts';
 import { staleReadStory } from './stale-read-story.ts';
 import { staleReads } from './stale-reads.ts';
 import type { en } from './texts/en.ts';
+import { transactions } from './transactions.ts';
 
 export const tests: MilestoneTests<KeyValue, typeof en> = {
   indexes: indexes,
@@ -32,4 +33,5 @@ export const tests: MilestoneTests<KeyValue, typeof en> = {
   'stale-read-story': staleReadStory,
   histories: histories,
   'five-nodes': fiveNodes,
+  transactions,
 };

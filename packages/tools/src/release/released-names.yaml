@@ -133,7 +133,7 @@ milestones of log-replication: appends-what-is-new commits-by-majority consisten
   small-saves unordered-messages storms thrift any-conversation
 milestones of kv-store: answered-when-applied compare-and-set confirmed-reads default-reads exactly-once five-nodes
   histories indexes leadership-lost lists-and-deletes new-leader-reads same-state-machine stale-read-story stale-reads
-  one-machine once-and-for-all
+  transactions one-machine once-and-for-all
 milestones of log-store: all-or-nothing close crash-again damaged-middle disk-full durable group-commit large-log
   list-tails save-and-restore save-order torn-tail tails order
 milestones of snapshots: chunks compaction content install last-included outdated-snapshot random-faults restart

@@ -136,6 +136,15 @@ export const en = {
         'Compare the highest `commitIndex` when three nodes stop and when they restart. Which node committed entries in between?',
       ],
     },
+    transactions: {
+      title: 'Optional: a node executes every write of a transaction',
+      rule: 'The writes of a transaction share one entry',
+      hints: [
+        'A transaction is one entry with several writes. How often does the node call `apply` for this entry?',
+        'Print `index` and `id` in `apply`. Which of your conditions skips the second write?',
+        'The node never applies an entry twice. So `apply` does not have to compare `index` with an earlier index.',
+      ],
+    },
   },
   mistakes: { ...store, ...clients, ...leaders },
 } satisfies StageTexts;
