@@ -112,7 +112,7 @@ describe('a handler breaks the contract', () => {
     expect(verdict).toMatchObject({ kind: 'threw', node: 'n2', message: 'the vote is undefined', run: { steps: 1 } });
     // The error keeps its class and the line that threw it.
     expect(verdict.kind === 'threw' && verdict.error).toMatchObject({
-      stack: expect.stringContaining(import.meta.filename),
+      stack: expect.stringContaining('contract.test.ts'),
     });
     expect(verdict.kind === 'threw' && verdict.run.trace.at(-1)).toEqual({
       at: 1,

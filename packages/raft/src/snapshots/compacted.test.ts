@@ -63,8 +63,9 @@ test('compacted entries are removed from a message', () => {
 });
 
 test('a negative index is corrected only if no entries remain', () => {
-  expect(withoutCompacted(booted(), append(-1, 1))).toEqual(append(3, 0));
-  expect(withoutCompacted(booted(), append(-1, 9))).toEqual(append(-1, 9));
+  const negative = (count: number) => ({ ...append(0, count), prevLogIndex: -1 });
+  expect(withoutCompacted(booted(), negative(4))).toEqual(append(3, 0));
+  expect(withoutCompacted(booted(), negative(5))).toEqual(negative(5));
 });
 
 describe('a leader', () => {
