@@ -125,7 +125,7 @@ const keepsWaitingForAcks: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(13));
   n1.now += 1;
   hearsUpdates(n1, 'n3', update('suspect', 'n9', 1, 'n3'));
-  timePasses(n1, (n1.timers.get('suspicion n9') ?? n1.now) - n1.now - probeInterval, 'nobody');
+  timePasses(n1, (n1.timers.get('suspicion n9') ?? n1.now) - n1.now - probeInterval);
   const target = probes(n1).to;
   const others = ['n4', 'n5', 'n6', 'n7', 'n8'].filter((name) => name !== target);
   n1.now = Math.max(n1.now, n1.timers.get('suspicion n9') ?? 0);

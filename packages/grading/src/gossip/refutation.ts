@@ -69,7 +69,7 @@ const isDeadWithoutRefutation: GossipScenario = (testNodes) => {
   const n1 = testNodes.member(names(8));
   hearsUpdates(n1, 'n3', update('suspect', 'n2', 1, 'n3'));
   hearsUpdates(n1, 'n4', update('alive', 'n2', 2, 'n2'));
-  timePasses(n1, mostTime, 'nobody');
+  timePasses(n1, mostTime);
   const status = statusOf(n1, 'n2');
   check(status === 'alive', 'dead-despite-refutation', { node: n1.me, member: 'n2', status });
   hearsUpdates(n1, 'n3', update('suspect', 'n2', 2, 'n3'));

@@ -111,7 +111,7 @@ export function probesWell(node: Node): Address {
 }
 
 /** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. */
-export function timePasses(node: Node, time: Millis, silent: Address, eachPeriod: () => void = () => {}): void {
+export function timePasses(node: Node, time: Millis, silent?: Address, eachPeriod: () => void = () => {}): void {
   const end = node.now + time;
   while (node.now < end) {
     const [next] = [...node.timers].sort(([, a], [, b]) => a - b);

@@ -12,9 +12,9 @@ import { commonEvent } from '../texts/events.ts';
 const dependsOn = ['votedFor', 'role.leader', 'role.matchIndex', 'commitIndex', 'snapshot.lastIndex'];
 
 export function formatRun(trace: Trace<Raft>): string[] {
-  const told = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
+  const shown = withoutTheUnheard(trace).filter((event) => event.kind !== 'skew' || isLongSleep(event));
   const before = disks(trace);
-  return [...before, ...formatEvents(told, formatRaft, { lines: maxEventLines - before.length, dependsOn })];
+  return [...before, ...formatEvents(shown, formatRaft, { lines: maxEventLines - before.length, dependsOn })];
 }
 
 /** Leaves out sent messages that never arrive, except those of the last handler call. */
@@ -35,10 +35,10 @@ const isRoutine = ({ message }: { message: Raft['Message'] }): boolean =>
 
 /** Returns the saved state with which each node started, unless it was empty. */
 function disks(trace: Trace<Raft>): string[] {
-  const told = new Set<string>();
+  const started = new Set<string>();
   return trace.flatMap((event) => {
-    if (event.kind !== 'boot' || told.has(event.node)) return [];
-    told.add(event.node);
+    if (event.kind !== 'boot' || started.has(event.node)) return [];
+    started.add(event.node);
     return event.saved.currentTerm ? [commonEvent('boots', { node: event.node, saved: disk(event.saved) })] : [];
   });
 }
