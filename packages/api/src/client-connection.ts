@@ -13,7 +13,7 @@ import {
 } from '@weekend/client/gateway';
 import type { Request } from '@weekend/raft';
 import { maxRequestsInFlight, maxUnreadBytes, slowReaderTimeout } from './limits.ts';
-import { validateRequest } from './validate-request.ts';
+import { validateRequest } from './requests/validate-request.ts';
 
 export interface ClientConnectionOptions {
   ownId: string;

@@ -1,6 +1,6 @@
 /** Converts errors to HTTP responses with a status and a message. */
 import { RequestFailed, RequestRefused, WriteOutcomeUnknown } from '@weekend/client/gateway';
-import { type HeaderFields, type RawResponse, textResponse } from './responses.ts';
+import { type HeaderFields, type RawResponse, textResponse } from './routes/responses.ts';
 
 export class HttpError extends Error {
   override name = 'HttpError';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { linearizable } from '../src/linearizable.ts';
-import { kvLog, registerLog } from '../src/log.ts';
-import { picture } from '../src/picture.ts';
+import { picture } from '../src/display/picture.ts';
+import { linearizable } from '../src/linearizable/linearizable.ts';
+import { kvLog, registerLog } from '../src/read/log.ts';
 import { etcdLogs, kvLogs } from './recorded.ts';
 
 describe('recorded histories', { tags: ['shared'] }, () => {

@@ -1,9 +1,9 @@
 /** Incorrect linearizability checkers, each with one small mistake. The suite must find every mistake. */
 import type { RegisterHistory } from '../src/checkers.suite.ts';
 import { deadline, type Operation, output } from '../src/history.ts';
-import { linearizable } from '../src/linearizable.ts';
-import { type RegisterInput, type RegisterOutput, registerModel, type Value } from '../src/register.ts';
-import { sequential } from '../src/sequential.ts';
+import { linearizable } from '../src/linearizable/linearizable.ts';
+import { type RegisterInput, type RegisterOutput, registerModel, type Value } from '../src/models/register.ts';
+import { sequential } from '../src/weaker/sequential.ts';
 
 type Checker = (history: RegisterHistory) => boolean;
 type RegisterOperation = Operation<RegisterInput, RegisterOutput>;

@@ -3,7 +3,7 @@
  * order. For at most five operations.
  */
 import type { History, Operation } from '../src/history.ts';
-import type { KvInput, KvOutput } from '../src/kv.ts';
+import type { KvInput, KvOutput } from '../src/models/kv.ts';
 import { isBeforeInItsProcess } from './brute-force-order.ts';
 
 /** A history that contains only `get` and `put`. */

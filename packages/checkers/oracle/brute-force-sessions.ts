@@ -3,8 +3,8 @@
  * and `convergent.ts` to all pairs, triples and quadruples of operations.
  */
 import type { History } from '../src/history.ts';
-import type { KvInput, KvOutput } from '../src/kv.ts';
-import type { SessionGuarantee } from '../src/sessions.ts';
+import type { KvInput, KvOutput } from '../src/models/kv.ts';
+import type { SessionGuarantee } from '../src/weaker/sessions.ts';
 import type { ReadWriteHistory } from './brute-force-causal.ts';
 import { isBeforeInItsProcess } from './brute-force-order.ts';
 

@@ -4,7 +4,7 @@
  * equal.
  */
 import type { Completion, Operation } from '../src/history.ts';
-import type { Model } from '../src/model.ts';
+import type { Model } from '../src/models/model.ts';
 
 export interface RandomSource {
   /** Returns a random integer from 0 to `sides` - 1. */

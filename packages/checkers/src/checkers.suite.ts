@@ -3,7 +3,7 @@
  * mistake. The tests of this package use it, and a stage in which students write a checker can use it too.
  */
 import type { Completion, History, Operation } from './history.ts';
-import type { RegisterInput, RegisterOutput, Value } from './register.ts';
+import type { RegisterInput, RegisterOutput, Value } from './models/register.ts';
 
 export type RegisterHistory = History<RegisterInput, RegisterOutput>;
 

@@ -8,4 +8,4 @@ export {
 export {
   /** @deprecated Use `parseEvents`. */
   parseEvents as eventsOf,
-} from './read-history.ts';
+} from './read/read-history.ts';

@@ -2,13 +2,14 @@
  * The names of the consistency models from the strongest to the weakest, and a function that returns which ones a
  * history satisfies.
  */
-import { causal } from './causal.ts';
+
 import type { History } from './history.ts';
-import { linearizable } from './linearizable.ts';
-import type { Model } from './model.ts';
-import { sequential } from './sequential.ts';
-import { session } from './sessions.ts';
+import { linearizable } from './linearizable/linearizable.ts';
+import type { Model } from './models/model.ts';
 import type { Budget, Verdict } from './verdict.ts';
+import { causal } from './weaker/causal.ts';
+import { sequential } from './weaker/sequential.ts';
+import { session } from './weaker/sessions.ts';
 
 export type Level = (typeof levels)[number];
 

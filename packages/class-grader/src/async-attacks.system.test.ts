@@ -6,7 +6,7 @@ import { enableCompileCache } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { usageOf } from '@weekend/runner/isolation/usage';
+import { usageOf } from '@weekend/runner/isolation/limits/usage';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';

@@ -1,7 +1,7 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadCourse } from '@weekend/workshop/course/course';
+import { loadCourse } from '@weekend/workshop/marks/course';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test, vi } from 'vitest';

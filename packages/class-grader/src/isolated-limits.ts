@@ -1,5 +1,5 @@
 /** The limits of one submission that runs in a sandbox. */
-import { defaultLimits, totalMsOf } from '@weekend/runner/isolation/time-limits';
+import { defaultLimits, totalMsOf } from '@weekend/runner/isolation/limits/time-limits';
 import type { SandboxLimits } from './sandbox/sandbox.ts';
 
 export interface IsolatedLimits extends SandboxLimits {

@@ -1,10 +1,10 @@
 /** Applies the roster and the rules of `course.yaml` to the students of a class. */
 
 import { t } from '@weekend/messages/t';
-import type { Course } from '@weekend/workshop/course/course';
-import { calculateMark, type HandIn, passedMilestones, type Work } from '@weekend/workshop/course/mark';
-import { parseSubmissionTime } from '@weekend/workshop/course/time';
 import { UserError } from '@weekend/workshop/errors';
+import type { Course } from '@weekend/workshop/marks/course';
+import { calculateMark, type HandIn, passedMilestones, type Work } from '@weekend/workshop/marks/mark';
+import { parseSubmissionTime } from '@weekend/workshop/marks/time';
 import type { Student } from './collect/students.ts';
 import type { ClassReport, StudentRow } from './report/document.ts';
 import { isEmpty } from './report/notes.ts';

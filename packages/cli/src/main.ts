@@ -1,5 +1,5 @@
 /** The entry point of `weekend`. */
-import { run } from './program.ts';
+import { run } from './program/program.ts';
 
 // `weekend status | head` closes the pipe early. This is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {

@@ -7,7 +7,7 @@ import { t } from '@weekend/messages/t';
 import { displayWidth } from '@weekend/workshop/terminal/text';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { afterEach, expect, test, vi } from 'vitest';
-import { applyGlobalFlags } from './global-flags.ts';
+import { applyGlobalFlags } from './program/global-flags.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -1,7 +1,7 @@
 /** Runs a command in the test's own process, which is much faster than starting `weekend`. */
 import type { Ended } from '@weekend/workshop/testing/weekend';
 import { vi } from 'vitest';
-import { run } from '../src/program.ts';
+import { run } from '../src/program/program.ts';
 
 /** Returns the output and the exit code. Run one command at a time, because they share stdout and stderr. */
 export async function runInProcess(...args: string[]): Promise<Ended> {

@@ -1,7 +1,7 @@
 /** Runs the milestones of a hidden suite. `suites.ts` loads the suites, `stages.ts` lists the stages. */
 export { CounterInterleaving } from './concurrency/counter-interleaving.ts';
 export type { Job as ThreadJob, JobRunner } from './concurrency/thread-jobs.ts';
-export { tryHistories } from './kv-store/histories.ts';
 export type { NodeFactory } from './kv-store/kv-simulation.ts';
+export { tryHistories } from './kv-store/milestones/histories.ts';
 export { withOperator } from './membership/operator.ts';
 export * from './milestones.ts';

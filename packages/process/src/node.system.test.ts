@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { anyPort, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
 import { formatHostPort } from './index.ts';
-import { listen } from './listen.ts';
+import { listen } from './network/listen.ts';
 
 test('a node restores its saved data after a stop and after a crash', async () => {
   const data = temporaryFolder();

@@ -1,5 +1,5 @@
 /** Preloaded into the processes of tests. Removes the time limits of the shutdown and the health check, for busy machines. */
-import { longestShutdown } from '../src/limits.ts';
+import { longestShutdown } from '../src/network/limits.ts';
 
 const oneHour = 3_600_000;
 

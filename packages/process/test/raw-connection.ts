@@ -1,9 +1,9 @@
 /** A TCP connection to a node, on which a test can send anything. */
 import { connect, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { FrameReader, framesOf } from '../src/frames.ts';
-import { type Conversation, createProof, newNonce, version } from '../src/handshake.ts';
 import type { HostPort } from '../src/index.ts';
+import { FrameReader, framesOf } from '../src/network/frames.ts';
+import { type Conversation, createProof, newNonce, version } from '../src/network/handshake.ts';
 import { clusterKey } from './test-nodes.ts';
 
 export class RawConnection {

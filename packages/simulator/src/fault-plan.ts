@@ -1,7 +1,7 @@
 /** Generates a random plan of faults. All faults end at `until`, so progress can be checked afterwards. */
 import type { Address, Millis } from '@weekend/protocol';
 import type { CrashPoint, Fault } from './faults.ts';
-import { type Network, reliableNetwork } from './network.ts';
+import { type Network, reliableNetwork } from './network-settings.ts';
 import { Random } from './random.ts';
 
 export interface PlanOptions {

@@ -1,6 +1,6 @@
 /** The faults of a plan and their times. Plain data, so a plan can be generated, stored and shortened. */
 import type { Address, Millis } from '@weekend/protocol';
-import type { Network } from './network.ts';
+import type { Network } from './network-settings.ts';
 
 export type Fault = { at: Millis } & TimedFault;
 

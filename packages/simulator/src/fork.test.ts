@@ -1,7 +1,7 @@
 import type { TraceEvent } from '@weekend/protocol';
 import { describe, expect, test } from 'vitest';
 import { randomPlan } from './fault-plan.ts';
-import { unreliableNetwork } from './network.ts';
+import { unreliableNetwork } from './network-settings.ts';
 import { simulate } from './simulation.ts';
 import { type Counting, three } from './test-protocol.ts';
 

@@ -2,7 +2,7 @@
 import { type Address, copyPlainData, type Shape, type TracedMessage } from '@weekend/protocol';
 import { type Micros, millis } from './clock.ts';
 import { Links } from './links.ts';
-import { checkNetwork, type DeliveryTimes, type Network, randomDelivery } from './network.ts';
+import { checkNetwork, type DeliveryTimes, type Network, randomDelivery } from './network-settings.ts';
 import type { Node } from './node.ts';
 import { Packet } from './packet.ts';
 import type { Timeline } from './timeline.ts';

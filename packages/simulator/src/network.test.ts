@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { checkNetwork, type Network, randomDelivery, unreliableNetwork } from './network.ts';
+import { checkNetwork, type Network, randomDelivery, unreliableNetwork } from './network-settings.ts';
 import { Random } from './random.ts';
 
 const randomDeliveries = (network: Network, count = 10_000) => {

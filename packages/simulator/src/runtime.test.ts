@@ -2,7 +2,7 @@
 import type { Running, RuntimeUnderTest } from '@weekend/protocol/runtime.suite';
 import { runtimeSuite } from '@weekend/protocol/runtime.suite';
 import { describe, expect, test } from 'vitest';
-import { type Network, reliableNetwork, unreliableNetwork } from './network.ts';
+import { type Network, reliableNetwork, unreliableNetwork } from './network-settings.ts';
 import { simulate } from './simulation.ts';
 
 describe('on a calm network', () => runtimeSuite({ describe, test, expect }, simulator(reliableNetwork)));

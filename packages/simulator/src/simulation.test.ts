@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { randomPlan } from './fault-plan.ts';
-import { unreliableNetwork } from './network.ts';
+import { unreliableNetwork } from './network-settings.ts';
 import { type Options, simulate } from './simulation.ts';
 import { type Counting, counter, three } from './test-protocol.ts';
 

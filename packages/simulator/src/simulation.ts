@@ -16,7 +16,7 @@ import { Cluster, type CompletedTurn, type Failure } from './cluster.ts';
 import { FaultInjector } from './fault-injector.ts';
 import type { Fault, TimedFault } from './faults.ts';
 import { MessageNetwork, toTracedMessage } from './message-network.ts';
-import { type Network, reliableNetwork } from './network.ts';
+import { type Network, reliableNetwork } from './network-settings.ts';
 import { machine, Node, Timer } from './node.ts';
 import { Packet } from './packet.ts';
 import { forkParts, type Parts } from './parts.ts';

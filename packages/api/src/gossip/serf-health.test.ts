@@ -1,6 +1,6 @@
 /** Tests when the leader ends the sessions of a node. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { parseNewSession } from '../parse-session.ts';
+import { parseNewSession } from '../requests/parse-session.ts';
 import { watchSerfHealth } from './serf-health.ts';
 
 type Statuses = Record<string, 'alive' | 'suspect' | 'failed'>;

@@ -3,7 +3,7 @@
  * upload, Blackboard finds the column by this number. A column without one becomes a new text column, which no total includes.
  */
 import { t } from '@weekend/messages/t';
-import { roundMark } from '@weekend/workshop/course/mark';
+import { roundMark } from '@weekend/workshop/marks/mark';
 import { assignmentTitle, plainName } from './columns.ts';
 import type { Row } from './parse-csv.ts';
 

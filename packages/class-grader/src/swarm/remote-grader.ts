@@ -1,6 +1,6 @@
 /** Grades a submission with judge and sandbox in one container. Only the type check runs on this machine. */
 import { dirname } from 'node:path';
-import { toFileUrl } from '@weekend/runner/isolation/restrictions';
+import { toFileUrl } from '@weekend/runner/isolation/restrictions/restrictions';
 import type { SubmissionGrader } from '../graders.ts';
 import { checkTypes, gradeOf, NotGraded } from '../judge-submission.ts';
 import { commonNodeFlags, judgeFolder } from '../sandbox/programs.ts';

@@ -5,7 +5,7 @@ import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { referenceFile, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
-import { readableReferences } from '../encrypted-references/unlock.ts';
+import { readableReferences } from '../unlock/command.ts';
 import { fieldFile, hideField } from './hide-field.ts';
 import { withImports } from './module-graph.ts';
 

@@ -8,7 +8,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { pagesOf } from '@weekend/workbench/pages';
-import { courseFileName, loadCourse } from '@weekend/workshop/course/course';
+import { courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';

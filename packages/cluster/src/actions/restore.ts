@@ -2,8 +2,8 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { readBackupFile } from '../backup/backup-file.ts';
-import type { ClusterConfig } from '../cluster-config.ts';
-import { hasClients } from '../cluster-lineup.ts';
+import type { ClusterConfig } from '../config/cluster-config.ts';
+import { hasClients } from '../config/cluster-lineup.ts';
 
 /** Fills the data folders. Call it after the configuration is saved, and before the nodes start. */
 export async function restore(

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, onTestFinished, test } from 'vitest';
-import { listClusterConfigs } from '../cluster-config.ts';
+import { listClusterConfigs } from '../config/cluster-config.ts';
 import { neverAborted } from '../wait-until.ts';
 import { compare } from './compare.ts';
 import { compareHttp, httpReportLines } from './http/compare-http.ts';

@@ -1,5 +1,5 @@
 /** Defines the names of a cluster's Docker objects, and the labels to find them. */
-import { type ClusterConfig, clusterFolder } from '../cluster-config.ts';
+import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 
 export const clusterLabel = 'raft-weekend.cluster';
 const homeLabel = 'raft-weekend.home';

@@ -1,6 +1,6 @@
 /** Creates, partitions, heals and removes the Docker networks of a cluster. */
 import type Docker from 'dockerode';
-import type { ClusterConfig } from '../cluster-config.ts';
+import type { ClusterConfig } from '../config/cluster-config.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { ignoreNotFound } from './errors.ts';
 import type { Names } from './names.ts';

@@ -10,8 +10,8 @@ import { root } from '@weekend/workshop/paths';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectMembers, polling, startGossipCluster } from '../../testing/gossip-cluster.ts';
-import { type ClusterConfig, clusterFolder } from '../cluster-config.ts';
-import { keyVariable, nodeMain, toFlags } from '../node-settings.ts';
+import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
+import { keyVariable, nodeMain, toFlags } from '../config/node-settings.ts';
 
 const options = { timeout: 240_000 };
 

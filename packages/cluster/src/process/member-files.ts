@@ -2,7 +2,7 @@
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
-import type { NodeSettings } from '../node-settings.ts';
+import type { NodeSettings } from '../config/node-settings.ts';
 
 /** Saves the initial nodes of the cluster. Only the first call has an effect, because every log begins with these nodes. */
 export function noteFirstMembers(cluster: string, ids: readonly string[]): void {

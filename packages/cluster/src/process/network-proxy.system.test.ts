@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import type { NodeConfig } from '../cluster-config.ts';
+import type { NodeConfig } from '../config/cluster-config.ts';
 import { createNetworkProxy, type NetworkProxy } from './network-proxy.ts';
 
 /** Starts a server that sends back all data, and returns its port. */

@@ -6,7 +6,7 @@
 import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import type { ClusterConfig } from '../cluster-config.ts';
+import type { ClusterConfig } from '../config/cluster-config.ts';
 
 export interface NetworkProxy {
   /** Opens the ports. Must be called before `addressOf`. */

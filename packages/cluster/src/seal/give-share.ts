@@ -6,9 +6,9 @@ import { t } from '@weekend/messages/t';
 import type { ShareResult } from '@weekend/process';
 import { secretSharingStage } from '@weekend/workshop/secret-sharing';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import type { NodeConfig } from '../cluster-config.ts';
-import { readStatuses } from '../cluster-status.ts';
+import type { NodeConfig } from '../config/cluster-config.ts';
 import type { RunningCluster } from '../running-cluster.ts';
+import { readStatuses } from '../status/cluster-status.ts';
 import { sendShare } from './send-share.ts';
 
 export interface SealedNode {

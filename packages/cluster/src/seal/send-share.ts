@@ -1,6 +1,6 @@
 /** Sends a share to a sealed node. */
 import type { ShareResult } from '@weekend/process';
-import type { NodeConfig } from '../cluster-config.ts';
+import type { NodeConfig } from '../config/cluster-config.ts';
 
 /** A long timeout, because combining the shares takes time on a busy machine. */
 const timeout = 10_000;

@@ -1,10 +1,10 @@
 /** Applies one fault of a plan to a simulated cluster. */
 import type { Millis } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
+import type { SimulatedCluster } from './computer/simulated-cluster.ts';
+import type { SimulatedNode } from './computer/simulated-node.ts';
 import type { Operator } from './operator.ts';
 import type { Fault } from './plan.ts';
-import type { SimulatedCluster } from './simulated-cluster.ts';
-import type { SimulatedNode } from './simulated-node.ts';
 
 /** A fault that would end after the plan's duration stays until the run repairs its node. */
 export function injectFault(

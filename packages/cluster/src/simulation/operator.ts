@@ -1,9 +1,9 @@
 /** Changes the members of a simulated cluster with the steps of `weekend cluster add`, `remove` and `replace`. */
 import type { Address } from '@weekend/protocol';
+import type { SimulatedCluster } from './computer/simulated-cluster.ts';
+import { type DiskImage, emptyImage } from './computer/simulated-disk.ts';
+import type { SimulatedNode } from './computer/simulated-node.ts';
 import type { MemberFault } from './plan.ts';
-import type { SimulatedCluster } from './simulated-cluster.ts';
-import { type DiskImage, emptyImage } from './simulated-disk.ts';
-import type { SimulatedNode } from './simulated-node.ts';
 
 export class Operator {
   /** The change that is in progress. */

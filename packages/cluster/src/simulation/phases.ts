@@ -2,12 +2,12 @@
 import { keyedRegisterModel, linearizable } from '@weekend/checkers';
 import type { Millis } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
+import type { SimulatedCluster } from './computer/simulated-cluster.ts';
+import type { SimulatedNode } from './computer/simulated-node.ts';
 import { injectFault } from './inject-fault.ts';
 import { Operator } from './operator.ts';
 import type { ProblemKind, RunResult } from './run-context.ts';
 import { SimulatedClients } from './simulated-clients.ts';
-import type { SimulatedCluster } from './simulated-cluster.ts';
-import type { SimulatedNode } from './simulated-node.ts';
 
 /** The time in which a cluster must make each step of progress. */
 const progressTimeout: Millis = 30_000;

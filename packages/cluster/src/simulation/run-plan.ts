@@ -3,12 +3,12 @@
  * disks are simulated. A thread can run only one plan at a time, because the run replaces the global timers.
  */
 import { Random } from '@weekend/simulator';
+import { replaceGlobals } from './computer/replace-globals.ts';
+import { SimulatedCluster } from './computer/simulated-cluster.ts';
+import { VirtualTime } from './computer/virtual-time.ts';
 import { Phases } from './phases.ts';
 import type { Plan } from './plan.ts';
-import { replaceGlobals } from './replace-globals.ts';
 import type { RunContext, RunResult, Software } from './run-context.ts';
-import { SimulatedCluster } from './simulated-cluster.ts';
-import { VirtualTime } from './virtual-time.ts';
 
 const maxEvents = 1_000_000;
 const maxDetailLength = 1_000;

@@ -1,6 +1,8 @@
 /** Clients that use the HTTP API of a simulated cluster, and record the responses. */
 import type { Operation, RegisterInput, RegisterOutput } from '@weekend/checkers';
 import { Random } from '@weekend/simulator';
+import type { SimulatedCluster } from './computer/simulated-cluster.ts';
+import type { HttpResult, SimulatedNode } from './computer/simulated-node.ts';
 import { lockPrefix } from './lock-model.ts';
 import type { RequestKind } from './plan.ts';
 import {
@@ -10,8 +12,6 @@ import {
   randomTransaction,
   transactionOf,
 } from './random-requests.ts';
-import type { SimulatedCluster } from './simulated-cluster.ts';
-import type { HttpResult, SimulatedNode } from './simulated-node.ts';
 
 export class SimulatedClients {
   readonly history: Operation<RegisterInput, RegisterOutput>[] = [];

@@ -2,7 +2,7 @@
 
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
-import { listClusterConfigs } from '../../src/cluster-config.ts';
+import { listClusterConfigs } from '../../src/config/cluster-config.ts';
 import { neverAborted } from '../../src/wait-until.ts';
 import { soak } from './soak.ts';
 

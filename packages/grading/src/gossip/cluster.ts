@@ -2,9 +2,9 @@
 import { formatGossip, type Gossip, gossipNode, type Membership, type State, type Status } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol } from '@weekend/protocol';
 import type { Fault, Network, Simulation } from '@weekend/simulator';
-import { formatEvents } from '../format-events.ts';
+import { formatEvents } from '../failures/format-events.ts';
+import { maxEventLines } from '../failures/shorten-trace.ts';
 import type { Run, SimulateOptions } from '../run.ts';
-import { maxEventLines } from '../shorten-trace.ts';
 import { check, failure } from './check.ts';
 import { wellFormed } from './well-formed.ts';
 

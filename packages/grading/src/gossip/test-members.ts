@@ -12,10 +12,10 @@ import {
 } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol, type Sent } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
-import { formatEvents } from '../format-events.ts';
+import { formatEvents } from '../failures/format-events.ts';
+import { maxEventLines } from '../failures/shorten-trace.ts';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts';
-import { maxEventLines } from '../shorten-trace.ts';
 import type { RuleViolation } from '../suite.ts';
 import { earliestTimers, type RandomChoices, type TestNode } from '../test-node.ts';
 import { check } from './check.ts';

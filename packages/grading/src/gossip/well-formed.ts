@@ -4,7 +4,7 @@
  */
 import { type Gossip, type State, statuses, type Update } from '@weekend/gossip';
 import type { Address, Protocol, World } from '@weekend/protocol';
-import { contractFailure } from '../contract-violation.ts';
+import { contractFailure } from '../failures/contract-violation.ts';
 
 export const wellFormed = (protocol: Protocol<Gossip>): Protocol<Gossip> => ({
   dynamicMembers: true,

@@ -3,7 +3,7 @@
  * that succeed with it: `batch 2: put a = 1, put b = 2; synced; save 1 done`.
  */
 import type { Operation } from '@weekend/log-store';
-import { type Line, withoutNumbers } from '../shorten-trace.ts';
+import { type Line, withoutNumbers } from '../failures/shorten-trace.ts';
 import { asText, clipped, shown } from './shown.ts';
 import type { StoreEvent } from './simulated-store.ts';
 

@@ -1,14 +1,14 @@
 /** The milestones of stage 08, one per file, in the order in which students write the code. */
 import type { Membership } from '@weekend/raft';
 import type { MilestoneTests } from '../suite.ts';
-import { currentMembers } from './current-members.ts';
-import { disruptiveServers } from './disruptive-servers.ts';
-import { learnersFirst } from './learners-first.ts';
-import { majorityOfVoters } from './majority-of-voters.ts';
-import { oneAtATime } from './one-at-a-time.ts';
-import { ownTermFirst } from './own-term-first.ts';
-import { randomFaults } from './random-faults.ts';
-import { removedLeader } from './removed-leader.ts';
+import { currentMembers } from './milestones/current-members.ts';
+import { disruptiveServers } from './milestones/disruptive-servers.ts';
+import { learnersFirst } from './milestones/learners-first.ts';
+import { majorityOfVoters } from './milestones/majority-of-voters.ts';
+import { oneAtATime } from './milestones/one-at-a-time.ts';
+import { ownTermFirst } from './milestones/own-term-first.ts';
+import { randomFaults } from './milestones/random-faults.ts';
+import { removedLeader } from './milestones/removed-leader.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Membership, typeof en> = {

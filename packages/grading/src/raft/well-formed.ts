@@ -5,7 +5,7 @@
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
 import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
-import { checkContract } from '../contract-violation.ts';
+import { checkContract } from '../failures/contract-violation.ts';
 import { failure } from './check.ts';
 
 /** Returns the expected type in the notation of TypeScript, or undefined if the value is correct. */

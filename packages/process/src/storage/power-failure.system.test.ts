@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../test/test-nodes.ts';
-import { LevelStore } from '../level-store.ts';
+import { LevelStore } from './level-store.ts';
 
 const open = (folder: string): Promise<LevelStore> => LevelStore.open(folder, { syncs: 0 });
 const logOf = (folder: string): string => join(folder, readdirSync(folder).find((name) => name.endsWith('.log')) ?? '');

@@ -12,7 +12,7 @@ import {
   submission,
 } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
-import { defaultLimits } from '../isolation/time-limits.ts';
+import { defaultLimits } from '../isolation/limits/time-limits.ts';
 import { gradeSubmission } from './grade-submission.ts';
 
 /** Most tests run only the first milestone. */

@@ -46,7 +46,7 @@ function fileExports(file: string): string[] {
 }
 
 async function commands(root: string): Promise<Group[]> {
-  const { createProgram } = await import(pathToFileURL(join(root, 'packages/cli/src/program.ts')).href);
+  const { createProgram } = await import(pathToFileURL(join(root, 'packages/cli/src/program/program.ts')).href);
   const list = (command: Command, path: string): Group[] => [
     [path, ['--help', ...command.options.flatMap(({ long }) => long ?? [])]],
     ...command.commands.flatMap((each) =>

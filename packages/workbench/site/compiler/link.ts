@@ -1,7 +1,7 @@
 /** Turns compiled files into modules with `blob:` addresses. Applies the import rules of `weekend grade`. */
 import type { ResolveHookSync } from 'node:module';
-import { restrictImports } from '@weekend/runner/isolation/imports';
 import { problemText, RestrictionError } from '@weekend/runner/isolation/problem-text';
+import { restrictImports } from '@weekend/runner/isolation/restrictions/imports';
 import { root } from '@weekend/workshop/paths';
 import { basename, dirname, join } from 'pathe';
 import { type CompiledFile, type CompiledFiles, dataUrl } from '../data.ts';

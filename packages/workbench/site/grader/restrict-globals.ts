@@ -1,5 +1,5 @@
 /** Applies the grader's rules for globals to a worker: no timers, no network, and frozen built-in objects. */
-import { removeGlobals } from '@weekend/runner/isolation/globals';
+import { removeGlobals } from '@weekend/runner/isolation/restrictions/globals';
 
 /** Set by the build: the globals that belong to JavaScript itself. */
 declare const LANGUAGE_GLOBALS: readonly string[];

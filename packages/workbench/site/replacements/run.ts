@@ -1,6 +1,7 @@
 /** Replaces the runner's child process by a worker. */
+
+import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import type { runSubmission as runInNode } from '@weekend/runner/isolation/run';
-import { defaultLimits } from '@weekend/runner/isolation/time-limits';
 import { displayPath } from '@weekend/workshop/paths';
 import { callCompiler } from '../compiler/client.ts';
 import { runWorker } from '../grader/run-worker.ts';

@@ -1,7 +1,7 @@
 /** Descriptions of a run's events in English, for screen readers and for manual actions. */
 import { formatManualAction } from '../../../run/format-action.ts';
 import type { RunUpdate } from '../../../run/index.ts';
-import type { Upcoming } from '../../pages/playground/messages.ts';
+import type { Upcoming } from '../../pages/playground/worker/messages.ts';
 
 export const run = {
   byHand: formatManualAction,

@@ -2,12 +2,12 @@
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { words } from '../../messages/words.ts';
-import { Events } from '../playground/events.tsx';
-import { Logs } from '../playground/logs.tsx';
 import { act, close, open, openStory, play, playing, scene, trouble } from '../playground/model.ts';
-import { whoRuns } from '../playground/node-panel.tsx';
-import { Notices } from '../playground/notices.tsx';
-import { Ring } from '../playground/ring.tsx';
+import { Events } from '../playground/panels/events.tsx';
+import { Logs } from '../playground/panels/logs.tsx';
+import { whoRuns } from '../playground/panels/node-panel.tsx';
+import { Notices } from '../playground/panels/notices.tsx';
+import { Ring } from '../playground/ring/ring.tsx';
 import '../playground/style.css';
 import './run.css';
 

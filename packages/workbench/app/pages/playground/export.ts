@@ -2,8 +2,8 @@
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { language, words } from '../../messages/words.ts';
 import { request } from './model.ts';
-import { drawNodes } from './node-picture.ts';
-import { ringCanvas } from './ring.tsx';
+import { drawNodes } from './ring/node-picture.ts';
+import { ringCanvas } from './ring/ring.tsx';
 
 export async function saveJson(): Promise<void> {
   const answer = await request({ kind: 'export' });

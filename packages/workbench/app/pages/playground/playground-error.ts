@@ -1,7 +1,7 @@
 /** The reasons why a run cannot be shown. */
 import type { Code } from './api.ts';
-import type { Answer, NotLoadedWhy, Upcoming } from './messages.ts';
-import type { WorkerTimeout } from './worker-host.ts';
+import type { Answer, NotLoadedWhy, Upcoming } from './worker/messages.ts';
+import type { WorkerTimeout } from './worker/worker-host.ts';
 
 export type PlaygroundError =
   /** A handler did not return. */

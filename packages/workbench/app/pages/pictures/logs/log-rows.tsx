@@ -2,7 +2,7 @@
 import type { FunctionComponent } from 'preact';
 import type { NodeView } from '../../../../run/index.ts';
 import { words } from '../../../messages/words.ts';
-import { LogRow } from '../../playground/logs.tsx';
+import { LogRow } from '../../playground/panels/logs.tsx';
 
 export const LogRows: FunctionComponent<{ nodes: readonly NodeView[] }> = ({ nodes }) => (
   <div class="log-rows">

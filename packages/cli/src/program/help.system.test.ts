@@ -1,0 +1,108 @@
+/** Tests `--help` and the errors of the command line in Japanese: they contain no English, and the columns are aligned. */
+
+import { en } from '@weekend/messages/en';
+import { ja } from '@weekend/messages/ja';
+import { displayWidth } from '@weekend/workshop/terminal/text';
+import { startWeekend } from '@weekend/workshop/testing/weekend';
+import type { Command } from 'commander';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
+import { createProgram } from './program.ts';
+import { commandNames } from './usage-error.ts';
+
+beforeEach(() => void vi.stubEnv('WEEKEND_LANG', 'ja'));
+afterEach(() => vi.unstubAllEnvs());
+
+const japanese = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Han}]/u;
+
+/** Returns whether a text contains only commands, arguments and proper names. */
+const isTyped = (text: string): boolean => /^[\w=|,. -]+$/.test(text);
+
+const withSubcommands = (command: Command): Command[] => [command, ...command.commands.flatMap(withSubcommands)];
+
+/** Returns a command and all of its subcommands. */
+async function registeredCommands(name: string): Promise<Command[]> {
+  const program = await createProgram([name], () => {});
+  return withSubcommands(program.commands.find((each) => each.name() === name) ?? program);
+}
+
+describe.each([...commandNames, 'weekend'])('%s --help', (name) => {
+  test('describes each command, argument and option in Japanese', async () => {
+    for (const command of await registeredCommands(name)) {
+      const texts = [
+        command.description(),
+        ...command.registeredArguments.map(({ description }) => description),
+        ...command
+          .createHelp()
+          .visibleOptions(command)
+          .map(({ description }) => description),
+        ...command
+          .createHelp()
+          .visibleCommands(command)
+          .map((each) => each.description()),
+      ];
+      for (const text of texts) expect(text, `${command.name()}: ${text}`).toMatch(japanese);
+    }
+  });
+
+  test.each(['ja', 'en'])('fits into 80 columns and lines up (%s)', async (language) => {
+    vi.stubEnv('WEEKEND_LANG', language);
+    for (const command of await registeredCommands(name)) {
+      const lines = command.helpInformation().split('\n');
+      for (const line of lines) expect(displayWidth(line), line).toBeLessThanOrEqual(80);
+      const columns = lines.flatMap((line) => (descriptionColumn(line) === undefined ? [] : [descriptionColumn(line)]));
+      expect(new Set(columns).size, command.name()).toBeLessThanOrEqual(1);
+    }
+  });
+
+  test('contains none of Commander’s own headings', async () => {
+    for (const command of await registeredCommands(name))
+      expect(command.helpInformation()).not.toMatch(
+        /Usage|Options|Arguments|Commands|default|display help|\[options\]|\[command\]/,
+      );
+  });
+});
+
+/** Returns the column in which the description starts. */
+function descriptionColumn(line: string): number | undefined {
+  const term = /^ {2}\S.*? {2,}(?=\S)/.exec(line)?.[0];
+  return term === undefined ? undefined : displayWidth(term);
+}
+
+test('only commands and names are the same in both languages', () => {
+  const japaneseBy: Readonly<Record<string, string>> = ja;
+  const untranslatedKeys = Object.entries(en).flatMap(([key, text]) => (japaneseBy[key] === text ? [text] : []));
+  expect(untranslatedKeys.filter((text) => !isTyped(text.replaceAll(/[{}]/g, '')))).toEqual([]);
+});
+
+test.for([
+  ['grad', '"weekend grad" を実行できません：\'grad\' というコマンドはありません（もしかして grade ですか）。'],
+  ['grade elction', 'grade を実行できません："elction" というステージはありません（もしかして "election" ですか）。'],
+  ['grade --sed 3', "'--sed' というオプションはありません（もしかして --seed ですか）。使い方は"],
+  ['grade --seed', "オプション '--seed <n>' に値が必要です。"],
+  ['grade --seed -1', '0 から 4294967295 までの整数を指定してください'],
+  ['replay --seed 1', "引数 'stage' が必要です。"],
+  ['status extra', "'status' の引数が多すぎます。0 個のところに 1 個あります：extra。"],
+  ['cluster', 'コマンドが足りません。'],
+  ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。.ts'],
+  ['grade election --lineup election', '--lineup の "election" はステージとファイルの指定ではありません。'],
+  ['cluster scenario leader-don', '（もしかして "leader-down" ですか）。steady, '],
+  ['workbench --port 70000', 'workbench を開けません：--port が 70000 です。'],
+  ['join nowhere --name Aki', '"nowhere" に参加できません：'],
+  ['class grade /nowhere', '/nowhere のクラスを採点できません：読めません。'],
+  [
+    'bench cluster --nodes 99',
+    'クラスターを計測できません：--nodes が "99" です。1 から 9 までの整数を指定してください。',
+  ],
+])('weekend %s: %s', async ([words, told]) => {
+  const { code, stdout, stderr } = await runInProcess(...(words as string).split(' '));
+  expect(stderr).toContain(told);
+  expect(stderr).toMatch(/^[^\n]+\n$/);
+  expect([code, stdout]).toEqual([2, '']);
+});
+
+test('the JSON output is English in every language', async () => {
+  const { stdout } = await startWeekend(['doctor', '--json'], { ...process.env, LANG: 'ja_JP.UTF-8' });
+  expect(JSON.parse(stdout).checks.length).toBeGreaterThan(5);
+  expect(stdout).not.toMatch(japanese);
+});

@@ -1,0 +1,115 @@
+/** Tests that shares recover the secret exactly, and that an invalid share is refused with the reason. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { split } from '@weekend/secret-sharing/field';
+import { weekend } from '@weekend/workshop/testing/weekend';
+import { expect, onTestFinished, test } from 'vitest';
+import { runInProcess } from '../../testing/run-in-process.ts';
+import { combineShareFiles } from './combine.ts';
+import { formatShare } from './share-file.ts';
+import { splitSecretFile } from './split.ts';
+
+const byReference = { lineup: 'secret-sharing=reference' };
+
+function temporaryFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'secret-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+test('three of five share files recover the secret, and only their owner can read them', async () => {
+  const folder = temporaryFolder();
+  const [secret, out] = [join(folder, 'secret'), join(folder, 'shares')];
+  const bytes = Buffer.from([0, 255, 10, 13, 128, 0]);
+  writeFileSync(secret, bytes);
+  const splitResult = await weekend('secret', 'split', secret, '--out', out, '--lineup', byReference.lineup);
+  expect([splitResult.code, splitResult.stderr]).toEqual([0, '']);
+  const files = readdirSync(out).map((name) => join(out, name));
+  expect(files).toHaveLength(5);
+  for (const file of files) expect(statSync(file).mode & 0o777).toBe(0o600);
+  const [a = '', , c = '', , e = ''] = files;
+  const recovered = await weekend('secret', 'combine', e, a, c, '--lineup', byReference.lineup);
+  expect([recovered.code, Buffer.from(recovered.stdout)]).toEqual([0, Buffer.from(bytes.toString())]);
+});
+
+test('split never overwrites a file, and writes nothing if one share exists', async () => {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'secret'), 'a secret');
+  writeFileSync(join(folder, 'share-4.txt'), 'mine');
+  const pendingSplit = splitSecretFile([join(folder, 'secret')], {
+    shares: '5',
+    threshold: '3',
+    out: folder,
+    ...byReference,
+  });
+  await expect(pendingSplit).rejects.toThrow(/share-4\.txt already exists/);
+  expect(readdirSync(folder).sort()).toEqual(['secret', 'share-4.txt']);
+  expect(readFileSync(join(folder, 'share-4.txt'), 'utf8')).toBe('mine');
+});
+
+test('error messages do not repeat a secret that was typed as an argument', async () => {
+  for (const input of [
+    ['split', 'hunter2'],
+    ['split', 'two', 'hunter2'],
+    ['split', '--pasword', 'hunter2'],
+    ['combine', 'hunter2'],
+    ['split', '-phunter2'],
+    ['-phunter2'],
+    ['split', '--pasword=hunter2'],
+  ]) {
+    const { code, stdout, stderr } = await runInProcess('secret', ...input);
+    expect([code, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/^Cannot .*\n$/);
+    expect(stderr).not.toContain('hunter2');
+  }
+});
+
+/** Writes shares of a secret of two bytes and returns their files. */
+function shareFiles(change: (text: string, i: number) => string = (text) => text, secret = '0123abcd'): string[] {
+  const folder = temporaryFolder();
+  const shares = split(
+    [7, 8],
+    [
+      [1, 2],
+      [3, 4],
+    ],
+    [1, 2, 3, 4],
+  );
+  return shares.map((share, i) => {
+    const file = join(folder, `share-${i + 1}.txt`);
+    writeFileSync(file, change(formatShare(share, i + 1, 4, { secret, threshold: 3 }), i));
+    return file;
+  });
+}
+
+const withoutHeader = (text: string): string => text.replace(/^Secret .*\n/, '');
+
+test.each<[string, () => string[], RegExp]>([
+  ['too few shares', () => shareFiles().slice(2), /3 shares are needed, and you gave 2/],
+  ['one share twice', () => [...shareFiles(), ...shareFiles().slice(0, 1)], /contain the same share/],
+  [
+    'shares of two secrets',
+    () => [...shareFiles().slice(0, 2), ...shareFiles(undefined, 'ffff0000').slice(2)],
+    /belong to different secrets/,
+  ],
+  [
+    'a mistyped share',
+    () => shareFiles((text, i) => (i === 2 ? text.replace(/: ./, ': Z') : text)),
+    /share-3\.txt was changed/,
+  ],
+  [
+    'an incomplete share',
+    () => shareFiles((text, i) => withoutHeader(i === 2 ? text.replace(/: .*/, ': AAM=') : text)),
+    /different lengths/,
+  ],
+  [
+    'a file without a share',
+    () => shareFiles((text, i) => (i === 1 ? 'Hello, world!' : text)),
+    /share-2\.txt has no share/,
+  ],
+  ['a missing file', () => [...shareFiles(), '/nowhere/share-9.txt'], /file 5 does not exist/],
+  ['a folder', () => [tmpdir()], /cannot be read \(EISDIR\)/],
+])('combine refuses %s', async (_, files, reason) => {
+  await expect(combineShareFiles(files(), byReference)).rejects.toThrow(reason);
+});

@@ -1,0 +1,86 @@
+/**
+ * Simplifies a run in which an expected event never happened: uses a faster network, fewer faults and fewer nodes. Keeps the time
+ * without faults at the end, because the event can only be expected then.
+ */
+import type { Address, Shape } from '@weekend/protocol';
+import { type Fault, type Network, type Options, reliableNetwork, simulate } from '@weekend/simulator';
+import { type Budget, minimizeList } from '@weekend/simulator/shrink';
+import { type CreateRun, runSimulation, type SimulateOptions } from '../run.ts';
+import { failureKind } from './failure-kind.ts';
+
+/** Options that replace those of the run. */
+interface Instead {
+  nodes: readonly Address[];
+  network: Network | 'by hand';
+  plan: readonly Fault[];
+}
+
+/** Every message takes the same time, so that endless behaviour repeats in equal rounds. */
+const even: Network = { delay: { min: 5, max: 5 } };
+
+/** Tries smaller versions of a failed run. The budget is a number of handler calls. */
+export function shrinkLivenessFailure<S extends Shape>(
+  seed: number,
+  make: CreateRun<S>,
+  kind: string,
+  budget: Budget,
+): SimulateOptions<S> {
+  let { best, fewest } = asked(seed, make);
+  const adopt = (instead: Instead): Instead | undefined => {
+    if (budget.left <= 0 || !fails(seed, make, kind, instead, budget)) return undefined;
+    best = instead;
+    return instead;
+  };
+  if (best.network !== 'by hand') for (const network of [even, reliableNetwork]) if (adopt({ ...best, network })) break;
+  const end = Math.max(...best.plan.map(({ at }) => at));
+  const wholeAgain = best.plan.filter(({ at }) => at === end);
+  minimizeList(
+    best.plan.filter(({ at }) => at < end),
+    (part) => adopt({ ...best, plan: [...part, ...wholeAgain] }) && part,
+    budget,
+  );
+  for (const node of [...best.nodes].reverse())
+    if (best.nodes.length > fewest)
+      adopt({ ...best, nodes: best.nodes.filter((each) => each !== node), plan: best.plan.filter(isNotOf(node)) });
+  return (options) => simulate(changed(options, best));
+}
+
+function asked<S extends Shape>(seed: number, make: CreateRun<S>): { best: Instead; fewest: number } {
+  let best: Instead = { nodes: [], network: 'by hand', plan: [] };
+  const { fewest } = make(seed, (options) => {
+    best = { nodes: Object.keys(options.nodes), network: options.network ?? reliableNetwork, plan: options.plan ?? [] };
+    return simulate(options);
+  });
+  return { best, fewest: fewest ?? best.nodes.length };
+}
+
+function fails<S extends Shape>(
+  seed: number,
+  make: CreateRun<S>,
+  kind: string,
+  instead: Instead,
+  budget: Budget,
+): boolean {
+  try {
+    const run = make(seed, (options) => simulate(changed(options, instead)));
+    const failure = runSimulation(run);
+    budget.left -= run.sim.turns;
+    return failure !== undefined && failureKind(failure) === kind;
+  } catch {
+    // This version is impossible: the run needs a node that was left out.
+    return false;
+  }
+}
+
+function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {
+  const left = Object.entries(options.nodes).filter(([node]) => nodes.includes(node));
+  return { ...options, nodes: Object.fromEntries(left), network, plan };
+}
+
+const isNotOf =
+  (node: Address) =>
+  (fault: Fault): boolean => {
+    if ('node' in fault) return fault.node !== node;
+    if (fault.kind === 'partition') return !fault.groups.flat().includes(node);
+    return fault.kind === 'cut' || fault.kind === 'join' ? fault.from !== node && fault.to !== node : true;
+  };

@@ -1,0 +1,46 @@
+/**
+ * The interface between a node and a gateway, which handles clients. This package does not know the gateway's protocol.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Duplex } from 'node:stream';
+import type { Address, Shape } from '@weekend/protocol';
+import type { Hono } from 'hono';
+import type { HostPort } from '../network/addresses.ts';
+import type { StateSummary } from '../status.ts';
+import type { EncodedSend } from '../turns/encoding-turn.ts';
+
+export interface Gateway<S extends Shape> {
+  /** Receives each HTTP request first. Returns true if the gateway responds, and false to pass it on to the node's pages. */
+  onRequest?(request: IncomingMessage, response: ServerResponse): boolean;
+  /** Adds the gateway's pages to those of the node. */
+  mount(pages: Hono): void;
+  /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
+  onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
+  /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */
+  deliver(replies: readonly EncodedSend[]): void;
+  /**
+   * Called after one or more handler calls. The gateway may read `state`, but must not keep or change it. The latest
+   * changes may not be on the disk yet.
+   */
+  onTurns(state: S['State']): void;
+  /**
+   * Called with true when the gateway should stop sending messages with `post`, and with false when it can continue.
+   */
+  pause(yes: boolean): void;
+  close(): void;
+}
+
+/** The functions of a node that its gateway can use. */
+export interface NodeHandle<S extends Shape> {
+  readonly id: Address;
+  /** Returns all nodes and their addresses, this node first. */
+  nodes(): readonly (readonly [Address, HostPort])[];
+  /** Returns whether this node can send to `peer` now. */
+  isConnected(peer: Address): boolean;
+  /** Sends a message for a client. It may be lost, like every message. */
+  post(client: Address, to: Address, message: S['Message']): void;
+  /** Returns the description of the state after the last handler call whose saves are on the disk. */
+  description(): StateSummary;
+  /** Calls `listener` whenever the result of `description` changes. Returns a function that stops this. */
+  onChange(listener: () => void): () => void;
+}

@@ -1,0 +1,168 @@
+/**
+ * Explains why a run has stopped: a broken invariant, an error or an endless loop in a handler, or a file that cannot be loaded.
+ */
+
+import { words } from '../../../messages/words.ts';
+import { InlineCode } from '../../parts/inline-code.tsx';
+import { formatEvent } from '../format-event.ts';
+import { again, back, busy, news, scene, story, trouble, useReference } from '../model.ts';
+import type { PlaygroundError } from '../playground-error.ts';
+
+interface Notice {
+  key: string;
+  tone: 'bad' | 'good' | 'plain';
+  title: string;
+  /** The text of a notice: sentences, and code that can be copied. */
+  lines: readonly (string | { code: string })[];
+  button?: { text: string; press: () => void };
+}
+
+export const Notices = () => (
+  <div class="notices">
+    {current().map(({ key, tone, title, lines, button }) => (
+      <div key={key} class={`notice ${tone}`} role={tone === 'bad' && key !== 'story' ? 'alert' : 'status'}>
+        <strong>
+          <InlineCode text={title} />
+        </strong>
+        {lines.map((line, i) =>
+          typeof line === 'string' ? (
+            <span key={i}>
+              <InlineCode text={line} />
+            </span>
+          ) : (
+            <code key={i}>{line.code}</code>
+          ),
+        )}
+        {button ? (
+          <button type="button" onClick={button.press}>
+            {button.text}
+          </button>
+        ) : null}
+      </div>
+    ))}
+  </div>
+);
+
+const current = (): Notice[] =>
+  [ofTrouble(), ofStory(), ofBroken(), ofThrown(), ofNews(), ofBusy()].filter((notice) => notice !== undefined);
+
+function ofTrouble(): Notice | undefined {
+  const now = trouble.value;
+  if (now === undefined) return undefined;
+  const w = words.value.beside;
+  switch (now.kind) {
+    case 'hung':
+      return {
+        key: 'hung',
+        tone: 'bad',
+        title: w.neverReturned,
+        lines: [w.loops(now.index, words.value.run.upcoming(now.what)), w.allIsKept],
+        button: { text: w.stepBefore, press: () => void again(now.index) },
+      };
+    case 'hung-at-load':
+      return {
+        key: 'hung-at-load',
+        tone: 'bad',
+        title: w.neverEnds(w.file(now.stage, now.who)),
+        lines: [w.loopsOutside, w.loadedOnSave],
+        button: toReference(now.stage, now.who),
+      };
+    case 'not-loaded':
+      return {
+        key: 'not-loaded',
+        tone: 'bad',
+        title: w.notLoaded(w.file(now.stage, now.who)),
+        lines: [words.value.shell.ended(whyNotLoaded(now.why)), w.loadedOnSave],
+        button: toReference(now.stage, now.who),
+      };
+    case 'broke':
+      return {
+        key: 'broke',
+        tone: 'bad',
+        title: w.cannotGoOn,
+        lines: [now.message],
+        button: { text: w.reload, press: () => location.reload() },
+      };
+    default:
+      return now satisfies never;
+  }
+}
+
+function whyNotLoaded(why: Extract<PlaygroundError, { kind: 'not-loaded' }>['why']): string {
+  const w = words.value.beside;
+  switch (why.kind) {
+    case 'no-file':
+      return w.noFile;
+    case 'failed':
+      return w.loadFailed(formatEvent(why.message));
+    case 'no-export':
+      return w.noExport(why.name);
+    case 'told':
+      return w.at(formatEvent(why.message, why.encoded), why.place);
+    default:
+      return why satisfies never;
+  }
+}
+
+function ofStory(): Notice | undefined {
+  const now = story.value;
+  if (!now) return undefined;
+  const hint = now.hint ? [words.value.beside.hint(now.hint)] : [];
+  return {
+    key: 'story',
+    tone: 'bad',
+    title: now.rule,
+    lines: [words.value.shell.ended(now.message), ...hint, { code: now.replay }],
+  };
+}
+
+function ofBroken(): Notice | undefined {
+  const broken = scene.value?.broken;
+  if (broken === undefined) return undefined;
+  const [rule = '', ...rest] = broken.split(': ');
+  const w = words.value.beside;
+  return {
+    key: 'broken',
+    tone: 'bad',
+    title: w.ruleBroken(formatEvent(rule)),
+    lines: [w.stopsHere(formatEvent(rest.join(': ')))],
+    button: { text: w.oneBack, press: () => void back() },
+  };
+}
+
+function ofThrown(): Notice | undefined {
+  const thrown = scene.value?.thrown;
+  if (!thrown) return undefined;
+  const { node, message, notWritten } = thrown;
+  const w = words.value.beside;
+  return {
+    key: 'thrown',
+    tone: 'bad',
+    title: notWritten === undefined ? w.threw(node) : w.needsUnwritten(node),
+    lines: [{ code: formatEvent(message) }, w.othersGoOn],
+    ...(notWritten === undefined ? {} : { button: toReference(notWritten, 'mine') }),
+  };
+}
+
+function ofNews(): Notice | undefined {
+  if (news.value === undefined) return undefined;
+  const forget = (): void => {
+    news.value = undefined;
+  };
+  return {
+    key: 'news',
+    tone: 'good',
+    title: words.value.run.saved(news.value),
+    lines: [],
+    button: { text: words.value.beside.hide, press: forget },
+  };
+}
+
+function ofBusy(): Notice | undefined {
+  return busy.value ? { key: 'busy', tone: 'plain', title: words.value.beside.running, lines: [] } : undefined;
+}
+
+const toReference = (stage: string, who: string) => ({
+  text: words.value.beside.useReference,
+  press: () => void useReference(stage, who),
+});
