@@ -74,7 +74,7 @@ function copy(): string {
 function linkModules(root: string): void {
   linkInstalled(join(repository, 'node_modules'), join(root, 'node_modules'));
   mkdirSync(join(root, 'node_modules/@weekend'));
-  for (const name of readdirSync(join(root, 'packages'))) {
+  for (const name of readdirSync(join(root, 'packages')).filter((each) => each !== 'README.md')) {
     symlinkSync(join(root, 'packages', name), join(root, 'node_modules/@weekend', name));
     linkInstalled(join(repository, 'packages', name, 'node_modules'), join(root, 'packages', name, 'node_modules'));
   }

@@ -1,14 +1,12 @@
-/** Returns the pages of docs/ that are generated completely or partly. */
-import { readFileSync } from 'node:fs';
+/** Returns the pages of the manual that are generated. */
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { commandsPage } from './commands-page.ts';
-import { withImportTable } from './import-table.ts';
+import { packagesPage } from './packages-page.ts';
 
 export async function manualPages(): Promise<readonly { file: string; text: string }[]> {
-  const architecture = join(root, 'docs/ARCHITECTURE.md');
   return [
     { file: join(root, 'docs/COMMANDS.md'), text: await commandsPage() },
-    { file: architecture, text: withImportTable(readFileSync(architecture, 'utf8')) },
+    { file: join(root, 'packages/README.md'), text: packagesPage() },
   ];
 }

@@ -5,6 +5,7 @@ import { declaredImports } from './declared-imports.ts';
 import { descriptions } from './descriptions.ts';
 import { disabledTypeChecks } from './disabled-type-checks.ts';
 import { fileLength } from './file-length.ts';
+import { folderSize } from './folder-size.ts';
 import { headers } from './headers.ts';
 import { machineSpecificPaths } from './machine-specific-paths.ts';
 import { pinned } from './pinned.ts';
@@ -23,6 +24,7 @@ export const rules = [
   architecture,
   declaredImports,
   fileLength,
+  folderSize,
   headers,
   machineSpecificPaths,
   pinned,
