@@ -1,0 +1,81 @@
+/** Puts the events of a run into plain words, each with the facts that it changed on its node. */
+import type { Address, Shape, Trace, TraceEvent } from '@weekend/protocol';
+import { encodeEvent } from './events.ts';
+import { encodeFacts, type Facts } from './facts.ts';
+import { firstItems, phrase } from './templates.ts';
+
+/**
+ * Returns the encoded lines of event `index`: the test's changes to the node, if there are any, and then the event.
+ * `receivers` replaces the receiver of a message that went to several nodes.
+ */
+export function narrate<S extends Shape>(trace: Trace<S>, index: number, receivers?: string): string[] {
+  const event = trace[index] as TraceEvent<S>;
+  const text = encodeEvent(receivers !== undefined && 'message' in event ? { ...event, to: receivers } : event) ?? '';
+  const node = handlingNode(event);
+  if (node === undefined) return [isUndelivered(trace, event) ? phrase('on-its-way', { event: text }) : text];
+  const { state, setUp } = event as { state?: object; setUp?: object };
+  const previous = trace.findLast((each, i) => i < index && handlingNode(each) === node && 'state' in each);
+  const before = (previous as { state?: object } | undefined)?.state;
+  if (event.kind === 'boot') return [start(node, state, previous !== undefined)];
+  const sentence = isRepeated(trace, index) ? phrase('again', { event: text }) : text;
+  const facts = state ? changedFacts(setUp ?? before, state) : '';
+  const changedByTest = setUp ? changedFacts(before, setUp) : '';
+  return [
+    ...(changedByTest === '' ? [] : [phrase('set-up', { node, facts: changedByTest })]),
+    facts === '' || receivers !== undefined ? sentence : phrase('with-effect', { event: sentence, node, facts }),
+  ];
+}
+
+/** Returns the node whose handler runs in this event. */
+export function handlingNode<S extends Shape>(event: TraceEvent<S>): Address | undefined {
+  if (event.kind === 'deliver') return event.to;
+  return event.kind === 'boot' || event.kind === 'timer' ? event.node : undefined;
+}
+
+function start(node: Address, state: { peers?: readonly Address[] } = {}, isRestart: boolean): string {
+  const { commitIndex: _, ...saved } = encodeFacts(state);
+  const facts = firstItems(Object.values(saved), 6).join(', ');
+  if (facts === '') return phrase(isRestart ? 'restarts' : 'starts', { node });
+  if (isRestart) return phrase('restarts-as', { node, facts });
+  const size = (state.peers?.length ?? 0) + 1;
+  return phrase(size === 1 ? 'starts-alone' : 'starts-as', { node, size, facts });
+}
+
+function changedFacts(earlier: object | undefined, later: object): string {
+  const [before, after] = [encodeFacts(earlier ?? later), encodeFacts(later)];
+  const changed = Object.keys(after).filter(
+    (topic) => after[topic] !== before[topic] && !isImplied(topic, before, after),
+  );
+  return firstItems(
+    changed.map((topic) => after[topic] as string),
+    4,
+  ).join(', ');
+}
+
+/** Returns whether a reader expects this change anyway, such as the empty vote of a new term or the indexes of a new leader. */
+function isImplied(topic: string, before: Facts, after: Facts): boolean {
+  if (topic === 'leader') return true;
+  if (before.role === after.role) return false;
+  return topic === 'vote'
+    ? after.vote === phrase('no-vote') || after.role?.includes('candidate') === true
+    : topic.includes('Index[');
+}
+
+/** Returns whether a sent message is for a simulated node. Scenarios deliver their messages by hand, with the id 0. */
+const isUndelivered = <S extends Shape>(trace: Trace<S>, event: TraceEvent<S>): boolean =>
+  event.kind === 'send' &&
+  trace.some((each) => each.kind === 'boot' && each.node === event.to) &&
+  trace.some((each) => each.kind === 'deliver' && each.id !== 0);
+
+/** Returns whether the node has received a copy of this message before. */
+function isRepeated<S extends Shape>(trace: Trace<S>, index: number): boolean {
+  const event = trace[index] as TraceEvent<S>;
+  if (event.kind !== 'deliver') return false;
+  const original = (id: number): number => {
+    const copy = trace.find((each) => each.kind === 'duplicate' && each.id === id);
+    return copy?.kind === 'duplicate' ? original(copy.copyOf) : id;
+  };
+  const id = original(event.id);
+  const earlier = trace.slice(0, index).filter((each) => each.kind === 'deliver' && each.to === event.to);
+  return id !== 0 && earlier.some((each) => 'id' in each && original(each.id) === id);
+}

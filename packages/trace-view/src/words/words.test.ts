@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import * as en from './en.ts';
+import { describeEvent, describeFacts, describeMessage, describeRole } from './index.ts';
+import * as ja from './ja.ts';
+
+const request = { kind: 'RequestVote', term: 5, candidateId: 'n2', lastLogIndex: 4, lastLogTerm: 3 };
+
+test('a message has a sentence, details and a label', () => {
+  expect(describeMessage({ from: 'n2', to: 'n1', message: request }, 'en')).toEqual({
+    sentence: 'n2 asks n1 for a vote in term 5',
+    details: 'last entry: 4 of term 3',
+    label: 'vote request, term 5',
+  });
+  expect(describeMessage({ from: 'n2', to: 'n1', message: request }, 'ja').sentence).toBe(
+    'n2 が n1 にターム 5 の投票を依頼',
+  );
+});
+
+test('an empty session and an empty value are visible', () => {
+  const message = { kind: 'Request', id: { session: '', seq: 1 }, ask: { kind: 'put', key: 'x', value: '' } };
+  expect(describeEvent({ kind: 'drop', why: 'lost', id: 1, from: 'c1', to: 'n1', message }, 'en')).toBe(
+    'Lost: c1 sends n1 the request put x = "" (session "", request 1)',
+  );
+});
+
+test.each([{ kind: 'AppendEntries' }, { kind: 'Hello' }, { kind: 'constructor' }])(
+  '%j is named by its kind',
+  (message) => {
+    expect(describeMessage({ from: 'a', to: 'b', message }, 'en').sentence).toBe(
+      `a sends b the message ${message.kind}`,
+    );
+  },
+);
+
+test('a node is described by its facts, and a malformed one by none', () => {
+  const role = { kind: 'leader', matchIndex: { n2: 1 } } as const;
+  const state = { currentTerm: 2, votedFor: 'n1', log: [{ term: 2 }], role, commitIndex: 1, configurations: [] };
+  expect(Object.values(describeFacts(state, 'en')).join(', ')).toBe(
+    'leader of term 2, voted for n1, log with the terms [2], commitIndex 1, matchIndex[n2] 1',
+  );
+  expect(describeRole('n1', state, 'en')).toBe('n1 becomes the leader of term 2');
+  expect(describeFacts({ role: null }, 'en')).toEqual({});
+});
+
+test('both languages show the same values', () => {
+  const placeholders = ({ messages, phrases }: typeof ja) =>
+    Object.entries({
+      ...Object.fromEntries(Object.entries(messages).map(([id, texts]) => [`message ${id}`, texts])),
+      ...phrases,
+    })
+      .map(([id, texts]) => [
+        id,
+        [texts].flat().map((text) =>
+          String(text)
+            .match(/\{\w+\}/g)
+            ?.sort(),
+        ),
+      ])
+      .sort();
+  expect(placeholders(ja)).toEqual(placeholders(en));
+});
