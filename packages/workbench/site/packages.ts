@@ -1,25 +1,5 @@
 /** Provides the packages that stages and the book's examples import. Each worker that runs such code includes this file. */
-import * as checkers from '@weekend/checkers';
-import * as concurrency from '@weekend/concurrency';
-import * as consistency from '@weekend/consistency';
-import * as gossip from '@weekend/gossip';
-import * as logStore from '@weekend/log-store';
-import * as protocol from '@weekend/protocol';
-import * as raft from '@weekend/raft';
-import * as scheduling from '@weekend/scheduling';
-import * as secretSharing from '@weekend/secret-sharing';
-
-export const packages: Readonly<Record<string, object>> = {
-  '@weekend/checkers': checkers,
-  '@weekend/concurrency': concurrency,
-  '@weekend/consistency': consistency,
-  '@weekend/gossip': gossip,
-  '@weekend/log-store': logStore,
-  '@weekend/protocol': protocol,
-  '@weekend/raft': raft,
-  '@weekend/scheduling': scheduling,
-  '@weekend/secret-sharing': secretSharing,
-};
+import { packages } from '../server/code/packages.ts';
 
 Object.assign(globalThis, { [Symbol.for('weekend-packages')]: packages });
 

@@ -4,30 +4,12 @@
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import * as checkers from '@weekend/checkers';
-import * as concurrency from '@weekend/concurrency';
-import * as consistency from '@weekend/consistency';
-import * as gossip from '@weekend/gossip';
-import * as logStore from '@weekend/log-store';
-import * as protocol from '@weekend/protocol';
-import * as raft from '@weekend/raft';
-import * as scheduling from '@weekend/scheduling';
+import { basename, join } from 'node:path';
+import { packages } from './packages.ts';
 import { redirected, strip } from './strip.ts';
 
-const packages: Record<string, object> = {
-  checkers,
-  concurrency,
-  consistency,
-  gossip,
-  'log-store': logStore,
-  protocol,
-  raft,
-  scheduling,
-};
-
 /** The packages that run in a browser. They use no Node.js APIs. */
-export const inTheBrowser: readonly string[] = Object.keys(packages).map((name) => `@weekend/${name}`);
+export const inTheBrowser: readonly string[] = Object.keys(packages);
 
 export interface Framework {
   /** Returns the address of a package such as `@weekend/raft`. */
@@ -38,7 +20,7 @@ export interface Framework {
 
 export function frameworkOf(root: string): Framework {
   const files = new Map<string, string>();
-  const names = Object.keys(packages);
+  const names = inTheBrowser.map((name) => basename(name));
   for (const name of names)
     for (const path of sourcesOf(root, name)) files.set(path, readFileSync(join(root, path), 'utf8'));
   const hash = createHash('sha256')
@@ -67,7 +49,7 @@ export function frameworkOf(root: string): Framework {
 
 /** Returns a module that exports the page's copy of a package, or loads a new copy if the page has none. */
 function shared(name: string, own: string): string {
-  const exported = Object.keys(packages[name] as object);
+  const exported = Object.keys(packages[`@weekend/${name}`] as object);
   return [
     `const found = globalThis[Symbol.for('weekend')]?.['@weekend/${name}'] ?? (await import('${own}'));`,
     `export const { ${exported.join(', ')} } = found;`,

@@ -29,10 +29,19 @@ export function restrictImports(submission: string, framework: readonly string[]
       const { parentURL } = context;
       if (parentURL === undefined || !submissionFiles.has(parentURL)) return next(specifier, context);
       if (framework.includes(specifier)) return next(specifier, { ...context, parentURL: import.meta.url });
-      const found = own(specifier, () => next(specifier, context).url, submissionFolder);
-      if ('why' in found) throw new RestrictionError(importError(specifier, parentURL, found.why, framework));
-      submissionFiles.add(found.url);
-      return { url: found.url, shortCircuit: true };
+      let url = '';
+      const found = checkImport(specifier, {
+        importer: displayPath(fileURLToPath(parentURL)),
+        framework,
+        find() {
+          url = next(specifier, context).url;
+          return realpathSync(fileURLToPath(url));
+        },
+        isAllowed: (file) => !isInside(file, root) || isInside(file, submissionFolder),
+      });
+      if ('problem' in found) throw new RestrictionError(found.problem);
+      submissionFiles.add(url);
+      return { url, shortCircuit: true };
     },
     load(url, context, next) {
       const format = submissionFiles.has(url) ? formats[extname(fileURLToPath(url))] : undefined;
@@ -44,26 +53,33 @@ export function restrictImports(submission: string, framework: readonly string[]
   };
 }
 
-/** Returns the URL of a file that the student can import, or the reason why not. */
-function own(specifier: string, find: () => string, submissionFolder: string): { url: string } | { why: string } {
-  if (isBuiltin(specifier)) return { why: problemText('import-builtin') };
-  if (!/^[./]|^file:/.test(specifier)) return { why: problemText('import-package') };
-  let url: string;
-  try {
-    url = find();
-  } catch {
-    if (!/^\.js$|^$/.test(extname(specifier))) return { why: problemText('import-missing') };
-    return { why: problemText('import-extension', { name: `${specifier.replace(/\.js$/, '')}.ts` }) };
-  }
-  const file = realpathSync(fileURLToPath(url));
-  if (!(extname(file) in formats)) return { why: problemText('import-format') };
-  const ofTheRepository = isInside(file, root);
-  return ofTheRepository && !isInside(file, submissionFolder) ? { why: problemText('import-outside') } : { url };
+interface ImportContext {
+  /** The importing file, as messages show it. */
+  readonly importer: string;
+  readonly framework: readonly string[];
+  /** Returns the real path of the imported file. Throws if it does not exist. */
+  find(): string;
+  isAllowed(file: string): boolean;
 }
 
-function importError(specifier: string, importer: string, why: string, framework: readonly string[]): string {
-  const file = displayPath(fileURLToPath(importer));
-  return problemText('import', { file, specifier, why, allowed: framework.join(', ') });
+export type ImportResult = { readonly file: string } | { readonly problem: string };
+
+/** Checks an import that is not a package of the framework. The grader, the workbench and the site all use these rules. */
+export function checkImport(specifier: string, { importer, framework, find, isAllowed }: ImportContext): ImportResult {
+  const refuse = (why: string): ImportResult => ({
+    problem: problemText('import', { file: importer, specifier, why, allowed: framework.join(', ') }),
+  });
+  if (isBuiltin(specifier)) return refuse(problemText('import-builtin'));
+  if (!/^[./]|^file:/.test(specifier)) return refuse(problemText('import-package'));
+  let file: string;
+  try {
+    file = find();
+  } catch {
+    if (!/^\.js$|^$/.test(extname(specifier))) return refuse(problemText('import-missing'));
+    return refuse(problemText('import-extension', { name: `${specifier.replace(/\.js$/, '')}.ts` }));
+  }
+  if (!(extname(file) in formats)) return refuse(problemText('import-format'));
+  return isAllowed(file) ? { file } : refuse(problemText('import-outside'));
 }
 
 /**
