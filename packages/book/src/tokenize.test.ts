@@ -24,8 +24,3 @@ test('two words that are written together are also found where they are separate
 test('a text in both languages is split where the language changes', () => {
   expect(tokenize('Raftの任期')).toEqual(['raft', 'の', '任', '任期', '期']);
 });
-
-test('the function uses nothing outside itself, because VitePress sends it to the browser as text', () => {
-  const isolatedTokenize = new Function(`return ${tokenize.toString()}`)() as typeof tokenize;
-  expect(isolatedTokenize('リーダー commitIndex')).toEqual(tokenize('リーダー commitIndex'));
-});

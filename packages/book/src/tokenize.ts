@@ -1,7 +1,6 @@
 /**
  * Splits a text into search terms: words, parts of camelCase words, and for Japanese single characters and pairs of characters of
- * the same script. It uses no dictionary, so Node and every browser give the same result. VitePress sends the source code of this
- * function to the browser, so the function must not use anything outside itself.
+ * the same script. It uses no dictionary, so Node and every browser give the same result.
  */
 export function tokenize(text: string): string[] {
   const runs = /\p{sc=Han}+|\p{sc=Hiragana}+|[\p{sc=Katakana}ー]+|[\p{sc=Latin}\p{sc=Greek}\p{N}_]+/gu;

@@ -5,7 +5,7 @@ import { drawings } from './all.ts';
 import { average, dissertationResults, downtimes } from './fail-over.ts';
 import { measured, probability } from './split-votes.ts';
 
-test.each(drawings())('$file is up to date: pnpm book figures', ({ file, svg }) => {
+test.each(drawings())('$file is up to date: npm run book figures', ({ file, svg }) => {
   expect(existsSync(file) ? readFileSync(file, 'utf8') : 'missing').toBe(svg);
 });
 
