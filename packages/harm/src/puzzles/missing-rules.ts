@@ -1,0 +1,97 @@
+/**
+ * Nodes that break one rule. Each changes the input or the result of a reference handler, so this file shows no line of a
+ * solution.
+ */
+import type { World } from '@weekend/protocol';
+import { type Raft, replaceAfter, type Stages, termAt } from '@weekend/raft';
+
+/** Returns the reference stages with some handlers replaced. */
+export type RemoveRule = (references: Stages) => Stages;
+
+export const changing =
+  <Slot extends 'election' | 'replication' | 'keyValue'>(
+    slot: Slot,
+    change: (reference: Stages[Slot]) => Partial<Stages[Slot]>,
+  ): RemoveRule =>
+  (references) => ({ ...references, [slot]: { ...references[slot], ...change(references[slot]) } });
+
+export const votesAgain = changing('election', (reference) => ({
+  onRequestVote(state, from, message, world) {
+    state.votedFor = null;
+    reference.onRequestVote(state, from, message, world);
+  },
+}));
+
+export const forgetsVote = changing('election', (reference) => ({
+  onRequestVote: (state, from, message, world) =>
+    reference.onRequestVote(state, from, message, withEffects(world, { save: () => {} })),
+}));
+
+export const countsLateVotes = changing('election', (reference) => ({
+  onRequestVoteReply: (state, from, message, world) =>
+    reference.onRequestVoteReply(state, from, { ...message, term: state.currentTerm }, world),
+}));
+
+export const ignoresLogs = changing('election', (reference) => ({
+  onRequestVote: (state, from, message, world) =>
+    reference.onRequestVote(state, from, { ...message, lastLogTerm: Number.MAX_SAFE_INTEGER }, world),
+}));
+
+export const ignoresPreviousTerm = changing('replication', (reference) => ({
+  onAppendEntries(state, from, message, world) {
+    const prevLogTerm = termAt(state.log, message.prevLogIndex) ?? message.prevLogTerm;
+    reference.onAppendEntries(state, from, { ...message, prevLogTerm }, world);
+  },
+}));
+
+export const alwaysTruncates = changing('replication', (reference) => ({
+  onAppendEntries(state, from, message, world) {
+    const send: World<Raft>['send'] = (to, reply) => {
+      if (reply.kind === 'AppendEntriesReply' && reply.success)
+        world.save({ log: replaceAfter(state.log, reply.matchIndex, []) });
+      world.send(to, reply);
+    };
+    reference.onAppendEntries(state, from, message, withEffects(world, { send }));
+  },
+}));
+
+export const commitsOlderTerms = changing('replication', (reference) => ({
+  onAppendEntriesReply(state, from, message, world) {
+    const { log } = state;
+    if (message.success) state.log = log.map((entry) => ({ ...entry, term: state.currentTerm }));
+    reference.onAppendEntriesReply(state, from, message, world);
+    state.log = log;
+  },
+}));
+
+export const readsWithoutAsking = changing('keyValue', (reference) => ({
+  onRequest(state, from, request, world, propose) {
+    const { ask } = request;
+    const isLocal = ask.kind === 'get' && state.role.kind === 'leader';
+    reference.onRequest(
+      state,
+      from,
+      isLocal ? { ...request, ask: { ...ask, mode: 'stale' } } : request,
+      world,
+      propose,
+    );
+  },
+}));
+
+export const appliesEveryCopy = changing('keyValue', (reference) => ({
+  apply(state, entry, index, world) {
+    state.kv.machine.sessions = [];
+    reference.apply(state, entry, index, world);
+  },
+}));
+
+/** Returns a copy of `world` in which some functions are replaced. */
+export const withEffects = (world: World<Raft>, effects: Partial<World<Raft>>): World<Raft> => ({
+  now: world.now,
+  save: (changes) => world.save(changes),
+  send: (to, message) => world.send(to, message),
+  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
+  clearTimer: (timer) => world.clearTimer(timer),
+  choose: (options) => world.choose(options),
+  ...effects,
+});
