@@ -3,7 +3,7 @@
  * kit, which is a student's folder that runs without a network.
  */
 
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { didYouMean } from '@weekend/messages/did-you-mean';
@@ -12,7 +12,7 @@ import { UserError } from '@weekend/workshop/errors';
 import { root } from '@weekend/workshop/paths';
 import { runProgram } from '@weekend/workshop/programs';
 import { extractSync } from 'tar';
-import { parse } from 'yaml';
+import { isPinnedNode, nodePackages } from '../../bootstrap/node-packages.js';
 import { readManifest } from '../student-folder/package-json.ts';
 
 export const platforms = ['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'] as const;
@@ -33,14 +33,12 @@ export function platformsFrom(text: string | undefined): readonly Platform[] {
 
 /** Adds a platform's Node.js and TypeScript compiler to a kit. Downloads them if they are not installed here. */
 export function addPlatform(kit: string, platform: Platform): void {
-  const { catalog } = parse(readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8')) as { catalog: object };
-  const [nodePackage, nodeVersion] = Object.entries(catalog).find(([name]) =>
-    new RegExp(`^node-(bin-)?${platform.replace('win32', 'win')}$`).test(name),
-  ) as [string, string];
+  const nodePackage = nodePackages[platform];
   const program = platform.startsWith('win32') ? 'node.exe' : 'node';
   const node = join(kit, 'kit', platform, program);
   mkdirSync(join(kit, 'kit', platform), { recursive: true });
-  withPackage(nodePackage, nodeVersion, platform, (folder) => cpSync(join(folder, 'bin', program), node));
+  withPackage(nodePackage.name, nodePackage.version, platform, (folder) => cpSync(join(folder, 'bin', program), node));
+  if (!isPinnedNode(node, nodePackage)) throw new UserError(t('kit-wrong-hash', { name: nodePackage.name, platform }));
   chmodSync(node, 0o755);
 
   const compiler = `@typescript/typescript-${platform}`;
