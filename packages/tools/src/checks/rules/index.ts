@@ -12,6 +12,7 @@ import { pinned } from './pinned.ts';
 import { plainLanguage } from './plain-language.ts';
 import { readme } from './readme.ts';
 import { rootFiles } from './root-files.ts';
+import { rootScripts } from './root-scripts.ts';
 import { scripts } from './scripts.ts';
 import { silencedTests } from './silenced-tests.ts';
 import { sleeps } from './sleeps.ts';
@@ -31,6 +32,7 @@ export const rules = [
   plainLanguage,
   readme,
   rootFiles,
+  rootScripts,
   untranslatedMessages,
   scripts,
   silencedTests,
