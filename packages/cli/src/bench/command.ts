@@ -10,7 +10,7 @@ import { type BenchGradeOptions, benchGrade } from './grade-times.ts';
 
 /** Defines the subcommands of `weekend bench`. Each of them calls `end` with its exit code. */
 export function registerBench(program: Command, end: (code: ExitCode) => void): void {
-  const measures = program.command('bench').description(t('help-bench-all'));
+  const measures = program.command('bench').description(t('help-bench'));
   measures
     .command('grade')
     .description(t('help-bench-grade'))

@@ -35,7 +35,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
   program
     .command('try')
     .description(t('help-try'))
-    .addArgument(stageArgument('<stage>'))
+    .addArgument(stageArgument('<stage>', t('arg-experiment')))
     .option('--submission <file>', t('opt-submission'))
     .action(async (stage: string, options: { submission?: string }) =>
       end(await (await import('../try/command.ts')).tryStage(stage, options)),

@@ -7,8 +7,8 @@ import { startWeekend } from '@weekend/workshop/testing/weekend';
 import type { Command } from 'commander';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runInProcess } from '../../testing/run-in-process.ts';
+import { commandNames } from './command-groups.ts';
 import { createProgram } from './program.ts';
-import { commandNames } from './usage-error.ts';
 
 beforeEach(() => void vi.stubEnv('WEEKEND_LANG', 'ja'));
 afterEach(() => vi.unstubAllEnvs());
@@ -55,12 +55,30 @@ describe.each([...commandNames, 'weekend'])('%s --help', (name) => {
     }
   });
 
+  test('has one style: commands are described with a verb, and all texts begin with a capital letter', async () => {
+    vi.stubEnv('WEEKEND_LANG', 'en');
+    for (const command of await registeredCommands(name)) {
+      if (command.parent) expect(command.description()).toMatch(/^[A-Z][a-z]+s\b.*[^.]$/);
+      for (const { description } of [...command.registeredArguments, ...command.options])
+        expect(description).toMatch(/^([A-Z]|\w+: ).*[^.]$/);
+    }
+  });
+
   test('contains none of Commander’s own headings', async () => {
     for (const command of await registeredCommands(name))
       expect(command.helpInformation()).not.toMatch(
         /Usage|Options|Arguments|Commands|default|display help|\[options\]|\[command\]/,
       );
   });
+});
+
+test('the first help page groups all commands by reader, and lists their subcommands', async () => {
+  const { stdout } = await runInProcess('--help', '--lang', 'en');
+  expect(stdout).toMatch(/For students:.* watch .*For clusters.* cluster .*For mentors:.* kit /s);
+  const { commands } = await createProgram([], () => {});
+  expect(commands.map((command) => command.name())).toEqual(commandNames);
+  const [, ...subcommands] = await registeredCommands('cluster');
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(subcommands.map((command) => command.name()).join(', '));
 });
 
 /** Returns the column in which the description starts. */

@@ -3,12 +3,13 @@
 import { type PlainKey, t } from '@weekend/messages/t';
 import { displayWidth, wrapText } from '@weekend/workshop/terminal/text';
 import type { Command, Option } from 'commander';
+import { commandGroups, commandNames } from './command-groups.ts';
 
 /** Configures the help of a command and of all subcommands that are added to it later. */
 export function withHelp(command: Command): Command {
   return command
     .helpOption('-h, --help', t('help-of-help'))
-    .helpCommand('help [command]', t('help-of-help'))
+    .helpCommand('help [command]', t('help-help'))
     .configureHelp({
       // Commander does not wrap columns that are narrower than this. Its default is 40.
       minWidthToWrap: 20,
@@ -18,8 +19,23 @@ export function withHelp(command: Command): Command {
       styleUsage: withTranslatedPlaceholders,
       styleSubcommandTerm: withTranslatedPlaceholders,
       optionDescription: described,
+      subcommandDescription: describeCommand,
       argumentDescription: ({ description }) => description,
     });
+}
+
+/** Sorts the commands of `weekend`, and puts each of them under the heading for its reader. */
+export function groupByReader(program: Command): void {
+  const position = (command: Command): number => commandNames.indexOf(command.name());
+  (program.commands as Command[]).sort((a, b) => position(a) - position(b));
+  for (const [title, names] of Object.entries<readonly string[]>(commandGroups))
+    for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(t(title as PlainKey));
+  program.commandsGroup(t('help-for-students')).helpCommand('help [command]', t('help-help'));
+}
+
+function describeCommand(command: Command): string {
+  const names = command.commands.map((subcommand) => subcommand.name()).join(', ');
+  return names === '' ? command.description() : t('help-with-subcommands', { text: command.description(), names });
 }
 
 /** Translated headings. The keys are the headings that Commander prints. */

@@ -16,7 +16,7 @@ export const clusterErrors = {
   'cluster-waits': 'Waiting for another cluster command to finish …',
   'cluster-no-leader-now':
     'Cannot {attempt}: the cluster has no leader now. Try again after the election, or name a node such as n1.',
-  'opt-scenario-base-port': 'the first port on 127.0.0.1; free ports if left out',
+  'opt-scenario-base-port': 'First port on 127.0.0.1 (default: free ports)',
   'engine-unusable': 'Cannot {attempt}: {problem}. To continue without Docker, leave out {flag}.',
   'engine-forbidden':
     'you are not allowed to use Docker at {host}. Add yourself to the group "docker" with "sudo usermod -aG docker $USER", then log in again',

@@ -3,8 +3,8 @@
 export const simulateWords = {
   'do-simulate': 'simulate the cluster',
   'help-cluster-simulate': 'Runs your files together in simulated clusters with random faults. Gives no points',
-  'opt-simulate-seed': 'the first seed. Without --seeds, only this seed runs',
-  'opt-simulate-seeds': 'the number of seeds (200 by default)',
+  'opt-simulate-seed': 'The first seed. Without --seeds, only this seed runs',
+  'opt-simulate-seeds': 'The number of seeds (default: 200)',
   'simulate-title': 'Simulating clusters with these files:',
   'simulate-progress': '{done} of {count} seeds passed …',
   'simulate-passed': '✔ No problem found. Seeds: {seeds}. Acknowledged writes: {writes}.',

@@ -1,7 +1,7 @@
 /** The texts of `weekend site` in English. */
 export const siteWords = {
   'help-site': 'Writes the course as a static site, with an editor and the grader',
-  'arg-site-folder': 'a new or empty folder, or the folder of an earlier site',
+  'arg-site-folder': 'A new or empty folder, or the folder of an earlier site',
   'site-written': 'The site is in {folder}. Copy it to any file host. Browsers cannot open it without a web server.',
   'site-not-written': 'Cannot write the site to {folder}: {why}.',
   'site-not-empty': 'the folder contains other files. Choose a new or empty folder',
