@@ -64,8 +64,8 @@ test('exports a run as JSON, as a picture and as a page that works without a ser
     return new Set(Array.from({ length: data.length / 4 }, (_, i) => data.slice(4 * i, 4 * i + 3).join())).size;
   });
   expect(colours).toBeGreaterThan(10);
-  expect(await reader.locator('svg .run, svg.run').count()).toBeGreaterThan(0);
-  expect(await reader.locator('b').count()).toBe(0);
+  expect(await reader.locator('.lanes-event').count()).toBeGreaterThan(0);
+  expect(await reader.locator('b:not(.lanes b)').count()).toBe(0);
   expect(JSON.parse((await reader.locator('#run').textContent()) ?? '')).toEqual(json);
   expect(await reader.locator('code').first().textContent()).toContain('do=f1-0!0~q1-cat');
   expect(complaints).toEqual([]);

@@ -5,8 +5,9 @@
 
 import { language } from '@weekend/messages/language';
 import { escapeHtml } from '@weekend/protocol/escape-html';
+import { lanesStyle } from '@weekend/trace-view/diagram';
 
-/** A text that is already HTML. Only `html` creates it. */
+/** A text that is already HTML. Only `html` and the diagram, which escapes its texts itself, create it. */
 export class Html {
   readonly text: string;
 
@@ -38,7 +39,7 @@ export function page(title: string, body: Html): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${title}</title>
-<style>${new Html(style)}</style>
+<style>${new Html(style + lanesStyle)}</style>
 </head>
 <body>
 ${body}
@@ -63,6 +64,7 @@ pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size:
 .bar i { background: var(--good); height: 100%; display: block; }
 section.milestone { border-left: 3px solid var(--bad); padding-left: 1rem; margin: 1.5rem 0; }
 a { color: inherit; }
+.lanes { max-width: 44rem; margin: 1rem 0; }
 table.beside { table-layout: fixed; width: 100%; }
 pre.code { white-space: pre-wrap; overflow-wrap: anywhere; margin: .3rem 0; font-size: .8rem; }
 pre.code span { display: block; padding-left: 5ch; text-indent: -5ch; }

@@ -1,6 +1,4 @@
-/** Draws a run as a space-time diagram: nodes are lines, messages are arrows. A trace becomes a layout, and the layout an SVG. */
-
-export type { Arrow, Diagram, Lane, Mark, Row, Span } from './diagram.ts';
-export { type Drawing, layout } from './layout.ts';
-export type { RunRenderer } from './run-renderer.ts';
-export { renderSvg } from './svg.ts';
+/** Draws a run as a lane diagram: each node has a lane, time runs downwards, and messages are arrows. */
+export { type DrawOptions, drawLanes, drawLayout } from './draw.ts';
+export { type Layout, type LayoutOptions, layOut } from './layout.ts';
+export { lanesStyle } from './style.ts';

@@ -1,47 +1,79 @@
-/** The colours of a diagram for light and dark pages. They are CSS variables, so a page can replace them. */
+/** Hides an element from the eye, but not from screen readers or the keyboard. */
+const hidden =
+  'float: left; width: 1px; height: 1px; min-height: 0; margin: -1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap;';
 
-/** The colours of Okabe and Ito, which most colour-blind people can distinguish, darkened for a white background. */
-const day = ['#5a5a5a', '#0072b2', '#b35900', '#00795b', '#a3427e', '#8a6d00', '#3d6fb6', '#7a4b2a'];
-const night = ['#b0b0b0', '#56b4e9', '#ffa94d', '#3ddbb0', '#f19ccb', '#f0e442', '#9db8ff', '#d9a47e'];
+/** The CSS of the diagram. Its colours follow the page's `color-scheme`. A page can set `--lanes-size` and `--lanes-paper`. */
+export const lanesStyle: string = `
+.lanes {
+  --paper: var(--lanes-paper, light-dark(#fff, #161b25));
+  --ink: light-dark(#1c2536, #e8ecf4);
+  --dim: light-dark(#566178, #a3aec2);
+  --lane: light-dark(#dde2eb, #303a4c);
+  --blue: light-dark(#006aa6, #56b4e9);
+  --red: light-dark(#b8123a, #ff8a9d);
+  background: var(--paper); color: var(--ink); font-size: var(--lanes-size, 13px); line-height: 1.3;
+  container-type: inline-size; text-align: center; overflow-wrap: anywhere;
+}
+.lanes * { box-sizing: border-box; }
+.lanes-heads { display: flex; position: sticky; top: 0; z-index: 1; background: var(--paper); }
+.lanes-heads > span {
+  display: grid; flex: 1 1 0; align-content: center; margin: 0 2px; padding: .45em 1px;
+  border-radius: .7em; background: light-dark(#f0f3f8, #232b39);
+}
+.lanes-heads b { font-size: 1.08em; }
+.lanes small { font-size: .88em; }
+.lanes-events {
+  padding: .4em 0 .8em;
+  background: linear-gradient(90deg, #0000 calc(50% - 1.5px), var(--lane) 0 calc(50% + 1.5px), #0000 0) 0 0 / calc(100% / var(--lanes));
+}
+.lanes-event { display: flow-root; margin: .15em 0; border-radius: .5em; }
+.lanes .lanes-event > input, .lanes-spoken { ${hidden} }
+/* In a narrow diagram, a note can cover several lanes. Then it names its node. */
+@container (min-width: 40em) { .lanes-owner { ${hidden} } }
+label.lanes-event { cursor: pointer; }
+label.lanes-event:hover { background: #8490a61a; }
+.lanes-deciding { --dim: var(--red); --paper: light-dark(#fdf0f2, #2e1c27); background: light-dark(#f0305a12, #ff30601a); }
+.lanes-event:has(:checked) { box-shadow: inset 0 0 0 1.5px var(--dim); }
+.lanes-event:has(:focus-visible) { box-shadow: inset 0 0 0 3px var(--blue); }
 
-const colours = (named: readonly string[]): string => named.map((value, i) => `--e${i}:${value}`).join(';');
+/* Both margins shrink by the same amount, so a label is centred at --x until it reaches an edge. */
+.lanes-row { display: flex; margin: .25em 0; }
+.lanes-row::before, .lanes-row::after { content: ""; min-width: 3px; }
+.lanes-row::before { flex: 0 calc(1 / var(--x)) calc(100% * var(--x)); }
+.lanes-row::after { flex: 0 calc(1 / (1 - var(--x))) calc(100% - 100% * var(--x)); }
+.lanes-row > span { flex: none; max-width: calc(100% - 6px); }
 
-const epochs = day.map((_, i) => `.run .e${i}{--c:var(--e${i})}`).join('');
+.lanes-label { padding: 0 .35em; border-radius: .3em; background: var(--paper); }
+.lanes-label small { display: block; color: var(--dim); }
+.lanes-label em { padding: 0 .45em; border-radius: 1em; font-style: normal; font-weight: 600; white-space: nowrap; }
+.lanes-arrows { display: grid; margin: -.1em 0 .5em; color: var(--dim); }
+.lanes-arrows i { display: flex; grid-area: 1 / 1; align-items: center; justify-content: space-between; height: 0; margin-top: 2px; border-top: 1.5px solid; }
+.lanes-arrows .lanes-left { flex-direction: row-reverse; }
+.lanes-arrows i::before { content: ""; width: 7px; height: 7px; margin: -1px -3.5px 0; border-radius: 50%; background: currentcolor; }
+.lanes-arrows i::after { content: ""; width: 9px; height: 9px; margin-top: -1px; background: currentcolor; clip-path: polygon(0 0, 100% 50%, 0 100%); }
+.lanes-arrows .lanes-left::after { clip-path: polygon(100% 0, 0 50%, 100% 100%); }
+.lanes-lost i, .lanes-open i { border-top-style: dashed; }
+.lanes-arrows.lanes-lost i::after { content: "✕"; width: auto; height: auto; margin-inline: .2em; background: var(--paper); clip-path: none; font-style: normal; font-weight: 700; }
 
-const onPaper = `--paper:#fff;--ink:#1b1b1b;--faint:#767676;--row:#0000000a;--alarm:#c0143c;${colours(day)}`;
-const onSlate = `--paper:#15181c;--ink:#e8e8e8;--faint:#9a9a9a;--row:#ffffff12;--alarm:#ff6b81;${colours(night)}`;
+.lanes-note { padding: .2em .7em; border-radius: .9em; background: light-dark(#e9eefc, #24324f); }
+.lanes-leader { background: var(--blue); color: var(--paper); }
+.lanes-leader::before { content: "♛ " / ""; }
+.lanes-data { background: light-dark(#e3f5ef, #16382f); }
+.lanes-fault, .lanes-label em { background: light-dark(#ffe2b8, #553a12); }
+.lanes-quiet { padding-block: 0; font-size: .92em; background: var(--paper); color: var(--dim); }
+.lanes-verdict { background: var(--red); color: var(--paper); font-weight: 600; }
 
-export const style = [
-  `.run{${onPaper};background:var(--paper);font:13px/1 system-ui,sans-serif;max-width:100%;height:auto}`,
-  `@media (prefers-color-scheme:dark){.run{${onSlate}}}`,
-  `[data-theme=light] .run{${onPaper}}[data-theme=dark] .run{${onSlate}}`,
-  '.run .none{--c:var(--faint)}',
-  epochs,
-  '.run text{fill:var(--ink)}',
-  '.run .name{font-weight:600;font-size:15px}',
-  '.run .guest{stroke:var(--faint);stroke-dasharray:1 5}',
-  '.run .lane{stroke:var(--c);stroke-width:3}',
-  '.run .lane.rises{stroke-width:5;stroke-dasharray:7 3}',
-  '.run .lane.leads{stroke-width:9}',
-  '.run .lane.down{stroke:var(--faint);stroke-width:1.5;stroke-dasharray:2 6}',
-  '.run .lane.paused{stroke-dasharray:3 3}',
-  '.run .arrow{stroke:var(--c);stroke-width:1.8}',
-  '.run .arrow.again{stroke-dasharray:8 3 2 3}',
-  '.run .arrow.lost,.run .arrow.cut,.run .arrow.down{stroke-dasharray:4 4}',
-  '.run .arrow.open{stroke-dasharray:2 4;opacity:.55}',
-  '.run .cross{stroke:var(--alarm);stroke-width:2.6;fill:none}',
-  '.run .dot{fill:var(--paper);stroke:var(--c);stroke-width:2.4}',
-  '.run .clock{fill:var(--paper);stroke:var(--c,var(--faint));stroke-width:2}',
-  '.run .hand{stroke:var(--ink);stroke-width:1.6;fill:none}',
-  '.run .boot{fill:var(--c);stroke:var(--paper);stroke-width:1.5}',
-  '.run .across{stroke:var(--alarm);stroke-width:1.6;stroke-dasharray:10 4}',
-  '.run .label,.run .becomes{font-size:12px;paint-order:stroke;stroke:var(--paper);stroke-width:4px;stroke-linejoin:round}',
-  '.run .becomes{font-weight:600;fill:var(--c)}',
-  '.run .caption{font:12.5px/1 ui-monospace,monospace}',
-  '.run .number{fill:var(--faint);font-size:11px}',
-  '.run .row{fill:transparent}',
-  '.run .step{outline:none;cursor:default}',
-  '.run .step:hover .row,.run .step.chosen .row{fill:var(--row)}',
-  '.run .step:focus-visible .row{fill:var(--row);stroke:var(--ink);stroke-width:1.5}',
-  '.run .broken .number,.run .broken .caption{fill:var(--alarm);font-weight:700}',
-].join('\n');
+.lanes-log { display: flex; flex-wrap: wrap; gap: 3px; align-items: center; justify-content: center; }
+.lanes-box, .lanes-gap { padding: .1em .4em; border-radius: .35em; background: var(--paper); line-height: 1.15; }
+.lanes-gap { color: var(--dim); font-size: .88em; }
+.lanes-box { border: 1.5px solid var(--term); color: var(--term); }
+.lanes-box b { display: block; font-weight: 600; }
+.lanes-term-0 { --term: light-dark(#983b75, #f19ccb); }
+.lanes-term-1 { --term: var(--blue); }
+.lanes-term-2 { --term: light-dark(#a04f00, #ffa94d); }
+.lanes-term-3 { --term: light-dark(#006f53, #3ddbb0); }
+.lanes-committed { background: var(--term); color: var(--paper); }
+.lanes-committed b::after { content: " ✓"; }
+.lanes-deleted { --term: var(--red); border-style: dashed; text-decoration: line-through; }
+.lanes .lanes-legend { margin: .3em 0 0; color: var(--dim); font-size: .92em; }
+`;

@@ -1,5 +1,6 @@
 /** Exports a run as data, as a picture, or as a page that works without a server. */
 import { escapeHtml } from '@weekend/protocol/escape-html';
+import { drawLayout, lanesStyle } from '@weekend/trace-view/diagram';
 import { language, words } from '../../messages/words.ts';
 import { request } from './model.ts';
 import { drawNodes } from './ring/node-picture.ts';
@@ -18,32 +19,34 @@ export async function savePng(): Promise<void> {
 
 /** Writes one file with the picture, the diagram, the events and the link to the run. */
 export async function saveHtml(): Promise<void> {
-  const [drawing, exported] = await Promise.all([
-    request({ kind: 'draw', width: 1100, title: words.peek().playground.drawing }),
-    request({ kind: 'export' }),
-  ]);
+  const [drawing, exported] = await Promise.all([request({ kind: 'draw' }), request({ kind: 'export' })]);
   if (drawing?.kind !== 'drawing' || exported?.kind !== 'exported') return;
   const picture = pictureOf()?.toDataURL('image/png') ?? '';
-  const html = pageOf({ picture, svg: drawing.svg, json: exported.json, address: location.hash });
+  const html = pageOf({
+    picture,
+    diagram: drawLayout(drawing.layout, { language: language.peek() }),
+    json: exported.json,
+    address: location.hash,
+  });
   save('run.html', new Blob([html], { type: 'text/html' }));
 }
 
 interface Parts {
   picture: string;
-  svg: string;
+  diagram: string;
   json: string;
   address: string;
 }
 
-function pageOf({ picture, svg, json, address }: Parts): string {
+function pageOf({ picture, diagram, json, address }: Parts): string {
   const w = words.peek().beside;
   return `<!doctype html>
 <html lang="${language.peek()}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${w.aRun}</title>
-<style>body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}img{max-width:36rem;width:100%}pre{overflow:auto;background:#8881;padding:1rem}</style>
+<style>body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}img{max-width:36rem;width:100%}pre{overflow:auto;background:#8881;padding:1rem}${lanesStyle}</style>
 <h1>${w.aRun}</h1>
 <p>${w.opensAgain} <code>${escapeHtml(address)}</code></p>
 <img alt="${w.asRing}" src="${picture}">
-${svg}
+${diagram}
 <details><summary>${w.asJson}</summary><pre id="run">${escapeHtml(json)}</pre></details>
 </html>
 `;

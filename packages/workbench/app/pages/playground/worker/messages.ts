@@ -1,6 +1,8 @@
 /** The messages between the page and the worker that runs the students' code, as plain data. */
+
 import type { Millis } from '@weekend/protocol';
 import type { Moment, RunAddress, RunEvent, TimerView, UserAction, View } from '../../../../run/index.ts';
+import type { Drawing } from '../draw.ts';
 
 /**
  * The URLs of the modules with students' code and reference solutions. `keyOf` creates the keys, such as `mine
@@ -20,12 +22,12 @@ export type Command =
   | { kind: 'act'; deed: UserAction }
   | { kind: 'select'; node: string | undefined }
   /** `width`: the available width in pixels. `title`: the title of the drawing. */
-  | { kind: 'draw'; width: number; title: string }
+  | { kind: 'draw' }
   | { kind: 'export' };
 
 export type Answer =
   | { kind: 'scene'; scene: Scene }
-  | { kind: 'drawing'; svg: string; events: number[] }
+  | ({ kind: 'drawing' } & Drawing)
   | { kind: 'exported'; json: string }
   /** A module could not be loaded, or has the wrong exports. */
   | { kind: 'not-loaded'; key: string; why: NotLoadedWhy }

@@ -71,7 +71,7 @@ export class SimulationControls {
         this.#selected = command.node;
         break;
       case 'draw':
-        return { kind: 'drawing', ...draw(this.#opened, command, this.#opened.view().nodes.length) };
+        return { kind: 'drawing', ...draw(this.#opened) };
       case 'export':
         return { kind: 'exported', json: this.#json() };
       default:

@@ -1,18 +1,21 @@
-/** Shows the run as a space-time diagram that scrolls to the newest event. */
+/** Shows the run as a lane diagram that scrolls to the newest event. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { words } from '../../../messages/words.ts';
 import { Scroller } from '../../../scroller.tsx';
+import { DrawnLanes } from '../../parts/lanes.tsx';
+import type { Drawing } from '../draw.ts';
 import { playing, request, scene, seek } from '../model.ts';
 
-/** The interval of redraws in milliseconds while the run plays. It is long, because the diagram has thousands of elements. */
+/** The interval of redraws in milliseconds while the run plays. */
 const every = 500;
 
-export const SpaceTime = () => {
-  const drawing = useSignal<{ svg: string; events: number[] }>({ svg: '', events: [] });
+export const Diagram = () => {
+  const drawing = useSignal<Drawing | undefined>(undefined);
   const place = useRef<HTMLElement>(null);
   const isDue = useRef(true);
   const isSeen = useSignal(false);
+
   useEffect(() => {
     if (!place.current) return undefined;
     const observer = new IntersectionObserver(([entry]) => {
@@ -21,6 +24,7 @@ export const SpaceTime = () => {
     observer.observe(place.current);
     return () => observer.disconnect();
   }, []);
+
   useSignalEffect(() => {
     const index = scene.value?.index;
     if (index === undefined || !isSeen.value || !isDue.current) return;
@@ -35,11 +39,7 @@ export const SpaceTime = () => {
   });
 
   async function redraw(): Promise<void> {
-    const answer = await request({
-      kind: 'draw',
-      width: place.current?.clientWidth ?? 0,
-      title: words.peek().playground.drawing,
-    });
+    const answer = await request({ kind: 'draw' });
     if (answer?.kind === 'drawing') drawing.value = answer;
   }
 
@@ -48,28 +48,17 @@ export const SpaceTime = () => {
     if (box) box.scrollTop = box.scrollHeight;
   }, [drawing.value]);
 
-  function go(event: MouseEvent | KeyboardEvent): void {
-    if (event instanceof KeyboardEvent && event.key !== 'Enter') return;
-    const step = (event.target as Element).closest('[data-step]')?.getAttribute('data-step');
-    const index = step === null || step === undefined ? undefined : drawing.value.events[Number(step)];
-    if (index !== undefined) void seek(index);
-  }
-
   const w = words.value.playground;
+  const { layout, steps = {} } = drawing.value ?? {};
   return (
-    <section class="card space-time" aria-label={w.spaceTime}>
+    <section class="card diagram-card" aria-label={w.diagramTitle}>
       <header>
-        <h2>{w.spaceAndTime}</h2>
+        <h2>{w.diagramTitle}</h2>
         <span class="quiet">{w.clickGoes}</span>
       </header>
-      <Scroller
-        place={place}
-        class="diagram"
-        label={w.diagram}
-        drawing={drawing.value.svg}
-        onClick={go}
-        onKeyDown={go}
-      />
+      <Scroller place={place} class="diagram" label={w.diagram}>
+        {layout && <DrawnLanes layout={layout} onSelect={(event) => void seek(steps[event] ?? 0)} />}
+      </Scroller>
     </section>
   );
 };
