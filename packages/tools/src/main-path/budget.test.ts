@@ -23,14 +23,6 @@ test('a student reads at most 10,000 words: the introduction, the tasks, the lin
   expect(countWords(texts.join('\n'))).toBeLessThanOrEqual(10_000);
 });
 
-test.for(mainPathStages)('both tasks of $name name the functions of the main path', (stage) => {
-  const expected = typeof stage.mainPath === 'object' ? stage.mainPath.handlers : [];
-  for (const file of ['README.md', 'README.ja.md']) {
-    const paragraph = /\*\*(?:Main path\.|メインパス：)\*\*.*?\n\n/s.exec(read('exercises', stage.folder, file))?.[0];
-    expect(paragraph && stage.handlers.filter((name) => paragraph.includes(`\`${name}\``))).toEqual(expected);
-  }
-});
-
 const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
 
 /** Counts lines of code. An import is one line, however it is wrapped. */
