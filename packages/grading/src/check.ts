@@ -1,10 +1,10 @@
 /** Reports a mistake in the student's code. A scenario or a random run throws `CheckFailed` and ends there. */
 import type { RecordedCall } from '@weekend/protocol';
 import { callsOfRun } from '@weekend/protocol/execution';
-import { formatMistake, type Mistake, type MistakeTexts } from './texts/texts.ts';
+import { formatMistake, type Mistake, type MistakeText, type MistakeTexts } from './texts/texts.ts';
 
 /** Replaces the milestone's rule or hint in a report if they do not fit the mistake. */
-interface Overrides {
+interface Overrides extends Pick<MistakeText, 'onlyIn' | 'isNote'> {
   rule?: string | undefined;
   hint?: string | undefined;
 }
@@ -15,14 +15,18 @@ export class CheckFailed extends Error {
   /** The mistake as data, for texts in other languages. */
   readonly mistake: Mistake | undefined;
   readonly hint: string | undefined;
+  readonly scope: Pick<MistakeText, 'onlyIn' | 'isNote'>;
   readonly calls: readonly RecordedCall[] | undefined = callsOfRun();
   /** The event of the scenario that broke the rule, if it is not the node's last one. */
   event: object | undefined;
+  /** An encoded sentence about an unusual input, without which the test passes. */
+  remark: string | undefined;
 
-  constructor(message: string, { rule, hint }: Overrides = {}, mistake?: Mistake) {
+  constructor(message: string, { rule, hint, ...scope }: Overrides = {}, mistake?: Mistake) {
     super(message);
     this.rule = rule;
     this.hint = hint;
+    this.scope = scope;
     this.mistake = mistake;
   }
 
@@ -36,6 +40,7 @@ export class CheckFailed extends Error {
 /**
  * Throws the mistake `id` unless `holds`: `check(isLeader(n1), 'majority-ignored', { node: 'n1', votes: 3
  * })`. Each stage exports its own `check` from `NAME/check.ts `, with types for the ids and values of the stage's mistakes.
+ * It returns if the mistake is only a note, or belongs to another milestone.
  */
 export type Check<Texts extends { mistakes: MistakeTexts }> = <Id extends keyof Texts['mistakes']>(
   holds: boolean,
@@ -62,6 +67,25 @@ export function createFailure<Texts extends { mistakes: MistakeTexts }>(english:
 export function createCheck<Texts extends { mistakes: MistakeTexts }>(english: Texts): Check<Texts> {
   const failure = createFailure(english);
   return (holds, id, ...values) => {
-    if (!holds) throw failure(id, ...values);
+    if (holds) return;
+    const failed = failure(id, ...values);
+    if (!isExcused(failed)) throw failed;
   };
+}
+
+/** The milestone that is running, and its notes so far. */
+let running: { milestone: string; notes: Mistake[] } = { milestone: '', notes: [] };
+
+/** Returns the list that will receive the notes of this milestone. */
+export function beginMilestone(milestone: string): readonly Mistake[] {
+  running = { milestone, notes: [] };
+  return running.notes;
+}
+
+/** Returns whether the running milestone continues after this mistake. Keeps the first note of each kind. */
+export function isExcused({ mistake, scope: { onlyIn, isNote } }: CheckFailed): boolean {
+  const { milestone, notes } = running;
+  if (onlyIn !== undefined && onlyIn !== milestone) return true;
+  if (isNote && mistake && !notes.some(({ id }) => id === mistake.id)) notes.push(mistake);
+  return isNote === true;
 }

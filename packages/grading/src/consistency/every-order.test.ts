@@ -58,5 +58,5 @@ test('finds a write that is lost with the primary', () => {
     'onView',
   ]);
   expect(broken?.mistake?.id).toBe('inconsistent-history');
-  expect(broken?.story).toContain('crash n1');
+  expect(broken?.story.join()).toContain('crash n1');
 });

@@ -1,5 +1,6 @@
 /** Returns the texts of stages, milestones and mistakes in a language. Loads no suite, so that a browser page can import it. */
 
+import { wordTemplates } from '@weekend/trace-view/words';
 import { stages as allStages, findStage } from '../stages.ts';
 import { contract as en } from './contract.en.ts';
 import { contract as ja } from './contract.ja.ts';
@@ -8,10 +9,22 @@ import type { Language, MilestoneText, Mistake, MistakeText, MistakeTexts } from
 
 const shared: Readonly<Record<Language, MistakeTexts>> = { en, ja };
 
-export { formatMistake, type Language, type MilestoneText, type Mistake, type MistakeText } from './texts.ts';
+export {
+  expectedLabels,
+  formatMistake,
+  type Language,
+  type MilestoneText,
+  type Mistake,
+  type MistakeText,
+} from './texts.ts';
 
 const eventsIn = (language: Language): EventTexts =>
-  Object.assign({}, commonEvents[language], ...allStages.map(({ texts }) => texts[language].events));
+  Object.assign(
+    {},
+    wordTemplates[language],
+    commonEvents[language],
+    ...allStages.map(({ texts }) => texts[language].events),
+  );
 
 /** The templates for the encoded lines of all traces. */
 export const eventTexts: Readonly<Record<Language, EventTexts>> = { en: eventsIn('en'), ja: eventsIn('ja') };

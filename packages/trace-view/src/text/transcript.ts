@@ -15,18 +15,24 @@ export interface TranscriptOptions {
   dependsOn?: readonly string[];
   /** Formats the line that replaces several others. Default: in English. */
   formatOmitted?: (count: number, what: OmittedKind) => string;
+  /** Formats any other line. Default: its text. */
+  formatLine?: (line: Line) => string;
 }
 
 type OmittedKind = 'event' | 'routine event' | 'more round';
 
-/** Formats a trace. The last event is always shown in full, because it is the result of the run. */
+/** Formats a trace. The last event is the result of the run. It is always shown, and so is the handler call that sent it. */
 export function formatTranscript<S extends Shape>(
   trace: Trace<S>,
   teller: MessageFormatter<S>,
   telling: TranscriptOptions = {},
 ): string[] {
   const maxLines = telling.lines ?? Number.POSITIVE_INFINITY;
-  const all = withoutRepetitions(lines(trace, teller, telling.dependsOn));
+  const endsWithSend = trace.at(-1)?.kind === 'send';
+  const lastTurn = endsWithSend ? trace.findLastIndex(({ kind }) => kind === 'deliver' || kind === 'timer') : -1;
+  const all = withoutRepetitions(lines(trace, teller, telling.dependsOn)).map((line) =>
+    line.event === lastTurn ? { ...line, weight: 'matters' as const } : line,
+  );
   let story = telling.routine ? all.map(whole) : fold(all, (line) => line.weight === 'routine', 'routine event');
   if (story.length > maxLines) story = inRounds(story);
   if (story.length > maxLines) story = foldedFromTheStart(all, maxLines);
@@ -116,7 +122,8 @@ function withoutMiddle(story: readonly Part[], maxLines: number): Part[] {
 
 const inEnglish = (count: number, what: OmittedKind): string => `… ${count} ${what}${count === 1 ? '' : 's'}`;
 
-function textOf(part: Part, { times, formatOmitted = inEnglish }: TranscriptOptions): string {
+function textOf(part: Part, { times, formatOmitted = inEnglish, formatLine }: TranscriptOptions): string {
   if ('omitted' in part) return formatOmitted(part.omitted, part.what);
+  if (formatLine) return formatLine(part.line);
   return times ? `${part.line.at.toFixed(1).padStart(8)}  ${part.line.text}` : part.line.text;
 }

@@ -6,7 +6,7 @@ import { firstItems, phrase } from './templates.ts';
 
 /**
  * Returns the encoded lines of event `index`: the test's changes to the node, if there are any, and then the event.
- * `receivers` replaces the receiver of a message that went to several nodes.
+ * `receivers` replaces the receiver of a message, if the same message went to several nodes.
  */
 export function narrate<S extends Shape>(trace: Trace<S>, index: number, receivers?: string): string[] {
   const event = trace[index] as TraceEvent<S>;
@@ -22,7 +22,7 @@ export function narrate<S extends Shape>(trace: Trace<S>, index: number, receive
   const changedByTest = setUp ? changedFacts(before, setUp) : '';
   return [
     ...(changedByTest === '' ? [] : [phrase('set-up', { node, facts: changedByTest })]),
-    facts === '' || receivers !== undefined ? sentence : phrase('with-effect', { event: sentence, node, facts }),
+    facts === '' ? sentence : phrase('with-effect', { event: sentence, node, facts }),
   ];
 }
 

@@ -36,7 +36,7 @@ test('a node is described by its facts, and a malformed one by none', () => {
   const role = { kind: 'leader', matchIndex: { n2: 1 } } as const;
   const state = { currentTerm: 2, votedFor: 'n1', log: [{ term: 2 }], role, commitIndex: 1, configurations: [] };
   expect(Object.values(describeFacts(state, 'en')).join(', ')).toBe(
-    'leader of term 2, voted for n1, log with the terms [2], commitIndex 1, matchIndex[n2] 1',
+    'leader of term 2, voted for n1, log terms [2], commitIndex 1, matchIndex[n2] 1',
   );
   expect(describeRole('n1', state, 'en')).toBe('n1 becomes the leader of term 2');
   expect(describeFacts({ role: null }, 'en')).toEqual({});
