@@ -10,7 +10,7 @@ import { consistency } from './consistency.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', 'shared', 'data', 'histories');
 
-test('each history of etcd gets the recorded verdict', { tags: ['shared'], timeout: 300_000 }, () => {
+test('each history of etcd gets the recorded verdict', { tags: ['porcupine'], timeout: 300_000 }, () => {
   const verdicts = JSON.parse(readFileSync(join(folder, 'verdicts.json'), 'utf8'));
   const logs = readdirSync(folder).filter((name) => /^etcd_[0-9]+[.]log$/.test(name));
   expect(logs).not.toEqual([]);

@@ -10,7 +10,7 @@ import { coordinates } from './coordinates.ts';
 
 const file = join(import.meta.dirname, '..', '..', '..', 'shared', 'data', 'rtt', 'planetlab-100.csv');
 
-test('half of the estimates are wrong by at most 11 %, as in the paper', { tags: ['shared'] }, () => {
+test('half of the estimates are wrong by at most 11 %, as in the paper', { tags: ['planetlab'] }, () => {
   const lines = readFileSync(file, 'utf8').trim().split('\n');
   const times = lines.map((line) => line.split(',').map(Number));
   expect(times).toHaveLength(100);

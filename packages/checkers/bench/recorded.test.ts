@@ -4,7 +4,7 @@ import { linearizable } from '../src/linearizable/linearizable.ts';
 import { kvLog, registerLog } from '../src/read/log.ts';
 import { etcdLogs, kvLogs } from './recorded.ts';
 
-describe('recorded histories', { tags: ['shared'] }, () => {
+describe('recorded histories', { tags: ['porcupine'] }, () => {
   test('every etcd log gets the recorded verdict', () => {
     for (const { name, text, verdict } of etcdLogs()) {
       const { history, model } = registerLog(text);

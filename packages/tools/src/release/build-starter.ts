@@ -6,13 +6,14 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { writeStudentFolder } from '@weekend/cli/student-folder';
 import { root } from '@weekend/workshop/paths';
 import { npm } from './npm.ts';
 
 export interface StarterOptions {
   /** Whether to add a lockfile with exact versions. Needs the network. */
   lockfile: boolean;
+  /** Writes the student's folder. */
+  writeFolder(folder: string): Promise<void>;
 }
 
 const lockOnly = [
@@ -25,10 +26,10 @@ const lockOnly = [
 ];
 
 /** `into`: where the package is written. */
-export async function buildStarter(into: string, { lockfile }: StarterOptions): Promise<void> {
+export async function buildStarter(into: string, { lockfile, writeFolder }: StarterOptions): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-release-'));
   try {
-    await writeStudentFolder(folder, console.error);
+    await writeFolder(folder);
     if (lockfile) npm(folder, 'install', ...lockOnly);
     cpSync(join(root, 'packages/create'), into, {
       recursive: true,

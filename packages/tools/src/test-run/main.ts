@@ -1,36 +1,73 @@
 /** Runs `npm test`: all steps, even after a failure. The last line contains the totals. */
 import { Command, Option } from 'commander';
+import { findChange, isSelected } from './affected.ts';
 import { requirements } from './requirements.ts';
-import { failIfSkipped, formatSummary, type Result } from './results.ts';
-import { runStep } from './run-step.ts';
-import { planSteps, type Step } from './steps.ts';
+import { failIfSkipped, formatSlowest, formatSummary, type Result } from './results.ts';
+import { runStep, type StepReport } from './run-step.ts';
+import { longParts, type Part, planSteps, type Step } from './steps.ts';
+import { findTestFiles } from './test-files.ts';
 
-const options = new Command('npm test --')
-  .option('--all', 'adds the system tests: processes, Docker, the browser, and all mutants')
-  .addOption(new Option('--rest', 'runs only what a quick run with nothing but Node.js leaves out').conflicts('all'))
-  .option('--no-skips', 'counts a skipped test as a failure')
+interface Options {
+  all?: true;
+  rest?: true | Part;
+  changed?: string;
+  skips: boolean;
+}
+
+const command: Command = new Command('npm test --')
+  .option('--all', 'Add the system tests: processes, Docker, the browser, and all mutants')
+  .addOption(
+    new Option('--changed [base]', 'Test only the packages that the changes since this branch or commit affect')
+      .preset('main')
+      .conflicts(['all', 'rest']),
+  )
+  .addOption(
+    new Option('--rest [part]', 'Run only what a quick run with nothing but Node.js leaves out, or one part of it')
+      .choices(longParts)
+      .conflicts('all'),
+  )
+  .option('--no-skips', 'Count a skipped test as a failure')
   .showHelpAfterError()
-  .parse()
-  .opts<{ all?: true; rest?: true; skips: boolean }>();
-
-const scope = (options.all && 'all') ?? (options.rest && 'rest') ?? 'quick';
+  .parse();
+const options = command.opts<Options>();
+const parts = chooseParts(options);
+const isQuick = parts.join() === 'quick';
+const files = options.changed === undefined ? findTestFiles() : selectFiles(options.changed);
 const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, cause }) => [tag, cause]));
 
-console.log(`Running the ${scope === 'quick' ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
-const results = (await Promise.all(planSteps(scope).map(runInOrder))).flat();
-console.log(scope === 'quick' ? '\nNot run: the system tests. `npm test -- --all` adds them.' : '');
+console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
+const reports = (await Promise.all(planSteps(parts, files, options.changed === undefined).map(runInOrder))).flat();
+const results = reports.flatMap((report) => report.results);
+console.log(`\n${formatSlowest(reports.flatMap(({ durations }) => durations))}\n`);
+if (isQuick) console.log('Not run: the system tests. `npm test -- --all` adds them.');
 console.log(formatSummary(results));
 process.exitCode = results.some(isFailed) ? 1 : 0;
 
-async function runInOrder(steps: readonly Step[]): Promise<Result[]> {
-  const all: Result[] = [];
+function chooseParts({ all, rest, changed }: Options): readonly Part[] {
+  if (rest) return rest === true ? longParts : [rest];
+  return all || changed !== undefined ? ['quick', ...longParts] : ['quick'];
+}
+
+function selectFiles(base: string): string[] {
+  try {
+    const change = findChange(base);
+    console.log(`Affected by the changes since ${base}: ${change.affected.join(', ') || 'no package'}.`);
+    return findTestFiles().filter((file) => isSelected(file, change));
+  } catch (error) {
+    command.error(`Cannot find the changes since ${base}: ${(error as Error).message.trim()}`);
+  }
+}
+
+async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
+  const all: StepReport[] = [];
   for (const step of steps) {
     const start = performance.now();
-    const ofStep = (await runStep(step, causes)).map((result) => (options.skips ? result : failIfSkipped(result)));
+    const report = await runStep(step, causes);
+    const results = options.skips ? report.results : report.results.map(failIfSkipped);
     console.log(
-      `${ofStep.some(isFailed) ? '✘' : '✔'} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
+      `${results.some(isFailed) ? '✘' : '✔'} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
     );
-    all.push(...ofStep);
+    all.push({ ...report, results });
   }
   return all;
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { expect, test } from 'vitest';
-import { failIfSkipped, formatSummary, resultsOfFile } from './results.ts';
+import { failIfSkipped, formatSlowest, formatSummary, resultsOfFile } from './results.ts';
 
 const one = (status: string, tags: string[] = []) => ({
   fullName: 'works',
@@ -11,7 +11,7 @@ const one = (status: string, tags: string[] = []) => ({
 });
 const resultsOf = (status: string, ...assertionResults: ReturnType<typeof one>[]) =>
   resultsOfFile(
-    { name: join(root, 'a.ts'), status, message: 'cannot load', assertionResults },
+    { name: join(root, 'a.ts'), startTime: 0, endTime: 1, status, message: 'cannot load', assertionResults },
     new Map([['docker', 'no Docker']]),
   );
 
@@ -29,4 +29,9 @@ test('a file that cannot be loaded is a failure', () => {
 test('a skipped test can count as a failure', () => {
   const results = resultsOf('passed', one('passed'), one('skipped')).map(failIfSkipped);
   expect(formatSummary(results)).toMatch(/1 passed, 1 failed$/);
+});
+
+test('lists the ten slowest files, the slowest first', () => {
+  const lines = formatSlowest(Array.from({ length: 12 }, (_, i) => ({ file: `${i}.ts`, seconds: i }))).split('\n');
+  expect([lines.length, lines[1], lines[10]]).toEqual([11, '    11 s  11.ts', '     2 s  2.ts']);
 });

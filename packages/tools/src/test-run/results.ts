@@ -9,11 +9,19 @@ export type Result =
   | { readonly kind: 'skipped'; readonly name: string; readonly cause: string };
 
 /** The part of vitest's JSON report that is used here. */
-interface FileReport {
+export interface FileReport {
   name: string;
+  /** In milliseconds. */
+  startTime: number;
+  endTime: number;
   status: string;
   message: string;
   assertionResults: { fullName: string; status: string; tags: string[]; failureMessages: string[] | null }[];
+}
+
+export interface Duration {
+  readonly file: string;
+  readonly seconds: number;
 }
 
 const maxReasonLines = 20;
@@ -30,6 +38,20 @@ export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, st
   // A file that fails while it loads, or in a hook, can have no failed test.
   const isExplained = report.status !== 'failed' || results.some(({ kind }) => kind === 'failed');
   return isExplained ? results : [...results, { kind: 'failed', name: file, reason: report.message }];
+}
+
+export const durationOfFile = ({ name, startTime, endTime }: FileReport): Duration => ({
+  file: relative(root, name),
+  seconds: (endTime - startTime) / 1000,
+});
+
+/** Returns the ten slowest files, one per line. */
+export function formatSlowest(durations: readonly Duration[]): string {
+  const slowest = durations.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10);
+  return [
+    'The slowest files:',
+    ...slowest.map(({ file, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${file}`),
+  ].join('\n');
 }
 
 export function failIfSkipped(result: Result): Result {

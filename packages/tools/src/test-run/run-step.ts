@@ -1,21 +1,35 @@
 /** Runs one step of `npm test`. Its complete output goes to a file in `.results`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
+import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { type Result, resultsOfFile } from './results.ts';
+import { type Duration, durationOfFile, type FileReport, type Result, resultsOfFile } from './results.ts';
 import type { Step } from './steps.ts';
 
-/** The tests start hundreds of processes. With this cache, Node.js compiles each file only once. */
-const env: NodeJS.ProcessEnv = { ...process.env, NODE_COMPILE_CACHE: enableCompileCache().directory };
+const temp = mkdtempSync(join(tmpdir(), 'weekend-tests-'));
+process.on('exit', () => rmSync(temp, { recursive: true, force: true }));
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
+
+const env: NodeJS.ProcessEnv = {
+  ...process.env,
+  // The tests start hundreds of processes. With this cache, Node.js compiles each file only once.
+  NODE_COMPILE_CACHE: enableCompileCache().directory,
+  WEEKEND_TEST_STARTER: join(temp, 'starter'),
+};
+
+export interface StepReport {
+  readonly results: readonly Result[];
+  readonly durations: readonly Duration[];
+}
 
 /** Lets Node.js load the modules, as it does for users. Code that Vite has transformed runs more slowly. */
 const nativeModules: readonly string[] = ['--experimental.viteModuleRunner=false', '--experimental.nodeLoader=false'];
 
 /** Resolves to the results of the step. `causes`: see `resultsOfFile`. */
-export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<Result[]> {
+export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<StepReport> {
   const path = join(root, '.results', step.name.replaceAll(' ', '-'));
   const [logFile, reportFile] = [`${path}.log`, `${path}.json`];
   mkdirSync(dirname(path), { recursive: true });
@@ -26,19 +40,19 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
   closeSync(log);
   const [exitCode] = await once(child, 'exit');
 
-  const results: Result[] = [];
-  if (existsSync(reportFile))
-    for (const file of JSON.parse(readFileSync(reportFile, 'utf8')).testResults)
-      results.push(...resultsOfFile(file, causes));
-  if (exitCode === 0) return step.kind === 'script' ? [{ kind: 'passed' }] : results;
-  if (results.some(({ kind }) => kind === 'failed')) return results;
-  const output = readFileSync(logFile, 'utf8');
-  const reason = output.slice(Math.max(0, output.indexOf('Unhandled Errors')));
-  return [...results, { kind: 'failed', name: `${step.name} (${relative(root, logFile)})`, reason }];
+  const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
+  const results = files.flatMap((file) => resultsOfFile(file, causes));
+  if (exitCode === 0 && step.kind === 'script') results.push({ kind: 'passed' });
+  if (exitCode !== 0 && !results.some(({ kind }) => kind === 'failed')) {
+    const output = readFileSync(logFile, 'utf8');
+    const reason = output.slice(Math.max(0, output.indexOf('Unhandled Errors')));
+    results.push({ kind: 'failed', name: `${step.name} (${relative(root, logFile)})`, reason });
+  }
+  return { results, durations: files.map(durationOfFile) };
 }
 
 function argumentsOf(step: Step, reportFile: string): string[] {
   if (step.kind === 'script') return ['--run', ...step.script.split(' ')];
   const options = [...nativeModules, '--reporter=verbose', '--reporter=json', `--outputFile=${reportFile}`];
-  return [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...options, ...step.vitestArguments];
+  return [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...options, ...step.options, ...step.files];
 }

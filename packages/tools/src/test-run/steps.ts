@@ -1,48 +1,67 @@
-/** The steps of `npm test`. The path of a test file decides in which step it runs. */
+/** The steps of `npm test`. */
 import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { basename, dirname, join, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { root } from '@weekend/workshop/paths';
+import { kindOfTest } from './test-files.ts';
 
-/** `rest`: everything that a quick run on a machine with only Node.js does not test. */
-export type Scope = 'quick' | 'rest' | 'all';
+/** The long tests consist of these parts. A CI system can run them on separate machines. */
+export const longParts = ['solutions', 'docker', 'browser', 'other'] as const;
+
+export type Part = 'quick' | (typeof longParts)[number];
 
 export type Step =
   | { readonly kind: 'script'; readonly name: string; readonly script: string }
-  | { readonly kind: 'tests'; readonly name: string; readonly vitestArguments: readonly string[] };
+  | {
+      readonly kind: 'tests';
+      readonly name: string;
+      readonly files: readonly string[];
+      readonly options: readonly string[];
+    };
 
-/** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
-export function planSteps(scope: Scope): Step[][] {
-  const { unit = [], system = [], docker = [], browser = [] } = Object.groupBy(findTestFiles(), kindOfTest);
-  const quickChecks = [script('style', 'lint'), script('types', 'typecheck:quick'), script('imports', 'boundaries')];
-  if (scope === 'quick') return [quickChecks, [quickTests(unit)]];
-  const unitTests = scope === 'all' ? unit : unit.filter((file) => /\btags\b/.test(read(file)));
-  return [
-    [
-      ...(scope === 'all' ? quickChecks : []),
-      script('unused code', 'unused'),
-      // One file at a time, because these tests share the engine's images, networks and swarm.
-      tests('tests with Docker', docker, 1),
-      // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
-      tests('tests with a browser', browser, 1),
-      script('types of the pure packages', `typecheck -- --concurrency=1 ${purePackageFilters().join(' ')}`),
-      script('equal grades on other versions of Node', 'test:nodes'),
-    ],
-    [quickTests(unitTests), tests('system tests', system)],
+/** Returns lists of steps. The lists run in parallel, and the steps of one list in order. `isComplete`: adds the long checks of the whole repository. */
+export function planSteps(parts: readonly Part[], files: readonly string[], isComplete: boolean): Step[][] {
+  const {
+    quick = [],
+    system = [],
+    waiting = [],
+    solutions = [],
+    docker = [],
+    browser = [],
+  } = Object.groupBy(files, kindOfTest);
+  const inPart = <Item>(part: Part, items: readonly Item[]): readonly Item[] => (parts.includes(part) ? items : []);
+  // A quick run with nothing but Node.js skips the tests with a tag.
+  const quickFiles = parts.includes('quick')
+    ? quick
+    : inPart(
+        'other',
+        quick.filter((file) => /\btags\b/.test(read(file))),
+      );
+  const longChecks = [
+    script('unused code', 'unused'),
+    script('types of the pure packages', `typecheck -- --concurrency=1 ${purePackageFilters().join(' ')}`),
+    script('equal grades on other versions of Node', 'test:nodes'),
   ];
-}
-
-function findTestFiles(): string[] {
-  const exclude = (path: string): boolean => basename(path) === 'node_modules';
-  return globSync('{packages,exercises,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) =>
-    file.replaceAll(sep, '/'),
-  );
-}
-
-function kindOfTest(file: string): 'unit' | 'system' | 'docker' | 'browser' {
-  if (file.includes('/e2e/')) return 'browser';
-  if (file.endsWith('.docker.system.test.ts')) return 'docker';
-  return file.endsWith('.system.test.ts') ? 'system' : 'unit';
+  const lists = [
+    [
+      ...inPart('quick', [
+        script('style', 'lint'),
+        script('types', 'typecheck:quick'),
+        script('imports', 'boundaries'),
+      ]),
+      // One file at a time, because these tests share the engine's images, networks and swarm.
+      tests('tests with Docker', inPart('docker', docker), 1),
+      // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
+      tests('tests with a browser', inPart('browser', browser), 1),
+    ],
+    [
+      // The files share their loaded modules, because loading takes longer than most of these tests.
+      tests('quick tests', quickFiles, availableParallelism(), '--no-isolate'),
+      tests('system tests', [...inPart('other', system), ...inPart('solutions', solutions)], availableParallelism()),
+    ],
+    [tests('system tests that wait', inPart('other', waiting), 1), ...(isComplete ? inPart('other', longChecks) : [])],
+  ];
+  return lists.map((steps) => steps.filter((step) => step.kind === 'script' || step.files.length > 0));
 }
 
 /** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
@@ -55,9 +74,6 @@ const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 const script = (name: string, script: string): Step => ({ kind: 'script', name, script });
 
-/** The files share their loaded modules, because loading takes longer than most of these tests. */
-const quickTests = (files: readonly string[]): Step => tests('quick tests', ['--no-isolate', ...files]);
-
-function tests(name: string, args: readonly string[], workers: number = availableParallelism()): Step {
-  return { kind: 'tests', name, vitestArguments: [`--maxWorkers=${workers}`, ...args] };
+function tests(name: string, files: readonly string[], workers: number, ...options: string[]): Step {
+  return { kind: 'tests', name, files, options: [`--maxWorkers=${workers}`, ...options] };
 }

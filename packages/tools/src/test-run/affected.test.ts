@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { isSelected } from './affected.ts';
+import { findTestFiles } from './test-files.ts';
+
+const select = (changed: string[], dependents: string[]) =>
+  findTestFiles().filter((file) => isSelected(file, { changed, affected: [...changed, ...dependents] }));
+
+test('a change in api selects its own tests and the comparison with Consul, but not the whole product', () => {
+  const files = select(['packages/api'], ['packages/cluster', 'packages/cli', 'packages/tools']);
+  expect(files).toContain('packages/api/src/router.system.test.ts');
+  expect(files).toContain('packages/cluster/testing/consul/comparison.system.test.ts');
+  expect(files).toContain('packages/tools/src/first-steps.test.ts');
+  expect(files.filter((file) => /^solutions|docker[.]system|^packages\/(cli|tools).*system/.test(file))).toEqual([]);
+});
+
+test('a change in the simulator selects the mutants, which depend on it indirectly', () => {
+  expect(select(['packages/simulator'], ['packages/grading', 'solutions/03-election'])).toContain(
+    'solutions/03-election/election.system.test.ts',
+  );
+});
+
+test('a changed package runs its tests with Docker too', () => {
+  expect(select(['packages/cluster'], [])).toContain('packages/cluster/src/docker/real.docker.system.test.ts');
+});

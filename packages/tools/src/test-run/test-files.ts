@@ -1,0 +1,25 @@
+/** Finds the test files. The path of a file decides how it runs. */
+import { globSync } from 'node:fs';
+import { basename, sep } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+
+export type TestKind = 'quick' | 'system' | 'waiting' | 'solutions' | 'docker' | 'browser';
+
+/** Matches the system tests that mostly wait for real timers. They run beside the others, so that no processor is idle. */
+const waiting =
+  /^packages\/(serf\/|cli\/src\/gossip\/|cluster\/src\/(scenarios\/|process\/gossip)|api\/src\/.*(blocking|sessions))/;
+
+export function findTestFiles(): string[] {
+  const exclude = (path: string): boolean => basename(path) === 'node_modules';
+  return globSync('{packages,exercises,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) =>
+    file.replaceAll(sep, '/'),
+  );
+}
+
+export function kindOfTest(file: string): TestKind {
+  if (!file.endsWith('.system.test.ts')) return 'quick';
+  if (file.includes('/e2e/')) return 'browser';
+  if (file.endsWith('.docker.system.test.ts')) return 'docker';
+  if (file.startsWith('solutions/')) return 'solutions';
+  return waiting.test(file) ? 'waiting' : 'system';
+}
