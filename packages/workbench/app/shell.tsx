@@ -10,6 +10,7 @@ import { theme, toggleTheme } from './theme.ts';
 const pages: Record<PageName, () => Promise<ComponentType>> = {
   playground: async () => (await import('./pages/playground/page.tsx')).Playground,
   grade: async () => (await import('./pages/grade/page.tsx')).Grade,
+  puzzle: async () => (await import('./pages/puzzle/page.tsx')).Puzzle,
   cluster: async () => (await import('./pages/cluster/page.tsx')).Cluster,
   book: async () => (await import('./pages/book/page.tsx')).Book,
 };

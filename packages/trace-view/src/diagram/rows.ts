@@ -55,16 +55,17 @@ export class RowWriter {
     ];
   }
 
-  rows(turn: Turn, isDeciding: boolean): Row[] {
+  /** `isDetailed`: also shows the node's bookkeeping, such as `matchIndex`. */
+  rows(turn: Turn, isDetailed: boolean): Row[] {
     const { node = '', known, after } = turn;
     const before = known.get(node);
     const rows = [
       ...this.#event(turn),
       ...this.#changes(node, after),
-      ...(isDeciding && before && after ? note(node, changedFacts(before, after, topics.bookkeeping), 'data') : []),
+      ...(isDetailed && before && after ? note(node, changedFacts(before, after, topics.bookkeeping), 'data') : []),
       ...this.#sends(turn),
     ];
-    const hasDetails = isDeciding || !this.#options.isBrief;
+    const hasDetails = isDetailed || !this.#options.isBrief;
     return rows.map((row) => (row.kind === 'message' && !hasDetails ? { ...row, details: '' } : row));
   }
 

@@ -6,12 +6,13 @@ import { gossip } from './en/gossip.ts';
 import { grade } from './en/grade.ts';
 import { pictures } from './en/pictures.ts';
 import { playground } from './en/playground.ts';
+import { puzzle } from './en/puzzle.ts';
 import { run } from './en/run.ts';
 import { scheduling } from './en/scheduling.ts';
 import { shell } from './en/shell.ts';
 import { tour } from './en/tour.ts';
 
-export const en = { shell, playground, run, beside, grade, tour, cluster, pictures, gossip, scheduling, book };
+export const en = { shell, playground, run, beside, grade, tour, cluster, pictures, gossip, scheduling, book, puzzle };
 
 /** The type of the texts in every language, so that the compiler reports missing ones. */
 export type Words = typeof en;

@@ -7,9 +7,23 @@ import { gossip } from './ja/gossip.ts';
 import { grade } from './ja/grade.ts';
 import { pictures } from './ja/pictures.ts';
 import { playground } from './ja/playground.ts';
+import { puzzle } from './ja/puzzle.ts';
 import { run } from './ja/run.ts';
 import { scheduling } from './ja/scheduling.ts';
 import { shell } from './ja/shell.ts';
 import { tour } from './ja/tour.ts';
 
-export const ja: Words = { shell, playground, run, beside, grade, tour, cluster, pictures, gossip, scheduling, book };
+export const ja: Words = {
+  shell,
+  playground,
+  run,
+  beside,
+  grade,
+  tour,
+  cluster,
+  pictures,
+  gossip,
+  scheduling,
+  book,
+  puzzle,
+};

@@ -5,6 +5,7 @@ export const shell: Words['shell'] = {
   skip: '本文へ移動',
   pages: 'ページ',
   titles: {
+    puzzle: 'Raft を壊す',
     playground: 'プレイグラウンド',
     grade: 'ステージ',
     cluster: 'クラスター',

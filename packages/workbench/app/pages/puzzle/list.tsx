@@ -1,0 +1,33 @@
+/** Links all puzzles, and remembers in the browser which of them the player has won. */
+import { formatMoves, type Move, type Puzzle, puzzles, puzzleTexts } from '@weekend/harm/puzzles';
+import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { language, words } from '../../messages/words.ts';
+import { readPreference, savePreference } from '../../preferences.ts';
+
+export const addressOf = ({ id }: Puzzle, moves: readonly Move[] = []): string =>
+  `#/puzzle/${id}${moves.length > 0 ? `?moves=${formatMoves(moves)}` : ''}`;
+
+const keyOf = ({ id }: Puzzle): string => `weekend-puzzle-${id}`;
+
+export const PuzzleList: FunctionComponent<{ current: Puzzle; isWon: boolean }> = ({ current, isWon }) => {
+  useEffect(() => {
+    if (isWon) savePreference(keyOf(current), 'won');
+  }, [current, isWon]);
+  const w = words.value.puzzle;
+  return (
+    <nav class="puzzle-list" aria-label={w.all}>
+      {puzzles.map((puzzle, number) => (
+        <a key={puzzle.id} href={addressOf(puzzle)} aria-current={puzzle === current ? 'page' : undefined}>
+          {number > 0 && `${number}. `}
+          {puzzleTexts(puzzle.id, language.value).title}
+          {(readPreference(keyOf(puzzle)) || (isWon && puzzle === current)) && (
+            <span role="img" aria-label={w.solved}>
+              {' ✔'}
+            </span>
+          )}
+        </a>
+      ))}
+    </nav>
+  );
+};

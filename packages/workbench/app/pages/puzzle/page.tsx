@@ -1,0 +1,43 @@
+/** "Break Raft": one rule is missing, and the player is the network. The address contains the puzzle and the moves. */
+import { useSignal } from '@preact/signals';
+import { findPuzzle, puzzles, readAddress } from '@weekend/harm/puzzles';
+import type { Stages } from '@weekend/raft';
+import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { CodeVersions } from '../../../server/code/code-versions.ts';
+import { words } from '../../messages/words.ts';
+import { route } from '../../router.ts';
+import { loadReferences } from '../parts/load-references.ts';
+import { getJson } from '../server.ts';
+import { Play } from './play.tsx';
+import './puzzle.css';
+
+export const Puzzle: FunctionComponent = () => {
+  const references = useSignal<Stages | undefined>(undefined);
+  const error = useSignal('');
+  useEffect(() => {
+    getJson<CodeVersions>('/api/code')
+      .then(loadReferences)
+      .then(
+        (loaded) => (references.value = loaded),
+        (cause: unknown) => (error.value = String(cause)),
+      );
+  }, []);
+  const { shell, puzzle: w } = words.value;
+  if (error.value)
+    return (
+      <p class="notice bad pad" role="alert">
+        {shell.notLoaded(w.name, error.value)}
+      </p>
+    );
+  if (!references.value) return <p class="quiet pad">{shell.opening(w.name)}</p>;
+  const [id] = route.value.rest;
+  const puzzle = findPuzzle(id ?? '') ?? puzzles[0];
+  const moves = readAddress(puzzle, references.value, route.value.query.get('moves') ?? '');
+  return (
+    <>
+      {id && id !== puzzle.id && <p class="notice bad">{w.unknown(id)}</p>}
+      <Play key={puzzle.id} puzzle={puzzle} references={references.value} moves={moves} />
+    </>
+  );
+};

@@ -1,0 +1,139 @@
+/** One puzzle: the task on the left, and the cluster with its diagram on the right. */
+import { useSignal } from '@preact/signals';
+import {
+  choices,
+  formatMoves,
+  guideTexts,
+  introduction,
+  type Move,
+  type Puzzle,
+  playPuzzle,
+  puzzles,
+  puzzleTexts,
+} from '@weekend/harm/puzzles';
+import type { Stages } from '@weekend/raft';
+import type { FunctionComponent } from 'preact';
+import { announce } from '../../announce.tsx';
+import { language, words } from '../../messages/words.ts';
+import { Cards } from './cards.tsx';
+import { History } from './history.tsx';
+import { addressOf, PuzzleList } from './list.tsx';
+import { describeLastMove } from './move-labels.ts';
+import { Win } from './win.tsx';
+
+interface PlayProps {
+  puzzle: Puzzle;
+  references: Stages;
+  /** The player's moves, without those of the puzzle's start. */
+  moves: readonly Move[];
+}
+
+export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }) => {
+  // The moves for which the player has asked for the replay. After an undo, the replay is hidden again.
+  const replayed = useSignal<string | undefined>(undefined);
+  const game = playPuzzle(puzzle, references, moves);
+  const restored = game.harm && playPuzzle(puzzle, references, moves, { hasRule: true });
+  const showsReplay = restored !== undefined && replayed.value === formatMoves(moves);
+  const isGuided = puzzle === puzzles[0] && formatMoves(puzzle.solution).startsWith(formatMoves(moves));
+  const offered = isGuided ? puzzle.solution.slice(moves.length, moves.length + 1) : choices(game, puzzle);
+  const hasClient = [...puzzle.allows, ...puzzle.start.map((move) => move.do)].includes('put');
+  const lanes = [...(hasClient ? ['client'] : []), ...game.nodes];
+  const w = words.value.puzzle;
+
+  function go(next: readonly Move[]): void {
+    location.replace(addressOf(puzzle, next));
+    announce(describeLastMove(playPuzzle(puzzle, references, next)));
+  }
+
+  return (
+    <div class="puzzle">
+      <div class="puzzle-task">
+        <Task puzzle={puzzle} isWon={game.isOver} />
+        {restored ? (
+          <Win
+            {...{ puzzle, game, restored, showsReplay }}
+            onReplay={() => (replayed.value = showsReplay ? undefined : formatMoves(moves))}
+          />
+        ) : (
+          isGuided && (
+            <p class="puzzle-guide" aria-live="polite">
+              <strong>{w.step(moves.length + 1, puzzle.solution.length)}</strong>{' '}
+              {guideTexts(language.value)[moves.length]}
+            </p>
+          )
+        )}
+        {!restored && offered.length === 0 && <p class="puzzle-guide">{w.noMoves}</p>}
+        <div class="buttons">
+          <button type="button" aria-disabled={moves.length === 0} onClick={() => go(moves.slice(0, -1))}>
+            {w.undo}
+          </button>
+          <button type="button" aria-disabled={moves.length === 0} onClick={() => go([])}>
+            {w.again}
+          </button>
+          <span class="quiet">{w.moves(moves.length)}</span>
+        </div>
+        {!restored && !isGuided && <Hints puzzle={puzzle} />}
+      </div>
+      <div class="puzzle-board">
+        <Cards
+          game={showsReplay ? restored : game}
+          {...{ lanes, offered, isGuided }}
+          onMove={(move) => go([...moves, move])}
+        />
+        <History game={game} restored={showsReplay ? restored : undefined} lanes={lanes} />
+      </div>
+      <PuzzleList current={puzzle} isWon={restored !== undefined} />
+    </div>
+  );
+};
+
+const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, isWon }) => {
+  const { title, rule, missing, situation, goal } = puzzleTexts(puzzle.id, language.value);
+  const number = puzzles.indexOf(puzzle);
+  const [first] = introduction(language.value);
+  const w = words.value.puzzle;
+  return (
+    <>
+      <header>
+        <p class="quiet">
+          {w.name} · {number === 0 ? w.example : w.position(number, puzzles.length - 1)}
+        </p>
+        <h1>{title}</h1>
+      </header>
+      {number === 0 && !isWon && <p>{first}</p>}
+      <p>
+        <strong>{w.rule}</strong> {rule} {missing}
+      </p>
+      {!isWon && number > 0 && (
+        <p>
+          <strong>{w.start}</strong> {situation}
+        </p>
+      )}
+      {!isWon && (
+        <p>
+          <strong>{w.goal}</strong> {goal}
+        </p>
+      )}
+    </>
+  );
+};
+
+const Hints: FunctionComponent<{ puzzle: Puzzle }> = ({ puzzle }) => {
+  const w = words.value.puzzle;
+  return (
+    <div class="puzzle-help">
+      <details>
+        <summary>{w.howToPlay}</summary>
+        {introduction(language.value).map((paragraph) => (
+          <p key={paragraph}>{paragraph}</p>
+        ))}
+      </details>
+      {puzzleTexts(puzzle.id, language.value).hints.map((hint, i) => (
+        <details key={i} class="puzzle-hint">
+          <summary>{w.hint(i + 1)}</summary>
+          <p>{hint}</p>
+        </details>
+      ))}
+    </div>
+  );
+};

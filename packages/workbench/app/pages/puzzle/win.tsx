@@ -1,0 +1,49 @@
+/** The end of a puzzle: the harm, what the rule changes, and where to continue. */
+import { describeHarm, type Game, type Puzzle, puzzles, puzzleTexts } from '@weekend/harm/puzzles';
+import type { FunctionComponent } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { language, words } from '../../messages/words.ts';
+import { linkTo } from '../../router.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { addressOf } from './list.tsx';
+
+interface WinProps {
+  puzzle: Puzzle;
+  game: Game;
+  /** The same moves with the rule. */
+  restored: Game;
+  showsReplay: boolean;
+  onReplay(): void;
+}
+
+export const Win: FunctionComponent<WinProps> = ({ puzzle, game, restored, showsReplay, onReplay }) => {
+  const box = useRef<HTMLElement>(null);
+  useEffect(() => box.current?.focus(), []);
+  const w = words.value.puzzle;
+  const next = puzzles[puzzles.indexOf(puzzle) + 1];
+  const skipped = game.moves.length - restored.moves.length;
+  return (
+    <section ref={box} class="puzzle-win" tabIndex={-1} aria-labelledby="puzzle-won">
+      <h2 id="puzzle-won">{w.won(game.moves.length - puzzle.start.length)}</h2>
+      <p>{game.harm && <InlineCode text={describeHarm(game.harm, language.value)} />}</p>
+      <p>{puzzleTexts(puzzle.id, language.value).lesson}</p>
+      <p aria-live="polite">
+        {!restored.harm && w.restored} {showsReplay && skipped > 0 && w.skipped(skipped)} {showsReplay && w.differs}
+      </p>
+      <div class="buttons">
+        <button type="button" aria-pressed={showsReplay} onClick={onReplay}>
+          {w.withRule}
+        </button>
+        {next && (
+          <a class="button primary" href={addressOf(next)}>
+            {w.next}
+          </a>
+        )}
+        <a class={next ? 'button' : 'button primary'} href={`${linkTo('grade')}/${puzzle.stage}/${puzzle.milestone}`}>
+          {w.implement}
+        </a>
+      </div>
+      <p class="quiet">{w.share}</p>
+    </section>
+  );
+};
