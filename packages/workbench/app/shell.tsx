@@ -2,18 +2,24 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { LiveRegion } from './announce.tsx';
+import { isSite } from './is-site.ts';
 import { chooseLanguage, language, words } from './messages/words.ts';
-import { linkTo, type PageName, pageNames, route } from './router.ts';
+import { linkTo, type PageName, route } from './router.ts';
 import { theme, toggleTheme } from './theme.ts';
 
 /** Loads each page when it is first opened. */
 const pages: Record<PageName, () => Promise<ComponentType>> = {
+  home: async () => (await import('./pages/home/page.tsx')).Home,
+  finish: async () => (await import('./pages/finish/page.tsx')).Finish,
   playground: async () => (await import('./pages/playground/page.tsx')).Playground,
   grade: async () => (await import('./pages/grade/page.tsx')).Grade,
   puzzle: async () => (await import('./pages/puzzle/page.tsx')).Puzzle,
   cluster: async () => (await import('./pages/cluster/page.tsx')).Cluster,
   book: async () => (await import('./pages/book/page.tsx')).Book,
 };
+
+/** The pages in the bar at the top. */
+const menu: readonly PageName[] = ['home', 'puzzle', 'playground', ...(isSite ? [] : ['cluster' as const]), 'book'];
 
 export const Shell = () => (
   <>
@@ -34,12 +40,12 @@ function skipToMain(): void {
 
 const TopBar = () => (
   <header class="topbar">
-    <a class="brand" href={linkTo('playground')} aria-label="Raft Weekend">
+    <a class="brand" href={linkTo('home')} aria-label="Raft Weekend">
       <Mark />
       <span>Raft Weekend</span>
     </a>
     <nav aria-label={words.value.shell.pages}>
-      {pageNames.map((name) => (
+      {menu.map((name) => (
         <a key={name} href={linkTo(name)} aria-current={route.value.page === name ? 'page' : undefined}>
           {words.value.shell.titles[name]}
         </a>

@@ -8,7 +8,6 @@ export type { Branch } from './branch.ts';
 export { keyOf, type Modules, type Needed, needed, type StageModule } from './code.ts';
 export { formatAction, type ManualAction } from './format-action.ts';
 export type { Frame } from './frame.ts';
-export { Recording } from './recording.ts';
 export type { RunEvent, RunUpdate } from './run-event.ts';
 export { type Hooks, Session } from './session.ts';
 export {

@@ -7,6 +7,7 @@ const en = {
   buildingAgain: 'building the pages again, because they have changed …',
   mayNotWrite:
     'You have no write permission for packages/workbench, where the pages are stored. Ask the owner of this folder to open the workbench once.',
+  inTheBook: 'Read more in the book: ',
   broke: 'an internal error occurred in the workbench',
   noSuch: (path: string) => `${path} does not exist`,
   noLanguage: 'the language does not exist',
@@ -30,6 +31,7 @@ const ja: ServerWords = {
   buildingAgain: 'ページが変わったので、作り直しています…',
   mayNotWrite:
     'ページを保存する packages/workbench への書き込み権限がありません。フォルダーの所有者に、ワークベンチを一度開いてもらってください。',
+  inTheBook: '本で詳しく読む：',
   broke: 'ワークベンチで内部エラーが起きました',
   noSuch: (path) => `${path} は存在しません`,
   noLanguage: 'その言語はありません',

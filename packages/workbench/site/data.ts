@@ -1,6 +1,6 @@
 /** The files that `weekend site` prepares for the browser. */
 import type { Import } from '../server/code/strip.ts';
-import type { BookIndex, Chapter, Module, SourceFiles, StageCard } from '../server/http-types.ts';
+import type { BookIndex, Module, SourceFiles, StageCard, TaskPage } from '../server/http-types.ts';
 
 /** A file without its types. */
 export interface CompiledFile {
@@ -28,7 +28,7 @@ export interface SiteData {
   types: { options: object; files: SourceFiles };
   [name: `cards/${string}`]: readonly StageCard[];
   [name: `book/${string}`]: BookIndex;
-  [name: `task/${string}`]: Chapter;
+  [name: `task/${string}`]: TaskPage;
 }
 
 /** Set by the build. The name contains a hash, so that a browser never mixes two versions of the site. */

@@ -1,7 +1,6 @@
 /** The entry point of the static site: the pages of the workbench, with a backend that runs in the browser. */
 import { connectBackend } from './backend/connect.ts';
 
-if (location.hash === '') history.replaceState(null, '', '#/grade/election');
 connectBackend();
 void import('../app/main.tsx');
 

@@ -2,17 +2,32 @@
 import { beside } from './en/beside.ts';
 import { book } from './en/book.ts';
 import { cluster } from './en/cluster.ts';
+import { finish } from './en/finish.ts';
 import { gossip } from './en/gossip.ts';
 import { grade } from './en/grade.ts';
+import { home } from './en/home.ts';
 import { pictures } from './en/pictures.ts';
 import { playground } from './en/playground.ts';
 import { puzzle } from './en/puzzle.ts';
 import { run } from './en/run.ts';
 import { scheduling } from './en/scheduling.ts';
 import { shell } from './en/shell.ts';
-import { tour } from './en/tour.ts';
 
-export const en = { shell, playground, run, beside, grade, tour, cluster, pictures, gossip, scheduling, book, puzzle };
+export const en = {
+  shell,
+  playground,
+  run,
+  beside,
+  grade,
+  home,
+  finish,
+  cluster,
+  pictures,
+  gossip,
+  scheduling,
+  book,
+  puzzle,
+};
 
 /** The type of the texts in every language, so that the compiler reports missing ones. */
 export type Words = typeof en;

@@ -3,15 +3,16 @@ import type { Words } from './en.ts';
 import { beside } from './ja/beside.ts';
 import { book } from './ja/book.ts';
 import { cluster } from './ja/cluster.ts';
+import { finish } from './ja/finish.ts';
 import { gossip } from './ja/gossip.ts';
 import { grade } from './ja/grade.ts';
+import { home } from './ja/home.ts';
 import { pictures } from './ja/pictures.ts';
 import { playground } from './ja/playground.ts';
 import { puzzle } from './ja/puzzle.ts';
 import { run } from './ja/run.ts';
 import { scheduling } from './ja/scheduling.ts';
 import { shell } from './ja/shell.ts';
-import { tour } from './ja/tour.ts';
 
 export const ja: Words = {
   shell,
@@ -19,7 +20,8 @@ export const ja: Words = {
   run,
   beside,
   grade,
-  tour,
+  home,
+  finish,
   cluster,
   pictures,
   gossip,

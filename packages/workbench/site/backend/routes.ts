@@ -1,4 +1,4 @@
-/** The routes of `server/app.ts`, without those of the cluster. The grader loads on first use, because it is large. */
+/** The routes of `server/app.ts`, without those of the cluster. The grader and the code load on first use, because they are large. */
 import { Hono } from 'hono/tiny';
 import { language } from '../../app/messages/words.ts';
 import { parseStoryId } from '../../server/grades/story-id.ts';
@@ -6,7 +6,6 @@ import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
 import { withProgress } from '../work/progress.ts';
-import { listCode } from './list-code.ts';
 
 export const events: EventTarget = new EventTarget();
 
@@ -15,6 +14,8 @@ function send(name: string, data: object): void {
 }
 
 const grader = (): Promise<typeof import('./grades.ts')> => import('./grades.ts');
+
+const listCode = async (): Promise<object> => (await import('./list-code.ts')).listCode();
 
 const grades = new Grades(
   { language: () => language.peek(), grade: async (...args) => (await grader()).gradeStage(...args) },

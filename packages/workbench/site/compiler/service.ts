@@ -6,6 +6,7 @@ import { countingErrors, type Diagnostic } from '@weekend/runner/grade/diagnosti
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFile, CompiledFiles, SiteData } from '../data.ts';
+import { type Edit, importableNames, importEdits } from './imports.ts';
 
 export interface CompilerRequest {
   method: keyof Compiler;
@@ -13,6 +14,8 @@ export interface CompilerRequest {
   files: SourceFiles;
   file: string;
   position: number;
+  /** The packages that the stage may import. */
+  packages: readonly string[];
 }
 
 interface CompilerError extends Diagnostic {
@@ -26,7 +29,9 @@ export interface Compiler {
   compile(request: CompilerRequest): CompiledFiles;
   /** Returns the errors that cost points, in the file and in the files that it imports. */
   check(request: CompilerRequest): CompilerError[];
-  complete(request: CompilerRequest): { label: string; type: string }[];
+  /** Returns the names that fit the position. A name with `detail` must first be imported from that package. */
+  complete(request: CompilerRequest): { label: string; type?: string; detail?: string }[];
+  addImport(request: CompilerRequest): Edit[];
   /** Returns the type and the comment of the name at the position. */
   describe(request: CompilerRequest): string;
 }
@@ -34,6 +39,7 @@ export interface Compiler {
 export function createCompiler(types: SiteData['types']): Compiler {
   let current: Pick<CompilerRequest, 'files' | 'file'> = { files: {}, file: '' };
   const { options } = ts.convertCompilerOptionsFromJson(types.options, '/');
+  const { paths = {} } = options;
   const readFile = (path: string): string | undefined => current.files[path.slice(1)] ?? types.files[path.slice(1)];
   const service = ts.createLanguageService({
     readFile,
@@ -42,7 +48,7 @@ export function createCompiler(types: SiteData['types']): Compiler {
     getCompilationSettings: () => options,
     getCurrentDirectory: () => '/',
     getDefaultLibFileName: () => '/lib.d.ts',
-    getScriptFileNames: () => [`/${current.file}`, '/exercises/console.d.ts'],
+    getScriptFileNames: () => [`/${current.file}`, '/exercises/console.d.ts', ...Object.values(paths).flat()],
     getScriptVersion: (path) => current.files[path.slice(1)] ?? '',
     getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(readFile(path) ?? ''),
   });
@@ -60,8 +66,15 @@ export function createCompiler(types: SiteData['types']): Compiler {
     },
     complete(request) {
       current = request;
-      const { entries = [] } = service.getCompletionsAtPosition(`/${request.file}`, request.position, {}) ?? {};
-      return entries.map(({ name, kind }) => ({ label: name, type: kind }));
+      const found = service.getCompletionsAtPosition(`/${request.file}`, request.position, {});
+      const known = (found?.entries ?? []).map(({ name, kind }) => ({ label: name, type: kind }));
+      if (!found || found.isMemberCompletion || !known.some(({ type }) => type === 'keyword')) return known;
+      const importable = importableNames(service, paths, request.packages);
+      return [...known, ...importable.filter(({ label }) => !known.some((each) => each.label === label))];
+    },
+    addImport(request) {
+      current = request;
+      return importEdits(service, `/${request.file}`, request.position, request.packages);
     },
     describe(request) {
       current = request;

@@ -7,7 +7,7 @@ import { filesOf } from '../work/files.ts';
 import { store, stored } from '../work/storage.ts';
 
 /** Leaves out untouched stubs, because unpacking them would overwrite work in a starter. Without any work, saves the open stub. */
-export function downloadAll(stages: readonly SiteStage[], open: SiteStage): void {
+export function downloadAll(stages: readonly SiteStage[], open = stages[0] as SiteStage): void {
   const work = Object.entries(stored.peek()).filter(
     ([path, text]) => path.startsWith('exercises/') && !isStub(stages, text),
   );
@@ -26,7 +26,7 @@ export async function uploadFiles(
   const stageFiles = stages.map(({ file }) => file);
   for (const upload of uploads) {
     const found = readUpload(upload.name, new Uint8Array(await upload.arrayBuffer()), stageFiles, folder);
-    if (!found) return texts.peek().notUploaded(upload.name);
+    if (typeof found === 'string') return texts.peek().notUploaded(upload.name, texts.peek().uploadErrors[found]);
     Object.assign(files, found);
   }
   const replaced = Object.keys(files).filter((path) => {

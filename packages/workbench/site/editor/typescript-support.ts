@@ -1,8 +1,8 @@
 /** Shows TypeScript's errors, completions and descriptions in the editor. */
-import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
+import { autocompletion, type Completion, type CompletionSource, insertCompletionText } from '@codemirror/autocomplete';
 import { type LintSource, linter } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
-import { type HoverTooltipSource, hoverTooltip } from '@codemirror/view';
+import { type EditorView, type HoverTooltipSource, hoverTooltip } from '@codemirror/view';
 import { callCompiler } from '../compiler/client.ts';
 import type { SiteStage } from '../data.ts';
 import { filesOf } from '../work/files.ts';
@@ -20,9 +20,17 @@ export function typeScriptSupport(stage: SiteStage, file: string): Extension {
         message: [translate(explanation), ...details].join('\n'),
       }));
   };
+  const applyWithImport = async (view: EditorView, { label }: Completion, from: number, to: number): Promise<void> => {
+    view.dispatch(insertCompletionText(view.state, label, from, to));
+    const before = view.state.sliceDoc(0, from);
+    const changes = await callCompiler('addImport', filesOf(stage), file, from, stage.imports);
+    // The edits are above the name, so they still fit if the learner has typed on.
+    if (view.state.sliceDoc(0, from) === before) view.dispatch({ changes });
+  };
   const complete: CompletionSource = async (context) => {
     if (!context.explicit && !context.matchBefore(/[\w$.]/)) return null;
-    const options = await callCompiler('complete', filesOf(stage), file, context.pos);
+    const names = await callCompiler('complete', filesOf(stage), file, context.pos, stage.imports);
+    const options = names.map((name) => (name.detail ? { ...name, apply: applyWithImport, boost: -1 } : name));
     return { from: context.matchBefore(/[\w$]+/)?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
   const describe: HoverTooltipSource = async (_view, pos) => {

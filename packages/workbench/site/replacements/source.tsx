@@ -9,11 +9,11 @@ import { texts } from '../texts.ts';
 const editor: Signal<{ Pane: typeof EditorPane; stages: readonly SiteStage[] } | 'loading' | 'notLoaded'> =
   signal('loading');
 
-export const Source: typeof ReadOnlySource = ({ stage: name, executed }) => {
+export const Source: typeof ReadOnlySource = (props) => {
   useEffect(() => void loadEditor(), []);
-  if (typeof editor.value === 'string') return <p class="card pane quiet">{texts.value[editor.value]}</p>;
+  if (typeof editor.value === 'string') return <p class="pad quiet">{texts.value[editor.value]}</p>;
   const { Pane, stages } = editor.value;
-  return <Pane stage={stages.find((stage) => stage.name === name) as SiteStage} stages={stages} executed={executed} />;
+  return <Pane {...props} stages={stages} />;
 };
 
 async function loadEditor(): Promise<void> {

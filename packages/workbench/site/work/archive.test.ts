@@ -26,9 +26,14 @@ test("puts a stage's file into its stage, and a helper into the open stage", () 
   expect(read('votes.ts', strToU8('a'))).toEqual({ 'exercises/03-election/votes.ts': 'a' });
 });
 
+test.each(['election (1).ts', 'election(2).ts', 'election copy.ts', 'election - Copy (2).ts', 'election.ts.txt'])(
+  'takes %s as a copy of election.ts',
+  (name) => expect(read(name, strToU8('a'))).toEqual({ [election]: 'a' }),
+);
+
 test.each([
-  ['notes.pdf', strToU8('a')],
-  ['damaged.zip', strToU8('a')],
-  ['utf-16.ts', Uint8Array.of(0xff, 0xfe, 97, 0)],
-  ['large.ts', new Uint8Array(2 ** 20 + 1)],
-])('refuses %s', (name, bytes) => expect(read(name, bytes)).toBeUndefined());
+  ['notes.pdf', 'not-source', strToU8('a')],
+  ['damaged.zip', 'damaged', strToU8('a')],
+  ['utf-16.ts', 'not-text', Uint8Array.of(0xff, 0xfe, 97, 0)],
+  ['large.ts', 'too-large', new Uint8Array(2 ** 20 + 1)],
+])('refuses %s as %s', (name, why, bytes) => expect(read(name, bytes)).toBe(why));

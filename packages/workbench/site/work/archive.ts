@@ -13,37 +13,48 @@ export const createZip = (files: SourceFiles): Uint8Array<ArrayBuffer> =>
 export const isSourcePath = (path: string): boolean =>
   /^([\p{L}\w-]+\/)*[\p{L}\w][\p{L}\w .-]*\.m?[jt]s$/u.test(path) && !/\.test\.|node_modules/.test(path);
 
+export type UploadError = 'not-source' | 'too-large' | 'not-text' | 'damaged';
+
 /**
- * Returns the source files of an upload, or undefined if it has none or is invalid. `stageFiles` are the paths of all stubs. A
- * single helper file goes to `folder`.
+ * Returns the source files of an upload, or why it is refused. `stageFiles` are the paths of all stubs. A single helper file goes
+ * to `folder`.
  */
 export function readUpload(
   name: string,
   bytes: Uint8Array,
   stageFiles: readonly string[],
   folder: string,
-): SourceFiles | undefined {
-  const single = stageFiles.find((file) => basename(file) === name) ?? `${folder}/${name}`;
-  const files: Record<string, string> = {};
+): SourceFiles | UploadError {
+  // Browsers and file managers rename a second copy: `election (1).ts`, `election copy.ts`, `election.ts.txt`.
+  const original = name.replace(/( ?\(\d+\)|( -)? (copy|コピー)( \d+)?|のコピー)*(\.m?[jt]s)(\.txt)?$/i, '$5');
+  const single = stageFiles.find((file) => basename(file) === original) ?? `${folder}/${original}`;
   let count = 0;
+  let isTooLarge = false;
   const accepts = (path: string, size: number): boolean => {
     if (!targetOf(path, stageFiles)) return false;
-    if (size > maxFileBytes || ++count > maxFiles) throw new RangeError(path);
-    return true;
+    isTooLarge ||= size > maxFileBytes || ++count > maxFiles;
+    return !isTooLarge;
   };
+  let entries: Record<string, Uint8Array>;
   try {
-    const entries = /\.zip$/i.test(name)
+    entries = /\.zip$/i.test(name)
       ? unzipSync(bytes, { filter: (entry) => accepts(entry.name, entry.originalSize) })
       : { ...(accepts(single, bytes.length) && { [single]: bytes }) };
-    for (const [path, content] of Object.entries(entries))
-      files[targetOf(path, stageFiles) as string] = new TextDecoder('utf-8', { fatal: true })
-        .decode(content)
-        .replaceAll(/\r\n?/g, '\n');
   } catch {
-    return undefined;
+    return 'damaged';
   }
-  return count > 0 ? files : undefined;
+  if (isTooLarge) return 'too-large';
+  if (count === 0) return 'not-source';
+  try {
+    const files = Object.entries(entries).map(([path, content]) => [targetOf(path, stageFiles), decode(content)]);
+    return Object.fromEntries(files);
+  } catch {
+    return 'not-text';
+  }
 }
+
+const decode = (bytes: Uint8Array): string =>
+  new TextDecoder('utf-8', { fatal: true }).decode(bytes).replaceAll(/\r\n?/g, '\n');
 
 function targetOf(path: string, stageFiles: readonly string[]): string | undefined {
   for (const folder of stageFiles.map(dirname)) {

@@ -3,10 +3,12 @@
  * files. Later versions of the site must keep these keys.
  */
 import { type Signal, signal } from '@preact/signals';
+import { addVersion, isWorthKeeping, type Version } from './versions.ts';
 
 type Entries = Readonly<Record<string, string>>;
 
 const prefix = 'raft-weekend:';
+const versionsPrefix = 'raft-weekend-versions:';
 
 /** The entries that the browser refused to store. */
 export const unsaved: Signal<Entries> = signal({});
@@ -16,31 +18,59 @@ export const stored: Signal<Entries> = signal(readAll());
 
 /** Saves these entries, and retries the unsaved ones. */
 export function store(entries: Entries): void {
+  for (const [path, after] of Object.entries(entries)) {
+    const text = path.startsWith('exercises/') ? stored.peek()[path] : undefined;
+    if (text && isWorthKeeping({ at: Date.now(), text }, after, readVersions(path)[0])) keepVersion(path, text);
+  }
   const pending = Object.entries({ ...unsaved.peek(), ...entries });
-  unsaved.value = Object.fromEntries(pending.filter(([path, text]) => !tryWrite(path, text)));
+  unsaved.value = Object.fromEntries(pending.filter(([path, text]) => !writeWork(prefix + path, text)));
   stored.value = { ...stored.peek(), ...entries };
 }
 
 export function remove(path: string): void {
+  keepVersion(path, stored.peek()[path] ?? '');
   const { [path]: _, ...others } = unsaved.peek();
   unsaved.value = others;
   if (path in readAll()) localStorage.removeItem(prefix + path);
   refresh();
 }
 
-function tryWrite(path: string, text: string): boolean {
+/** Returns the earlier versions of a file, newest first. */
+export function readVersions(path: string): Version[] {
   try {
-    localStorage.setItem(prefix + path, text);
+    return [...JSON.parse(localStorage.getItem(versionsPrefix + path) ?? '[]')];
+  } catch {
+    return [];
+  }
+}
+
+export function keepVersion(path: string, text: string, points?: number): void {
+  const version = { at: Date.now(), text, ...(points !== undefined && { points }) };
+  if (text !== '') tryWrite(versionsPrefix + path, JSON.stringify(addVersion(readVersions(path), version)));
+}
+
+/** Deletes earlier versions, file by file, if the current work needs their space. */
+function writeWork(key: string, text: string): boolean {
+  if (tryWrite(key, text)) return true;
+  return Object.keys(readAll(versionsPrefix)).some((path) => {
+    localStorage.removeItem(versionsPrefix + path);
+    return tryWrite(key, text);
+  });
+}
+
+function tryWrite(key: string, text: string): boolean {
+  try {
+    localStorage.setItem(key, text);
     return true;
   } catch {
     return false;
   }
 }
 
-function readAll(): Entries {
+function readAll(start = prefix): Entries {
   try {
-    const own = Object.entries(localStorage).filter(([key]) => key.startsWith(prefix));
-    return Object.fromEntries(own.map(([key, text]) => [key.slice(prefix.length), text]));
+    const own = Object.entries(localStorage).filter(([key]) => key.startsWith(start));
+    return Object.fromEntries(own.map(([key, text]) => [key.slice(start.length), text]));
   } catch {
     return {};
   }

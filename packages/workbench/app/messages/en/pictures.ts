@@ -1,7 +1,7 @@
 /** Texts of the pictures of a stage in English. */
 
 export const pictures = {
-  title: 'The code at work',
+  title: 'See the code at work',
   calculating: 'Calculating …',
   notLoaded: 'The pictures appear when your file can be loaded.',
   'not-written': 'This picture needs a function that is not written yet.',
@@ -33,7 +33,25 @@ export const pictures = {
       'Each simulation has 400 machines and the same tasks. How many machines must the scheduler compare for each task?',
     sparrow: 'Mean response time of 2,000 jobs. Each job has 100 tasks of about 100 ms.',
   },
-  disk: { called: 'Called:', resolved: 'Resolved:', record: 'Written:', sync: 'The sync has finished.' },
+  caller: 'The caller',
+  store: 'The disk',
+  bars: {
+    task: (number: string) => `task ${number}`,
+    worker: (range: string) => `worker ${range}`,
+    operation: (text: string) => text,
+  },
+  points: {
+    start: 'before the move:',
+    other: 'the other member:',
+    share: 'shares:',
+    expected: 'expected:',
+    found: 'your result:',
+  },
+  machines: {
+    resources: ['CPU', 'memory'],
+    free: (resource: string, free: number, total: number) => `${resource}: ${free} of ${total} free`,
+    needs: (resource: string, amount: number) => `needs ${amount} ${resource}`,
+  },
   map: 'Map of the regions',
   recovered: (shares: number, secret: number) => `${shares} shares give ${secret}`,
 };

@@ -2,7 +2,7 @@
 import type { Words } from '../en.ts';
 
 export const pictures: Words['pictures'] = {
-  title: 'コードの動き',
+  title: 'コードの動きを見る',
   calculating: '計算しています…',
   notLoaded: 'ファイルを読み込めるようになると、図を表示します。',
   'not-written': 'この図に必要な関数が、まだ書かれていません。',
@@ -36,7 +36,21 @@ export const pictures: Words['pictures'] = {
     candidates: '400 台のマシンに、毎回同じタスクを置きます。タスクごとに何台を比べれば足りるでしょうか。',
     sparrow: '2,000 個のジョブの平均応答時間です。ジョブには、約 100 ms のタスクが 100 個あります。',
   },
-  disk: { called: '呼び出し：', resolved: '完了：', record: '書き込み：', sync: 'sync が完了しました。' },
+  caller: '呼び出し側',
+  store: 'ディスク',
+  bars: { task: (number) => `タスク ${number}`, worker: (range) => `ワーカー ${range}`, operation: (text) => text },
+  points: {
+    start: '移動前：',
+    other: '相手のメンバー：',
+    share: 'シェア：',
+    expected: '正しい値：',
+    found: 'あなたの結果：',
+  },
+  machines: {
+    resources: ['CPU', 'メモリ'],
+    free: (resource, free, total) => `${resource}：空き ${free} / ${total}`,
+    needs: (resource, amount) => `${resource}：${amount} 必要`,
+  },
   map: 'リージョンの地図',
   recovered: (shares, secret) => `シェア ${shares} 個からの結果：${secret}`,
 };

@@ -5,7 +5,9 @@ export const shell: Words['shell'] = {
   skip: '本文へ移動',
   pages: 'ページ',
   titles: {
+    home: 'ステージ',
     puzzle: 'Raft を壊す',
+    finish: '自分のクラスター',
     playground: 'プレイグラウンド',
     grade: 'ステージ',
     cluster: 'クラスター',
@@ -17,7 +19,7 @@ export const shell: Words['shell'] = {
   dark: 'ダークテーマ',
   opening: (page) => `「${page}」を開いています…`,
   notLoaded: (page, why) =>
-    `「${page}」を開けません：ファイルを読み込めませんでした（${why}）。ワークベンチを起動し直してください。`,
+    `「${page}」を開けません：ファイルを読み込めませんでした（${why}）。接続を確認するか、ワークベンチを起動し直してください。`,
   noAnswer: 'ワークベンチが応答しません。ターミナルでまだ動いていますか。',
   gone: 'ワークベンチが応答しません。ターミナルでもう一度起動すると、このページは続きから動きます。',
   notRead: (path, status) => `${path} を読み込めません：ワークベンチの応答は ${status} でした`,

@@ -101,7 +101,8 @@ const ChapterList = () => (
   </ul>
 );
 
-const Text = () => {
+/** The open chapter. `changeLinks` receives its HTML. */
+export const ChapterText = ({ changeLinks = (html) => html }: { changeLinks?: (html: string) => string }) => {
   const place = useRef<HTMLElement>(null);
   const shown = chapter.value;
   const heading = section.value;
@@ -116,18 +117,24 @@ const Text = () => {
     } else window.scrollTo(0, 0);
   }, [shown, heading]);
   if (!shown || !book.value) return null;
-  const all = book.value.chapters;
-  const at = all.indexOf(shown);
+  return (
+    <article
+      ref={place}
+      key={`${book.value.language} ${shown.id}`}
+      class="prose"
+      lang={book.value.language}
+      // This HTML is safe: the server creates it from the chapters and escapes all HTML in them.
+      dangerouslySetInnerHTML={{ __html: changeLinks(shown.html) }}
+    />
+  );
+};
+
+const Text = () => {
+  const all = book.value?.chapters ?? [];
+  const at = all.findIndex(({ id }) => id === chapter.value?.id);
   return (
     <>
-      <article
-        ref={place}
-        key={`${book.value.language} ${shown.id}`}
-        class="prose"
-        lang={book.value.language}
-        // This HTML is safe: the server creates it from the chapters and escapes all HTML in them.
-        dangerouslySetInnerHTML={{ __html: shown.html }}
-      />
+      <ChapterText />
       <nav class="row turn-page" aria-label={words.value.book.turn}>
         <Neighbour sign="←" chapter={all[at - 1]} />
         <Neighbour sign="→" chapter={all[at + 1]} />

@@ -1,5 +1,6 @@
 /** The three hints of a milestone, shown one at a time. */
 import { signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import type { Hints as Told } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
@@ -7,10 +8,7 @@ import { InlineCode } from '../parts/inline-code.tsx';
 import { isAnswer, post } from '../server.ts';
 import { shown } from './grades.ts';
 
-/**
- * The hints that the student has opened, by stage, milestone and first hint. The page can show them in two places: in the list of milestones
- * and below a failure.
- */
+/** The hints that the student has opened, by stage, milestone and first hint. */
 const told = signal<Readonly<Record<string, Told>>>({});
 const trouble = signal('');
 
@@ -20,9 +18,11 @@ interface HintsProps {
   title: string;
   /** The first hint of the current failure. When it changes, the hints start again. */
   first: string | undefined;
+  /** More buttons. */
+  children?: ComponentChildren;
 }
 
-export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
+export const Hints = ({ stage, milestone, title, first, children }: HintsProps) => {
   const path = `${stage}/${milestone}`;
   const key = `${path}/${first}`;
   const now = told.value[key];
@@ -42,12 +42,14 @@ export const Hints = ({ stage, milestone, title, first }: HintsProps) => {
           ))}
         </ol>
       )}
-      {left !== 0 && (
-        <button type="button" class="small" disabled={isGrading} onClick={() => void oneMore(path, key)}>
-          {isGrading ? w.hintsAfterGrade : label}
-          <span class="visually-hidden">{w.hintFor(title)}</span>
-        </button>
-      )}
+      <div class="row">
+        {left !== 0 && (
+          <button type="button" disabled={isGrading} onClick={() => void oneMore(path, key)}>
+            {isGrading ? w.hintsAfterGrade : label}
+          </button>
+        )}
+        {children}
+      </div>
       {trouble.value && <p class="quiet">{trouble.value}</p>}
     </div>
   );

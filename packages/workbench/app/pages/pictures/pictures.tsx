@@ -1,8 +1,8 @@
 /** Shows the code of a stage at work: the student's file, or the reference solution for comparison. */
 import { useSignal } from '@preact/signals';
 import type { FunctionComponent, JSX } from 'preact';
+import type { Bar } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
-import { Scroller } from '../../scroller.tsx';
 import { code } from '../grade/grades.ts';
 import { Records } from './disk/records.tsx';
 import type { PictureData, PictureName, PictureResult } from './experiments.ts';
@@ -32,14 +32,16 @@ const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
   scheduling: ['cell', 'candidates', 'sparrow'],
 };
 
+const timeline = (bars: readonly Bar[]): JSX.Element => <Timeline bars={bars} unit="ms" end={1000} />;
+
 const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element } = {
-  serial: (bars) => <Timeline bars={bars} />,
-  concurrent: (bars) => <Timeline bars={bars} />,
-  limited: (bars) => <Timeline bars={bars} />,
-  locked: (bars) => <Timeline bars={bars} />,
-  eventual: (bars) => <Timeline bars={bars} />,
-  primary: (bars) => <Timeline bars={bars} />,
-  disk: (events) => <Records events={events} />,
+  serial: timeline,
+  concurrent: timeline,
+  limited: timeline,
+  locked: timeline,
+  eventual: timeline,
+  primary: timeline,
+  disk: (rows) => <Records rows={rows} />,
   compaction: (nodes) => <LogRows nodes={nodes} />,
   install: (nodes) => <LogRows nodes={nodes} />,
   join: (nodes) => <LogRows nodes={nodes} />,
@@ -54,33 +56,40 @@ const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element }
   sparrow: (times) => <SparrowBars times={times} />,
 };
 
-const none: readonly PictureName[] = [];
-
+/** The experiments run only while the student has opened them. */
 export const Pictures: FunctionComponent<{ stage: string }> = ({ stage }) => {
+  const isOpen = useSignal(false);
+  const names = picturesOfStage[stage];
+  if (!names) return null;
+  return (
+    <details class="pictures" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+      <summary>{words.value.pictures.title}</summary>
+      {isOpen.value && <Experiments stage={stage} names={names} />}
+    </details>
+  );
+};
+
+const Experiments: FunctionComponent<{ stage: string; names: readonly PictureName[] }> = ({ stage, names }) => {
   const chosen = useSignal<'mine' | 'reference' | undefined>(undefined);
   const modules = code.value?.list[stage];
   const author = chosen.value ?? (modules?.isWritten ? 'mine' : 'reference');
-  const names = picturesOfStage[stage] ?? none;
   const results = useExperiments({ stage, url: modules?.[author] ?? '', modules: code.value?.list ?? {}, names });
   const { shell, pictures: w } = words.value;
   return (
-    <Scroller class="card pane pictures" label={w.title}>
-      <header>
-        <h2>{w.title}</h2>
-        <div class="row">
-          {(['mine', 'reference'] as const).map((each) => (
-            <button
-              key={each}
-              type="button"
-              class="small"
-              aria-pressed={author === each}
-              onClick={() => (chosen.value = each)}
-            >
-              {shell[each]}
-            </button>
-          ))}
-        </div>
-      </header>
+    <>
+      <div class="row">
+        {(['mine', 'reference'] as const).map((each) => (
+          <button
+            key={each}
+            type="button"
+            class="small"
+            aria-pressed={author === each}
+            onClick={() => (chosen.value = each)}
+          >
+            {shell[each]}
+          </button>
+        ))}
+      </div>
       {modules?.[author] === '' ? (
         <p class="quiet">{w.notLoaded}</p>
       ) : (
@@ -91,7 +100,7 @@ export const Pictures: FunctionComponent<{ stage: string }> = ({ stage }) => {
           </figure>
         ))
       )}
-    </Scroller>
+    </>
   );
 };
 

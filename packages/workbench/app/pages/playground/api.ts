@@ -1,6 +1,4 @@
 /** The playground's requests to the server, one function per endpoint. */
-import type { Trace } from '@weekend/protocol';
-import type { Raft } from '@weekend/raft';
 import { getJson, listen } from '../server.ts';
 
 /** The stages that form a Raft node, in their order. */
@@ -35,17 +33,3 @@ export const fetchCode = (): Promise<Code> => getJson<Code>('/api/code');
  */
 export const onCodeChange = (listener: (code: Code) => void): (() => void) =>
   listen<{ code: Code }>('/api/events', { code: listener }, () => {});
-
-/** A run in which the student's code failed a milestone. */
-export interface Story {
-  stage: string;
-  rule: string;
-  message: string;
-  hint?: string;
-  replay: string;
-  trace: Trace<Raft>;
-  /** The position in `trace` of the event that broke `rule`. Missing if no single event broke it. */
-  event?: number;
-}
-
-export const fetchStory = (id: string): Promise<Story> => getJson<Story>(`/api/story/${encodeURIComponent(id)}`);

@@ -2,7 +2,8 @@
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { drawLayout, lanesStyle } from '@weekend/trace-view/diagram';
 import { language, words } from '../../messages/words.ts';
-import { request } from './model.ts';
+import { linkTo } from '../../router.ts';
+import { request, scene } from './model.ts';
 import { drawNodes } from './ring/node-picture.ts';
 import { ringCanvas } from './ring/ring.tsx';
 
@@ -26,7 +27,7 @@ export async function saveHtml(): Promise<void> {
     picture,
     diagram: drawLayout(drawing.layout, { language: language.peek() }),
     json: exported.json,
-    address: location.hash,
+    address: linkTo('playground', scene.peek()?.query),
   });
   save('run.html', new Blob([html], { type: 'text/html' }));
 }

@@ -2,7 +2,10 @@
 import { VirtualWorld } from '@weekend/concurrency';
 import type { LogStore, OrderedStore } from '@weekend/log-store';
 
-export type DiskEvent = { kind: 'called' | 'resolved' | 'record'; text: string } | { kind: 'sync' };
+interface DiskEvent {
+  side: 'caller' | 'disk';
+  text: string;
+}
 
 const saves = [
   { currentTerm: 1, votedFor: 'n2' },
@@ -19,9 +22,9 @@ export async function recordDisk(stage: LogStore): Promise<DiskEvent[]> {
     await Promise.all(
       saves.map(async (changes, i) => {
         await world.wait(2 * i);
-        events.push({ kind: 'called', text: `save ${i + 1} ${JSON.stringify(changes)}` });
+        events.push({ side: 'caller', text: `save ${i + 1}: ${JSON.stringify(changes)}` });
         await log.save(changes);
-        events.push({ kind: 'resolved', text: `save ${i + 1}` });
+        events.push({ side: 'caller', text: `save ${i + 1} done` });
       }),
     );
   });
@@ -36,10 +39,13 @@ function recordingStore(world: VirtualWorld, events: DiskEvent[]): OrderedStore 
       for (const each of operations) {
         if (each.type === 'put') contents.set(each.key, each.value);
         else contents.delete(each.key);
-        events.push({ kind: 'record', text: each.type === 'put' ? `${each.key} = ${each.value}` : `del ${each.key}` });
+        events.push({
+          side: 'disk',
+          text: each.type === 'put' ? `put ${each.key} = ${each.value}` : `del ${each.key}`,
+        });
       }
       await world.wait(sync ? 10 : 0);
-      if (sync) events.push({ kind: 'sync' });
+      if (sync) events.push({ side: 'disk', text: 'synced' });
     },
     async *iterator({ gte = '', lt = '\uffff', reverse = false } = {}) {
       const keys = [...contents.keys()].filter((key) => key >= gte && key < lt).sort();

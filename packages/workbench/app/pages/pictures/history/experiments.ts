@@ -10,7 +10,7 @@ import {
 } from '@weekend/consistency';
 import type { Protocol } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
-import type { Bar } from '../timeline/timeline.tsx';
+import type { Bar } from '../../../../server/http-types.ts';
 
 export const recordEventual = (stage: Consistency): Bar[] => record(eventualNode(stage), 'n2');
 
@@ -47,8 +47,6 @@ function record<Replica extends Eventual | PrimaryBackup>(node: Protocol<Replica
   if (sim.failure) throw sim.failure.error;
   return requests.map(([from, request]) => {
     const { at: to, value } = replies.get(request.id) ?? { at: end, value: '?' };
-    return request.kind === 'Put'
-      ? { lane: 'A', from, to, label: `put ${request.value}` }
-      : { lane: 'B', from, to, label: `get → ${value}` };
+    return { from, to, label: request.kind === 'Put' ? `A put ${request.value}` : `B get → ${value}` };
   });
 }

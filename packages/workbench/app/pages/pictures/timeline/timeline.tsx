@@ -1,49 +1,33 @@
-/** Draws tasks or requests as bars on a time axis. */
+/** Draws tasks or operations as bars on a time axis, one per row. A bar without an end was still running. */
 import type { FunctionComponent } from 'preact';
+import type { Bar } from '../../../../server/http-types.ts';
 
-export interface Bar {
-  lane: string;
-  /** In milliseconds. */
-  from: number;
-  to: number;
-  label: string;
-}
-
-/** The length of the time axis in milliseconds. All timelines have the same one, so that they can be compared. */
-const duration = 1000;
-
-export const Timeline: FunctionComponent<{ bars: readonly Bar[] }> = ({ bars }) => {
-  const lanes = [...new Set(bars.map(({ lane }) => lane))].sort();
-  const laneHeight = bars.some(({ label }) => label) ? 36 : 17;
-  const x = (time: number): number => 30 + (time / duration) * 440;
-  const y = (lane: string): number => (lanes.indexOf(lane) + 1) * laneHeight;
-  const bottom = lanes.length * laneHeight + 4;
-  const description = bars.map(({ lane, from, to, label }) => `${lane} ${label} ${from}–${to} ms`).join(', ');
+/** `end`: the end of the axis, for timelines that the reader compares. */
+export const Timeline: FunctionComponent<{ bars: readonly Bar[]; unit: string; end?: number }> = (props) => {
+  const { bars, unit } = props;
+  const times = bars.flatMap(({ from, to = from }) => [from, to]);
+  const start = props.end ? 0 : Math.min(...times);
+  // The last part of the axis is for the bars that have no end.
+  const length = ((props.end ?? Math.max(...times)) - start || 1) * (bars.some(({ to }) => to === undefined) ? 1.2 : 1);
+  const percent = (duration: number): string => `${(100 * duration) / length}%`;
   return (
-    <svg class="bars" viewBox={`0 0 500 ${bottom + 16}`} role="img" aria-label={description}>
-      {[0, 0.25, 0.5, 0.75, 1]
-        .map((share) => share * duration)
-        .map((time) => (
-          <g key={time}>
-            <line x1={x(time)} x2={x(time)} y2={bottom} />
-            <text x={x(time)} y={bottom + 13} text-anchor="middle">
-              {time} ms
-            </text>
-          </g>
+    <table class="bars">
+      <tbody>
+        {bars.map(({ label, from, to, fails, isMarked }, i) => (
+          <tr key={i} class={isMarked ? 'marked' : undefined}>
+            <th scope="row">{label}</th>
+            <td class="track">
+              <i
+                class={to === undefined ? 'open' : fails ? 'fails' : undefined}
+                style={{ marginLeft: percent(from - start), width: percent((to ?? start + length) - from) }}
+              />
+            </td>
+            <td>
+              {from}–{to ?? '…'} {unit} {fails && '✘'}
+            </td>
+          </tr>
         ))}
-      {lanes.map((lane) => (
-        <text key={lane} y={y(lane) - 2}>
-          {lane}
-        </text>
-      ))}
-      {bars.map(({ lane, from, to, label }, i) => (
-        <g key={i} class={`term-${lanes.indexOf(lane) + 1}`}>
-          <rect x={x(from)} y={y(lane) - 12} width={Math.max(4, x(to) - x(from))} height={12} rx={3} />
-          <text x={x(from)} y={y(lane) - 17}>
-            {label}
-          </text>
-        </g>
-      ))}
-    </svg>
+      </tbody>
+    </table>
   );
 };

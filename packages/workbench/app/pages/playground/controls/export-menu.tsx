@@ -1,7 +1,10 @@
 /** The menu for sharing a run: its link, and files. */
 import { signal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
 import { words } from '../../../messages/words.ts';
-import { Dialog } from '../dialog.tsx';
+import { linkTo } from '../../../router.ts';
+import { copyText } from '../../parts/copy-text.ts';
+import { Dialog } from '../../parts/dialog.tsx';
 import { saveHtml, saveJson, savePng } from '../export.ts';
 import { scene } from '../model.ts';
 
@@ -10,28 +13,22 @@ const copied = signal(false);
 
 export const ExportMenu = () => {
   const w = words.value.beside;
+  const field = useRef<HTMLInputElement>(null);
+  // The page's own address is outdated while the run plays.
+  const link = new URL(linkTo('playground', scene.value?.query), location.href).href;
+  const copy = async (): Promise<void> => {
+    copied.value = await copyText(link, field.current as HTMLElement);
+  };
   return (
     <Dialog open={exportOpen} title={w.shareTitle}>
       <div class="share">
         <p>{w.shareText}</p>
         <label class="field wide">
           <span class="field-name">{w.behindLink}</span>
-          <input
-            readOnly
-            value={scene.value?.query ? `#/playground?${scene.value.query}` : location.hash}
-            onFocus={(event) => event.currentTarget.select()}
-          />
+          <input ref={field} readOnly value={link} onFocus={(event) => event.currentTarget.select()} />
         </label>
         <div class="buttons">
-          <button
-            type="button"
-            class="primary"
-            onClick={() =>
-              void navigator.clipboard.writeText(location.href).then(() => {
-                copied.value = true;
-              })
-            }
-          >
+          <button type="button" class="primary" onClick={copy}>
             {copied.value ? w.copied : w.copyLink}
           </button>
           <button type="button" onClick={() => void saveJson()}>

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Words } from '../../../messages/en.ts';
 import { words } from '../../../messages/words.ts';
-import { Dialog } from '../dialog.tsx';
+import { Dialog } from '../../parts/dialog.tsx';
 import { Shape } from '../ring/shape.tsx';
 
 export const helpOpen = signal(false);

@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { words } from '../../../messages/words.ts';
 import { Scroller } from '../../../scroller.tsx';
-import { scene, seek, story, told } from '../model.ts';
+import { scene, seek, told } from '../model.ts';
 import { lineOf, timeText } from '../words.ts';
 
 const withRoutine = signal(false);
@@ -11,10 +11,7 @@ const withRoutine = signal(false);
 /** The largest number of lines. It is small, because the list is redrawn for every frame. */
 const most = 80;
 
-const lines = computed(
-  () =>
-    story.value?.events ?? told.value.filter(({ weight }) => withRoutine.value || weight !== 'routine').slice(-most),
-);
+const lines = computed(() => told.value.filter(({ weight }) => withRoutine.value || weight !== 'routine').slice(-most));
 
 export const Events = () => {
   const list = useRef<HTMLElement>(null);
@@ -23,24 +20,22 @@ export const Events = () => {
     const place = list.current;
     const current = place?.querySelector<HTMLElement>('.now');
     if (place) place.scrollTop = current ? current.offsetTop - place.clientHeight / 2 : place.scrollHeight;
-  }, [last, story.value && scene.value?.index]);
+  }, [last]);
   const w = words.value.playground;
   return (
     <section class="card events" aria-label={w.events}>
       <header>
         <h2>{w.events}</h2>
-        {!story.value && (
-          <label class="check">
-            <input
-              type="checkbox"
-              checked={withRoutine}
-              onChange={(event) => {
-                withRoutine.value = event.currentTarget.checked;
-              }}
-            />
-            {w.heartbeatsToo}
-          </label>
-        )}
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={withRoutine}
+            onChange={(event) => {
+              withRoutine.value = event.currentTarget.checked;
+            }}
+          />
+          {w.heartbeatsToo}
+        </label>
       </header>
       <Scroller place={list} class="event-list" label={w.eventList}>
         <ol>
@@ -51,17 +46,9 @@ export const Events = () => {
                 key={index}
                 class={`event ${weight}${byHand ? ' by-hand' : ''}${index === scene.value?.index ? ' now' : ''}`}
               >
-                <button
-                  type="button"
-                  title={w.goThere}
-                  onClick={() => void seek(index)}
-                  tabIndex={story.value ? 0 : -1}
-                >
+                <button type="button" title={w.goThere} onClick={() => void seek(index)} tabIndex={-1}>
                   <time>{timeText(at)}</time>
-                  <span>
-                    {index === story.value?.decidingStep && <strong class="deciding">✘ </strong>}
-                    {lineOf(happening)}
-                  </span>
+                  <span>{lineOf(happening)}</span>
                 </button>
               </li>
             );

@@ -80,7 +80,7 @@ export class LogRow extends Component<RowProps> {
               <span class="visually-hidden">{spoken(w, node, log.first + i, entry.conflicts)}</span>
             </li>
           ))}
-          {log.length === 0 ? <li class="empty">{node.role === 'played' ? w.playedByStory : w.empty}</li> : null}
+          {log.length === 0 ? <li class="empty">{w.empty}</li> : null}
         </ol>
       </div>
     );

@@ -5,7 +5,7 @@
 import { words } from '../../../messages/words.ts';
 import { InlineCode } from '../../parts/inline-code.tsx';
 import { formatEvent } from '../format-event.ts';
-import { again, back, busy, news, scene, story, trouble, useReference } from '../model.ts';
+import { again, back, busy, news, scene, trouble, useReference } from '../model.ts';
 import type { PlaygroundError } from '../playground-error.ts';
 
 interface Notice {
@@ -20,7 +20,7 @@ interface Notice {
 export const Notices = () => (
   <div class="notices">
     {current().map(({ key, tone, title, lines, button }) => (
-      <div key={key} class={`notice ${tone}`} role={tone === 'bad' && key !== 'story' ? 'alert' : 'status'}>
+      <div key={key} class={`notice ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
         <strong>
           <InlineCode text={title} />
         </strong>
@@ -44,7 +44,7 @@ export const Notices = () => (
 );
 
 const current = (): Notice[] =>
-  [ofTrouble(), ofStory(), ofBroken(), ofThrown(), ofNews(), ofBusy()].filter((notice) => notice !== undefined);
+  [ofTrouble(), ofBroken(), ofThrown(), ofNews(), ofBusy()].filter((notice) => notice !== undefined);
 
 function ofTrouble(): Notice | undefined {
   const now = trouble.value;
@@ -102,18 +102,6 @@ function whyNotLoaded(why: Extract<PlaygroundError, { kind: 'not-loaded' }>['why
     default:
       return why satisfies never;
   }
-}
-
-function ofStory(): Notice | undefined {
-  const now = story.value;
-  if (!now) return undefined;
-  const hint = now.hint ? [words.value.beside.hint(now.hint)] : [];
-  return {
-    key: 'story',
-    tone: 'bad',
-    title: now.rule,
-    lines: [words.value.shell.ended(now.message), ...hint, { code: now.replay }],
-  };
 }
 
 function ofBroken(): Notice | undefined {

@@ -13,7 +13,6 @@ export type CodeUrls = Record<string, string>;
 export type Command =
   /** Opens a run from its address, at event `index`. */
   | { kind: 'open'; run: RunAddress; code: CodeUrls; index?: number }
-  | { kind: 'open-story'; event: number | undefined; trace: readonly unknown[] }
   | { kind: 'reload'; code: CodeUrls }
   | { kind: 'advance'; until: Millis }
   | { kind: 'step' | 'back' | 'news' }
@@ -66,7 +65,7 @@ export interface Scene {
   branches: BranchView[];
   /** The indexes of the events at which the user acted in this branch, for example stopped a node. */
   deeds: number[];
-  /** The query part of the page's URL. Empty for the recorded run of a failed milestone. */
+  /** The query part of the page's URL. */
   query: string;
   /** The new events, or all stored events if the page's last event no longer exists. */
   told: RunEvent[];

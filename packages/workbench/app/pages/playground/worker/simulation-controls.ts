@@ -9,7 +9,6 @@ import {
   keyOf,
   type Modules,
   needed,
-  Recording,
   type RunEvent,
   Session,
   type StageModule,
@@ -37,7 +36,7 @@ class NotLoaded extends Error {
 
 export class SimulationControls {
   readonly #machine: SimulationHost;
-  #run: Session | Recording | undefined;
+  #run: Session | undefined;
   #selected: string | undefined;
   /** The last event that was sent to the page. */
   #told: RunEvent | undefined;
@@ -60,12 +59,8 @@ export class SimulationControls {
       case 'open':
         await this.#open(command);
         break;
-      case 'open-story':
-        this.#run = new Recording(command.trace as ConstructorParameters<typeof Recording>[0], command.event);
-        this.#told = undefined;
-        break;
       case 'reload':
-        if (this.#run instanceof Session) this.#run.reload(await this.#modules(this.#run.setup, command.code));
+        this.#run?.reload(await this.#modules(this.#run.setup, command.code));
         break;
       case 'select':
         this.#selected = command.node;
@@ -80,7 +75,7 @@ export class SimulationControls {
     return { kind: 'scene', scene: this.#scene() };
   }
 
-  get #opened(): Session | Recording {
+  get #opened(): Session {
     if (!this.#run) throw new Error('Cannot continue: no run is open');
     return this.#run;
   }
@@ -121,7 +116,6 @@ export class SimulationControls {
     const { thrown, broken } = run;
     const { told, isNewRun } = this.#news(run.happenings);
     const state = this.#selected === undefined ? undefined : run.state(this.#selected);
-    const next = run instanceof Session ? upcoming(run.sim) : recorded(run.next);
     return {
       view: run.view(),
       index: run.index,
@@ -129,14 +123,13 @@ export class SimulationControls {
       branch: run.branch.id,
       branches: run.branches.map(({ id, length, origin }) => ({ id, length, ...(origin ? { origin } : {}) })),
       deeds: run.deeds,
-      query:
-        run instanceof Session ? encode({ setup: run.setup, actions: run.branch.actions, moment: run.moment }) : '',
+      query: encode({ setup: run.setup, actions: run.branch.actions, moment: run.moment }),
       told,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
       ...(thrown === undefined ? {} : { thrown: failureOf(thrown) }),
       ...(this.#selected === undefined || !state ? {} : { selected: { node: this.#selected, state: shown(state) } }),
-      next,
+      next: upcoming(run.sim),
     };
   }
 
@@ -152,18 +145,15 @@ export class SimulationControls {
 
   #json(): string {
     const run = this.#opened;
-    const about =
-      run instanceof Session
-        ? { setup: run.setup, actions: run.branch.actions, moment: run.moment, broken: run.broken ?? null }
-        : { story: true };
+    const about = { setup: run.setup, actions: run.branch.actions, moment: run.moment, broken: run.broken ?? null };
     const states = Object.fromEntries(run.view().nodes.map(({ address }) => [address, run.state(address) ?? null]));
     return JSON.stringify({ ...about, states, events: run.happenings, trace: run.trace }, null, 1);
   }
 }
 
 function move(
-  run: Session | Recording,
-  command: Exclude<Command, { kind: 'open' | 'open-story' | 'reload' | 'select' | 'draw' | 'export' }>,
+  run: Session,
+  command: Exclude<Command, { kind: 'open' | 'reload' | 'select' | 'draw' | 'export' }>,
 ): void {
   switch (command.kind) {
     case 'advance':
@@ -182,10 +172,10 @@ function move(
       run.seek(command.index);
       break;
     case 'switch':
-      if (run instanceof Session) run.switchTo(command.branch);
+      run.switchTo(command.branch);
       break;
     case 'act':
-      if (run instanceof Session) run.act(command.deed);
+      run.act(command.deed);
       break;
     default:
       command satisfies never;
@@ -199,13 +189,6 @@ function upcoming(sim: Frame['sim']): Upcoming {
   return 'id' in next
     ? { kind: 'message', message: next.message.kind, from: next.from, to: next.to }
     : { kind: 'timer', timer: next.timer, node: next.node };
-}
-
-/** Returns the next event of a recorded run. */
-function recorded(next: Recording['next']): Upcoming {
-  if (next?.kind === 'timer') return { kind: 'timer', timer: next.timer, node: next.node };
-  if (next?.kind !== 'deliver') return { kind: 'nothing' };
-  return { kind: 'message', message: next.message.kind, from: next.from, to: next.to };
 }
 
 const failureOf = ({ node, error }: { node: string; error: unknown }): Scene['thrown'] => ({

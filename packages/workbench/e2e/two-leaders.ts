@@ -1,10 +1,11 @@
-/** The run of a failed grade as the server returns it: two leaders in one term. */
+/** The trace of a failed grade: two leaders in one term. */
 
 import { election } from '@solutions/03-election/election.ts';
+import type { Shape, Trace } from '@weekend/protocol';
 import { emptyKeyValueStore, heartbeatOnlyReplication, type Raft, raftNode } from '@weekend/raft';
 import { simulate } from '@weekend/simulator';
 
-export function story(): object {
+export function twoLeaders(): Trace<Shape> {
   const node = raftNode({
     election: {
       ...election,
@@ -22,13 +23,5 @@ export function story(): object {
   const leaders = () => sim.nodes.filter((name) => sim.state(name)?.role.kind === 'leader').length;
   for (const packet of sim.packets.filter(({ to }) => to === 'n3')) sim.deliver(packet);
   for (const packet of sim.packets.filter(({ from }) => from === 'n3')) if (leaders() < 2) sim.deliver(packet);
-  return {
-    stage: 'election',
-    rule: 'Election Safety (§5.2)',
-    message: 'n1 and n2 both lead term 1',
-    hint: 'How often may a node vote in one term?',
-    replay: 'pnpm weekend replay election --seed 1',
-    trace: sim.trace,
-    event: sim.trace.findLastIndex(({ kind }) => kind === 'deliver'),
-  };
+  return sim.trace as Trace<Shape>;
 }

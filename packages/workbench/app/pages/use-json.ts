@@ -1,8 +1,10 @@
 /** Loads data from the server for a component. */
-import { useSignal } from '@preact/signals';
+import { type Signal, signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { getJson } from '../server.ts';
-import { trouble } from './grades.ts';
+import { getJson } from './server.ts';
+
+/** The error of the last request. Empty after a successful one. */
+export const trouble: Signal<string> = signal('');
 
 /** Returns the latest response. Loads it again when `path` or `version` changes. */
 export function useJson<Data>(path: string, version?: unknown): Data | undefined {
@@ -11,10 +13,12 @@ export function useJson<Data>(path: string, version?: unknown): Data | undefined
     let isCurrent = true;
     getJson<Data>(path).then(
       (loaded) => {
-        if (isCurrent) data.value = loaded;
+        if (!isCurrent) return;
+        data.value = loaded;
+        trouble.value = '';
       },
       (error: unknown) => {
-        trouble.value = String(error);
+        if (isCurrent) trouble.value = String(error);
       },
     );
     return () => {

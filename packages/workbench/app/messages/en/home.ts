@@ -1,0 +1,14 @@
+/** Texts of the first page in English. */
+
+export const home = {
+  title: 'Break a distributed database.\nThen build one that survives.',
+  whatThisIs:
+    'Raft Weekend is a hands-on course in which you write Raft, the algorithm that lets five servers keep your data when one of them crashes.',
+  firstPuzzle: 'Play the first puzzle',
+  startCoding: 'Start with the code',
+  resume: (stage: string) => `Continue: ${stage}`,
+  mainPath: 'The first weekend',
+  further: 'Going further, in any order',
+  done: 'done',
+  progress: (passed: number, all: number) => `${passed} of ${all} milestones passed`,
+};

@@ -1,0 +1,15 @@
+/** Texts of the first page in Japanese. */
+import type { Words } from '../en.ts';
+
+export const home: Words['home'] = {
+  title: '分散データベースを壊してみる。\n次は、壊れないものを作る。',
+  whatThisIs:
+    'Raft Weekend は、5 台のサーバーのうち 1 台がクラッシュしてもデータを守るアルゴリズム Raft を、自分の手で実装する講座です。',
+  firstPuzzle: '最初のパズルで遊ぶ',
+  startCoding: 'コードから始める',
+  resume: (stage) => `続きから：${stage}`,
+  mainPath: '最初の週末',
+  further: '発展（順番は自由）',
+  done: '完了',
+  progress: (passed, all) => `マイルストーン ${all} 個中 ${passed} 個に合格`,
+};

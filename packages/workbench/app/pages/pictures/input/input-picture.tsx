@@ -1,0 +1,89 @@
+/** Draws the input with which a milestone has failed. */
+import type { FunctionComponent } from 'preact';
+import type { FailingInput, Point, Resources } from '../../../../server/http-types.ts';
+import { words } from '../../../messages/words.ts';
+import { Records } from '../disk/records.tsx';
+import { Timeline } from '../timeline/timeline.tsx';
+
+/** `lines`: the events of the failure in the reader's language. */
+export const InputPicture: FunctionComponent<{ input: FailingInput; lines: readonly string[] }> = ({
+  input,
+  lines,
+}) => {
+  switch (input.kind) {
+    case 'timeline': {
+      const name = words.value.pictures.bars[input.subject];
+      const bars = input.bars.map((bar) => ({ ...bar, label: name(bar.label) }));
+      return <Timeline bars={bars} unit={input.subject === 'operation' ? '' : 'ms'} />;
+    }
+    case 'records':
+      return <Records rows={lines.map((text, i) => ({ text, side: input.sides[i] }))} />;
+    case 'points':
+      return <Points points={input.points} />;
+    case 'machines':
+      return <Machines rows={input.rows} call={input.call} />;
+    default:
+      return input satisfies never;
+  }
+};
+
+const symbols: Record<Point['role'], string> = { start: '●', other: '■', share: '●', expected: '◯', found: '✘' };
+
+/** The labels are in a legend, because points can be close to each other. */
+const Points: FunctionComponent<{ points: readonly Point[] }> = ({ points }) => {
+  const scale = (axis: 'x' | 'y', size: number): ((value: number) => number) => {
+    const values = [0, ...points.map((point) => point[axis])];
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    return (value) => 15 + (size - 30) * (max > min ? (value - min) / (max - min) : 0.5);
+  };
+  const [x, up] = [scale('x', 400), scale('y', 170)];
+  return (
+    <div class="points">
+      <svg viewBox="0 0 400 170" aria-hidden="true">
+        <path d={`M0 ${170 - up(0)}H400M${x(0)} 0V170`} />
+        {points.map((point, i) => (
+          <text key={i} class={point.role} x={x(point.x)} y={170 - up(point.y)}>
+            {symbols[point.role]}
+          </text>
+        ))}
+      </svg>
+      {[...Map.groupBy(points, ({ role }) => role)].map(([role, group]) => (
+        <p key={role} class={role}>
+          {symbols[role]} {words.value.pictures.points[role]} {group.map(({ x, y }) => `(${x}, ${y})`).join(' ')}
+        </p>
+      ))}
+    </div>
+  );
+};
+
+/** The free part of a machine and the demand of a task have the same scale, so the reader sees whether the task fits. */
+const Machines: FunctionComponent<{ rows: readonly Resources[]; call: string }> = ({ rows, call }) => {
+  const w = words.value.pictures.machines;
+  const percent = (amount: number, resource: number): string =>
+    `${(100 * amount) / (Math.max(...rows.map(({ amounts, totals = amounts }) => totals[resource] ?? 0)) || 1)}%`;
+  return (
+    <table class="bars machines">
+      <caption>
+        <code>{call}</code>
+      </caption>
+      <tbody>
+        {rows.map(({ id, amounts, totals, note, isMarked }) => (
+          <tr key={id} class={isMarked ? 'marked' : undefined}>
+            <th scope="row">
+              {id} <small>{note}</small>
+            </th>
+            {amounts.map((amount, i) => (
+              <td key={i}>
+                {totals ? w.free(w.resources[i] ?? '', amount, totals[i] ?? 0) : w.needs(w.resources[i] ?? '', amount)}
+                <div>
+                  <i class={totals && 'free'} style={{ width: percent(amount, i) }} />
+                  {totals && <i class="used" style={{ width: percent((totals[i] ?? 0) - amount, i) }} />}
+                </div>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+};

@@ -1,0 +1,34 @@
+/** Decides which earlier versions of a file the site keeps. */
+
+export interface Version {
+  /** Milliseconds since 1970. */
+  at: number;
+  text: string;
+  /** The points of this version, if it was graded. */
+  points?: number;
+}
+
+const maxVersions = 20;
+const maxRemovedCharacters = 100;
+const maxAgeMs = 5 * 60_000;
+
+/** Returns the list, newest first, with this version. The oldest version leaves a full list, unless it has the most points. */
+export function addVersion(versions: readonly Version[], added: Version): Version[] {
+  const same = versions.find(({ text }) => text === added.text);
+  const all = [{ ...same, ...added }, ...versions.filter((each) => each !== same)];
+  const best = all.reduce((a, b) => ((b.points ?? 0) > (a.points ?? 0) ? b : a));
+  const dropped = all.length > maxVersions ? all.findLast((each) => each !== best) : undefined;
+  return all.filter((each) => each !== dropped);
+}
+
+/** Returns whether to keep `before` when `after` replaces it: the edit removes much text, or the newest version is old. */
+export function isWorthKeeping(before: Version, after: string, newest: Version | undefined): boolean {
+  const { text, at } = before;
+  const shorter = Math.min(text.length, after.length);
+  let start = 0;
+  let end = 0;
+  while (start < shorter && text[start] === after[start]) start++;
+  while (start + end < shorter && text.at(-1 - end) === after.at(-1 - end)) end++;
+  const removed = text.length - start - end;
+  return removed > Math.min(maxRemovedCharacters, text.length / 2) || at - (newest?.at ?? 0) > maxAgeMs;
+}
