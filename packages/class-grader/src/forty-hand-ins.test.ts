@@ -10,6 +10,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fortyHandIns, type HandInForm, writeHandIns } from '../testing/forty-hand-ins.ts';
 import { gradeWithPoints } from '../testing/grades.ts';
 import { readClassFolder } from './collect/students.ts';
+import { collectClass } from './collect/submission.ts';
 import { gradeClass } from './grade-class.ts';
 import type { SubmissionGrader } from './graders.ts';
 import { classPage } from './report/class-page.ts';
@@ -35,7 +36,7 @@ beforeAll(async () => {
   const submissions = await readClassFolder(folder);
   ignored = submissions.ignored;
   report = await gradeClass({
-    students: submissions.students,
+    submissions: await collectClass(submissions.students, [election], join(temp, 'graded')),
     out: join(temp, 'graded'),
     stages: [election],
     jobs: availableParallelism(),

@@ -8,9 +8,10 @@ import { expect, test, vi } from 'vitest';
 import { handInElection } from '../testing/class-command.ts';
 import { gradeWithPoints } from '../testing/grades.ts';
 import { readClassFolder } from './collect/students.ts';
+import { collectClass } from './collect/submission.ts';
 import { type ClassOrder, gradeClass } from './grade-class.ts';
 import type { SubmissionGrader } from './graders.ts';
-import { createMarker } from './marks.ts';
+import { createMarker } from './marking/marker.ts';
 import { RemainingTime } from './remaining-time.ts';
 import { classCsv } from './report/csv.ts';
 import { writeReports } from './report/write.ts';
@@ -21,8 +22,17 @@ async function classOf(files: Record<string, string>) {
   const { students } = await readClassFolder(folder);
   const grader = vi.fn<SubmissionGrader>(async ({ file }) => gradeWithPoints(file, 10));
   const { signal } = new AbortController();
-  const grade = (more: Partial<ClassOrder> = {}) =>
-    gradeClass({ students, out, stages: [], jobs: 1, grader, signal, printLine: () => {}, ...more });
+  const grade = async (more: Partial<ClassOrder> = {}) =>
+    gradeClass({
+      submissions: await collectClass(students, [election], out),
+      out,
+      stages: [election],
+      jobs: 1,
+      grader,
+      signal,
+      printLine: () => {},
+      ...more,
+    });
   return { folder, out, students, grader, grade };
 }
 
@@ -67,7 +77,7 @@ test('a rule of the course applies to exactly one student', async () => {
   });
   const reportFor = async (student: string) => {
     const file = submission(`stages: 3\noverrides: { student: ${student}, mark: 7, reason: ill }`, 'course.yaml');
-    return createMarker(students, await loadCourse(file))(await grade()).report;
+    return createMarker(students, await loadCourse(file)).addMarks(await grade());
   };
   expect((await reportFor('2')).students.map(({ mark }) => mark?.value)).toEqual([0, 7]);
   expect((await reportFor('Kim')).warnings).toEqual([expect.stringContaining('line 2')]);

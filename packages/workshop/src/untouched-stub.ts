@@ -1,10 +1,35 @@
 /** Recognizes a stage that a student has not started. */
+import { stageExportName } from '@weekend/protocol';
+import type { AnyNode } from 'acorn';
+import { parseSource } from './parse-source.ts';
 import type { Stage } from './stages.ts';
-import { workspacePaths } from './workspace/workspace-paths.ts';
 
-/** Returns whether the text is the stage's stub. Ignores comments, strings and layout, which editors and releases change. */
-export const isUntouched = (stage: Stage, text: string): boolean =>
-  codeOf(text) === codeOf(workspacePaths.originalStub(stage));
+/**
+ * Returns whether the text is a stub of any release: it exports the stage's object, and each method only calls `notWritten`.
+ * Imports, types, names of parameters, comments and layout do not count, because editors and releases change them.
+ */
+export function isUntouched(stage: Stage, text: string): boolean {
+  const body = text.includes('notWritten') ? parseSource(text)?.body : undefined;
+  const statement = single(body?.filter(({ type }) => type !== 'ImportDeclaration'));
+  if (statement?.type !== 'ExportNamedDeclaration' || statement.declaration?.type !== 'VariableDeclaration')
+    return false;
+  const { id, init } = single(statement.declaration.declarations) ?? {};
+  if (!isNamed(id, stageExportName(stage.name)) || init?.type !== 'ObjectExpression') return false;
+  return init.properties.length > 0 && init.properties.every(isUnwrittenMethod);
+}
 
-const codeOf = (text: string): string =>
-  text.replaceAll(/\/\*[\s\S]*?(?:\*\/|$)|\/\/.*|'[^'\n]*'|"[^"\n]*"|[\s;,]/g, '');
+export function isUnwrittenMethod(node: AnyNode): boolean {
+  if (node.type !== 'Property' || node.value.type !== 'FunctionExpression') return false;
+  const statement = single(node.value.body.body);
+  const returned = statement?.type === 'ReturnStatement' ? statement.argument : undefined;
+  const call = statement?.type === 'ExpressionStatement' ? statement.expression : returned;
+  return call?.type === 'CallExpression' && isNamed(call.callee, 'notWritten');
+}
+
+const isNamed = (node: AnyNode | undefined, name: string): boolean => node?.type === 'Identifier' && node.name === name;
+
+/** Returns the only node of a list. Stray semicolons do not count. */
+function single<Node extends AnyNode>(nodes: readonly Node[] = []): Node | undefined {
+  const [first, second] = nodes.filter(({ type }) => type !== 'EmptyStatement');
+  return second ? undefined : first;
+}

@@ -5,12 +5,13 @@ import {
   formatSize,
   maxArchiveBytes,
   maxEntries,
+  maxSourceFiles,
   reasonOf,
   SubmissionError,
   shorten,
   tooManyFiles,
 } from './entry.ts';
-import { isArchiveName, isIgnoredPath } from './file-names.ts';
+import { isArchiveName, isCodeName, ownFiles } from './file-names.ts';
 import { entriesOfTar } from './tar.ts';
 import { entriesOfZip } from './zip.ts';
 
@@ -25,38 +26,43 @@ const maxDepth = 3;
 
 /** Replaces each archive by the files in it. Their paths begin with the archive's path. */
 export async function openArchives(files: readonly Entry[]): Promise<Contents> {
-  const entries: Entry[] = [];
+  let entries: Entry[] = [];
   const problems: string[] = [];
   let bytes = 0;
-  const queue = files.map((entry) => ({ entry, depth: 0 }));
-  for (let next = queue.shift(); next; next = queue.shift()) {
-    const { entry, depth } = next;
-    // Files in ignored folders stay in the list, because a stage's file can import them.
-    if (entry.kind !== 'file' || !isArchiveName(entry.path) || isIgnoredPath(entry.path)) {
-      entries.push(entry);
-      if (entries.length > maxEntries) throw tooManyFiles();
-      continue;
+  const add = async (listed: readonly Entry[], depth: number): Promise<void> => {
+    const archives = new Set(ownFiles(listed).filter(({ kind, path }) => kind === 'file' && isArchiveName(path)));
+    // The workshop's files stay in the list, because a stage's file can import a file in a folder of any name.
+    entries = entries.concat(listed.filter((entry) => !archives.has(entry)));
+    for (const archive of archives) {
+      bytes += archive.onDisk ? 0 : archive.bytes;
+      try {
+        if (entries.length > maxEntries) throw tooManyFiles(maxEntries);
+        await add(await openArchive(archive, depth, bytes), depth + 1);
+      } catch (error) {
+        problems.push(t('hand-in-archive', { file: shorten(archive.path), why: reasonOf(error) }));
+      }
     }
-    bytes += entry.bytes;
-    try {
-      const innerEntries = await openArchive(entry, depth, bytes);
-      queue.push(...innerEntries.map((each) => ({ entry: each, depth: depth + 1 })));
-    } catch (error) {
-      problems.push(t('hand-in-archive', { file: shorten(entry.path), why: reasonOf(error) }));
-    }
-  }
+  };
+  await add(files, 0);
+  if (entries.filter(({ path }) => isCodeName(path)).length > maxSourceFiles) throw tooManyFiles(maxSourceFiles);
   return { entries, problems };
 }
 
-/** Lists an archive. `bytes`: the size of all archives so far. */
-async function openArchive({ path, read, upload }: Entry, depth: number, bytes: number): Promise<Entry[]> {
-  if (bytes > maxArchiveBytes) throw new SubmissionError(t('hand-in-large-archive', sizes(bytes)));
+/** Lists an archive. `bytes`: the size of all archives in memory so far. */
+async function openArchive(archive: Entry, depth: number, bytes: number): Promise<Entry[]> {
+  const { path, upload, attempt } = archive;
+  if (bytes > maxArchiveBytes) throw tooLarge(bytes);
   if (depth === maxDepth) throw new SubmissionError(t('hand-in-deep', { most: maxDepth }));
-  const innerEntries = await entriesOfArchive(await read());
-  return innerEntries.map((entry) => ({ ...entry, upload, path: `${path}/${entry.path}` }));
+  return (await entriesOfArchive(archive)).map((entry) => ({
+    ...entry,
+    upload,
+    attempt,
+    path: `${path}/${entry.path}`,
+  }));
 }
 
-const sizes = (bytes: number) => ({ size: formatSize(bytes), most: formatSize(maxArchiveBytes) });
+const tooLarge = (bytes: number): SubmissionError =>
+  new SubmissionError(t('hand-in-large-archive', { size: formatSize(bytes), most: formatSize(maxArchiveBytes) }));
 
 /** The first bytes of formats that this program cannot open. */
 const unsupported = [
@@ -66,7 +72,13 @@ const unsupported = [
   { name: 'bzip2', magic: '425a68' },
 ];
 
-export async function entriesOfArchive(data: Buffer): Promise<Entry[]> {
+export async function entriesOfArchive({ bytes, onDisk, read }: Entry): Promise<Entry[]> {
+  if (bytes > maxArchiveBytes) {
+    // Only a zip file can be listed without reading all of it.
+    if (onDisk?.toLowerCase().endsWith('.zip')) return await entriesOfZip(onDisk);
+    throw tooLarge(bytes);
+  }
+  const data = await read();
   const start = data.subarray(0, 6).toString('hex');
   const format = unsupported.find(({ magic: signature }) => start.startsWith(signature));
   if (format) throw new SubmissionError(t('hand-in-format', { format: format.name }));

@@ -7,11 +7,15 @@ import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { election, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import * as fc from 'fast-check';
+import { zipSync } from 'fflate';
 import { pack } from 'tar-stream';
 import { expect, test } from 'vitest';
 import { tar, tarGz, zip } from '../../testing/archives.ts';
+import { maxSourceFiles } from './entry.ts';
+import { relativeImports } from './module-links.ts';
 import { findStageFiles } from './stage-files.ts';
-import { readClassFolder, readSubmission } from './students.ts';
+import { readClassFolder, readSubmission, type Student } from './students.ts';
 
 const code = 'export const election = {};\n';
 
@@ -48,7 +52,43 @@ test('the imports of the stage are copied if they lie in its folder, and nothing
 test('a file of another stage is not this stage, even if its name contains this one', async () => {
   expect(await collect(classWith({ 'ada/kv-store.ts': '' }))).toEqual({ problems: [] });
   expect(await collect(classWith({ 'ada/elections.ts': '' }))).toEqual({ problems: [] });
-  expect(await collect(classWith({ 'ada/solutions/election.ts': code }))).toEqual({ problems: [] });
+});
+
+test.for<[string[], string | undefined]>([
+  [['solutions/election.ts'], 'solutions/election.ts'],
+  [['solutions/03-election/election.ts'], 'solutions/03-election/election.ts'],
+  [['w/solutions/election.ts', 'w/exercises/01-concurrency/README.md'], 'w/solutions/election.ts'],
+  [['w/solutions/03-election/election.ts', 'w/exercises/01-concurrency/README.md'], undefined],
+  [['solutions/03-election/election.ts', 'solutions/03-election/mutants/a.ts'], undefined],
+])('only the workshop’s own solutions are left out of %j', async ([paths, expected]) => {
+  const files = Object.fromEntries(paths.map((path) => [`ada/${path}`, code]));
+  expect((await collect(classWith(files))).source?.file).toBe(expected);
+});
+
+test('each form of an import is found, whatever is between its words', async () => {
+  const gap = fc.constantFrom(' ', '\n', " /* it's */ ", ' // "a\n');
+  const forms = fc.constantFrom(
+    'import { a } from PATH',
+    'import PATH',
+    'import type { A } from PATH',
+    'export * from PATH',
+    'const a = b! / 2; await import ( PATH )',
+  );
+  const isFound = (form: string, between: string, quote: string) =>
+    relativeImports(
+      `// from './no.ts'\n${form.replace(/(?<=from|import|\() /g, between).replace('PATH', `${quote}./a.ts${quote}`)}`,
+    ).join() === './a.ts';
+  await fc.assert(fc.property(forms, gap, fc.constantFrom("'", '"'), isFound), { seed: 1, numRuns: 40 });
+});
+
+test('the files in node_modules count for no limit', async () => {
+  const modules = Array.from({ length: maxSourceFiles + 1 }, (_, i) => `w/node_modules/${i}.ts`);
+  const archive = Buffer.from(
+    zipSync(Object.fromEntries(modules.map((name) => [name, new Uint8Array()])), { level: 0 }),
+  );
+  expect((await collect(classWith({ 'ada/all.zip': archive, 'ada/election.ts': code }))).paths).toEqual([
+    'election.ts',
+  ]);
 });
 
 test('two students with the same name stay apart', async () => {
@@ -90,15 +130,12 @@ test('a file of 2 GB is refused before it is read', async () => {
   await expect(collect(folder)).rejects.toThrow('election.ts has 2.0 GB. Expected: at most 1.0 MB');
 });
 
-test('an archive that unpacks to more than 256 MB is refused', async () => {
+test('an archive that unpacks to more than 512 MB of files to read is refused', async () => {
   const archive = pack();
-  archive.entry({ name: 'ballast.bin', size: 300 * 2 ** 20 });
+  archive.entry({ name: 'ballast.zip', size: 600 * 2 ** 20 });
   await once(archive, 'readable');
-  const parts = [archive.read() as Buffer, ...Array<Buffer>(300).fill(Buffer.alloc(2 ** 20))];
-  const members = new Map([...new Set(parts)].map((part) => [part, gzipSync(part)]));
-  const archived = Buffer.concat(parts.map((part) => members.get(part) as Buffer));
-  const { problems } = await collect(classWith({ 'ada.tar.gz': archived }));
-  expect(problems).toEqual([expect.stringContaining('it unpacks to more than 256 MB')]);
+  const { problems } = await collect(classWith({ 'ada.tar.gz': gzipSync(archive.read() as Buffer) }));
+  expect(problems).toEqual([expect.stringContaining('it unpacks to more than 512 MB')]);
 });
 
 test('archives can be nested three deep', async () => {
@@ -136,6 +173,13 @@ test.for<[Record<string, string | Buffer>, string[]]>([
     },
     ['a_lee', 'b_lee'],
   ],
+  [{ 'a_2026_12_01_election.ts': code, 'a_2026_12_02_gossip.ts': code, '03-election-b.ts': code }, ['b', 'a']],
+  [{ 'essay_3_20261234_a.zip': '', 'essay_3_20265678_b.zip': '' }, ['essay_3_20261234_a', 'essay_3_20265678_b']],
+  [
+    { '2026_12_1_a.zip': '', 'hw_election_101.ts': code, 'hw_election_102.ts': code },
+    ['2026_12_1_a', 'hw 101', 'hw 102'],
+  ],
+  [{ 'CS/Jo_1_assignsubmission_file/election.ts': code, 'CS/Kim/election.ts': code }, ['Jo', 'Kim']],
 ])('finds the students of download %#', async ([files, expected]) => {
   const { students } = await readClassFolder(classWith(files));
   expect(students.map(({ name, late }) => (late ? `${name} late` : name))).toEqual(expected);
@@ -174,6 +218,21 @@ test('the last attempt on Blackboard is graded, also if it is an archive', async
     'HW_lee_attempt_2026-12-02-09-00-00_second.zip': zipOf('election.ts'),
   };
   expect((await collect(classWith(files))).source?.file).toBe('second.zip/election.ts');
+});
+
+test.for(['election (1).ts', 'final.ts'])('a later attempt named %s is graded with its own helper', async (name) => {
+  const later = 'HW_lee_attempt_2026-12-02-09-00-00';
+  const folder = classWith({
+    [`HW_lee${attempt}_election.ts`]: code,
+    [`HW_lee${attempt}_roles.ts`]: 'first',
+    [`${later}_${name}`]: `import './roles.ts';${code}`,
+    [`${later}_roles (2).ts`]: 'second',
+  });
+  const { entries } = await readSubmission((await readClassFolder(folder)).students[0] as Student);
+  expect(await findStageFiles(election, entries)).toMatchObject({
+    source: { file: name },
+    files: { 1: { text: 'second' } },
+  });
 });
 
 test('an imported file is copied whatever its folder is named', async () => {

@@ -11,6 +11,10 @@ export interface Entry {
   modified?: Date | undefined;
   /** The order of the upload in the learning system. A later upload has a higher number. */
   upload?: number | undefined;
+  /** The time of the attempt as a number, if the name states it. A later attempt replaces an earlier one. */
+  attempt?: number | undefined;
+  /** The file's own path, if it is not in an archive. */
+  onDisk?: string;
   read(): Promise<Buffer>;
 }
 
@@ -19,15 +23,19 @@ export class SubmissionError extends Error {
   override name = 'SubmissionError';
 }
 
-export const maxEntries = 20_000;
+/** The maximum number of source files of a submission. */
+export const maxSourceFiles = 20_000;
+
+/** The maximum number of all files in a folder or an archive, which can be the download of a whole class. */
+export const maxEntries = 1_000_000;
 
 /** The maximum size of a stage's file, and of each file that it imports. */
 export const maxFileBytes = 2 ** 20;
 
-/** The maximum size of an archive, including all archives inside it. */
-export const maxArchiveBytes = 64 * 2 ** 20;
+/** The maximum size of the archives of a submission that must be unpacked in memory. */
+export const maxArchiveBytes = 512 * 2 ** 20;
 
-export const tooManyFiles = (): SubmissionError => new SubmissionError(t('hand-in-many-files', { most: maxEntries }));
+export const tooManyFiles = (most: number): SubmissionError => new SubmissionError(t('hand-in-many-files', { most }));
 
 /** Returns the normalized path of a file in an archive. Throws a `SubmissionError` if the path leads out of the archive. */
 export function relativePath(path: string): string {

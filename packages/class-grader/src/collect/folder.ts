@@ -3,9 +3,7 @@ import type { Dirent } from 'node:fs';
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Entry, maxEntries, tooManyFiles } from './entry.ts';
-
-/** Generated folders that students submit by accident. */
-const ignoredFolders = ['node_modules', '.git', '.weekend', '.turbo', '__MACOSX'];
+import { isGeneratedPath } from './file-names.ts';
 
 export async function entriesOfFolder(root: string): Promise<Entry[]> {
   const entries: Entry[] = [];
@@ -14,8 +12,8 @@ export async function entriesOfFolder(root: string): Promise<Entry[]> {
     for (const item of await readdir(join(root, folder), { withFileTypes: true })) {
       const path = folder === '' ? item.name : `${folder}/${item.name}`;
       if (!item.isDirectory()) entries.push(await entryOfFile(join(root, path), path, item));
-      else if (!ignoredFolders.includes(item.name)) folders.push(path);
-      if (entries.length > maxEntries) throw tooManyFiles();
+      else if (!isGeneratedPath(`${item.name}/`)) folders.push(path);
+      if (entries.length > maxEntries) throw tooManyFiles(maxEntries);
     }
   }
   return entries;
@@ -32,5 +30,5 @@ export async function entryOfFile(
     return { path, kind, bytes: 0, read: () => readFile(file) };
   }
   const { size, mtime } = await lstat(file);
-  return { path, kind: 'file', bytes: size, modified: mtime, read: () => readFile(file) };
+  return { path, kind: 'file', bytes: size, modified: mtime, onDisk: file, read: () => readFile(file) };
 }

@@ -14,10 +14,10 @@ import {
   SubmissionError,
   tooManyFiles,
 } from './entry.ts';
-import { isArchiveName } from './file-names.ts';
+import { isArchiveName, isCodeName, isGeneratedPath } from './file-names.ts';
 
-/** Protects the disk and memory from a small archive that unpacks into a huge one. */
-const maxUnpackedBytes = 256 * 2 ** 20;
+/** Limits the time for a small archive that unpacks into a huge one. */
+const maxUnpackedBytes = 4 * 2 ** 30;
 
 export async function entriesOfTar(data: Buffer): Promise<Entry[]> {
   const entries: Entry[] = [];
@@ -25,21 +25,21 @@ export async function entriesOfTar(data: Buffer): Promise<Entry[]> {
   const tar = extract();
   tar.on('entry', (header, stream, next) => {
     const parts: Buffer[] = [];
-    let refused: unknown;
+    stream.on('error', next).on('end', next);
     try {
       const entry = entryOf(header, parts);
-      if (entries.length >= maxEntries) throw tooManyFiles();
-      if (header.type !== 'directory') entries.push(entry);
-      if (canBeRead(entry)) {
+      if (entries.length >= maxEntries) throw tooManyFiles(maxEntries);
+      const isListed = header.type !== 'directory' && !isGeneratedPath(entry.path);
+      if (isListed) entries.push(entry);
+      if (isListed && canBeRead(entry)) {
         keptBytes += entry.bytes;
         if (keptBytes > maxArchiveBytes) throw unpacksTooMuch(maxArchiveBytes);
         stream.on('data', (part) => parts.push(part as Buffer));
       }
+      stream.resume();
     } catch (error) {
-      refused = error;
+      tar.destroy(error as Error);
     }
-    stream.on('error', next).on('end', () => next(refused as Error | undefined));
-    stream.resume();
   });
   const isCompressed = data[0] === 0x1f && data[1] === 0x8b;
   const steps = [
@@ -60,7 +60,8 @@ function entryOf({ name, size: bytes = 0, type, mtime }: Header, parts: readonly
 }
 
 const canBeRead = ({ kind, bytes, path }: Entry): boolean =>
-  kind === 'file' && (bytes <= maxFileBytes || isArchiveName(path));
+  kind === 'file' &&
+  (isArchiveName(path) || (bytes <= maxFileBytes && (isCodeName(path) || /\.[cm]?[jt]s$/i.test(path))));
 
 /** Passes data through, and fails after `maxBytes` bytes. */
 function limitBytes(maxBytes: number): Transform {

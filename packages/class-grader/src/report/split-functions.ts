@@ -1,7 +1,7 @@
 /** Splits a source file into its functions. Parses the code, and never runs it. */
-import { type AnyNode, parse } from 'acorn';
+import { parseSource } from '@weekend/workshop/parse-source';
+import type { AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
-import { stripTypes } from '../strip-types.ts';
 
 export interface CodeLine {
   file: string;
@@ -12,18 +12,17 @@ export interface CodeLine {
 /** Returns each line with the name of the outermost function around it. Other lines have an empty name. */
 export function splitFunctions(file: string, source: string): (CodeLine & { name: string })[] {
   const lines = source.split(/\r\n?|\n/).map((text, i) => ({ file, line: i + 1, text, name: '' }));
-  try {
-    // The walk visits inner functions first, so outer ones overwrite them.
-    full(parse(stripTypes(source), { ecmaVersion: 'latest', sourceType: 'module', locations: true }), (node) => {
-      const name = functionName(node as AnyNode);
-      if (name === undefined || !node.loc) return;
-      let first = node.loc.start.line - 1;
-      while (/^\s*(\/\/|\/?\*)/.test(lines[first - 1]?.text ?? '')) first--;
-      for (const line of lines.slice(first, node.loc.end.line)) line.name = name;
-    });
-  } catch {
-    // A file with a syntax error is shown in one piece.
-  }
+  const program = parseSource(source);
+  // A file with a syntax error is shown in one piece.
+  if (!program) return lines;
+  // The walk visits inner functions first, so outer ones overwrite them.
+  full(program, (node) => {
+    const name = functionName(node as AnyNode);
+    if (name === undefined || !node.loc) return;
+    let first = node.loc.start.line - 1;
+    while (/^\s*(\/\/|\/?\*)/.test(lines[first - 1]?.text ?? '')) first--;
+    for (const line of lines.slice(first, node.loc.end.line)) line.name = name;
+  });
   return lines;
 }
 

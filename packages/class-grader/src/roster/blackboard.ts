@@ -1,9 +1,8 @@
 /**
- * Reads and fills the grade file of Blackboard. A grade column has a name such as `Quiz [Total Pts: 20 Score] |4711`. On
+ * Reads the grade file of Blackboard. A grade column has a name such as `Quiz [Total Pts: 20 Score] |4711`. On
  * upload, Blackboard finds the column by this number. A column without one becomes a new text column, which no total includes.
  */
 import { t } from '@weekend/messages/t';
-import { roundMark } from '@weekend/workshop/marks/mark';
 import { assignmentTitle, plainName } from './columns.ts';
 import type { Row } from './parse-csv.ts';
 
@@ -29,23 +28,4 @@ export function findBlackboardColumns(head: Row): BlackboardColumns | undefined 
   const maximum = /^Total Pts: (\d+(?:,\d{3})*(?:\.\d\d?)?)(?: Score| Text)?$/.exec(own.format)?.[1];
   if (duplicate || maximum === undefined) throw new Error(t('roster-blackboard-column', { column: assignmentTitle }));
   return { firstGrade, target: { index: own.index, maximum: Number(maximum.replaceAll(',', '')) } };
-}
-
-/** Returns the rows to upload. Omits other assignments, because their grades may have changed since the download. */
-export function blackboardRows(
-  head: Row,
-  { firstGrade, target }: BlackboardColumns,
-  students: readonly { row: Row; earned: number | undefined }[],
-  possible: number,
-): Row[] {
-  const cellOf = (row: Row): string => (target && row[target.index]) ?? '';
-  const scale = (earned: number): number =>
-    target?.maximum && earned > 0 ? roundMark((earned * target.maximum) / possible) : earned;
-  return [
-    [...head.slice(0, firstGrade), cellOf(head) || assignmentTitle],
-    ...students.map(({ row, earned }) => [
-      ...row.slice(0, firstGrade),
-      earned === undefined ? cellOf(row) : String(scale(earned)),
-    ]),
-  ];
 }

@@ -8,8 +8,8 @@ import { gradeWithPoints } from '../../testing/grades.ts';
 import { classReport } from '../class-report.ts';
 import { type HandInName, parseHandInName } from '../collect/hand-in-name.ts';
 import type { StageResult } from '../report/document.ts';
-import { describeUnmatched, fillGradebook } from './gradebook.ts';
-import { matchStudents } from './match.ts';
+import { fillGradebook } from './gradebook.ts';
+import { describeUnmatched, matchStudents } from './match.ts';
 import { parseRoster } from './roster.ts';
 
 /** Fills the roster. Each submission has 90 of 100 points. */
@@ -27,7 +27,9 @@ function fill(file: string | Buffer, ...submissions: string[]): { lines: string[
   );
   const matching = matchStudents(students, roster);
   return {
-    lines: fillGradebook(report, roster, matching).trim().split('\r\n'),
+    lines: fillGradebook(report, roster, matching.people, { ownGrades: {}, replacesAll: false })
+      .text.trim()
+      .split('\r\n'),
     warnings: describeUnmatched(roster, matching),
   };
 }
@@ -95,7 +97,7 @@ test.for([
   'Identifiant;Nom complet;Note;Note maximale;Dernière modification (note);Feedback par commentaires',
 ])('Moodle gets a scaled grade and feedback: %s', (head) => {
   const { lines } = fill(
-    `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. Raft Weekend: old`,
+    `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. Raft Weekend: election: 5 of 100.`,
     'Jo_1_assignsubmission_file',
   );
   expect(lines.slice(1)).toEqual([
@@ -119,6 +121,43 @@ test.for<[string, string[]]>([
   expect(fill(file, 'lee1').lines).toEqual(table.map((row, i) => [...row.slice(0, 4), expected[i]].join()));
 });
 
+test.for([
+  ['<p>Raft Weekend: election: 5 of 100.</p><p>See me.</p>', '<p>NEW</p><p>See me.</p>'],
+  ['Raft Weekend: election: 5 / 100、マイルストーン 2 個が不合格. Plus 8.', 'NEW Plus 8.'],
+  ['Raft Weekend: election: 5 of 100 points, weight 1. Deadline: missed.', 'NEW Deadline: missed.'],
+  ['Raft Weekend: well done.', 'Raft Weekend: well done. NEW'],
+  ['- tidy', '&#45; tidy NEW'],
+])('the teacher’s words in the comment %j stay', ([before, after]) => {
+  const head = ['Identifier', 'Full name', 'Grade', 'Maximum grade', 'Feedback comments'];
+  const [, row] = fill(
+    stringify([head, ['Participant 1', 'Jo', '', '100', before]]),
+    'Jo_1_assignsubmission_file',
+  ).lines;
+  expect(row).toContain(after?.replace('NEW', 'Raft Weekend: election: 90 of 100, 1 milestone fails.'));
+});
+
+test.for(['Name,NetID', 'Name,Student No.', '氏名,学生番号', 'Student,ID', 'Nom,Matricule'])(
+  'a list with the header %s gets a new column',
+  (head) => {
+    const { lines } = fill(`${head}\nAda Example,s0044\nBen Sample,s0045\nJo Lee,s0046`, 'hw_3_s0044', 'Jo Lee');
+    expect(lines).toEqual([`${head},Raft Weekend`, 'Ada Example,s0044,90', 'Ben Sample,s0045,', 'Jo Lee,s0046,90']);
+  },
+);
+
+test('neither a row number, a partner nor a date identifies a student', () => {
+  const list = 'No.,Name,SID,Partner\n3,Ada Example,20261201,s0045\n4,Ben Sample,s0045,20261201';
+  expect(fill(list, '3', 'kim_20261201', 's0045').lines.map((line) => line.split(',')[4])).toEqual([
+    'Raft Weekend',
+    '',
+    '90',
+  ]);
+});
+
+test('the number of a Moodle group is not taken for a participant', () => {
+  const { lines, warnings } = fill('Identifier,Full name,Grade\nParticipant 31,Ben,', 'Red_31_assignsubmission_file');
+  expect([lines[1], warnings[0]]).toEqual(['Participant 31,Ben,', expect.stringContaining('Red')]);
+});
+
 test('a list in Shift_JIS with one Japanese name gets a new column', () => {
   const bytes = Buffer.concat([Buffer.from('Username,Name\nhs,'), Buffer.from('8db293a12089d48e71', 'hex')]);
   expect(fill(bytes, '花子 佐藤').lines).toEqual(['Username,Name,Raft Weekend', 'hs,佐藤 花子,90']);
@@ -130,6 +169,7 @@ test.for<[string, RegExp]>([
   ['Student,ID\nLee, Lisa,1', /more cells/],
   ['Student,ID\nLee,1.2E+11', /1.2E\+11/],
   ['Last Name,Username,Raft Weekend [Total Pts: 20 Letter] |12\nLee,lee,', /Score/],
+  ['Student,ID,Section,Raft Weekend (8)\nLee,1,A,', /Points Possible/],
   ['Identifier,Grade,Scale\nParticipant 1,,good', /scale/],
 ])('%j is refused with its cause', ([text, cause]) => {
   expect(() => fill(text)).toThrow(cause);

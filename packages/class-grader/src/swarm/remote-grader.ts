@@ -19,7 +19,6 @@ export const taskContainer = {
     TmpfsOptions: { SizeBytes: 32 * 2 ** 20, Mode: 0o755 },
   },
   memoryBytes: 2 * 2 ** 30,
-  nanoCpus: 2_000_000_000,
   processes: 128,
 };
 

@@ -7,6 +7,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { t } from '@weekend/messages/t';
 import { pagesOf } from '@weekend/workbench/pages';
 import { courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { root } from '@weekend/workshop/paths';
@@ -25,6 +26,7 @@ const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
   const course = await loadCourse();
   if (course) writeFileSync(join(targetFolder, courseFileName), course.publicText);
+  if (course?.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
   cpSync(ownFiles, targetFolder, { recursive: true });
   copyFolder('exercises', targetFolder);

@@ -1,6 +1,6 @@
 /** Finds and reads `course.yaml`, the optional file with the rules of a course. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '../errors.ts';
 import { root } from '../paths.ts';
@@ -11,9 +11,10 @@ export type { Course } from './rules.ts';
 
 export const courseFileName = 'course.yaml';
 
-/** Reads the given file, or the one in the current folder, or the one in the root. Returns `undefined` if there is none. */
+/** Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none. */
 export async function loadCourse(given?: string): Promise<Course | undefined> {
-  const file = given ?? [resolve(courseFileName), join(root, courseFileName)].find((each) => existsSync(each));
+  const usualFiles = ['.', root].flatMap((folder) => [resolve(folder, courseFileName), resolve(folder, 'course.yml')]);
+  const file = given ?? usualFiles.find((each) => existsSync(each));
   if (file === undefined) return undefined;
   // Loaded late, so that its libraries do not slow down commands without a course.
   const { parseCourse } = await import('./parse-course.ts');

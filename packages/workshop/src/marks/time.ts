@@ -1,5 +1,5 @@
 /** Reads the times of a course and of learning systems. Results are milliseconds since 1970. */
-import { DateTime } from 'luxon';
+import { DateTime, Info } from 'luxon';
 
 /** Reads `2026-12-01 23:59`. A deadline includes all of its last unit: the whole minute, or the whole day. */
 export function parseDeadline(text: string, zone: string): number | undefined {
@@ -8,20 +8,52 @@ export function parseDeadline(text: string, zone: string): number | undefined {
   return time.isValid ? time.endOf(second ? 'second' : minute ? 'minute' : 'day').toMillis() : undefined;
 }
 
-/** Blackboard's format, then Moodle's. No format can confuse day and month. */
-const formats: readonly (readonly [format: string, locale: string])[] = [
-  ['yyyy-MM-dd-HH-mm-ss', 'en'],
-  ['cccc, d MMMM yyyy, h:mm a', 'en'],
-  ['cccc, MMMM d, yyyy, h:mm a', 'en'],
-  ['cccc, d MMMM yyyy, H:mm', 'en'],
-  ['cccc, d. MMMM yyyy, H:mm', 'de'],
-  ['yyyy年 M月 d日(cccc) H:mm', 'ja'],
-  ['yyyy-MM-dd H:mm', 'en'],
-];
+/** The languages in which the names of months are read. */
+const locales = 'en de fr es it pt ca nl sv da nb fi pl cs ru uk tr id'.split(' ');
 
-/** Reads the time of a submission. Returns `undefined` for an unknown format. */
-export const parseSubmissionTime = (text: string, zone: string): number | undefined =>
-  formats
-    .map(([format, locale]) => DateTime.fromFormat(text.replaceAll(/\s+/g, ' '), format, { zone, locale }))
-    .find(({ isValid }) => isValid)
-    ?.toMillis();
+let months: Map<string, number> | undefined;
+
+/** Returns the number of the month with this name in lower case. The names are those within a date, which some languages inflect. */
+function monthOf(word: string): number | undefined {
+  months ??= new Map(
+    locales.flatMap((locale) => {
+      const names = [
+        ...Info.monthsFormat('long', { locale }),
+        ...(locale === 'en' ? Info.months('short', { locale }) : []),
+      ];
+      return names.map((name, i) => [/\p{L}+(?=\P{L}*$)/u.exec(name.toLowerCase())?.[0] ?? name, (i % 12) + 1]);
+    }),
+  );
+  return months.get(word);
+}
+
+/**
+ * Reads the time in a text of Blackboard or Moodle, such as `mardi 1 décembre 2026, 22:00`. Returns `undefined` if the text
+ * has no date and time, or if day and month could be confused, as in `1/12/2026`.
+ */
+export function parseSubmissionTime(given: string, zone: string): number | undefined {
+  const text = given
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/(?<=^\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, ' $1:$2:$3');
+  const [clock, hours, minute, second = 0] = /(\d\d?):(\d\d)(?::(\d\d))?/.exec(text) ?? [];
+  const [year, month, day] = clock ? dateOf(text.replace(clock, ' ')) : [];
+  if (!year || !month || !day) return undefined;
+  const [half, afternoon] = /\ba\.? ?m\b|午前|上午|오전|(\bp\.? ?m\b|午後|下午|오후)/.exec(text) ?? [];
+  const hour = half ? (Number(hours) % 12) + (afternoon ? 12 : 0) : Number(hours);
+  const time = DateTime.fromObject(
+    { year, month, day, hour, minute: Number(minute), second: Number(second) },
+    { zone },
+  );
+  return time.isValid ? time.toMillis() : undefined;
+}
+
+/** Returns year, month and day. */
+function dateOf(text: string): (number | undefined)[] {
+  const numbers = (text.match(/\d+/g) ?? []).map(Number);
+  if (numbers.length === 3 && /\d\.\d\d?\.\d{4}/.test(text)) return numbers.reverse();
+  if (numbers.length === 3) return (numbers[0] as number) > 999 ? numbers : [];
+  const [month, other] = new Set(text.match(/\p{L}+/gu)?.flatMap((word) => monthOf(word) ?? []));
+  const [day, year = 0] = numbers.sort((a, b) => a - b);
+  return numbers.length === 2 && year > 999 && !other ? [year, month, day] : [];
+}

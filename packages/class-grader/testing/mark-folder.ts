@@ -1,0 +1,40 @@
+/** Runs `class grade` without a sandbox and without pages. A file with `passes: N` passes the first N milestones. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { SubmissionGrader } from '../src/graders.ts';
+import { markClass } from '../src/marking/mark-class.ts';
+import { type MarkingOptions, planRun } from '../src/marking/plan.ts';
+import type { ClassReport } from '../src/report/document.ts';
+import { readFilesBelow } from '../src/swarm/swarm-job.ts';
+import { gradeWithPoints } from './grades.ts';
+
+const grader: SubmissionGrader = async ({ stage, file }) => {
+  const text = readFilesBelow(dirname(file)).map((each) => each.text);
+  const passes = Number(/passes: (\d+)/.exec(text.join())?.[1] ?? 0);
+  const milestones = stage.milestones.map(({ id, title, points }, i) => ({
+    id,
+    title,
+    points,
+    passed: i < passes,
+    ms: 1,
+  }));
+  const earned = milestones.reduce((sum, { passed, points }) => sum + (passed ? points : 0), 0);
+  return { ...gradeWithPoints(file, earned), stage: stage.name, milestones };
+};
+
+/** Returns the report, and the lines about settings, changes and warnings. */
+export async function markFolder(
+  folder: string,
+  options: MarkingOptions,
+): Promise<{ report: ClassReport; lines: string[] }> {
+  const plan = await planRun(folder, options);
+  mkdirSync(plan.out, { recursive: true });
+  const { report } = await markClass(plan, {
+    jobs: 1,
+    grader,
+    signal: new AbortController().signal,
+    printLine: () => {},
+  });
+  writeFileSync(join(plan.out, 'class.json'), JSON.stringify(report));
+  return { report, lines: [report.settings, report.changes, report.warnings].flatMap((lines) => lines ?? []) };
+}

@@ -1,0 +1,30 @@
+/** Parses a student's TypeScript file, and never runs it. The libraries load on first use, because most commands need neither. */
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import type { Program } from 'acorn';
+
+const require = createRequire(import.meta.url);
+
+/** Replaces the types by spaces, so that all lines keep their numbers. Node's own function would print a warning. */
+export function stripTypes(text: string): string {
+  const { transformSync }: typeof import('amaro') = require('amaro');
+  try {
+    return transformSync(text, { mode: 'strip-only' }).code;
+  } catch (error) {
+    // A syntax error is a plain object. After a crash, for example in deeply nested code, the library must be loaded again.
+    if (error instanceof Error)
+      for (const file of Object.keys(require.cache))
+        if (file.startsWith(dirname(require.resolve('amaro')))) delete require.cache[file];
+    throw error;
+  }
+}
+
+/** Returns the syntax tree without types, or `undefined` if Node.js could not run the file. */
+export function parseSource(text: string): Program | undefined {
+  const { parse }: typeof import('acorn') = require('acorn');
+  try {
+    return parse(stripTypes(text), { ecmaVersion: 'latest', sourceType: 'module', locations: true });
+  } catch {
+    return undefined;
+  }
+}
