@@ -1,17 +1,13 @@
 /** Decodes a text file in any encoding that common editors and spreadsheets write. */
 import { isUtf8 } from 'node:buffer';
+import { utf16Of } from '@weekend/workshop/decode-unicode';
 import chardet from 'chardet';
 
 export function decodeText(bytes: Buffer): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+  return new TextDecoder(utf16Of(bytes) ?? encodingOf(bytes)).decode(bytes);
 }
 
 function encodingOf(bytes: Buffer): string {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
-  // Code is mostly ASCII, so the zeros of UTF-16 show the byte order, even without a byte-order mark.
-  const firstZero = bytes.subarray(0, 1_000).indexOf(0);
-  if (firstZero >= 0) return firstZero % 2 === 1 ? 'utf-16le' : 'utf-16be';
   const hasEscapes = bytes.includes(0x1b);
   if (isUtf8(bytes) && !hasEscapes) return 'utf-8';
   if (isShiftJis(bytes)) return 'shift_jis';

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { utf16Of } from '../decode-unicode.ts';
 import { UserError } from '../errors.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
@@ -28,8 +29,7 @@ export const courseStages = (course: Course): Stage[] =>
 function readText(file: string): string {
   try {
     const bytes = readFileSync(file);
-    // Windows PowerShell writes UTF-16.
-    return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8', { fatal: true }).decode(bytes);
+    return new TextDecoder(utf16Of(bytes), { fatal: true }).decode(bytes);
   } catch (error) {
     throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
   }

@@ -7,6 +7,7 @@ import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { decodeUnicode } from '@weekend/workshop/decode-unicode';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { problemText, RestrictionError } from '../problem-text.ts';
 
@@ -48,7 +49,8 @@ export function restrictImports(submission: string, framework: readonly string[]
       if (format === undefined) return next(url, context);
       // In a student's folder, another hook decrypts the references.
       const loaded = next(url, { ...context, format });
-      return { ...loaded, source: String(loaded.source).replace(/^\uFEFF/, '') };
+      const text = loaded.source instanceof Uint8Array ? decodeUnicode(loaded.source) : String(loaded.source);
+      return { ...loaded, source: text.replace(/^\uFEFF/, '') };
     },
   };
 }
