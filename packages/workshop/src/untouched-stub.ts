@@ -20,9 +20,21 @@ export function isUntouched(stage: Stage, text: string): boolean {
 
 export function isUnwrittenMethod(node: AnyNode): boolean {
   if (node.type !== 'Property' || node.value.type !== 'FunctionExpression') return false;
-  const statement = single(node.value.body.body);
-  const returned = statement?.type === 'ReturnStatement' ? statement.argument : undefined;
-  const call = statement?.type === 'ExpressionStatement' ? statement.expression : returned;
+  const statements = node.value.body.body.filter((each) => each.type !== 'EmptyStatement' && !isPreparation(each));
+  return callsNotWritten(single(statements));
+}
+
+/** Matches the other statements of stubs: `const { id } = request` and `if (…) notWritten(…)`. */
+function isPreparation(node: AnyNode): boolean {
+  if (node.type === 'IfStatement') return !node.alternate && callsNotWritten(node.consequent);
+  const { id, init } = (node.type === 'VariableDeclaration' && single(node.declarations)) || {};
+  return id?.type === 'ObjectPattern' && init?.type === 'Identifier';
+}
+
+function callsNotWritten(node: AnyNode | undefined): boolean {
+  if (node?.type === 'BlockStatement') return callsNotWritten(single(node.body));
+  const returned = node?.type === 'ReturnStatement' ? node.argument : undefined;
+  const call = node?.type === 'ExpressionStatement' ? node.expression : returned;
   return call?.type === 'CallExpression' && isNamed(call.callee, 'notWritten');
 }
 
