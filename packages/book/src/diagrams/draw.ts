@@ -6,11 +6,11 @@ import { createHash } from 'node:crypto';
 import { renderMermaidSVG } from 'beautiful-mermaid';
 import { gantt } from './gantt.ts';
 
-export function draw(code: string): string {
+export function draw(code: string, spacing: { layerSpacing?: number } = {}): string {
   const source = code.trim();
   return source.startsWith('gantt')
     ? gantt(source)
-    : withoutStyle(renderMermaidSVG(forRenderer(source), looks), source);
+    : withoutStyle(renderMermaidSVG(forRenderer(source), { ...looks, ...spacing }), source);
 }
 
 /** The colours are CSS variables, which the styles of the site and of the slides define. */

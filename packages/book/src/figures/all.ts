@@ -11,6 +11,7 @@ import { drawCloudMap, placeRegions } from './cloud-map.ts';
 import { failOver } from './fail-over.ts';
 import { fiveNodes } from './five-nodes.ts';
 import { logs } from './logs.ts';
+import { puzzleRuns } from './puzzle-runs.ts';
 import { roles } from './roles.ts';
 import { shares } from './shares.ts';
 import { sparrow } from './sparrow.ts';
@@ -23,6 +24,7 @@ const allFigures: readonly Figure[] = [
   failOver,
   fiveNodes,
   logs,
+  ...puzzleRuns,
   roles,
   shares,
   sparrow,

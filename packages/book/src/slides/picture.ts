@@ -1,0 +1,61 @@
+/** Prepares the picture of a slide, and chooses its place, so that its smallest text is readable from the back of a room. */
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { draw } from '../diagrams/draw.ts';
+import type { Page } from '../pages.ts';
+import { docs } from '../paths.ts';
+import type { Picture } from './from-chapter.ts';
+
+/** The width and height that `theme.css` gives a picture: beside the text, above it, or on a slide of its own. */
+const places = { columns: [650, 500], rows: [1136, 310], alone: [1216, 600] } as const;
+
+type Place = keyof typeof places;
+
+/** In pixels of a slide, which is 1280 pixels wide. A picture shares a slide only if its text is this large. */
+const readableSize = 20;
+
+export function placePicture(picture: Picture, page: Page): { svg: string; place: Place } {
+  const drawings = picture.kind === 'mermaid' ? drawVariants(picture.code) : [readFigure(picture, page)];
+  for (const svg of drawings)
+    for (const place of ['columns', 'rows'] as const) if (textSize(svg, place) >= readableSize) return { svg, place };
+  const largest = drawings.reduce((best, svg) => (textSize(svg, 'alone') > textSize(best, 'alone') ? svg : best));
+  return { svg: drawings.find((svg) => textSize(svg, 'alone') >= readableSize) ?? largest, place: 'alone' };
+}
+
+/** Returns the size of the smallest text of a drawing on the slide. */
+export function textSize(svg: string, place: Place): number {
+  const [width, height] = sizeOf(svg);
+  const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
+  const scale = Math.min(places[place][0] / width, places[place][1] / height);
+  return smallest * scale * (svg.includes('class="stretched"') ? stretch : 1);
+}
+
+function sizeOf(svg: string): [width: number, height: number] {
+  const [, width = 1, height = 1] = svg.match(/viewBox="0 0 ([\d.]+) ([\d.]+)"/)?.map(Number) ?? [];
+  return [width, height];
+}
+
+/** Returns the drawings of a diagram, the preferred one first. A long flowchart may also run downwards. */
+function drawVariants(code: string): string[] {
+  if (code.startsWith('sequenceDiagram')) return [enlargeText(draw(code))];
+  const sources = [code, code.replace(/^flowchart LR/, 'flowchart TD')];
+  // The labels of a flowchart's arrows have enough room for the size of its other texts.
+  return sources.map((source) => draw(source, { layerSpacing: 24 }).replaceAll('font-size="11"', 'font-size="12.5"'));
+}
+
+const stretch = 1.6;
+
+/** A sequence diagram has room between its rows. This widens it, and makes each text higher by the same factor. */
+function enlargeText(svg: string): string {
+  const [width, height] = sizeOf(svg);
+  const content = svg.replace(/^<svg.*?>|<\/svg>\s*$/gs, '');
+  const group = `<g class="stretched" style="--stretch:${stretch}" transform="scale(${stretch} 1)">${content}</g>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${Math.round(width * stretch)} ${height}" class="drawn">${group}</svg>`;
+}
+
+/** Returns a figure without its own colours, so that it uses those of the slides. */
+function readFigure({ file, caption }: Picture & { kind: 'figure' }, page: Page): string {
+  return readFileSync(join(dirname(join(docs, page.source)), file), 'utf8')
+    .replace(/<style>.*?<\/style>/s, '')
+    .replace('<svg ', `<svg role="img" aria-label="${caption.replaceAll('"', '&quot;')}" `);
+}
