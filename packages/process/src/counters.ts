@@ -8,6 +8,8 @@ export type RejectionReason =
   | 'unknown-sender'
   /** The connection was meant for another node. */
   | 'wrong-receiver'
+  /** The sender's cluster started with other voters. */
+  | 'other-voters'
   /** The sender uses another version of this protocol. */
   | 'other-version'
   /** The sender announced a frame above the size limit. */
@@ -53,6 +55,7 @@ export const createCounters = (): Counters => ({
     'wrong-key': 0,
     'unknown-sender': 0,
     'wrong-receiver': 0,
+    'other-voters': 0,
     'other-version': 0,
     oversized: 0,
     garbled: 0,

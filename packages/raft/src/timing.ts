@@ -14,3 +14,9 @@ export const catchUpInterval = 50;
 
 /** The time without a reply after which a leader sends only heartbeats to a node. */
 export const silenceTimeout = 200;
+
+/** The time without replies of a majority after which a leader steps down. Replies wait for a disk, which may need as long. */
+export const quorumTimeout = 2_000;
+
+/** The time without a heartbeat after which a follower that starts no election no longer knows a leader. */
+export const leaderSilenceTimeout = 1_000;

@@ -19,7 +19,7 @@ export interface Gateway<S extends Shape> {
   /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */
   deliver(replies: readonly EncodedSend[]): void;
   /**
-   * Called after one or more handler calls. The gateway may read `state`, but must not keep or change it. The latest
+   * Called after one or more handler calls. The gateway may read `state`, also later, but must not change it. The latest
    * changes may not be on the disk yet.
    */
   onTurns(state: S['State']): void;

@@ -36,7 +36,7 @@ export const checkPort = (port: number): Promise<string | undefined> =>
     server.listen({ port, host: '127.0.0.1', exclusive: true }, () => server.close(() => resolve(undefined)));
   });
 
-async function isFreeForUdp(port: number): Promise<boolean> {
+export async function isFreeForUdp(port: number): Promise<boolean> {
   const socket = await bindUdp(port);
   await socket?.[Symbol.asyncDispose]();
   return socket !== undefined;

@@ -52,6 +52,9 @@ export const maxPipelinedRequests = 1_024;
 export const headersTimeout = 5_000;
 export const requestTimeout = 30_000;
 
+/** The time after which an idle HTTP connection is closed. It must be longer than that of the clients: 90 s in Go's `DefaultTransport`. */
+export const keepAliveTimeout = 120_000;
+
 /**
  * The time limit for a shutdown in milliseconds. Callers usually allow two seconds. Saves that are not on the disk by then are
  * lost, as in a crash.

@@ -96,7 +96,7 @@ test('a timer waits for the rest of a message of its peer', async () => {
     describe: () => ({ received: events.length }),
     awaitedPeer() {
       setImmediate(due.resolve);
-      return 'n2';
+      return { peer: 'n2', notice: { kind: 'waiting' } };
     },
   });
   const peer = new RawConnection(node.listen);
