@@ -14,12 +14,17 @@ export async function blockingQuery<T>(outgoing: ServerResponse, wait: number, q
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), wait);
   outgoing.once('close', () => abort.abort());
+  // A function of its own, so that a waiting query does not keep its last result in memory.
+  async function readIfDone(): Promise<[T] | undefined> {
+    const result = await query.read();
+    return query.isNew(result) || abort.signal.aborted ? [result] : undefined;
+  }
   try {
     for (;;) {
       // Starts the watch before reading, so that no change is missed.
       const change = query.change(abort.signal);
-      const result = await query.read();
-      if (query.isNew(result) || abort.signal.aborted) return result;
+      const done = await readIfDone();
+      if (done) return done[0];
       await change;
     }
   } finally {

@@ -13,12 +13,14 @@ import {
 } from '@weekend/client/gateway';
 import type { Request } from '@weekend/raft';
 import { maxRequestsInFlight, maxUnreadBytes, slowReaderTimeout } from './limits.ts';
+import { ProgramReads, type Readers } from './reads/program-reads.ts';
 import { validateRequest } from './requests/validate-request.ts';
 
 export interface ClientConnectionOptions {
   ownId: string;
   /** The ids of all nodes, including this one. */
   nodes: readonly string[];
+  readers: Readers;
   post(to: string, request: Request): void;
   onClose(): void;
 }
@@ -27,6 +29,7 @@ export class ClientConnection {
   readonly #socket: Socket;
   readonly #options: ClientConnectionOptions;
   readonly #reader = new FrameReader(clientFrameLimit);
+  readonly #programReads: ProgramReads;
   #replies: string[] = [];
   #repliesLength = 0;
   /** The number of this client's requests that the node is processing. */
@@ -38,6 +41,7 @@ export class ClientConnection {
   constructor(socket: Socket, options: ClientConnectionOptions) {
     this.#socket = socket;
     this.#options = options;
+    this.#programReads = new ProgramReads(socket, options.readers);
     socket.setNoDelay(true).setKeepAlive(true, 10_000).setTimeout(0);
     socket.on('data', (chunk) => this.read(chunk));
     socket.on('drain', () => this.#onDrain());
@@ -96,7 +100,7 @@ export class ClientConnection {
       const result = validateRequest(request);
       if (!result) throw new InvalidFrame();
       if (result.kind === 'refused') this.send(result);
-      else if (to === ownId) this.#queuedRequests.push(result.request);
+      else if (to === ownId || this.#programReads.accepts(result.request)) this.#queuedRequests.push(result.request);
       else post(to, result.request);
     }
     this.#postQueued();
@@ -107,12 +111,22 @@ export class ClientConnection {
    * responses.
    */
   #postQueued(): void {
-    if (this.#queuedRequests.length === 0) return;
+    if (this.#queuedRequests.length === 0 || this.#socket.destroyed) return;
     const capacity = this.#slowReaderTimer ? 0 : maxRequestsInFlight - this.#requestsInFlight;
     const nextRequests = this.#queuedRequests.splice(0, Math.max(0, capacity));
     this.#requestsInFlight += nextRequests.length;
-    for (const request of nextRequests) this.#options.post(this.#options.ownId, request);
+    for (const request of nextRequests) this.#post(request);
     this.#pauseOrResume();
+  }
+
+  #post(request: Request): void {
+    if (this.#programReads.accepts(request))
+      void this.#programReads.serve(request.id, request.ask).then((refusal) => {
+        if (refusal) this.send(refusal);
+        this.#requestsInFlight = Math.max(0, this.#requestsInFlight - 1);
+        this.#postQueued();
+      });
+    else this.#options.post(this.#options.ownId, request);
   }
 
   #write(text: string): void {

@@ -4,7 +4,7 @@ import { type HeaderFields, type RawResponse, textResponse } from './routes/resp
 
 export class HttpError extends Error {
   override name = 'HttpError';
-  readonly status: 400 | 404 | 405 | 409 | 413 | 500 | 501;
+  readonly status: 400 | 404 | 405 | 409 | 413 | 429 | 500 | 501;
   readonly headers: HeaderFields;
 
   constructor(status: HttpError['status'], message: string, headers: HeaderFields = {}) {
@@ -15,6 +15,11 @@ export class HttpError extends Error {
 }
 
 export const badRequest = (message: string): HttpError => new HttpError(400, message);
+
+export const tooBusy = (): HttpError =>
+  new HttpError(429, 'Too many large reads are waiting on this node. Try again later, or read fewer keys.', {
+    'Retry-After': '1',
+  });
 
 /** The response to an error in the API's own code. */
 export const internalErrorText = 'Internal server error. The log of the node has the details.';

@@ -30,6 +30,12 @@ export class KeyWatchers {
     return this.#watch(this.#ofSessions, '', signal);
   }
 
+  /** Wakes all queries, because this node has lost the leader and sees no more changes. A read that needs the leader then fails. */
+  onLeaderLost(): void {
+    wakeAll(this.#ofSessions.get(''));
+    this.#onTreeChanged('');
+  }
+
   #watch(watches: Watches, name: string, signal: AbortSignal): Promise<void> {
     const waiting = watches.get(name) ?? new Set();
     watches.set(name, waiting);

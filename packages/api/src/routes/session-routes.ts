@@ -1,6 +1,6 @@
 /** Implements Consul's `/v1/session/…`: create, renew, destroy, info, list, node. */
 import { randomUUID } from 'node:crypto';
-import { isLockRead, type LockOperation, type LockSession } from '@weekend/raft';
+import type { LockOperation, LockSession } from '@weekend/raft';
 import { blockingQuery } from '../blocking-query.ts';
 import { HttpError } from '../http-error.ts';
 import { readBody } from '../requests/body.ts';
@@ -9,7 +9,7 @@ import { decodeName, parseReadOptions } from '../requests/query.ts';
 import { parseJsonBody } from '../requests/read-json.ts';
 import type { ApiRequest, Router } from '../router.ts';
 import type { KvOptions } from './kv-routes.ts';
-import { type ApiResponse, jsonResponse, readHeaders } from './responses.ts';
+import { jsonResponse, readHeaders, type SharedResponse } from './responses.ts';
 
 export interface SessionOptions extends KvOptions {
   /** The node that serves the request. */
@@ -58,8 +58,8 @@ export function sessionRoutes(routes: Router, options: SessionOptions): void {
 
 const sessionId = ({ name }: ApiRequest): string => decodeName(name, 'session').toLowerCase();
 
-async function run({ store, holdTimeout }: KvOptions, ask: LockOperation): Promise<SessionList> {
-  const result = await (isLockRead(ask) ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
+async function run({ reads }: KvOptions, ask: LockOperation): Promise<SessionList> {
+  const result = await reads.runLockOperation(ask);
   return result.kind === 'sessions' ? result : { sessions: [], index: result.index };
 }
 
@@ -68,17 +68,20 @@ async function list(
   options: KvOptions,
   { parameters, outgoing }: ApiRequest,
   { session, node }: { session?: string; node?: string },
-): Promise<ApiResponse> {
+): Promise<SharedResponse> {
   const { index, wait } = parseReadOptions(parameters);
   const result = await blockingQuery<SessionList>(outgoing, wait, {
     read: () => run(options, { kind: 'session-list', ...(session && { session }) }),
     isNew: (found) => index === 0 || found.index > index,
     change: (signal) => options.watchers.sessionChange(signal),
   });
-  const sessions = result.sessions.filter(
-    (each) => (!session || each.key === session) && (!node || each.node === node),
-  );
-  return jsonResponse(sessions.map(sessionAsJson), readHeaders(result.index));
+  const isSelected = (each: LockSession): boolean =>
+    (!session || each.key === session) && (!node || each.node === node);
+  return {
+    result,
+    format: `${node}`,
+    create: () => jsonResponse(result.sessions.filter(isSelected).map(sessionAsJson), readHeaders(result.index)),
+  };
 }
 
 const sessionAsJson = ({

@@ -9,7 +9,7 @@ import type { Router } from '../router.ts';
 import type { KvOptions } from './kv-routes.ts';
 import { type ApiResponse, type HeaderFields, jsonResponse, pairAsJson } from './responses.ts';
 
-export function transactionRoutes(routes: Router, { store, holdTimeout }: KvOptions): void {
+export function transactionRoutes(routes: Router, { reads }: KvOptions): void {
   routes.add('/v1/txn', {
     async PUT({ incoming, parameters }) {
       const { operations, errors } = parseOperations(
@@ -20,8 +20,11 @@ export function transactionRoutes(routes: Router, { store, holdTimeout }: KvOpti
       // Only validates the parameters: every transaction is consistent.
       if (isRead) parseReadOptions(parameters);
       if (errors.length > 0) return transactionResponse({ results: [], errors }, isRead);
-      const result = await (isRead ? store.readLocks(ask, holdTimeout) : store.lock(ask, holdTimeout));
-      return transactionResponse(result.kind === 'transaction' ? result : { results: [], errors: [] }, isRead);
+      const result = await reads.runLockOperation(ask);
+      const create = (): ApiResponse =>
+        transactionResponse(result.kind === 'transaction' ? result : { results: [], errors: [] }, isRead);
+      // The response to a write must not be refused after the write was applied.
+      return isRead ? { result, format: '', create } : create();
     },
   });
 }
