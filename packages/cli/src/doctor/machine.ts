@@ -17,7 +17,7 @@ export async function ports(): Promise<Check> {
   const usedPorts = clusterPorts.filter((_, i) => problems[i]);
   const [first, last] = [clusterPorts[0] as number, clusterPorts.at(-1) as number];
   if (usedPorts.length === 0) return passed('ports', false, t('doctor-ports-free', { first, last }));
-  const mend = t('doctor-mend-ports', { command: `${weekendCommand()} cluster down` });
+  const mend = t('doctor-mend-ports', { command: `${weekendCommand()} cluster stop` });
   return failed('ports', false, t('doctor-ports-taken', { ports: usedPorts.join(', ') }), mend);
 }
 

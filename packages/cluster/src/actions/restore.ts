@@ -2,7 +2,7 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { readBackupFile } from '../backup/backup-file.ts';
-import type { ClusterConfig } from '../config/cluster-config.ts';
+import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 import { hasClients } from '../config/cluster-lineup.ts';
 
 /** Fills the data folders. Call it after the configuration is saved, and before the nodes start. */
@@ -18,7 +18,7 @@ export async function restore(
     throw new UserError(t('backup-needs-stages', { attempt }));
   // Loads LevelDB and Raft, which the other commands do not need.
   const { writeDataFolders } = await import('../backup/data-folders.ts');
-  await writeDataFolders(config, backup, voters).catch((error: Error) => {
+  await writeDataFolders(config, backup, voters, clusterFolder(config.name)).catch((error: Error) => {
     throw new UserError(t('backup-failed', { attempt, reason: error.message }));
   });
   report(t('backup-restored', { count: backup.pairs.length }));

@@ -23,8 +23,8 @@ export interface Names {
   filters: { label: string[] };
 }
 
-export function namesOf({ name }: ClusterConfig): Names {
-  const projectName = `raft-weekend-${name}`;
+export function namesOf({ name, dockerName }: ClusterConfig): Names {
+  const projectName = dockerName ?? `raft-weekend-${name}`;
   const labels = { [clusterLabel]: name, [homeLabel]: clusterFolder(name) };
   return {
     network: projectName,

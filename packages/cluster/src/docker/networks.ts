@@ -7,6 +7,7 @@ import type { Names } from './names.ts';
 import { removeCompletely } from './remove.ts';
 
 export interface Networks {
+  /** Creates the networks that are missing. */
   create(): Promise<void>;
   /** Connects a node's container to the common network. */
   join(id: string): Promise<void>;
@@ -63,14 +64,16 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
 
   return {
     async create() {
-      await docker.createNetwork({
-        Name: names.front,
-        Driver: 'bridge',
-        Labels: names.labels(),
-        // Disables traffic between containers, so that nodes cannot bypass a partition through this network.
-        Options: { 'com.docker.network.bridge.enable_icc': 'false' },
-      });
-      await makeInternal(names.network);
+      const existing = (await listOwnNetworks()).map(({ Name }) => Name);
+      if (!existing.includes(names.front))
+        await docker.createNetwork({
+          Name: names.front,
+          Driver: 'bridge',
+          Labels: names.labels(),
+          // Disables traffic between containers, so that nodes cannot bypass a partition through this network.
+          Options: { 'com.docker.network.bridge.enable_icc': 'false' },
+        });
+      if (!existing.includes(names.network)) await makeInternal(names.network);
     },
 
     join: (id) => connect(names.network, id),

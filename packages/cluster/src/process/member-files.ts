@@ -1,8 +1,12 @@
 /** Stores changes of the members of a cluster, in files beside its `cluster.json`. */
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
+import { nextGeneration } from '@weekend/process/status';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { clusterFolder } from '../config/cluster-config.ts';
 import type { NodeSettings } from '../config/node-settings.ts';
+import type { RunningCluster } from '../running-cluster.ts';
+import { readStatuses } from '../status/cluster-status.ts';
 
 /** Saves the initial nodes of the cluster. Only the first call has an effect, because every log begins with these nodes. */
 export function noteFirstMembers(cluster: string, ids: readonly string[]): void {
@@ -19,16 +23,16 @@ export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 
   return { voters: voters?.filter((voter) => voter !== id), generation: Number(joined) || undefined };
 }
 
-/** Gives the next disk of a node a higher generation. It is a time, because the last one may be lost with the node's folder. */
-export function noteNewDisk(cluster: string, id: string): void {
-  const { generation = 0 } = memberSettings(cluster, id);
-  writeFileAtomic(join(cluster, id, 'joined'), String(Math.max(generation + 1, Date.now())));
+/** Gives the next disk of a node a higher generation than its last one. Asks the running nodes, because the node's folder may be lost. */
+export async function noteNewDisk(cluster: RunningCluster, id: string): Promise<void> {
+  const folder = clusterFolder(cluster.config.name);
+  const seen = (await readStatuses(cluster)).flatMap(({ view }) => view ?? []);
+  writeFileAtomic(join(folder, id, 'joined'), String(nextGeneration(id, seen, memberSettings(folder, id).generation)));
 }
 
 /** Moves the data of a node aside, so that it starts as a new node. Returns the new path of the data. */
 export function moveDataAside(cluster: string, id: string): string | undefined {
   const data = join(cluster, id, 'data');
-  noteNewDisk(cluster, id);
   if (!existsSync(data)) return undefined;
   let count = 1;
   while (existsSync(`${data}.replaced-${count}`)) count += 1;

@@ -30,7 +30,7 @@ export const clusterErrors = {
   'cluster-lock-unusable':
     'Cannot change the cluster: {file} cannot be used ({reason}). Delete it, then run the command again.',
   'engine-volume-used':
-    'Cannot delete the volume {volume}: your container "{container}" uses it. Remove the container with "docker rm -f {container}", then run "{command}" again.',
+    'Cannot delete the volume {volume}: your container "{container}" uses it. Remove the container with "docker rm -f {container}", then run "{command}" again to delete the data.',
   'compose-hidden':
     'Cannot {attempt}: Docker Compose would ignore {file}, because {other} exists. Choose another folder or name with -o FILE.',
 } as const;

@@ -20,7 +20,7 @@ export const clusterWords = {
   'cluster-n1-to': 'n1 to {last}',
   'cluster-none': 'Cannot {attempt}: no cluster is running. Start one with "{command}".',
   'cluster-already':
-    'Cannot {attempt}: a cluster with {count} nodes already exists. Show it with "{status}", or stop it with "{down}".',
+    'Cannot {attempt}: a cluster with {count} nodes is already running. Show it with "{cluster} status". To start a new one, first delete this one and its data with "{cluster} down".',
   'cluster-port-taken':
     'Cannot {attempt}: port {port} is in use by {holder}. Stop that program, or choose other ports with --base-port.',
   'cluster-port-forbidden':
@@ -56,7 +56,8 @@ export const clusterWords = {
   'lineup-replaced': 'reference solution (yours is not finished)',
   'cluster-interrupted': 'Interrupted. Nothing is left running.',
   'cluster-table-only': 'Ctrl-C closes this table. The cluster continues to run.',
-  'cluster-goes-on': 'The cluster continues to run. Stop it with: {command}',
+  'cluster-goes-on':
+    'The cluster continues to run. "{cluster} stop" stops it and keeps its data. "{cluster} down" deletes it.',
   'cluster-no-leader': 'After {seconds} s, the nodes do not agree on a leader.',
   'cluster-went-down': '{node} stopped by itself:',
   'cluster-said-nothing': '{node} exited without a message',
@@ -74,7 +75,8 @@ export const clusterWords = {
     'Cannot {attempt}: after {seconds} s, the change is not committed. The leader may have no majority, or the node may still receive data. Run the command again to continue.',
   'cluster-no-majority':
     'Cannot {attempt}: without {node}, {responding} of {count} voters respond, and {needed} are needed. Start the others first. Nothing was changed.',
-  'cluster-last-node': 'Cannot {attempt}: it is the only node. To stop the cluster, use `npx weekend cluster down`.',
+  'cluster-last-node':
+    'Cannot {attempt}: it is the only node. To delete the cluster and its data, use `npx weekend cluster down`.',
   'cluster-without-membership':
     'Cannot {attempt}: the nodes run without stage 08 (membership) or without a key-value store. Start the cluster with `--lineup log-replication=reference,kv-store=reference`.',
   'cluster-started': '{node} is running again with its saved data.',

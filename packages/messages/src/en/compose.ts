@@ -12,6 +12,8 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
   --base-port N     the port on 127.0.0.1 of the first node's status page; each other node uses the next port (8080)
   --subnet CIDR     the nodes' own network (10.77.0.0/24)
   --lineup WHOSE    solutions, mine, or STAGE=mine|reference|FILE,… (solutions)
+  --timeout-factor N
+                    multiplies all timeouts of Raft by N (1 to 10), for a slow or busy computer
   --swarm           a stack for Docker Swarm, for more than one machine (docker-stack.yml)
   --machines A,B,…  with --swarm: the hostnames of the machines (with --use-docker: the machines of the current swarm)
 `,

@@ -31,8 +31,7 @@ export const recoveryWords = {
   'opt-from-folder': 'Read the data folder of this stopped node. Use it if the cluster has lost its majority',
   'opt-restore': 'Start with the keys and values of this backup',
   'do-backup': 'save a backup',
-  'backup-saved':
-    'Saved {file} (keys: {count}, log index: {index}). To start a new cluster from it: {cluster} up 3 --restore {file}',
+  'backup-saved': 'Saved {file} (keys: {count}, log index: {index}). To start a new cluster from it: {command} {file}',
   'backup-from-folder':
     'This backup contains the whole log of {node}. Acknowledged writes that {node} did not receive are missing, and writes that were never acknowledged can be included.',
   'backup-interrupted': 'Interrupted. No backup was saved.',
@@ -41,7 +40,7 @@ export const recoveryWords = {
     'Cannot {attempt}: no leader with a majority responds. Start or unseal the other nodes. If their data is lost, stop a remaining node and add --from-folder NODE.',
   'backup-old-leader':
     'Cannot {attempt}: {node} runs an earlier release. Restart the nodes one after another, or use --from-folder.',
-  'backup-node-runs': 'Cannot {attempt}: {node} is still running. Stop it with "{cluster} kill {node}".',
+  'backup-node-runs': 'Cannot {attempt}: {node} is still running. Stop it with "{command} {node}".',
   'backup-no-data': 'Cannot {attempt}: {node} has no data. Choose another node.',
   'backup-needs-stages':
     'Cannot {attempt}: the nodes need a key-value store and snapshots. Start the cluster with `--lineup log-replication=reference,kv-store=reference`.',
@@ -53,4 +52,36 @@ export const recoveryWords = {
   'backup-file-damaged': 'Cannot {attempt}: {file} is damaged or incomplete. Use another backup.',
   'backup-restored':
     'Restored the backup (keys: {count}). All sessions have ended, and clients must restart their watches.',
+  'help-cluster-stop': 'Stops all nodes, or one, and keeps their data',
+  'do-stop-cluster': 'stop the cluster',
+  'cluster-stopped': 'The cluster is stopped, and its data is kept. Continue it with: {cluster} up',
+  'cluster-node-stopped': '{node} is stopped, and its data is kept. Start it again with: {cluster} start {node}',
+  'cluster-continues': 'continuing with the saved data of {nodes}',
+  'cluster-keeps-files': 'This cluster keeps the files with which it first started. Other files need a new cluster.',
+  'cluster-other-options':
+    'Cannot {attempt}: a cluster with {count} nodes exists, and it has other options. Continue it with "{cluster} up" without options. To start a new one, first delete this one and its data with "{cluster} down".',
+  'cluster-new-node': 'the new node',
+  'cluster-other-members': 'Members that these commands did not start: {nodes}',
+  'cluster-removed-other':
+    '{node} is no longer a member of the cluster. These commands did not start it, so stop it yourself.',
+  'diagnosis-all-stopped': 'All nodes are stopped. Their data is kept. Continue with "{cluster} up".',
+  'diagnosis-not-a-member':
+    '{node} is running, but it is not a member of the cluster. Stop it with "{cluster} remove {node}", or add it again with "{cluster} replace {node}".',
+  'diagnosis-overloaded':
+    'This computer is too busy: the nodes waited {count} times for more than 100 ms for a processor or the disk. Then even correct code loses its leader. Close other programs, or start the cluster or scenario with --timeout-factor {factor}.',
+  'opt-timeout-factor': 'Multiply all timeouts of Raft by N (1 to 10), for a slow or busy computer',
+  'opt-compose': 'Use the cluster of the compose file in this folder',
+  'help-cluster-restore': 'Writes a backup into the empty volumes of a Docker Compose cluster',
+  'arg-restore-file': 'The backup to read',
+  'do-restore': 'restore the backup',
+  'restore-not-empty':
+    'Cannot {attempt}: {node} is running or has data. Nothing was changed. Delete all data of this cluster with "docker compose down -v", then run "docker compose up --no-start".',
+  'restore-start-compose': 'Start the cluster with: docker compose up -d',
+  'compose-no-containers':
+    'Cannot {attempt}: containers of the compose file in "{folder}" are missing. Create them there with "docker compose up --no-start". For a cluster without Compose, see "npx weekend cluster up --help".',
+  'compose-other-size':
+    'The earlier file had {count} nodes. If that cluster has saved data, its nodes now refuse to start. docs/RECOVERY.md shows how to change the size of a cluster.',
+  'backup-no-cluster':
+    'Cannot {attempt}: no cluster is running. For a cluster of Docker Compose, add --compose FOLDER.',
+  'backup-busy': 'Cannot {attempt}: the leader is sending other backups. Try again when they have finished.',
 } as const;

@@ -21,7 +21,7 @@ export const clusterWords = {
   'cluster-n1-to': 'n1 から {last}',
   'cluster-none': '{attempt}できません：クラスターが起動していません。"{command}" で起動してください。',
   'cluster-already':
-    '{attempt}できません：{count} ノードのクラスターがすでにあります。"{status}" で表示し、"{down}" で停止できます。',
+    '{attempt}できません：{count} ノードのクラスターがすでに動いています。"{cluster} status" で表示できます。新しく作るには、先に "{cluster} down" でこのクラスターとそのデータを削除してください。',
   'cluster-port-taken':
     '{attempt}できません：ポート {port} は{holder}が使っています。空けるか、--base-port を指定してください。',
   'cluster-port-forbidden':
@@ -57,7 +57,8 @@ export const clusterWords = {
   'lineup-replaced': '模範解答（あなたのファイルは未完成です）',
   'cluster-interrupted': '中断しました。残っているプロセスはありません。',
   'cluster-table-only': 'Ctrl-C で表を閉じます。クラスターは動き続けます。',
-  'cluster-goes-on': 'クラスターは動き続けます。停止するには：{command}',
+  'cluster-goes-on':
+    'クラスターは動き続けます。"{cluster} stop" はデータを残して停止し、"{cluster} down" はデータごと削除します。',
   'cluster-no-leader': '{seconds} 秒たっても、ノードのリーダーの認識が一致しません。',
   'cluster-went-down': '{node} が自分で停止しました：',
   'cluster-said-nothing': '{node} は何も出力せずに終了しました',
@@ -76,7 +77,7 @@ export const clusterWords = {
   'cluster-no-majority':
     '{attempt}できません：{node} を除くと、{count} ノードの投票者のうち応答しているのは {responding} ノードで、{needed} ノード必要です。先にほかのノードを起動してください。何も変更していません。',
   'cluster-last-node':
-    '{attempt}できません：最後の 1 ノードです。クラスターを停止するには `npx weekend cluster down` を使ってください。',
+    '{attempt}できません：最後の 1 ノードです。クラスターとそのデータを削除するには `npx weekend cluster down` を使ってください。',
   'cluster-without-membership':
     '{attempt}できません：ノードが、ステージ 08（membership）またはキーバリューストアなしで動いています。`--lineup log-replication=reference,kv-store=reference` を付けてクラスターを起動してください。',
   'cluster-started': '{node} を、保存済みのデータで再起動しました。',

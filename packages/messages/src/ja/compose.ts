@@ -12,6 +12,8 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
   --base-port N     最初のノードの状態のページの、127.0.0.1 でのポート。ほかのノードは続きの番号（8080）
   --subnet CIDR     ノードだけのネットワーク（10.77.0.0/24）
   --lineup WHOSE    solutions、mine、または STAGE=mine|reference|FILE,…（solutions）
+  --timeout-factor N
+                    Raft のすべてのタイムアウトを N 倍（1〜10）にします。遅いコンピューター向けです
   --swarm           複数のマシンのための Docker Swarm のスタック（docker-stack.yml）
   --machines A,B,…  --swarm と一緒に：マシンのホスト名。--use-docker を付けると、今の Swarm のマシン
 `,

@@ -33,7 +33,7 @@ export const recoveryWords = {
   'opt-restore': 'このバックアップのキーと値で起動します',
   'do-backup': 'バックアップを保存',
   'backup-saved':
-    '{file} を保存しました（キー：{count} 個、ログのインデックス：{index}）。このファイルから新しいクラスターを起動するコマンド：{cluster} up 3 --restore {file}',
+    '{file} を保存しました（キー：{count} 個、ログのインデックス：{index}）。ここから新しいクラスターを起動するには：{command} {file}',
   'backup-from-folder':
     'このバックアップには {node} のログ全体が入っています。確定済みでも {node} が受け取っていない書き込みは含まれません。未確定の書き込みが含まれることもあります。',
   'backup-interrupted': '中断しました。バックアップは保存していません。',
@@ -42,7 +42,7 @@ export const recoveryWords = {
     '{attempt}できません：過半数と通信できるリーダーが応答しません。ほかのノードを起動するか、封印を解いてください。データを失った場合は、残っているノードを停止して --from-folder NODE を付けてください。',
   'backup-old-leader':
     '{attempt}できません：{node} は以前のリリースで動いています。ノードを 1 つずつ再起動するか、--from-folder を使ってください。',
-  'backup-node-runs': '{attempt}できません：{node} がまだ動いています。"{cluster} kill {node}" で停止してください。',
+  'backup-node-runs': '{attempt}できません：{node} はまだ動いています。"{command} {node}" で停止してください。',
   'backup-no-data': '{attempt}できません：{node} にはデータがありません。別のノードを選んでください。',
   'backup-needs-stages':
     '{attempt}できません：キーバリューストアとスナップショットが必要です。`--lineup log-replication=reference,kv-store=reference` を付けてクラスターを起動してください。',
@@ -57,4 +57,38 @@ export const recoveryWords = {
     '{attempt}できません：{file} が壊れているか、途中で切れています。別のバックアップを使ってください。',
   'backup-restored':
     'バックアップを復元しました（キー：{count} 個）。セッションはすべて終了しています。クライアントはウォッチをやり直してください。',
+  'help-cluster-stop': 'すべてのノード（または 1 つ）を、データを残して停止します',
+  'do-stop-cluster': 'クラスターを停止',
+  'cluster-stopped': 'クラスターを停止しました。データは残っています。再開するには：{cluster} up',
+  'cluster-node-stopped': '{node} を停止しました。データは残っています。再起動するには：{cluster} start {node}',
+  'cluster-continues': '{nodes} の保存済みデータで再開します',
+  'cluster-keeps-files':
+    'このクラスターは、最初の起動時に選んだファイルを使い続けます。別のファイルを使うには、新しいクラスターが必要です。',
+  'cluster-other-options':
+    '{attempt}できません：別のオプションで作った {count} ノードのクラスターがあります。再開するには、オプションなしで "{cluster} up" を実行してください。新しく作るには、先に "{cluster} down" でこのクラスターとそのデータを削除してください。',
+  'cluster-new-node': '新しいノード',
+  'cluster-other-members': 'このコマンド以外で起動されたメンバー：{nodes}',
+  'cluster-removed-other':
+    '{node} はクラスターのメンバーではなくなりました。このコマンドで起動したノードではないので、ご自身で停止してください。',
+  'diagnosis-all-stopped': 'すべてのノードが停止しています。データは残っています。"{cluster} up" で再開できます。',
+  'diagnosis-not-a-member':
+    '{node} は動いていますが、クラスターのメンバーではありません。"{cluster} remove {node}" で停止するか、"{cluster} replace {node}" で追加し直してください。',
+  'diagnosis-overloaded':
+    'このコンピューターの負荷が高すぎます。ノードが CPU やディスクを 100 ミリ秒以上待ったことが {count} 回ありました。この状態では、正しいコードでもリーダーを失います。他のプログラムを終了するか、--timeout-factor {factor} を付けてクラスターやシナリオを起動してください。',
+  'opt-timeout-factor':
+    'Raft のすべてのタイムアウトを N 倍（1〜10）にします。遅い、または負荷の高いコンピューター向けです',
+  'opt-compose': 'このフォルダーにある compose ファイルのクラスターを対象にします',
+  'help-cluster-restore': 'Docker Compose のクラスターの空のボリュームに、バックアップを書き込みます',
+  'arg-restore-file': '読み込むバックアップ',
+  'do-restore': 'バックアップを復元',
+  'restore-not-empty':
+    '{attempt}できません：{node} が動いているか、データを持っています。何も変更していません。"docker compose down -v" でこのクラスターのデータをすべて削除してから、"docker compose up --no-start" を実行してください。',
+  'restore-start-compose': 'クラスターを起動するには：docker compose up -d',
+  'compose-no-containers':
+    '{attempt}できません："{folder}" にある compose ファイルのコンテナが足りません。そのフォルダーで "docker compose up --no-start" を実行して作成してください。Compose を使わないクラスターについては "npx weekend cluster up --help" を参照してください。',
+  'compose-other-size':
+    '以前のファイルは {count} ノードでした。そのクラスターに保存済みのデータがある場合、ノードは起動を拒否します。ノード数の変え方は docs/RECOVERY.md にあります。',
+  'backup-no-cluster':
+    '{attempt}できません：クラスターが起動していません。Docker Compose のクラスターでは --compose FOLDER を付けてください。',
+  'backup-busy': '{attempt}できません：リーダーは他のバックアップを送信中です。終わってからもう一度実行してください。',
 } as const;

@@ -1,0 +1,21 @@
+/** Describes a computer that is too busy for the timeouts of Raft. */
+import { t } from '@weekend/messages/t';
+import { maxTimeoutFactor } from '@weekend/process/flags';
+import type { NodeObservation } from './cluster-status.ts';
+
+/** Single delays are normal, for example while the nodes start. */
+const minDelaysPerNode = 3;
+
+/** Returns a message if the nodes have often waited for the computer, since their start or since the observations `before`. */
+export function describeLoad(
+  now: readonly NodeObservation[],
+  timeoutFactor = 1,
+  before: readonly NodeObservation[] = [],
+): string | undefined {
+  const count = countDelays(now) - countDelays(before);
+  if (count < Math.max(1, now.filter(({ view }) => view).length) * minDelaysPerNode) return undefined;
+  return t('diagnosis-overloaded', { count, factor: Math.min(5 * timeoutFactor, maxTimeoutFactor) });
+}
+
+const countDelays = (nodes: readonly NodeObservation[]): number =>
+  nodes.reduce((sum, { view }) => sum + (view?.delays ?? 0), 0);
