@@ -12,7 +12,7 @@ export const concurrency: Concurrency = {
    * Runs the tasks one after another: starts each when the previous one has finished. Returns their results in order. If a task
    * fails, fails with the same error and does not start the rest.
    */
-  oneAfterAnother<T>(_tasks: readonly Task<T>[]): Promise<T[]> {
+  async oneAfterAnother<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // Main path.
     notWritten('oneAfterAnother – run the tasks one after another');
   },
@@ -21,7 +21,7 @@ export const concurrency: Concurrency = {
    * Starts all tasks before it waits for any of them. Returns their results in the order of the tasks. If tasks fail, fails with
    * the error that occurred first. Here, tasks fail only by rejecting.
    */
-  allAtOnce<T>(_tasks: readonly Task<T>[]): Promise<T[]> {
+  async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // Main path.
     notWritten('allAtOnce – start all tasks at once, and wait for their results');
   },
@@ -31,7 +31,7 @@ export const concurrency: Concurrency = {
    * the results in the order of the tasks. A task can reject, or throw when it is called. In that case, runs the other tasks
    * too, and fails with the error that occurred first.
    */
-  atMost<T>(_limit: number, _tasks: readonly Task<T>[]): Promise<T[]> {
+  async atMost<T>(limit: number, tasks: readonly Task<T>[]): Promise<T[]> {
     // Going further: you can skip this function.
     notWritten('atMost – run at most `limit` tasks at the same time');
   },
@@ -40,7 +40,7 @@ export const concurrency: Concurrency = {
    * Calls step(0), step(1), … step(count - 1). A step blocks the thread for at most 5 ms. Other coroutines must never wait longer
    * than 20 ms for the thread. If a step throws, stops and fails with the same error.
    */
-  longLoop(_world: World, _count: number, _step: (index: number) => void): Promise<void> {
+  async longLoop(world: World, count: number, step: (index: number) => void): Promise<void> {
     // Going further: you can skip this function.
     notWritten('longLoop – run a long loop without blocking other coroutines');
   },
@@ -57,13 +57,13 @@ export const concurrency: Concurrency = {
   },
 
   /** Reads the cell and writes the value plus 1, without any protection. Finishes after the write. */
-  incrementUnsafely(_cell: Cell): Promise<void> {
+  async incrementUnsafely(cell: Cell): Promise<void> {
     // Main path.
     notWritten('incrementUnsafely – increment the cell without a lock');
   },
 
   /** Like `incrementUnsafely`, but no update is lost: every function that changes the cell holds `lock`. */
-  incrementSafely(_cell: Cell, _lock: Mutex): Promise<void> {
+  async incrementSafely(cell: Cell, lock: Mutex): Promise<void> {
     // Main path.
     notWritten('incrementSafely – increment the cell while you hold the lock');
   },
@@ -85,7 +85,7 @@ export const concurrency: Concurrency = {
    * Values that were sent before can still be received, also those of senders that are waiting. After them, every `receive`
    * returns `{ kind: 'closed' }`, also one that is already waiting.
    */
-  channel<T>(_capacity: number): Channel<T> {
+  channel<T>(capacity: number): Channel<T> {
     // Going further: you can skip this function.
     notWritten('channel – create a queue that passes values between coroutines');
   },
@@ -96,13 +96,13 @@ export const concurrency: Concurrency = {
    * transfers in any directions never block each other forever. A transfer from an account to itself changes nothing, and
    * need not check the balance.
    */
-  transfer(_from: Account, _to: Account, _amount: number): Promise<void> {
+  async transfer(from: Account, to: Account, amount: number): Promise<void> {
     // Going further: you can skip this function.
     notWritten('transfer – transfer money while you hold the locks of both accounts');
   },
 
   /** Returns the number of primes p with `from` <= p < `to`. A simple method is enough. */
-  countPrimes(_from: number, _to: number): number {
+  countPrimes(from: number, to: number): number {
     // Going further: you can skip this function.
     notWritten('countPrimes – count the primes in a range');
   },
@@ -111,7 +111,7 @@ export const concurrency: Concurrency = {
    * Like `countPrimes`, with workers: each number is checked by one worker. All workers run at the same time, on parts of about equal size.
    * This thread only waits, so other coroutines can run. You may await the started workers one by one.
    */
-  countPrimesOn(_workers: Workers, _from: number, _to: number): Promise<number> {
+  async countPrimesOn(workers: Workers, from: number, to: number): Promise<number> {
     // Going further: you can skip this function.
     notWritten('countPrimesOn – count the primes in a range with several workers');
   },
@@ -120,13 +120,13 @@ export const concurrency: Concurrency = {
    * Adds 1 to counter[0], `times` times, as if there were no other threads: reads it and writes the value plus 1. Uses only the
    * given array.
    */
-  addUnsafely(_counter: Int32Array, _times: number): void {
+  addUnsafely(counter: Int32Array, times: number): void {
     // Going further: you can skip this function.
     notWritten('addUnsafely – increment a shared counter without `Atomics`');
   },
 
   /** Like `addUnsafely`, but with `Atomics`: no count is lost, even if other threads call `Atomics.add` at the same time. */
-  addSafely(_counter: Int32Array, _times: number): void {
+  addSafely(counter: Int32Array, times: number): void {
     // Going further: you can skip this function.
     notWritten('addSafely – increment a shared counter with `Atomics`');
   },
@@ -135,7 +135,7 @@ export const concurrency: Concurrency = {
    * Amdahl's law: how many times faster a job becomes with this number of workers, if the share `parallelShare` can run in
    * parallel.
    */
-  speedUp(_parallelShare: number, _workers: number): number {
+  speedUp(parallelShare: number, workers: number): number {
     // Going further: you can skip this function.
     notWritten('speedUp – calculate the speed-up with Amdahl’s law');
   },

@@ -5,31 +5,31 @@
  * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import { notWritten } from '@weekend/protocol';
-import type { Replication } from '@weekend/raft';
+import { entriesAfter, lastIndex, type Replication, replaceAfter, type State, termAt } from '@weekend/raft';
 
 export const logReplication: Replication = {
   /** Figure 2 "Volatile state on leaders". This node won an election. `nextIndex` and `matchIndex` in `state.role` are empty. */
-  onElected(_state, _world) {
+  onElected(state, world) {
     notWritten('onElected – set `nextIndex` and `matchIndex` for each follower of a new leader');
   },
 
   /** §5.3, Figure 2 "Leaders". A client sent a command. Return its index in the log, or null if this node is not the leader. */
-  onCommand(_state, _command, _world) {
+  onCommand(state, command, world) {
     notWritten('onCommand – append the command of a client to the log of the leader');
   },
 
   /** Figure 2 "AppendEntries RPC", receiver. The sender may be an outdated leader. */
-  onAppendEntries(_state, _from, _message, _world) {
+  onAppendEntries(state, from, message, world) {
     notWritten('onAppendEntries – check the entries of a leader, store them, and reply');
   },
 
   /** Figure 2 "AppendEntries RPC", arguments. Send `peer` the entries that it needs, or a heartbeat without entries. */
-  sendEntries(_state, _peer, _world) {
+  sendEntries(state, peer, world) {
     notWritten('sendEntries – send a follower the entries that it needs');
   },
 
   /** Figure 2 "Leaders"; §5.3, §5.4.2. A reply to an AppendEntries arrived. It can be late, or a repetition. */
-  onAppendEntriesReply(_state, _from, _message, _world) {
+  onAppendEntriesReply(state, from, message, world) {
     notWritten('onAppendEntriesReply – update what this leader knows about the follower, and commit entries');
   },
 };

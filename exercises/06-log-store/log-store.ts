@@ -4,8 +4,8 @@
  * `open` and the store are async, like the functions of stage 01. You cannot import that file, but you can copy from
  * it. Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
-import type { LogStore } from '@weekend/log-store';
-import { notWritten } from '@weekend/protocol';
+import { checksum, crc32, type LogStore } from '@weekend/log-store';
+import { applyChanges, notWritten } from '@weekend/protocol';
 
 export const logStore: LogStore = {
   /**
@@ -13,7 +13,7 @@ export const logStore: LogStore = {
    * called again before earlier saves have finished. Each call resolves when its own changes are durable. `close`
    * resolves when every save has finished.
    */
-  open(_store) {
+  async open(store) {
     notWritten('open – restore the saved data, and return a log that saves changes durably');
   },
 };

@@ -5,11 +5,11 @@
  * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import { notWritten } from '@weekend/protocol';
-import type { Snapshots } from '@weekend/raft';
+import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, type State, termAt } from '@weekend/raft';
 
 export const snapshots: Snapshots = {
   /** §7. Entries were applied. Return what to write to a snapshot, or null if it is not time yet. */
-  take(_state) {
+  take(state) {
     notWritten('take – decide whether it is time for a snapshot, and return its content');
   },
 
@@ -17,27 +17,27 @@ export const snapshots: Snapshots = {
    * §7. The snapshot is complete. While it was being written, the node may have applied more entries. Remove the log up to
    * `snapshot.lastIndex`.
    */
-  onWritten(_state, _snapshot, _world) {
+  onWritten(state, snapshot, world) {
     notWritten('onWritten – remove the entries from the log that are in the snapshot');
   },
 
   /** The node starts with this snapshot on its disk. `state.log` continues after it. */
-  onRestored(_state, _snapshot) {
+  onRestored(state, snapshot) {
     notWritten('onRestored – restore the state of this node from its snapshot');
   },
 
   /** Figure 13, sender. `peer` needs entries that this leader has compacted. Send the next part of the snapshot. */
-  sendSnapshot(_state, _peer, _world) {
+  sendSnapshot(state, peer, world) {
     notWritten('sendSnapshot – send the next part of the snapshot to a follower that is far behind');
   },
 
   /** Figure 13, receiver. A part of a snapshot arrived. Its sender may be an outdated leader. */
-  onInstallSnapshot(_state, _from, _message, _world) {
+  onInstallSnapshot(state, from, message, world) {
     notWritten('onInstallSnapshot – store this part, and install the snapshot when all parts have arrived');
   },
 
   /** Figure 13, sender. A reply arrived: the follower needs part `nextChunk` next. The reply can be late, or a repetition. */
-  onInstallSnapshotReply(_state, _from, _message, _world) {
+  onInstallSnapshotReply(state, from, message, world) {
     notWritten('onInstallSnapshotReply – remember which part the follower needs next');
   },
 };

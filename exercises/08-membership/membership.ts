@@ -5,46 +5,54 @@
  * each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import { notWritten } from '@weekend/protocol';
-import type { Membership } from '@weekend/raft';
+import {
+  electionTimeout,
+  formerMembers,
+  lastIndex,
+  type Membership,
+  membersAt,
+  type State,
+  termAt,
+} from '@weekend/raft';
 
 export const membership: Membership = {
   /** §4.1. Return the cluster's members according to this log. Called after every handler. */
-  members(_state) {
+  members(state) {
     notWritten('members – find the latest configuration in the log');
   },
 
   /** §4.1. A client requests a change, perhaps late or twice. `propose` appends a new configuration to the log. */
-  onChangeMembers(_state, _from, _message, _world, _propose) {
+  onChangeMembers(state, from, message, world, propose) {
     notWritten('onChangeMembers – decide whether the leader accepts a change, and propose the new configuration');
   },
 
   /** §4.1, §4.2.1. Return the nodes to which this leader sends its log although they are not voters. */
-  logReceivers(_state) {
+  logReceivers(state) {
     notWritten('logReceivers – list the nodes that need the log although they are not voters');
   },
 
   /** §4.2.1. A learner stores the log up to `matchIndex`. Make it a voter when it has caught up. */
-  onLearnerProgress(_state, _learner, _matchIndex, _world, _propose) {
+  onLearnerProgress(state, learner, matchIndex, world, propose) {
     notWritten('onLearnerProgress – make a learner a voter when it has caught up');
   },
 
   /** §4.1. Return the last index that a majority of the voters stores. Nothing after it is committed. */
-  majorityIndex(_state) {
+  majorityIndex(state) {
     notWritten('majorityIndex – find the last index that a majority of the voters stores');
   },
 
   /** §4.2.2. The entry with these members is committed. A leader that is no longer a voter steps down. */
-  onMembersCommitted(_state, _members, _world) {
+  onMembersCommitted(state, members, world) {
     notWritten('onMembersCommitted – make a leader step down when its own removal is committed');
   },
 
   /** §4.2.2. The election timer fired. Return whether this node may start an election. */
-  canStartElection(_state) {
+  canStartElection(state) {
     notWritten('canStartElection – decide whether this node may start an election');
   },
 
   /** §4.2.3. Return whether to ignore this vote request, including its term. */
-  ignoresVoteRequest(_state, _from, _message, _world) {
+  ignoresVoteRequest(state, from, message, world) {
     notWritten('ignoresVoteRequest – decide whether to ignore a vote request');
   },
 };

@@ -4,41 +4,51 @@
  * Each handler changes `state` directly, sends through `world`, and returns nothing, except for `selectUpdates`.
  * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
-import type { Membership } from '@weekend/gossip';
-import { notWritten } from '@weekend/protocol';
+import {
+  changeHealthScore,
+  type Gossip,
+  indirectProbes,
+  liveMembers,
+  type Membership,
+  remainingSuspicion,
+  retransmitLimit,
+  type State,
+  statuses,
+} from '@weekend/gossip';
+import { notWritten, type World } from '@weekend/protocol';
 
 export const gossip: Membership = {
   /** §3.1, §4.3. A protocol period begins: suspect the last target if no ack arrived, then ping the next one. */
-  onProbe(_state, _world) {
+  onProbe(state, world) {
     notWritten('onProbe – suspect the last target if it has not replied, and ping the next member');
   },
 
   /** §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the target. */
-  onProbeTimeout(_state, _world) {
+  onProbeTimeout(state, world) {
     notWritten('onProbeTimeout – ask other members to ping a target that has not replied');
   },
 
-  onPing(_state, _from, _sequence, _world) {
+  onPing(state, from, sequence, world) {
     notWritten('onPing – reply with an ack');
   },
 
   /** §3.1. An ack arrived. It confirms one ping: this member's own probe, or a ping that it sent for another member. */
-  onAck(_state, _sequence, _world) {
+  onAck(state, sequence, world) {
     notWritten('onAck – find the ping that this ack confirms, and the member that waits for it');
   },
 
   /** §3.1. `from` cannot reach `target` and asks this member to try. */
-  onIndirectPing(_state, _from, _sequence, _target, _world) {
+  onIndirectPing(state, from, sequence, target, world) {
     notWritten('onIndirectPing – ping the target for a member that cannot reach it');
   },
 
   /** §4.2. An update about `update.member` arrived. It can be outdated, and it can be about this member. */
-  onUpdate(_state, _update, _world) {
+  onUpdate(state, update, world) {
     notWritten('onUpdate – decide whether to accept an update, and refute a false suspicion about this member');
   },
 
   /** §4.2. The suspicion timer of `member` fired. It is now too late for `member` to refute the suspicion. */
-  onSuspicionTimeout(_state, _member, _world) {
+  onSuspicionTimeout(state, member, world) {
     notWritten('onSuspicionTimeout – declare a suspect dead if it has not refuted the suspicion');
   },
 
@@ -46,17 +56,17 @@ export const gossip: Membership = {
    * §4.1. Return the updates for the next message, at most `limit`. Those that were sent least often come first. Each
    * one is sent about log n times.
    */
-  selectUpdates(_state, _to, _limit) {
+  selectUpdates(state, to, limit) {
     notWritten('selectUpdates – select the updates for the next message');
   },
 
   /** An event arrived, perhaps repeatedly. It counts only once. */
-  onEvent(_state, _event) {
+  onEvent(state, event) {
     notWritten('onEvent – store an event and send it on, unless this member already has it');
   },
 
   /** This member leaves. The others must not consider it dead. */
-  onLeave(_state) {
+  onLeave(state) {
     notWritten('onLeave – inform the other members that this member leaves');
   },
 };

@@ -9,41 +9,41 @@ import type { SecretSharing } from '@weekend/secret-sharing';
 
 export const secretSharing: SecretSharing = {
   /** Returns the polynomial's value at `x`, modulo `prime`. [7, 3, 1] is 7 + 3x + x². */
-  evaluateModulo(_coefficients, _x, _prime) {
+  evaluateModulo(coefficients, x, prime) {
     notWritten('evaluateModulo – calculate the value of a polynomial modulo `prime`');
   },
   /** Returns the value at x = 0 of the polynomial through these points, modulo `prime`. */
-  recoverModulo(_points, _prime) {
+  recoverModulo(points, prime) {
     notWritten('recoverModulo – recover the secret from the points of a polynomial modulo `prime`');
   },
 
   /** Multiplies in GF(256), modulo x⁸ + x⁴ + x³ + x + 1. */
-  multiply(_a, _b) {
+  multiply(a, b) {
     notWritten('multiply – multiply two bytes in GF(256)');
   },
   /** Returns the byte that gives `a` when multiplied by `b`. Throws if `b` is 0. */
-  divide(_a, _b) {
+  divide(a, b) {
     notWritten('divide – divide two bytes in GF(256)');
   },
   /** Returns the polynomial's value at `x`, in GF(256). The constant comes first. */
-  evaluate(_coefficients, _x) {
+  evaluate(coefficients, x) {
     notWritten('evaluate – calculate the value of a polynomial in GF(256)');
   },
   /** Returns the value at `x` of the polynomial through these points, in GF(256). */
-  interpolate(_points, _x) {
+  interpolate(points, x) {
     notWritten('interpolate – calculate the value at `x` of the polynomial through some points in GF(256)');
   },
 
   /** Splits the secret into `shares` shares. Any `threshold` of them recover it. Uses each random byte once. */
-  split(_secret, _shares, _threshold, _random) {
+  split(secret, shares, threshold, random) {
     notWritten('split – split a secret into shares');
   },
   /** Recovers the secret. Throws if the shares cannot belong together. */
-  combine(_shares) {
+  combine(shares) {
     notWritten('combine – recover the secret from its shares');
   },
   /** Returns new shares of the same secret, each with its old x. Old and new shares cannot be combined. */
-  refresh(_shares, _threshold, _random) {
+  refresh(shares, threshold, random) {
     notWritten('refresh – create new shares of the same secret');
   },
 };

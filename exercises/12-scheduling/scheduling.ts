@@ -8,32 +8,32 @@ import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/
 
 export const scheduling: Scheduling = {
   /** Returns whether the machine has enough free CPU and enough free memory for the task. */
-  fits(_machine: Machine, _task: Task): boolean {
+  fits(machine: Machine, task: Task): boolean {
     notWritten('fits – check whether a task fits on a machine');
   },
 
   /** Returns the mean of the scores that apply: bin packing, anti-affinity, affinity. The formulas are in README.md. */
-  score(_machine: Machine, _task: Task): number {
+  score(machine: Machine, task: Task): number {
     notWritten('score – calculate how suitable a machine is for a task');
   },
 
   /** Returns the id of the best among the first `limit` machines that have room. The machines are in random order. */
-  select(_machines: readonly Machine[], _task: Task, _limit: number): string | undefined {
+  select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
     notWritten('select – choose the best of a few machines that have room for the task');
   },
 
   /** Starts the tasks that fit, the highest priority first, then in order of arrival. Updates the machines. */
-  schedule(_machines: readonly Machine[], _queue: readonly Task[], _limit: number): Placement[] {
+  schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
     notWritten('schedule – start the tasks in the queue that fit on a machine');
   },
 
   /** Removes a task that has ended, and frees its resources. Is sometimes called twice for one task. */
-  finish(_machine: Machine, _taskId: string): void {
+  finish(machine: Machine, taskId: string): void {
     notWritten('finish – remove a finished task from its machine, and free its resources');
   },
 
   /** Starts the planned tasks that still fit. Returns the others. With `all-or-nothing`, one conflict rejects all. */
-  commit(_cell: Record<string, Machine>, _plan: readonly Placement[], _mode: CommitMode): Placement[] {
+  commit(cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode): Placement[] {
     notWritten('commit – start the planned tasks that still fit');
   },
 
@@ -41,22 +41,22 @@ export const scheduling: Scheduling = {
    * Returns the ids of the tasks to evict for the new task. Spares every task that can stay. Returns undefined if the
    * new task would not fit even without all less important tasks.
    */
-  preempt(_machine: Machine, _task: Task): string[] | undefined {
+  preempt(machine: Machine, task: Task): string[] | undefined {
     notWritten('preempt – choose the tasks to evict for a more important task');
   },
 
   /** Returns the workers to probe, 2 for each task. `draws` are random worker numbers; some occur twice. */
-  probe(_draws: readonly number[], _tasks: number): number[] {
+  probe(draws: readonly number[], tasks: number): number[] {
     notWritten('probe – choose the workers that a job asks for their queue lengths');
   },
 
   /** Returns a worker for each task: those with the shortest queues. `queueLengths[i]` belongs to `workers[i]`. */
-  place(_workers: readonly number[], _queueLengths: readonly number[], _tasks: number): number[] {
+  place(workers: readonly number[], queueLengths: readonly number[], tasks: number): number[] {
     notWritten('place – assign the tasks to the workers with the shortest queues');
   },
 
   /** A slot is free. Takes the oldest reservation whose job still has a task, and returns the task. */
-  nextTask(_reservations: string[], _requestTask: (job: string) => string | undefined): string | undefined {
+  nextTask(reservations: string[], requestTask: (job: string) => string | undefined): string | undefined {
     notWritten('nextTask – find the next task for a free slot');
   },
 };

@@ -34,6 +34,11 @@ export const kvStore: KeyValue = {
   /** §8. A client sent a read or a write. This node can have any role. On a leader, `propose` appends a command to the log. */
   onRequest(state, from, request, world, propose) {
     // stub: handle a read or a write of a client
+    // stub keeps: const { id, ask } = request;
+    // stub keeps: // Going further: keep each of these three lines until you reach its step.
+    // stub keeps: if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags – store the flags and indexes of a key');
+    // stub keeps: if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists – read or delete all keys with a prefix');
+    // stub keeps: if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas – write only if the key has not changed');
     const { id, ask } = request;
     switch (ask.kind) {
       case 'get':
@@ -53,23 +58,6 @@ export const kvStore: KeyValue = {
     }
   },
 
-  /** §8. This node won an election. What does it not know yet, and how can it find out? */
-  onElected(_state, _world, propose) {
-    // stub: let a new leader find out which entries are committed
-    // §8: only an entry of its own term shows a leader which of the older ones are committed.
-    propose({ kind: 'no-op' });
-  },
-
-  /** This node is no longer the leader. Which clients still wait for a reply? */
-  onDeposed(state, world) {
-    // stub: reply to the clients that still wait when this node is no longer the leader
-    const { kv } = state;
-    for (const { from, id } of kv.writes) reply(world, from, id, { kind: 'unknown' });
-    for (const { from, id } of kv.reads) reply(world, from, id, { kind: 'not-leader', leader: null });
-    Object.assign(kv, { writes: [], reads: [], confirmedBy: [], confirmed: kv.round, leaseUntil: 0 });
-    world.clearTimer('confirm');
-  },
-
   /** §5.3, §8. The entry at `index` is committed. Called in log order. Several writes can have the same `index`. */
   apply(state, entry, index, world) {
     // stub: apply a committed entry to the key-value store, and reply to its client
@@ -83,6 +71,23 @@ export const kvStore: KeyValue = {
       reply(world, waiting.from, waiting.id, isTheirs ? answer : { kind: 'unknown' });
     }
     answerReads(state, world);
+  },
+
+  /** §8. This node won an election. */
+  onElected(_state, _world, propose) {
+    // stub: commit the entries of earlier leaders
+    // §8: only an entry of its own term shows a leader which of the older ones are committed.
+    propose({ kind: 'no-op' });
+  },
+
+  /** This node is no longer the leader. Which clients still wait for a reply? */
+  onDeposed(state, world) {
+    // stub: reply to the clients that still wait when this node is no longer the leader
+    const { kv } = state;
+    for (const { from, id } of kv.writes) reply(world, from, id, { kind: 'unknown' });
+    for (const { from, id } of kv.reads) reply(world, from, id, { kind: 'not-leader', leader: null });
+    Object.assign(kv, { writes: [], reads: [], confirmedBy: [], confirmed: kv.round, leaseUntil: 0 });
+    world.clearTimer('confirm');
   },
 
   /** §8. The node `from` considers itself the leader, and asks this node for a confirmation. */

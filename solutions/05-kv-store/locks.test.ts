@@ -65,7 +65,7 @@ class OneNode {
       message: { kind: 'LockRequest', id: { session: 'c', seq }, ask },
     });
     const reply = turn.sends.map(({ message }) => message).find(({ kind }) => kind === 'NodeReply');
-    return reply?.kind === 'NodeReply' && reply.answer.kind !== 'too-large' ? reply.answer : undefined;
+    return reply?.kind === 'NodeReply' ? (reply.answer as LockAnswer) : undefined;
   }
 
   /** Returns the results of a transaction, or its errors if it failed. */

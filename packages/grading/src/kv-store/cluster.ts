@@ -2,8 +2,10 @@
  * A cluster for scenarios: nodes that run the student's key-value stage, a network in which a scenario can delay single
  * messages, and clients that send one request each. A message takes one millisecond.
  */
+
 import { type Address, checkHandlers, type Millis } from '@weekend/protocol';
 import type { Answer, Index, KeyValue, Message, Raft, Read, RequestId, State, Write } from '@weekend/raft';
+import { type KvFeature, type MissingFeatures, withoutFeatures } from '@weekend/raft';
 import type { Simulation } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
@@ -13,6 +15,7 @@ import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
 import { check, failure } from './check.ts';
 import { formatId, formatReply, formatRequest, noSession } from './client-requests.ts';
+import { avoidedFeatures } from './features.ts';
 import { formatClientHistory } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
@@ -25,6 +28,8 @@ export interface KvScenario {
   seed?: number;
   /** Whether the scenario has so many requests or nodes that it would take too long to run every handler twice. */
   isLarge?: boolean;
+  /** Whether the scenario is left out for a stage without `cas`. Other scenarios then write without the condition. */
+  needsCas?: boolean;
 }
 
 export const kvScenario = (size: number, act: KvScenario['act']): KvScenario => ({ nodes: names(size), act });
@@ -40,13 +45,16 @@ export function runScenarios(
   stage: KeyValue,
   needed: readonly Handler[],
   scenes: readonly KvScenario[],
+  tested: readonly KvFeature[] = [],
 ): RuleViolation | undefined {
+  const avoided = avoidedFeatures(stage, tested);
   const written = ignoreUnwrittenHandlers(stage, needed);
   let randomScenarios = 0;
-  for (const { nodes, clocks, act, seed: drawn, isLarge = false } of scenes) {
+  for (const { nodes, clocks, act, seed: drawn, isLarge = false, needsCas } of scenes) {
+    if (needsCas && avoided.has('cas')) continue;
     const isInspected = drawn === undefined ? !isLarge : randomScenarios++ % inspectEvery === 0;
     const broken = trySeeds<Raft>({ seed: drawn ?? 1, seeds: 1 }, (seed, simulate) => {
-      const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected });
+      const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected, avoided });
       return { sim: cluster.sim, act: () => act(cluster), story: formatClientHistory };
     });
     if (broken) return { ...broken, seed: drawn };
@@ -74,6 +82,7 @@ interface Setting {
   clocks: KvScenario['clocks'] | undefined;
   /** Whether every handler runs twice, so that the results can be compared. */
   isInspected: boolean;
+  avoided: MissingFeatures;
 }
 
 /** The maximum number of events in one millisecond. More events mean an endless loop. */
@@ -81,11 +90,14 @@ const mostSteps = 1_000;
 
 export class Cluster {
   readonly sim: Simulation<Raft>;
+  /** The features that the stage leaves out. `ask` replaces each request that needs one. */
+  readonly avoided: MissingFeatures;
   readonly #asked: ClientRequest[] = [];
   #held: MessageFilter = () => false;
   #copies = 1;
 
-  constructor(stage: KeyValue, { seed, simulate, nodes, clocks = {}, isInspected }: Setting) {
+  constructor(stage: KeyValue, { seed, simulate, nodes, clocks = {}, isInspected, avoided }: Setting) {
+    this.avoided = avoided;
     const node = storeNode(stage);
     const protocol = isInspected ? checkHandlers(node) : node;
     this.sim = simulate({
@@ -112,7 +124,7 @@ export class Cluster {
     id: RequestId = noSession,
     client = `c${this.#asked.length + 1}`,
   ): ClientRequest {
-    const asked = { client, id, ask, node, answers: [] };
+    const asked = { client, id, ask: withoutFeatures(ask, this.avoided), node, answers: [] };
     this.#asked.push(asked);
     this.#deliver(asked);
     return asked;

@@ -1,5 +1,7 @@
 /** States of a cluster in which mistakes are likely. The explorer tries every order of events from there. */
+
 import type { KeyValue, Message, RequestId } from '@weekend/raft';
+import { findMissingFeatures, withoutFeatures } from '@weekend/raft';
 import type { RuleViolation } from '../suite.ts';
 import { equalStateMachines, noDuplicateWrites, noLostWrites, noStaleReads } from './client-invariants.ts';
 import { get, put } from './client-requests.ts';
@@ -51,7 +53,10 @@ export const newlyElected = (stage: KeyValue): RuleViolation | undefined =>
       cluster.loses(({ from, to }) => from === 'n1' || to === 'n1');
     },
     links: { n2: ['n3'], n3: ['n2'] },
-    requests: [requests('c3', 'n2', get('x', 'consistent')), requests('c4', 'n2', get('x', 'default'))],
+    requests: [
+      requests('c3', 'n2', get('x', 'consistent')),
+      requests('c4', 'n2', withoutFeatures(get('x', 'default'), findMissingFeatures(stage))),
+    ],
     latest: 'b',
     invariants: [noStaleReads],
   });

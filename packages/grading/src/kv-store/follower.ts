@@ -2,8 +2,21 @@
  * Runs a follower and its state machine. A simulated leader commits entries one by one, and stale reads show the
  * result, so a scenario can choose the index of every entry.
  */
+
 import { checkHandlers } from '@weekend/protocol';
-import type { Answer, Command, Entry, Index, KeyValue, Raft, Read, RequestId, Write } from '@weekend/raft';
+import type {
+  Answer,
+  Command,
+  Entry,
+  Index,
+  KeyValue,
+  KvFeature,
+  MissingFeatures,
+  Raft,
+  Read,
+  RequestId,
+  Write,
+} from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { ofKind } from '../raft/messages.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
@@ -11,6 +24,7 @@ import type { RuleViolation } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 import { formatId, formatReply, formatRequest, get, list, noSession } from './client-requests.ts';
+import { avoidedFeatures } from './features.ts';
 import { formatClientHistory } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
@@ -28,7 +42,9 @@ export function runFollowerScenarios(
   stage: KeyValue,
   needed: readonly Handler[],
   acts: readonly (FollowerScenario | LargeScenario | RandomScenario<Follower>)[],
+  tested: readonly KvFeature[] = [],
 ): RuleViolation | undefined {
+  const avoided = avoidedFeatures(stage, tested);
   const node = storeNode(ignoreUnwrittenHandlers(stage, needed));
   const checked = checkHandlers(node);
   let randomScenarios = 0;
@@ -37,7 +53,10 @@ export function runFollowerScenarios(
     const isInspected = 'seed' in each ? randomScenarios++ % inspectEvery === 0 : !isLarge;
     const broken = runScenarios<Raft, Follower>(formatClientHistory, [isLarge ? each.large : each], (scenario) => {
       const protocol = isInspected ? checked : node;
-      return new Follower(scenario.actor(protocol, { me: 'n1', peers: ['n2', 'n3'], disk: { currentTerm: 1 } }));
+      return new Follower(
+        scenario.actor(protocol, { me: 'n1', peers: ['n2', 'n3'], disk: { currentTerm: 1 } }),
+        avoided,
+      );
     });
     if (broken) return broken;
   }
@@ -46,10 +65,13 @@ export function runFollowerScenarios(
 
 export class Follower {
   readonly node: TestNode<Raft>;
+  /** The features that the stage leaves out. */
+  readonly avoided: MissingFeatures;
   #logLength = 0;
   #asked = 0;
 
-  constructor(node: TestNode<Raft>) {
+  constructor(node: TestNode<Raft>, avoided: MissingFeatures) {
+    this.avoided = avoided;
     this.node = node;
   }
 

@@ -3,6 +3,7 @@
  * the same id until it knows the result. If a node refuses or does not reply, it tries another one. It records all
  * results.
  */
+
 import type { Address, Millis, Protocol, Shape, World } from '@weekend/protocol';
 import type {
   Answer,
@@ -16,6 +17,7 @@ import type {
   RequestId,
   State,
 } from '@weekend/raft';
+import { type MissingFeatures, withoutFeatures } from '@weekend/raft';
 import { cas, put } from './client-requests.ts';
 
 /** Nodes and clients in one simulation. */
@@ -69,6 +71,8 @@ export interface ClientOptions {
   closing: Millis;
   /** The maximum pause between two requests. */
   thinks: Millis;
+  /** The features that the nodes leave out. */
+  avoided?: MissingFeatures;
 }
 
 /** The time without a reply after which a client repeats its request at another node. */
@@ -96,8 +100,9 @@ export const simulatedClient = (clientOptions: ClientOptions): Protocol<KvShape>
   },
 });
 
-function begin(me: Client, { keys }: ClientOptions, world: World<KvShape>): void {
-  const ask = think(me, world.choose(keys), world);
+function begin(me: Client, { keys, avoided }: ClientOptions, world: World<KvShape>): void {
+  const chosen = think(me, world.choose(keys), world);
+  const ask = avoided ? withoutFeatures(chosen, avoided) : chosen;
   const isRead = ask.kind === 'get';
   me.asked += 1;
   if (!isRead) me.writes += 1;

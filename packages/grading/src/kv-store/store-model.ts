@@ -1,6 +1,8 @@
 /** A model of the state machine. It applies the same writes as a follower, and checks the follower's reads. */
+
 import { findDifference } from '@weekend/protocol';
 import type { Index, Pair, RequestId, Write } from '@weekend/raft';
+import { withoutFeatures } from '@weekend/raft';
 import { check, failure } from './check.ts';
 import { noSession } from './client-requests.ts';
 import type { Follower } from './follower.ts';
@@ -23,7 +25,8 @@ export class StoreModel {
   }
 
   /** Applies a write to the follower and to the model. */
-  apply(write: Write, id: RequestId = noSession): void {
+  apply(asked: Write, id: RequestId = noSession): void {
+    const write = withoutFeatures(asked, this.#follower.avoided);
     const index = this.#follower.applies(write, id);
     if (id.session !== null) {
       if (id.seq <= (this.sessions.get(id.session) ?? 0)) return;
@@ -53,10 +56,12 @@ export class StoreModel {
   }
 
   compareList(prefix: string): void {
+    if (this.#follower.avoided.has('list')) return;
     const request = `list ${JSON.stringify(prefix)}`;
     const { pairs, index } = this.#follower.lists(prefix);
     const keys = this.#keys(prefix);
     this.#comparePairs(request, pairs, keys);
+    if (!this.#hasIndexes) return;
     const changes = [...this.changes].filter(([key]) => key.startsWith(prefix)).map(([, at]) => at);
     const expected = changes.length === 0 ? this.#changedAt : Math.max(...changes);
     // As in Consul, a deleted tree may leave only one tombstone, at its own prefix. A longer prefix without keys then has
@@ -75,13 +80,19 @@ export class StoreModel {
     const pair = this.pairs.get(key);
     const { pairs, index } = this.#follower.gets(key);
     this.#comparePairs(request, pairs, [key]);
+    if (!this.#hasIndexes) return;
     const expected = pair?.modifyIndex ?? this.#changedAt;
     check(index === expected, 'wrong-index', { request, found: index, expected, source: pair ? 'pair' : 'store' });
   }
 
+  get #hasIndexes(): boolean {
+    return !this.#follower.avoided.has('flags');
+  }
+
   #comparePairs(request: string, pairs: readonly Pair[], keys: readonly string[]): void {
     const own = keys.flatMap((key) => this.pairs.get(key) ?? []);
-    if (!findDifference(pairs.map(fieldsOf), own.map(fieldsOf), 'pairs')) return;
+    const compared = this.#hasIndexes ? fieldsOf : ({ key, value }: Pair) => [key, value];
+    if (!findDifference(pairs.map(compared), own.map(compared), 'pairs')) return;
     const hasSessions = this.sessions.size > 0;
     throw failure('wrong-pairs', { request, found: formatPairs(pairs), expected: formatPairs(own), hasSessions });
   }

@@ -1,13 +1,19 @@
 /** Derives the file of a student who has solved only the main path. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { furtherHandlers } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { parseSync, type Statement } from 'oxc-parser';
 import { replaceWithStubs } from '../stubs/derive.ts';
 
-/** Returns the reference solution with `notWritten` in the functions that go further, and without their helpers. */
+/**
+ * Returns the stage's `main-path.ts`. Without such a file, returns the reference solution with `notWritten` in the
+ * functions that go further, and without their helpers.
+ */
 export function solveMainPath(stage: Stage): string {
   const file = referenceFile(stage);
+  const simpler = join(dirname(file), 'main-path.ts');
+  if (existsSync(simpler)) return readFileSync(simpler, 'utf8');
   const reference = readFileSync(file, 'utf8');
   const unwritten = replaceWithStubs(reference, file, furtherHandlers(stage));
   return removeUnused(withoutComments(unwritten));
