@@ -29,7 +29,7 @@ export function registerLoopCommands(program: Command, end: (code: ExitCode) => 
     .option('--all', t('opt-all-hints'))
     .option('--json', t('opt-json'))
     .action(async (stage: string | undefined, milestone: string | undefined, options: HintOptions) =>
-      end((await import('../hint/command.ts')).hint(stage, milestone, options)),
+      end(await (await import('../hint/command.ts')).hint(stage, milestone, options)),
     );
 
   program

@@ -66,7 +66,9 @@ test('distinguishes output of the code, compiler errors and thrown errors', asyn
   expect(printed).toContain('  │ hello');
 
   replaceFile(file, appendToReference('const wrong: number = "text";'));
-  expect((await waitForLine(/points, first verdict/)).join('\n')).toMatch(/✘ .*election\.ts:\d+:7 Type 'string'/);
+  expect((await waitForLine(/points, first verdict/)).join('\n')).toMatch(
+    /Warnings.*election\.ts:\d+:7\s+Type\s+'string'/s,
+  );
 
   replaceFile(file, replaceInReference('const wasLeader', 'throw new Error("oh");\n    const wasLeader'));
   expect((await waitForLine(/points, first verdict/)).join('\n')).toMatch(

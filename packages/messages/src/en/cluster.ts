@@ -56,6 +56,9 @@ export const clusterWords = {
   'lineup-replaced': 'reference solution (yours is not finished)',
   'cluster-interrupted': 'Interrupted. Nothing is left running.',
   'cluster-table-only': 'Ctrl-C closes this table. The cluster continues to run.',
+  'cluster-in-workbench': 'To watch the nodes in your browser: {command}',
+  'cluster-put-get': 'Put a key, and get it:',
+  'cluster-put-kill-get': 'Put a key, kill the leader, and get the key:',
   'cluster-goes-on':
     'The cluster continues to run. "{cluster} stop" stops it and keeps its data. "{cluster} down" deletes it.',
   'cluster-no-leader': 'After {seconds} s, the nodes do not agree on a leader.',

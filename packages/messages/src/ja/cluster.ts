@@ -57,6 +57,9 @@ export const clusterWords = {
   'lineup-replaced': '模範解答（あなたのファイルは未完成です）',
   'cluster-interrupted': '中断しました。残っているプロセスはありません。',
   'cluster-table-only': 'Ctrl-C で表を閉じます。クラスターは動き続けます。',
+  'cluster-in-workbench': 'ノードの様子をブラウザーで見るには：{command}',
+  'cluster-put-get': 'キーを書き込んで、読み出してみましょう：',
+  'cluster-put-kill-get': 'キーを書き込み、リーダーを止めてから、キーを読み出してみましょう：',
   'cluster-goes-on':
     'クラスターは動き続けます。"{cluster} stop" はデータを残して停止し、"{cluster} down" はデータごと削除します。',
   'cluster-no-leader': '{seconds} 秒たっても、ノードのリーダーの認識が一致しません。',

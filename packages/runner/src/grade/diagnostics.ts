@@ -1,7 +1,4 @@
-/**
- * Parses the errors that TypeScript prints, and applies the grader's rule: a missing type declaration costs nothing, and every
- * other error counts.
- */
+/** Parses the errors that TypeScript prints, and leaves out those that would not help, such as a missing type declaration. */
 
 export interface Diagnostic {
   /** The path as TypeScript prints it, relative to the folder of the configuration. */
@@ -13,6 +10,9 @@ export interface Diagnostic {
   /** The lines that TypeScript prints below the message, from general to specific. */
   readonly details: readonly string[];
 }
+
+/** The code of the grader's own warning about `=` in a condition. The compiler has no such code. */
+export const assignmentCode = 0;
 
 const firstLine = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/;
 
@@ -37,8 +37,8 @@ export function parseDiagnostics(output: string): Diagnostic[] {
 /** Returns whether an import is missing. This mistake gets a better message when the file is loaded. */
 export const isMissingImport = ({ message }: Diagnostic): boolean => /^Cannot find (module|name 'node:)/.test(message);
 
-/** Returns the errors that count. `sourceOf` returns the text of a diagnostic's file. */
-export function countingErrors(
+/** Returns the errors that the student should see. `sourceOf` returns the text of a diagnostic's file. */
+export function helpfulErrors(
   diagnostics: readonly Diagnostic[],
   sourceOf: (diagnostic: Diagnostic) => string,
 ): Diagnostic[] {

@@ -73,9 +73,9 @@ test.runIf(process.platform === 'linux')(
 );
 
 test('process.exit does not end the grader, and the compiler reports it', async () => {
-  expect(await problemOf(appendToReference('process.exit(0);'))).toMatch(
-    /does not compile: election.ts:\d+:1 Cannot find name 'process': a stage cannot use process.exit \(it would end the process\)/,
-  );
+  const { problem, warnings } = await gradeOf(appendToReference('process.exit(0);'));
+  expect(problem).toContain('a stage cannot use process.exit');
+  expect(warnings?.[0]?.message).toContain("Cannot find name 'process': a stage cannot use process.exit");
 });
 
 test('process.exit does not end the grader, even if the compiler is disabled', async () => {
@@ -156,8 +156,9 @@ test('an await that never ends does not block the grader', async () => {
   );
 });
 
-test('the compiler’s error for an async handler contains an explanation', async () => {
-  expect(await problemOf(replaceInReference('onLeaderHeard(', 'async onLeaderHeard('))).toContain('must not be async');
+test('the compiler’s warning for an async handler contains an explanation', async () => {
+  const { warnings } = await gradeOf(replaceInReference('onLeaderHeard(', 'async onLeaderHeard('));
+  expect(warnings?.[0]?.message).toContain('must not be async');
 });
 
 test('an async handler is also detected when it runs', async () => {

@@ -1,8 +1,10 @@
 /** Removes types, and provides the errors, completions and descriptions of TypeScript's language service. */
 
 import ts from '@typescript/typescript6';
+import { findAssignments } from '@weekend/runner/grade/assignments';
+import { isSyntaxError } from '@weekend/runner/grade/check-result';
 import { explainDiagnostic } from '@weekend/runner/grade/compiler-advice';
-import { countingErrors, type Diagnostic } from '@weekend/runner/grade/diagnostics';
+import { type Diagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostics';
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFile, CompiledFiles, SiteData } from '../data.ts';
@@ -23,11 +25,12 @@ interface CompilerError extends Diagnostic {
   to: number;
   /** The grader's message, as an encoded text. */
   explanation: string;
+  severity: 'error' | 'warning';
 }
 
 export interface Compiler {
   compile(request: CompilerRequest): CompiledFiles;
-  /** Returns the errors that cost points, in the file and in the files that it imports. */
+  /** Returns the errors and warnings in the file and in the files that it imports. */
   check(request: CompilerRequest): CompilerError[];
   /** Returns the names that fit the position. A name with `detail` must first be imported from that package. */
   complete(request: CompilerRequest): { label: string; type?: string; detail?: string }[];
@@ -62,7 +65,8 @@ export function createCompiler(types: SiteData['types']): Compiler {
         .filter((path) => program?.getSourceFile(path));
       const syntax = used.flatMap((path) => service.getSyntacticDiagnostics(path));
       const all = syntax.length > 0 ? syntax : used.flatMap((path) => service.getSemanticDiagnostics(path));
-      return countingErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
+      const errors = helpfulErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
+      return syntax.length > 0 ? errors : [...assignmentsIn(request), ...errors];
     },
     complete(request) {
       current = request;
@@ -99,5 +103,19 @@ function toError({ file, start = 0, length = 0, code, messageText }: ts.Diagnost
   const { line, character } = file.getLineAndCharacterOfPosition(start);
   const [message = '', ...details] = ts.flattenDiagnosticMessageText(messageText, '\n').split(/\n\s*/);
   const diagnostic = { path: file.fileName.slice(1), line: line + 1, column: character + 1, code, message, details };
-  return [{ ...diagnostic, from: start, to: start + length, explanation: explainDiagnostic(diagnostic, file.text) }];
+  const severity = isSyntaxError(diagnostic) ? 'error' : 'warning';
+  return [
+    { ...diagnostic, from: start, to: start + length, severity, explanation: explainDiagnostic(diagnostic, file.text) },
+  ];
+}
+
+function assignmentsIn({ files, file }: CompilerRequest): CompilerError[] {
+  const source = files[file] ?? '';
+  return findAssignments(file, blankTypes(source)).map(({ start, end, ...diagnostic }) => ({
+    ...diagnostic,
+    from: start,
+    to: end,
+    severity: 'warning',
+    explanation: explainDiagnostic(diagnostic, source),
+  }));
 }

@@ -13,11 +13,11 @@ export function typeScriptSupport(stage: SiteStage, file: string): Extension {
     const { translate } = await import('@weekend/messages/translate');
     return errors
       .filter(({ path }) => path === file)
-      .map(({ from, to, explanation, details }) => ({
+      .map(({ from, to, explanation, severity }) => ({
         from,
         to,
-        severity: 'error',
-        message: [translate(explanation), ...details].join('\n'),
+        severity,
+        message: translate(explanation),
       }));
   };
   const applyWithImport = async (view: EditorView, { label }: Completion, from: number, to: number): Promise<void> => {

@@ -1,0 +1,60 @@
+/** Formats a step of a task for the terminal. The text comes from the README. */
+import { join } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { root } from '@weekend/workshop/paths';
+import type { Stage } from '@weekend/workshop/stages';
+import { type Step, withoutTerminal } from '@weekend/workshop/steps';
+import { readTask, taskFile } from '@weekend/workshop/task';
+import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { colorize, wrapText } from '@weekend/workshop/terminal/text';
+import { link } from '@weekend/workshop/workspace/link';
+
+/** Returns the heading, place and text of a step. The first step begins with the task's introduction, if both fit into `rows`. */
+export function stepLines(stage: Stage, step: Step, rows = Number.POSITIVE_INFINITY): string[] {
+  const own = [...stepHeading(stage, step), '', ...markdownLines(step.markdown)];
+  if (step.number > 1) return own;
+  const whole = [...markdownLines(withoutTerminal(readTask(stage).introduction)), '', ...own];
+  return whole.length <= rows ? whole : own;
+}
+
+export const stepHeading = (stage: Stage, step: Step): string[] => [
+  colorize('bold', step.heading),
+  `  ${taskLink(stage, step)}`,
+];
+
+/** Returns the place of a step in the README. The first step needs the introduction, so its place is the whole file. */
+export function taskLink(stage: Stage, step?: Step): string {
+  const [file, line] = [taskFile(stage), step && step.number > 1 ? step.line : undefined];
+  return link(colorize('cyan', line ? `${file}:${line}` : file), join(root, file), line);
+}
+
+/** Formats the Markdown that steps use: paragraphs, lists and code blocks. */
+export function markdownLines(markdown: string): string[] {
+  const parts = markdown.replaceAll(/^<!--.*-->$/gm, '').split(/^```.*$/m);
+  const blocks = parts.flatMap((part, index) =>
+    index % 2 === 1 ? [codeLines(part)] : part.split(/\n\n+/).map(proseLines),
+  );
+  return blocks.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
+}
+
+const codeLines = (code: string): string[] =>
+  code
+    .trim()
+    .replaceAll('npx weekend', weekendCommand())
+    .split('\n')
+    .map((line) => colorize('cyan', `    ${line}`));
+
+function proseLines(paragraph: string): string[] {
+  if (paragraph.trim() === '') return [];
+  return paragraph
+    .trim()
+    .replace(/\[(.*)\]\(.*break-raft\.md#.*\)$/, (_, title: string) =>
+      t('step-puzzle', { title, command: weekendCommand() }),
+    )
+    .replaceAll(/(`[^`]*`)|\[([^\]]*)\]\([^)]*\)|\*/g, (_, code?: string, label?: string) => code ?? label ?? '')
+    .split(/\n(?=- |\d\. )/)
+    .flatMap((item) => {
+      const marker = /^(- |\d\. )?/.exec(item)?.[0] ?? '';
+      return wrapText(item.slice(marker.length), `  ${marker}`);
+    });
+}

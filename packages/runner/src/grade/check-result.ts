@@ -1,0 +1,47 @@
+/** Divides the compiler's errors into those that stop a grade and warnings. Node.js and the browser share this rule. */
+import type { Warning } from '@weekend/workshop/grade';
+import { inEnglish } from '../isolation/problem-text.ts';
+import { assignmentCode, type Diagnostic, isMissingImport } from './diagnostics.ts';
+
+/** The result of the compiler. Its strings can contain encoded texts. */
+export type TypeCheckResult =
+  /** The file can run, even if it has type errors. */
+  | { kind: 'compiles'; warnings?: readonly Warning[] }
+  /** Syntax errors, one per line: `election.ts:12:5 …`. */
+  | { kind: 'errors'; errors: readonly string[] }
+  /** The compiler could not run because of a problem of this machine, so the result is unknown. */
+  | { kind: 'unknown'; why: string };
+
+/**
+ * The codes of the common errors with which Node.js cannot load a file. After a syntax error with another code, the
+ * student gets a warning and the message of Node.js.
+ */
+const syntaxCodes = new Set([
+  1002, 1003, 1005, 1010, 1011, 1012, 1068, 1109, 1110, 1127, 1128, 1129, 1130, 1131, 1134, 1135, 1136, 1137, 1138,
+  1160, 1161, 1294, 1308, 1434, 1435, 1472, 1484,
+]);
+
+export const isSyntaxError = ({ code }: Diagnostic): boolean => syntaxCodes.has(code);
+
+/** Each `path` is relative to the folder of the submission. */
+export function toCheckResult(diagnostics: readonly (Diagnostic & { explanation: string })[]): TypeCheckResult {
+  const shown = diagnostics.filter((each) => !isMissingImport(each));
+  const errors = shown
+    .filter(isSyntaxError)
+    .map(({ path, line, column, explanation }) => `${path}:${line}:${column} ${explanation}`);
+  if (errors.length > 0) return { kind: 'errors', errors };
+  const warnings = shown.map(
+    ({ path, line, column, code, explanation }): Warning => ({
+      kind: code === assignmentCode ? 'assignment' : 'type',
+      file: path,
+      line,
+      column,
+      message: inEnglish(explanation),
+      encodedMessage: explanation,
+    }),
+  );
+  return { kind: 'compiles', ...(warnings.length > 0 && { warnings: warnings.slice(0, maxWarnings) }) };
+}
+
+/** Limits the size of a stored grade. */
+const maxWarnings = 50;
