@@ -5,6 +5,8 @@ export const commandGroups = {
     'watch',
     'grade',
     'hint',
+    'why',
+    'quiz',
     'workbench',
     'replay',
     'try',

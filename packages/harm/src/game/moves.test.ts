@@ -2,8 +2,7 @@ import { Random } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { formatMoves, parseMoves } from './moves.ts';
 
-const all =
-  't1-c12-tell23-confirm31-restart2-wait1-put1-create2-delete3-get1-retry2.7-late21.RequestVoteReply.2-calm13';
+const all = 't1-c12-tell23-confirm31-restart2-wait-put1-create2-delete3-get1-retry2.7-late21.RequestVoteReply.2-calm13';
 
 test('every kind of move is read and written again, and needs no escaping in a URL', () => {
   expect(parseMoves(all)).toHaveLength(13);

@@ -1,0 +1,24 @@
+/** The line of a failure that says what the broken rule is for, and offers `weekend why`. */
+import { purposeOf } from '@weekend/harm/purpose';
+import { t } from '@weekend/messages/t';
+import type { Failure } from '@weekend/workshop/grade';
+import { displayPath, isSameFile } from '@weekend/workshop/paths';
+import { type Stage, stubFile } from '@weekend/workshop/stages';
+import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { colorize } from '@weekend/workshop/terminal/text';
+
+/** Returns undefined for other stages than 03 to 05, and if the code broke no rule. */
+export function offerWhy(
+  stage: Stage,
+  file: string,
+  milestone: string,
+  { kind, mistake }: Failure,
+): string | undefined {
+  const purpose = kind === 'broken' || kind === 'threw' ? purposeOf(stage.name, milestone, mistake) : undefined;
+  return purpose && t(`why-offer-${purpose}`, { command: colorize('cyan', commandFor('why', stage, file)) });
+}
+
+export function commandFor(name: string, stage: Stage, file: string): string {
+  const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(displayPath(file))}`;
+  return `${weekendCommand()} ${name} ${stage.name}${submission}`;
+}

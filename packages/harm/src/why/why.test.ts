@@ -1,0 +1,121 @@
+import { readdirSync } from 'node:fs';
+import { findStage } from '@weekend/grading/stages';
+import { notWritten } from '@weekend/protocol';
+import { describe, expect, test } from 'vitest';
+import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
+import { replay } from '../game/game.ts';
+import { boundHandlers, raftStages, slots, withHandlers } from '../game/stages.ts';
+import { findHarm } from '../search/search.ts';
+import { storedRuns } from '../search/stored-runs.ts';
+import { milestonePurposes, mistakePurposes, purposeOf } from './purpose.ts';
+import { recordRun } from './run.ts';
+import { type Run, tellWhy, type Why, why } from './why.ts';
+
+const calls = 20_000;
+
+const sentencesOf = (result: Why, language: 'en' | 'ja') =>
+  tellWhy(result, language).story.map(({ text, results }) => [text, ...results].join(' '));
+
+test('a vote that is not saved: the story, the deciding call, and the same result each time', async () => {
+  const handlers = await loadHandlers('election', 'mutants/survives-crashes/forgets-its-vote-in-a-crash.ts');
+  const result = await why({ stage: 'election', handlers, references, calls });
+  expect(sentencesOf(result, 'en')).toEqual([
+    'The election timer of n1 fires. n1 becomes a candidate in term 1.',
+    'n1 asks n2 for a vote in term 1. n2 grants it. n1 becomes the leader of term 1.',
+    'n2 crashes and restarts. It has forgotten its vote for n1.',
+    'The election timer of n3 fires. n3 becomes a candidate in term 1.',
+    'n3 asks n2 for a vote in term 1. n2 grants it. n3 becomes the leader of term 1.',
+  ]);
+  expect(tellWhy(result, 'en')).toMatchObject({
+    harm: 'n1 and n3 are both leaders of term 1.',
+    decision: expect.stringContaining('`onRequestVote` in move 2'),
+  });
+  expect(JSON.parse(JSON.stringify(await why({ stage: 'election', handlers, references, calls })))).toEqual(result);
+});
+
+test('Figure 8 ends with different data, and the wrong decision is the first commit', async () => {
+  const handlers = await loadHandlers('log-replication', 'mutants/only-its-own-term/counts-older-terms.ts');
+  const result = await why({ stage: 'log-replication', handlers, references, calls });
+  const { story } = tellWhy(result, 'en');
+  expect(['different-data', 'lost-write']).toContain(result.run?.harm.kind);
+  expect(story.length).toBeLessThanOrEqual(16);
+  expect(result.run?.decision?.handler).toBe('onAppendEntriesReply');
+  expect(story.find(({ isDecision }) => isDecision)).toBe(story.find(({ results }) => /applies/.test(results.join())));
+});
+
+test.each([
+  ['election', 'election-timer/leader-heard-does-not-restart-its-timer', 'no-progress'],
+  ['log-replication', 'commits-by-majority/leader-commits-what-it-appends', 'lost-write'],
+  ['log-replication', 'repairs-logs/never-goes-back', 'no-progress'],
+  ['kv-store', 'exactly-once/applies-every-copy', 'applied-twice'],
+  ['kv-store', 'confirmed-reads/trusts-its-role', 'stale-read'],
+  ['kv-store', 'answered-when-applied/everything-is-done', 'wrong-answer'],
+  ['kv-store', 'same-state-machine/notes-who-leads', 'different-data'],
+] as const)('%s/%s causes %s', async (stage, mutant, kind) => {
+  const stages = withHandlers(references, stage, await loadHandlers(stage, `mutants/${mutant}.ts`));
+  expect(findHarm(stages, { stage, calls }).found?.harm.kind).toBe(kind);
+});
+
+test('an error in a handler is a crash', () => {
+  const election = { ...references.election, onNewerTerm: () => JSON.parse('') };
+  const { found } = findHarm({ ...references, election }, { stage: 'election', calls: 1000 });
+  expect(found?.harm).toMatchObject({ kind: 'crash', values: { error: expect.stringContaining('JSON') } });
+});
+
+test('without harm, the result says so and shows the run of another file, but only for a rule with the same purpose', async () => {
+  const handlers = { ...references.election, onElectionTimeout: () => notWritten('start an election') };
+  const request = { stage: 'election', handlers, references, calls, milestone: 'election-timer' } as const;
+  const result = await why(request);
+  expect(result).toMatchObject({ source: 'stored', purpose: 'progress', run: { rule: 'timer-runs-on' } });
+  expect(tellWhy(result, 'en').notes.join(' ')).toMatch(/not written yet.*for progress.*ANOTHER file/);
+  const forSpeed = await why({ ...request, mistake: { id: 'timer-restarted', values: {} } });
+  expect(forSpeed).toMatchObject({ source: 'none', purpose: 'speed' });
+});
+
+test.each(storedRuns)('the stored run $id does harm only without its rule, and has a story', (stored) => {
+  const run = recordRun(stored.removeRule(references), stored);
+  expect(run?.harm).toBeDefined();
+  expect(replay(references, stored.setup, stored.moves).isOver).toBe(false);
+  const result: Why = {
+    stage: stored.stage,
+    source: 'stored',
+    runs: 1,
+    unwrittenRuns: 0,
+    run: { ...(run as Run), rule: stored.id },
+  };
+  for (const language of ['en', 'ja'] as const)
+    expect(JSON.stringify(tellWhy(result, language))).not.toMatch(/undefined|\{\w+\}/);
+});
+
+describe.each(raftStages)('%s', (stage) => {
+  const harmOf = (handlers: object, calls: number) =>
+    findHarm(withHandlers(references, stage, handlers), { stage, calls }).found;
+
+  // `bench/mutants.ts` searches with the whole budget.
+  test('the variants do no harm in a short search', async () => {
+    for (const name of readdirSync(solutionUrl(stage, 'variants')))
+      expect(harmOf(await loadHandlers(stage, `variants/${name}`), 1500), name).toBeUndefined();
+  });
+
+  test('a correct file with an unwritten handler does no harm', () => {
+    const reference = boundHandlers(references[slots[stage]]);
+    for (const name of Object.keys(reference))
+      expect(harmOf({ ...reference, [name]: () => notWritten(name) }, 2000), name).toBeUndefined();
+  });
+
+  test('each milestone has a purpose, and each listed id exists', () => {
+    const { milestones = [], texts } = findStage(stage) ?? {};
+    const idsOf = (table: object) => Object.values(table).join(' ').split(/\s+/).filter(Boolean);
+    expect(idsOf(milestonePurposes[stage]).sort()).toEqual(milestones.map(({ id }) => id).sort());
+    expect(idsOf(mistakePurposes[stage]).filter((id) => !texts?.en.mistakes[id])).toEqual([]);
+  });
+});
+
+test('a mistake can have another purpose than its milestone', () => {
+  const commits = (holders: string[]) => ({ id: 'committed-without-majority', values: { holders, size: 4 } });
+  expect(purposeOf('election', 'majority')).toBe('safety');
+  expect(purposeOf('election', 'majority', { id: 'majority-ignored', values: {} })).toBe('progress');
+  expect(purposeOf('log-replication', 'commits-by-majority', commits(['n1']))).toBe('safety');
+  expect(purposeOf('log-replication', 'commits-by-majority', commits(['n1', 'n2']))).toBe('convention');
+  expect(purposeOf('gossip', 'majority')).toBeUndefined();
+});
