@@ -1,9 +1,9 @@
 /**
- * 02 · Consistency. The task is in README.md beside this file.
+ * 02 · Consistency. Read the task (README.md) first.
  *
- * Each handler changes `state` directly, uses `world` for everything else, and returns nothing. The other functions
- * return a result and change nothing. Replace each `notWritten(…)` with your code; helper functions of your own are
- * welcome below.
+ * Each handler changes `state` directly, uses `world` for everything else, and returns nothing. The
+ * other functions return a result and change nothing. Replace each `notWritten(…)` with your code;
+ * helper functions of your own are welcome below.
  */
 import type { Consistency } from '@weekend/consistency';
 import { notWritten, type World } from '@weekend/protocol';
@@ -12,8 +12,8 @@ export const consistency: Consistency = {
   // —— eventual: each replica replies at once and regularly sends its data to the others ——
 
   /**
-   * Returns the version that wins: the one with the higher `time`. If the times are equal, all replicas must choose
-   * the same version: compare `writer`, for example.
+   * Returns the version that wins: the one with the higher `time`. If the times are equal, all replicas
+   * must choose the same version: compare `writer`, for example.
    */
   newest(a, b) {
     // Main path.
@@ -26,7 +26,10 @@ export const consistency: Consistency = {
     notWritten('onEventualGet – reply to a read without waiting for another replica');
   },
 
-  /** A client writes. The new version is newer than the one of this replica, whatever the clock shows. Reply at once. */
+  /**
+   * A client writes. The new version is newer than the one of this replica, whatever the clock shows.
+   * Reply at once.
+   */
   onEventualPut(state, client, put, world) {
     // Main path.
     notWritten('onEventualPut – store a value, and reply without waiting for another replica');
@@ -46,7 +49,10 @@ export const consistency: Consistency = {
 
   // —— causal: clients that see an effect also see its causes ——
 
-  /** Returns whether `a` happened before `b`, after it, whether they are equal, or whether they are concurrent. */
+  /**
+   * Returns whether `a` happened before `b`, after it, whether they are equal, or whether they are
+   * concurrent.
+   */
   compareClocks(a, b) {
     // Going further: you can skip this function.
     notWritten('compareClocks – compare two vector clocks');
@@ -58,22 +64,28 @@ export const consistency: Consistency = {
     notWritten('mergeClocks – merge two vector clocks');
   },
 
-  /** A client reads. It has seen everything up to `get.after`. If this replica has not, the client must wait. */
+  /**
+   * A client reads. It has seen everything up to `get.after`. If this replica has not, the client must
+   * wait.
+   */
   onCausalGet(state, client, get, world) {
     // Going further: you can skip this function.
     notWritten('onCausalGet – reply to a read when this replica has everything that the client has seen');
   },
 
   /**
-   * A client writes. It has seen everything up to `put.after`. Number the write, apply it, send it to the other replicas, and
-   * reply.
+   * A client writes. It has seen everything up to `put.after`. Number the write, apply it, send it to
+   * the other replicas, and reply.
    */
   onCausalPut(state, client, put, world) {
     // Going further: you can skip this function.
     notWritten('onCausalPut – apply a write when this replica has everything that the client has seen');
   },
 
-  /** A write of another replica arrived: in order, too early, or repeated. Can a waiting request continue now? */
+  /**
+   * A write of another replica arrived: in order, too early, or repeated. Can a waiting request continue
+   * now?
+   */
   onUpdate(state, from, update, world) {
     // Going further: you can skip this function.
     notWritten('onUpdate – apply a write of another replica after the writes that it depends on');
@@ -94,7 +106,8 @@ export const consistency: Consistency = {
   },
 
   /**
-   * Sequencer only: a replica asks for a number, perhaps repeatedly. Send the numbered write to all replicas, including this one.
+   * Sequencer only: a replica asks for a number, perhaps repeatedly. Send the numbered write to all
+   * replicas, including this one.
    */
   onForward(state, from, forward, world) {
     // Going further: you can skip this function.
@@ -110,36 +123,45 @@ export const consistency: Consistency = {
   // —— linearizable: everything goes through the primary ——
 
   /**
-   * A client reads. All replicas except the primary reply with Refused. The primary returns only values that its backup
-   * has too.
+   * A client reads. All replicas except the primary reply with Refused. The primary returns only values
+   * that its backup has too.
    */
   onPrimaryGet(state, client, get, world) {
     // Going further: you can skip this function.
     notWritten('onPrimaryGet – reply to a read if this replica is the primary, and refuse it otherwise');
   },
 
-  /** A client writes. The primary sends the write to its backup and does not apply it yet. Without a backup it does not wait. */
+  /**
+   * A client writes. The primary sends the write to its backup and does not apply it yet. Without a
+   * backup it does not wait.
+   */
   onPrimaryPut(state, client, put, world) {
     // Going further: you can skip this function.
     notWritten('onPrimaryPut – send a client’s write to the backup before you apply it');
   },
 
   /**
-   * Backup only: a write arrived from the primary of the view with the number `replicate.view`. Apply writes in order,
-   * and reply with the number of the last applied write.
+   * Backup only: a write arrived from the primary of the view with the number `replicate.view`. Apply
+   * writes in order, and reply with the number of the last applied write.
    */
   onReplicate(state, from, replicate, world) {
     // Going further: you can skip this function.
     notWritten('onReplicate – apply the writes of the primary in order, and confirm them');
   },
 
-  /** Primary only: the backup has all writes up to `replicated.number`. Apply them and reply to their clients. */
+  /**
+   * Primary only: the backup has all writes up to `replicated.number`. Apply them and reply to their
+   * clients.
+   */
   onReplicated(state, from, replicated, world) {
     // Going further: you can skip this function.
     notWritten('onReplicated – apply the writes that the backup has, and reply to their clients');
   },
 
-  /** A replica has died, and the operator announces the new roles. Is a request still waiting for the dead replica? */
+  /**
+   * A replica has died, and the operator announces the new roles. Is a request still waiting for the
+   * dead replica?
+   */
   onView(state, view, world) {
     // Going further: you can skip this function.
     notWritten('onView – accept the new roles, and finish the requests that wait for a dead replica');
@@ -148,8 +170,9 @@ export const consistency: Consistency = {
   // —— checking histories ——
 
   /**
-   * Returns the strongest model that this history of one register satisfies: 'linearizable', 'sequential', 'causal', or otherwise
-   * 'eventual'. All operations are `ok`, reads or writes, at most seven, and no value is written twice.
+   * Returns the strongest model that this history of one register satisfies: 'linearizable',
+   * 'sequential', 'causal', or otherwise 'eventual'. All operations are `ok`, reads or writes, at most
+   * seven, and no value is written twice.
    */
   strongestModel(history) {
     // Going further: you can skip this function.
@@ -157,8 +180,8 @@ export const consistency: Consistency = {
   },
 
   /**
-   * Returns whether this history of one register is linearizable. It can also contain `cas`, failed operations, unknown outcomes
-   * and equal values.
+   * Returns whether this history of one register is linearizable. It can also contain `cas`, failed
+   * operations, unknown outcomes and equal values.
    */
   isLinearizable(history) {
     // Going further: you can skip this function.

@@ -1,8 +1,9 @@
 /**
- * 07 · Snapshots (§7; dissertation, chapter 5). The task is in README.md beside this file.
+ * 07 · Snapshots (§7; dissertation, chapter 5). Read the task (README.md) first.
  *
- * Each handler changes `state` directly, uses `world` for everything else, and returns nothing, except for `take`.
- * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
+ * Each handler changes `state` directly, uses `world` for everything else, and returns nothing, except
+ * for `take`. Replace each `notWritten(…)` with your code; helper functions of your own are welcome
+ * below.
  */
 import { notWritten } from '@weekend/protocol';
 import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, type State, termAt } from '@weekend/raft';
@@ -14,8 +15,8 @@ export const snapshots: Snapshots = {
   },
 
   /**
-   * §7. The snapshot is complete. While it was being written, the node may have applied more entries. Remove the log up to
-   * `snapshot.lastIndex`.
+   * §7. The snapshot is complete. While it was being written, the node may have applied more entries.
+   * Remove the log up to `snapshot.lastIndex`.
    */
   onWritten(state, snapshot, world) {
     notWritten('onWritten – remove the entries from the log that are in the snapshot');
@@ -26,7 +27,10 @@ export const snapshots: Snapshots = {
     notWritten('onRestored – restore the state of this node from its snapshot');
   },
 
-  /** Figure 13, sender. `peer` needs entries that this leader has compacted. Send the next part of the snapshot. */
+  /**
+   * Figure 13, sender. `peer` needs entries that this leader has compacted. Send the next part of the
+   * snapshot.
+   */
   sendSnapshot(state, peer, world) {
     notWritten('sendSnapshot – send the next part of the snapshot to a follower that is far behind');
   },
@@ -36,7 +40,10 @@ export const snapshots: Snapshots = {
     notWritten('onInstallSnapshot – store this part, and install the snapshot when all parts have arrived');
   },
 
-  /** Figure 13, sender. A reply arrived: the follower needs part `nextChunk` next. The reply can be late, or a repetition. */
+  /**
+   * Figure 13, sender. A reply arrived: the follower needs part `nextChunk` next. The reply can be late,
+   * or a repetition.
+   */
   onInstallSnapshotReply(state, from, message, world) {
     notWritten('onInstallSnapshotReply – remember which part the follower needs next');
   },

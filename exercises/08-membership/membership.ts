@@ -1,8 +1,8 @@
 /**
- * 08 · Membership changes (§6; dissertation, chapter 4). The task is in README.md beside this file.
+ * 08 · Membership changes (§6; dissertation, chapter 4). Read the task (README.md) first.
  *
- * Each handler changes `state` directly, uses `world` for everything else, and returns what its comment says. Replace
- * each `notWritten(…)` with your code; helper functions of your own are welcome below.
+ * Each handler changes `state` directly, uses `world` for everything else, and returns what its comment
+ * says. Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import { notWritten } from '@weekend/protocol';
 import {
@@ -21,7 +21,10 @@ export const membership: Membership = {
     notWritten('members – find the latest configuration in the log');
   },
 
-  /** §4.1. A client requests a change, perhaps late or twice. `propose` appends a new configuration to the log. */
+  /**
+   * §4.1. A client requests a change, perhaps late or twice. `propose` appends a new configuration to
+   * the log.
+   */
   onChangeMembers(state, from, message, world, propose) {
     notWritten('onChangeMembers – decide whether the leader accepts a change, and propose the new configuration');
   },
@@ -41,7 +44,9 @@ export const membership: Membership = {
     notWritten('majorityIndex – find the last index that a majority of the voters stores');
   },
 
-  /** §4.2.2. The entry with these members is committed. A leader that is no longer a voter steps down. */
+  /**
+   * §4.2.2. The entry with these members is committed. A leader that is no longer a voter steps down.
+   */
   onMembersCommitted(state, members, world) {
     notWritten('onMembersCommitted – make a leader step down when its own removal is committed');
   },

@@ -1,8 +1,9 @@
 /**
- * 09 · Gossip membership (SWIM: Das, Gupta, Motivala, 2002). The task is in README.md beside this file.
+ * 09 · Gossip membership (SWIM: Das, Gupta, Motivala, 2002). Read the task (README.md) first.
  *
- * Each handler changes `state` directly, sends through `world`, and returns nothing, except for `selectUpdates`.
- * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
+ * Each handler changes `state` directly, sends through `world`, and returns nothing, except for
+ * `selectUpdates`. Replace each `notWritten(…)` with your code; helper functions of your own are welcome
+ * below.
  */
 import {
   changeHealthScore,
@@ -18,12 +19,18 @@ import {
 import { notWritten, type World } from '@weekend/protocol';
 
 export const gossip: Membership = {
-  /** §3.1, §4.3. A protocol period begins: suspect the last target if no ack arrived, then ping the next one. */
+  /**
+   * §3.1, §4.3. A protocol period begins: suspect the last target if no ack arrived, then ping the next
+   * one.
+   */
   onProbe(state, world) {
     notWritten('onProbe – suspect the last target if it has not replied, and ping the next member');
   },
 
-  /** §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the target. */
+  /**
+   * §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the
+   * target.
+   */
   onProbeTimeout(state, world) {
     notWritten('onProbeTimeout – ask other members to ping a target that has not replied');
   },
@@ -32,7 +39,10 @@ export const gossip: Membership = {
     notWritten('onPing – reply with an ack');
   },
 
-  /** §3.1. An ack arrived. It confirms one ping: this member's own probe, or a ping that it sent for another member. */
+  /**
+   * §3.1. An ack arrived. It confirms one ping: this member's own probe, or a ping that it sent for
+   * another member.
+   */
   onAck(state, sequence, world) {
     notWritten('onAck – find the ping that this ack confirms, and the member that waits for it');
   },
@@ -42,19 +52,24 @@ export const gossip: Membership = {
     notWritten('onIndirectPing – ping the target for a member that cannot reach it');
   },
 
-  /** §4.2. An update about `update.member` arrived. It can be outdated, and it can be about this member. */
+  /**
+   * §4.2. An update about `update.member` arrived. It can be outdated, and it can be about this member.
+   */
   onUpdate(state, update, world) {
     notWritten('onUpdate – decide whether to accept an update, and refute a false suspicion about this member');
   },
 
-  /** §4.2. The suspicion timer of `member` fired. It is now too late for `member` to refute the suspicion. */
+  /**
+   * §4.2. The suspicion timer of `member` fired. It is now too late for `member` to refute the
+   * suspicion.
+   */
   onSuspicionTimeout(state, member, world) {
     notWritten('onSuspicionTimeout – declare a suspect dead if it has not refuted the suspicion');
   },
 
   /**
-   * §4.1. Return the updates for the next message, at most `limit`. Those that were sent least often come first. Each
-   * one is sent about log n times.
+   * §4.1. Return the updates for the next message, at most `limit`. Those that were sent least often
+   * come first. Each one is sent about log n times.
    */
   selectUpdates(state, to, limit) {
     notWritten('selectUpdates – select the updates for the next message');

@@ -1,8 +1,8 @@
 /**
- * 11 · Secret sharing. The task is in README.md beside this file.
+ * 11 · Secret sharing. Read the task (README.md) first.
  *
- * All arguments and results are plain numbers and arrays. Do not change the arguments. Replace each `notWritten(…)`
- * with your code; helper functions of your own are welcome below.
+ * All arguments and results are plain numbers and arrays. Do not change the arguments. Replace each
+ * `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
 import { notWritten } from '@weekend/protocol';
 import type { SecretSharing } from '@weekend/secret-sharing';
@@ -34,7 +34,10 @@ export const secretSharing: SecretSharing = {
     notWritten('interpolate – calculate the value at `x` of the polynomial through some points in GF(256)');
   },
 
-  /** Splits the secret into `shares` shares. Any `threshold` of them recover it. Uses each random byte once. */
+  /**
+   * Splits the secret into `shares` shares. Any `threshold` of them recover it. Uses each random byte
+   * once.
+   */
   split(secret, shares, threshold, random) {
     notWritten('split – split a secret into shares');
   },
@@ -42,7 +45,9 @@ export const secretSharing: SecretSharing = {
   combine(shares) {
     notWritten('combine – recover the secret from its shares');
   },
-  /** Returns new shares of the same secret, each with its old x. Old and new shares cannot be combined. */
+  /**
+   * Returns new shares of the same secret, each with its old x. Old and new shares cannot be combined.
+   */
   refresh(shares, threshold, random) {
     notWritten('refresh – create new shares of the same secret');
   },

@@ -1,5 +1,5 @@
 /**
- * 12 · Scheduling. The task is in README.md beside this file.
+ * 12 · Scheduling. Read the task (README.md) first.
  *
  * Replace each `notWritten(…)` with your code; helper functions of your own are welcome below.
  */
@@ -12,17 +12,26 @@ export const scheduling: Scheduling = {
     notWritten('fits – check whether a task fits on a machine');
   },
 
-  /** Returns the mean of the scores that apply: bin packing, anti-affinity, affinity. The formulas are in README.md. */
+  /**
+   * Returns the mean of the scores that apply: bin packing, anti-affinity, affinity. The formulas are in
+   * README.md.
+   */
   score(machine: Machine, task: Task): number {
     notWritten('score – calculate how suitable a machine is for a task');
   },
 
-  /** Returns the id of the best among the first `limit` machines that have room. The machines are in random order. */
+  /**
+   * Returns the id of the best among the first `limit` machines that have room. The machines are in
+   * random order.
+   */
   select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
     notWritten('select – choose the best of a few machines that have room for the task');
   },
 
-  /** Starts the tasks that fit, the highest priority first, then in order of arrival. Updates the machines. */
+  /**
+   * Starts the tasks that fit, the highest priority first, then in order of arrival. Updates the
+   * machines.
+   */
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
     notWritten('schedule – start the tasks in the queue that fit on a machine');
   },
@@ -32,25 +41,33 @@ export const scheduling: Scheduling = {
     notWritten('finish – remove a finished task from its machine, and free its resources');
   },
 
-  /** Starts the planned tasks that still fit. Returns the others. With `all-or-nothing`, one conflict rejects all. */
+  /**
+   * Starts the planned tasks that still fit. Returns the others. With `all-or-nothing`, one conflict
+   * rejects all.
+   */
   commit(cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode): Placement[] {
     notWritten('commit – start the planned tasks that still fit');
   },
 
   /**
-   * Returns the ids of the tasks to evict for the new task. Spares every task that can stay. Returns undefined if the
-   * new task would not fit even without all less important tasks.
+   * Returns the ids of the tasks to evict for the new task. Spares every task that can stay. Returns
+   * undefined if the new task would not fit even without all less important tasks.
    */
   preempt(machine: Machine, task: Task): string[] | undefined {
     notWritten('preempt – choose the tasks to evict for a more important task');
   },
 
-  /** Returns the workers to probe, 2 for each task. `draws` are random worker numbers; some occur twice. */
+  /**
+   * Returns the workers to probe, 2 for each task. `draws` are random worker numbers; some occur twice.
+   */
   probe(draws: readonly number[], tasks: number): number[] {
     notWritten('probe – choose the workers that a job asks for their queue lengths');
   },
 
-  /** Returns a worker for each task: those with the shortest queues. `queueLengths[i]` belongs to `workers[i]`. */
+  /**
+   * Returns a worker for each task: those with the shortest queues. `queueLengths[i]` belongs to
+   * `workers[i]`.
+   */
   place(workers: readonly number[], queueLengths: readonly number[], tasks: number): number[] {
     notWritten('place – assign the tasks to the workers with the shortest queues');
   },

@@ -63,7 +63,7 @@ export const election: Election = {
 
   /** §5.2. A reply to a RequestVote arrived. It can be late, or a repetition. */
   onRequestVoteReply(state, from, message, world) {
-    // stub: count the votes, and make this node the leader if it has a majority
+    // stub: count the votes, and become the leader with a majority
     // §5.1: a reply to an older request says nothing about this term.
     if (state.role.kind !== 'candidate' || message.term !== state.currentTerm || !message.voteGranted) return;
     if (!state.role.votes.includes(from)) state.role.votes.push(from);

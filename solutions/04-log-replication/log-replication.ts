@@ -92,7 +92,7 @@ export const logReplication: Replication = {
 
   /** Figure 2 "Leaders"; §5.3, §5.4.2. A reply to an AppendEntries arrived. It can be late, or a repetition. */
   onAppendEntriesReply(state, from, message, world) {
-    // stub: update what this leader knows about the follower, and commit entries
+    // stub: update the follower’s indexes, and commit entries
     // §5.1: a reply to an older request says nothing about this term.
     if (state.role.kind !== 'leader' || message.term !== state.currentTerm) return;
     const { nextIndex, matchIndex } = state.role;

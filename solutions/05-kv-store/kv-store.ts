@@ -36,9 +36,9 @@ export const kvStore: KeyValue = {
     // stub: handle a read or a write of a client
     // stub keeps: const { id, ask } = request;
     // stub keeps: // Going further: keep each of these three lines until you reach its step.
-    // stub keeps: if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags – store the flags and indexes of a key');
-    // stub keeps: if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists – read or delete all keys with a prefix');
-    // stub keeps: if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas – write only if the key has not changed');
+    // stub keeps: if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
+    // stub keeps: if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
+    // stub keeps: if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
     const { id, ask } = request;
     switch (ask.kind) {
       case 'get':
@@ -82,7 +82,7 @@ export const kvStore: KeyValue = {
 
   /** This node is no longer the leader. Which clients still wait for a reply? */
   onDeposed(state, world) {
-    // stub: reply to the clients that still wait when this node is no longer the leader
+    // stub: reply to the clients that still wait
     const { kv } = state;
     for (const { from, id } of kv.writes) reply(world, from, id, { kind: 'unknown' });
     for (const { from, id } of kv.reads) reply(world, from, id, { kind: 'not-leader', leader: null });
@@ -100,7 +100,7 @@ export const kvStore: KeyValue = {
 
   /** §8. A reply to a ConfirmLeader arrived. It can be late, or a repetition. */
   onConfirmLeaderReply(state, from, message, world) {
-    // stub: count the nodes that confirm this leader, and reply to the waiting reads
+    // stub: count the confirmations, and reply to the waiting reads
     const { term, round } = message;
     const { kv } = state;
     if (state.role.kind !== 'leader' || term !== state.currentTerm || round !== kv.round) return;

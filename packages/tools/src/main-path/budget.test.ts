@@ -1,26 +1,38 @@
-/** Tests that the main path stays small enough for a weekend, and that the tasks describe it correctly. */
+/** Tests that the main path stays small enough for a weekend. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { slug } from '@weekend/book/slug';
-import { furtherHandlers } from '@weekend/workshop/main-path';
+import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
-import { mainPathStages, type Stage } from '@weekend/workshop/stages';
+import { findStage, mainPathStages, type Stage } from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 import { solveMainPath, withoutComments } from './solve.ts';
 
-test('a student adds at most 350 lines to the stubs', () => {
-  const added = (stage: Stage): number =>
-    countLines(solveMainPath(stage)) - countLines(workspacePaths.originalStub(stage));
-  expect(mainPathStages.reduce((sum, stage) => sum + added(stage), 0)).toBeLessThanOrEqual(350);
+const addedLines = (stage: Stage): number =>
+  countLines(solveMainPath(stage)) - countLines(workspacePaths.originalStub(stage));
+
+test('a student adds at most 230 lines to the stubs, and at most 70 in stage 05', () => {
+  expect(mainPathStages.reduce((sum, stage) => sum + addedLines(stage), 0)).toBeLessThanOrEqual(230);
+  expect(addedLines(findStage('kv-store', 'count lines'))).toBeLessThanOrEqual(70);
 });
 
-test('a student reads at most 10,000 words: the introduction, the tasks, the linked sections and the stubs', () => {
+test.for(mainPathStages)('each step of $name is short, and its code fits into a terminal', (stage) => {
+  for (const { heading, markdown } of readTask(stage, 'en').steps) {
+    expect(countWords(markdown), heading).toBeLessThanOrEqual(190);
+    for (const { code } of findCodeBlocks(markdown)) expect(code, heading).not.toMatch(/.{77}/);
+  }
+});
+
+test('a student reads at most 8,000 words: the introduction, the tasks, the linked sections and the stubs', () => {
   const tasks = mainPathStages.map(mainPartOfTask);
-  const links = new Set(tasks.join().match(/(?<=\/book\/en\/)[^)]+/g));
+  const links = new Set(tasks.join().match(/(?<=\/book\/en\/)(?!break-raft)[^)]+/g));
   expect(links.size).toBeGreaterThanOrEqual(tasks.length);
   const texts = [...['00-introduction.md', ...links].map(readBook), ...tasks, ...mainPathStages.map(mainComments)];
-  expect(countWords(texts.join('\n'))).toBeLessThanOrEqual(10_000);
+  expect(countWords(texts.join('\n'))).toBeLessThanOrEqual(8_000);
 });
 
 const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
@@ -39,20 +51,22 @@ const countWords = (markdown: string): number =>
     .split(/\s+/)
     .filter((word) => /\w/.test(word)).length;
 
-const mainPartOfTask = ({ folder }: Stage): string =>
-  read('exercises', folder, 'README.md')
-    .split(/^(?=#+ )/m)
-    .filter((section) => !/^#+ Going further/.test(section))
-    .join('');
+/** Returns the introduction and the steps of the main path, with their links to the book. */
+function mainPartOfTask(stage: Stage): string {
+  const { introduction, steps } = readTask(stage, 'en');
+  const main = steps.filter(({ milestones: [first] }) => !first || !isGoingFurther(stage, first));
+  const texts = main.map(({ heading, markdown, book }) => `${heading}\n${markdown}\n[${book?.title}](${book?.href})`);
+  return [introduction, ...texts].join('\n');
+}
 
 /** Returns the section that a link names, or the whole chapter. */
 function readBook(link: string): string {
   const [file = '', anchor] = link.split('#');
   const chapter = read('docs/book/en', file);
   if (anchor === undefined) return chapter;
-  const section = chapter.split(/^## /m).find((each) => slug(each.slice(0, each.indexOf('\n'))) === anchor);
-  if (section === undefined) throw new Error(`Cannot count the words of ${link}: the section does not exist`);
-  return section;
+  const heading = [...chapter.matchAll(/^(#+) (.*)/gm)].find(([, , title = '']) => slug(title) === anchor);
+  if (!heading) throw new Error(`Cannot count the words of ${link}: the section does not exist`);
+  return chapter.slice(heading.index).split(new RegExp(`\\n(?=#{1,${heading[1]?.length}} )`))[0] as string;
 }
 
 const mainComments = (stage: Stage): string =>

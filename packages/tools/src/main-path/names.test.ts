@@ -1,0 +1,174 @@
+/** Tests that a task explains each name of the framework that its solution needs, and that its steps are complete. */
+import { globSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { slug } from '@weekend/book/slug';
+import { isGoingFurther } from '@weekend/workshop/main-path';
+import { root } from '@weekend/workshop/paths';
+import { mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
+import { type Step, withoutTerminal } from '@weekend/workshop/steps';
+import { readTask, taskFile } from '@weekend/workshop/task';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { type Node, parseSync, visitorKeys } from 'oxc-parser';
+import { describe, expect, test } from 'vitest';
+import { solveMainPath, withoutComments } from './solve.ts';
+
+describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
+  const textOf = (stage: Stage): string => readFileSync(join(root, taskFile(stage, language)), 'utf8');
+  const mainSteps = (stage: Stage): Step[] =>
+    readTask(stage, language).steps.filter(({ milestones: [first] }) => first && !isGoingFurther(stage, first));
+  const textUpTo = (stage: Stage, steps: Step[]): string =>
+    [readTask(stage, language).introduction, ...steps.map(({ markdown }) => markdown)].join('\n');
+  /** A student may begin with stage 03, so only the Raft stages build on each other. */
+  const earlierText = (stage: Stage): string =>
+    mainPathStages
+      .filter(
+        (each) => each.number < stage.number && [each, stage].every(({ imports }) => imports.includes('@weekend/raft')),
+      )
+      .map((each) => textUpTo(each, mainSteps(each)))
+      .join('\n');
+
+  test.for(mainPathStages)('the steps of $name explain the names of each function by its last step', (stage) => {
+    const steps = mainSteps(stage);
+    const missing = [...namesByHandler(stage)].flatMap(([handler, names]) => {
+      const count = 1 + steps.findLastIndex(({ markdown }) => markdown.includes(`\`${handler}\``));
+      const known = codeWords(`${earlierText(stage)}\n${textUpTo(stage, steps.slice(0, count))}`);
+      return names.filter((name) => !known.has(name)).map((name) => `${handler}: ${name}`);
+    });
+    expect(missing).toEqual([]);
+  });
+
+  test.for(stages.filter(({ mainPath }) => !mainPath))(
+    'the task of $name explains the names of its reference',
+    (stage) => {
+      const known = codeWords(`${earlierText(stage)}\n${textOf(stage)}`);
+      const names = new Set([...namesByHandler(stage).values()].flat());
+      expect(names.size).toBeGreaterThan(0);
+      expect([...names].filter((name) => !known.has(name))).toEqual([]);
+    },
+  );
+
+  test.for(mainPathStages)('each milestone of $name has one step, and each step a section of the book', (stage) => {
+    const { steps } = readTask(stage, language);
+    expect(steps.flatMap(({ milestones }) => milestones).sort()).toEqual(stage.milestones.map(({ id }) => id).sort());
+    expect(steps.map(({ milestones }) => milestones)).toEqual(
+      readTask(stage, 'en').steps.map(({ milestones }) => milestones),
+    );
+    for (const { heading, number, book } of steps) {
+      expect(heading).toMatch(new RegExp(`^\\S+ ${number}[:：]`));
+      const [file = '', anchor] = book?.href.split('#') ?? [];
+      const headings = readFileSync(join(root, 'exercises', stage.folder, file), 'utf8').match(/(?<=^#+ ).*/gm);
+      expect(headings?.map(slug), heading).toContain(anchor);
+    }
+    // The grader reaches the milestones of the main path in the order of the steps.
+    const order = stage.milestones.map(({ id }) => id).filter((id) => !isGoingFurther(stage, id));
+    expect(mainSteps(stage).flatMap(({ milestones }) => milestones)).toEqual(order);
+  });
+
+  test.for(stages)('the task of $name ends with folded rules, and marks its commands', (stage) => {
+    expect(textOf(stage)).toMatch(/<\/details>\n$/);
+    expect(readTask(stage, language).rules?.markdown).toBeTruthy();
+    expect(withoutTerminal(textOf(stage))).not.toMatch(/\b(npx|npm|curl) /);
+  });
+});
+
+/** Returns the words in the code blocks and code spans of a text. */
+const codeWords = (markdown: string): Set<string> =>
+  new Set(
+    (markdown.match(/```[\s\S]*?```|``.+?``|`[^`]+`/g) ?? []).flatMap((code) => [
+      ...(code.match(/\w+/g) ?? []),
+      ...(code.match(/[\w-]+/g) ?? []),
+    ]),
+  );
+
+/** Returns the framework's names that each written function uses, also through the functions that it calls. */
+function namesByHandler(stage: Stage): Map<string, string[]> {
+  const { body } = parseSync('stage.ts', solveMainPath(stage)).program;
+  const framework = frameworkNames(stage);
+  const imported = new Set(
+    body.flatMap((node) => (node.type === 'ImportDeclaration' ? node.specifiers : [])).map(({ local }) => local.name),
+  );
+  const given = namesIn(
+    parseSync('stub.ts', withoutComments(workspacePaths.originalStub(stage)).replaceAll(/^import [^;]*;/gm, ''))
+      .program,
+  );
+  const helpers = body.filter(({ type }) => /^(Function|Variable|Class)Declaration$/.test(type));
+  const own = new Set(body.flatMap((node) => descendants(node)).flatMap(declaredField));
+  const isExplainable = (name: string): boolean =>
+    framework.has(name) && !foreignNames.has(name) && !own.has(name) && !given.includes(name);
+  const exported = body.filter(({ type }) => type === 'ExportNamedDeclaration').flatMap((node) => descendants(node));
+  const handlers = exported.flatMap((node) =>
+    node.type === 'Property' && node.key.type === 'Identifier' && stage.handlers.includes(node.key.name)
+      ? [[node.key.name, node.value] as const]
+      : [],
+  );
+  return new Map(
+    handlers.map(([handler, node]) => {
+      const reached = new Set<Node>([node]);
+      const variables = new Set<string>();
+      for (const each of reached) {
+        for (const name of descendants(each).flatMap(identifier)) variables.add(name);
+        for (const helper of helpers)
+          if (variables.has(descendants(helper).flatMap(identifier)[0] ?? '')) reached.add(helper);
+      }
+      const used = [
+        ...[...reached].flatMap(namesIn),
+        ...[...variables].filter((name) => imported.has(name) && name !== 'notWritten'),
+      ];
+      return [handler, [...new Set(used)].filter(isExplainable)];
+    }),
+  );
+}
+
+/** Returns a node and all nodes in it, without the types of values. */
+const descendants = (node: Node): Node[] => [
+  node,
+  ...(visitorKeys[node.type] ?? [])
+    .filter((key) => !/^(type\w+|returnType)$/.test(key))
+    .flatMap((key) => node[key as keyof Node] as unknown as Node | Node[])
+    .filter(Boolean)
+    .flatMap(descendants),
+];
+
+const identifier = (node: Node): string[] => (node.type === 'Identifier' ? [node.name] : []);
+
+const declaredField = (node: Node): string[] =>
+  node.type === 'TSPropertySignature' || node.type === 'TSMethodSignature' ? identifier(node.key) : [];
+
+/** Returns the fields and strings in a piece of code. */
+const namesIn = (code: Node): string[] =>
+  descendants(code).flatMap((node) => {
+    if (node.type === 'MemberExpression' && !node.computed)
+      return identifier(node.object)[0] === 'Array' ? [] : identifier(node.property);
+    if (node.type === 'Property' && !node.computed) return identifier(node.key);
+    return node.type === 'Literal' && typeof node.value === 'string' ? [node.value] : [];
+  });
+
+/** Returns the exports, fields and strings in the sources of the packages that a stage may import. */
+function frameworkNames({ imports }: Stage): Set<string> {
+  const files = imports.flatMap((name) =>
+    globSync(join(root, 'packages', basename(name), 'src/**/!(*.test|*.suite).ts')),
+  );
+  const code = withoutComments(files.map((file) => readFileSync(file, 'utf8')).join('\n'));
+  return new Set(code.match(/(?<=export (const|function|\* as) )\w+|\w+(?=\??[:(<])|(?<=')[\w-]+(?=')/g));
+}
+
+/** Names of the language, and of the references' own objects, that also occur in the framework. */
+const foreignNames = new Set([
+  ...['string', 'worker', 'queueLength'],
+  ...[
+    Array,
+    Array.prototype,
+    JSON,
+    Map.prototype,
+    Math,
+    Number,
+    Object,
+    Promise,
+    Promise.prototype,
+    Set.prototype,
+    String.prototype,
+  ]
+    .flatMap((each) => Object.getOwnPropertyNames(each))
+    // The framework has fields with these names too.
+    .filter((name) => !['entries', 'from', 'log', 'name'].includes(name)),
+]);

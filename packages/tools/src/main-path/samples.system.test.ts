@@ -1,0 +1,59 @@
+/** Tests that each code sample of a task compiles in the stub, where the task puts it. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { typeCheck } from '@weekend/runner/grade/type-check';
+import { root } from '@weekend/workshop/paths';
+import { type Stage, stages } from '@weekend/workshop/stages';
+import { readTask, taskFile } from '@weekend/workshop/task';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, test } from 'vitest';
+
+/** Matches a block of TypeScript, or a code span. */
+const code = /^```ts\n([\s\S]*?)^```|^```[\s\S]*?^```|`([^`\n]+)`/gm;
+
+/** Matches the spans in a step that a student can copy: calls with their arguments, and fields of the state. */
+const expression = /^(await )?\w+(\.\w+)*\([^…]*\)$|^(state|message|world|ask)\.[\w.]+$/;
+
+interface Sample {
+  code: string;
+  /** The function that the text has named last. Missing for a declaration, which belongs at the top level. */
+  handler: string | undefined;
+}
+
+function samplesIn(stage: Stage, text: string, withSpans: boolean): Sample[] {
+  let handler: string | undefined;
+  return [...text.matchAll(code)].flatMap(([, block, span = '']): Sample[] => {
+    if (stage.handlers.includes(span)) handler = span;
+    if (block) return [{ code: block, handler: /^(declare|function) /.test(block) ? undefined : handler }];
+    return withSpans && handler && expression.test(span) ? [{ code: `void (${span});`, handler }] : [];
+  });
+}
+
+/** Returns the stub with a copy of its object for each sample, in which the sample replaces the function's `notWritten`. */
+function insert(stage: Stage, samples: readonly Sample[]): string {
+  const stub = workspacePaths.originalStub(stage);
+  const object = stub.slice(stub.search(/^export const/m)).replace(/^export const \w+/, '');
+  const copies = samples.map(({ code, handler }, index) => {
+    if (!handler) return code;
+    const call = new RegExp(`notWritten\\(\\s*'${handler} `);
+    return `const copy${index}${object.replace(call, (found) => `${code}\n${found}`)}`;
+  });
+  return [stub, ...copies].join('\n');
+}
+
+test.for(stages)('the samples of $name compile, in both languages', async (stage) => {
+  const found = (['en', 'ja'] as const).flatMap((language) => [
+    ...samplesIn(stage, readFileSync(join(root, taskFile(stage, language)), 'utf8'), false),
+    ...readTask(stage, language)
+      .steps.filter(({ heading }) => !/going further|発展/.test(heading))
+      .flatMap(({ markdown }) => samplesIn(stage, markdown, true)),
+  ]);
+  const samples = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
+  if (stage.mainPath) expect(samples.length).toBeGreaterThan(2);
+  const text = insert(stage, samples);
+  const result = await typeCheck(submission(text, `${stage.name}.ts`), stage.imports);
+  const warnings = result.kind === 'compiles' ? (result.warnings ?? []) : [];
+  expect(warnings.map(({ line, message }) => `${text.split('\n')[line - 1]}: ${message}`)).toEqual([]);
+  expect(result).toEqual({ kind: 'compiles' });
+});
