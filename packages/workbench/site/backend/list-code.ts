@@ -1,7 +1,7 @@
 /** Provides the modules that the playground and the pictures run: the learner's files, the references and the mutants. */
 import { RestrictionError } from '@weekend/runner/isolation/problem-text';
 import { type CodeVersions, findCodeVersions } from '../../server/code/code-versions.ts';
-import type { Module } from '../../server/http-types.ts';
+import type { InstrumentedCode, Module } from '../../server/http-types.ts';
 import { callCompiler } from '../compiler/client.ts';
 import { linkModules } from '../compiler/link.ts';
 import { loadData, type SiteStage } from '../data.ts';
@@ -14,6 +14,14 @@ export async function listCode(): Promise<CodeVersions> {
   const imports = stages.flatMap((stage) => stage.imports);
   solutions ??= modules.map((module) => ({ ...module, url: linkModules(module.file, files, imports) }));
   return findCodeVersions([...(await Promise.all(stages.map(learnerModule))), ...solutions]);
+}
+
+export async function instrumentCode(name: string): Promise<InstrumentedCode> {
+  const [stages, { instrument }] = await Promise.all([loadData('stages'), import('@weekend/runner/lines/instrument')]);
+  const stage = stages.find((each) => each.name === name);
+  if (!stage) return { url: '', sources: {} };
+  const sources = filesOf(stage);
+  return { url: linkModules(stage.file, await callCompiler('compile', sources), stage.imports, instrument), sources };
 }
 
 async function learnerModule(stage: SiteStage): Promise<Module> {

@@ -33,6 +33,9 @@ routes.get('/task/:stage/:language', async (c) =>
   c.json(await loadData(`task/${c.req.param('stage')}.${c.req.param('language')}`)),
 );
 routes.get('/code', async (c) => c.json(await listCode()));
+routes.get('/instrumented/:stage', async (c) =>
+  c.json(await (await import('./list-code.ts')).instrumentCode(c.req.param('stage'))),
+);
 routes.get('/grade/:stage', async (c) => {
   const { grade, ...standing } = grades.standing(c.req.param('stage'));
   return c.json({ ...standing, grade: grade && (await grader()).lastGrade(grade.stage) });

@@ -26,7 +26,10 @@ export function DrawnLanes({ layout, verdict, selected, onSelect }: { layout: La
   const form = useRef<HTMLFormElement>(null);
   const html = drawLayout(layout, { language: language.value, verdict, isSelectable: onSelect !== undefined });
   useLayoutEffect(() => {
-    for (const radio of form.current?.querySelectorAll('input') ?? []) radio.checked = radio.value === `${selected}`;
+    for (const event of form.current?.querySelectorAll<HTMLElement>('[data-event]') ?? []) {
+      const isSelected = event.classList.toggle('lanes-selected', event.dataset.event === `${selected}`);
+      for (const radio of event.querySelectorAll('input')) radio.checked = isSelected;
+    }
   }, [html, selected]);
   return (
     <form

@@ -22,15 +22,14 @@ export const History: FunctionComponent<HistoryProps> = ({ game, restored, lanes
   const changed = restored && firstDifference(layOutGame(game), layout);
   useLayoutEffect(() => {
     const box = place.current;
-    const event = box?.querySelector<HTMLElement>(`[data-event="${changed}"]`);
-    event?.classList.add('puzzle-changed');
+    const event = box?.querySelector('.lanes-selected');
     const distance = event && box && event.getBoundingClientRect().top - box.getBoundingClientRect().top;
     box?.scrollBy(0, typeof distance === 'number' ? distance - box.clientHeight / 3 : box.scrollHeight);
   });
   const w = words.value.puzzle;
   return (
     <Scroller place={place} class="puzzle-history" label={w.history}>
-      <DrawnLanes layout={layout} verdict={game.harm && harmTitle(game.harm.kind, language.value)} />
+      <DrawnLanes layout={layout} selected={changed} verdict={game.harm && harmTitle(game.harm.kind, language.value)} />
       {layout.events.length === 0 && <p class="quiet">{w.nothingYet}</p>}
     </Scroller>
   );

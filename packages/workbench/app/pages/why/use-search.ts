@@ -1,0 +1,34 @@
+/** Starts the search of `why` for the student's current file, and ends it when the component disappears. */
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { getJson } from '../server.ts';
+import type { WhyAnswer, WhyJob } from './worker.ts';
+
+export type Search = 'searching' | 'timed-out' | { error: string } | WhyAnswer;
+
+/** In milliseconds. The search needs a few seconds. */
+const timeout = 60_000;
+
+export function useSearch(stage: string, milestone: string, mistake: string | undefined): Search {
+  const search = useSignal<Search>('searching');
+  useEffect(() => {
+    search.value = 'searching';
+    const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: 'why' });
+    const timer = setTimeout(() => end('timed-out'), timeout);
+    let isOver = false;
+    function end(result: Search): void {
+      if (!isOver) search.value = result;
+      isOver = true;
+      clearTimeout(timer);
+      worker.terminate();
+    }
+    worker.addEventListener('message', ({ data }: MessageEvent<Search>) => end(data));
+    worker.addEventListener('error', ({ message }) => end({ error: message ?? 'worker.js' }));
+    Promise.all([getJson<WhyJob['code']>('/api/code'), getJson<WhyJob['instrumented']>(`/api/instrumented/${stage}`)]).then(
+      ([code, instrumented]) => worker.postMessage({ stage, milestone, mistake, code, instrumented }),
+      (error: unknown) => end({ error: String(error) }),
+    );
+    return () => end('searching');
+  }, [stage, milestone, mistake]);
+  return search.value;
+}

@@ -1,0 +1,85 @@
+/** Answers "Why does this matter?": a run in which the student's file does harm, as a story and as a diagram. */
+import type { Run } from '@weekend/harm/why';
+import type { FunctionComponent } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { language, words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { Lanes } from '../parts/lanes.tsx';
+import { useSearch } from './use-search.ts';
+import type { WhyAnswer } from './worker.ts';
+import './why.css';
+
+interface WhyProps {
+  stage: string;
+  milestone: string;
+  /** The id of the milestone's mistake. */
+  mistake?: string | undefined;
+  /** Receives the lines that made the wrong decision. */
+  onLines(lines: { file: string; line: number }[]): void;
+}
+
+export const Why: FunctionComponent<WhyProps> = ({ stage, milestone, mistake, onLines }) => {
+  const search = useSearch(stage, milestone, mistake);
+  const section = useRef<HTMLElement>(null);
+  const answer = typeof search === 'object' && 'texts' in search ? search : undefined;
+  // The button that started the search has disappeared.
+  useEffect(() => section.current?.focus(), []);
+  useEffect(() => {
+    const lines = answer?.run?.decision?.lines ?? [];
+    if (lines.length > 0) onLines(lines);
+    if (answer && document.activeElement === section.current) section.current?.scrollIntoView({ block: 'start' });
+  }, [answer]);
+  const w = words.value.puzzle;
+  const status = search === 'searching' ? w.searching : search === 'timed-out' ? w.searchTimedOut : undefined;
+  return (
+    <section ref={section} class="why" tabIndex={-1}>
+      <p role="status" class={answer ? 'why-heading' : 'quiet'}>
+        {answer?.texts[language.value].heading ?? status}
+        {typeof search === 'object' && 'error' in search && w.searchFailed(search.error)}
+      </p>
+      {answer && <Story {...answer} />}
+    </section>
+  );
+};
+
+const Story: FunctionComponent<WhyAnswer> = ({ run, texts }) => {
+  const { notes, story, harm, decision, verdict } = texts[language.value];
+  return (
+    <>
+      {notes.map((note) => (
+        <p key={note}>
+          <InlineCode text={note} />
+        </p>
+      ))}
+      {story.length > 0 && (
+        <ol>
+          {story.map(({ text, results, isDecision }, i) => (
+            <li key={i} class={isDecision ? 'why-decision' : undefined}>
+              <InlineCode text={[text, ...results].join(language.value === 'ja' ? '' : ' ')} />
+            </li>
+          ))}
+        </ol>
+      )}
+      {harm && (
+        <p class="why-harm">
+          <InlineCode text={harm} />
+        </p>
+      )}
+      {decision && (
+        <p>
+          <InlineCode text={decision} />
+        </p>
+      )}
+      {run?.decision?.lines[0] && <pre>{run.decision.lines.map(({ line, text }) => `${line} ${text}\n`)}</pre>}
+      {run && <Diagram run={run} verdict={verdict} />}
+    </>
+  );
+};
+
+/** A last move `calm` has hundreds of events. The diagram shows all events before it, and the most important ones of it. */
+const Diagram: FunctionComponent<{ run: Run; verdict: string | undefined }> = ({ run, verdict }) => {
+  const { trace, starts, moves, deciding, decision } = run;
+  const byHand = moves.includes('calm') ? (starts.at(-1) ?? 0) : trace.length;
+  const keep = [...Array.from({ length: byHand }, (_, i) => i), decision?.event ?? 0];
+  return <Lanes {...{ trace, deciding, verdict, keep }} selected={decision?.event} maxEvents={2 * starts.length + 10} />;
+};

@@ -1,0 +1,51 @@
+/** Runs `why` in a worker, so that the page stays usable and can end an endless loop. */
+import { type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
+import { harmTitle } from '@weekend/harm/puzzles';
+import { startRecording } from '@weekend/protocol/execution';
+import type { CodeVersions } from '../../../server/code/code-versions.ts';
+import type { InstrumentedCode } from '../../../server/http-types.ts';
+import type { Language } from '../../../server/language.ts';
+import { loadReferences, loadStage } from '../parts/load-references.ts';
+
+export interface WhyJob {
+  stage: RaftStage;
+  milestone: string;
+  /** The id of the milestone's mistake. */
+  mistake: string | undefined;
+  code: CodeVersions;
+  instrumented: InstrumentedCode;
+}
+
+/** Has the texts in each language, so that a change of the language needs no new search. */
+export interface WhyAnswer {
+  run: Run | undefined;
+  texts: Record<Language, WhyText & { verdict: string | undefined }>;
+}
+
+// The search calls the student's handlers many thousand times, and each call may print.
+for (const name of ['log', 'info', 'debug', 'warn', 'error'] as const) console[name] = () => {};
+
+addEventListener('message', ({ data }: MessageEvent<WhyJob>) => {
+  search(data).then(postMessage, (error: unknown) => postMessage({ error: String(error) }));
+});
+
+async function search({ stage, milestone, mistake, code, instrumented }: WhyJob): Promise<WhyAnswer> {
+  const result = await why({
+    stage,
+    milestone,
+    mistake,
+    handlers: await loadStage(stage, code.list[stage]?.mine),
+    references: await loadReferences(code),
+    async loadInstrumented() {
+      startRecording();
+      const sources = Object.entries(instrumented.sources).map(([file, text]) => [file, text.split(/\r\n?|\n/)]);
+      return { handlers: await loadStage(stage, instrumented.url), sources: Object.fromEntries(sources) };
+    },
+  });
+  const { run } = result;
+  const tell = (language: Language): WhyAnswer['texts'][Language] => ({
+    ...tellWhy(result, language),
+    verdict: run && harmTitle(run.harm.kind, language),
+  });
+  return { run, texts: { en: tell('en'), ja: tell('ja') } };
+}
