@@ -4,7 +4,8 @@ import { changedFacts, changedLog, topics } from './node-changes.ts';
 import { isClient, participants, type Turn } from './turns.ts';
 
 interface Choice {
-  deciding: number | undefined;
+  /** -1 if no event is deciding. */
+  deciding: number;
   keep: readonly number[];
   maxEvents: number;
 }

@@ -10,6 +10,7 @@ import { route } from '../../router.ts';
 import { loadReferences } from '../parts/load-references.ts';
 import { getJson } from '../server.ts';
 import { Play } from './play.tsx';
+import '../parts/parts.css';
 import './puzzle.css';
 
 export const Puzzle: FunctionComponent = () => {

@@ -24,7 +24,10 @@ export function useSearch(stage: string, milestone: string, mistake: string | un
     }
     worker.addEventListener('message', ({ data }: MessageEvent<Search>) => end(data));
     worker.addEventListener('error', ({ message }) => end({ error: message ?? 'worker.js' }));
-    Promise.all([getJson<WhyJob['code']>('/api/code'), getJson<WhyJob['instrumented']>(`/api/instrumented/${stage}`)]).then(
+    Promise.all([
+      getJson<WhyJob['code']>('/api/code'),
+      getJson<WhyJob['instrumented']>(`/api/instrumented/${stage}`),
+    ]).then(
       ([code, instrumented]) => worker.postMessage({ stage, milestone, mistake, code, instrumented }),
       (error: unknown) => end({ error: String(error) }),
     );

@@ -81,5 +81,7 @@ const Diagram: FunctionComponent<{ run: Run; verdict: string | undefined }> = ({
   const { trace, starts, moves, deciding, decision } = run;
   const byHand = moves.includes('calm') ? (starts.at(-1) ?? 0) : trace.length;
   const keep = [...Array.from({ length: byHand }, (_, i) => i), decision?.event ?? 0];
-  return <Lanes {...{ trace, deciding, verdict, keep }} selected={decision?.event} maxEvents={2 * starts.length + 10} />;
+  return (
+    <Lanes {...{ trace, deciding, verdict, keep }} selected={decision?.event} maxEvents={2 * starts.length + 10} />
+  );
 };

@@ -1,6 +1,7 @@
 /** Runs `why` in a worker, so that the page stays usable and can end an endless loop. */
-import { type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
+
 import { harmTitle } from '@weekend/harm/puzzles';
+import { type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
 import { startRecording } from '@weekend/protocol/execution';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { InstrumentedCode } from '../../../server/http-types.ts';

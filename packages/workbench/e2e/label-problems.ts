@@ -1,0 +1,28 @@
+/** Finds texts that overlap or are cut off, from the positions that the browser gave them. */
+import type { Locator } from 'playwright-core';
+
+/** Returns one sentence for each line of text that leaves its element or covers another line. */
+export const labelProblems = (elements: Locator): Promise<string[]> =>
+  elements.evaluateAll((roots) => {
+    function linesOf(root: Element): { text: string; box: DOMRect }[] {
+      const visible = [...root.querySelectorAll('*')].filter((each) => getComputedStyle(each).clipPath === 'none');
+      const texts = visible.flatMap((each) => [...each.childNodes].filter((node) => node instanceof Text));
+      return texts.flatMap((node) => {
+        const range = new Range();
+        range.selectNode(node);
+        return node.data.trim() ? [...range.getClientRects()].map((box) => ({ text: node.data, box })) : [];
+      });
+    }
+    // The box of a line includes the room for accents, so neighbouring lines share a few pixels.
+    const overlap = (a: DOMRect, b: DOMRect): boolean =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.min(a.height, b.height) / 3;
+    return roots.flatMap((root) => {
+      const { left, right } = root.getBoundingClientRect();
+      const lines = linesOf(root);
+      return lines.flatMap(({ text, box }, i) => [
+        ...(box.left < left - 1 || box.right > right + 1 ? [`"${text}" is cut off`] : []),
+        ...lines.slice(0, i).flatMap((other) => (overlap(box, other.box) ? `"${text}" covers "${other.text}"` : [])),
+      ]);
+    });
+  });
