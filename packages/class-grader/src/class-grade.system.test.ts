@@ -43,6 +43,7 @@ test('each submission gets its points, and the reports contain all of them', lon
 
   const out = `${folder}-graded`;
   expect(readdirSync(join(out, 'students'))).toHaveLength(5);
+  expect(readFileSync(join(out, 'students/2-bob.html'), 'utf8')).toContain('class="lanes-event lanes-deciding"');
   expect(readFileSync(join(out, 'class.html'), 'utf8')).toContain('bob');
   expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,10,100,10,passed');
 });

@@ -78,15 +78,17 @@ export class RowWriter {
   }
 
   /** Combines equal messages to several receivers in one row. */
-  #sends({ sends, known }: Turn): Row[] {
+  #sends({ node, sends, known }: Turn): Row[] {
     const rows: MessageRow[] = [];
-    for (const sent of sends.filter(({ to }) => this.#options.lanes.includes(laneOf(to))).slice(0, maxSends)) {
+    const shown = sends.filter(({ to }) => this.#options.lanes.includes(laneOf(to))).slice(0, maxSends);
+    for (const sent of shown) {
       const row = this.#message(sent, known.has(sent.to) ? 'open' : undefined);
       const last = rows.at(-1);
       if (last?.text === row.text && last.details === row.details && !last.to.includes(sent.to)) last.to.push(sent.to);
       else rows.push(row);
     }
-    return rows;
+    const count = sends.length - shown.length;
+    return [...rows, ...note(node, count > 0 ? [label('more-sent', { count })] : [], 'quiet')];
   }
 
   #message(traced: TracedMessage<Shape>, remark: MessageRow['remark']): MessageRow {
