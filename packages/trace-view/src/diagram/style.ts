@@ -31,7 +31,7 @@ export const lanesStyle: string = `
 /* In a narrow diagram, a note can cover several lanes. Then it names its node. */
 @container (min-width: 40em) { .lanes-owner { ${hidden} } }
 label.lanes-event { cursor: pointer; }
-label.lanes-event:hover { background: #8490a61a; }
+label.lanes-event:hover:not(.lanes-deciding) { background: #8490a61a; }
 .lanes-deciding { --dim: var(--red); --paper: light-dark(#fdf0f2, #2e1c27); background: light-dark(#f0305a12, #ff30601a); }
 .lanes-event:has(:checked) { box-shadow: inset 0 0 0 1.5px var(--dim); }
 .lanes-event:has(:focus-visible) { box-shadow: inset 0 0 0 3px var(--blue); }

@@ -69,8 +69,8 @@ class Network {
   readonly #sendings = new Map<number, Sending>();
   /** For each link, when the newest message that has arrived was sent. */
   readonly #newest = new Map<string, number>();
-  /** The last message of each link. A test that plays a node sends no events, so its repetitions are found by content. */
-  readonly #last = new Map<string, string>();
+  /** The messages of nodes that the test plays. They have no `send` event, so a repetition is found by its content. */
+  readonly #scripted = new Set<string>();
 
   observe(event: TraceEvent<Shape>, index: number, known: Turn['known']): Turn['timing'] {
     if (!('message' in event)) return undefined;
@@ -85,8 +85,10 @@ class Network {
   #arrive({ from, to, message }: TracedMessage<Shape>, sending?: Sending, receiverTerm = 0): Turn['timing'] {
     const link = `${from} ${to}`;
     if (!sending) {
-      const isRepeated = this.#last.get(link) === JSON.stringify(message);
-      this.#last.set(link, JSON.stringify(message));
+      const content = link + JSON.stringify(message);
+      // Each heartbeat gets the same reply, which is no repetition by the network.
+      const isRepeated = this.#scripted.has(content) && !content.includes('"AppendEntriesReply"');
+      this.#scripted.add(content);
       return isRepeated ? 'again' : undefined;
     }
     if (sending.hasArrived) return 'again';

@@ -32,7 +32,7 @@ export const messages = {
   // Replicas of stage 02
   get: ['{from} asks {to} to read {key}', 'read {key}'],
   put: ['{from} asks {to} to write {pair}', 'write {pair}'],
-  value: ['{from} replies to {to} with {value}', '{value}'],
+  value: ['{from} replies to {to} with {value}', 'reply: {value}'],
   'request-refused': ['{from} refuses the request of {to}', 'refused'],
   'all-entries': ['{from} sends {to} its entries', 'all entries'],
   update: ['{from} sends {to} the write {pair}', '{pair}'],

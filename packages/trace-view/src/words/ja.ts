@@ -36,7 +36,7 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
   expired: ['{from} が {to} に返信：セッションの期限切れ', 'セッションの期限切れ'],
   get: ['{from} が {to} に {key} の読み取りを依頼', '{key} を読む'],
   put: ['{from} が {to} に {pair} の書き込みを依頼', '{pair} を書く'],
-  value: ['{from} が {to} に {value} を返信', '{value}'],
+  value: ['{from} が {to} に {value} を返信', '応答：{value}'],
   'request-refused': ['{from} が {to} のリクエストを拒否', '拒否'],
   'all-entries': ['{from} が {to} に自分のエントリを送信', '全エントリ'],
   update: ['{from} が {to} に書き込み {pair} を送信', '{pair}'],
