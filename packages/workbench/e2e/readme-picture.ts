@@ -5,8 +5,12 @@ import { launch } from './browser.ts';
 import { patience } from './visit.ts';
 import { openWhole } from './whole-repository.ts';
 
-/** A student's first attempt. The picture must not show the reference solution. */
-const firstAttempt = `onRequestVote(state, from, message, world) {
+/** The visible part of the student's file. */
+const firstAttempt = `import { notWritten } from '@weekend/protocol';
+
+export const election: Election = {
+  /** A candidate requests a vote. Grant it or refuse it. */
+  onRequestVote(state, from, message, world) {
     const term = state.currentTerm;
     const voteGranted = message.term === term;
     if (voteGranted) {
@@ -14,28 +18,50 @@ const firstAttempt = `onRequestVote(state, from, message, world) {
       world.save({ votedFor: from });
     }
     world.send(from, { kind: 'RequestVoteReply', term, voteGranted });
-  },`;
+  },
 
-const handler = (name: string): RegExp => new RegExp(`${name}\\(.*?\\n  },`, 's');
+  /** A reply to a RequestVote arrived. */
+  onRequestVoteReply(state, from, message, world) {
+    notWritten('onRequestVoteReply');
+  },
 
-/** Returns a file that is written up to `onRequestVote`. */
+  /** A message of a leader arrived. */
+  onLeaderHeard(state, leader, term, world) {
+    notWritten('onLeaderHeard');
+  },
+`;
+
+/** Solves the first two steps far below the visible part, because the picture must not show the reference solution. */
 function attempt(reference: string): string {
-  const later = ['onRequestVoteReply', 'onLeaderHeard'];
-  const unfinished = later.reduce(
-    (text, name) => text.replace(handler(name), `${name}() {\n    notWritten('${name}');\n  },`),
-    reference,
+  const solved = ['onNewerTerm', 'onElectionTimeout'].map((name) =>
+    new RegExp(`${name}\\(.*?\\n  },`, 's').exec(reference),
   );
-  return `import { notWritten } from '@weekend/protocol';\n${unfinished.replace(handler('onRequestVote'), firstAttempt)}`;
+  const importsAndHelpers = reference.replace(/^export const election.*?^};/ms, '');
+  return [firstAttempt, '\n'.repeat(30), ...solved, '};', importsAndHelpers].join('\n');
 }
+
+/** Adds three captions, so that the picture needs no legend. */
+const captions = `
+.failure .sentence, .failure .lanes-deciding, .source .ran:not(.ran ~ .ran) { position: relative; }
+.failure .sentence::after, .failure .lanes-deciding::after, .source .ran:not(.ran ~ .ran)::after {
+  position: absolute; z-index: 2; padding: 3px 12px; border-radius: 20px; background: #ffd43b; color: #1c2536;
+  font: 650 15px/1.4 var(--sans); box-shadow: 0 1px 4px #0006; text-indent: 0;
+}
+.failure .sentence::after { content: "1 · What your code did"; top: -22px; right: 8px; }
+.failure .lanes-deciding::after { content: "2 · When it happened"; top: 6px; left: 6px; }
+.source .ran:not(.ran ~ .ran)::after { content: "3 · Your lines that ran"; top: 8px; left: 30rem; white-space: nowrap; }`;
 
 const browser = await launch();
 const whole = await openWhole();
 try {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 640 }, locale: 'en' });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 742 }, deviceScaleFactor: 1.5, locale: 'en' });
   page.setDefaultTimeout(patience);
-  await page.goto(`${whole.link}#/grade/election`);
+  await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
+  await page.locator('.source').waitFor();
   whole.save('election', attempt);
-  for (const selector of ['text=Graded in', '.deciding', '.ran']) await page.locator(selector).first().waitFor();
+  for (const selector of ['text=of 100 points', '.lanes-deciding', '.ran'])
+    await page.locator(selector).first().waitFor();
+  await page.addStyleTag({ content: captions });
   await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
 } finally {
   await browser.close();

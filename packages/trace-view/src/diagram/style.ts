@@ -29,7 +29,7 @@ export const lanesStyle: string = `
 .lanes-event { display: flow-root; margin: .15em 0; border-radius: .5em; }
 .lanes .lanes-event > input, .lanes-spoken { ${hidden} }
 /* In a narrow diagram, a note can cover several lanes. Then it names its node. */
-@container (min-width: 40em) { .lanes-owner { ${hidden} } }
+@container (min-width: 32em) { .lanes-owner { ${hidden} } }
 label.lanes-event { cursor: pointer; }
 label.lanes-event:hover:not(.lanes-deciding) { background: #8490a61a; }
 .lanes-deciding { --dim: var(--red); --paper: light-dark(#fdf0f2, #2e1c27); background: light-dark(#f0305a12, #ff30601a); }
