@@ -5,7 +5,7 @@ import { language, words } from '../../messages/words.ts';
 
 /** Returns the lane below which the button of a move stands: that of the sender. */
 export const laneOfMove = (move: Move): string =>
-  move.do === 'calm' || ['put', 'get', 'retry'].includes(move.do) ? 'client' : move.node;
+  'node' in move && !['put', 'get', 'retry'].includes(move.do) ? move.node : 'client';
 
 /** Returns the text of a button. It says what the player does, and never what the nodes will do. */
 export function labelOfMove(game: Game, move: Move): string {

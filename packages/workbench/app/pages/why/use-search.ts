@@ -9,7 +9,7 @@ export type Search = 'searching' | 'timed-out' | { error: string } | WhyAnswer;
 /** In milliseconds. The search needs a few seconds. */
 const timeout = 60_000;
 
-export function useSearch(stage: string, milestone: string, mistake: string | undefined): Search {
+export function useSearch(stage: string, milestone: string, mistake: WhyJob['mistake']): Search {
   const search = useSignal<Search>('searching');
   useEffect(() => {
     search.value = 'searching';
@@ -32,6 +32,6 @@ export function useSearch(stage: string, milestone: string, mistake: string | un
       (error: unknown) => end({ error: String(error) }),
     );
     return () => end('searching');
-  }, [stage, milestone, mistake]);
+  }, [stage, milestone, mistake?.id]);
   return search.value;
 }

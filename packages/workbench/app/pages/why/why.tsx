@@ -6,14 +6,13 @@ import { language, words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { Lanes } from '../parts/lanes.tsx';
 import { useSearch } from './use-search.ts';
-import type { WhyAnswer } from './worker.ts';
+import type { WhyAnswer, WhyJob } from './worker.ts';
 import './why.css';
 
 interface WhyProps {
   stage: string;
   milestone: string;
-  /** The id of the milestone's mistake. */
-  mistake?: string | undefined;
+  mistake?: WhyJob['mistake'];
   /** Receives the lines that made the wrong decision. */
   onLines(lines: { file: string; line: number }[]): void;
 }

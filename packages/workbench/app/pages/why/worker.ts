@@ -1,5 +1,6 @@
 /** Runs `why` in a worker, so that the page stays usable and can end an endless loop. */
 
+import type { Mistake } from '@weekend/grading/texts';
 import { harmTitle } from '@weekend/harm/puzzles';
 import { type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
 import { startRecording } from '@weekend/protocol/execution';
@@ -11,8 +12,7 @@ import { loadReferences, loadStage } from '../parts/load-references.ts';
 export interface WhyJob {
   stage: RaftStage;
   milestone: string;
-  /** The id of the milestone's mistake. */
-  mistake: string | undefined;
+  mistake: Mistake | undefined;
   code: CodeVersions;
   instrumented: InstrumentedCode;
 }
