@@ -66,6 +66,12 @@ test('shows each request, the change that it causes, the reply, and the deciding
   expect(layOut(secondVote).lanes).toEqual(['n2', 'n1', 'n3']);
 });
 
+test('a run without a deciding event shows its captions in their places, and ends with the verdict', () => {
+  const captions = [0, 2, 9].map((event) => ({ event, text: `at ${event}` }));
+  const shown = rows(secondVote, { captions, verdict: 'No progress' });
+  expect([shown[0], shown[5], ...shown.slice(-2)]).toEqual(['at 0', 'at 2', 'at 9', '✘ No progress']);
+});
+
 test('a layout survives JSON, and can then be drawn in Japanese', () => {
   const html = drawLayout(JSON.parse(JSON.stringify(layOut(secondVote, { deciding: 3 }))), { language: 'ja' });
   expect(html.replaceAll(/<.*?>/g, '')).toMatch(/^[^a-mo-z⟦]*ターム 5[^a-mo-z⟦]*$/);

@@ -6,7 +6,7 @@ import { phrase } from '../words/templates.ts';
 import { label } from './labels.ts';
 import { changedFacts, changedLog, type LogPart, topics } from './node-changes.ts';
 import type { NodeView } from './node-view.ts';
-import { isClient, laneOf, participants, type Turn } from './turns.ts';
+import { clientLane, isClient, laneOf, participants, type Turn } from './turns.ts';
 
 export type Row =
   | MessageRow
@@ -95,7 +95,9 @@ export class RowWriter {
     const { from, to } = traced;
     const { label: text, details } = encodeMessage(traced);
     const client = this.#options.namesClients && [from, to].find(isClient);
-    return { kind: 'message', from, to: [to], text: client ? `${client}: ${text}` : text, details, remark };
+    // The session of a run's only client says nothing.
+    const shown = [from, to].includes(clientLane) && 'id' in Object(traced.message) ? '' : details;
+    return { kind: 'message', from, to: [to], text: client ? `${client}: ${text}` : text, details: shown, remark };
   }
 
   #changes(node: Address, view: NodeView | undefined): Row[] {

@@ -69,14 +69,13 @@ class Network {
   readonly #sendings = new Map<number, Sending>();
   /** For each link, when the newest message that has arrived was sent. */
   readonly #newest = new Map<string, number>();
-  /** The messages of nodes that the test plays. They have no `send` event, so a repetition is found by its content. */
+  /** The messages of clients and nodes that a test plays. They have no `send` event, so a repetition is found by its content. */
   readonly #scripted = new Set<string>();
 
   observe(event: TraceEvent<Shape>, index: number, known: Turn['known']): Turn['timing'] {
     if (!('message' in event)) return undefined;
     const receiverTerm = known.get(event.to)?.term;
-    if (event.kind === 'send' || event.kind === 'inject')
-      this.#sendings.set(event.id, { index, receiverTerm, hasArrived: false });
+    if (event.kind === 'send') this.#sendings.set(event.id, { index, receiverTerm, hasArrived: false });
     const sending = this.#sendings.get(event.kind === 'duplicate' ? event.copyOf : event.id);
     if (sending) this.#sendings.set(event.id, sending);
     return event.kind === 'deliver' ? this.#arrive(event, sending, receiverTerm) : undefined;

@@ -1,15 +1,20 @@
 /** Shows a run as a lane diagram in the page's language. With `onSelect`, a click or the arrow keys select an event. */
 import type { Shape, Trace } from '@weekend/protocol';
-import { drawLayout, type Layout, type LayoutOptions, lanesStyle, layOut } from '@weekend/trace-view/diagram';
+import {
+  type DrawOptions,
+  drawLayout,
+  type Layout,
+  type LayoutOptions,
+  lanesStyle,
+  layOut,
+} from '@weekend/trace-view/diagram';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { language } from '../../messages/words.ts';
 
 document.head.append(Object.assign(document.createElement('style'), { textContent: lanesStyle }));
 
-interface Selection {
-  /** The text below the deciding event, such as what was expected. */
-  verdict?: string | undefined;
+interface Selection extends Pick<DrawOptions, 'verdict' | 'captions'> {
   /** The index of the selected event in the trace. */
   selected?: number | undefined;
   onSelect?: ((event: number) => void) | undefined;
@@ -21,10 +26,11 @@ export function Lanes<S extends Shape>(props: { trace: Trace<S> } & LayoutOption
   return <DrawnLanes {...props} layout={layout} />;
 }
 
-export function DrawnLanes({ layout, verdict, selected, onSelect }: { layout: Layout } & Selection): JSX.Element {
+export function DrawnLanes(props: { layout: Layout } & Selection): JSX.Element {
+  const { layout, selected, onSelect } = props;
   // The form separates these radio buttons from those of another diagram.
   const form = useRef<HTMLFormElement>(null);
-  const html = drawLayout(layout, { language: language.value, verdict, isSelectable: onSelect !== undefined });
+  const html = drawLayout(layout, { ...props, language: language.value, isSelectable: onSelect !== undefined });
   useLayoutEffect(() => {
     for (const event of form.current?.querySelectorAll<HTMLElement>('[data-event]') ?? []) {
       const isSelected = event.classList.toggle('lanes-selected', event.dataset.event === `${selected}`);

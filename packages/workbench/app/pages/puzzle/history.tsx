@@ -17,7 +17,7 @@ interface HistoryProps {
 export const History: FunctionComponent<HistoryProps> = ({ game, restored, lanes }) => {
   const place = useRef<HTMLElement>(null);
   const layOutGame = ({ trace }: Game, deciding?: number): Layout =>
-    layOut(trace, { lanes, deciding, maxEvents: Number.POSITIVE_INFINITY });
+    layOut(trace, { lanes, deciding, isByHand: true, maxEvents: Number.POSITIVE_INFINITY });
   const layout = restored ? layOutGame(restored) : layOutGame(game, game.deciding);
   const changed = restored && firstDifference(layOutGame(game), layout);
   useLayoutEffect(() => {
@@ -29,7 +29,11 @@ export const History: FunctionComponent<HistoryProps> = ({ game, restored, lanes
   const w = words.value.puzzle;
   return (
     <Scroller place={place} class="puzzle-history" label={w.history}>
-      <DrawnLanes layout={layout} selected={changed} verdict={game.harm && harmTitle(game.harm.kind, language.value)} />
+      <DrawnLanes
+        layout={layout}
+        selected={changed}
+        verdict={restored ? undefined : game.harm && harmTitle(game.harm.kind, language.value)}
+      />
       {layout.events.length === 0 && <p class="quiet">{w.nothingYet}</p>}
     </Scroller>
   );

@@ -1,5 +1,5 @@
 /** Answers "Why does this matter?": a run in which the student's file does harm, as a story and as a diagram. */
-import type { Run } from '@weekend/harm/why';
+import type { Run, StoryLine } from '@weekend/harm/why';
 import type { FunctionComponent } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
@@ -70,17 +70,28 @@ const Story: FunctionComponent<WhyAnswer> = ({ run, texts }) => {
         </p>
       )}
       {run?.decision?.lines[0] && <pre>{run.decision.lines.map(({ line, text }) => `${line} ${text}\n`)}</pre>}
-      {run && <Diagram run={run} verdict={verdict} />}
+      {run && <Diagram {...{ run, story, verdict }} />}
     </>
   );
 };
 
 /** A last move `calm` has hundreds of events. The diagram shows all events before it, and the most important ones of it. */
-const Diagram: FunctionComponent<{ run: Run; verdict: string | undefined }> = ({ run, verdict }) => {
+const Diagram: FunctionComponent<{ run: Run; story: StoryLine[]; verdict: string | undefined }> = ({
+  run,
+  story,
+  verdict,
+}) => {
   const { trace, starts, moves, deciding, decision } = run;
   const byHand = moves.includes('calm') ? (starts.at(-1) ?? 0) : trace.length;
+  // These two moves change the network or the clock, which no event of the trace shows.
+  const captions = story.filter((_, i) => /^(calm|wait)/.test(moves.split('-')[i] ?? ''));
   const keep = [...Array.from({ length: byHand }, (_, i) => i), decision?.event ?? 0];
   return (
-    <Lanes {...{ trace, deciding, verdict, keep }} selected={decision?.event} maxEvents={2 * starts.length + 10} />
+    <Lanes
+      {...{ trace, deciding, verdict, keep, captions }}
+      isByHand
+      selected={decision?.event}
+      maxEvents={2 * starts.length + 10}
+    />
   );
 };
