@@ -71,7 +71,7 @@ async function runOfChange(
     // The changed file does not load.
     return undefined;
   }
-  const { found } = findHarm(stages, { stage, calls: callsPerChange, isSafetyOnly: true });
+  const { found } = findHarm(stages, { stage, calls: callsPerChange, avoidsCalm: true, ignoresCrashes: true });
   if (!found || found.moves.length > maxMoves || replay(original, found.setup, found.moves).isOver) return undefined;
   const run = recordRun(stages, found);
   return run && breaksSafety(run.harm) ? run : undefined;

@@ -1,6 +1,6 @@
 /** A harmful run with its events, as plain data. */
 import type { Trace } from '@weekend/protocol';
-import type { Raft, Stages } from '@weekend/raft';
+import type { Raft, Stages, State } from '@weekend/raft';
 import { replay, type Setup } from '../game/game.ts';
 import type { Harm } from '../game/harm.ts';
 import { formatMoves } from '../game/moves.ts';
@@ -19,6 +19,8 @@ export interface Run {
   /** The index of the event that did the harm. */
   deciding?: number;
   harm: Harm;
+  /** The states of the running nodes at the end. */
+  states: State[];
   decision?: Decision;
 }
 
@@ -31,5 +33,14 @@ export function recordRun(stages: Stages, { setup, moves }: Omit<Found, 'harm'>)
   const { harm, starts, deciding } = game;
   if (!harm) return undefined;
   const trace = deciding === undefined ? game.trace.slice(0, (starts.at(-1) ?? 0) + maxCalmEvents) : game.trace;
-  return { setup, moves: formatMoves(game.moves), starts, trace, ...(deciding !== undefined && { deciding }), harm };
+  const states = game.nodes.flatMap((node) => game.state(node) ?? []);
+  return {
+    setup,
+    states,
+    moves: formatMoves(game.moves),
+    starts,
+    trace,
+    ...(deciding !== undefined && { deciding }),
+    harm,
+  };
 }

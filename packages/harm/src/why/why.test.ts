@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { findStage } from '@weekend/grading/stages';
 import { notWritten } from '@weekend/protocol';
+import type { Replication } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
@@ -54,6 +55,25 @@ test.each([
 ] as const)('%s/%s causes %s', async (stage, mutant, kind) => {
   const stages = withHandlers(references, stage, await loadHandlers(stage, `mutants/${mutant}.ts`));
   expect(findHarm(stages, { stage, calls }).found?.harm.kind).toBe(kind);
+});
+
+test('a leader whose commit code is not written yet is not blamed for a single node that never commits', () => {
+  const replication: Replication = {
+    ...references.replication,
+    onCommand(state, command, world) {
+      const { commitIndex } = state;
+      const index = references.replication.onCommand(state, command, world);
+      state.commitIndex = commitIndex;
+      return index;
+    },
+  };
+  const search = (changes: Partial<Replication>) =>
+    findHarm(
+      { ...references, replication: { ...replication, ...changes } },
+      { stage: 'log-replication', calls: 60_000 },
+    );
+  expect(search({}).found).toMatchObject({ setup: { size: 1 }, harm: { kind: 'no-progress' } });
+  expect(search({ onAppendEntriesReply: () => notWritten('commit') }).found).toBeUndefined();
 });
 
 test('an error in a handler is a crash', () => {
