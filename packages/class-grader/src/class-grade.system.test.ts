@@ -1,8 +1,9 @@
 /** Tests `weekend class grade` without Docker. Each student gets their own points, whatever the other students submit. */
 
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { election, referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { gradedClass, handInElection, handInLink, stoppedAfter } from '../testing/class-command.ts';
@@ -58,6 +59,13 @@ test('after Ctrl-C, the next run continues where grading stopped', longTimeout, 
   const { stderr, points } = await gradedClass(folder, '--no-docker', '--jobs', '1');
   expect(stderr).toContain('1 of 3 submitted stages are already graded');
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
+});
+
+test.for(['\ufeff', ''])('a file in UTF-16 that begins with %j passes at home, as it does in class', async (start) => {
+  const file = join(temporaryFolder(), 'election.ts');
+  writeFileSync(file, start + firstHandlerOnly, 'utf16le');
+  const { passed } = await gradeSubmission({ stage: election, file, milestone: election.milestones[0]?.id });
+  expect(passed).toBe(true);
 });
 
 test('an empty folder ends with one sentence and exit code 2', async () => {
