@@ -180,6 +180,9 @@ test.for<[Record<string, string | Buffer>, string[]]>([
     ['2026_12_1_a', 'hw 101', 'hw 102'],
   ],
   [{ 'CS/Jo_1_assignsubmission_file/election.ts': code, 'CS/Kim/election.ts': code }, ['Jo', 'Kim']],
+  [{ 'essay_26_1201_a.zip': '', 'essay_26_1201_b.zip': '' }, ['essay_26_1201_a', 'essay_26_1201_b']],
+  [{ 'essay_3_44_a/election.ts': code, 'essay_3_45_b/election.ts': code }, ['essay_3_44_a', 'essay_3_45_b']],
+  [{ 'lee_1_5_work.zip': '', 'lee_1_5_work/election.ts': code }, ['lee']],
 ])('finds the students of download %#', async ([files, expected]) => {
   const { students } = await readClassFolder(classWith(files));
   expect(students.map(({ name, late }) => (late ? `${name} late` : name))).toEqual(expected);

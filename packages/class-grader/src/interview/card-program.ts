@@ -30,7 +30,14 @@ await runHarmTask(
     stageOf: (module) => module[stageExportName(job.stage)] as never,
     report(event) {
       const cards = event.kind === 'harm' && Array.isArray(event.result) ? event.result : [];
-      const texts = cards.map((card): InterviewCard => ({ line: card.line, before: card.before, after: card.after, ...tellCard(card, job.language) }));
+      const texts = cards.map(
+        (card): InterviewCard => ({
+          line: card.line,
+          before: card.before,
+          after: card.after,
+          ...tellCard(card, job.language),
+        }),
+      );
       writeAll(stderr, `\n${JSON.stringify(texts)}`);
     },
   },

@@ -34,8 +34,18 @@ export const cardsInContainers =
 export const cardsInProcesses: CardSandbox = (job, signal) => {
   const readable = ['package.json', 'packages', 'solutions', 'node_modules'].map((name) => join(root, name));
   const permissions = ['--permission', ...[...readable, dirname(job.file)].map((path) => `--allow-fs-read=${path}`)];
-  const args = [...sandboxFlags(defaultIsolatedLimits.heapMb), ...permissions, join(root, program), JSON.stringify(job)];
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'pipe'], env: {}, signal, killSignal: 'SIGKILL' });
+  const args = [
+    ...sandboxFlags(defaultIsolatedLimits.heapMb),
+    ...permissions,
+    join(root, program),
+    JSON.stringify(job),
+  ];
+  const child = spawn(process.execPath, args, {
+    stdio: ['ignore', 'ignore', 'pipe'],
+    env: {},
+    signal,
+    killSignal: 'SIGKILL',
+  });
   // The signal causes an error event. The output then has no cards.
   child.on('error', () => {});
   return text(child.stderr);

@@ -90,3 +90,25 @@ test('without a roster, an override gets its own row, and an unknown time is lis
   expect(report.students.map(({ mark }) => mark?.value)).toEqual([5, 25]);
   expect(text).toMatch(/"Kim".*new row.\n.*nothing is deducted for: s0044\./);
 });
+
+test('a French worksheet gives each member of a group their own deadline', async () => {
+  const { run, write } = createClass();
+  write('class/Rouge_2_assignsubmission_file/election.ts', 'export const election = { passes: 1 };');
+  const rest = 'Rouge;;100,00;jeudi 3 décembre 2026, 20:00;-';
+  const roster = write(
+    'roster.csv',
+    `Identifiant;Nom complet;Statut;Groupe;Note;Note maximale;Dernière modification (travail remis);Dernière modification (note)
+Participant 1;Zoé;Remis - Prolongation accordée jusqu’au vendredi 4 décembre 2026, 23:59;${rest}
+Participant 2;Luc;Remis - en retard de 1 jour 20 heures;${rest}`,
+  );
+  const course = write('course.yaml', 'stages: 3\ndeadline: 2026-12-01\ntimezone: UTC\nlate: { percent-per-day: 10 }');
+  const { report } = await run({ roster, course });
+  expect(classTable(report)).toMatch(/Zoé .* 10 of 100 +Rouge\nLuc .* 8 of 100 +Rouge; days late: 2/);
+});
+
+test('an override of one stage gives no mark while the student’s submission is ambiguous', async () => {
+  const { run, write, roster } = createClass();
+  write('class/Ada/election.ts', 'export const election = { passes: 1 };');
+  const course = write('course.yaml', 'stages: 3-4\noverrides: { student: s0044, stage: 3, points: 50, reason: oral }');
+  expect((await run({ roster: roster(''), course })).grade).toBe('');
+});

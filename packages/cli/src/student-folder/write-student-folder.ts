@@ -9,7 +9,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { t } from '@weekend/messages/t';
 import { pagesOf } from '@weekend/workbench/pages';
-import { courseFileName, loadCourse } from '@weekend/workshop/marks/course';
+import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -24,9 +24,7 @@ const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 
 /** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps. */
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
-  const course = await loadCourse();
-  if (course) writeFileSync(join(targetFolder, courseFileName), course.publicText);
-  if (course?.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
+  writeCourseFiles(targetFolder, await loadCourse());
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
   cpSync(ownFiles, targetFolder, { recursive: true });
   copyFolder('exercises', targetFolder);
@@ -43,6 +41,12 @@ export async function writeStudentFolder(targetFolder: string, printLine: (line:
   await sealReferences(targetFolder);
   addReadableReferences(targetFolder);
   writeManifests(targetFolder, packages);
+}
+
+/** Writes the rules for students, and the request to coding assistants if the course has one. */
+export function writeCourseFiles(targetFolder: string, course: Course | undefined): void {
+  if (course) writeFileSync(join(targetFolder, courseFileName), course.publicText);
+  if (course?.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
 }
 
 function copyFolder(name: string, targetFolder: string): void {
