@@ -12,10 +12,13 @@ import { link } from '@weekend/workshop/workspace/link';
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction, if both fit into `rows`. */
 export function stepLines(stage: Stage, step: Step, rows = Number.POSITIVE_INFINITY): string[] {
   const own = [...stepHeading(stage, step), '', ...markdownLines(step.markdown)];
-  if (step.number > 1) return own;
-  const whole = [...markdownLines(withoutTerminal(readTask(stage).introduction)), '', ...own];
+  const whole = [...introductionLines(stage, step), ...own];
   return whole.length <= rows ? whole : own;
 }
+
+/** Returns the task's introduction for its first step, and nothing for the others. */
+export const introductionLines = (stage: Stage, step: Step): string[] =>
+  step.number > 1 ? [] : [...markdownLines(withoutTerminal(readTask(stage).introduction)), ''];
 
 export const stepHeading = (stage: Stage, step: Step): string[] => [
   colorize('bold', step.heading),
