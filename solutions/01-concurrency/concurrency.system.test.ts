@@ -42,13 +42,6 @@ describe('mutants', () => {
 
   const rows = mutants.map(({ name, milestone }) => [name, milestone] as const);
 
-  test.each(rows.filter(([name]) => !neverReturn.includes(name)))('%s fails in %s', async (name, milestone) => {
-    const outcome = await prove(`mutants/${milestone}/${name}.ts`, milestone);
-    expect(['broken', 'threw']).toContain(outcome.kind);
-    if (outcome.kind === 'broken') expect(outcome.broken.message).not.toBe('');
-    hasShortStory(outcome);
-  });
-
   // Tests every eighth mutant, because all milestones report failures in the same way.
   test.each(rows.filter((_, i) => i % 8 === 0))(
     '%s has a short trace in every milestone that finds it',

@@ -38,13 +38,6 @@ describe('mutants', () => {
     expect(claimed.sort()).toEqual(suite.milestones.map(({ id }) => id).sort());
   });
 
-  test.each(mutants)('$name fails in $milestone', async ({ milestone, file }) => {
-    const outcome = await proveOne(milestone, file);
-    expect(['broken', 'threw']).toContain(outcome.kind);
-    if (outcome.kind === 'broken') expect(outcome.broken.message).not.toBe('');
-    hasShortStory(outcome);
-  });
-
   // Tests every fourth mutant, because all milestones report failures in the same way.
   test.each(mutants.filter((_, i) => i % 4 === 0))(
     '$name has a short trace in every milestone that finds it',

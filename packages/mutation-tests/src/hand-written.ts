@@ -26,6 +26,7 @@ export interface HandWritten {
 }
 
 export interface Options {
+  seed?: number;
   seeds?: number;
   /** Whether to run every mutant against every milestone, to find milestones that no mutant needs. */
   whole?: boolean;
@@ -34,7 +35,7 @@ export interface Options {
 export async function handWritten(
   stage: Stage,
   pool: Pool,
-  { seeds = defaultRandomOptions.seeds, whole }: Options = {},
+  { seed = defaultRandomOptions.seed, seeds = defaultRandomOptions.seeds, whole }: Options = {},
 ) {
   const all = stage.milestones;
   const found = findMutants(stage.folder);
@@ -43,7 +44,7 @@ export async function handWritten(
       stage: stage.name,
       submission: urlOf(file),
       milestones,
-      randomOptions: { ...defaultRandomOptions, seeds },
+      randomOptions: { seed, seeds },
     });
 
   const mutants = found.map(async ({ name, milestone, file }): Promise<MutantRun> => {

@@ -3,16 +3,20 @@ import { parseArgs } from 'node:util';
 import { runGeneratedMutants } from './generated-mutants.ts';
 import { handWritten, passesSuite } from './hand-written.ts';
 import { formatMixedClusters, runMixedClusters } from './mixed-clusters.ts';
+import { writePoints } from './points.ts';
 import { Pool } from './pool.ts';
 import { formatGenerated, formatHandWritten, rowsOf } from './report.ts';
 import { findStage, type Stage, stages } from './stages.ts';
 
-const usage = `Usage: npm run mutants -- [STAGE]… [--whole] [--machine] [--lineups] [--seeds N] [--json]
+const usage = `Usage: npm run mutants -- [STAGE]… [--whole] [--machine] [--lineups] [--points [--new]] [--seed N] [--seeds N] [--json]
 
 Without flags, grades each known wrong solution in the milestone of its mistake, and each correct solution in all milestones.
   --whole     grades the wrong solutions in all milestones, and shows which milestones find them
   --machine   instead, grades generated mutants of each reference solution; survivors must be explained in survivors.json
   --lineups   instead, runs clusters whose nodes use the stages of different correct solutions
+  --points    instead, grades all solutions in all milestones, writes points.txt, and shows the changed lines
+  --new       with --points: grades only the solutions that have no line yet
+  --seed N    first seed of the random runs (1)
   --seeds N   number of seeds that a correct solution must pass (100)
 Exit code 0 if all wrong solutions fail and all correct ones pass, otherwise 1.`;
 
@@ -22,6 +26,9 @@ const options = {
   whole: { type: 'boolean', default: false },
   machine: { type: 'boolean', default: false },
   lineups: { type: 'boolean', default: false },
+  points: { type: 'boolean', default: false },
+  new: { type: 'boolean', default: false },
+  seed: { type: 'string', default: '1' },
   seeds: { type: 'string', default: '100' },
   json: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },
@@ -35,8 +42,9 @@ else process.exitCode = (await run(chosen)) ? 0 : 1;
 function parseCommandLine() {
   try {
     const { values, positionals } = parseArgs({ options, allowPositionals: true });
-    if (!/^[1-9]\d*$/.test(values.seeds))
-      throw new Error(`--seeds is "${values.seeds}". Expected a whole number from 1.`);
+    for (const flag of ['seed', 'seeds'] as const)
+      if (!/^[1-9]\d*$/.test(values[flag]))
+        throw new Error(`--${flag} is "${values[flag]}". Expected a whole number from 1.`);
     const names = [...positionals, ...(values.stage ?? [])];
     return { flags: values, chosen: names.length > 0 ? names.map(findStage) : stages };
   } catch (error) {
@@ -53,9 +61,15 @@ async function run(chosen: readonly Stage[]): Promise<boolean> {
     return results.every(({ broken }) => broken === undefined);
   }
   const pool = new Pool();
-  const passed = flags.machine ? await runMachine(pool) : await runHandWritten(pool);
+  const passed = await (flags.points ? runPoints : flags.machine ? runMachine : runHandWritten)(pool);
   await pool.end();
   return passed;
+
+  async function runPoints(pool: Pool): Promise<boolean> {
+    const grade = async (stage: Stage) => [`${stage.name}:`, ...(await writePoints(stage, pool, flags.new))];
+    await oneAfterAnother(grade, (lines) => `${lines.join('\n  ')}${lines.length === 1 ? ' no line changed' : ''}`);
+    return true;
+  }
 
   async function runMachine(pool: Pool): Promise<boolean> {
     const results = await oneAfterAnother((stage) => runGeneratedMutants(stage, pool), formatGenerated);
@@ -64,7 +78,7 @@ async function run(chosen: readonly Stage[]): Promise<boolean> {
 
   async function runHandWritten(pool: Pool): Promise<boolean> {
     const prove = async (stage: Stage) => {
-      const result = await handWritten(stage, pool, { seeds, whole: flags.whole });
+      const result = await handWritten(stage, pool, { seed: Number(flags.seed), seeds, whole: flags.whole });
       return { ...result, milestones: rowsOf(result, stage.milestones, flags.whole) };
     };
     const results = await oneAfterAnother(prove, (result, ms) => formatHandWritten(result, result.milestones, ms));

@@ -51,7 +51,9 @@ export function termsOnlyIncrease(
   const received = call.kind === 'message' ? termOf(call.message) : undefined;
   for (const { message } of sends) {
     const term = termOf(message);
-    if (term === undefined) continue;
+    // A refusal that repeats the term of an old request does no harm.
+    const isRefusal = message.kind === 'RequestVoteReply' && !message.voteGranted;
+    if (term === undefined || (isRefusal && term === received)) continue;
     const newer = Math.max(received ?? 0, sent[node] ?? 0);
     if (term < newer) return failure('term-decreased', { node, newer, term, kind: message.kind });
     sent[node] = term;

@@ -1,7 +1,7 @@
 /** §5.2: checks for one node which events restart its election timer. The node may have any history. */
 import { heartbeatInterval } from '@weekend/raft';
 import { emptyLog, heartbeat, ofKind, refusal, requestVote } from '../raft/messages.ts';
-import { check } from './check.ts';
+import { check, failure } from './check.ts';
 import { startsElectionWithin, timeout } from './election-timeouts.ts';
 import { makeCandidate, makeLeader, type Node, stillLeads } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
@@ -56,9 +56,16 @@ const restartsFor =
     if (to === 'candidate') makeCandidate(node);
     node.now += timeout(node) - 2;
     happens(node);
-    check(!startsElectionWithin(node, heartbeatInterval), 'timer-not-restarted', { node: node.me, event });
+    waitsAfter(node, event);
     mustStand(node);
   };
+
+/** Fails if the node starts an election soon after its last event. */
+export function waitsAfter(node: Node, event: RestartEvent): void {
+  const { me, lastEvent } = node;
+  if (startsElectionWithin(node, heartbeatInterval))
+    throw failure('timer-not-restarted', { node: me, event }).at(lastEvent);
+}
 
 /** Refused votes and requests of other candidates do not delay the next election. */
 const ignoresRefusals: TimerRule = (node) => {

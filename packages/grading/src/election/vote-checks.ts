@@ -9,7 +9,9 @@ export function checkVoteGranted(node: Node, request: RequestVote): void {
   const replies = requestFrom(node, request);
   if (replies.some(({ voteGranted }) => voteGranted)) return;
   const reply = replies.length > 0 ? 'refused' : 'none';
-  throw failure('vote-not-granted', { ...named(node, request), reply, reason: whyGrant(node, request) });
+  const reason = whyGrant(node, request);
+  check(reason.kind !== 'same-candidate', 'repeated-request-refused', named(node, request));
+  if (reason.kind === 'no-vote-yet') throw failure('vote-not-granted', { ...named(node, request), reply, reason });
 }
 
 export function checkVoteRefused(node: Node, request: RequestVote): void {
@@ -55,7 +57,7 @@ function checkReplies({ me, state, disk, sent }: Node, { candidateId: candidate 
     const { currentTerm: saved = null } = disk;
     check(to === candidate, 'reply-to-wrong-node', { node: me, candidate, to });
     check(term === state.currentTerm, 'reply-with-wrong-term', { node: me, to, term, current: state.currentTerm });
-    check(saved === term, 'term-not-saved', { node: me, term, saved });
+    check(saved !== null && saved >= term, 'term-not-saved', { node: me, term, saved });
   }
 }
 

@@ -118,5 +118,5 @@ export class OutgoingModel {
 
 const formatUpdate = (each: Update): string =>
   each.kind === 'event'
-    ? `event ${each.name}("${each.payload}")@${each.time}`
-    : `${each.member} ${each.kind}@${each.incarnation}`;
+    ? `event ${each.name}("${each.payload}", time ${each.time})`
+    : `${each.member} ${each.kind} (incarnation ${each.incarnation})`;

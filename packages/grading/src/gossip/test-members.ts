@@ -79,7 +79,7 @@ export const statusOf = (node: Node, member: Address): Status | 'unknown' => vie
 /** Returns the status and the incarnation that a node lists for a member, as in `alive@3`. */
 export function entryOf(node: Node, member: Address): string {
   const known = view(node, member);
-  return known ? `${known.status}@${known.incarnation}` : 'unknown';
+  return known ? `${known.status} (incarnation ${known.incarnation})` : 'unknown';
 }
 
 type Kind = Message['kind'];

@@ -90,7 +90,7 @@ const answers = ({ sends }: TurnObservation<Raft>): Answered[] =>
 
 const isRead = (message: Raft['Message']): boolean => message.kind === 'Request' && message.ask.kind === 'get';
 
-const named = ({ session, seq }: RequestId): string => `${session}#${seq}`;
+const named = ({ session, seq }: RequestId): string => `(session ${JSON.stringify(session)}, seq ${seq})`;
 
 const greater = (a: string, b: string): string => (a < b ? b : a);
 

@@ -16,7 +16,7 @@ import type { RuleViolation } from '../suite.ts';
 import { check, failure } from './check.ts';
 import { formatId, formatReply, formatRequest, noSession } from './client-requests.ts';
 import { avoidedFeatures } from './features.ts';
-import { formatClientHistory } from './format-history.ts';
+import { formatClientHistory, withDecidingReply } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
 export interface KvScenario {
@@ -57,7 +57,7 @@ export function runScenarios(
       const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected, avoided });
       return { sim: cluster.sim, act: () => act(cluster), story: formatClientHistory };
     });
-    if (broken) return { ...broken, seed: drawn };
+    if (broken) return { ...withDecidingReply(broken), seed: drawn };
   }
   return undefined;
 }

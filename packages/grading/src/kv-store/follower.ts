@@ -25,7 +25,7 @@ import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 import { formatId, formatReply, formatRequest, get, list, noSession } from './client-requests.ts';
 import { avoidedFeatures } from './features.ts';
-import { formatClientHistory } from './format-history.ts';
+import { formatClientHistory, withDecidingReply } from './format-history.ts';
 import { type Handler, inspectEvery, storeNode } from './node.ts';
 
 export type FollowerScenario = (follower: Follower) => void;
@@ -58,7 +58,7 @@ export function runFollowerScenarios(
         avoided,
       );
     });
-    if (broken) return broken;
+    if (broken) return withDecidingReply(broken);
   }
   return undefined;
 }

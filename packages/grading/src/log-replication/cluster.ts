@@ -19,13 +19,12 @@ import {
 } from '@weekend/raft';
 import type { CompletedTurn, Fault, Network, Simulation } from '@weekend/simulator';
 import type { CheckFailed } from '../check.ts';
-import { raftFailure } from '../raft/check.ts';
+import { raftFailure, standing } from '../raft/check.ts';
 import { formatRun } from '../raft/format-run.ts';
 import { otherStages } from '../raft/other-stages.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
 import type { Run, SimulateOptions } from '../run.ts';
 import { failure } from './check.ts';
-import { formatEntries } from './entries.ts';
 import { appliedBy, createRequest, findWronglyApplied } from './recording-client.ts';
 import { replicationNode } from './test-nodes.ts';
 import type { NodeState } from './texts/runs.en.ts';
@@ -149,10 +148,7 @@ export class Cluster {
   }
 
   describe(): NodeState[] {
-    return this.up().map(({ me, role, currentTerm, log, commitIndex }) => {
-      const end = formatEntries(log.slice(-3), Math.max(0, log.length - 3));
-      return { node: me, role: role.kind, term: currentTerm, log: end, commit: commitIndex };
-    });
+    return this.up().map((state) => ({ ...standing(state), last: state.log.length, commit: state.commitIndex }));
   }
 
   /** Runs until `end`, in whole milliseconds. The simulation rounds other times, so it could stop just before `end` again and again. */

@@ -26,17 +26,17 @@ export class CorrectFollower {
   commitIndex: Index = 0;
   /** The number of entries that the follower has received, including repeated ones. */
   received = 0;
-  readonly #manner: FollowerBehaviour;
+  behaviour: FollowerBehaviour;
 
-  constructor(me: Address, log: readonly Entry[], manner: FollowerBehaviour = {}) {
+  constructor(me: Address, log: readonly Entry[], behaviour: FollowerBehaviour = {}) {
     this.me = me;
     this.log = [...log];
-    this.#manner = manner;
+    this.behaviour = behaviour;
   }
 
   answer(message: AppendEntries): AppendEntriesReply {
     const { term, prevLogIndex, prevLogTerm } = message;
-    const { matchIndexOfNo = 0, hints, most } = this.#manner;
+    const { matchIndexOfNo = 0, hints, most } = this.behaviour;
     this.received += message.entries.length;
     if (termAt(this.log, prevLogIndex) !== prevLogTerm) {
       const conflict = hints ? { conflict: this.#conflictAt(prevLogIndex) } : {};

@@ -1,7 +1,8 @@
 /** Short ways to write logs and AppendEntries messages in scenarios. */
 import { type Address, findDifference } from '@weekend/protocol';
 import { type AppendEntries, type Entry, type Index, type Term, termAt } from '@weekend/raft';
-import type { Append } from './texts/followers.en.ts';
+import { formatTerms } from '@weekend/trace-view/words';
+import type { Append, Difference } from './texts/followers.en.ts';
 
 /**
  * Returns the entry at this index and term. It is always the same, because only one leader can have written it (§5.3).
@@ -52,22 +53,29 @@ export function entriesBetween(log: readonly Entry[], { term, leader, prev, coun
   };
 }
 
-/** Formats a message for the texts of mistakes. */
-export const describeAppend = (message: AppendEntries): Append => {
-  const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-  const sent = formatEntries(entries, prevLogIndex);
-  return { from: leaderId, term, content: `prev=${prevLogIndex}@${prevLogTerm} ${sent} commit=${leaderCommit}` };
-};
+/** Returns what the texts of mistakes say about a message. */
+export const describeAppend = ({
+  term,
+  leaderId,
+  prevLogIndex,
+  prevLogTerm,
+  entries,
+  leaderCommit,
+}: AppendEntries): Append => ({
+  from: leaderId,
+  term,
+  prevLogIndex,
+  prevLogTerm,
+  count: entries.length,
+  leaderCommit,
+});
 
-/** Returns, for example, `[2@1 3@4]`: index 2 of term 1, index 3 of term 4. Shows only the ends of a long log. */
-export function formatEntries(entries: readonly Entry[], after: Index = 0): string {
-  const format = (from: number, to: number) =>
-    entries
-      .slice(from, to)
-      .map(({ term }, i) => `${after + from + i + 1}@${term}`)
-      .join(' ');
-  const { length } = entries;
-  return length > mostShown ? `[${format(0, 4)} … ${format(length - 4, length)}]` : `[${format(0, length)}]`;
+/** Returns the terms of the entries, for example `[1, 1, 4]`. Shows only the ends of a long log. */
+export const formatLog = (entries: readonly Entry[]): string => `[${formatTerms(entries)}]`;
+
+/** Returns the first index at which two logs differ, and the terms of their entries there. `after`: the index before both. */
+export function firstDifference(found: readonly Entry[], expected: readonly Entry[], after: Index = 0): Difference {
+  let i = 0;
+  while (i < Math.max(found.length, expected.length) && !findDifference(found[i], expected[i], 'entry')) i++;
+  return { index: after + i + 1, found: found[i]?.term ?? null, expected: expected[i]?.term ?? null };
 }
-
-const mostShown = 20;

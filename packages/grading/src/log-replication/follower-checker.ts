@@ -5,8 +5,8 @@
 import { copyPlainData, findDifference } from '@weekend/protocol';
 import { type AppendEntries, type AppendEntriesReply, type Entry, type Index, type Term, termAt } from '@weekend/raft';
 import { ofKind } from '../raft/messages.ts';
-import { check } from './check.ts';
-import { describeAppend, formatEntries } from './entries.ts';
+import { check, failure } from './check.ts';
+import { describeAppend, firstDifference, formatLog } from './entries.ts';
 import { findWronglyApplied } from './recording-client.ts';
 import type { Node } from './test-nodes.ts';
 import type { WhyNotMatching } from './texts/followers.en.ts';
@@ -41,7 +41,7 @@ export class FollowerChecker {
     this.#checkReplies(message);
     const reason = whyNotMatching(message, before);
     if (reason) this.#refused(message, before, reason);
-    else this.#accepted(message, before);
+    else if (!this.#skippedCommitted(message, before)) this.#accepted(message, before);
     const isOld = message.term < before.term;
     if (reason && !isOld) this.#explained(message, before);
     const isKept = isOld ? electionBefore === electionData(this.node) : this.#follows(message, hasVotedForSender);
@@ -70,11 +70,11 @@ export class FollowerChecker {
 
   #refused(message: AppendEntries, before: Before, reason: WhyNotMatching): void {
     const { me: node, state } = this.node;
-    const [append, log] = [describeAppend(message), formatEntries(before.log)];
+    const [append, log] = [describeAppend(message), formatLog(before.log)];
     const isRefused = this.#replies().every(({ success }) => !success);
     check(isRefused, 'wrong-success', { node, log, append, reason });
     const stays = isPrefix(state.log, before.log) && this.#mayBeGone(state.log.length, message, before);
-    check(stays, 'refusal-changed-log', { node, append, before: log, after: formatEntries(state.log) });
+    check(stays, 'refusal-changed-log', { node, append, before: log, after: formatLog(state.log) });
     this.#commitIs(before.commit, before.commit, message, before);
   }
 
@@ -87,13 +87,30 @@ export class FollowerChecker {
     return term >= before.term && prevLogIndex <= before.log.length && length === prevLogIndex - 1;
   }
 
+  /**
+   * Returns whether the follower answered a message from before its `commitIndex` as etcd does: it changes nothing, and
+   * acknowledges its committed entries, which every leader has.
+   */
+  #skippedCommitted({ prevLogIndex }: AppendEntries, { log, commit }: Before): boolean {
+    const { state } = this.node;
+    const replies = this.#replies();
+    const acknowledgesCommitted =
+      replies.length > 0 && replies.every((each) => each.success && each.matchIndex === commit);
+    return (
+      prevLogIndex < commit &&
+      acknowledgesCommitted &&
+      state.commitIndex === commit &&
+      !findDifference(log, state.log, 'log')
+    );
+  }
+
   #accepted(message: AppendEntries, before: Before): void {
     const { me: node } = this.node;
     const { term, prevLogIndex, entries } = message;
     const lastNew = prevLogIndex + entries.length;
     const replies = this.#replies();
     const reply = replies.length > 0 ? ('refused' as const) : ('none' as const);
-    const [append, log] = [describeAppend(message), formatEntries(before.log)];
+    const [append, log] = [describeAppend(message), formatLog(before.log)];
     const isAccepted = replies.some(({ success }) => success);
     check(isAccepted, 'wrong-refusal', { node, log, append, reply, index: prevLogIndex });
     if (this.#concern === 'answers') return;
@@ -111,12 +128,13 @@ export class FollowerChecker {
 
   #logIs(expected: readonly Entry[], message: AppendEntries, before: Before): void {
     const { me: node, state } = this.node;
-    check(findDifference(expected, state.log, 'log') === undefined, 'wrong-log', {
+    if (findDifference(expected, state.log, 'log') === undefined) return;
+    const logs = { before: formatLog(before.log), log: formatLog(state.log), expected: formatLog(expected) };
+    throw failure('wrong-log', {
       node,
-      before: formatEntries(before.log),
       append: describeAppend(message),
-      log: formatEntries(state.log),
-      expected: formatEntries(expected),
+      ...logs,
+      difference: firstDifference(state.log, expected),
     });
   }
 
@@ -127,7 +145,7 @@ export class FollowerChecker {
     const most = Math.max(this.#verified.index, before.commit);
     check(matchIndex >= expected && matchIndex <= most, 'wrong-match-index', {
       node,
-      before: formatEntries(before.log),
+      before: formatLog(before.log),
       append: describeAppend(message),
       found: matchIndex,
       expected,
@@ -136,8 +154,8 @@ export class FollowerChecker {
     check(findDifference(saved, log, 'log') === undefined, 'acknowledged-but-not-saved', {
       node,
       index: matchIndex,
-      log: formatEntries(log),
-      saved: formatEntries(saved),
+      log: formatLog(log),
+      saved: formatLog(saved),
     });
   }
 
@@ -148,7 +166,7 @@ export class FollowerChecker {
     check(found >= before.commit, 'commit-index-decreased', { node, before: before.commit, after: found });
     check(found >= least && found <= most, 'wrong-commit-index', {
       node,
-      before: { log: formatEntries(before.log), commit: before.commit },
+      before: { log: formatLog(before.log), commit: before.commit },
       append: describeAppend(message),
       found,
       expected: least,
@@ -173,7 +191,7 @@ export class FollowerChecker {
    */
   #checkConflict({ term, index }: Conflict, message: AppendEntries, before: Before): void {
     const { prevLogIndex: most } = message;
-    const refusal = { node: this.node.me, log: formatEntries(before.log), append: describeAppend(message) };
+    const refusal = { node: this.node.me, log: formatLog(before.log), append: describeAppend(message) };
     check(index >= 1 && index <= most, 'conflict-not-before', { ...refusal, index, most });
     const expected = termAt(before.log, most) ?? null;
     check(term === null || term === expected, 'conflict-with-wrong-term', { ...refusal, term: term ?? 0, expected });

@@ -15,7 +15,7 @@ import {
 import { ofKind } from '../raft/messages.ts';
 import { check, failure } from './check.ts';
 import type { CorrectFollower } from './correct-followers.ts';
-import { areEqualEntries, describeAppend, formatEntries } from './entries.ts';
+import { areEqualEntries, describeAppend, firstDifference, formatLog } from './entries.ts';
 import { answered, appliedBy, createRequest, findWronglyApplied, valueIn } from './recording-client.ts';
 import { isLeader, type Node } from './test-nodes.ts';
 
@@ -71,7 +71,7 @@ export class LeaderChecker {
     const index = answered(node.state);
     const entry = node.state.log[end];
     const isAppended = entry?.term === this.#term && valueIn(entry.command) === value;
-    const values = { node: node.me, term: this.#term, end, returned: index, log: formatEntries(node.state.log) };
+    const values = { node: node.me, term: this.#term, end, returned: index, log: formatLog(node.state.log) };
     check(index === end + 1 && isAppended, 'command-not-appended', values);
     return index;
   }
@@ -139,16 +139,17 @@ export class LeaderChecker {
     for (let round = 0; round < timeout && lagging() !== undefined; round++) this.round(peers);
     const behind = lagging();
     if (behind === undefined) return;
-    const follower = { name: behind, log: formatEntries(this.peer(behind).log) };
-    const log = formatEntries(state.log);
+    const follower = { name: behind, log: formatLog(this.peer(behind).log) };
+    const log = formatLog(state.log);
     throw failure('follower-stays-behind', { node, term: this.#term, log, follower, heartbeats: timeout });
   }
 
-  /** Checks that the leader sends only heartbeats from now on, because the followers have all entries. */
+  /** Checks that the leader soon sends only heartbeats, because the followers have all entries. It may first go through its log again. */
   rests(): void {
+    this.rounds(2 * lastIndex(this.node.state.log));
     this.heartbeat();
     const waste = this.letters.find(({ message }) => message.entries.length > 0);
-    if (waste) throw failure('entries-sent-again', this.#describe(waste));
+    if (waste) check(false, 'entries-sent-again', this.#describe(waste));
     this.talk();
   }
 
@@ -156,7 +157,7 @@ export class LeaderChecker {
     const { me: node, state, sent } = this.node;
     if (!isLeader(state)) return;
     if (!areEqualEntries(this.#log, state.log.slice(0, this.#log.length))) {
-      const [before, after] = [formatEntries(this.#log), formatEntries(state.log)];
+      const [before, after] = [formatLog(this.#log), formatLog(state.log)];
       throw failure('leader-log-replaced', { node, term: this.#term, before, after });
     }
     for (const entry of state.log.slice(this.#log.length)) this.#log.push({ ...entry });
@@ -175,15 +176,25 @@ export class LeaderChecker {
     const isPrevious = prevLogIndex >= 0 && prevLogTerm === termAt(state.log, prevLogIndex);
     if (!peers.includes(sent.to)) throw failure('sent-to-no-peer', this.#describe(sent));
     if (term !== this.#term || leaderId !== me) throw failure('wrong-sender', this.#describe(sent));
-    if (!isPrevious) throw failure('wrong-previous-entry', this.#describe(sent));
-    if (findDifference(entries, next, 'entries') !== undefined) throw failure('wrong-entries', this.#describe(sent));
+    if (!isPrevious)
+      throw failure('wrong-previous-entry', {
+        ...this.#describe(sent),
+        expected: termAt(state.log, prevLogIndex) ?? null,
+      });
+    if (findDifference(entries, next, 'entries') !== undefined) {
+      const difference = firstDifference(entries, next, prevLogIndex);
+      const copied = state.log.findLastIndex(
+        (entry) => !findDifference(entry, entries[difference.index - prevLogIndex - 1], ''),
+      );
+      throw failure('wrong-entries', { ...this.#describe(sent), difference, copied: copied + 1 });
+    }
     if (leaderCommit < 0 || leaderCommit > state.commitIndex)
       throw failure('wrong-leader-commit', { ...this.#describe(sent), commit: state.commitIndex });
   }
 
   #describe({ to, message }: PendingMessage) {
     const { me: node, state } = this.node;
-    return { node, term: this.#term, log: formatEntries(state.log), to, append: describeAppend(message) };
+    return { node, term: this.#term, log: formatLog(state.log), to, append: describeAppend(message) };
   }
 
   /**

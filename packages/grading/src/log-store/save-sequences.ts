@@ -43,6 +43,8 @@ export const shortSequences: readonly SaveSequence[] = [
   [{ saves: [{ currentTerm: 1 }] }, { saves: [{ currentTerm: 2, votedFor: 'n2' }] }],
   [{ saves: [tail(0, entry(1, 'a'), entry(1, 'b'))] }, { saves: [tail(1, entry(2, 'x'))] }],
   [{ saves: [{ votedFor: 'n1' }] }, { saves: [{ votedFor: undefined }] }],
+  // Later stages save other fields than those of Figure 2.
+  [{ saves: [{ snapshot: 'a' }] }, { saves: [{ members: ['n1'] }] }],
 ];
 
 /** Fields are removed, replaced and extended in saves that run at the same time. */

@@ -19,17 +19,27 @@ export const wellFormed = (protocol: Protocol<Raft>): Protocol<Raft> => ({
   start: (me, peers, saved, world) => protocol.start(me, peers, saved, world),
   onMessage(state, from, message, world) {
     const checked = new Checked(world);
-    protocol.onMessage(state, from, message, checked);
+    explainingErrors(state, () => protocol.onMessage(state, from, message, checked));
     checkState(state, checked.appendedAfter);
     return undefined;
   },
   onTimer(state, timer, world) {
     const checked = new Checked(world);
-    protocol.onTimer(state, timer, checked);
+    explainingErrors(state, () => protocol.onTimer(state, timer, checked));
     checkState(state, checked.appendedAfter);
     return undefined;
   },
 });
+
+/** The node throws if it must apply an entry that does not exist. Reports the cause instead of this error. */
+function explainingErrors(state: State, handle: () => void): void {
+  try {
+    handle();
+  } catch (error) {
+    if (!(error instanceof RangeError && state.commitIndex > state.log.length)) throw error;
+    throw failure('commit-beyond-log', { node: state.me, index: state.commitIndex, last: state.log.length });
+  }
+}
 
 class Checked implements World<Raft> {
   /** If a handler call saves only the end of the log: the index before this end. Otherwise 0. */
@@ -166,7 +176,8 @@ function checkState(state: State, appendedAfter: Index): void {
   checkFields('state.role', roles[state.role.kind] ?? {}, state.role);
   const { log } = state;
   const last = appendedAfter - 1;
-  if (last >= 0 && last < log.length && !isEntry(log[last])) checkFields('state.log', { [last]: entry }, log);
+  if (last >= 0 && last < log.length && !isEntry(log[last]))
+    throw failure('invalid-entry', { node: state.me, index: last + 1, json: formatValue(log[last]) });
 }
 
 const oneOf = (kinds: Fields): string =>

@@ -84,7 +84,11 @@ export class StageCalls {
     const changed = Object.keys(given).find((key) =>
       findDifference(given[key as keyof Given], own[key as keyof Given], key),
     );
-    check(changed === undefined, 'changed-argument', { call: name, argument: changed ?? '' });
+    check(changed === undefined, 'changed-argument', {
+      call: name,
+      argument: changed ?? '',
+      isOnlySorted: changed !== undefined && name === 'preempt' && isPermutation(given, own),
+    });
     return this.#checked(name, type, result);
   }
 
@@ -172,4 +176,11 @@ export function runRandomExamples(
     if (violation) return { ...violation, seed };
   }
   return undefined;
+}
+
+/** Returns whether two values differ only in the order of their arrays. */
+function isPermutation(one: object, other: object): boolean {
+  const sorted = (_name: string, value: unknown): unknown =>
+    Array.isArray(value) ? value.map((item) => JSON.stringify(item, sorted)).sort() : value;
+  return JSON.stringify(one, sorted) === JSON.stringify(other, sorted);
 }

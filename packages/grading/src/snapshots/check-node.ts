@@ -53,7 +53,12 @@ export function checkContent(node: string, { machine, members }: SnapshotRequest
   check(!field, 'snapshot-data', { node, index, field: field ?? '' });
   const expected = membersAfter(index);
   const isRight = !findDifference(members, expected, 'members');
-  check(isRight, 'snapshot-members', { node, index, found: members?.version ?? null, expected: expected.version });
+  check(isRight, 'snapshot-members', {
+    node,
+    index,
+    found: JSON.stringify(members) ?? 'undefined',
+    expected: JSON.stringify(expected),
+  });
 }
 
 export function checkLastTerm(

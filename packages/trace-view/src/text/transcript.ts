@@ -29,9 +29,9 @@ export function formatTranscript<S extends Shape>(
 ): string[] {
   const maxLines = telling.lines ?? Number.POSITIVE_INFINITY;
   const endsWithSend = trace.at(-1)?.kind === 'send';
-  const lastTurn = endsWithSend ? trace.findLastIndex(({ kind }) => kind === 'deliver' || kind === 'timer') : -1;
+  const lastTurn = trace.findLastIndex(({ kind }) => kind === 'deliver' || kind === 'timer');
   const all = withoutRepetitions(lines(trace, teller, telling.dependsOn)).map((line) =>
-    line.event === lastTurn ? { ...line, weight: 'matters' as const } : line,
+    endsWithSend && lastTurn >= 0 && line.event >= lastTurn ? { ...line, weight: 'matters' as const } : line,
   );
   let story = telling.routine ? all.map(whole) : fold(all, (line) => line.weight === 'routine', 'routine event');
   if (story.length > maxLines) story = inRounds(story);

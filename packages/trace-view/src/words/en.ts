@@ -88,7 +88,7 @@ export const phrases = {
   restarts: '{node} restarts',
   'restarts-as': '{node} restarts: {facts}',
   'set-up': 'The test changes {node}: {facts}',
-  timer: 'The {timer} timer of {node} fires',
+  timer: 'The timer "{timer}" of {node} fires',
   'election-timer': 'The election timer of {node} fires',
   'heartbeat-timer': 'The heartbeat timer of {node} fires',
   throws: '{node} throws {error}',

@@ -44,12 +44,12 @@ function* raftFacts(state: RaftFields): Generator<[string, string]> {
   if (snapshot) yield ['snapshot', phrase('snapshot', { index: snapshot.lastIndex })];
   yield ['log', log.length === 0 ? phrase('empty-log') : phrase('log', { terms: `[${formatTerms(log)}]` })];
   yield ['commitIndex', `commitIndex ${commitIndex}`];
-  for (const field of ['matchIndex', 'nextIndex'] as const)
-    for (const [peer, index] of Object.entries(role[field] ?? {}))
-      yield [`${field}[${peer}]`, `${field}[${peer}] ${index}`];
   const members = configurations.length > 1 ? configurations.at(-1)?.members : undefined;
   for (const group of ['voters', 'learners'] as const)
     if (members?.[group].length) yield [group, phrase(group, { nodes: members[group].join(' ') })];
+  for (const field of ['matchIndex', 'nextIndex'] as const)
+    for (const [peer, index] of Object.entries(role[field] ?? {}))
+      yield [`${field}[${peer}]`, `${field}[${peer}] ${index}`];
 }
 
 function* otherFacts({ members = {}, entries = {}, values = {} }: OtherFields): Generator<[string, string]> {

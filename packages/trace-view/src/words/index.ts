@@ -7,8 +7,8 @@ import { decodeWords, type Language, phrase } from './templates.ts';
 
 export type { Facts } from './facts.ts';
 export type { Envelope, MessageWords } from './messages.ts';
-export { handlingNode, narrate } from './narrate.ts';
-export { decodeWords, type Language, phrase, wordTemplates } from './templates.ts';
+export { encodeState, handlingNode, narrate } from './narrate.ts';
+export { decodeWords, formatTerms, type Language, phrase, wordTemplates } from './templates.ts';
 
 export function describeMessage(envelope: Envelope, language: Language): MessageWords {
   const { sentence, details, label } = encodeMessage(envelope);

@@ -91,7 +91,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   restarts: '{node} が再起動',
   'restarts-as': '{node} が再起動：{facts}',
   'set-up': 'テストが {node} を変更：{facts}',
-  timer: '{node} の {timer} タイマーが切れる',
+  timer: '{node} のタイマー「{timer}」が切れる',
   'election-timer': '{node} の選挙タイマーが切れる',
   'heartbeat-timer': '{node} のハートビートタイマーが切れる',
   throws: '{node} で例外が発生：{error}',

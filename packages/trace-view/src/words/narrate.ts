@@ -2,15 +2,20 @@
 import type { Address, Shape, Trace, TraceEvent } from '@weekend/protocol';
 import { encodeEvent } from './events.ts';
 import { encodeFacts, type Facts } from './facts.ts';
+import { encodeCommands } from './messages.ts';
 import { firstItems, phrase } from './templates.ts';
 
-/**
- * Returns the encoded lines of event `index`: the test's changes to the node, if there are any, and then the event.
- * `receivers` replaces the receiver of a message, if the same message went to several nodes.
- */
-export function narrate<S extends Shape>(trace: Trace<S>, index: number, receivers?: string): string[] {
+export interface NarrateOptions {
+  /** Replaces the receiver of a message that went to several nodes. */
+  receivers?: string | undefined;
+  /** Whether the run is about clients. Then entries are shown by their commands, and of a node only its role. */
+  isAboutClients?: boolean | undefined;
+}
+
+/** Returns the encoded lines of event `index`: the test's changes to the node, if there are any, and then the event. */
+export function narrate<S extends Shape>(trace: Trace<S>, index: number, options: NarrateOptions = {}): string[] {
   const event = trace[index] as TraceEvent<S>;
-  const text = encodeEvent(receivers !== undefined && 'message' in event ? { ...event, to: receivers } : event) ?? '';
+  const text = sentenceOf(event, options);
   const node = handlingNode(event);
   if (node === undefined) return [isUndelivered(trace, event) ? phrase('on-its-way', { event: text }) : text];
   const { state, setUp } = event as { state?: object; setUp?: object };
@@ -18,12 +23,19 @@ export function narrate<S extends Shape>(trace: Trace<S>, index: number, receive
   const before = (previous as { state?: object } | undefined)?.state;
   if (event.kind === 'boot') return [start(node, state, previous !== undefined)];
   const sentence = isRepeated(trace, index) ? phrase('again', { event: text }) : text;
-  const facts = state ? changedFacts(setUp ?? before, state) : '';
+  const hasOneReceiver = !options.receivers?.includes(',');
+  const facts = state && hasOneReceiver ? changedFacts(setUp ?? before, state, options.isAboutClients) : '';
   const changedByTest = setUp ? changedFacts(before, setUp) : '';
   return [
     ...(changedByTest === '' ? [] : [phrase('set-up', { node, facts: changedByTest })]),
     facts === '' ? sentence : phrase('with-effect', { event: sentence, node, facts }),
   ];
+}
+
+function sentenceOf<S extends Shape>(event: TraceEvent<S>, { receivers, isAboutClients }: NarrateOptions): string {
+  if (!('message' in event)) return encodeEvent(event) ?? '';
+  const merged = { ...event, to: receivers ?? event.to };
+  return (isAboutClients && event.kind !== 'drop' && encodeCommands(merged)) || (encodeEvent(merged) ?? '');
 }
 
 /** Returns the node whose handler runs in this event. */
@@ -41,24 +53,22 @@ function start(node: Address, state: { peers?: readonly Address[] } = {}, isRest
   return phrase(size === 1 ? 'starts-alone' : 'starts-as', { node, size, facts });
 }
 
-function changedFacts(earlier: object | undefined, later: object): string {
+function changedFacts(earlier: object | undefined, later: object, onlyRole = false): string {
   const [before, after] = [encodeFacts(earlier ?? later), encodeFacts(later)];
-  const changed = Object.keys(after).filter(
-    (topic) => after[topic] !== before[topic] && !isImplied(topic, before, after),
-  );
+  const changed = Object.keys(after).filter((topic) => isNews(topic, before, after) && (!onlyRole || topic === 'role'));
   return firstItems(
     changed.map((topic) => after[topic] as string),
     4,
   ).join(', ');
 }
 
-/** Returns whether a reader expects this change anyway, such as the empty vote of a new term or the indexes of a new leader. */
-function isImplied(topic: string, before: Facts, after: Facts): boolean {
-  if (topic === 'leader') return true;
-  if (before.role === after.role) return false;
-  return topic === 'vote'
-    ? after.vote === phrase('no-vote') || after.role?.includes('candidate') === true
-    : topic.includes('Index[');
+/** Leaves out what a reader expects anyway, such as the empty vote of a new term or the indexes of a new leader. */
+function isNews(topic: string, before: Facts, after: Facts): boolean {
+  const hasNewRole = before.role !== after.role;
+  if (topic === 'leader' || (hasNewRole && topic.includes('Index['))) return false;
+  if (hasNewRole && topic === 'vote')
+    return after.vote !== phrase('no-vote') && after.role?.includes('follower') === true;
+  return after[topic] !== before[topic];
 }
 
 /** Returns whether a sent message is for a simulated node. Scenarios deliver their messages by hand, with the id 0. */
@@ -79,3 +89,7 @@ function isRepeated<S extends Shape>(trace: Trace<S>, index: number): boolean {
   const earlier = trace.slice(0, index).filter((each) => each.kind === 'deliver' && each.to === event.to);
   return id !== 0 && earlier.some((each) => 'id' in each && original(each.id) === id);
 }
+
+/** Returns all facts of a node as an encoded line, for a run that begins in the middle. */
+export const encodeState = (node: Address, state: object): string =>
+  `${node}: ${Object.values(encodeFacts(state)).slice(0, 5).join(', ')}`;

@@ -93,6 +93,7 @@ export const mistakes = {
     found: `\`mergeClocks\` returned one of its arguments for the clocks ${a} and ${b}.`,
     expected: 'a new object, because the caller may change the result.',
     hint: 'Which `return` gives back `a` or `b` without a copy?',
+    isNote: true,
   }),
   'wrong-model': ({ found, expected }: { found: string; expected: string }) => ({
     found: `\`strongestModel\` returned ${found} for this history.`,
@@ -166,6 +167,7 @@ export const mistakes = {
     found: `${node} replied to \`${request}\` with the value ${value}.`,
     expected: '`null`, because a write has no result.',
     hint: 'Which `value` does your reply to a Put contain?',
+    isNote: true,
   }),
   'backup-answered': ({ request }: { request: string }) => ({
     found: `A client sent \`${request}\` to n2, the backup, and was not refused.`,

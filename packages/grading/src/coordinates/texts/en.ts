@@ -174,6 +174,7 @@ export const en = {
       found: `A round trip of ${time} did not change the coordinate.`,
       expected: 'a move, because every time from 0 to 10 s is possible.',
       hint: 'Does your check accept both limits themselves?',
+      isNote: true,
     }),
     'wrong-median': ({ name, times, result, expected }: Record<'name' | 'times' | 'result' | 'expected', string>) => ({
       found: `The last round trips to ${name} took ${times}. The member moved as if the time were ${result}.`,
@@ -184,6 +185,7 @@ export const en = {
       found: `\`state.latencies\` has ${count} times for ${name}.`,
       expected: 'only the last three or five times.',
       hint: 'Which line removes the oldest time from the stored list?',
+      isNote: true,
     }),
     'wrong-adjustment': ({
       count,

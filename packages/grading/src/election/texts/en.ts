@@ -95,7 +95,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'Under any faults, a term never has two leaders',
+      title: 'A term never has two leaders, and elections resume after faults',
       rule: 'Election Safety (§5.2)',
       hints: [
         'Which votes did each leader receive in this term? Either a node voted twice, or a node became the leader without a majority.',

@@ -93,7 +93,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'random-faults': {
-      title: 'どんな障害が重なっても、1 つのタームにリーダーは 1 人だけ',
+      title: '1 つのタームにリーダーは 1 人だけで、障害の後は選挙が再開する',
       rule: 'Election Safety（§5.2）',
       hints: [
         'それぞれのリーダーは、このタームでどの票を受け取りましたか。2 回投票したノードか、過半数なしでリーダーになったノードがあります。',

@@ -2,10 +2,13 @@
 import type { Accused, Relayed } from './values.ts';
 
 export const probeMistakes = {
-  'ping-without-ack': (values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number>) => ({
-    found: `${values.from} sent ping #${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
+  'ping-without-ack': (
+    values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number> & { hasLeft?: boolean },
+  ) => ({
+    found: `${values.from} sent ping ${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
     expected: `one ack with number ${values.sequence}, to ${values.from}.`,
     hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
+    isNote: values.hasLeft === true,
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began, and ${node} sent no ping to another live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
@@ -49,7 +52,7 @@ export const probeMistakes = {
     hintsOf: 'precedence',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({
-    found: `${target} did not acknowledge the ping of ${node}. Only ack #${sequence} arrived, which belongs to another ping, but ${node} does not suspect ${target}.`,
+    found: `${target} did not acknowledge the ping of ${node}. Only ack ${sequence} arrived, which belongs to another ping, but ${node} does not suspect ${target}.`,
     expected: `${target} is a suspect, because an ack confirms only the ping with the same number.`,
     hint: 'Which lines change `state.probe`? Only an ack with the number of this probe may end it early.',
   }),
@@ -108,8 +111,8 @@ export const probeMistakes = {
     found:
       sent === null
         ? `${target} acknowledged the ping that ${node} sent for ${requester}, but ${node} did not forward the ack to ${requester}.`
-        : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded it as ack #${sent}.`,
-    expected: `ack #${expected} to ${requester}, because the request of ${requester} has this number.`,
+        : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded it as ack ${sent}.`,
+    expected: `ack ${expected} to ${requester}, because the request of ${requester} has this number.`,
     hint: 'Is this request still in `state.relays` when the ack arrives? Which of its two numbers finds the entry, and which one goes to the requester?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({

@@ -19,7 +19,7 @@ export const updateMistakes = {
   }),
 
   'not-refuted': (values: Record<'node' | 'kind' | 'status', string> & Record<'accused' | 'incarnation', number>) => ({
-    found: `${values.node} received an update about itself: ${values.kind}@${values.accused}. Now it lists itself as ${values.status}@${values.incarnation}.`,
+    found: `${values.node} received an update about itself: ${values.kind} (incarnation ${values.accused}). Now it lists itself as ${values.status} (incarnation ${values.incarnation}).`,
     expected: `\`alive\` with an incarnation above ${values.accused}. A lower incarnation does not override the accusation.`,
     hint: 'A member refutes `suspect`, `dead` and `left` about itself. Does it stay `alive`, and is its new incarnation higher than that of the update?',
   }),
@@ -50,7 +50,7 @@ export const updateMistakes = {
     status,
     incarnation,
   }: Statement & { node: string; member: string; known: number }) => ({
-    found: `${node} received the update that ${member} is suspect@${known}. No refutation arrived, and ${node} now lists it as ${status}@${incarnation}.`,
+    found: `${node} received the update that ${member} is suspect (incarnation ${known}). No refutation arrived, and ${node} now lists it as ${status} (incarnation ${incarnation}).`,
     expected: `incarnation ${known}. Only ${member} itself raises its incarnation.`,
     hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',
   }),
@@ -150,4 +150,4 @@ export const updateMistakes = {
 };
 
 const stated = ({ status, incarnation }: Statement): string =>
-  status === 'unknown' ? status : `${status}@${incarnation}`;
+  status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;

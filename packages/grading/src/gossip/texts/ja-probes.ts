@@ -4,7 +4,7 @@ import type { probeMistakes as en } from './en-probes.ts';
 
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
-    found: `${from} が ping #${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
+    found: `${from} が ping ${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
     expected: `${from} に、番号 ${sequence} の ack を 1 つ返します。`,
     hint: '`onPing` は、どの送信元のどの ping にも返信していますか。ack にどの番号を入れていますか。',
   }),
@@ -49,7 +49,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
-    found: `${target} は応答していません。届いたのは別の ping への ack #${sequence} だけですが、${node} は ${target} を疑っていません。`,
+    found: `${target} は応答していません。届いたのは別の ping への ack ${sequence} だけですが、${node} は ${target} を疑っていません。`,
     expected: `${target} を \`suspect\` にします。ack は、同じ番号の ping への応答だけを意味します。`,
     hint: '`state.probe` を変えるのはどの行ですか。確認を途中で終えてよいのは、同じ番号の ack が届いたときだけです。',
   }),
@@ -100,8 +100,8 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     found:
       sent === null
         ? `${target} は ${node} の ping に応答しましたが、${node} はそれを ${requester} に伝えませんでした。`
-        : `${target} は ${node} の ping に応答しました。${node} は、それを ack #${sent} として伝えました。`,
-    expected: `${requester} に ack #${expected} を送ります。頼まれたときの番号です。`,
+        : `${target} は ${node} の ping に応答しました。${node} は、それを ack ${sent} として伝えました。`,
+    expected: `${requester} に ack ${expected} を送ります。頼まれたときの番号です。`,
     hint: 'ack が届いたとき、この依頼はまだ `state.relays` にありますか。2 つの番号のうち、要素を探すのに使うのはどちらで、依頼元に返すのはどちらですか。',
   }),
   'accused-for-another': ({ node, requester, target, status }) => ({

@@ -110,7 +110,7 @@ export const ja: Translation<typeof en> = {
     }),
 
     'not-refuted': ({ node, kind, accused, status, incarnation }) => ({
-      found: `${node} は、自分が ${kind}@${accused} だという知らせを受け取りました。今、自分を ${status}@${incarnation} としています。`,
+      found: `${node} は、自分が ${kind} (incarnation ${accused}) だという知らせを受け取りました。今、自分を ${status} (incarnation ${incarnation}) としています。`,
       expected: `${accused} より大きいインカーネーションの \`alive\` にします。そうしないと、疑いに勝てません。`,
       hint: '自分についての `suspect`、`dead`、`left` には反論します。`alive` のままですか。新しいインカーネーションは、更新のものより大きいですか。',
     }),
@@ -135,7 +135,7 @@ export const ja: Translation<typeof en> = {
       hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
     }),
     'incarnation-raised-by-others': ({ node, member, known, status, incarnation }) => ({
-      found: `${node} は、${member} が suspect@${known} だという更新を受け取りました。反論は届いていませんが、今は ${status}@${incarnation} としています。`,
+      found: `${node} は、${member} が suspect (incarnation ${known}) だという更新を受け取りました。反論は届いていませんが、今は ${status} (incarnation ${incarnation}) としています。`,
       expected: `インカーネーションは ${known} のままです。上げてよいのは ${member} だけです。`,
       hint: 'メンバーを `suspect` や `dead` にするとき、どのインカーネーションを保存していますか。',
     }),
@@ -234,4 +234,4 @@ export const ja: Translation<typeof en> = {
 };
 
 const stated = ({ status, incarnation }: Statement): string =>
-  status === 'unknown' ? status : `${status}@${incarnation}`;
+  status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;

@@ -43,6 +43,7 @@ export const clients = {
   'wrong-value': ({ node, request, found, expected }: Asked & { found: string | null; expected: string | null }) => ({
     found: `${node} replied to \`${request}\` with ${formatValue(found)}.`,
     expected: `${formatValue(expected)}, the result of the writes before this request.`,
+    instead: formatValue(expected),
   }),
   'wrong-write-index': ({ write, index, reply }: { write: string; index: number; reply: string }) => ({
     found: `\`${write}\` is entry ${index} of the log, but the reply is ${reply}.`,
@@ -75,10 +76,10 @@ export const clients = {
     expected: 'only a leader appends writes.',
   }),
   'different-reply-to-copy': ({ request, id, first, second }: Values<'request' | 'id' | 'first' | 'second'>) => ({
-    found: `\`${request}\` arrived twice with the id ${id}. The first reply was ${first}, but a later reply was ${second}.`,
+    found: `\`${request}\` arrived twice with the same id ${id}. The first reply was ${first}, but a later reply was ${second}.`,
     expected: 'the same reply both times, because the write is executed only once.',
-    hint: id.startsWith('""')
-      ? 'The name of this session is the empty string. Does your code treat it like `null`?'
+    hint: id.includes('""')
+      ? 'The name of this session is the empty string, which is false in a condition. Do you compare the session with `null`?'
       : 'Which reply did the state machine store for this session, and does `apply` find it for the copy?',
   }),
   'forgotten-session': ({ request, id, others, found, expected }: Forgotten) => ({

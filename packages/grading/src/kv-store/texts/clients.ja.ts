@@ -43,6 +43,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'wrong-value': ({ node, request, found, expected }) => ({
     found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` "${found}" `}を返信しました。`,
     expected: `依頼が届いた時点では、${expected === null ? '値がないのが最新です' : `"${expected}" が最新の値です`}。`,
+    instead: expected === null ? '値なし' : `"${expected}"`,
   }),
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `\`${write}\` はログのエントリ ${index} ですが、返信は ${reply} でした。`,
@@ -75,7 +76,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'different-reply-to-copy': ({ request, id, first, second }) => ({
     found: `\`${request}\` が ID ${id} で 2 回届きました。最初の返信は ${first} でしたが、後の返信は ${second} でした。`,
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
-    hint: id.startsWith('""')
+    hint: id.includes('""')
       ? 'このセッションの名前は空文字列です。`null` と同じに扱っていませんか。'
       : '状態機械は、このセッションのどの返信を保存しましたか。2 回目の `apply` でそれが見つかりますか。',
   }),

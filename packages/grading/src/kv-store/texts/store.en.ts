@@ -31,6 +31,7 @@ export const store = {
     found: `\`${request}\` returned the index ${found}.`,
     expected: `${expected}, the index of ${sources[source]}.`,
     hint: 'Which entry last changed this result? A deletion counts, but an entry that changed nothing does not. Where do you store and read its index?',
+    instead: `index ${expected}`,
   }),
   'index-decreased': ({ request, before, after }: Values<'request', 'before' | 'after'>) => ({
     found: `\`${request}\` returned the index ${before}. After more writes, it returns ${after}.`,

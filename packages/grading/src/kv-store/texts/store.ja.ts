@@ -14,6 +14,7 @@ export const store: MistakesTranslation<typeof en> = {
     found: `\`${request}\` が返したインデックスは ${found} でした。`,
     expected: `${sources[source]}のインデックス ${expected} です。`,
     hint: 'この結果を最後に変えたエントリはどれですか。削除は数え、何も変えないエントリは数えません。そのインデックスをどこで保存し、どこで読みますか。',
+    instead: `index ${expected}`,
   }),
   'index-decreased': ({ request, before, after }) => ({
     found: `\`${request}\` のインデックスは ${before} でしたが、その後の書き込みで ${after} になりました。`,

@@ -1,4 +1,4 @@
-/** Mistakes of followers, in English. A log is written as `[1@1 2@4]`: index 1 of term 1, index 2 of term 4. */
+/** Mistakes of followers, in English. A log is written as the terms of its entries: `[1, 1, 4]`. */
 
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
@@ -8,17 +8,20 @@ export const followers = {
     found: `${node} did not reply to ${describe(append)}.`,
     expected: 'a refusal, so that the leader learns that the logs differ.',
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
+    onlyIn: 'consistency-check',
   }),
   'election-data-changed': ({ node, handler }: { node: string; handler: string }) => ({
     found: `\`${handler}\` changed the election timer, role, term or vote of ${node}.`,
     expected: 'log replication changes none of them.',
     hint: 'Stage 03 handles the election timer, `role`, `currentTerm` and `votedFor`. Which of them does your code change or save?',
+    ...(handler === 'onAppendEntries' && { onlyIn: 'consistency-check' }),
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
-    found: `${node} had the log ${log} and accepted ${describe(append)}.`,
+    found: `${node} had the log terms ${log} and accepted ${describe(append)}.`,
     expected: `a refusal, because ${whyNot(reason)}.`,
     hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
     hintsOf: 'consistency-check',
+    instead: `${node} refuses`,
   }),
   'wrong-refusal': ({
     node,
@@ -27,13 +30,14 @@ export const followers = {
     reply,
     index,
   }: OnAppend & { log: string; reply: 'refused' | 'none'; index: number }) => ({
-    found: `${node} had the log ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
-    expected: `success, because the two logs agree at index ${index}.`,
+    found: `${node} had the log terms ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
+    expected: `success, because ${index === 0 ? '`prevLogIndex` 0 matches every log' : `its entry ${index} has the term \`prevLogTerm\` (${append.prevLogTerm})`}.`,
     hint: 'Steps 1 and 2 of the receiver in Figure 2 name the only reasons to refuse. Which condition does your code use? Does it change the log before this check?',
     hintsOf: 'consistency-check',
+    instead: `${node} accepts`,
   }),
   'refusal-changed-log': ({ node, append, before, after }: OnAppend & { before: string; after: string }) => ({
-    found: `${node} refused ${describe(append)}. Its log was ${before} before, and is ${after} now.`,
+    found: `${node} refused ${describe(append)}. Its log terms changed from ${before} to ${after}.`,
     expected:
       'the log stays the same. The follower may only delete an entry that conflicts with the current leader, and all later entries.',
     hint: 'Do you change the log before both checks have passed, or continue after a refusal?',
@@ -44,9 +48,10 @@ export const followers = {
     append,
     log,
     expected,
-  }: OnAppend & { before: string; log: string; expected: string }) => ({
-    found: `${node} had the log ${before} and received ${describe(append)}. Its log is now ${log}.`,
-    expected: `${expected}${log === expected ? ', with the same commands as on the leader' : ''}.`,
+    difference,
+  }: OnAppend & { before: string; log: string; expected: string; difference: Difference }) => ({
+    found: `${node} had the log terms ${before} and received ${describe(append)}. Now the terms are ${log}.`,
+    expected: `${expected}. ${differs(difference)}.`,
     hint: 'Read steps 3 and 4 of the receiver in Figure 2. Which entries does a follower keep, delete and append?',
     hintsOf: 'appends-what-is-new',
   }),
@@ -57,12 +62,13 @@ export const followers = {
     found,
     expected,
   }: OnAppend & { before: string; found: number; expected: number }) => ({
-    found: `${node} had the log ${before} and replied to ${describe(append)} with \`matchIndex\` ${found}.`,
-    expected: `${expected}, because this message shows that the two logs agree up to this index.`,
+    found: `${node} had the log terms ${before} and replied to ${describe(append)} with \`matchIndex\` ${found}.`,
+    expected: `\`matchIndex\` ${expected}, because this message shows that the two logs agree up to this index.`,
     hint: '`matchIndex` is the index of the last entry that this message confirms. How do you compute it from `prevLogIndex` and `entries`?',
+    instead: `accepted up to entry ${expected}`,
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
-    found: `${node} acknowledged its log up to index ${index} (${log}), but saved ${saved}.`,
+    found: `${node} acknowledged the entries up to ${index}, with the terms ${log}. But its disk has ${saved === log ? 'other commands' : `the terms ${saved}`}.`,
     expected: 'the entries are saved before the reply, so that a crash cannot undo them.',
     hint: 'After a crash, a node has only the log that it saved. Do you pass the result of `replaceAfter` to `world.save`?',
   }),
@@ -73,10 +79,11 @@ export const followers = {
     found,
     expected,
   }: OnAppend & { before: { log: string; commit: number }; found: number; expected: number }) => ({
-    found: `${node} had the log ${before.log} and \`commitIndex\` ${before.commit}, and received ${describe(append)}. Its \`commitIndex\` is now ${found}.`,
-    expected: `${expected}.`,
+    found: `${node} had the log terms ${before.log} and \`commitIndex\` ${before.commit}, and received ${describe(append)} with \`leaderCommit\` ${append.leaderCommit}. Its \`commitIndex\` is now ${found}.`,
+    expected: `\`commitIndex\` is ${expected}.`,
     hint: 'Read step 5 of the receiver in Figure 2. For which messages does it run, and which two numbers does it compare?',
     hintsOf: 'follower-commits',
+    ...(found < expected && { onlyIn: 'follower-commits' }),
   }),
   'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
@@ -111,8 +118,9 @@ export const followers = {
   }),
   'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
     found: `${node} replied to ${to} with term ${term}, but is in term ${current}.`,
-    expected: 'a reply contains the current term of the node that sends it.',
+    expected: `term ${current}, because a reply contains the current term of its sender.`,
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
+    onlyIn: 'consistency-check',
   }),
   'conflict-not-before': ({
     node,
@@ -121,10 +129,11 @@ export const followers = {
     index,
     most,
   }: OnAppend & { log: string; index: number; most: number }) => ({
-    found: `${node} had the log ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
+    found: `${node} had the log terms ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
     expected: `an index from 1 to ${most}. Otherwise the leader sends the same message again.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
+    onlyIn: 'consistency-check',
   }),
   'conflict-with-wrong-term': ({
     node,
@@ -133,18 +142,22 @@ export const followers = {
     term,
     expected,
   }: OnAppend & { log: string; term: number; expected: number | null }) => ({
-    found: `${node} had the log ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
+    found: `${node} had the log terms ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
     expected: `${expected}, the term of its own entry at that index.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
+    onlyIn: 'consistency-check',
   }),
 } satisfies MistakeTexts;
 
-/** The message AppendEntries. `content` is, for example, `prev=2@1 [3@5] commit=1`. */
-export interface Append {
-  from: string;
-  term: number;
-  content: string;
+/** An AppendEntries message with `count` entries. */
+export type Append = Values<'from', 'term' | 'prevLogIndex' | 'prevLogTerm' | 'count' | 'leaderCommit'>;
+
+/** The first index at which two logs differ, and the terms there. Null stands for a missing entry. */
+export interface Difference {
+  index: number;
+  found: number | null;
+  expected: number | null;
 }
 
 interface OnAppend {
@@ -152,9 +165,23 @@ interface OnAppend {
   append: Append;
 }
 
-/** Returns, for example, `AppendEntries prev=2@1 [3@5] commit=1 from n2 (term 5)`. */
-export const describe = ({ from, term, content }: Append): string =>
-  `AppendEntries ${content} from ${from} (term ${term})`;
+/** Returns, for example, `entries 3 to 4`. */
+export const content = ({ prevLogIndex, count }: Append): string =>
+  count === 0
+    ? 'a heartbeat'
+    : count === 1
+      ? `entry ${prevLogIndex + 1}`
+      : `entries ${prevLogIndex + 1} to ${prevLogIndex + count}`;
+
+const describe = (append: Append): string => `${content(append)} from ${append.from}`;
+
+function differs({ index, found, expected }: Difference): string {
+  if (found === null) return `Entry ${index} is missing`;
+  if (expected === null) return `Entry ${index} must not be there`;
+  return found === expected
+    ? `Entry ${index} has the wrong command`
+    : `Entry ${index} must have term ${expected}, not ${found}`;
+}
 
 export type WhyNotMatching =
   | { kind: 'old-term'; term: number; current: number }
@@ -166,9 +193,9 @@ function whyNot(reason: WhyNotMatching): string {
     case 'old-term':
       return `term ${reason.term} is over and the follower is in term ${reason.current}`;
     case 'no-entry':
-      return `its log has no entry ${reason.index}`;
+      return `\`prevLogIndex\` is ${reason.index}, and its log has no such entry`;
     case 'other-term':
-      return `its entry ${reason.index} has term ${reason.term}, not ${reason.expected}`;
+      return `its entry ${reason.index} has term ${reason.term}, but \`prevLogTerm\` is ${reason.expected}`;
     default:
       return reason satisfies never;
   }

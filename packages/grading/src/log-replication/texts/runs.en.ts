@@ -1,4 +1,5 @@
 /** Mistakes of whole clusters, in English. */
+import { type Standing, standing } from '../../raft/texts/en.ts';
 import { list } from '../../texts/english.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
@@ -63,16 +64,12 @@ export const runs = {
   }),
 } satisfies MistakeTexts;
 
-/** A node's state. `log`: its last entries. */
-export interface NodeState {
-  node: string;
-  role: string;
-  term: number;
-  log: string;
-  commit: number;
-}
+/** `last`: the index of the node's last entry. */
+export type NodeState = Standing & { last: number; commit: number };
 
 const states = (nodes: readonly NodeState[]): string =>
-  nodes.map(({ node, role, term, log, commit }) => `${node} ${role}@${term} ${log} commit=${commit}`).join(', ');
+  nodes
+    .map((each) => `${each.node} is ${standing(each)} with ${each.commit} of ${each.last} entries committed`)
+    .join('; ');
 
 const liveness = 'Raft §5.3: the leader replicates its log to all nodes';

@@ -1,4 +1,5 @@
 /** Mistakes of whole clusters, in Japanese. */
+import { standing } from '../../raft/texts/ja.ts';
 import { list } from '../../texts/japanese.ts';
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { runs as en, NodeState } from './runs.en.ts';
@@ -48,6 +49,8 @@ export const runs: MistakesTranslation<typeof en> = {
 };
 
 const states = (nodes: readonly NodeState[]): string =>
-  nodes.map(({ node, role, term, log, commit }) => `${node} ${role}@${term} ${log} commit=${commit}`).join('、');
+  nodes
+    .map((each) => `${each.node} は${standing(each)}で ${each.last} エントリ中 ${each.commit} 個をコミット済み`)
+    .join('、');
 
 const liveness = 'Raft §5.3：リーダーはログをすべてのノードに複製する';

@@ -109,10 +109,19 @@ export const en = {
       expected: `${resultTypes[type]}.`,
       hint: 'Compare your result with its type in `packages/scheduling/src/stage.ts`. Does every path return one?',
     }),
-    'changed-argument': ({ call, argument }: { call: string; argument: string }) => ({
+    'changed-argument': ({
+      call,
+      argument,
+      isOnlySorted,
+    }: {
+      call: string;
+      argument: string;
+      isOnlySorted?: boolean;
+    }) => ({
       found: `\`${call}\` changed its argument \`${argument}\`.`,
       expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
       hint: 'Which line changes this argument? Look for an assignment, or for `sort`, `shift` or `splice`, also in the functions that you call.',
+      isNote: isOnlySorted === true,
     }),
     'fits-without-room': (values: { resource: 'cpu' | 'memory'; free: number; needed: number }) => ({
       found: `\`fits\` returned true, but the task needs ${values.needed} ${resources[values.resource]} and the machine has ${values.free} left.`,

@@ -129,9 +129,9 @@ export const en = {
       hint: 'Does the snapshot contain every field of `state.kv.machine`, as it was at `lastIndex`?',
       hintsOf: 'content',
     }),
-    'snapshot-members': ({ node, index, found, expected }: At & Numbers) => ({
-      found: `The snapshot of ${node} after entry ${index} contains ${found === null ? 'no members' : `wrong members (version ${found})`}.`,
-      expected: `version ${expected} with all its nodes, because this version is valid at entry ${index}.`,
+    'snapshot-members': ({ node, index, found, expected }: At & Record<'found' | 'expected', string>) => ({
+      found: `The snapshot of ${node} after entry ${index} has the members ${found}.`,
+      expected: `${expected}, the members at entry ${index}.`,
       hint: 'Which voters and learners were valid at the last entry of the snapshot? Look at the second argument of `membersAt`.',
     }),
     'wrong-last-index': ({ node, found, expected }: { node: string } & Numbers) => ({
@@ -223,11 +223,13 @@ export const en = {
       found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
       expected: `at most one part, and only to ${peer}, because each part is large.`,
       hint: 'Which lines send a part, how often, and to which node? `sendSnapshot` is called again for each part.',
+      isNote: true,
     }),
     'wrong-first-part': ({ node, peer, chunk }: Values<'node' | 'peer', 'chunk'>) => ({
       found: `${node} began to send a snapshot to ${peer} with \`chunk\` ${chunk}.`,
       expected: '`chunk` 0, because this follower has no part of this snapshot.',
       hint: 'Does the number that you read from `nextChunk` belong to this follower and to this snapshot?',
+      isNote: true,
     }),
     'wrong-message-field': ({ node, field, part }: { node: string; field: string; part: number }) => ({
       found: `${node} sent part ${part} of its snapshot, and the field \`${field}\` of the message is wrong.`,

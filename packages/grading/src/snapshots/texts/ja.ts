@@ -103,8 +103,8 @@ export const ja: Translation<typeof en> = {
       hint: 'スナップショットには、`lastIndex` の時点の `state.kv.machine` のフィールドがすべて入っていますか。',
     }),
     'snapshot-members': ({ node, index, found, expected }) => ({
-      found: `エントリ ${index} の後の ${node} のスナップショットは、${found === null ? 'メンバーがありません' : `メンバーが間違っています（バージョン ${found}）`}。`,
-      expected: `エントリ ${index} の時点で有効な、バージョン ${expected} の全メンバーが入ります。`,
+      found: `エントリ ${index} の後の ${node} のスナップショットのメンバーは ${found} です。`,
+      expected: `エントリ ${index} の時点のメンバー ${expected} です。`,
       hint: 'スナップショットの最後のエントリの時点の投票者と学習者はどれですか。`membersAt` の 2 番目の引数を見てください。',
     }),
     'wrong-last-index': ({ node, found, expected }) => ({

@@ -1,6 +1,6 @@
 /** Treats a time of 0 as missing. */
 import type { Coordinates } from '@weekend/gossip';
-import { coordinates as reference } from '../../coordinates.ts';
+import { coordinates as reference } from '../coordinates.ts';
 
 export const coordinates: Coordinates = {
   ...reference,

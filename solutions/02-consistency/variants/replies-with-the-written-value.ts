@@ -1,6 +1,6 @@
 /** Replies to a Put with its value. */
 import type { Consistency } from '@weekend/consistency';
-import { consistency as reference } from '../../consistency.ts';
+import { consistency as reference } from '../consistency.ts';
 
 export const consistency: Consistency = {
   ...reference,

@@ -1,6 +1,6 @@
 /** Uses the part number of an older snapshot for a newer one. */
 import type { Snapshots } from '@weekend/raft';
-import { snapshots as reference } from '../../snapshots.ts';
+import { snapshots as reference } from '../snapshots.ts';
 
 export const snapshots: Snapshots = {
   ...reference,

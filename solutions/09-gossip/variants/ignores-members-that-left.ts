@@ -1,6 +1,6 @@
 /** Does not reply to a member that it lists as left. */
 import type { Membership } from '@weekend/gossip';
-import { gossip as reference } from '../../gossip.ts';
+import { gossip as reference } from '../gossip.ts';
 
 export const gossip: Membership = {
   ...reference,

@@ -1,6 +1,6 @@
 /** Sorts the tasks of the caller's machine instead of a copy. */
 import type { Scheduling } from '@weekend/scheduling';
-import { scheduling as reference } from '../../scheduling.ts';
+import { scheduling as reference } from '../scheduling.ts';
 
 export const scheduling: Scheduling = {
   ...reference,

@@ -1,6 +1,6 @@
 /** Does not restart its timer for a heartbeat that arrives soon after the last restart (§5.2). */
 import type { Election, State } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,

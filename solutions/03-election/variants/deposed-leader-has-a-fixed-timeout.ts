@@ -1,6 +1,6 @@
 /** A leader that steps down does not choose a random timeout (§5.2). */
 import { type Election, electionTimeout } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,

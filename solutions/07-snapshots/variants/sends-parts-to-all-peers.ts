@@ -1,6 +1,6 @@
 /** Sends each part also to the followers that do not need it. */
 import type { Snapshots } from '@weekend/raft';
-import { snapshots as reference } from '../../snapshots.ts';
+import { snapshots as reference } from '../snapshots.ts';
 
 export const snapshots: Snapshots = {
   ...reference,

@@ -1,6 +1,6 @@
 /** Resets `commitIndex` when it stops being the leader (Figure 2, State). */
 import type { Election } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,

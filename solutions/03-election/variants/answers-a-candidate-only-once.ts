@@ -1,6 +1,6 @@
 /** Refuses a repeated request of the candidate that it has voted for (§5.2). */
 import type { Election } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,
