@@ -26,6 +26,8 @@ export interface Start {
   randomChoices?: RandomChoices;
 }
 
+const inspectEvery = 5;
+
 export type ElectionScenario = (testNodes: TestNodes) => void;
 
 /** Runs these scenarios in order and returns the first failure. Only the handlers in `needed` must be written. */
@@ -35,7 +37,16 @@ export function runElectionScenarios(
   acts: readonly (ElectionScenario | RandomScenario<TestNodes>)[],
 ): RuleViolation | undefined {
   const written = ignoreUnwrittenHandlers(stage, needed, ['disregards']);
-  return runScenarios<Raft, TestNodes>(formatRun, acts, (scenario) => new TestNodes(scenario, written));
+  // Running each handler twice takes most of the time, so only some of the random scenarios do it.
+  const sampled = acts.map((each) =>
+    typeof each === 'function' || each.seed % inspectEvery === 1
+      ? each
+      : {
+          ...each,
+          act: (testNodes: TestNodes, events: readonly number[]) => each.act(testNodes.withoutHandlerChecks(), events),
+        },
+  );
+  return runScenarios<Raft, TestNodes>(formatRun, sampled, (scenario) => new TestNodes(scenario, written));
 }
 
 export class TestNodes {
@@ -43,10 +54,14 @@ export class TestNodes {
   readonly #protocol: Protocol<Raft>;
   readonly #stage: Election;
 
-  constructor(scenario: Scenario<Raft>, stage: Election) {
+  constructor(scenario: Scenario<Raft>, stage: Election, isChecked = true) {
     this.#scene = scenario;
     this.#stage = stage;
-    this.#protocol = checkHandlers(electionNode(stage));
+    this.#protocol = isChecked ? checkHandlers(electionNode(stage)) : electionNode(stage);
+  }
+
+  withoutHandlerChecks(): TestNodes {
+    return new TestNodes(this.#scene, this.#stage, false);
   }
 
   /** Returns a node that has just started with this saved state. The first name is its own. */

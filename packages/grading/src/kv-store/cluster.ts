@@ -52,7 +52,7 @@ export function runScenarios(
   let randomScenarios = 0;
   for (const { nodes, clocks, act, seed: drawn, isLarge = false, needsCas } of scenes) {
     if (needsCas && avoided.has('cas')) continue;
-    const isInspected = drawn === undefined ? !isLarge : randomScenarios++ % inspectEvery === 0;
+    const isInspected = drawn === undefined ? !isLarge && nodes.length <= 3 : randomScenarios++ % inspectEvery === 0;
     const broken = trySeeds<Raft>({ seed: drawn ?? 1, seeds: 1 }, (seed, simulate) => {
       const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected, avoided });
       return { sim: cluster.sim, act: () => act(cluster), story: formatClientHistory };

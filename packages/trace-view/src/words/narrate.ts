@@ -87,7 +87,13 @@ function isRepeated<S extends Shape>(trace: Trace<S>, index: number): boolean {
   };
   const id = original(event.id);
   const earlier = trace.slice(0, index).filter((each) => each.kind === 'deliver' && each.to === event.to);
-  return id !== 0 && earlier.some((each) => 'id' in each && original(each.id) === id);
+  // A scenario gives its messages no ids. There, only a vote or its request is known to be a copy if it is equal.
+  const isEqual = (each: TraceEvent<S>): boolean =>
+    'from' in each &&
+    'message' in each &&
+    JSON.stringify([each.from, each.message]) === JSON.stringify([event.from, event.message]);
+  if (id === 0) return event.message.kind.startsWith('RequestVote') && earlier.some(isEqual);
+  return earlier.some((each) => 'id' in each && original(each.id) === id);
 }
 
 /** Returns all facts of a node as an encoded line, for a run that begins in the middle. */
