@@ -52,13 +52,15 @@ const sizes = [
   { width: 1280, height: 800 },
 ];
 
-/** Returns the widths at which the page is wider than the window. */
-export async function overflowingWidths({ page }: Visit): Promise<number[]> {
+/** Returns the widths at which the page, or the left column of a stage, is wider than its space. */
+export async function overflowingWidths({ page }: Pick<Visit, 'page'>): Promise<number[]> {
   const tooWide: number[] = [];
   for (const size of sizes) {
     await page.setViewportSize(size);
     await page.evaluate(() => new Promise(requestAnimationFrame));
-    const wide = await page.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth);
+    const wide = await page.evaluate(() =>
+      [...document.querySelectorAll('html, .step-column')].some((each) => each.scrollWidth > each.clientWidth),
+    );
     if (wide) tooWide.push(size.width);
   }
   return tooWide;
@@ -87,7 +89,7 @@ const axeRules = {
 };
 
 /** Returns the problems that axe finds in both themes, one sentence each. */
-export async function axeFinds({ page }: Visit): Promise<string[]> {
+export async function axeFinds({ page }: Pick<Visit, 'page'>): Promise<string[]> {
   const found: string[] = [];
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe};undefined`);
   for (const colorScheme of ['dark', 'light'] as const) {
