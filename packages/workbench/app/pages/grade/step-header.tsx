@@ -15,7 +15,6 @@ export const StepHeader: FunctionComponent<Position> = ({ card, steps, step }) =
   <header>
     <p class="quiet">
       {card.number} · {card.title} · {words.value.grade.stepOf(steps.indexOf(step) + 1, steps.length)}
-      {isGoingFurther(card, step.milestones[0] ?? '') && ` · ${words.value.grade.goingFurther}`}
     </p>
     <div class="row">
       <StepList card={card} steps={steps} step={step} />

@@ -62,7 +62,7 @@ const Machines: FunctionComponent<{ rows: readonly Resources[]; call: string }> 
   const percent = (amount: number, resource: number): string =>
     `${(100 * amount) / (Math.max(...rows.map(({ amounts, totals = amounts }) => totals[resource] ?? 0)) || 1)}%`;
   return (
-    <table class="bars machines">
+    <table class="bar-table machines">
       <caption>
         <code>{call}</code>
       </caption>

@@ -11,7 +11,7 @@ export const Timeline: FunctionComponent<{ bars: readonly Bar[]; unit: string; e
   const length = ((props.end ?? Math.max(...times)) - start || 1) * (bars.some(({ to }) => to === undefined) ? 1.2 : 1);
   const percent = (duration: number): string => `${(100 * duration) / length}%`;
   return (
-    <table class="bars">
+    <table class="bar-table">
       <tbody>
         {bars.map(({ label, from, to, fails, isMarked }, i) => (
           <tr key={i} class={isMarked ? 'marked' : undefined}>
