@@ -1,4 +1,4 @@
-/** Reads the ids in the links of `playgroundLink`. */
+/** Reads the ids in requests for `/api/story`. */
 import type { StoryQuestion } from '../backend.ts';
 
 /**

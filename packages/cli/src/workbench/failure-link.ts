@@ -1,0 +1,13 @@
+/** Finds the link to a failing run in a running workbench. */
+import { failureLink } from '@weekend/workbench/grades/failure-link';
+import { runningWorkbench } from '@weekend/workbench/running';
+import type { Grade, Result } from '@weekend/workshop/grade';
+import { displayPath, root } from '@weekend/workshop/paths';
+import { type Stage, stubFile } from '@weekend/workshop/stages';
+
+/** Returns a link if a workbench is running. Only for the student's own file, because the workbench uses that file. */
+export function findFailureLink(grade: Grade, stage: Stage, result: Result): string | undefined {
+  const link = grade.submission === displayPath(stubFile(stage)) ? failureLink(stage, result) : undefined;
+  const origin = link && runningWorkbench(root);
+  return origin && `${origin}${link}`;
+}
