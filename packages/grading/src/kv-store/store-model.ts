@@ -94,7 +94,8 @@ export class StoreModel {
     const compared = this.#hasIndexes ? fieldsOf : ({ key, value }: Pair) => [key, value];
     if (!findDifference(pairs.map(compared), own.map(compared), 'pairs')) return;
     const hasSessions = this.sessions.size > 0;
-    throw failure('wrong-pairs', { request, found: formatPairs(pairs), expected: formatPairs(own), hasSessions });
+    const [found, expected] = [formatPairs(pairs, this.#hasIndexes), formatPairs(own, this.#hasIndexes)];
+    throw failure('wrong-pairs', { request, found, expected, hasSessions });
   }
 
   #keys(prefix: string): string[] {
@@ -106,10 +107,10 @@ export class StoreModel {
 const fieldsOf = (pair: Pair): unknown[] => [pair.key, pair.value, pair.flags, pair.createIndex, pair.modifyIndex];
 
 /** Returns, for example, `["a"="v1" (flags 0, createIndex 1, modifyIndex 1)]`. Shows only the ends of a long list. */
-export function formatPairs(pairs: readonly Pair[]): string {
+export function formatPairs(pairs: readonly Pair[], withIndexes = true): string {
   const texts = pairs.map(
     ({ key, value, flags, createIndex, modifyIndex }) =>
-      `${formatText(key)}=${formatText(value)} (flags ${flags}, createIndex ${createIndex}, modifyIndex ${modifyIndex})`,
+      `${formatText(key)}=${formatText(value)}${withIndexes ? ` (flags ${flags}, createIndex ${createIndex}, modifyIndex ${modifyIndex})` : ''}`,
   );
   return texts.length > 20 ? `[${texts[0]}, …, ${texts.at(-1)}] (${texts.length})` : `[${texts.join(', ')}]`;
 }

@@ -1,7 +1,9 @@
-/** Follows the main path as a student does: from the start screen to five nodes in Docker. */
+/** Follows the main path as a student does: from the start screen to put, kill and get in Docker. */
+
 import { execFile } from 'node:child_process';
 import { appendFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findFreePorts } from '@weekend/cluster/ports';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { mainPathStages, type Stage } from '@weekend/workshop/stages';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
@@ -22,17 +24,29 @@ test('files that solve only the main path pass the hands-on scenarios', {
   const weekend = (words: string): Promise<string> => run(folder, words.split(' '));
 
   for (const [index, stage] of mainPathStages.entries()) {
-    expect(await start()).toContain(`Next: ${stage.number}`);
+    expect(await start()).toMatch(new RegExp(`Next: ${stage.number} .*Step\\s1:`, 's'));
     writeFileSync(fileOf(stage), solveMainPath(stage));
     const next = mainPathStages[index + 1];
     expect(await weekend(`grade ${stage.name} --seeds 3`)).toContain(next ? `watch ${next.name}` : 'cluster up');
     const { progress } = readProgress(join(folder, '.weekend', 'progress.json'));
-    for (const { id } of stage.milestones.filter(({ points }) => points > 0))
-      expect(progress.stages[stage.name]?.milestones[id], id).toBe(
-        mainPathMilestones(stage).includes(id) ? 'passed' : 'not-written',
-      );
+    const states = progress.stages[stage.name]?.milestones ?? {};
+    for (const id of mainPathMilestones(stage)) expect(states[id], id).toBe('passed');
+    expect(Object.values(states)).not.toContain('failed');
   }
   expect(await start()).toContain('The main path is complete');
+  expect(await weekend('cluster simulate --seeds 2')).toMatch(/kv-store +exercises.*No problem found/s);
+
+  // `cluster up` prints the commands. A request for a feature that goes further stops no node.
+  try {
+    const up = await weekend(`cluster up 5 --runtime docker --base-port ${await findFreePorts(10, 'test')}`);
+    const url = /curl -X PUT -d hello (\S+)/.exec(up)?.[1] ?? expect.fail(up);
+    expect(await (await fetch(url, { method: 'PUT', body: 'hello' })).text()).toBe('true');
+    expect((await fetch(`${url}?cas=0`, { method: 'PUT', body: 'other' })).status).toBe(501);
+    await weekend('cluster kill leader');
+    expect(await (await fetch(`${url}?raw`)).text()).toBe('hello');
+  } finally {
+    await weekend('cluster down');
+  }
 
   const inCluster = mainPathStages.filter(({ runsInCluster }) => runsInCluster);
   const lineup = Object.fromEntries(inCluster.map((stage) => [stage.name, fileOf(stage)]));

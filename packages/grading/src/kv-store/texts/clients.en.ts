@@ -8,7 +8,7 @@ export const clients = {
     found: `${node} received \`${request}\` and did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
     expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
     hint: /consistent|default/.test(request)
-      ? 'What does this read still wait for: a round that starts and is repeated, a majority, an entry of this term, or later writes? Does it stay in your list until it gets a reply, also when the leader steps down?'
+      ? 'What does this read still wait for: its no-op in `apply`, a round that a majority confirms, an entry of this term, or later writes? Does it stay in your list until it gets a reply, also when the leader steps down?'
       : 'Follow this request through your handlers. Which handler should reply: `onRequest`, `apply` or `onDeposed`? Does that handler still find the client?',
   }),
   'client-without-reply': ({ client, request, ms }: { client: string; request: string; ms: number }) => ({

@@ -86,9 +86,9 @@ export const en = {
       title: 'A consistent read waits until a majority confirms the leader',
       rule: 'Raft §8; dissertation §6.4',
       hints: [
-        'Only the leader answers, after a majority confirms a round that began after the read arrived. Which replies did you count, from which round and term?',
-        'Follow one read: which round does it wait for, when is that round sent and repeated, and which replies count for it?',
-        'Count the nodes that confirmed this round in this term, including the leader. The leader stored an index with the read. Had the leader applied this index before it replied?',
+        'Only the leader answers, after a majority has confirmed it. Does each read wait for a no-op, or a round, that began after the read arrived?',
+        'Follow one read: where do you store it, and which event causes its reply? Does `apply` return early for a no-op?',
+        'The leader stored an index with the read. Had it applied this index before it replied? If you use rounds, count the nodes that confirmed this round in this term, including the leader.',
       ],
     },
     'new-leader-reads': {
