@@ -1,4 +1,4 @@
-/** Tests the four rules of marks with generated classes. `testing/generated/main.ts` checks more of them. */
+/** Tests the four rules of marks with generated classes. `testing/generated-classes-main.ts` checks more of them. */
 import { test } from 'vitest';
 import { checkClasses } from '../../testing/generated/property.ts';
 
