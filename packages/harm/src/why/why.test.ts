@@ -132,10 +132,10 @@ describe.each(raftStages)('%s', (stage) => {
 });
 
 test('a mistake can have another purpose than its milestone', () => {
-  const commits = (holders: string[]) => ({ id: 'committed-without-majority', values: { holders, size: 4 } });
+  const commits = (found: number) => ({ id: 'wrong-commit-index', values: { found, expected: 2 } });
   expect(purposeOf('election', 'majority')).toBe('safety');
   expect(purposeOf('election', 'majority', { id: 'majority-ignored', values: {} })).toBe('progress');
-  expect(purposeOf('log-replication', 'commits-by-majority', commits(['n1']))).toBe('safety');
-  expect(purposeOf('log-replication', 'commits-by-majority', commits(['n1', 'n2']))).toBe('convention');
+  expect(purposeOf('log-replication', 'follower-commits', commits(3))).toBe('safety');
+  expect(purposeOf('log-replication', 'follower-commits', commits(1))).toBe('progress');
   expect(purposeOf('gossip', 'majority')).toBeUndefined();
 });
