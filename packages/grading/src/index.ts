@@ -5,3 +5,5 @@ export type { NodeFactory } from './kv-store/kv-simulation.ts';
 export { tryHistories } from './kv-store/milestones/histories.ts';
 export { withOperator } from './membership/operator.ts';
 export * from './milestones.ts';
+export { plainElection } from './raft/plain-election.ts';
+export { plainReplication } from './raft/plain-replication.ts';

@@ -10,7 +10,7 @@ export interface StepPosition {
   step: Step;
   /** Whether the student needs its text: the code is not written yet, or the student has just reached this step. */
   isNew: boolean;
-  /** The milestones of later steps, while the main path has unwritten functions. They are expected to fail. */
+  /** The milestones of later steps that are expected to fail: all while a function is unwritten, then those that go further. */
   ahead: readonly string[];
 }
 
@@ -21,9 +21,10 @@ export function findPosition(stage: Stage, results: readonly Result[], before?: 
   const step = failed && failed.failure?.kind !== 'problem' && stepOf(task, failed.id);
   if (!step) return undefined;
   const isUnfinished = results.some((each) => !isWritten(each) && !isGoingFurther(stage, each.id));
+  const later = task.steps.slice(step.number).flatMap(({ milestones }) => milestones);
   return {
     step,
     isNew: !isWritten(failed) || step.number > (stepOf(task, before ?? failed.id) ?? step).number,
-    ahead: isUnfinished ? task.steps.slice(step.number).flatMap(({ milestones }) => milestones) : [],
+    ahead: later.filter((id) => isUnfinished || (isGoingFurther(stage, id) && !isGoingFurther(stage, failed.id))),
   };
 }
