@@ -29,6 +29,8 @@ export interface SiteData {
   [name: `cards/${string}`]: readonly StageCard[];
   [name: `book/${string}`]: BookIndex;
   [name: `task/${string}`]: TaskPage;
+  /** As HTML. */
+  [name: `ending/${string}`]: string;
 }
 
 /** Set by the build. The name contains a hash, so that a browser never mixes two versions of the site. */

@@ -29,6 +29,7 @@ routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoa
 routes.post('/language/:language', (c) => c.body(null, 204));
 routes.get('/stages', async (c) => c.json((await loadData(`cards/${language.peek()}`)).map(withProgress)));
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));
+routes.get('/ending/:language', async (c) => c.json(await loadData(`ending/${c.req.param('language')}`)));
 routes.get('/task/:stage/:language', async (c) =>
   c.json(await loadData(`task/${c.req.param('stage')}.${c.req.param('language')}`)),
 );

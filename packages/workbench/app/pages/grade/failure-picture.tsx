@@ -64,23 +64,22 @@ const heightOfButtons = 58;
 /** Fits a long diagram between the sentence and the buttons, and scrolls it to the deciding event. */
 const Window: FunctionComponent<{ failure: WireFailure; children: ComponentChildren }> = ({ failure, children }) => {
   const place = useRef<HTMLElement>(null);
-  const hasMoreAbove = useSignal(false);
+  const isCut = useSignal(false);
   useLayoutEffect(() => {
     const box = place.current as HTMLElement;
     const column = box.closest('.step-column') as HTMLElement;
     box.style.maxHeight = `${Math.max(minHeight, column.clientHeight - box.offsetTop - heightOfButtons)}px`;
     const deciding = box.querySelector('.lanes-deciding') ?? box.lastElementChild;
     box.scrollTop += (deciding?.getBoundingClientRect().bottom ?? 0) + 8 - box.getBoundingClientRect().bottom;
-    const listener = (): unknown => (hasMoreAbove.value = box.scrollTop > 0);
-    listener();
-    box.addEventListener('scroll', listener);
-    return () => box.removeEventListener('scroll', listener);
-  }, [failure, tab.value]);
+    isCut.value = box.scrollTop > 0;
+  }, [failure, tab.value, isCut.value]);
   const w = words.value.grade;
   return (
-    <Scroller place={place} class="diagram-window" label={w.diagram}>
-      <p class="more-above">{hasMoreAbove.value && <span>↑ {w.moreAbove}</span>}</p>
-      {children}
-    </Scroller>
+    <>
+      {isCut.value && <p class="quiet more-above">↑ {w.moreAbove}</p>}
+      <Scroller place={place} class="diagram-window" label={w.diagram}>
+        {children}
+      </Scroller>
+    </>
   );
 };

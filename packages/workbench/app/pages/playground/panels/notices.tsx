@@ -17,7 +17,8 @@ interface Notice {
   button?: { text: string; press: () => void };
 }
 
-export const Notices = () => (
+/** The buttons change the run, which only the playground allows. */
+export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
   <div class="notices">
     {current().map(({ key, tone, title, lines, button }) => (
       <div key={key} class={`notice ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
@@ -33,7 +34,7 @@ export const Notices = () => (
             <code key={i}>{line.code}</code>
           ),
         )}
-        {button ? (
+        {button && hasButtons ? (
           <button type="button" onClick={button.press}>
             {button.text}
           </button>
