@@ -19,19 +19,8 @@ export interface PictureProps {
 
 export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event, onSelect }) => {
   const { trace, input, explanation } = failure;
-  if (trace?.length)
-    return (
-      <Window failure={failure}>
-        <Lanes
-          trace={trace}
-          deciding={failure.event}
-          verdict={explanation.events.find(({ isDeciding }) => isDeciding)?.expected}
-          keep={explanation.events.flatMap((line) => line.event ?? [])}
-          selected={event}
-          onSelect={(index) => onSelect(selectEvent(failure, index))}
-        />
-      </Window>
-    );
+  const expected = explanation.events.find(({ isDeciding }) => isDeciding)?.expected;
+  const keep = explanation.events.flatMap((line) => line.event ?? []);
   // Many fonts have no symbol for a line feed.
   const lines = explanation.events.map(({ text }) => text.replaceAll('␊', '\\n'));
   const list = lines.length > 0 && (
@@ -43,13 +32,28 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
       ))}
     </ol>
   );
-  if (!input) return <>{list}</>;
+  if (!trace?.length && !input) return <>{list}</>;
+  const showsAllLines = keep.length > 0 || input?.kind === 'records';
+  const w = words.value.grade;
   return (
     <>
-      <InputPicture input={input} lines={lines} />
-      {list && input.kind !== 'records' && (
+      {input ? (
+        <InputPicture input={input} lines={lines} />
+      ) : (
+        <Window failure={failure}>
+          <Lanes
+            trace={trace ?? []}
+            deciding={failure.event}
+            verdict={expected && w.expected(expected)}
+            keep={keep}
+            selected={event}
+            onSelect={(index) => onSelect(selectEvent(failure, index))}
+          />
+        </Window>
+      )}
+      {list && !showsAllLines && (
         <details>
-          <summary>{words.value.grade.asText}</summary>
+          <summary>{w.asText}</summary>
           {list}
         </details>
       )}
