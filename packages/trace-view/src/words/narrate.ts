@@ -49,6 +49,8 @@ function start(node: Address, state: { peers?: readonly Address[] } = {}, isRest
   const facts = firstItems(Object.values(saved), 6).join(', ');
   if (facts === '') return phrase(isRestart ? 'restarts' : 'starts', { node });
   if (isRestart) return phrase('restarts-as', { node, facts });
+  // The members say more than the number of peers, which was set at the first start.
+  if ('voters' in saved) return phrase('starts-with', { node, facts });
   const size = (state.peers?.length ?? 0) + 1;
   return phrase(size === 1 ? 'starts-alone' : 'starts-as', { node, size, facts });
 }

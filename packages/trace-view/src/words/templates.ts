@@ -33,13 +33,13 @@ export function formatValue(value: unknown): string {
   return text.length > 24 ? `${text.slice(0, 20)}…` : text;
 }
 
-/** Returns, for example, `1, 1, 4`. Counts the equal terms of a long log, as in `1, 4×100`, and leaves out its middle. */
+/** Returns, for example, `1, 1, 4`. Counts the equal terms of a long log, as in `1, 4 (×100)`, and leaves out its middle. */
 export function formatTerms(entries: readonly { term: number }[]): string {
   const terms = entries.map(({ term }) => term);
-  if (terms.length <= 12) return terms.join(', ');
+  if (terms.length <= 16) return terms.join(', ');
   const starts = terms.flatMap((term, i) => (term === terms[i - 1] ? [] : [i]));
   const runs = starts.map((start, i) =>
-    `${terms[start]}×${(starts[i + 1] ?? terms.length) - start}`.replace(/×1$/, ''),
+    `${terms[start]} (×${(starts[i + 1] ?? terms.length) - start})`.replace(' (×1)', ''),
   );
   return (runs.length > 8 ? [...runs.slice(0, 3), '…', ...runs.slice(-4)] : runs).join(', ');
 }

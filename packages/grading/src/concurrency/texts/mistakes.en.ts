@@ -237,7 +237,7 @@ export const mistakes = {
   'two-holders': ({ name, holder }: { name: string; holder: string }) => ({
     found: `${name} got the lock while ${holder} held it.`,
     expected: 'one holder at a time.',
-    hint: 'Do `acquire` and `run` both wait while the lock is held, and take it without a pause? Can a release come too early, happen twice, or wake two callers?',
+    hint: 'Is there an `await` between checking the lock and taking it? Does `run` await its function before it releases the lock? Can one release wake two callers?',
   }),
   'lock-overtaken': ({ name, first }: { name: string; first: string }) => ({
     found: `${name} got the lock, although ${first} had requested it earlier.`,

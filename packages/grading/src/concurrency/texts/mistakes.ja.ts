@@ -212,7 +212,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'two-holders': ({ name, holder }) => ({
     found: `${holder} がロックを持っている間に、${name} もロックを取得しました。`,
     expected: 'ロックを持つのは 1 つずつです。',
-    hint: '`acquire` も `run` も、ロックが使用中なら待ち、空いていればすぐに取得しますか。解放が早すぎたり、2 回起きたり、2 つの呼び出し元を起こしたりしませんか。',
+    hint: 'ロックの確認と取得の間に `await` はありませんか。`run` は、関数を await してからロックを解放していますか。1 回の解放で 2 つの呼び出しを起こしていませんか。',
   }),
   'lock-overtaken': ({ name, first }) => ({
     found: `${first} のほうが先に要求していましたが、${name} がロックを取得しました。`,

@@ -128,8 +128,8 @@ export const mistakes = {
     hint: 'Do you send `Refused` only if `state.view` names another primary? Does `onView` store every newer view, and no older one?',
   }),
   'early-reply': ({ client, node, request, reason }: Sent) => ({
-    found: `${client} sent \`${request}\` to ${node} and has already received a reply.`,
-    expected: `the client waits, because ${reasons[reason]}.`,
+    found: `${node} replied to \`${request}\` of ${client} too early.`,
+    expected: `${node} delays its reply, because ${reasons[reason]}.`,
     ...hintFor(reason, hints),
   }),
   'wrong-value': ({ client, node, key, found, expected, reason }: Read) => ({

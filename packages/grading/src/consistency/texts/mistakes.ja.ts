@@ -115,8 +115,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`Refused` を送るのは、`state.view` のプライマリが自分でないときだけですか。`onView` は新しいビューを必ず保存し、古いビューは無視しますか。',
   }),
   'early-reply': ({ client, node, request, reason }) => ({
-    found: `${client} が \`${request}\` を ${node} に送り、すでに応答を受け取りました。`,
-    expected: `クライアントは待ちます。${reasons[reason]}。`,
+    found: `${node} は、${client} の \`${request}\` に早く応答しすぎました。`,
+    expected: `${node} は応答を遅らせます。${reasons[reason]}。`,
     ...hintFor(reason, hints),
   }),
   'wrong-value': ({ client, node, key, found, expected, reason }) => ({

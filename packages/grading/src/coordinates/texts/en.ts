@@ -113,7 +113,7 @@ export const en = {
       hint: 'NaN comes from an invalid argument, or from 0 / 0. Which arguments do you check, and which divisors can be 0?',
     }),
     'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
-      found: `The estimated time between ${a} and ${b} is ${result}.`,
+      found: `Your code estimated ${result} between the coordinates [${a}] and [${b}].`,
       expected: isNegative
         ? `${expected}, the distance without the adjustments, because the sum with them is not above 0.`
         : `${expected}.`,
@@ -155,8 +155,8 @@ export const en = {
       hint: 'Print your estimate, weight and force. Which one differs? Do you store the whole result of `applyForce`?',
     }),
     'wrong-error': ({ own, estimate, time, weight, result, expected }: WrongStep) => ({
-      found: `A member at ${own} estimated ${estimate} for a round trip whose time after step 2 is ${time}. Now its error is ${result}.`,
-      expected: `${expected}, the result of step 4 with the weight ${weight}.`,
+      found: `The member at [${own}] estimated ${estimate}, and the filtered measurement was ${time}. Its new \`error\` is ${result}.`,
+      expected: `${expected}. Step 4 of the task calculates it with the weight ${weight}, and limits it to \`maxError\`.`,
       hint: 'Calculate step 4 by hand, with this estimate and this time. Does your code use the same numbers, limit the result to `maxError`, and store it?',
     }),
     'not-repeatable': () => ({
@@ -177,8 +177,8 @@ export const en = {
       isNote: true,
     }),
     'wrong-median': ({ name, times, result, expected }: Record<'name' | 'times' | 'result' | 'expected', string>) => ({
-      found: `The last round trips to ${name} took ${times}. The member moved as if the time were ${result}.`,
-      expected: `their median, ${expected}. The test puts the member back at 100 ms before each measurement.`,
+      found: `The recent measurements of ${name} are: ${times}. But your code moved the member as if the time were ${result}.`,
+      expected: `${expected}, the median of the measurements of ${name} alone.`,
       hint: 'Print `state.latencies`. Does it contain these times for this member, the oldest first? How do you find the middle one?',
     }),
     'too-many-times': ({ name, count }: { name: string; count: number }) => ({

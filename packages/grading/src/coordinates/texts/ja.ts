@@ -175,7 +175,7 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-median': ({ name, times, result, expected }) => ({
       found: `${name} との最近の往復は ${times} でした。メンバーは、時間が ${result} であるかのように動きました。`,
-      expected: `中央値の ${expected} を使います（テストは、測定のたびにメンバーを 100 ms の位置に戻します）。`,
+      expected: `${name} の測定値だけの中央値である ${expected} を使います。`,
       hint: '`state.latencies` を表示してください。この相手の時間が古い順に入っていますか。中央の値をどう求めていますか。',
     }),
     'too-many-times': ({ name, count }) => ({

@@ -34,8 +34,8 @@ export const updateMistakes = {
     hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
-    found: `${member} did not refute its suspicion, and ${periods} periods later ${node} lists it as ${status}.`,
-    expected: '`dead`. The time to refute starts with the first accusation, and a repeated one does not extend it.',
+    found: `${member} became a suspect ${periods} periods ago and never objected. ${node} now lists it as ${status}.`,
+    expected: '`dead`, because its time to object has passed. This time counts from the first accusation.',
     hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'dead-despite-refutation': ({ node, member, status }: { node: string; member: string; status: string }) => ({
@@ -92,8 +92,8 @@ export const updateMistakes = {
   }),
 
   'event-count': (values: Record<'node' | 'name' | 'payload', string> & Record<'time' | 'times', number>) => ({
-    found: `\`state.events\` of ${values.node} contains ${values.times} copies of the event "${values.name}" with the payload "${values.payload}" and the time ${values.time}.`,
-    expected: 'one. Messages with the same time, name and payload are copies of one event.',
+    found: `${values.node} received the event "${values.name}" with the payload "${values.payload}" and the time ${values.time}. \`state.events\` ${values.times === 0 ? 'does not contain it' : `contains it ${values.times} times`}.`,
+    expected: 'it is stored once. Two events are the same only if time, name and payload are all equal.',
     hint: 'Do you compare a new event with all stored events? Compare `time`, `name` and `payload` separately.',
   }),
   'update-dropped': ({ node, update, times, limit }: Transmitted) => ({

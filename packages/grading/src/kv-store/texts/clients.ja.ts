@@ -5,7 +5,7 @@ import type { ExpectedReply, clients as en } from './clients.en.ts';
 
 export const clients: MistakesTranslation<typeof en> = {
   'no-reply': ({ node, request, ms }) => ({
-    found: `${node} は \`${request}\` を受け取りましたが、${ms === 0 ? '' : `${ms} ms 経っても`}返信しませんでした。`,
+    found: `${node} は、出来事にある最後の \`${request}\` に${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
     expected: ms === 0 ? '自分のデータからすぐに返信します。' : '返信します。',
     hint: /consistent|default/.test(request)
       ? 'この読み取りは何を待っていますか。`apply` に届く no-op、過半数が確認するラウンド、このタームのエントリのどれですか。リーダーでなくなる場合も含めて、返信するまでリストに残っていますか。後から届いた書き込みを待っていませんか。'

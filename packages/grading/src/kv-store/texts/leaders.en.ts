@@ -93,8 +93,8 @@ export const leaders = {
     hint: 'Which nodes did you count for this read, and when did they reply? Each counts once, and exactly half is not a majority.',
   }),
   'lease-too-long': ({ ms, most }: { ms: number; most: number }) => ({
-    found: `Another node became the leader and wrote a new value. n1 still answered a default read with the old value, although no majority had confirmed a request that it sent in the last ${ms} ms.`,
-    expected: `the lease ends ${most} ms after the leader asked for confirmation.`,
+    found: `n1 answered a default read with the old value, although a newer leader had overwritten it. No majority had confirmed a round that n1 began in the last ${ms} ms.`,
+    expected: `n1 waits for a new round, because a lease ends ${most} ms after its round began.`,
     hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it? Without a lease, does a read wait for the next round?',
     hintsOf: 'default-reads',
   }),

@@ -38,8 +38,8 @@ export const store = {
     expected: 'an index that never decreases. Otherwise clients that watch this prefix miss changes.',
   }),
   'wrong-cas': ({ write, before, after, expected }: Cas) => ({
-    found: `Before \`${write}\` there was ${before ?? 'no key foo'}. Now there is ${after ?? 'no key foo'}.`,
-    expected: `${expected ?? 'no key foo'}.`,
+    found: `\`${write}\` ${before === after ? `changed nothing. The store still has ${after ?? 'no key foo'}` : `changed the store from ${before ?? 'no key foo'} to ${after ?? 'no key foo'}`}.`,
+    expected: `${expected === before ? 'no change' : (expected ?? 'no key foo')}. A write with \`cas\` succeeds only if it equals the key’s \`modifyIndex\`, or is 0 for a missing key.`,
   }),
   'refused-write-changed-data': ({ pairs, index }: { pairs: string; index: number }) => ({
     found: `\`put foo=a\` was applied at index 1, and then four writes with a \`cas\` that does not match. A list of all keys now returns ${pairs} with the index ${index}.`,

@@ -22,7 +22,7 @@ export const store: MistakesTranslation<typeof en> = {
   }),
   'wrong-cas': ({ write, before, after, expected }) => ({
     found: `${before ?? 'キー foo がない'}状態で \`${write}\` を適用すると、${after ?? 'キー foo がない状態'}になりました。`,
-    expected: `${expected ?? 'キー foo がない状態'}になります。`,
+    expected: `${expected ?? 'キー foo がない状態'}になります。\`cas\` 付きの書き込みが成功するのは、キーの \`modifyIndex\` と等しいとき（キーがなければ 0 のとき）だけです。`,
   }),
   'refused-write-changed-data': ({ pairs, index }) => ({
     found: `インデックス 1 で \`put foo=a\` を適用した後、\`cas\` の一致しない書き込みを 4 つ適用しました。すべてのキーの一覧は ${pairs}、インデックスは ${index} になっています。`,

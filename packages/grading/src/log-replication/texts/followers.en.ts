@@ -62,7 +62,7 @@ export const followers = {
     found,
     expected,
   }: OnAppend & { before: string; found: number; expected: number }) => ({
-    found: `${node} had the log terms ${before} and replied to ${describe(append)} with \`matchIndex\` ${found}.`,
+    found: `${node} accepted ${describe(append)}, and replied with \`matchIndex\` ${found}. Its log terms before were ${before}.`,
     expected: `\`matchIndex\` ${expected}, because this message shows that the two logs agree up to this index.`,
     hint: '`matchIndex` is the index of the last entry that this message confirms. How do you compute it from `prevLogIndex` and `entries`?',
     instead: `accepted up to entry ${expected}`,

@@ -39,9 +39,9 @@ export const mistakes = {
     hint: 'Which keys and values cause this error? Should `open` accept them, or should `save` never have written them?',
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
-    found: `\`open\` failed with "${error}".`,
+    found: `\`open\` used a damaged value, and failed with "${error}".`,
     expected:
-      '`open` checks each value before using it. It ignores a torn last write, and reports other damage with its own `Error`.',
+      '`open` checks the checksum first. If an earlier record than the last is damaged, it throws an `Error` that says so.',
     hint: 'Do you verify a `checksum` of the whole text of every value before you parse it? Do you parse exactly the text that `save` encoded?',
   }),
   'open-hangs': () => ({
@@ -108,7 +108,7 @@ export const mistakes = {
     ...dataHints[topic],
   }),
   'successful-save-lost': ({ restored, first, last }: { restored: string; first: number; last: number }) => ({
-    found: `\`open\` returned ${restored}. ${first === last ? `Save ${last} is missing, although it` : `Saves ${first} to ${last} are missing, although save ${last}`} had succeeded.`,
+    found: `${first === last ? `Save ${last} succeeded, but its data is` : `Save ${last} succeeded, but the data of saves ${first} to ${last} is`} missing after the restart. \`open\` returned ${restored}.`,
     expected: 'all data up to the last successful save, because the node may already have acted on it.',
     hint: 'Find this save in the events. Was its data written and then synced before it succeeded? Did a later write overwrite it?',
   }),

@@ -35,7 +35,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'このエラーの原因はどのキーと値ですか。`open` が受け入れるべきものですか。それとも `save` が書いてはいけなかったものですか。',
   }),
   'invalid-value-used': ({ error }) => ({
-    found: `\`open\` が「${error}」で失敗しました。`,
+    found: `\`open\` は壊れた値を使い、「${error}」で失敗しました。`,
     expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
     hint: 'どの値についても、解析する前に文字列全体の `checksum` を確認していますか。解析するのは、`save` が作った文字列そのものですか。',
   }),

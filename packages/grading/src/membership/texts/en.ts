@@ -175,7 +175,7 @@ export const en = {
       hint: 'Does `logReceivers` return every learner? `membersAt` also finds the learners in a snapshot.',
     }),
     'wrong-majority': ({ voters, learners, stored, found, expected, length }: WrongMajority) => ({
-      found: `n1 leads and stores ${length} entries. Voters: ${list(voters)}. Learners: ${list(learners)}. The others store ${list(Object.entries(stored).map(([name, index]) => `${index} (${name})`))}. \`majorityIndex\` returned ${found}.`,
+      found: `\`majorityIndex\` returned ${found}. The voters store entries up to: ${list(voters.map((name) => `${name === 'n1' ? length : stored[name]} on ${name}`))}.${voters.includes('n1') ? '' : ' The leader n1 is not a voter.'}${learners.length > 0 ? ` Learners do not count: ${list(learners)}.` : ''}`,
       expected: `${expected}, the last entry that more than half of the voters store.`,
     }),
     'steps-down-too-early': ({ node }: { node: string }) => ({
@@ -220,7 +220,7 @@ export const en = {
       hint: 'A leader, and a follower with a recent heartbeat, ignore every candidate. What does `ignoresVoteRequest` return for each?',
     }),
     'ignores-every-request': ({ node, silence }: { node: string; silence: number }) => ({
-      found: `${node} ${silence === 0 ? 'has never received a heartbeat' : `has received no heartbeat for ${silence} ms`}, and it ignored the request of a candidate that should win.`,
+      found: `${node} ignored the last vote request, although it ${silence === 0 ? 'has never received a heartbeat' : `has received no heartbeat for ${silence} ms`} and the candidate’s log is up to date.`,
       expected: 'a vote, because the cluster needs a new leader.',
       hint: 'Why does `ignoresVoteRequest` return true here? On a node that does not lead, only a heartbeat within the last `electionTimeout.min` is a reason.',
     }),

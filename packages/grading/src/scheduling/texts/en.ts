@@ -178,8 +178,8 @@ export const en = {
       hint: 'Print the score of each of the first `limit` machines with room. Do you compare all of them, and keep the highest?',
     }),
     'left-waiting': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `\`schedule\` returned no placement for ${task}. With the tasks in the correct order, it fits on ${machine}.`,
-      expected: 'each task that fits on a machine starts, in the order of priority and then of arrival.',
+      found: `\`schedule\` did not start ${task}.`,
+      expected: `${task} starts on ${machine}. Tasks start by priority, and tasks of equal priority in the order of the queue.`,
       hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
     }),
     'started-without-room': ({ task, machine }: { task: string; machine: string }) => ({
@@ -296,7 +296,7 @@ export const en = {
     'worker-never-probed': ({ worker }: { worker: number }) => ({
       found: `Worker ${worker} was in \`draws\` in each of these calls, but \`probe\` never returned it.`,
       expected: 'each worker has the same chance, whatever its number.',
-      hint: 'Does your code skip worker 0, or change the random order? Sorting changes it, and so do numbers as the keys of an object.',
+      hint: 'Does your code skip worker 0? Keep the order of `draws`: do not sort it, and note that an object sorts its numeric keys.',
     }),
     'biased-probes': ({ mean }: { mean: number }) => ({
       found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,
@@ -309,7 +309,7 @@ export const en = {
       hint: '`requestTask` has returned a task. What does your code do next?',
     }),
     'idle-slot': ({ job }: { job: string }) => ({
-      found: `\`nextTask\` found no task, but job ${job} has a waiting task, and one of its reservations was never used.`,
+      found: `\`nextTask\` returned no task, although job ${job} still has one. Your code skipped or removed a reservation of ${job} without requesting a task.`,
       expected: 'the worker requests tasks until a job returns one. Unused reservations stay in the queue.',
       hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
     }),

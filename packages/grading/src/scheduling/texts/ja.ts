@@ -161,8 +161,8 @@ export const ja: Translation<typeof en> = {
       hint: '空きのある最初の `limit` 台のスコアを表示してください。すべてを比べて、最も高いものを選んでいますか。',
     }),
     'left-waiting': ({ task, machine }) => ({
-      found: `\`schedule\` は ${task} の配置を返しませんでした。正しい順番で始めれば、${machine} に入ります。`,
-      expected: '優先度の高い順、同じ優先度なら到着順に、空きのあるタスクをすべて始めます。',
+      found: `\`schedule\` は ${task} を始めませんでした。`,
+      expected: `${task} は ${machine} で始まります。優先度の高い順、同じ優先度ならキューの順に始めます。`,
       hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
     }),
     'started-without-room': ({ task, machine }) => ({

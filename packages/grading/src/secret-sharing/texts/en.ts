@@ -205,8 +205,8 @@ export const en = {
       hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
     }),
     'random-not-uniform': ({ name, position, threshold, values }: RandomUse & { values: number }) => ({
-      found: `The test called ${name} 256 times with threshold ${threshold}, each time with another value of random[${position}]. One byte of a share had only ${values} different values.`,
-      expected: '256 different values, because each coefficient can be any byte from 0 to 255.',
+      found: `The test called ${name} with each of the 256 values of random[${position}] (threshold ${threshold}). Some values gave the same share byte: only ${values} different bytes appeared.`,
+      expected: 'a different byte for each of the 256 values. Otherwise, a share reveals something about the secret.',
       hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
     }),
     'x-reveals-secret': ({ name, one, other }: { name: string; one: string; other: string }) => ({

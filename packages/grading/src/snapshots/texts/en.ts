@@ -180,7 +180,7 @@ export const en = {
     }),
     'not-restored': ({ node, field, found, expected }: { node: string; field: string } & Numbers) => ({
       found: `${node} started with a snapshot up to entry ${expected}, and \`${field}\` is ${or(found, 'missing')}.`,
-      expected: `${expected}, because the data contains exactly these entries.`,
+      expected: `${expected}, the last entry in the snapshot.`,
       hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
       hintsOf: 'restart',
     }),
@@ -201,13 +201,13 @@ export const en = {
       hint: 'Which entries do you pass to `logAfter`, and when do you keep the old log?',
     }),
     'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & { lastApplied: number }) => ({
-      found: `The leader sent ${node} each requested part of a snapshot up to entry ${lastIndex}. \`lastApplied\` of ${node} is ${lastApplied}, and ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
-      expected: `the data up to entry ${lastIndex}, and a successful AppendEntriesReply with this index, so that the leader continues after it.`,
+      found: `${node} did not finish installing a snapshot up to entry ${lastIndex}, although it received every part that it requested. Its \`lastApplied\` is ${lastApplied}, and it ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
+      expected: `${node} requests all parts, installs the snapshot, and replies with a success and \`matchIndex\` ${lastIndex}.`,
       hint: 'Does `onInstallSnapshot` skip this snapshot by mistake? If not, does each reply name the first missing part, and what do you install and reply after the last part?',
     }),
     'conflict-kept': ({ node, lastIndex, found }: AfterSnapshot & { found: number }) => ({
-      found: `${node} installed a snapshot up to entry ${lastIndex}. Its log did not contain this entry of the leader, and now ends at ${found}.`,
-      expected: `the end at ${lastIndex}, because the later entries belong to another history (rule 7).`,
+      found: `${node} installed a snapshot up to entry ${lastIndex}, and kept its own entries up to ${found}. But its log had no entry ${lastIndex} with the snapshot’s term.`,
+      expected: `${node} discards its whole log, because it conflicts with the snapshot (Figure 13, rule 7).`,
     }),
     'acknowledged-lost': ({ node, lastIndex, found, expected }: AfterSnapshot & Numbers) => ({
       found: `${node} stored entries up to ${expected}. Then a snapshot up to ${lastIndex} arrived that agrees with its log, and the log now ends at ${found}.`,

@@ -151,7 +151,7 @@ export const ja: Translation<typeof en> = {
     }),
     'not-restored': ({ node, field, found, expected }) => ({
       found: `${node} はエントリ ${expected} までのスナップショットから起動しましたが、\`${field}\` は${found === null ? 'ありません' : ` ${found} です`}。`,
-      expected: `${expected} です。データに入っているのは、ちょうどそこまでのエントリだからです。`,
+      expected: `スナップショットの最後のエントリである ${expected} です。`,
       hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
     }),
     'wrong-data': ({ node, field, lastApplied }) => ({
