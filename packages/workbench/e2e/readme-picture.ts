@@ -54,7 +54,7 @@ const captions = `
 const browser = await launch();
 const whole = await openWhole();
 try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 742 }, deviceScaleFactor: 1.5, locale: 'en' });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5, locale: 'en' });
   page.setDefaultTimeout(patience);
   await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
   await page.locator('.source').waitFor();
@@ -62,7 +62,10 @@ try {
   for (const selector of ['text=of 100 points', '.lanes-deciding', '.ran'])
     await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
-  await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
+  await page.screenshot({
+    path: join(root, 'docs/figures/workbench.png'),
+    clip: { x: 0, y: 0, width: 1280, height: 788 },
+  });
 } finally {
   await browser.close();
   await whole.stop();

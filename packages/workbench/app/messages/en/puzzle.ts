@@ -52,6 +52,7 @@ export const puzzle = {
   retry: (to: string) => `Send the copy of x=A to ${to}`,
 
   searching: 'Searching for a run in which your file does harm. This takes a few seconds …',
+  linesMarked: 'The lines that ran in this call are marked in your file.',
   searchTimedOut: 'The search did not end in time. Look for an endless loop in your file.',
   searchFailed: (why: string) => `Cannot run the search: ${why}`,
 };

@@ -53,6 +53,7 @@ export const puzzle: Words['puzzle'] = {
   retry: (to) => `${to} に x=A のコピーを送る`,
 
   searching: 'あなたのファイルが被害を起こす実行を探しています。数秒かかります…',
+  linesMarked: 'この呼び出しで実行された行は、ファイル内で強調表示されています。',
   searchTimedOut: '探索が時間内に終わりませんでした。ファイルに無限ループがないか確認してください。',
   searchFailed: (why) => `探索を実行できません：${why}`,
 };

@@ -66,10 +66,9 @@ const Story: FunctionComponent<WhyAnswer> = ({ run, texts }) => {
       )}
       {decision && (
         <p>
-          <InlineCode text={decision} />
+          <InlineCode text={decision} /> {run?.decision?.lines[0] && words.value.puzzle.linesMarked}
         </p>
       )}
-      {run?.decision?.lines[0] && <pre>{run.decision.lines.map(({ line, text }) => `${line} ${text}\n`)}</pre>}
       {run && <Diagram {...{ run, story, verdict }} />}
     </>
   );
