@@ -106,6 +106,18 @@ test('marks late, repeated and lost messages, and leaves out those that never ar
   expect(layOut(trace).lanes).toEqual(['n1', 'n2']);
 });
 
+test('in a run of moves, a delayed vote appears where it was sent and where it arrives', () => {
+  const trace = traceOf(
+    ...['n1', 'n2'].map((name) => boot(name)),
+    deliver(0, 'n1', 'n2', request(1)),
+    send(1, 'n2', 'n1', vote(1)),
+    { kind: 'timer', node: 'n1', timer: 'election', state: node('candidate', 2) },
+    deliver(1, 'n2', 'n1', vote(1)),
+  );
+  const votes = rows(trace, { isByHand: true }).filter((row) => row.includes('granted'));
+  expect(votes.map((row) => row.split('term 1 ')[1])).toEqual(['on its way', 'late']);
+});
+
 test('a long run keeps its fault and its deciding event, and counts the other events', () => {
   const beats = Array.from({ length: 50 }, () => deliver(0, 'n2', 'n1', heartbeat, node('follower', 0)));
   const trace = traceOf(boot('n1'), ...beats, { kind: 'heal' }, ...beats, ...beats);

@@ -4,8 +4,8 @@ import { type Language, type Values, wordTemplates } from '../words/templates.ts
 
 const en = {
   term: 'term {term}',
-  stores: 'stores {pair}',
-  'stores-nothing': 'stores nothing',
+  stores: 'applied data: {pair}',
+  'stores-nothing': 'applied data: none',
   late: 'late',
   again: 'again',
   lost: 'lost',
@@ -20,15 +20,16 @@ const en = {
   log: 'log of {node}',
   committed: 'committed',
   deleted: 'deleted',
-  legend: 'A box is a log entry, with its index and term. ✓ means committed. Deleted entries are struck out.',
+  legend:
+    'A box is a log entry, with its index and term. ✓: the node knows that it is committed. Deleted entries are struck out.',
   deciding: 'The deciding event',
   diagram: 'Diagram of the run. Time runs downwards.',
 };
 
 const ja: typeof en = {
   term: 'ターム {term}',
-  stores: '{pair} を保持',
-  'stores-nothing': '何も保持していない',
+  stores: '適用後のデータ：{pair}',
+  'stores-nothing': '適用後のデータ：なし',
   late: '遅延',
   again: '重複',
   lost: '消失',
@@ -43,7 +44,8 @@ const ja: typeof en = {
   log: '{node} のログ',
   committed: 'コミット済み',
   deleted: '削除済み',
-  legend: '箱はログのエントリで、インデックスとタームを示します。✓ はコミット済み、取り消し線は削除済みです。',
+  legend:
+    '箱はログのエントリで、インデックスとタームを示します。✓ はコミット済みだとノードが知っているもの、取り消し線は削除済みです。',
   deciding: '原因のイベント',
   diagram: '実行の図。時間は上から下へ進みます。',
 };

@@ -61,6 +61,7 @@ label.lanes-event:hover:not(.lanes-deciding) { background: #8490a61a; }
 .lanes-data { background: light-dark(#e3f5ef, #16382f); }
 .lanes-fault, .lanes-label em { background: light-dark(#ffe2b8, #553a12); }
 .lanes-quiet { padding-block: 0; font-size: .92em; background: var(--paper); color: var(--dim); }
+.lanes-caption { background: var(--ink); color: var(--paper); }
 .lanes-verdict { background: var(--red); color: var(--paper); font-weight: 600; }
 
 .lanes-log { display: flex; flex-wrap: wrap; gap: 3px; align-items: center; justify-content: center; }

@@ -13,7 +13,7 @@ export interface Turn {
   after: NodeView | undefined;
   /** `late`: a newer message overtook this one, or its term ended on its way. `again`: it has arrived before. */
   timing: 'late' | 'again' | undefined;
-  /** The sent messages whose arrival the trace does not show. */
+  /** The sent messages whose arrival the trace does not show, and votes that arrive late. */
   sends: TracedMessage<Shape>[];
 }
 
@@ -41,13 +41,24 @@ export function findTurns(trace: Trace<Shape>): Turn[] {
     const node = nodeOf(event);
     if (node !== undefined && 'setUp' in event) known = new Map(known).set(node, viewNode(event.setUp));
     const timing = network.observe(event, index, known);
+    if (timing === 'late') keepDelayedVote(turns, trace, event);
     if (!isTurn(event)) continue;
-    const after = 'state' in event && event.state ? viewNode(event.state) : undefined;
+    const after = viewAfter(event);
     turns.push({ index, event, node, known, after, timing, sends: [] });
     if (node !== undefined && after) known = new Map(known).set(node, after);
   }
   return turns;
 }
+
+/** Also lists a late vote in the turn that sent it. Otherwise, it would seem to be sent when it arrives. */
+function keepDelayedVote(turns: readonly Turn[], trace: Trace<Shape>, vote: TraceEvent<Shape>): void {
+  if (vote.kind !== 'deliver' || vote.message?.kind !== 'RequestVoteReply') return;
+  const sentAt = trace.findIndex((event) => event.kind === 'send' && event.id === vote.id);
+  turns.findLast(({ index }) => index < sentAt)?.sends.push(vote);
+}
+
+const viewAfter = (event: TraceEvent<Shape>): NodeView | undefined =>
+  'state' in event && event.state ? viewNode(event.state) : undefined;
 
 function nodeOf(event: TraceEvent<Shape>): Address | undefined {
   if (event.kind === 'deliver') return event.to;

@@ -43,11 +43,13 @@ export const Cards: FunctionComponent<CardsProps> = ({ game, lanes, offered, isG
             <div class="puzzle-moves">
               {offered
                 .filter((move) => laneOfMove(move) === lane)
+                // A node can always restart, so this button keeps its place.
+                .sort((a, b) => Number(b.do === 'restart') - Number(a.do === 'restart'))
                 .map((move) => (
                   <button
                     key={formatMoves([move])}
                     type="button"
-                    class={isGuided ? 'primary' : ''}
+                    class={isGuided ? 'primary' : `move-${move.do}`}
                     onClick={() => choose(move)}
                   >
                     {labelOfMove(game, move)}
@@ -73,7 +75,7 @@ const NodeState: FunctionComponent<{ state: State; hasLog: boolean }> = ({ state
         <ol aria-label={w.log}>
           {state.log.map((entry, i) => (
             <li key={i}>
-              {i + 1}: {w.entry(formatWrite(entry), entry.term)} {i < state.lastApplied && <b>✓ {w.applied}</b>}
+              {i + 1}: {w.entry(formatWrite(entry), entry.term)} {i < state.commitIndex && <b>✓&nbsp;{w.committed}</b>}
             </li>
           ))}
         </ol>
@@ -90,7 +92,7 @@ const Requests: FunctionComponent<{ game: Game }> = ({ game }) => {
   return (
     <>
       {game.client.operations.map(({ input, output, end }, i) => {
-        const request = input.kind === 'put' ? `${input.key}=${input.value}` : w.read(input.key);
+        const request = input.kind === 'put' ? w.write(`${input.key}=${input.value}`) : w.read(input.key);
         const result = input.kind === 'put' ? w.succeeded(request) : w.returned(input.key, String(output));
         return <p key={i}>{end === undefined ? w.waiting(request) : result}</p>;
       })}

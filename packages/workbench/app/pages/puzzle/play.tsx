@@ -72,7 +72,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
           </button>
           <span class="quiet">{w.moves(moves.length)}</span>
         </div>
-        {!restored && !isGuided && <Hints puzzle={puzzle} />}
+        {!restored && <Help puzzle={puzzle} hasHints={!isGuided} />}
       </div>
       <div class="puzzle-board">
         <Cards
@@ -80,7 +80,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
           {...{ lanes, offered, isGuided }}
           onMove={(move) => go([...moves, move])}
         />
-        <History game={game} restored={showsReplay ? restored : undefined} lanes={lanes} />
+        <History puzzle={puzzle} game={game} restored={showsReplay ? restored : undefined} lanes={lanes} />
       </div>
       <PuzzleList current={puzzle} isWon={restored !== undefined} />
     </div>
@@ -102,7 +102,10 @@ const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, i
       </header>
       {number === 0 && !isWon && <p>{first}</p>}
       <p>
-        <strong>{w.rule}</strong> {rule} {missing}
+        <strong>{w.rule}</strong> {rule}
+      </p>
+      <p>
+        <strong>{w.missing}</strong> {missing}
       </p>
       {!isWon && number > 0 && (
         <p>
@@ -118,7 +121,7 @@ const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, i
   );
 };
 
-const Hints: FunctionComponent<{ puzzle: Puzzle }> = ({ puzzle }) => {
+const Help: FunctionComponent<{ puzzle: Puzzle; hasHints: boolean }> = ({ puzzle, hasHints }) => {
   const w = words.value.puzzle;
   return (
     <div class="puzzle-help">
@@ -128,12 +131,13 @@ const Hints: FunctionComponent<{ puzzle: Puzzle }> = ({ puzzle }) => {
           <p key={paragraph}>{paragraph}</p>
         ))}
       </details>
-      {puzzleTexts(puzzle.id, language.value).hints.map((hint, i) => (
-        <details key={i} class="puzzle-hint">
-          <summary>{w.hint(i + 1)}</summary>
-          <p>{hint}</p>
-        </details>
-      ))}
+      {hasHints &&
+        puzzleTexts(puzzle.id, language.value).hints.map((hint, i) => (
+          <details key={i} class="puzzle-hint">
+            <summary>{w.hint(i + 1)}</summary>
+            <p>{hint}</p>
+          </details>
+        ))}
     </div>
   );
 };

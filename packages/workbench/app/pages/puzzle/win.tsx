@@ -24,15 +24,21 @@ export const Win: FunctionComponent<WinProps> = ({ puzzle, game, restored, shows
   const skipped = game.moves.length - restored.moves.length;
   return (
     <section ref={box} class="puzzle-win" tabIndex={-1} aria-labelledby="puzzle-won">
-      <h2 id="puzzle-won">{w.won(game.moves.length - puzzle.start.length)}</h2>
-      <p>{game.harm && <InlineCode text={describeHarm(game.harm, language.value)} />}</p>
-      <p>{puzzleTexts(puzzle.id, language.value).lesson}</p>
-      <p aria-live="polite">
-        {!restored.harm && w.restored} {showsReplay && skipped > 0 && w.skipped(skipped)} {showsReplay && w.differs}
-      </p>
+      <div aria-live="polite">
+        <h2 id="puzzle-won">{showsReplay ? w.replay : w.won(game.moves.length - puzzle.start.length)}</h2>
+        {!showsReplay && game.harm && (
+          <p>
+            <InlineCode text={describeHarm(game.harm, language.value)} />
+          </p>
+        )}
+        <p>{puzzleTexts(puzzle.id, language.value).lesson}</p>
+        <p>
+          {!restored.harm && w.restored} {showsReplay && skipped > 0 && w.skipped(skipped)}
+        </p>
+      </div>
       <div class="buttons">
-        <button type="button" aria-pressed={showsReplay} onClick={onReplay}>
-          {w.withRule}
+        <button type="button" onClick={onReplay}>
+          {showsReplay ? w.withoutRule : w.withRule}
         </button>
         {next && (
           <a class="button primary" href={addressOf(next)}>
