@@ -76,7 +76,7 @@ export const view = (node: Node, member: Address): Member | undefined => node.st
 
 export const statusOf = (node: Node, member: Address): Status | 'unknown' => view(node, member)?.status ?? 'unknown';
 
-/** Returns the status and the incarnation that a node lists for a member, as in `alive@3`. */
+/** Returns the status and the incarnation that a node lists for a member, as in `alive (incarnation 3)`. */
 export function entryOf(node: Node, member: Address): string {
   const known = view(node, member);
   return known ? `${known.status} (incarnation ${known.incarnation})` : 'unknown';

@@ -28,7 +28,7 @@ export const contract = {
     found: `\`${path}\` is ${value}.`,
     expected: `a value of the type \`${type}\`.`,
     rule: 'States and messages have the fields that their types define',
-    hint: 'Which line writes this field, and where does the value come from? Look for `any`, `as`, an index outside an array, or a number that is not finite.',
+    hint: 'Which line writes this field, and where does the value come from? Compare it with the expected type, field by field.',
   }),
   'async-handler': ({ handler }: { handler: string }) => ({
     found: `\`${handler}\` returned a promise.`,

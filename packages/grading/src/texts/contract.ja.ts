@@ -27,7 +27,7 @@ export const contract: MistakesTranslation<typeof en> = {
     found: `\`${path}\` が ${value} になっています。`,
     expected: `型 \`${type}\` の値です。`,
     rule: '状態とメッセージのフィールドは型のとおり',
-    hint: 'このフィールドを書いているのはどの行ですか。値はどこから来ますか。`any`、`as`、配列の範囲外のインデックス、有限でない数を探してください。',
+    hint: 'このフィールドに書き込んでいるのはどの行で、値はどこから来ますか。正しい型と、フィールドごとに比べてください。',
   }),
   'async-handler': ({ handler }) => ({
     found: `\`${handler}\` がプロミスを返しました。`,

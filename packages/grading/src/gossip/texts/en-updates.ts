@@ -9,7 +9,7 @@ export const updateMistakes = {
   }),
   'new-member-ignored': ({ node, member, status }: { node: string; member: string; status: string }) => ({
     found: `${node} received the update that ${member} has joined, but lists it as ${status}.`,
-    expected: 'alive@4, as in the update.',
+    expected: 'alive (incarnation 4), as in the update.',
     hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
   }),
   'wrong-member': (values: Record<'node' | 'member' | 'accused' | 'status', string>) => ({

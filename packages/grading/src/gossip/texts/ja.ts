@@ -100,7 +100,7 @@ export const ja: Translation<typeof en> = {
     }),
     'new-member-ignored': ({ node, member, status }) => ({
       found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
-      expected: '更新のとおり、alive@4 です。',
+      expected: '更新のとおり、alive (incarnation 4) です。',
       hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
     }),
     'wrong-member': ({ node, member, accused, status }) => ({

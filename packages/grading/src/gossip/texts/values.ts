@@ -6,7 +6,7 @@ export interface Accused {
   status: string;
 }
 
-/** A statement about a member: `suspect@3`. */
+/** A statement about a member: `suspect (incarnation 3)`. */
 export interface Statement {
   status: string;
   incarnation: number;

@@ -80,7 +80,8 @@ export const clients = {
     expected: 'the same reply both times, because the write is executed only once.',
     hint: id.includes('""')
       ? 'The name of this session is the empty string, which is false in a condition. Do you compare the session with `null`?'
-      : 'Which reply did the state machine store for this session, and does `apply` find it for the copy?',
+      : 'A copy has the same `seq` as the stored write. Does `apply` recognise an equal `seq`, and return the stored reply?',
+    suspect: 'apply',
   }),
   'forgotten-session': ({ request, id, others, found, expected }: Forgotten) => ({
     found: `Session s1 wrote, and then ${others} other sessions. After that, \`${request}\` arrived with the id ${id}, and now x=${found}.`,

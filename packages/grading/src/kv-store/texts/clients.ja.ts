@@ -77,8 +77,8 @@ export const clients: MistakesTranslation<typeof en> = {
     found: `\`${request}\` が ID ${id} で 2 回届きました。最初の返信は ${first} でしたが、後の返信は ${second} でした。`,
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
     hint: id.includes('""')
-      ? 'このセッションの名前は空文字列です。`null` と同じに扱っていませんか。'
-      : '状態機械は、このセッションのどの返信を保存しましたか。2 回目の `apply` でそれが見つかりますか。',
+      ? 'このセッションの名前は空文字列で、条件式では偽になります。セッションを `null` と比べていますか。'
+      : 'コピーの `seq` は、保存された書き込みと同じです。`apply` は等しい `seq` を見分けて、保存した返信を返していますか。',
   }),
   'forgotten-session': ({ request, id, others, found, expected }) => ({
     found: `セッション s1 が書き込み、その後、ほかの ${others} 個のセッションが書き込みました。それから \`${request}\` が ID ${id} で届き、x=${found} になりました。`,
