@@ -9,6 +9,7 @@ export const home = {
   resume: (stage: string) => `Continue: ${stage}`,
   mainPath: 'The first weekend',
   further: 'Going further, in any order',
+  legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   done: 'done',
   progress: (passed: number, all: number) => `${passed} of ${all} milestones passed`,
 };

@@ -10,6 +10,7 @@ export const home: Words['home'] = {
   resume: (stage) => `続きから：${stage}`,
   mainPath: '最初の週末',
   further: '発展（順番は自由）',
+  legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
   done: '完了',
   progress: (passed, all) => `マイルストーン ${all} 個中 ${passed} 個に合格`,
 };
