@@ -26,7 +26,7 @@ function lineupWithElection(change: (reference: string) => string): string {
 }
 
 test('the references pass', () => {
-  const { status, stdout } = simulate('--lineup', 'reference', '--seeds', '2', '--json');
+  const { status, stdout } = simulate('--lineup', 'reference', '--seed', '1000000', '--seeds', '2', '--json');
   expect([status, JSON.parse(stdout)]).toMatchObject([0, { passed: true, passedSeeds: 2 }]);
 });
 

@@ -1,10 +1,11 @@
 /** Applies one fault of a plan to a simulated cluster. */
-import type { Millis } from '@weekend/protocol';
+import type { Address, Millis } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
+import type { Cut } from './computer/simulated-network.ts';
 import type { SimulatedNode } from './computer/simulated-node.ts';
 import type { Operator } from './operator.ts';
-import type { Fault } from './plan.ts';
+import type { CutKind, Fault } from './plan.ts';
 
 /** A fault that would end after the plan's duration stays until the run repairs its node. */
 export function injectFault(
@@ -53,11 +54,34 @@ export function injectFault(
       nodes.forEach(cutPower);
       break;
     case 'partition':
-      affected = [...new Set([node, random.pick([node, random.pick(nodes)])])];
+    case 'deaf':
+    case 'mute':
+    case 'partial-cut': {
+      const other = random.pick(nodes);
+      if (kind === 'partition' && random.happens(0.5)) affected = [...new Set([node, other])];
+      const cut = cutOf(
+        kind,
+        affected.map(({ id }) => id),
+        other.id,
+      );
       for (const { id } of affected) {
-        network.sides.set(id, at);
-        later(() => network.sides.delete(id));
+        network.cuts.set(id, cut);
+        later(() => network.cuts.delete(id));
       }
+      break;
+    }
+    case 'repeated-messages':
+      affected = [...nodes];
+      setForDuration(network, 'repeatsMessages', true, false);
+      break;
+    case 'other-flags':
+      if (!node.state.role || node.hasLostData) return;
+      node.kill();
+      node.start(true);
+      run.time.after(500, () => {
+        node.kill();
+        node.start();
+      });
       break;
     case 'stalled-disk':
       setForDuration(node.disk, 'isStalled', true, false);
@@ -81,10 +105,19 @@ export function injectFault(
       void operator.change(kind, node);
       return;
   }
-  const hasDuration = kind !== 'blackout' && at + duration < run.plan.duration;
+  const hasDuration = !['blackout', 'other-flags'].includes(kind) && at + duration < run.plan.duration;
   run.record(
     kind,
     affected.map(({ id }) => id),
     hasDuration ? duration : 0,
   );
 }
+
+/** Returns the cut between the nodes in `group` and the others. After a partial cut, they still reach `friend`. */
+export const cutOf =
+  (kind: CutKind, group: readonly Address[], friend: Address): Cut =>
+  (from, to) => {
+    if (group.includes(from) === group.includes(to)) return false;
+    if (kind === 'partial-cut') return from !== friend && to !== friend;
+    return kind === 'partition' || group.includes(kind === 'deaf' ? to : from);
+  };

@@ -39,7 +39,10 @@ export class Operator {
   async #remove(node: SimulatedNode): Promise<void> {
     this.#cluster.run.record('remove', [node.id]);
     await this.#commit('DELETE', node.id);
-    retire(node);
+    // As after `consul operator raft remove-peer`, the node keeps running in half of the runs.
+    if (this.#cluster.run.plan.keepsRemovedNodes) this.#cluster.removed.push(node);
+    else retire(node);
+    this.#cluster.network.cuts.delete(node.id);
     this.#cluster.nodes = this.#cluster.nodes.filter((each) => each !== node);
   }
 
@@ -66,7 +69,7 @@ export class Operator {
     const runId = network.diskOf(node.id)?.position.runId;
     const isSavedBy = (peer: SimulatedNode) =>
       [...peer.disk.copy().keys.values()].some((text) => text.endsWith('}') && text.includes(`"${runId}"`));
-    if (!nodes.every(isSavedBy)) return;
+    if (![...nodes, ...this.#cluster.removed].every(isSavedBy)) return;
     run.record(kind, [node.id]);
     node.kill();
     node.disk.restore(image);

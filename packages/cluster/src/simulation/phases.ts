@@ -1,16 +1,13 @@
-/** The phases of a run: faults, progress with only a majority, progress with all nodes, cost, and the clients' history. */
-import { keyedRegisterModel, linearizable } from '@weekend/checkers';
-import type { Millis } from '@weekend/protocol';
+/** The phases of a run: faults, progress with only a majority, progress with all nodes, probes, cost, and the clients' responses. */
 import { Random } from '@weekend/simulator';
+import { SimulatedClients } from './clients/simulated-clients.ts';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
 import type { SimulatedNode } from './computer/simulated-node.ts';
 import { injectFault } from './inject-fault.ts';
+import { checkResponses } from './model/check-responses.ts';
 import { Operator } from './operator.ts';
-import type { ProblemKind, RunResult } from './run-context.ts';
-import { SimulatedClients } from './simulated-clients.ts';
-
-/** The time in which a cluster must make each step of progress. */
-const progressTimeout: Millis = 30_000;
+import { Probes } from './probes.ts';
+import type { RunResult } from './run-context.ts';
 
 /** The number of writes whose cost is measured, and the limits in characters per write and node. */
 const quietWrites = 10;
@@ -33,10 +30,16 @@ export class Phases {
     await this.#injectFaults();
     const withMajority = await this.#healMajority();
     await this.#healAll();
-    await this.#checkBlockingQuery();
-    const withAll = await this.#measureCost(this.#cluster.nodes);
-    await this.#checkHistory();
-    return withMajority ?? withAll;
+    const { run, nodes } = this.#cluster;
+    const probes = new Probes(this.#cluster, this.clients);
+    await probes.checkRemovedNodes();
+    await probes.checkWatchers();
+    if (run.plan.probes.includes('isolation')) await probes.checkIsolation();
+    if (run.plan.probes.includes('restart')) await probes.checkRestart();
+    const withAll = await this.#measureCost(nodes);
+    const withReaders = run.plan.probes.includes('readers') ? await probes.measureReaders() : undefined;
+    await this.#checkResponses();
+    return withMajority ?? withAll ?? withReaders;
   }
 
   async #injectFaults(): Promise<void> {
@@ -50,15 +53,28 @@ export class Phases {
   async #healMajority(): Promise<RunResult['excess']> {
     const cluster = this.#cluster;
     const change = this.#operator.current;
+    // A leader that reaches a majority through a partial cut stays the leader, and the other nodes stay behind.
+    const hasPartialCut = ({ id }: SimulatedNode): boolean => {
+      const cut = cluster.network.cuts.get(id);
+      return (
+        cut !== undefined && cluster.nodes.some((other) => other.id !== id && !cut(id, other.id) && !cut(other.id, id))
+      );
+    };
     // A node that is added or removed may not be a voter. A node that is replaced may be a voter and down.
     const reserve = change === 'add' || change === 'remove' ? 1 : 2;
     const tolerated = Math.floor((cluster.nodes.length - 1 - (change ? reserve : 0)) / 2);
-    const broken = cluster.nodes.filter((node) => cluster.isBroken(node)).slice(0, Math.max(0, tolerated));
+    const broken = cluster.nodes
+      .filter((node) => cluster.isBroken(node) && !hasPartialCut(node))
+      .slice(0, Math.max(0, tolerated));
     if (broken.length === 0) return undefined;
     const healthy = () => cluster.nodes.filter((node) => !broken.includes(node));
     cluster.heal(healthy());
-    await this.#expect('majority-stuck', () => this.clients.write(this.#random.pick(healthy()), 'probe'), 'PUT /v1/kv');
-    await this.#expect(
+    await this.#cluster.expect(
+      'majority-stuck',
+      () => this.clients.write(this.#random.pick(healthy()), 'probe'),
+      'PUT /v1/kv',
+    );
+    await this.#cluster.expect(
       'majority-stuck',
       () => this.clients.write(this.#random.pick(healthy()), 'probe', true),
       'PUT /v1/txn',
@@ -69,27 +85,16 @@ export class Phases {
   async #healAll(): Promise<void> {
     this.#cluster.heal(this.#cluster.nodes);
     await this.#checkResponses();
-    await this.#expect('change-stuck', () => !this.#operator.current, this.#operator.current);
+    await this.#cluster.expect('change-stuck', () => !this.#operator.current, this.#operator.current);
     await this.#write();
-    await this.#catchUp(this.#cluster.nodes);
-  }
-
-  async #checkBlockingQuery(): Promise<void> {
-    const node = this.#anyNode();
-    let hasReturned = false;
-    void node.request('GET', `/v1/kv/probe?index=${node.state.lastApplied}&stale`).then(() => {
-      hasReturned = true;
-    });
-    await this.#cluster.run.time.pass(5);
-    await this.#write(this.#cluster.nodes, this.#random.happens(0.5));
-    await this.#expect('watch-stuck', () => hasReturned, node.id);
+    await this.#cluster.catchUp();
   }
 
   async #measureCost(nodes: readonly SimulatedNode[]): Promise<RunResult['excess']> {
     const { run } = this.#cluster;
     // Waits for the last delayed messages.
     await run.time.pass(400);
-    await this.#catchUp(nodes);
+    await this.#cluster.catchUp(nodes);
     Object.assign(run.cost, { saved: 0, sent: 0, elections: 0 });
     for (let i = 0; i < quietWrites; i++) await this.#write(nodes);
     for (const kind of ['elections', 'saved', 'sent'] as const) {
@@ -99,52 +104,18 @@ export class Phases {
     return undefined;
   }
 
-  async #checkHistory(): Promise<void> {
-    const { clients } = this;
-    await Promise.all(
-      clients.keys.map((key) => this.#expect('cluster-stuck', () => clients.read(this.#anyNode(), key), 'GET /v1/kv')),
-    );
-    await this.#checkResponses();
-    const verdict = linearizable(clients.history, keyedRegisterModel);
-    if (verdict.kind === 'illegal') this.#cluster.run.fail('not-linearizable', verdict.evidence.words);
-  }
-
   async #checkResponses(): Promise<void> {
-    const responses = new Map(this.clients.responses);
+    const { run, observer } = this.#cluster;
     // After one more write, the observer has seen the entries of all earlier responses.
     await this.#write();
-    this.#cluster.observer.checkAgainstModel(responses);
+    checkResponses(run, this.clients.calls, observer.replayLog());
   }
 
-  #write(nodes = this.#cluster.nodes, inTransaction = false): Promise<void> {
-    return this.#expect(
+  #write(nodes = this.#cluster.nodes): Promise<void> {
+    return this.#cluster.expect(
       'cluster-stuck',
-      () => this.clients.write(this.#random.pick(nodes), 'probe', inTransaction),
-      inTransaction ? 'PUT /v1/txn' : 'PUT /v1/kv',
+      () => this.clients.write(this.#random.pick(nodes), 'probe'),
+      'PUT /v1/kv',
     );
-  }
-
-  #catchUp(nodes: readonly SimulatedNode[]): Promise<void> {
-    return this.#expect('node-behind', () => {
-      const { leader } = this.#cluster;
-      return (
-        leader &&
-        nodes.every(
-          ({ state }) => state.leader === leader.id && Number(state.lastApplied) >= Number(leader.state.commitIndex),
-        )
-      );
-    });
-  }
-
-  async #expect(problem: ProblemKind, condition: () => unknown, detail?: string): Promise<void> {
-    const { time, fail } = this.#cluster.run;
-    if (await time.until(condition, progressTimeout)) return;
-    fail(problem, detail);
-    // The run ends before this time has passed, so the next phase does not start.
-    await time.pass(1);
-  }
-
-  #anyNode(): SimulatedNode {
-    return this.#random.pick(this.#cluster.nodes);
   }
 }

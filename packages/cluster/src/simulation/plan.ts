@@ -2,11 +2,15 @@
 import type { Millis } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 
+/** A `deaf` node sends but does not receive, a `mute` one the reverse. After a `partial-cut`, a node reaches only one other. */
+export const cutKinds = ['partition', 'deaf', 'mute', 'partial-cut'] as const;
 const machineFaults = [
   'crash',
   'power-failure',
   'blackout',
-  'partition',
+  ...cutKinds,
+  'repeated-messages',
+  'other-flags',
   'stalled-disk',
   'slow-disk',
   'pause',
@@ -15,11 +19,14 @@ const machineFaults = [
 ] as const;
 /** These faults need stage 08. */
 const memberFaults = ['add', 'remove', 'replace', 'empty-disk', 'old-disk'] as const;
-const requestKinds = ['write', 'read', 'transaction', 'session', 'lock', 'other'] as const;
+const requestKinds = ['write', 'delete', 'read', 'list', 'transaction', 'session', 'lock', 'other'] as const;
 
+export type CutKind = (typeof cutKinds)[number];
 export type MemberFault = (typeof memberFaults)[number];
 export type FaultKind = (typeof machineFaults)[number] | MemberFault;
 export type RequestKind = (typeof requestKinds)[number];
+
+export type Probe = 'isolation' | 'restart' | 'expiry' | 'readers';
 
 export interface Fault {
   kind: FaultKind;
@@ -34,6 +41,11 @@ export interface Plan {
   nodes: number;
   hasSnapshots: boolean;
   hasMembership: boolean;
+  /** The number of compacted entries with which the cluster starts. */
+  firstIndex: number;
+  keepsRemovedNodes: boolean;
+  /** The checks at the end that only some runs make, because they take long. */
+  probes: readonly Probe[];
   /** Small limits, so that a short run has snapshots and messages in several parts. */
   limits: { compactAfter: number; chunkSize: number; maxEntriesSize: number };
   holdTimeout: Millis;
@@ -59,18 +71,24 @@ export function planOf(seed: number): Plan {
   const duration = isLong ? 25_000 : random.pick([2_000, 3_000, 5_000]);
   const maxGap = isLong ? 5_000 : random.pick([150, 400, 1_000]);
   const faults: Fault[] = [];
-  for (let at = random.between(1, maxGap); at < duration && kinds.length > 0; at += random.between(1, maxGap))
+  // The first milliseconds are free of faults, because an old cluster fills its disks.
+  for (let at = 20 + random.below(maxGap); at < duration && kinds.length > 0; at += random.between(1, maxGap))
     faults.push({
       kind: random.pick(kinds),
       at,
       duration: random.between(1, random.pick([50, 800, 4_000])),
       target: random.happens(0.5) ? 'leader' : random.below(60),
     });
+  const hasSnapshots = random.happens(0.67);
+  const chances = { isolation: 0.3, restart: 0.5, expiry: 0.03, readers: 0.03 };
   return {
     seed,
     nodes: random.pick([1, 2, 3, 3, 3, 4, 5]),
-    hasSnapshots: random.happens(0.67),
+    hasSnapshots,
     hasMembership,
+    firstIndex: hasSnapshots && random.happens(0.15) ? 100_000 : 0,
+    keepsRemovedNodes: random.happens(0.5),
+    probes: (['isolation', 'restart', 'expiry', 'readers'] as const).filter((probe) => random.happens(chances[probe])),
     limits: {
       compactAfter: random.pick([3, 10, 50]),
       chunkSize: random.pick([200, 1_000, 1_000_000]),
@@ -80,7 +98,7 @@ export function planOf(seed: number): Plan {
     maxNetworkDelay: random.pick([1, 3, 15]),
     clients: random.pick([1, 3, 5]),
     maxPause: isLong ? 1_500 : random.pick([60, 200, 600]),
-    keys: random.pick([1, 4, 12]),
+    keys: random.pick([1, 3, 8]),
     requests: ['write', ...(isLong ? requestKinds : half(requestKinds))],
     duration,
     faults,

@@ -2,6 +2,7 @@
  * Simulates a whole cluster for one plan. The stages, `runNode` and the HTTP routes are real. Time, the network and the
  * disks are simulated. A thread can run only one plan at a time, because the run replaces the global timers.
  */
+import { findMissingFeatures } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { replaceGlobals } from './computer/replace-globals.ts';
 import { SimulatedCluster } from './computer/simulated-cluster.ts';
@@ -16,20 +17,25 @@ const maxDetailLength = 1_000;
 export async function runPlan(plan: Plan, software: Software): Promise<RunResult> {
   const time = new VirtualTime();
   const result: RunResult = { events: [], nodes: {}, acknowledgedWrites: 0 };
+  let isDone = false;
   const run: RunContext = {
     plan,
     software,
+    hasIndexes: !findMissingFeatures(software.stages.keyValue).has('flags'),
     time,
     cost: { saved: 0, sent: 0, elections: 0 },
     record: (kind, nodes, duration = 0) => result.events.push({ at: time.now, kind, nodes, duration }),
     fail(kind, detail = '') {
       result.problem ??= { kind, detail: detail.slice(0, maxDetailLength) };
     },
+    end(excess) {
+      result.excess = excess;
+      isDone = true;
+    },
   };
   const onError = (error: unknown) => run.fail('node-stops', String(error instanceof Error ? error.stack : error));
   const cluster = new SimulatedCluster(run);
   const phases = new Phases(cluster);
-  let isDone = false;
   phases.run().then((excess) => {
     if (excess) result.excess = excess;
     isDone = true;
@@ -41,6 +47,8 @@ export async function runPlan(plan: Plan, software: Software): Promise<RunResult
 
   if (!isDone) run.fail('too-many-events');
   for (const { id, process, state } of cluster.nodes) result.nodes[id] = process ? state : null;
-  result.acknowledgedWrites = [...phases.clients.responses.values()].filter(Boolean).length;
+  result.acknowledgedWrites = phases.clients.calls.filter(
+    ({ request, end }) => request.kind === 'put' && end?.response.text === 'true',
+  ).length;
   return result;
 }

@@ -1,6 +1,7 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 import { dirname, join } from 'node:path';
 import { raftNode, type Stages } from '@weekend/raft';
+import { deployStages } from '@weekend/raft/deploy';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
 import { type Fault, type Plan, planOf } from '../../src/simulation/plan.ts';
@@ -27,6 +28,9 @@ const planWith = (nodes: number, ...faults: Fault[]): Plan => ({
     faults,
     hasMembership: true,
     hasSnapshots: false,
+    firstIndex: 0,
+    probes: [],
+    keepsRemovedNodes: false,
     requests: ['write'],
     clients: 3,
     maxPause: 60,
@@ -59,6 +63,12 @@ test('mixes of variants are safe and make progress', async () => {
     expect((await runPlan(planOf(seed), await loadSoftware(variantMix(seed)))).problem, `seed ${seed}`).toBeUndefined();
 });
 
+test('a key-value store with only its main path passes', async () => {
+  const file = join(dirname(referenceLineup['kv-store'] ?? ''), 'main-path.ts');
+  const software = await loadSoftware({ ...referenceLineup, 'kv-store': file });
+  for (const seed of seeds(4)) expect((await runPlan(planOf(seed), software)).problem, `seed ${seed}`).toBeUndefined();
+});
+
 test('a seed gives the same run again, and restores the globals', async () => {
   const globals = () => [setTimeout, Math.random, performance.now, Response];
   const before = globals();
@@ -69,6 +79,88 @@ test('a seed gives the same run again, and restores the globals', async () => {
 test('another node leads within 3 seconds after the disk of the leader has stalled', async () => {
   const { events } = await expectPass(planWith(3, fault(1_000, 'stalled-disk', 'leader')));
   expect(events.find(({ kind, at }) => kind === 'elected' && at > 1_000)?.at).toBeLessThan(4_000);
+});
+
+test.each([
+  ['deaf', 3],
+  ['partial-cut', 5],
+] as const)(
+  'another node leads within 3 seconds after the leader is %s, with and without stage 08',
+  async (kind, nodes) => {
+    for (const hasMembership of [true, false]) {
+      const { events } = await expectPass({
+        ...planWith(nodes, fault(1_000, kind, 'leader')),
+        hasMembership,
+        duration: 6_000,
+      });
+      const [cut, elected] = events.filter(({ at }) => at >= 1_000);
+      expect(elected).toMatchObject({ kind: 'elected', nodes: expect.not.arrayContaining([...(cut?.nodes ?? [])]) });
+      expect(elected?.at).toBeLessThan(4_000);
+    }
+  },
+);
+
+test('the leader of two voters stays, so that it can replace the other one', async () => {
+  const plan = { ...planWith(2, fault(1_000, 'crash', 1, 3_000)), duration: 4_500 };
+  const software = withHandlers('election', {
+    onElectionTimeout: (state, world) =>
+      state.me === 'n1' ? references.stages.election.onElectionTimeout(state, world) : undefined,
+  });
+  expect((await expectPass(plan, software)).nodes.n1).toMatchObject({ role: 'leader', term: 1 });
+});
+
+test('removed nodes that keep running cause no election', async () => {
+  const plan = { ...planWith(5, fault(1_000, 'remove', 0), fault(3_000, 'remove', 0)), duration: 5_000 };
+  const software = withHandlers('election', {
+    // Makes n5 the first leader, so that the removed nodes are followers.
+    onElectionTimeout(state, world) {
+      if (state.currentTerm > 0 || state.me === 'n5') references.stages.election.onElectionTimeout(state, world);
+    },
+  });
+  const { nodes } = await expectPass({ ...plan, keepsRemovedNodes: true }, software);
+  expect(nodes.n5).toMatchObject({ role: 'leader', term: 1, voters: 'n3,n4,n5' });
+});
+
+test('a node with the flags of another cluster does not start', async () => {
+  const { events } = await expectPass(planWith(3, fault(1_000, 'other-flags', 0), fault(2_000, 'other-flags', 1)));
+  expect(events.map(({ kind }) => kind)).toContain('other-flags');
+});
+
+test.each(['log-replication', 'variants/goes-back-by-one', 'variants/starts-over-after-a-refusal'])(
+  'after 100,000 writes, %s repairs a log without reading the compacted entries',
+  async (name) => {
+    const file = join(dirname(referenceLineup['log-replication'] ?? ''), `${name}.ts`);
+    const plan = { ...planWith(3, fault(500, 'crash', 2, 1_500)), hasSnapshots: true, firstIndex: 100_000 };
+    const { excess, problem } = await runPlan(
+      plan,
+      await loadSoftware({ ...referenceLineup, 'log-replication': file }),
+    );
+    expect([problem, excess?.kind === 'compacted']).toEqual([undefined, false]);
+  },
+);
+
+test('a hundred large lists cause no election, and a cut-off node fails its blocking query', async () => {
+  for (const seed of seeds(3))
+    await expectPass({ ...planWith(3), seed, duration: 500, holdTimeout: 1_000, probes: ['isolation', 'readers'] });
+});
+
+test('a timeout factor stretches the election, but not the life of a session', async () => {
+  const change: Software['change'] = () => ({ protocol: deployStages(references.stages, { timeoutFactor: 10 }) });
+  const plan: Plan = { ...planWith(1), duration: 4_000, holdTimeout: 7_000, probes: ['expiry'] };
+  const { events } = await expectPass(plan, { ...references, change });
+  expect(events[0]?.at).toBeGreaterThanOrEqual(1_500);
+});
+
+test('finds a key-value store whose repeated read reuses its round', async () => {
+  const file = join(
+    dirname(referenceLineup['kv-store'] ?? ''),
+    'mutants/confirmed-reads/repeated-read-reuses-its-round.ts',
+  );
+  const software = await loadSoftware({ ...referenceLineup, 'kv-store': file });
+  let problem: unknown;
+  for (const seed of seeds(30))
+    problem ??= (await runPlan({ ...planWith(3), seed, duration: 300, probes: ['isolation'] }, software)).problem?.kind;
+  expect(problem).toBe('not-linearizable');
 });
 
 test('after a fail-over, the first transaction works, and the dead node costs little', async () => {
@@ -124,6 +216,7 @@ test('a leader that changes its role in place is deposed', async () => {
 
 test.each([
   ['refusals-say-minus-one', planWith(3, fault(1_000, 'crash', 0, 1_000))],
+  ['design-probes-without-entries', { ...planWith(3, fault(500, 'add', 0)), hasSnapshots: true, firstIndex: 100_000 }],
   ['silent-on-stale', planWith(2, fault(1_000, 'pause', 'leader', 500))],
 ])('the variant %s works with the other stages', async (name, plan) => {
   const file = join(dirname(referenceLineup['log-replication'] ?? ''), `variants/${name}.ts`);
@@ -151,7 +244,7 @@ describe('one voter with a learner loses its power', () => {
 
   test.each(Object.entries(mistakes))('finds that %s', async (name, mistake) => {
     expect(await findProblem(mistake, 30)).toMatch(
-      name.includes('term') ? /unsaved-term/ : /lost-write|different-data|not-linearizable/,
+      name.includes('term') ? /unsaved-term/ : /lost-write|different-data|not-linearizable|wrong-|forgot-reply/,
     );
   });
 });

@@ -35,9 +35,8 @@ export const simulateWords = {
   'simulate-problem-unsaved-term': 'A leader sent AppendEntries before its term was saved.',
   'simulate-problem-two-leaders': 'Two nodes were the leader of the same term.',
   'simulate-problem-different-data': 'Nodes applied different entries, or have different data, at the same index.',
-  'simulate-problem-lost-write': 'The write of this value was acknowledged, but it is not in the committed log.',
-  'simulate-problem-not-linearizable': 'The responses to the clients are not linearizable.',
-  'simulate-problem-wrong-lock': 'A lock or a session does not match the committed log.',
+  'simulate-problem-lost-write': 'This write was acknowledged, but it is not in the committed log.',
+  'simulate-problem-not-linearizable': 'A consistent read returned an outdated result (→). The current one follows ≠.',
   'simulate-problem-lost-disk-unnoticed': 'A node that has lost data joined the cluster again.',
   'simulate-problem-majority-stuck': 'A majority of the nodes was healthy, but this request failed for 30 seconds.',
   'simulate-problem-cluster-stuck': 'After the faults, this request failed for 30 seconds.',
@@ -63,4 +62,23 @@ export const simulateWords = {
   'simulate-event-old-disk': '{nodes} restarts with an old copy of its disk',
   'simulate-event-elected': '{nodes} becomes the leader',
   'simulate-event-healed': 'all faults of {nodes} end',
+  'simulate-problem-wrong-response': 'A response (→) does not match the committed log. The expected one follows ≠.',
+  'simulate-problem-wrong-data':
+    'The keys or sessions of a node do not match the committed log. The expected ones follow ≠.',
+  'simulate-problem-unexpected-write':
+    'This write took effect twice, or although the client was told that nothing was done.',
+  'simulate-problem-forgot-reply':
+    'After a restart, a node has forgotten a vote or an entry that it had confirmed. Save before you reply.',
+  'simulate-problem-watch-not-told': 'A node was cut off from the others, but this blocking query did not fail.',
+  'simulate-problem-removed-node-campaigns': 'This node was removed from the cluster, but it keeps starting elections.',
+  'simulate-excess-compacted':
+    'Note: one handler call read {amount} compacted entries, so this seed ended early. Expected: at most {limit}. Do not copy or search the whole log.',
+  'simulate-event-deaf': '{nodes} can send, but receives nothing',
+  'simulate-event-mute': '{nodes} can receive, but its messages are lost',
+  'simulate-event-partial-cut': '{nodes} reaches at most one other node',
+  'simulate-event-repeated-messages': 'earlier messages to {nodes} arrive again',
+  'simulate-event-other-flags': '{nodes} restarts for a moment with the flags of a one-node cluster',
+  'simulate-event-readers': '100 clients read large lists',
+  'simulate-problem-commit-without-majority':
+    'A leader committed an entry that no majority of the voters had confirmed.',
 } as const;

@@ -34,9 +34,8 @@ export const simulateWords = {
   'simulate-problem-unsaved-term': 'リーダーが、タームを保存する前に AppendEntries を送りました。',
   'simulate-problem-two-leaders': '同じタームで 2 台のノードがリーダーになりました。',
   'simulate-problem-different-data': '同じインデックスで、適用したエントリまたはデータが一致しません。',
-  'simulate-problem-lost-write': 'この値の書き込みは成功と返信されましたが、コミット済みのログにありません。',
-  'simulate-problem-not-linearizable': 'クライアントへの応答が線形化可能ではありません。',
-  'simulate-problem-wrong-lock': 'ロックまたはセッションが、コミット済みのログと一致しません。',
+  'simulate-problem-lost-write': 'この書き込みは成功と返されましたが、コミット済みのログにありません。',
+  'simulate-problem-not-linearizable': 'consistent な読み取りが古い結果（→）を返しました。≠ の後ろが現在の結果です。',
   'simulate-problem-lost-disk-unnoticed': 'データを失ったノードが、クラスターに再び参加しました。',
   'simulate-problem-majority-stuck': '過半数のノードが正常なのに、このリクエストが 30 秒間成功しませんでした。',
   'simulate-problem-cluster-stuck': '障害のあと、このリクエストが 30 秒間成功しませんでした。',
@@ -62,4 +61,24 @@ export const simulateWords = {
   'simulate-event-old-disk': '{nodes} がディスクの古いコピーで再起動',
   'simulate-event-elected': '{nodes} がリーダーになる',
   'simulate-event-healed': '{nodes} の障害がすべて終わる',
+  'simulate-problem-wrong-response': '応答（→）がコミット済みのログと合いません。≠ の後ろが正しい応答です。',
+  'simulate-problem-wrong-data':
+    'ノードのキーまたはセッションが、コミット済みのログと合いません。≠ の後ろが正しい内容です。',
+  'simulate-problem-unexpected-write':
+    'この書き込みが 2 回実行されたか、「何も実行していない」と返したのに実行されました。',
+  'simulate-problem-forgot-reply':
+    '再起動したノードが、すでに返答した投票またはエントリを忘れています。返答する前に保存してください。',
+  'simulate-problem-watch-not-told':
+    'ノードが他のノードから切り離されたのに、このブロッキングクエリは失敗しませんでした。',
+  'simulate-problem-removed-node-campaigns': 'このノードはクラスターから削除されたのに、選挙を始め続けています。',
+  'simulate-excess-compacted':
+    '注意：1 回のハンドラー呼び出しが圧縮済みのエントリを {amount} 個読んだため、このシードは途中で終了しました。目安は {limit} 個以下です。ログ全体のコピーや検索は避けてください。',
+  'simulate-event-deaf': '{nodes} は送信できるが、何も受信できなくなる',
+  'simulate-event-mute': '{nodes} は受信できるが、送信したメッセージが失われる',
+  'simulate-event-partial-cut': '{nodes} が通信できる相手が 1 ノード以下になる',
+  'simulate-event-repeated-messages': '{nodes} 宛ての以前のメッセージがもう一度届く',
+  'simulate-event-other-flags': '{nodes} が一時的に、1 ノード構成のフラグで再起動する',
+  'simulate-event-readers': '100 個のクライアントが大きな一覧を読む',
+  'simulate-problem-commit-without-majority':
+    'リーダーが、投票メンバーの過半数が保存を確認していないエントリをコミットしました。',
 } as const;

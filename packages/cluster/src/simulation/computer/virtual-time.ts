@@ -3,6 +3,8 @@ import type { Millis } from '@weekend/protocol';
 
 export interface SimulatedProcess {
   isKilled?: boolean;
+  /** The time at which the process has finished its work. */
+  busyUntil?: Millis;
   /** While the process is paused: its events that are due. */
   held?: TimedEvent[] | undefined;
 }
@@ -38,6 +40,11 @@ export class VirtualTime {
     return false;
   }
 
+  /** Lets the running process work for this long. Its next events wait. */
+  spend(duration: Millis): void {
+    this.#current.busyUntil = Math.max(this.#current.busyUntil ?? 0, this.now) + duration;
+  }
+
   resume(owner: SimulatedProcess): void {
     for (const event of owner.held ?? []) this.#schedule(this.now, event);
     owner.held = undefined;
@@ -49,15 +56,21 @@ export class VirtualTime {
       for (const event of this.#events.get(this.now) ?? []) {
         if (isDone()) return;
         if (!event.run || event.owner.isKilled) continue;
-        if (event.owner.held) {
-          event.owner.held.push(event);
-          continue;
-        }
+        if (this.#postpone(event)) continue;
         this.eventCount++;
         this.#current = event.owner;
         event.run();
         await settlePromises();
       }
+  }
+
+  /** Returns false if the process of the event can run now. */
+  #postpone(event: TimedEvent): boolean {
+    const { held, busyUntil = 0 } = event.owner;
+    if (held) held.push(event);
+    else if (busyUntil >= this.now + 1) this.#schedule(Math.floor(busyUntil), event);
+    else return false;
+    return true;
   }
 
   #schedule(at: Millis, event: TimedEvent): TimedEvent {
