@@ -59,6 +59,8 @@ function preventUnplannedElections(protocol: RaftProtocol, states: Map<string, S
       return state;
     },
     onTimer(state, timer, world) {
+      // Turns off CheckQuorum.
+      state.quorumRepliedAt = {};
       if (timer !== 'election' || isElectionNeeded(state)) protocol.onTimer(state, timer, world);
       else world.setTimer(timer, electionTimeout.min, electionTimeout.max);
     },
