@@ -74,11 +74,9 @@ export class Phases {
       () => this.clients.write(this.#random.pick(healthy()), 'probe'),
       'PUT /v1/kv',
     );
-    await this.#cluster.expect(
-      'majority-stuck',
-      () => this.clients.write(this.#random.pick(healthy()), 'probe', true),
-      'PUT /v1/txn',
-    );
+    const transact = () => this.clients.write(this.#random.pick(healthy()), 'probe', true);
+    // A node refuses transactions if stage 05 keeps no indexes.
+    if (cluster.run.hasIndexes) await cluster.expect('majority-stuck', transact, 'PUT /v1/txn');
     return change ? undefined : this.#measureCost(healthy());
   }
 
