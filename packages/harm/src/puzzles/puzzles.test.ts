@@ -87,7 +87,12 @@ test.each(languages)('the book lists the puzzles (%s)', async (language) => {
   const [introduction] = readFileSync(path, 'utf8').split('\n## ');
   const sections = puzzles.map(({ id }) => {
     const { title, rule, missing, goal } = puzzleTexts(id, language);
-    return `\n## ${id}\n\n**${title}**\n\n- ${rule}\n- ${missing}\n- ${goal}\n`;
+    const labels = {
+      en: ['In correct Raft: ', 'In this puzzle: ', 'Your goal: '],
+      ja: ['正しい Raft：', 'このパズル：', '目標：'],
+    };
+    const items = [rule, missing, goal].map((text, i) => `- ${labels[language][i]}${text}\n`);
+    return `\n## ${id}\n\n**${title}**\n\n${items.join('')}`;
   });
   await expect(introduction + sections.join('')).toMatchFileSnapshot(path);
 });

@@ -20,7 +20,7 @@ export const puzzle: Words['puzzle'] = {
   withRule: '規則を戻して再生',
   withoutRule: '自分の実行に戻る',
   replay: '規則を戻した場合',
-  restored: '規則を戻すと、同じ手順でも被害は起きません。',
+  restored: '規則を戻すと、同じ手順でも実害は起きません。',
   differs: '規則があると、ここから動作が変わります',
   skipped: (count) => `${count} 手は実行できなくなります。`,
   next: '次のパズル',
@@ -57,7 +57,7 @@ export const puzzle: Words['puzzle'] = {
   get: (to) => `${to} に読み取りを送る`,
   retry: (to) => `${to} に x=A のコピーを送る`,
 
-  searching: 'あなたのファイルが被害を起こす実行を探しています。数秒かかります…',
+  searching: 'あなたのファイルが実害を起こす実行を探しています。数秒かかります…',
   linesMarked: 'この呼び出しで実行された行は、ファイル内で強調表示されています。',
   searchTimedOut: '探索が時間内に終わりませんでした。ファイルに無限ループがないか確認してください。',
   searchFailed: (why) => `探索を実行できません：${why}`,

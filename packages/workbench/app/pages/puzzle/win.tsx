@@ -33,7 +33,8 @@ export const Win: FunctionComponent<WinProps> = ({ puzzle, game, restored, shows
         )}
         <p>{puzzleTexts(puzzle.id, language.value).lesson}</p>
         <p>
-          {!restored.harm && w.restored} {showsReplay && skipped > 0 && w.skipped(skipped)}
+          {!restored.harm && `${w.restored} ${puzzleTexts(puzzle.id, language.value).withRule}`}{' '}
+          {showsReplay && skipped > 0 && w.skipped(skipped)}
         </p>
       </div>
       <div class="buttons">
