@@ -59,12 +59,16 @@ export const contract = {
   threw: ({ error, place }: { error: string; place?: string }) => ({
     found: `Your code threw "${error}"${place === undefined ? '' : ` at ${place}`}.`,
     expected: 'your code handles this case without an error.',
-    hint: 'Print the values that this line uses with `console.log`. Which one is not what you expected?',
+    hint: sendsToPosition(error)
+      ? positionHint
+      : 'Print the values that this line uses with `console.log`. Which one is not what you expected?',
   }),
   'threw-elsewhere': ({ error }: { error: string }) => ({
     found: `The framework threw "${error}" while it used the results of your code.`,
     expected: 'results, messages and a state that the framework can use.',
-    hint: 'What did your functions return, send or write to `state` just before?',
+    hint: sendsToPosition(error)
+      ? positionHint
+      : 'What did your functions return, send or write to `state` just before?',
   }),
   'shared-between-nodes': ({ by, other, path }: { by: string; other: string; path: string }) => ({
     found: `${by} handled an event, and \`${path}\` of ${other} changed.`,
@@ -80,3 +84,7 @@ export const contract = {
     hint: 'Which promise does your code start without `await`, `return` or `catch`?',
   }),
 } satisfies MistakeTexts;
+
+const positionHint = '`for … in` gives the positions in an array. Use `for … of` for its elements.';
+
+export const sendsToPosition = (error: string): boolean => /Cannot send \w+ to \d:/.test(error);

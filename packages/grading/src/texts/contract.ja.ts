@@ -1,5 +1,5 @@
 /** Mistakes that are possible in several stages, in Japanese. */
-import type { contract as en } from './contract.en.ts';
+import { type contract as en, sendsToPosition } from './contract.en.ts';
 import { list } from './japanese.ts';
 import type { MistakesTranslation } from './texts.ts';
 
@@ -56,12 +56,14 @@ export const contract: MistakesTranslation<typeof en> = {
   threw: ({ error, place }) => ({
     found: `あなたのコードが「${error}」という例外を投げました${place === undefined ? '' : `（${place}）`}。`,
     expected: 'この場合も、例外なしで処理します。',
-    hint: 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',
+    hint: sendsToPosition(error)
+      ? positionHint
+      : 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',
   }),
   'threw-elsewhere': ({ error }) => ({
     found: `あなたのコードの結果を使っているときに、フレームワークが「${error}」という例外を投げました。`,
     expected: '戻り値、メッセージ、状態は、フレームワークが使えるものにします。',
-    hint: 'その直前に、関数は何を返し、何を送り、`state` に何を書きましたか。',
+    hint: sendsToPosition(error) ? positionHint : 'その直前に、関数は何を返し、何を送り、`state` に何を書きましたか。',
   }),
   'shared-between-nodes': ({ by, other, path }) => ({
     found: `${by} が出来事を処理すると、${other} の \`${path}\` が変わりました。`,
@@ -76,3 +78,5 @@ export const contract: MistakesTranslation<typeof en> = {
     hint: '`await`、`return`、`catch` のどれも付けずに始めているプロミスはどれですか。',
   }),
 };
+
+const positionHint = '`for … in` は配列の位置を返します。要素を得るには `for … of` を使ってください。';

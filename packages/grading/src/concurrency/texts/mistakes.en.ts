@@ -50,7 +50,7 @@ export const mistakes = {
     found: `An error occurred (${error}), but ${call(name)} ${result === 'hangs' ? 'never settles' : 'succeeded'}.`,
     expected: `${call(name)} fails with the same error.`,
     rule: 'The first error reaches the caller unchanged',
-    hint: 'Follow the error through your code. Where does it get lost or become a result? Check each `catch` and `await`. An error can be `undefined`.',
+    hint: 'Is an `await` missing, so that your function returns before the work has finished? Otherwise, check each `catch`. An error can be `undefined`.',
   }),
   'error-replaced': ({ name, error, found }: { name: string; error: string; found: string }) => ({
     found: `${call(name)} failed with ${found}.`,

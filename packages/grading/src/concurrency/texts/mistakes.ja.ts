@@ -38,7 +38,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `エラー（${error}）が起きましたが、${call(name)} は${result === 'hangs' ? '完了しません' : '成功しました'}。`,
     expected: '同じエラーで失敗します。',
     rule: '最初のエラーは、そのまま呼び出し元に届く',
-    hint: 'エラーをコードの中で追ってください。どこで失われるか、結果に変わりますか。`catch` と `await` を確認してください。エラーは `undefined` のこともあります。',
+    hint: '`await` が抜けていて、処理が終わる前に関数が戻っていませんか。そうでなければ、`catch` を確認してください。エラーは `undefined` のこともあります。',
   }),
   'error-replaced': ({ name, error, found }) => ({
     found: `${call(name)} が ${found} で失敗しました。`,
