@@ -2,7 +2,7 @@
  * Converts TypeScript to JavaScript for the browser. Types are replaced by spaces, so that positions in stack traces match the
  * student's file. Syntax that would need more changes, such as an enum, is an error, as in Node.js.
  */
-import { transformSync } from 'amaro';
+import { stripTypes } from '@weekend/workshop/parse-source';
 import { init, parse } from 'es-module-lexer';
 
 await init();
@@ -25,7 +25,7 @@ export function strip(source: string): Stripped {
   // Removes a byte order mark.
   const text = source.replace(/^\uFEFF/, '');
   try {
-    const { code } = transformSync(text, { mode: 'strip-only' });
+    const code = stripTypes(text);
     return { kind: 'module', text: code, imports: importsOf(code) };
   } catch (error) {
     const { message, startLine: line = 1, startColumn: column = 0 } = error as SyntaxTrouble;
