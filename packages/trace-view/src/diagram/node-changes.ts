@@ -2,7 +2,7 @@
 import { firstItems, phrase } from '../words/templates.ts';
 import { type EntryView, emptyStore, type NodeView, viewEntry } from './node-view.ts';
 
-export interface Box extends EntryView {
+interface Box extends EntryView {
   index: number;
   status: 'stored' | 'committed' | 'deleted';
 }
