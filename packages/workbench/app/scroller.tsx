@@ -9,19 +9,15 @@ interface Scrolled {
   children?: ComponentChildren;
   /** An SVG drawing that this program created. It is inserted as HTML, so all texts in it must be escaped. */
   drawing?: string;
-  onClick?: (event: MouseEvent) => void;
-  onKeyDown?: (event: KeyboardEvent) => void;
 }
 
-export const Scroller = ({ class: name, label, place, children, drawing, onClick, onKeyDown }: Scrolled) => (
+export const Scroller = ({ class: name, label, place, children, drawing }: Scrolled) => (
   <section
     ref={place ?? null}
     class={name}
     aria-label={label}
     // biome-ignore lint/a11y/noNoninteractiveTabindex: WCAG 2.1.1 requires that the keyboard can scroll this element.
     tabIndex={0}
-    {...(onClick && { onClick })}
-    {...(onKeyDown && { onKeyDown })}
     {...(drawing !== undefined && { dangerouslySetInnerHTML: { __html: drawing } })}
   >
     {children}

@@ -22,7 +22,7 @@ test('exports a run as JSON, as a picture and as a page that works without a ser
   const { page, browser, origin, complaints } = await visit(context, bench.link);
   await page.goto(`${origin}/#/playground?${run}`);
   await page.locator('.node.leader').waitFor();
-  await page.locator('.event', { hasText: 'put cat=<b>' }).first().waitFor();
+  await page.locator('.entry', { hasText: 'cat=<b>' }).first().waitFor();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
 
   const saved = async (button: string): Promise<string> => {

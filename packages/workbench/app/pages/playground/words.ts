@@ -1,18 +1,13 @@
-/** Formats times, speeds, values and events. */
+/** Formats times, speeds and values. */
 
 import type { Entry } from '@weekend/raft';
-import type { RunEvent } from '../../../run/index.ts';
 import { commandLabel } from '../../../run/view.ts';
-import { words } from '../../messages/words.ts';
 
 /** Returns a time such as `1 234.6 ms`. */
 export function timeText(at: number): string {
   const [whole = '0', part = '0'] = at.toFixed(1).split('.');
   return `${whole.replaceAll(/\B(?=(\d{3})+$)/g, '\u202f')}.${part} ms`;
 }
-
-/** Returns the line of an event. Transcripts are in English in every language; manual actions are translated. */
-export const lineOf = ({ text, byHand }: RunEvent): string => (byHand ? words.value.run.byHand(byHand) : text);
 
 export const speeds = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10] as const;
 

@@ -3,7 +3,7 @@ import type { FunctionComponent } from 'preact';
 import type { RunEvent } from '../../../../run/index.ts';
 import { words } from '../../../messages/words.ts';
 import { scene } from '../model.ts';
-import { lineOf, valueText } from '../words.ts';
+import { valueText } from '../words.ts';
 
 const maxChanges = 12;
 
@@ -11,10 +11,7 @@ export const Changes: FunctionComponent<{ event: RunEvent }> = ({ event }) => {
   const w = words.value.playground;
   return (
     <div class="changes">
-      <h3>
-        {event.index === scene.value?.index ? w.changedNow : w.changedBy(event.index)}{' '}
-        <span class="quiet mono">{lineOf(event)}</span>
-      </h3>
+      <h3>{event.index === scene.value?.index ? w.changedNow : w.changedBy(event.index)}</h3>
       {event.changes.length === 0 && <p class="quiet">{w.nothingChanged}</p>}
       {event.changes.slice(0, maxChanges).map(({ path, before, after }) => (
         <p key={path} class="change">

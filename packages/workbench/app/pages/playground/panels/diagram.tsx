@@ -57,6 +57,7 @@ export const Diagram = () => {
         <span class="quiet">{w.clickGoes}</span>
       </header>
       <Scroller place={place} class="diagram" label={w.diagram}>
+        {!layout?.events.length && <p class="quiet">{w.nothingYet}</p>}
         {layout && <DrawnLanes layout={layout} onSelect={(event) => void seek(steps[event] ?? 0)} />}
       </Scroller>
     </section>
