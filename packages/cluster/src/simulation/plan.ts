@@ -3,7 +3,7 @@ import type { Millis } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 
 /** A `deaf` node sends but does not receive, a `mute` one the reverse. After a `partial-cut`, a node reaches only one other. */
-export const cutKinds = ['partition', 'deaf', 'mute', 'partial-cut'] as const;
+const cutKinds = ['partition', 'deaf', 'mute', 'partial-cut'] as const;
 const machineFaults = [
   'crash',
   'power-failure',
@@ -26,7 +26,7 @@ export type MemberFault = (typeof memberFaults)[number];
 export type FaultKind = (typeof machineFaults)[number] | MemberFault;
 export type RequestKind = (typeof requestKinds)[number];
 
-export type Probe = 'isolation' | 'restart' | 'expiry' | 'readers';
+type Probe = 'isolation' | 'restart' | 'expiry' | 'readers';
 
 export interface Fault {
   kind: FaultKind;

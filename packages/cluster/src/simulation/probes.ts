@@ -4,9 +4,9 @@ import type { ClientRequest } from './clients/http-requests.ts';
 import { lockRequest, randomSession } from './clients/random-requests.ts';
 import type { SimulatedClients } from './clients/simulated-clients.ts';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
-import type { HttpResult, SimulatedNode } from './computer/simulated-node.ts';
+import type { SimulatedNode } from './computer/simulated-node.ts';
 import { cutOf } from './inject-fault.ts';
-import type { RunResult } from './run-context.ts';
+import type { HttpResult, RunResult } from './run-context.ts';
 
 const key = 'watched/key';
 const prefix = 'watched/';

@@ -244,7 +244,9 @@ describe('one voter with a learner loses its power', () => {
 
   test.each(Object.entries(mistakes))('finds that %s', async (name, mistake) => {
     expect(await findProblem(mistake, 30)).toMatch(
-      name.includes('term') ? /unsaved-term/ : /lost-write|different-data|not-linearizable|wrong-|forgot-reply/,
+      name.includes('term')
+        ? /unsaved-term/
+        : /lost-write|different-data|not-linearizable|wrong-|forgot-reply|unsaved-commit/,
     );
   });
 });

@@ -81,4 +81,5 @@ export const simulateWords = {
   'simulate-event-readers': '100 clients read large lists',
   'simulate-problem-commit-without-majority':
     'A leader committed an entry that no majority of the voters had confirmed.',
+  'simulate-problem-unsaved-commit': 'A leader sent a leaderCommit beyond the entries that it had saved.',
 } as const;

@@ -81,4 +81,5 @@ export const simulateWords = {
   'simulate-event-readers': '100 個のクライアントが大きな一覧を読む',
   'simulate-problem-commit-without-majority':
     'リーダーが、投票メンバーの過半数が保存を確認していないエントリをコミットしました。',
+  'simulate-problem-unsaved-commit': 'リーダーが、保存済みのエントリより先を指す leaderCommit を送りました。',
 } as const;

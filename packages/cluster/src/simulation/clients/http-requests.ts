@@ -1,7 +1,7 @@
 /** Converts an operation to an HTTP request, and its response and the model's outcome to texts that can be compared. */
 import type { Index, KeyOperation, LockSession } from '@weekend/raft';
-import type { HttpResult } from '../computer/simulated-node.ts';
 import { formatKey, type Key, type Operation, type Outcome } from '../model/store-model.ts';
+import type { HttpResult } from '../run-context.ts';
 
 export type HttpRequest = [method: string, path: string, body?: string];
 

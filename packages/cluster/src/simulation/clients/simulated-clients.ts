@@ -1,8 +1,9 @@
 /** Clients that use the HTTP API of a simulated cluster, and record the responses. */
 import { Random } from '@weekend/simulator';
 import type { SimulatedCluster } from '../computer/simulated-cluster.ts';
-import type { HttpResult, SimulatedNode } from '../computer/simulated-node.ts';
+import type { SimulatedNode } from '../computer/simulated-node.ts';
 import type { Call } from '../model/check-responses.ts';
+import type { HttpResult } from '../run-context.ts';
 import { type ClientRequest, toHttp } from './http-requests.ts';
 import { type Knowledge, keyNames, randomRequest, randomUnusualRequest } from './random-requests.ts';
 

@@ -5,8 +5,7 @@
 import type { Address, Millis } from '@weekend/protocol';
 import { type Index, isLockRead } from '@weekend/raft';
 import { type ClientRequest, describeOutcome, describeResponse, toHttp } from '../clients/http-requests.ts';
-import type { HttpResult } from '../computer/simulated-node.ts';
-import type { RunContext } from '../run-context.ts';
+import type { HttpResult, RunContext } from '../run-context.ts';
 import type { Operation, Outcome, StoreModel } from './store-model.ts';
 
 interface Moment {
@@ -106,4 +105,4 @@ const isAnswered = ({ end }: Call): boolean =>
   end !== undefined &&
   end.response.status !== 'reset' &&
   !hadNoEffect(end.response) &&
-  !end.response.text.startsWith('Cannot tell');
+  !/tell whether/.test(end.response.text);

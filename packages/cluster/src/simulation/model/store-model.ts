@@ -24,7 +24,7 @@ export interface Outcome {
   sessions?: LockSession[];
 }
 
-export const emptyKey: Key = {
+const emptyKey: Key = {
   key: '',
   value: '',
   flags: 0,
