@@ -15,7 +15,7 @@ export async function shortestOf(scenario: LogStoreScenario, sequence: SaveSeque
     next = undefined;
     for (const each of shorter) {
       const other = scenario.another();
-      const error = await run(other, each, attempt);
+      const error = await run(other, each, attempt).catch(ignoreInvalid);
       if (error === undefined || isNotWritten(error)) continue;
       scenario.replaceWith(other);
       failed = error;
@@ -36,6 +36,11 @@ async function run(scenario: LogStoreScenario, sequence: SaveSequence, attempt: 
     if (error instanceof RangeError) return undefined;
     throw error;
   }
+}
+
+/** Without the save that made a field a list, a later save may extend a value that is not a list. */
+function ignoreInvalid(error: unknown): undefined {
+  if (!(error instanceof TypeError)) throw error;
 }
 
 /** Returns all sequences that have one step less, or one save less. */
