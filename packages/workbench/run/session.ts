@@ -14,7 +14,7 @@ import type { Setup } from './setup.ts';
 import { type View, viewOf } from './view.ts';
 
 /** A session keeps at least this many of the latest events for display. */
-export const remembered = 240;
+const remembered = 240;
 
 /** The largest number of events per call, if time does not advance. */
 const maxStepsAtOnce = 20_000;

@@ -5,7 +5,7 @@ import type { UserAction } from '../../../run/index.ts';
 import { act, close, open, play, scene, select, speed, told } from '../playground/model.ts';
 
 const phases = ['start', 'put', 'kill', 'get', 'done'] as const;
-export type Phase = (typeof phases)[number];
+type Phase = (typeof phases)[number];
 
 export interface Progress {
   /** The action that the student can take next, or that is under way. */
