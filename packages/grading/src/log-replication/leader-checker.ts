@@ -38,6 +38,8 @@ export class LeaderChecker {
   readonly node: Node;
   /** Messages that were sent but not delivered yet, the oldest first. */
   letters: PendingMessage[] = [];
+  /** The event of the last successful reply. */
+  lastSuccess: object | undefined;
   readonly #peers: readonly CorrectFollower[];
   readonly #concern: LeaderRule;
   readonly #term: Term;
@@ -110,6 +112,7 @@ export class LeaderChecker {
     const counts = message.success && message.term === this.#term && isLeader(this.node.state);
     if (counts) this.#acknowledged.set(from, Math.max(this.#acknowledged.get(from) ?? 0, message.matchIndex));
     this.node.hears(from, message);
+    if (counts) this.lastSuccess = this.node.lastEvent;
     this.#look();
   }
 
