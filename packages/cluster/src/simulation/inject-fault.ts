@@ -7,6 +7,9 @@ import type { SimulatedNode } from './computer/simulated-node.ts';
 import type { Operator } from './operator.ts';
 import type { CutKind, Fault } from './plan.ts';
 
+/** How long a node may run with other flags: long enough to win an election. */
+const otherFlagsTime: Millis = 500;
+
 /** A fault that would end after the plan's duration stays until the run repairs its node. */
 export function injectFault(
   cluster: SimulatedCluster,
@@ -75,10 +78,10 @@ export function injectFault(
       setForDuration(network, 'repeatsMessages', true, false);
       break;
     case 'other-flags':
-      if (!node.state.role || node.hasLostData) return;
+      if (!node.state.role || node.hasLostData || at + otherFlagsTime >= run.plan.duration) return;
       node.kill();
       node.start(true);
-      run.time.after(500, () => {
+      run.time.after(otherFlagsTime, () => {
         node.kill();
         node.start();
       });

@@ -82,6 +82,8 @@ export class Phases {
 
   async #healAll(): Promise<void> {
     this.#cluster.heal(this.#cluster.nodes);
+    // A late request of a client could change the keys that the probes use.
+    await this.#cluster.expect('cluster-stuck', () => this.clients.calls.every(({ end }) => end), 'HTTP');
     await this.#checkResponses();
     await this.#cluster.expect('change-stuck', () => !this.#operator.current, this.#operator.current);
     await this.#write();

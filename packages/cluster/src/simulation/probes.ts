@@ -72,8 +72,7 @@ export class Probes {
     await time.pass(60);
     if (!expires && (await this.#complete(change)).status === 501) return;
     for (const { result, detail } of watchers) await this.#cluster.expect('watch-stuck', result, detail);
-    if (expires && time.now < createdAt + ttl && watchers[0]?.result()?.status !== 500)
-      fail('wrong-response', `TTL=${ttl} ms > ${time.now - createdAt} ms`);
+    if (expires && time.now < createdAt + ttl) fail('wrong-response', `TTL=${ttl} ms > ${time.now - createdAt} ms`);
     // The model knows whether the lock is free, held or delayed now.
     const next = { ...operation, value: this.#clients.newValue(), session: await this.#createSession(0) };
     await this.#complete(lockRequest({ ...next, verb: 'lock' }));
@@ -91,6 +90,7 @@ export class Probes {
     const kind = random.pick(['partition', 'partition', 'deaf', nodes.length > 3 ? 'partial-cut' : 'mute'] as const);
     const isToldSoon = run.hasIndexes && run.plan.holdTimeout <= 1_000 && (kind === 'partition' || kind === 'deaf');
     const watcher = isToldSoon && (await this.#watch(victim, read));
+    await run.time.pass(100);
     // The victim receives a read, but not the replies that confirm it. They arrive later, and so does the read again.
     network.cuts.set(victim.id, cutOf('deaf', [victim.id], ''));
     void clients.send(random.pick(others), read);
