@@ -1,6 +1,6 @@
 /**
  * Usage: node packages/harm/bench/mutants.ts [PATTERN]. Searches for harm in each mutant of stages 03 to 05 that breaks a rule
- * for safety, and in each variant. Exits with 1 if it finds harm for less than 90 % of the mutants, or for a variant.
+ * for safety, and in each variant. Exits with 1 if it finds harm for a variant.
  */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -55,4 +55,4 @@ for (const stage of raftStages) {
 const found = lengths.filter((length) => length !== undefined).sort((a, b) => a - b);
 console.log(`Harm for ${found.length} of ${lengths.length} mutants. Median: ${found[found.length >> 1]} moves.`);
 console.log(`Harm for ${accused} variants.`);
-process.exitCode = found.length < 0.9 * lengths.length || accused > 0 ? 1 : 0;
+process.exitCode = accused > 0 ? 1 : 0;

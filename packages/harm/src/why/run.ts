@@ -21,6 +21,8 @@ export interface Run {
   harm: Harm;
   /** The states of the running nodes at the end. */
   states: State[];
+  /** The followers and candidates whose election timer is not running at the end. */
+  withoutTimer: string[];
   decision?: Decision;
 }
 
@@ -34,8 +36,11 @@ export function recordRun(stages: Stages, { setup, moves }: Omit<Found, 'harm'>)
   if (!harm) return undefined;
   const trace = deciding === undefined ? game.trace.slice(0, (starts.at(-1) ?? 0) + maxCalmEvents) : game.trace;
   const states = game.nodes.flatMap((node) => game.state(node) ?? []);
+  const hasTimer = (node: string): boolean => game.sim.timers(node).some(({ timer }) => timer === 'election');
+  const withoutTimer = states.map(({ me }) => me).filter((node) => !game.isLeader(node) && !hasTimer(node));
   return {
     setup,
+    withoutTimer,
     states,
     moves: formatMoves(game.moves),
     starts,

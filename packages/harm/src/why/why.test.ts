@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
 import { boundHandlers, raftStages, slots, withHandlers } from '../game/stages.ts';
+import { ignoresLogs, votesAgain } from '../puzzles/missing-rules.ts';
 import { findHarm } from '../search/search.ts';
 import { storedRuns } from '../search/stored-runs.ts';
 import { milestonePurposes, mistakePurposes, purposeOf } from './purpose.ts';
@@ -74,6 +75,14 @@ test('a leader whose commit code is not written yet is not blamed for a single n
     );
   expect(search({}).found).toMatchObject({ setup: { size: 1 }, harm: { kind: 'no-progress' } });
   expect(search({ onAppendEntriesReply: () => notWritten('commit') }).found).toBeUndefined();
+});
+
+test('of two mistakes, the run shows the one of the failed milestone', async () => {
+  const handlers = ignoresLogs(votesAgain(references)).election;
+  const kindFor = async (milestone: string) =>
+    (await why({ stage: 'election', handlers, references, calls, milestone })).run?.harm.kind;
+  expect(await kindFor('up-to-date-log')).toBe('lost-write');
+  expect(await kindFor('one-vote-a-term')).toBe('two-leaders');
 });
 
 test('an error in a handler is a crash', () => {
