@@ -23,7 +23,9 @@ export class SharedResponses {
    * received the body or is disconnected. Throws at once if too much is waiting.
    */
   send(given: Buffer, write: (body: Buffer) => Promise<unknown>, previous?: Promise<unknown>): Promise<void> {
-    const body = this.#findEqual(given);
+    // Compares each body once, although it can have hundreds of receivers.
+    const body =
+      given.length < maxBytesInProgress ? given : this.encodeOnce(given, 'equal', () => this.#findEqual(given));
     const memory = this.#receivers.has(body) ? 0 : body.length;
     const isFull = this.#unsentBytes + body.length > maxUnsentBytes || this.#memory + memory > maxUnsentMemory;
     if (isFull && body.length >= smallSize) throw tooBusy();
@@ -37,13 +39,17 @@ export class SharedResponses {
     previous?: Promise<unknown>,
   ): Promise<void> {
     await previous;
-    const { written } = await this.#queue.run({}, body.length, async () => ({ written: write(body) }));
+    await this.inTurn(Math.min(body.length, maxBytesInProgress), () => write(body));
+  }
+
+  /** Calls `write` when the queue has room for `size` bytes, and waits for its result without keeping the room. */
+  async inTurn(size: number, write: () => Promise<unknown>): Promise<void> {
+    const { written } = await this.#queue.run({}, size, async () => ({ written: write() }));
     await written;
   }
 
   /** Returns an equal body of an earlier read, if there is one. Slow clients that read the same keys then share their memory. */
   #findEqual(body: Buffer): Buffer {
-    if (body.length < maxBytesInProgress || this.#receivers.has(body)) return body;
     return [...this.#receivers.keys()].find((other) => other.length === body.length && other.equals(body)) ?? body;
   }
 
