@@ -112,7 +112,7 @@ export function formatPairs(pairs: readonly Pair[], withIndexes = true): string 
     ({ key, value, flags, createIndex, modifyIndex }) =>
       `${formatText(key)}=${formatText(value)}${withIndexes ? ` (flags ${flags}, createIndex ${createIndex}, modifyIndex ${modifyIndex})` : ''}`,
   );
-  return texts.length > 20 ? `[${texts[0]}, …, ${texts.at(-1)}] (${texts.length})` : `[${texts.join(', ')}]`;
+  return texts.length > 20 ? `[${texts[0]}, …, ${texts.at(-1)}] (length ${texts.length})` : `[${texts.join(', ')}]`;
 }
 
 const formatText = (text: string): string =>

@@ -44,7 +44,7 @@ export function sendsSnapshotTo(
       else if (other && to === unstable) other.hear(message);
   }
   const { received } = follower;
-  check(received === count, 'parts-missing', { node: node.me, lastIndex, received, count, rounds });
+  check(received === count, 'parts-missing', { node: node.me, peer, lastIndex, received, count, rounds });
   const { currentTerm: term } = node.state;
   node.hears(peer, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
   node.fires('heartbeat');

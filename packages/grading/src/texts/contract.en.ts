@@ -74,7 +74,7 @@ export const contract = {
     found: `${by} handled an event, and \`${path}\` of ${other} changed.`,
     expected: 'each node changes only its own state.',
     rule: 'A handler uses only `state`, its arguments and `world`',
-    hint: 'Which object do both nodes use? Look for a variable outside the handlers, and for an object of a message that is stored in the state.',
+    hint: 'Do two nodes share one object? Look for a variable outside the handlers. Copy an object from a message before you store it.',
   }),
   /** Only stages with async functions have this mistake. `error`: the message. */
   'unhandled-rejection': ({ error, place }: { error: string; place?: string }) => ({

@@ -7,6 +7,8 @@ import { formatTerms, phrase } from './templates.ts';
 export type Facts = Readonly<Record<string, string>>;
 
 export interface RaftFields {
+  me?: Address;
+  peers?: readonly Address[];
   currentTerm: number;
   votedFor: Address | null;
   log: readonly { term: number }[];
@@ -44,7 +46,11 @@ function* raftFacts(state: RaftFields): Generator<[string, string]> {
   if (snapshot) yield ['snapshot', phrase('snapshot', { index: snapshot.lastIndex })];
   yield ['log', log.length === 0 ? phrase('empty-log') : phrase('log', { terms: `[${formatTerms(log)}]` })];
   yield ['commitIndex', `commitIndex ${commitIndex}`];
-  const members = configurations.length > 1 ? configurations.at(-1)?.members : undefined;
+  const latest = configurations.length > 1 ? configurations.at(-1)?.members : undefined;
+  // Before stage 08, the members in the log have no effect. They would contradict the events.
+  const members = latest?.voters.every((voter) => voter === state.me || state.peers?.includes(voter))
+    ? latest
+    : undefined;
   for (const group of ['voters', 'learners'] as const)
     if (members?.[group].length) yield [group, phrase(group, { nodes: members[group].join(' ') })];
   for (const field of ['matchIndex', 'nextIndex'] as const)

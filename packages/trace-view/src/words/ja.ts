@@ -66,7 +66,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   'snapshot-end': 'ターム {term} のエントリ {index} まで',
   session: 'セッション {session}、リクエスト {seq}',
   round: 'ラウンド {round}',
-  'known-members': '読んだメンバーのバージョンは {version}',
+  'known-members': '依頼のバージョンは {version}',
   version: '{writer} が時刻 {time} に書いた {pair}',
   clock: 'クロック {clock}',
   backup: 'バックアップ {backup}',

@@ -47,16 +47,19 @@ export const mistakes = {
     hint: 'Which promise does this call wait for? Which line of your code should settle it?',
   }),
   'error-lost': ({ name, error, result }: { name: string; error: string; result: 'hangs' | 'succeeds' }) => ({
-    found: `An error occurred (${error}), but ${call(name)} ${result === 'hangs' ? 'never settles' : 'succeeded'}.`,
+    found: `${call(name)} ${result === 'hangs' ? 'neither returned nor failed' : 'succeeded'}, although an error occurred (${error}).`,
     expected: `${call(name)} fails with the same error.`,
     rule: 'The first error reaches the caller unchanged',
-    hint: 'Is an `await` missing, so that your function returns before the work has finished? Otherwise, check each `catch`. An error can be `undefined`.',
+    hint:
+      result === 'hangs'
+        ? 'Does your promise reject after an error? Check each `catch`, and each `new Promise` that never calls `reject`.'
+        : 'Is an `await` missing, so that your function returns before the work has finished? Otherwise, check each `catch`. An error can be `undefined`.',
   }),
   'error-replaced': ({ name, error, found }: { name: string; error: string; found: string }) => ({
     found: `${call(name)} failed with ${found}.`,
     expected: `it fails with ${error}, the value that was thrown first, unchanged.`,
     rule: 'The first error reaches the caller unchanged',
-    hint: 'Do you create a new error, or is there more than one error? Any value can be thrown, also `undefined`.',
+    hint: 'If several tasks fail, do you report the one that failed first? Do you pass its error on unchanged, even if it is `undefined`?',
   }),
   'calls-not-independent': ({ name }: { name: string }) => ({
     found: `The test used ${call(name)} three times in sequence, and then three times concurrently. The outcomes were different.`,

@@ -38,7 +38,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `エラー（${error}）が起きましたが、${call(name)} は${result === 'hangs' ? '完了しません' : '成功しました'}。`,
     expected: '同じエラーで失敗します。',
     rule: '最初のエラーは、そのまま呼び出し元に届く',
-    hint: '`await` が抜けていて、処理が終わる前に関数が戻っていませんか。そうでなければ、`catch` を確認してください。エラーは `undefined` のこともあります。',
+    hint:
+      result === 'hangs'
+        ? 'エラーの後、Promise は reject されますか。`catch` と、`reject` を呼ばない `new Promise` を確認してください。'
+        : '`await` が抜けていて、処理が終わる前に関数が戻っていませんか。そうでなければ、`catch` を確認してください。エラーは `undefined` のこともあります。',
   }),
   'error-replaced': ({ name, error, found }) => ({
     found: `${call(name)} が ${found} で失敗しました。`,

@@ -119,7 +119,7 @@ export const mistakes = {
   'no-reply': ({ client, node, request, reason }: Sent) => ({
     found: `${client} sent \`${request}\` to ${node} and received no reply.`,
     expected: `a reply, because ${reasons[reason]}.`,
-    hint: 'Which handler replies to this request? Does the request wait only if it must, and which event continues it?',
+    hint: 'Which handler replies to this request? If the request waits, does a later handler still reply to it?',
     ...(reason !== 'all-arrived' && hintFor(reason, hints)),
   }),
   'request-refused': ({ client, node, request, reason }: Sent) => ({
@@ -223,7 +223,10 @@ export const mistakes = {
   }),
   'inconsistent-history': ({ violation, operations }: { violation: Violation; operations: readonly string[] }) => {
     const { found, ...text } = violations[violation];
-    return { ...text, found: `${found}: ${operations.join('; ')}.` };
+    return {
+      ...text,
+      found: `${found}: ${operations.join('; ')}. The brackets contain the times of each call and its reply.`,
+    };
   },
 } satisfies MistakeTexts;
 

@@ -194,6 +194,6 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'inconsistent-history': ({ violation, operations }) => {
     const { found, ...text } = violations[violation];
-    return { ...text, found: `${found}：${operations.join('、')}。` };
+    return { ...text, found: `${found}：${operations.join('、')}。[ ] の中は、呼び出しと応答の時刻です。` };
   },
 };

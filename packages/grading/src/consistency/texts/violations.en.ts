@@ -12,7 +12,7 @@ export const violations = {
   'sequential consistency': {
     found: 'These operations have no order that explains their results',
     expected: 'one order for all clients, in which the operations of each client keep their order.',
-    hint: 'Does a replica change or show a value anywhere except when it applies the write with the next number?',
+    hint: 'A replica may change a value only when it applies the next numbered write. Does a handler change it earlier?',
   },
   convergence: {
     found: 'There are no more writes, but these reads return different values, or a value that no client has written',

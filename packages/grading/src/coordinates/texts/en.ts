@@ -115,7 +115,7 @@ export const en = {
     'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
       found: `Your code estimated ${result} between the coordinates [${a}] and [${b}].`,
       expected: isNegative
-        ? `${expected}, the distance without the adjustments, because the sum with them is not above 0.`
+        ? `${expected}, without the adjustments. Leave them out if they would make the sum 0 or negative.`
         : `${expected}.`,
       hint: 'Calculate the three parts by hand: positions, heights, adjustments. Which one differs? When are the adjustments left out?',
     }),

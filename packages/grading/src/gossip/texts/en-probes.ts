@@ -111,9 +111,9 @@ export const probeMistakes = {
     found:
       sent === null
         ? `${target} acknowledged the ping that ${node} sent for ${requester}, but ${node} did not forward the ack to ${requester}.`
-        : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded it as ack ${sent}.`,
-    expected: `ack ${expected} to ${requester}, because the request of ${requester} has this number.`,
-    hint: 'Is this request still in `state.relays` when the ack arrives? Which of its two numbers finds the entry, and which one goes to the requester?',
+        : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded the ack with the sequence number ${sent}.`,
+    expected: `an ack to ${requester} with the sequence number ${expected}, as in its request.`,
+    hint: 'Is this request still in `state.relays` when the ack arrives? Which sequence number does the requester expect?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
     found: `${node} pinged ${target} for ${requester}, got no ack, and lists ${target} as ${status}.`,

@@ -104,7 +104,7 @@ export const updateMistakes = {
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({
     found: `${node} was asked to leave, but sent no \`left\` update with its incarnation ${incarnation}.`,
-    expected: 'this update, so that the others do not consider it dead.',
+    expected: `${node} sends this update. Otherwise, the other members mark ${node} as dead.`,
     hint: 'Which update about itself does the member add to `state.outgoing`, and with which incarnation?',
   }),
   'comes-back': ({ node, heard, status }: { node: string; heard: string; status: string }) => ({

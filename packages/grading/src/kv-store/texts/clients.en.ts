@@ -5,7 +5,7 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const clients = {
   'no-reply': ({ node, request, ms }: Asked & { ms: number }) => ({
-    found: `${node} did not reply to the last \`${request}\` in the events${ms === 0 ? '' : ` within ${ms} ms`}.`,
+    found: `A client sent \`${request}\` to ${node}. ${node} did not reply to its last attempt${ms === 0 ? '' : ` within ${ms} ms`}.`,
     expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
     hint: /consistent|default/.test(request)
       ? 'What does this read still wait for: its no-op in `apply`, a round that a majority confirms, an entry of this term, or later writes? Does it stay in your list until it gets a reply, also when the leader steps down?'

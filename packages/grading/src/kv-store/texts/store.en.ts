@@ -14,7 +14,7 @@ export const store = {
     expected: `${expected}.`,
     // In a log with sessions, the hints of the milestone fit better.
     ...(!hasSessions && {
-      hint: 'Compare the two results field by field. Which write did `apply` handle differently, or does the read select other keys?',
+      hint: 'Compare the two results. If keys are missing, how does your read select them? If a field differs, how does `apply` set it?',
     }),
   }),
   'wrong-index': ({
@@ -50,7 +50,7 @@ export const store = {
     found: `${first} and ${second} applied the same ${applied} entries, but \`${field}\` differs.`,
     expected: 'the same data, because only the log decides what is in `state.kv.machine`.',
     rule: 'Raft §2: replicated state machines',
-    hint: 'Which value did you use for this field that is not in the log: a clock, a random number, or the role of the node?',
+    hint: 'Does `apply` use anything that is not in the log, such as the clock, a random number or the node’s role?',
   }),
   'applied-unequally': ({ ms }: { ms: number }) => ({
     found: `The network worked for ${ms} ms, but not all nodes applied the same number of entries.`,

@@ -113,8 +113,9 @@ export const mistakes = {
     hint: 'Find this save in the events. Was its data written and then synced before it succeeded? Did a later write overwrite it?',
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
-    found: `\`open\` returned ${restored}. This is not the data after any of the saves.`,
+    found: `After the crash, \`open\` returned data that matches no complete save: ${restored}.`,
     expected: `${possible.map(({ save, data }) => `${data} (${save === 0 ? 'before the first save' : `after save ${save}`})`).join(' or ')}.`,
+    hint: 'Is one save written in several operations or batches? How does `open` notice that a crash kept only some of them?',
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
     found: `\`open\` returned \`${path}\` to the caller, and a later save changed it.`,

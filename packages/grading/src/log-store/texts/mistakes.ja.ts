@@ -106,6 +106,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'incomplete-saves': ({ restored, possible }) => ({
     found: `\`open\` が ${restored} を返しました。どの save の後のデータとも一致しません。`,
     expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。`,
+    hint: '1 回の save を複数の操作やバッチで書いていませんか。クラッシュで一部だけが残ったことを、`open` はどうやって見分けますか。',
   }),
   'returned-data-changed': ({ path }) => ({
     found: `\`open\` が呼び出し元に返した \`${path}\` を、後の save が変更しました。`,

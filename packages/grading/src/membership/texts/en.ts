@@ -132,7 +132,7 @@ export const en = {
     'second-change': ({ node, member }: { node: string; member: string }) => ({
       found: `${node} appended a change for ${member} before the previous change was committed.`,
       expected: 'the leader waits until the previous configuration is committed.',
-      hint: 'Before each `propose`, also for a learner: is the index of the latest configuration committed?',
+      hint: 'Before each `propose`, compare the index of the latest configuration with `commitIndex`. Adding or removing a learner is a change too.',
     }),
     'outdated-change': ({ node, change, member, read, version }: Change & { read: number; version: number }) => ({
       found: `${node} accepted a request to ${change} ${member}. The request contains version ${read} of the members, but the current version is ${version}.`,
@@ -160,9 +160,9 @@ export const en = {
       hintsOf: 'own-term-first',
     }),
     'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
-      found: `${node} made ${member} a voter. ${member} stores ${stored} of the ${committed} committed entries.`,
+      found: `${node} made ${member} a voter. Since it was last added, ${member} has confirmed only ${stored} of the ${committed} committed entries.`,
       expected: `${member} receives the log as a learner until it has caught up. Otherwise, writes may have to wait for ${member}.`,
-      hint: 'A new node starts as a learner. Which index must its `matchIndex` reach before it may vote?',
+      hint: 'A new node starts as a learner with an empty log, even if it was a member before. Which index must its `matchIndex` reach before it may vote?',
     }),
     'never-votes': ({ node, member }: { node: string; member: string }) => ({
       found: `${member} stores the whole log of ${node}, but it did not move from \`learners\` to \`voters\`.`,

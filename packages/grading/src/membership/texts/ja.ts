@@ -142,9 +142,9 @@ export const ja: Translation<typeof en> = {
       hint: '学習者の場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
     }),
     'votes-too-early': ({ node, member, stored, committed }) => ({
-      found: `${node} は ${member} を投票者にしました。${member} が保存しているエントリは ${stored} 個で、${committed} 個がコミット済みです。`,
+      found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
       expected: `${member} は、追いつくまで学習者としてログを受け取ります。そうしないと、書き込みがこのノードを待つことになります。`,
-      hint: '新しいノードは学習者から始めます。投票者にする前に、`matchIndex` はどのインデックスに達する必要がありますか。',
+      hint: '新しいノードは、以前メンバーだった場合も、ログが空の学習者として始まります。投票できるようになるには、`matchIndex` がどのインデックスに達する必要がありますか。',
     }),
     'never-votes': ({ node, member }) => ({
       found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,

@@ -16,7 +16,7 @@ const resultTypes: Record<ResultType, string> = {
   task: 'the task that `requestTask` returned, or `undefined`',
 };
 
-const resources = { cpu: 'CPU', memory: 'memory', freeCpu: 'free CPU', freeMemory: 'free memory' };
+const resources = { cpu: 'CPU', memory: 'memory' };
 
 const list = (items: readonly string[]): string => (items.length > 0 ? items.join(', ') : 'none');
 
@@ -179,7 +179,7 @@ export const en = {
     }),
     'left-waiting': ({ task, machine }: { task: string; machine: string }) => ({
       found: `\`schedule\` did not start ${task}.`,
-      expected: `${task} starts on ${machine}. Tasks start by priority, and tasks of equal priority in the order of the queue.`,
+      expected: `${task} starts on ${machine}. A task with a higher priority starts first. If the priorities are equal, the order of the queue decides.`,
       hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
     }),
     'started-without-room': ({ task, machine }: { task: string; machine: string }) => ({
@@ -189,7 +189,7 @@ export const en = {
     }),
     'not-the-selected-machine': ({ task, machine, selected }: { task: string; machine: string; selected: string }) => ({
       found: `${task} started on ${machine}.`,
-      expected: `${selected}, the best candidate after the tasks with a higher priority or an earlier arrival have started.`,
+      expected: `${selected}, because \`select\` chooses it for ${task} with this \`limit\`.`,
       hint: 'Does each task get its own call of `select`, with the current machines and the given `limit`? In which order do you take the tasks?',
     }),
     'unexpected-placement': ({ call, task }: { call: string; task: string }) => ({
@@ -204,7 +204,7 @@ export const en = {
       expected: number;
     }) => ({
       found: `After \`${values.call}\`, \`${values.resource}\` of ${values.machine} is ${values.free}.`,
-      expected: `${values.expected}, the ${resources[values.resource]} that its running tasks do not use.`,
+      expected: `${values.expected}: the capacity of ${values.machine}, minus what its running tasks use.`,
       hint: '`tasks`, `freeCpu` and `freeMemory` change together, once for each task that really starts or ends. Which change is missing or extra?',
     }),
     'wrong-tasks': (values: {

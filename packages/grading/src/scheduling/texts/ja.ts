@@ -171,7 +171,7 @@ export const ja: Translation<typeof en> = {
     }),
     'not-the-selected-machine': ({ task, machine, selected }) => ({
       found: `${task} は ${machine} で始まりました。`,
-      expected: `優先度の高いタスクと先に来たタスクが始まった後で最良の候補、${selected} です。`,
+      expected: `この \`limit\` で \`select\` が ${task} に選ぶ ${selected} です。`,
       hint: 'どのタスクにも、現在のマシンと渡された `limit` で `select` を呼んでいますか。タスクをどの順番で取りますか。',
     }),
     'unexpected-placement': ({ call, task }) => ({

@@ -41,7 +41,7 @@ const resultHints: Record<WrongResult['cause'], string> = {
   terms:
     'Print each term. Does every coefficient get one, with the right power of x? Do you take the remainder of the sum?',
   recover:
-    'Does each point get a term, with the x of every other point in it? Do you divide by multiplying with the inverse? Do you take the remainder of the sum?',
+    'The secret is a sum with one product for each point. Does each product use the x of all other points? Do you divide by multiplying with the inverse? Do you take the remainder of the sum?',
   product:
     'If you shift bits: do you add with XOR, and reduce a ninth bit with 0x11b? If you use logarithms: the powers repeat after 255 steps.',
   quotient: 'Your result multiplied by `b` must give `a`. Which of the two do you invert? What if `a` is 0?',
@@ -49,7 +49,7 @@ const resultHints: Record<WrongResult['cause'], string> = {
   combine:
     'Print the points that you interpolate for each byte. Is there one for every share, with the x from its last byte? Do you return every result unchanged?',
   lagrange:
-    'Does each point get a term, with one fraction for every other point? Do you use the given x unchanged, and XOR for + and −? No point and no x needs a special case.',
+    'Does the sum have one product for each point, with one fraction for every other point? Do you use the given x unchanged, and XOR for + and −? No point and no x needs a special case.',
   inexact:
     'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
   'zero-factor': '0 is not a power of any number, so it has no logarithm. Which two cases do you handle first?',
@@ -180,7 +180,7 @@ export const en = {
       hint: 'Which values of x does your loop go through, and what does it put into each share?',
     }),
     'shares-do-not-fit': ({ call, used, result, expected, threshold }: SharesDoNotFit) => ({
-      found: `The shares with x = ${used.join(', ')} of ${call} give the secret ${result}.`,
+      found: `Your shares with x = ${used.join(', ')} give the wrong secret ${result}. They come from ${call}.`,
       expected: `${expected}, because any ${threshold} of the shares recover the secret.`,
       hint: 'Does your polynomial have `threshold` coefficients and the right constant? Do you evaluate it for every share, at the x of that share?',
     }),

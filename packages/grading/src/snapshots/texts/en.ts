@@ -181,13 +181,13 @@ export const en = {
     'not-restored': ({ node, field, found, expected }: { node: string; field: string } & Numbers) => ({
       found: `${node} started with a snapshot up to entry ${expected}, and \`${field}\` is ${or(found, 'missing')}.`,
       expected: `${expected}, the last entry in the snapshot.`,
-      hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
+      hint: 'Which values does your code give to `lastApplied` and `commitIndex` after a restart?',
       hintsOf: 'restart',
     }),
     'wrong-data': ({ node, field, lastApplied }: { node: string; field: string; lastApplied: number }) => ({
-      found: `\`lastApplied\` of ${node} is ${lastApplied}, and \`state.kv.machine.${field}\` is not what these entries produce.`,
-      expected: 'the effect of each entry up to `lastApplied`, once, and of no other entry.',
-      hint: 'Do you set the whole `state.kv.machine` and `lastApplied` together? Does the data come from all parts of one snapshot, each once and in order?',
+      found: `The \`lastApplied\` of ${node} is ${lastApplied}, but \`state.kv.machine.${field}\` is wrong.`,
+      expected: `the result of applying entries 1 to ${lastApplied}, each of them once.`,
+      hint: 'Does the snapshot contain all of `state.kv.machine`, and do you restore all of it together with `lastApplied`? Do you join its parts in order?',
     }),
     'applied-uncommitted': ({ node, lastApplied, commitIndex }: Values<'node', 'lastApplied' | 'commitIndex'>) => ({
       found: `\`lastApplied\` of ${node} is ${lastApplied}, and its \`commitIndex\` is ${commitIndex}.`,
@@ -214,9 +214,9 @@ export const en = {
       expected:
         'all later entries stay (rule 6). The leader may have committed them, because the node acknowledged them.',
     }),
-    'parts-missing': ({ node, lastIndex, received, count, rounds }: Transfer) => ({
-      found: `${node} leads and has compacted the log up to entry ${lastIndex}. After ${rounds} heartbeats, a follower that needs these entries has ${received} of the snapshot’s ${count} parts.`,
-      expected: 'each time the part that the follower needs next, until the follower has all parts.',
+    'parts-missing': ({ node, peer, lastIndex, received, count, rounds }: Transfer & { peer: string }) => ({
+      found: `${peer} needs the snapshot of ${node} (up to entry ${lastIndex}). After ${rounds} heartbeats, ${peer} has ${received} of its ${count} parts.`,
+      expected: `${node} sends the part that ${peer} needs next, until ${peer} has all parts.`,
       hint: 'Does each follower get the part that it requested last? Check what `sendSnapshot` sends, and which lines change `state.role`. A follower may restart, or need a second snapshot.',
     }),
     'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({

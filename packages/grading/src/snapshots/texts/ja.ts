@@ -152,7 +152,7 @@ export const ja: Translation<typeof en> = {
     'not-restored': ({ node, field, found, expected }) => ({
       found: `${node} はエントリ ${expected} までのスナップショットから起動しましたが、\`${field}\` は${found === null ? 'ありません' : ` ${found} です`}。`,
       expected: `スナップショットの最後のエントリである ${expected} です。`,
-      hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
+      hint: '再起動の後、`lastApplied` と `commitIndex` にどの値を入れていますか。',
     }),
     'wrong-data': ({ node, field, lastApplied }) => ({
       found: `${node} の \`lastApplied\` は ${lastApplied} ですが、\`state.kv.machine.${field}\` はそこまでのエントリの結果と違います。`,
@@ -183,8 +183,8 @@ export const ja: Translation<typeof en> = {
       expected:
         '後のエントリはすべて残します（規則 6）。保存済みと返信したので、リーダーがコミットしたかもしれません。',
     }),
-    'parts-missing': ({ node, lastIndex, received, count, rounds }) => ({
-      found: `リーダーの ${node} は、ログをエントリ ${lastIndex} まで圧縮しました。それを必要とするフォロワーには、ハートビート ${rounds} 回の後も、スナップショットの ${count} 個の部分のうち ${received} 個しかありません。`,
+    'parts-missing': ({ node, peer, lastIndex, received, count, rounds }) => ({
+      found: `${peer} には ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。ハートビート ${rounds} 回の後も、${count} 個の部分のうち ${received} 個しかありません。`,
       expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
       hint: 'どのフォロワーにも、最後に要求された部分を送っていますか。`sendSnapshot` が送るものと、`state.role` を変える行を確認してください。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
     }),
