@@ -1,7 +1,7 @@
 /**
  * Safe: ignores every request after its vote, and counts the leader of a term as its vote if it has not voted.
  */
-import { type Election } from '@weekend/raft';
+import type { Election } from '@weekend/raft';
 import { election as reference } from '../election.ts';
 
 export const election: Election = {

@@ -2,7 +2,7 @@
  * Safe, after the decisions of etcd: answers a message from before `commitIndex` with a success up to `commitIndex`, and does
  * not store its entries. Does not reply to an outdated leader.
  */
-import { type Replication } from '@weekend/raft';
+import type { Replication } from '@weekend/raft';
 import { logReplication as reference } from '../log-replication.ts';
 
 export const logReplication: Replication = {

@@ -8,7 +8,8 @@ export const election: Election = {
   ...reference,
 
   onRequestVote(state, from, message, world) {
-    if (message.term === state.currentTerm && state.role.kind !== 'leader') world.setTimer('election', electionTimeout.min, electionTimeout.max);
+    if (message.term === state.currentTerm && state.role.kind !== 'leader')
+      world.setTimer('election', electionTimeout.min, electionTimeout.max);
     if (state.votedFor === null) reference.onRequestVote(state, from, message, world);
     else world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted: false });
   },

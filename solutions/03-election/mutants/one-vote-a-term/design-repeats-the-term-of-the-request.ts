@@ -1,7 +1,7 @@
 /**
  * Safe: a refusal repeats the term of the request, so that the candidate can tell to which election it belongs.
  */
-import { type Election } from '@weekend/raft';
+import type { Election } from '@weekend/raft';
 import { election as reference } from '../../election.ts';
 
 export const election: Election = {

@@ -1,7 +1,7 @@
 /**
  * Safe: names the candidate that it voted for as its leader, until a heartbeat names another one.
  */
-import { type Election } from '@weekend/raft';
+import type { Election } from '@weekend/raft';
 import { election as reference } from '../../election.ts';
 
 export const election: Election = {
