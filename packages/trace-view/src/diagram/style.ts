@@ -2,10 +2,10 @@
 const hidden =
   'float: left; width: 1px; height: 1px; min-height: 0; margin: -1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap;';
 
-/** The CSS of the diagram. Its colours follow the page's `color-scheme`. A page can set `--lanes-size` and `--lanes-paper`. */
+/** The CSS of the diagram. Its colours follow the page's `color-scheme`. A page can set `--lanes-size`. */
 export const lanesStyle: string = `
 .lanes {
-  --paper: var(--lanes-paper, light-dark(#fff, #161b25));
+  --paper: light-dark(#fff, #161b25);
   --ink: light-dark(#1c2536, #e8ecf4);
   --dim: light-dark(#566178, #a3aec2);
   --lane: light-dark(#dde2eb, #303a4c);
