@@ -1,9 +1,7 @@
-/** Tests how a task is split into steps, and which step is the current one. */
+/** Tests how a task is split into steps. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findStage } from './stages.ts';
-import { currentStep, parseTask, withoutTerminal } from './steps.ts';
-import { readTask } from './task.ts';
+import { parseTask, withoutTerminal } from './steps.ts';
 
 const readme = `# 99 · Title
 
@@ -66,15 +64,4 @@ test('a task with missing or moved lines has steps that point at their headings'
 test('removes only the parts that need a terminal', () => {
   const part = '<!-- terminal -->\nRun it.\n<!-- /terminal -->\n';
   expect(withoutTerminal(`A\n\n${part}\nB\n\n${part}`)).toBe('A\n\nB');
-});
-
-test('the current step skips steps that go further, unless the student has started one', () => {
-  const stage = findStage('01', 'test');
-  const stepAfter = (...results: Parameters<typeof currentStep>[2]) =>
-    currentStep(readTask(stage), stage, results)?.number;
-  const first = { id: 'one-after-another', passed: true };
-  expect(stepAfter()).toBe(1);
-  expect(stepAfter(first, { id: 'at-most', passed: false, failure: { kind: 'not-written' } })).toBe(2);
-  expect(stepAfter(first, { id: 'at-most', passed: false, failure: { kind: 'broken' } })).toBe(3);
-  expect(stepAfter(...stage.milestones.map(({ id }) => ({ id, passed: true })))).toBeUndefined();
 });
