@@ -8,15 +8,13 @@ import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-l
 import { colorize } from '@weekend/workshop/terminal/text';
 
 /** Returns undefined for other stages than 03 to 05, and if the code broke no rule. */
-export function offerWhy(
-  stage: Stage,
-  file: string,
-  milestone: string,
-  { kind, mistake }: Failure,
-): string | undefined {
-  const purpose = kind === 'broken' || kind === 'threw' ? purposeOf(stage.name, milestone, mistake) : undefined;
+export function offerWhy(stage: Stage, file: string, milestone: string, failure: Failure): string | undefined {
+  const purpose = brokeRule(failure) ? purposeOf(stage.name, milestone, failure.mistake) : undefined;
   return purpose && t(`why-offer-${purpose}`, { command: colorize('cyan', commandFor('why', stage, file)) });
 }
+
+export const brokeRule = (failure: Failure | undefined): boolean =>
+  failure?.kind === 'broken' || failure?.kind === 'threw';
 
 export function commandFor(name: string, stage: Stage, file: string): string {
   const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(displayPath(file))}`;
