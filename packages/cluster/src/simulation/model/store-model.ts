@@ -79,7 +79,7 @@ export class StoreModel {
 
   #write(write: Extract<Write, { key: string }>): Outcome {
     const before = this.keys.get(write.key);
-    if (write.kind === 'delete' && !before) return write.cas ? {} : { done: true };
+    if (write.kind === 'delete' && !before) return write.cas === undefined ? { done: true } : {};
     if (write.cas !== undefined && write.cas !== (before?.modifyIndex ?? 0)) return { done: false };
     if (write.kind === 'put') this.#set(write.key, { value: write.value, flags: write.flags });
     else this.keys.delete(write.key);
