@@ -1,6 +1,7 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 import { dirname, join } from 'node:path';
-import { raftNode, type Stages } from '@weekend/raft';
+import { Turn } from '@weekend/protocol';
+import { type Raft, raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
@@ -119,6 +120,17 @@ test('removed nodes that keep running cause no election', async () => {
   });
   const { nodes } = await expectPass({ ...plan, keepsRemovedNodes: true }, software);
   expect(nodes.n5).toMatchObject({ role: 'leader', term: 1, voters: 'n3,n4,n5' });
+});
+
+test('an empty node does not vote in the place of the removed node whose name it has', () => {
+  function repliesOf(voters: string[]) {
+    const [node, world] = [deployStages(references.stages, { voters }), new Turn<Raft>(0, () => 0)];
+    const request = { kind: 'RequestVote', term: 8, candidateId: 'n3', lastLogIndex: 7, lastLogTerm: 4 } as const;
+    node.onMessage(node.start('n1', ['n2', 'n3'], {}, world), 'n3', request, world);
+    return world.sends;
+  }
+  expect(repliesOf(['n1', 'n2', 'n3'])).toMatchObject([{ message: { voteGranted: true } }]);
+  expect(repliesOf(['n2', 'n3'])).toEqual([]);
 });
 
 test('a node with the flags of another cluster does not start', async () => {
