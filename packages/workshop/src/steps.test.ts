@@ -52,8 +52,8 @@ test.for(['\n', '\r\n'])('splits a task whose lines end with %j', (end) => {
   });
 });
 
-test('a task with missing or moved lines has steps that point at their headings', () => {
-  fc.assert(
+test('a task with missing or moved lines has steps that point at their headings', async () => {
+  await fc.assert(
     fc.property(fc.shuffledSubarray(readme.split('\n')), (lines) => {
       for (const { heading, line } of parseTask(lines.join('\n')).steps) expect(lines[line - 1]).toBe(`## ${heading}`);
     }),
