@@ -1,5 +1,5 @@
 /**
- * Safe: sends one entry at a time until the follower has accepted a message, and then at most 64 per message.
+ * Safe: sends no entries until the follower has accepted a message, and then at most 64 per message.
  */
 import { entriesAfter, type Replication, termAt } from '@weekend/raft';
 import { logReplication as reference } from '../log-replication.ts';
@@ -10,7 +10,7 @@ export const logReplication: Replication = {
   sendEntries(state, peer, world) {
     if (state.role.kind !== 'leader') return;
     const prevLogIndex = (state.role.nextIndex[peer] ?? 1) - 1;
-    const entries = entriesAfter(state.log, prevLogIndex, state.role.matchIndex[peer] === prevLogIndex ? 64 : 1);
+    const entries = state.role.matchIndex[peer] === prevLogIndex ? entriesAfter(state.log, prevLogIndex, 64) : [];
     world.send(peer, {
       kind: 'AppendEntries',
       term: state.currentTerm,
