@@ -122,6 +122,10 @@ test('removed nodes that keep running cause no election', async () => {
   expect(nodes.n5).toMatchObject({ role: 'leader', term: 1, voters: 'n3,n4,n5' });
 });
 
+test('a removed node stops its elections, even if the leader joined after the removal', async () => {
+  await expectPass(planOf(29_227), references);
+});
+
 test('an empty node does not vote in the place of the removed node whose name it has', () => {
   function repliesOf(voters: string[]) {
     const [node, world] = [deployStages(references.stages, { voters }), new Turn<Raft>(0, () => 0)];
