@@ -108,7 +108,7 @@ export class Probes {
     network.repeatMessages(victim.id);
     run.record('repeated-messages', [victim.id]);
     await run.time.pass(100);
-    if (watcher) await this.#cluster.expect('watch-not-told', watcher.result, watcher.detail);
+    if (watcher) await this.#cluster.expect('watch-keeps-waiting', watcher.result, watcher.detail);
     this.#cluster.heal(nodes);
     await this.#cluster.catchUp();
   }

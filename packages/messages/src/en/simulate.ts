@@ -69,7 +69,7 @@ export const simulateWords = {
     'This write took effect twice, or although the client was told that nothing was done.',
   'simulate-problem-forgot-reply':
     'After a restart, a node has forgotten a vote or an entry that it had confirmed. Save before you reply.',
-  'simulate-problem-watch-not-told': 'A node was cut off from the others, but this blocking query did not fail.',
+  'simulate-problem-watch-keeps-waiting': 'A node was cut off from the others, but this blocking query did not fail.',
   'simulate-problem-removed-node-campaigns': 'This node was removed from the cluster, but it keeps starting elections.',
   'simulate-excess-compacted':
     'Note: one handler call read {amount} compacted entries, so this seed ended early. Expected: at most {limit}. Do not copy or search the whole log.',

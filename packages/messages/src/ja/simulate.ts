@@ -68,7 +68,7 @@ export const simulateWords = {
     'この書き込みが 2 回実行されたか、「何も実行していない」と返したのに実行されました。',
   'simulate-problem-forgot-reply':
     '再起動したノードが、すでに返答した投票またはエントリを忘れています。返答する前に保存してください。',
-  'simulate-problem-watch-not-told':
+  'simulate-problem-watch-keeps-waiting':
     'ノードが他のノードから切り離されたのに、このブロッキングクエリは失敗しませんでした。',
   'simulate-problem-removed-node-campaigns': 'このノードはクラスターから削除されたのに、選挙を始め続けています。',
   'simulate-excess-compacted':
