@@ -24,7 +24,7 @@ describe.each(withTable)('points.txt of $name', (stage) => {
 
 test('a safe design loses at most one milestone', () => {
   const designs = stages.flatMap((stage) =>
-    [...readPoints(stage).values()].filter((line) => line.includes('/design-')),
+    [...readPoints(stage).values()].filter((line) => /\/(design|safe)-/.test(line)),
   );
   expect(designs).not.toEqual([]);
   const failedMilestones = (line: string) =>

@@ -232,7 +232,7 @@ test('a leader that changes its role in place is deposed', async () => {
 
 test.each([
   ['refusals-say-minus-one', planWith(3, fault(1_000, 'crash', 0, 1_000))],
-  ['design-probes-without-entries', { ...planWith(3, fault(500, 'add', 0)), hasSnapshots: true, firstIndex: 100_000 }],
+  ['safe-probes-without-entries', { ...planWith(3, fault(500, 'add', 0)), hasSnapshots: true, firstIndex: 100_000 }],
   ['silent-on-stale', planWith(2, fault(1_000, 'pause', 'leader', 500))],
 ])('the variant %s works with the other stages', async (name, plan) => {
   const file = join(dirname(referenceLineup['log-replication'] ?? ''), `variants/${name}.ts`);

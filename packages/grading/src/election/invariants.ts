@@ -44,16 +44,17 @@ export function oneVoteATerm(
  * replies to. Does not detect a node that ignores a message and sends nothing.
  */
 export function termsOnlyIncrease(
-  node: Address,
+  { me: node, role }: State,
   { call, sends }: Pick<CompletedTurn<Raft>, 'call' | 'sends'>,
   sent: Record<Address, Term>,
 ): CheckFailed | undefined {
+  const knowsLeader = role.kind === 'leader' || (role.kind === 'follower' && role.leader !== null);
   const received = call.kind === 'message' ? termOf(call.message) : undefined;
   for (const { message } of sends) {
     const term = termOf(message);
-    // A refusal that repeats the term of an old request does no harm.
+    // A refusal does no harm if it repeats the term of an old request, or keeps the term of a live leader (§6).
     const isRefusal = message.kind === 'RequestVoteReply' && !message.voteGranted;
-    if (term === undefined || (isRefusal && term === received)) continue;
+    if (term === undefined || (isRefusal && (term === received || knowsLeader))) continue;
     const newer = Math.max(received ?? 0, sent[node] ?? 0);
     if (term < newer) return failure('term-decreased', { node, newer, term, kind: message.kind });
     sent[node] = term;

@@ -1,6 +1,6 @@
-/** A leader refuses a candidate with a newer term and an outdated log, and continues to lead in the old term (§5.1). */
+/** A leader refuses a candidate with a newer term and an outdated log, and continues to lead in the old term (§6). */
 import { type Election, lastIndex, lastTerm } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,
