@@ -4,16 +4,18 @@ import { copyPlainData, findDifference } from '@weekend/protocol';
 import { startRun } from '@weekend/protocol/execution';
 import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 import { Random } from '@weekend/simulator';
-import { CheckFailed } from '../check.ts';
-import { failureDetails } from '../run.ts';
+import { findMistake } from '../find-mistake.ts';
 import { StageError } from '../stage-errors.ts';
-import type { RandomOptions, RuleViolation } from '../suite.ts';
-import { check } from './check.ts';
+import type { EventLine, RandomOptions, RuleViolation } from '../suite.ts';
+import { check, event } from './check.ts';
+import { describeMachine, describeTask } from './describe-input.ts';
 import { formatMachine, formatTask, formatValue, isPlacement } from './format-values.ts';
 import { hasResultType, type ResultType } from './result-types.ts';
 
 export class StageCalls {
   readonly story: string[] = [];
+  /** The last call in sentences. The calls of `nextTask` and `probe` are all kept, because a mistake can span several. */
+  events: EventLine[] = [];
   readonly #stage: Scheduling;
   /** For each machine and task, the last text that described it in the report. */
   readonly #shown = new Map<string, string>();
@@ -71,6 +73,10 @@ export class StageCalls {
     return this.#checked('nextTask', 'task', result);
   };
 
+  addEvent(...texts: string[]): void {
+    this.events.push(...texts.map((text) => ({ text })));
+  }
+
   /** `given`: the arguments that the function must not change. `updated`: those that it may. */
   #ask<Given extends object, Result>(
     name: string,
@@ -93,14 +99,23 @@ export class StageCalls {
   }
 
   #call<Result>(name: string, args: object, call: () => Result): Result {
-    for (const arg of Object.values(args)) this.#show(arg);
+    if (name !== 'nextTask' && name !== 'probe') this.events = [];
+    for (const arg of Object.values(args)) this.#show(name, arg);
+    const named = Object.entries(args).filter(([key]) => key !== 'cell');
+    this.addEvent(
+      event('scheduler-called', {
+        call: name,
+        args: named.map(([key, value]) => `${key} = ${inWords(value)}`).join(', '),
+      }),
+    );
     const line = `${name}(${Object.entries(args).map(formatArgument).join(', ')})`;
     try {
       const result = call();
       this.story.push(name === 'finish' ? line : `${line} → ${formatValue(result)}`);
+      if (name !== 'finish') this.addEvent(event('scheduler-returns', { result: inWords(result) }));
       return result;
     } catch (error) {
-      throw new StageError(error, { story: [...this.story, line] });
+      throw new StageError(error, { story: [...this.story, line], events: this.events });
     }
   }
 
@@ -110,14 +125,18 @@ export class StageCalls {
   }
 
   /** Shows machines and tasks before the call that uses them, if they have changed since they were last shown. */
-  #show(value: unknown): void {
-    if (Array.isArray(value)) for (const item of value) this.#show(item);
-    else if (isPlacement(value)) this.#show(value.task);
+  #show(call: string, value: unknown): void {
+    if (Array.isArray(value)) for (const item of value) this.#show(call, item);
+    else if (isPlacement(value)) this.#show(call, value.task);
     else if (isMachine(value)) {
-      for (const task of value.tasks) this.#show(task);
+      for (const task of value.tasks) this.#tell(task.id, formatTask(task));
       this.#tell(value.id, formatMachine(value));
-    } else if (isTask(value)) this.#tell(value.id, formatTask(value));
-    else if (typeof value === 'object' && value !== null) for (const item of Object.values(value)) this.#show(item);
+      this.addEvent(...describeMachine(call, value));
+    } else if (isTask(value)) {
+      this.#tell(value.id, formatTask(value));
+      this.addEvent(describeTask(call, value));
+    } else if (typeof value === 'object' && value !== null)
+      for (const item of Object.values(value)) this.#show(call, item);
   }
 
   #tell(id: string, line: string): void {
@@ -129,6 +148,9 @@ export class StageCalls {
 
 const formatArgument = ([name, value]: [string, unknown]): string => (name === 'cell' ? name : formatValue(value));
 
+const inWords = (value: unknown): string =>
+  formatValue(value).replaceAll(/([\w-]+)@(\w+)/g, (_, task, machine) => event('placement-of', { task, machine }));
+
 const isMachine = (value: unknown): value is Machine =>
   typeof value === 'object' && value !== null && 'freeCpu' in value && 'tasks' in value;
 
@@ -138,13 +160,8 @@ const isTask = (value: unknown): value is Task => typeof value === 'object' && v
 export function runCalls(stage: Scheduling, act: (calls: StageCalls) => void): RuleViolation | undefined {
   startRun();
   const calls = new StageCalls(stage);
-  try {
-    act(calls);
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof CheckFailed)) throw error;
-    return { ...failureDetails(error), story: calls.story };
-  }
+  const violation = findMistake(() => act(calls), calls.story);
+  return violation && { ...violation, events: calls.events };
 }
 
 /** Runs the examples one after another. Each has its own trace. */

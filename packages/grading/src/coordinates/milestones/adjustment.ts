@@ -4,16 +4,15 @@
  */
 import type { Coordinates } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
-import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { formatTime } from '../format.ts';
-import { coordinate, Member } from '../stage-calls.ts';
+import { coordinate, findMistakeWithoutEvents, Member } from '../stage-calls.ts';
 import { drawCoordinate, rawDistance } from './distance.ts';
 
 export const adjustment: MilestoneTest<Coordinates> = (stage, { seed }) => {
   const story: string[] = [];
-  return findMistake(() => {
+  return findMistakeWithoutEvents(() => {
     const random = new Random(seed, 'adjustment');
     const n1 = new Member(stage, random, coordinate([0.1]), story);
     const differences: number[] = [];

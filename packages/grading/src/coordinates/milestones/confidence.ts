@@ -3,11 +3,10 @@
 import { type Coordinate, type Coordinates, maxError } from '@weekend/gossip';
 import { copyPlainData, findDifference } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
-import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check, failure } from '../check.ts';
 import { formatCoordinate, formatTime } from '../format.ts';
-import { callApplyForce, chooseWith, coordinate, Member } from '../stage-calls.ts';
+import { callApplyForce, chooseWith, coordinate, findMistakeWithoutEvents, Member } from '../stage-calls.ts';
 import { drawCoordinate, gap } from './distance.ts';
 
 export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) => {
@@ -16,7 +15,7 @@ export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =
     story.length = 0;
     return new Member(stage, new Random(seed, 'confidence'), own, story);
   };
-  return findMistake(() => {
+  return findMistakeWithoutEvents(() => {
     checkRepeatable(() => member(coordinate([])));
     for (const own of [maxError, 0.003, 0])
       for (const other of own === 0 ? [0.5] : [0.5, 0.002, 0])

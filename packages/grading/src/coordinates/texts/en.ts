@@ -150,12 +150,12 @@ export const en = {
       hint: 'Compare your code with the rules for the height: the formula, `minHeight`, and the case of equal positions.',
     }),
     'wrong-move': ({ own, estimate, time, weight, force, result, expected }: WrongStep & { force: string }) => ({
-      found: `A member at ${own} estimated ${estimate} and measured ${time}. Now it is at ${result}.`,
-      expected: `${expected}, because the weight is ${weight} and the force is ${force}.`,
+      found: `A member is at ${own}. Its estimate for another member is ${estimate}, but the ping takes ${time}. \`onRoundTrip\` moved the member to ${result}.`,
+      expected: `the member moves to ${expected}. The weight is ${weight}, so the force is ${force}.`,
       hint: 'Print your estimate, weight and force. Which one differs? Do you store the whole result of `applyForce`?',
     }),
     'wrong-error': ({ own, estimate, time, weight, result, expected }: WrongStep) => ({
-      found: `The member at [${own}] estimated ${estimate}, and the filtered measurement was ${time}. Its new \`error\` is ${result}.`,
+      found: `A member at ${own} estimated ${estimate}, and the filtered measurement was ${time}. Its new \`error\` is ${result}.`,
       expected: `${expected}. Step 4 of the task calculates it with the weight ${weight}, and limits it to \`maxError\`.`,
       hint: 'Calculate step 4 by hand, with this estimate and this time. Does your code use the same numbers, limit the result to `maxError`, and store it?',
     }),
@@ -193,8 +193,8 @@ export const en = {
       result,
       expected,
     }: { count: number } & Record<'sum' | 'result' | 'expected', string>) => ({
-      found: `The adjustment is ${result}.`,
-      expected: `${expected}, half of the mean of the last differences (count: ${count}, sum: ${sum}).${count < 20 ? ' The sum divided by 40 is also correct.' : ''}`,
+      found: `Each measurement gives one sample: the time minus the new distance without adjustments. ${count === 1 ? 'The first sample is' : `The last ${count} samples add up to`} ${sum}. \`onRoundTrip\` set the adjustment to ${result}.`,
+      expected: `the adjustment is ${expected}, half of the mean of the samples.${count < 20 ? ' The sum divided by 40 is also correct.' : ''}`,
       hint: 'Print `state.adjustmentSamples`. Is each one the filtered time minus the new distance without adjustments? Do you store half of the mean of the last 20?',
     }),
     'wrong-map': ({ rounds, error, largest }: { rounds: number; error: number; largest: number }) => ({

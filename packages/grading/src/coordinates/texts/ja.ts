@@ -184,8 +184,8 @@ export const ja: Translation<typeof en> = {
       hint: '保存したリストから最も古い時間を取り除くのは、どの行ですか。',
     }),
     'wrong-adjustment': ({ count, sum, result, expected }) => ({
-      found: `補正値は ${result} でした。`,
-      expected: `最近の差（${count} 個、合計 ${sum}）の平均の半分、${expected} です。${count < 20 ? '合計を 40 で割った値でもかまいません。' : ''}`,
+      found: `測定ごとに、時間から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
+      expected: `補正値は、サンプルの平均の半分、${expected} です。${count < 20 ? '合計を 40 で割った値でもかまいません。' : ''}`,
       hint: '`state.adjustmentSamples` を表示してください。どれも、フィルター後の時間から補正値を含まない新しい距離を引いた値ですか。最後の 20 個の平均の半分を保存していますか。',
     }),
     'wrong-map': ({ rounds, error, largest }) => ({

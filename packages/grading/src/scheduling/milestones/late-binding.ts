@@ -1,7 +1,7 @@
 /** Sparrow §3: tests that a worker with a free slot requests its next task from the job with the oldest reservation. */
 import type { Scheduling } from '@weekend/scheduling';
 import type { MilestoneTest } from '../../suite.ts';
-import { check } from '../check.ts';
+import { check, event } from '../check.ts';
 import { runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
 
 export const lateBinding: MilestoneTest<Scheduling> = (stage, randomOptions) =>
@@ -42,7 +42,9 @@ function checkWorker(calls: StageCalls, reservedBy: readonly string[], tasks: Re
     const task = calls.nextTask(reservations, (requested) => {
       const count = left.get(requested) ?? 0;
       requests.push(requested);
-      calls.story.push(`  requestTask(${requested}) → ${count > 0 ? `${requested}${count}` : undefined}`);
+      const result = count > 0 ? `${requested}${count}` : 'undefined';
+      calls.story.push(`  requestTask(${requested}) → ${result}`);
+      calls.addEvent(event('task-requested', { job: requested, result }));
       if (count === 0) return undefined;
       left.set(requested, count - 1);
       received.push({ job: requested, task: `${requested}${count}` });

@@ -103,6 +103,19 @@ export const en = {
       ],
     },
   },
+  events: {
+    'machine-has': 'Machine {id} has {freeCpu} of {cpu} CPUs and {freeMemory} of {memory} GB of memory free.',
+    'machine-labels': 'Its labels are: {labels}.',
+    'task-needs': 'Task {id} needs {cpu} CPU and {memory} GB of memory.',
+    'task-uses': 'Task {id} runs on {machine} and uses {cpu} CPU and {memory} GB.',
+    'task-priority': 'Its priority is {priority}.',
+    'task-job': 'Its job "{job}" has {count} tasks.',
+    'task-affinity': 'Its affinity for "{label}" has the weight {weight}.',
+    'placement-of': '{task} on {machine}',
+    'scheduler-called': 'The test calls `{call}` with {args}.',
+    'scheduler-returns': 'Your code returns {result}.',
+    'task-requested': 'Your code calls `requestTask` for job {job} and gets {result}.',
+  },
   mistakes: {
     'wrong-type': ({ call, type, returned }: { call: string; type: ResultType; returned: string }) => ({
       found: `\`${call}\` returned ${returned}.`,

@@ -103,6 +103,20 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
+  events: {
+    'machine-has':
+      'マシン {id} の空きは、CPU が {cpu} 個中 {freeCpu} 個、メモリーが {memory} GB 中 {freeMemory} GB です。',
+    'machine-labels': 'ラベルは {labels} です。',
+    'task-needs': 'タスク {id} には、CPU {cpu} 個とメモリー {memory} GB が必要です。',
+    'task-uses': 'タスク {id} は {machine} で動いていて、CPU {cpu} 個と {memory} GB を使います。',
+    'task-priority': '優先度は {priority} です。',
+    'task-job': 'ジョブ「{job}」のタスクは {count} 個です。',
+    'task-affinity': '「{label}」へのアフィニティの重みは {weight} です。',
+    'placement-of': '{machine} 上の {task}',
+    'scheduler-called': 'テストが {args} で `{call}` を呼びます。',
+    'scheduler-returns': 'あなたのコードは {result} を返します。',
+    'task-requested': 'あなたのコードがジョブ {job} の `requestTask` を呼び、{result} を受け取ります。',
+  },
   mistakes: {
     'wrong-type': ({ call, type, returned }) => ({
       found: `\`${call}\` は ${returned} を返しました。`,
