@@ -52,14 +52,13 @@ export function checkContent(node: string, { machine, members }: SnapshotRequest
   const field = wrongField(machine, index);
   check(!field, 'snapshot-data', { node, index, field: field ?? '' });
   const expected = membersAfter(index);
-  const isRight = !findDifference(members, expected, 'members');
-  check(isRight, 'snapshot-members', {
-    node,
-    index,
-    found: JSON.stringify(members) ?? 'undefined',
-    expected: JSON.stringify(expected),
-  });
+  const path = findDifference(members ?? {}, expected, 'members')?.split(/[.[]/)[1] ?? 'voters';
+  if (!findDifference(members, expected, 'members')) return;
+  const [found = '', right = ''] = [members, expected].map((each) => formatField(Reflect.get(Object(each), path)));
+  throw failure('snapshot-member-field', { node, index, field: path, found, expected: right });
 }
+
+const formatField = (value: unknown): string => (Array.isArray(value) ? `[${value.join(', ')}]` : String(value));
 
 export function checkLastTerm(
   node: string,

@@ -2,6 +2,7 @@
  * Dissertation §4.1, §4.2.2: tests that only voters count, and that a leader that is not a voter does not count itself.
  */
 import { type Address, copyPlainData } from '@weekend/protocol';
+import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
 import type { Index, Membership } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { StageError } from '../../stage-errors.ts';
@@ -13,6 +14,7 @@ import {
   logOf,
   type MembershipScenario,
   members,
+  type Node,
   runMembershipScenarios,
   write,
 } from '../test-nodes.ts';
@@ -66,16 +68,20 @@ const counts =
     const node = lead(start(logOf(Array(length - 2).fill(1), { 2: members(1, voters, learners) })));
     write(node);
     for (const [name, index] of Object.entries(stored)) acknowledge(node, [name], index);
-    const found = majority(stage, copyPlainData(node.state));
+    const found = majority(stage, node);
     check(found === expected, 'wrong-majority', {
       ...{ length, voters, learners, stored, found: found ?? null, expected },
     });
   };
 
-function majority(stage: Membership, state: Parameters<Membership['majorityIndex']>[0]): Index {
+/** Calls `majorityIndex`. The report shows its lines as those of the last event. */
+function majority(stage: Membership, { state, lastEvent }: Node): Index {
+  const firstCall = nextCallNumber();
   try {
-    return stage.majorityIndex(state);
+    return stage.majorityIndex(copyPlainData(state));
   } catch (error) {
     throw new StageError(error);
+  } finally {
+    attachCalls(lastEvent, firstCall);
   }
 }

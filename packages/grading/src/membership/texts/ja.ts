@@ -95,7 +95,7 @@ export const ja: Translation<typeof en> = {
     'wrong-peers': ({ node, index, found, expected }) => ({
       found: `${node} が使っている、ほかの投票者は次のとおりです：${list(found)}。`,
       expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログまたはスナップショットにある最新のものです。`,
-      hint: '`members` は、コミット済みかどうかに関係なく、今ログにある最新の構成を返していますか。投票者と学習者をそのまま返していますか。`membersAt` はスナップショットも調べます。',
+      hint: '`members` は、コミット前でも、ログにある最新の構成を返していますか。そのリストをそのまま返していますか。',
     }),
     'not-changed': ({ node, change, member }) => ({
       found: `${node} は ${member} を${change === 'add' ? '追加' : '削除'}するはずですが、最新の構成はそうなっていません。`,

@@ -31,6 +31,8 @@ type Transfer = AfterSnapshot & { received: number; count: number; rounds: numbe
 
 const or = (value: number | null, otherwise: string): string => (value === null ? otherwise : `${value}`);
 
+const snapshotUpTo = (index: number): string => (index ? `a snapshot up to entry ${index}` : 'no snapshot');
+
 export const en = {
   title: 'Snapshots',
   milestones: {
@@ -112,10 +114,11 @@ export const en = {
     ...clients,
     ...store,
     'no-snapshot': ({ node, applied, limit }: { node: string; applied: number; limit: number }) => ({
-      found: `${node} has applied ${applied} entries that are in no snapshot, but it took no new snapshot.`,
-      expected: `a snapshot, because ${limit} applied entries are enough (\`state.compactAfter\`).`,
+      found: `${node} has applied ${applied} entries that are in no snapshot. \`take\` still returned no snapshot.`,
+      expected: `\`take\` returns a snapshot, because \`state.compactAfter\` is ${limit} entries.`,
       rule: 'Raft §7: when to take a snapshot',
       hint: 'Which condition makes `take` return `null` here? Only the number of entries that were applied since the last snapshot should decide.',
+      suspect: 'take',
     }),
     'too-early': ({ node, applied, limit }: { node: string; applied: number; limit: number }) => ({
       found: `${node} took a snapshot after only ${applied} new ${applied === 1 ? 'entry' : 'entries'}.`,
@@ -124,23 +127,31 @@ export const en = {
       hint: 'Which of the applied entries does the last snapshot already contain? Compare the number of the other entries with `state.compactAfter`.',
     }),
     'snapshot-data': ({ node, index, field }: At & { field: string }) => ({
-      found: `The snapshot of ${node} should contain the data after entry ${index}, but \`machine.${field}\` in it is missing or wrong.`,
-      expected: 'all of `state.kv.machine`, because the entries that produced this data are removed.',
+      found: `${node} took a snapshot after it applied entry ${index}. In this snapshot, \`machine.${field}\` is missing or wrong.`,
+      expected:
+        'the snapshot contains all of `state.kv.machine`, unchanged. The node cannot rebuild this data after it removes the entries.',
       hint: 'Does the snapshot contain every field of `state.kv.machine`, as it was at `lastIndex`?',
       hintsOf: 'content',
     }),
-    'snapshot-members': ({ node, index, found, expected }: At & Record<'found' | 'expected', string>) => ({
-      found: `The snapshot of ${node} after entry ${index} has the members ${found}.`,
-      expected: `${expected}, the members at entry ${index}.`,
+    'snapshot-member-field': ({
+      node,
+      index,
+      field,
+      found,
+      expected,
+    }: At & Values<'field' | 'found' | 'expected'>) => ({
+      found: `${node} took a snapshot up to entry ${index}. In this snapshot, \`members.${field}\` is ${found}.`,
+      expected: `\`members.${field}\` is ${expected}, as it was at entry ${index}.`,
       hint: 'Which voters and learners were valid at the last entry of the snapshot? Look at the second argument of `membersAt`.',
     }),
     'wrong-last-index': ({ node, found, expected }: { node: string } & Numbers) => ({
-      found: `${node} applied the entries up to ${expected}, and its snapshot names ${or(found, 'no index')} as the last one.`,
-      expected: `${expected}, the last entry whose effect the data contains.`,
+      found: `${node} applied the entries up to ${expected}. Then \`take\` returned a snapshot whose \`lastIndex\` is ${or(found, 'missing')}.`,
+      expected: `\`lastIndex\` is ${expected}, because the data contains exactly the applied entries.`,
+      suspect: 'take',
     }),
     'wrong-last-term': ({ node, index, found, expected }: At & Numbers) => ({
-      found: `The last entry in the snapshot of ${node} is ${index}, and \`lastTerm\` is ${or(found, 'missing')}.`,
-      expected: `${expected}, the term of that entry.`,
+      found: `${node} took a snapshot up to entry ${index}. Its \`lastTerm\` is ${or(found, 'missing')}.`,
+      expected: `\`lastTerm\` is ${expected}, because entry ${index} has term ${expected}.`,
       hint: 'An entry keeps the term in which it was created. Where do you read this term?',
       hintsOf: 'last-included',
     }),
@@ -150,8 +161,8 @@ export const en = {
       hint: 'Do you put the same, unchanged snapshot into `state.snapshot` and into `world.save`?',
     }),
     'log-length': ({ node, found, expected, lastIndex }: AfterSnapshot & { found: number; expected: number }) => ({
-      found: `${node} compacted its log up to entry ${lastIndex}, and the log now ends at ${found}.`,
-      expected: `the log still ends at ${expected}, because later entries stay and each entry keeps its index.`,
+      found: `The log of ${node} ended at entry ${expected}. Then ${node} finished writing a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,
+      expected: `the log still ends at entry ${expected}. The entries after the snapshot stay, and each entry keeps its index.`,
       hint: 'Which entries do you pass to `logAfter`? The log needs exactly those after `snapshot.lastIndex`.',
       hintsOf: 'compaction',
     }),
@@ -169,7 +180,7 @@ export const en = {
       hint: 'After a crash, a node has only what it saved. Do you save the log whenever you change it?',
     }),
     'snapshot-differs': ({ node, onDisk, inMemory }: { node: string; onDisk: number; inMemory: number }) => ({
-      found: `The snapshot of ${node} ends at ${inMemory} in \`state.snapshot\` and at ${onDisk} on disk. 0 means that there is none.`,
+      found: `${node} has ${snapshotUpTo(inMemory)} in \`state.snapshot\`. Its disk contains ${snapshotUpTo(onDisk)}.`,
       expected: 'the same snapshot in both places, because the log begins with it.',
       hint: 'Do you put the same, unchanged snapshot into `state.snapshot` and into `world.save`?',
     }),
@@ -179,8 +190,8 @@ export const en = {
       hint: 'After a crash, a node has only what it saved. Do you save the log whenever you change it?',
     }),
     'not-restored': ({ node, field, found, expected }: { node: string; field: string } & Numbers) => ({
-      found: `${node} started with a snapshot up to entry ${expected}, and \`${field}\` is ${or(found, 'missing')}.`,
-      expected: `${expected}, the last entry in the snapshot.`,
+      found: `${node} restarted with a snapshot up to entry ${expected}. After \`onRestored\`, \`${field}\` is ${or(found, 'missing')}.`,
+      expected: `\`${field}\` is ${expected}, because the snapshot contains exactly the entries up to ${expected}.`,
       hint: 'Which values does your code give to `lastApplied` and `commitIndex` after a restart?',
       hintsOf: 'restart',
     }),
@@ -196,12 +207,12 @@ export const en = {
       hintsOf: 'restart',
     }),
     'wrong-entry': ({ node, index, found, expected }: At & Numbers) => ({
-      found: `Entry ${index} is committed with term ${expected}, and in the log of ${node} ${found === null ? 'it is missing' : `it has term ${found}`}.`,
-      expected: 'the committed entry. It must never be lost or replaced.',
+      found: `Entry ${index} has term ${expected} in the leader’s log. ${found === null ? `The log of ${node} has no entry ${index} now` : `In the log of ${node}, entry ${index} has term ${found}`}.`,
+      expected: `${node} stores entry ${index} with term ${expected}. A node must keep each entry that it has confirmed to the leader.`,
       hint: 'Which entries do you pass to `logAfter`, and when do you keep the old log?',
     }),
     'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & { lastApplied: number }) => ({
-      found: `${node} did not finish installing a snapshot up to entry ${lastIndex}, although it received every part that it requested. Its \`lastApplied\` is ${lastApplied}, and it ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}.`,
+      found: `The leader sent ${node} a snapshot up to entry ${lastIndex}, and sent each part that ${node} requested. ${node} ${matched === null ? 'sent no successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}. Its \`lastApplied\` is ${lastApplied}.`,
       expected: `${node} requests all parts, installs the snapshot, and replies with a success and \`matchIndex\` ${lastIndex}.`,
       hint: 'Does `onInstallSnapshot` skip this snapshot by mistake? If not, does each reply name the first missing part, and what do you install and reply after the last part?',
     }),
@@ -210,14 +221,13 @@ export const en = {
       expected: `${node} discards its whole log, because it conflicts with the snapshot (Figure 13, rule 7).`,
     }),
     'acknowledged-lost': ({ node, lastIndex, found, expected }: AfterSnapshot & Numbers) => ({
-      found: `${node} stored entries up to ${expected}. Then a snapshot up to ${lastIndex} arrived that agrees with its log, and the log now ends at ${found}.`,
-      expected:
-        'all later entries stay (rule 6). The leader may have committed them, because the node acknowledged them.',
+      found: `${node} stored the entries up to ${expected}. Then ${node} received a snapshot up to entry ${lastIndex}, which agrees with its log. Now its log ends at entry ${found}.`,
+      expected: `the log still ends at entry ${expected} (Figure 13, rule 6). The leader may have committed these entries.`,
     }),
     'parts-missing': ({ node, peer, lastIndex, received, count, rounds }: Transfer & { peer: string }) => ({
       found: `${peer} needs the snapshot of ${node} (up to entry ${lastIndex}). After ${rounds} heartbeats, ${peer} has ${received} of its ${count} parts.`,
       expected: `${node} sends the part that ${peer} needs next, until ${peer} has all parts.`,
-      hint: 'Does each follower get the part that it requested last? Check what `sendSnapshot` sends, and which lines change `state.role`. A follower may restart, or need a second snapshot.',
+      hint: 'Does `sendSnapshot` send each follower the part that it requested last? A follower may restart, or need a second snapshot.',
     }),
     'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({
       found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
@@ -246,10 +256,9 @@ export const en = {
       expected: `an AppendEntries message with the entries after ${lastIndex}.`,
     }),
     'part-skipped': ({ node, requested, missing }: { node: string; requested: number; missing: number }) => ({
-      found: `${node} requested \`chunk\` ${requested} of a snapshot, but it has never received \`chunk\` ${missing}.`,
-      expected:
-        'the first missing part in `nextChunk`, because the leader sends only the part that the follower requests.',
-      hint: 'A follower that restarted can receive a later part first. Which part does it need next?',
+      found: `${node} asked the leader for part ${requested + 1} of a snapshot (\`nextChunk\` ${requested}). But ${node} has never received part ${missing + 1} of this snapshot.`,
+      expected: `${node} asks for the first missing part, because the leader sends only the requested part.`,
+      hint: 'How do you calculate `nextChunk`? A part can arrive twice, arrive too early, or belong to another snapshot.',
     }),
     'data-went-back': ({ node, lastIndex, before, found }: AfterSnapshot & { before: number; found: number }) => ({
       found: `${node} had applied the entries up to ${before}. Then it processed a snapshot up to entry ${lastIndex}, and \`lastApplied\` is now ${found}.`,

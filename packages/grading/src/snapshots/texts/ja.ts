@@ -5,6 +5,8 @@ import { raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
 
+const snapshotUpTo = (index: number): string => (index ? `エントリ ${index} まで` : '「なし」');
+
 export const ja: Translation<typeof en> = {
   title: 'スナップショット',
   milestones: {
@@ -98,13 +100,13 @@ export const ja: Translation<typeof en> = {
       hint: '適用したエントリのうち、前のスナップショットに入っているのはどれですか。残りの数を `state.compactAfter` と比べてください。',
     }),
     'snapshot-data': ({ node, index, field }) => ({
-      found: `${node} のスナップショットにはエントリ ${index} の後のデータが入るはずですが、\`machine.${field}\` がないか、間違っています。`,
+      found: `${node} はエントリ ${index} を適用した後にスナップショットを作りました。その \`machine.${field}\` がないか、間違っています。`,
       expected: '`state.kv.machine` 全体が入ります。元になったエントリは削除されるからです。',
       hint: 'スナップショットには、`lastIndex` の時点の `state.kv.machine` のフィールドがすべて入っていますか。',
     }),
-    'snapshot-members': ({ node, index, found, expected }) => ({
-      found: `エントリ ${index} の後の ${node} のスナップショットのメンバーは ${found} です。`,
-      expected: `エントリ ${index} の時点のメンバー ${expected} です。`,
+    'snapshot-member-field': ({ node, index, field, found, expected }) => ({
+      found: `${node} はエントリ ${index} までのスナップショットを作りました。その \`members.${field}\` は ${found} です。`,
+      expected: `\`members.${field}\` は、エントリ ${index} の時点と同じ ${expected} です。`,
       hint: 'スナップショットの最後のエントリの時点の投票者と学習者はどれですか。`membersAt` の 2 番目の引数を見てください。',
     }),
     'wrong-last-index': ({ node, found, expected }) => ({
@@ -122,7 +124,7 @@ export const ja: Translation<typeof en> = {
       hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
     }),
     'log-length': ({ node, found, expected, lastIndex }) => ({
-      found: `${node} がログをエントリ ${lastIndex} まで圧縮すると、ログの末尾は ${found} になりました。`,
+      found: `${node} のログの末尾はエントリ ${expected} でした。エントリ ${lastIndex} までのスナップショットを書き終えると、末尾はエントリ ${found} になりました。`,
       expected: `末尾は ${expected} のままです。後のエントリは残り、どのエントリのインデックスも変わりません。`,
       hint: '`logAfter` にどのエントリを渡していますか。必要なのは、`snapshot.lastIndex` より後のエントリすべてです。',
     }),
@@ -140,7 +142,7 @@ export const ja: Translation<typeof en> = {
       hint: 'クラッシュの後に残るのは、保存したものだけです。ログを変えるたびに保存していますか。',
     }),
     'snapshot-differs': ({ node, onDisk, inMemory }) => ({
-      found: `${node} のスナップショットの末尾は、\`state.snapshot\` では ${inMemory}、ディスクでは ${onDisk} です。0 は、スナップショットがないことを表します。`,
+      found: `${node} のスナップショットは、\`state.snapshot\` では${snapshotUpTo(inMemory)}、ディスクでは${snapshotUpTo(onDisk)}です。`,
       expected: 'どちらも同じスナップショットです。ログはその続きから始まるからです。',
       hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
     }),
@@ -165,8 +167,8 @@ export const ja: Translation<typeof en> = {
       hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
     }),
     'wrong-entry': ({ node, index, found, expected }) => ({
-      found: `エントリ ${index} はターム ${expected} でコミット済みですが、${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
-      expected: 'コミット済みのエントリです。失われたり、置き換わったりしてはいけません。',
+      found: `リーダーのログでは、エントリ ${index} のタームは ${expected} です。${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
+      expected: `ターム ${expected} のエントリ ${index} を保存しています。リーダーに保存済みと返信したエントリは、残す必要があります。`,
       hint: '`logAfter` にどのエントリを渡していますか。元のログを残すのはどんなときですか。',
     }),
     'not-installed': ({ node, lastIndex, matched, lastApplied }) => ({
@@ -186,7 +188,7 @@ export const ja: Translation<typeof en> = {
     'parts-missing': ({ node, peer, lastIndex, received, count, rounds }) => ({
       found: `${peer} には ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。ハートビート ${rounds} 回の後も、${count} 個の部分のうち ${received} 個しかありません。`,
       expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
-      hint: 'どのフォロワーにも、最後に要求された部分を送っていますか。`sendSnapshot` が送るものと、`state.role` を変える行を確認してください。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
+      hint: '`sendSnapshot` は、どのフォロワーにも最後に要求された部分を送っていますか。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
     }),
     'needless-parts': ({ node, peer, receivers }) => ({
       found: `${node} は 1 回の処理で、スナップショットの部分を ${receivers.join('、次に ')} に送りました。`,
@@ -213,9 +215,9 @@ export const ja: Translation<typeof en> = {
       expected: `エントリ ${lastIndex} より後を、AppendEntries で送ります。`,
     }),
     'part-skipped': ({ node, requested, missing }) => ({
-      found: `${node} はスナップショットの \`chunk\` ${requested} を要求しましたが、\`chunk\` ${missing} をまだ受け取っていません。`,
+      found: `${node} はスナップショットの ${requested + 1} 番目の部分（\`nextChunk\` ${requested}）を要求しましたが、${missing + 1} 番目の部分をまだ受け取っていません。`,
       expected: '`nextChunk` で、足りない最初の部分を要求します。リーダーは、フォロワーが要求した部分だけを送ります。',
-      hint: '再起動したフォロワーには、途中の部分が先に届くことがあります。次に必要なのはどの部分ですか。',
+      hint: '`nextChunk` をどう計算していますか。部分は、2 回届くことも、早く届くことも、別のスナップショットのものであることもあります。',
     }),
     'data-went-back': ({ node, lastIndex, before, found }) => ({
       found: `${node} はエントリ ${before} まで適用していました。エントリ ${lastIndex} までのスナップショットを処理すると、\`lastApplied\` は ${found} になりました。`,
