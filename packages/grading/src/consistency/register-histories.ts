@@ -7,6 +7,9 @@ import {
 } from '@weekend/checkers';
 import type { History, Operation, RegisterInput } from '@weekend/consistency';
 import type { Random } from '@weekend/simulator';
+import { findMistake } from '../find-mistake.ts';
+import type { RuleViolation } from '../suite.ts';
+import { event } from './texts/events.ts';
 
 export const write = (process: string, value: string | number, call: number, at: number): Operation => ({
   process,
@@ -73,10 +76,33 @@ type Value = Exclude<JudgedValue, bigint>;
 /** Converts a history of this stage to the type of the checkers. Both types describe the same data. */
 export const toCheckerHistory = (history: History): Judged<JudgedInput, JudgedValue> => history;
 
-/** Returns one line for each operation, sorted by call: `p1 [0, 3] write "a"`. The notation is the same in every language. */
-export const formatHistory = (history: History): string[] =>
-  [...history].sort((a, b) => a.call - b.call).map(formatOperation);
+/** Runs checks that put the failing history into `shown`. The report has its operations, sorted by call. */
+export function findHistoryMistake(run: (shown: Operation[]) => void): RuleViolation | undefined {
+  const shown: Operation[] = [];
+  const broken = findMistake(() => run(shown));
+  shown.sort((a, b) => a.call - b.call);
+  return (
+    broken && {
+      ...broken,
+      story: shown.map(formatOperation),
+      events: shown.map((each) => ({ text: describeOperation(each) })),
+    }
+  );
+}
 
+function describeOperation({ process, input, call, completion }: Operation): string {
+  const operation =
+    input.kind === 'cas'
+      ? `cas(from ${JSON.stringify(input.from)}, to ${JSON.stringify(input.to)})`
+      : `\`${formatInput(input)}\``;
+  if (completion.kind !== 'ok')
+    return event(completion.kind === 'fail' ? 'history-fail' : 'history-info', { process, call, operation });
+  const values = { process, call, at: completion.at, operation, output: JSON.stringify(completion.output) };
+  if (input.kind === 'write') return event('history-write', { ...values, value: JSON.stringify(input.value) });
+  return input.kind === 'read' ? event('history-read', values) : event('history-cas', values);
+}
+
+/** Returns the short notation, for example `p1 [0, 3] write "a"`. */
 function formatOperation({ process, input, call, completion }: Operation): string {
   if (completion.kind !== 'ok') return `${process} [${call}, …] ${formatInput(input)} (${completion.kind})`;
   const result = input.kind === 'write' ? '' : ` → ${JSON.stringify(completion.output)}`;

@@ -10,7 +10,7 @@ import {
   type Status,
   type Update,
 } from '@weekend/gossip';
-import { type Address, checkHandlers, type Millis, type Protocol, type Sent } from '@weekend/protocol';
+import { type Address, checkHandlers, type Millis, type Protocol, type Sent, type Trace } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import { formatEvents } from '../failures/format-events.ts';
 import { maxEventLines } from '../failures/shorten-trace.ts';
@@ -32,10 +32,20 @@ export function runGossipScenarios(
 ): RuleViolation | undefined {
   const protocol = checkHandlers(wellFormed(gossipNode(ignoreUnwrittenHandlers(stage, needed, ['selectUpdates']))));
   const dependsOn = ['members', 'events', ...(needed.includes('onIndirectPing') ? ['probe'] : [])];
-  const format = (trace: Parameters<typeof formatEvents<Gossip>>[0]) =>
-    formatEvents(trace, formatGossip, { lines: maxEventLines, dependsOn });
+  const format = (trace: Trace<Gossip>) =>
+    formatEvents(withoutUsualSetUp(trace), formatGossip, { lines: maxEventLines, dependsOn });
   return runScenarios<Gossip, TestMembers>(format, scenarios, (scenario) => new TestMembers(scenario, protocol));
 }
+
+/** Lets each member start with the others alive, so that the set-up line names only the members with another entry. */
+const withoutUsualSetUp = (trace: Trace<Gossip>): Trace<Gossip> =>
+  trace.map((event, i) => {
+    if (event.kind !== 'boot' || !event.state) return event;
+    const next = trace.find((each, at) => at > i && (each.kind === 'deliver' || each.kind === 'timer'));
+    const members = Object.entries((next && 'setUp' in next && next.setUp?.members) || event.state.members);
+    const usual = members.filter(([, { status, incarnation }]) => status === 'alive' && incarnation === 1);
+    return { ...event, state: { ...event.state, members: Object.fromEntries(usual) } };
+  });
 
 class TestMembers {
   readonly #scene: Scenario<Gossip>;

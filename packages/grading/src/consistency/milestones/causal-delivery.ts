@@ -18,6 +18,7 @@ import {
   three,
   two,
   updatesWith,
+  withReplicas,
 } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['newest', 'onCausalGet', 'onCausalPut', 'onUpdate'];
@@ -81,75 +82,60 @@ const causeFirst: ReplicaScenario<Causal> = { nodes: three, act: conversation('x
 
 const causeFirstOnAnotherKey: ReplicaScenario<Causal> = { nodes: three, act: conversation('x', 'y') };
 
-const ownOrder: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
-    cluster.delivers(cluster.sentIn(() => cluster.put('n1', 'y', 'b')));
-    cluster.reads('n2', 'y', null, 'cause-missing');
-    cluster.delivers(first);
-    cluster.reads('n2', 'y', 'b', 'all-arrived');
-    cluster.reads('n2', 'x', 'a', 'all-arrived');
-    cluster.put('n1', 'x', '');
-    cluster.flows();
-    cluster.reads('n2', 'x', '', 'empty-string');
-  },
-};
+const ownOrder = withReplicas<Causal>(two, (cluster) => {
+  const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
+  cluster.delivers(cluster.sentIn(() => cluster.put('n1', 'y', 'b')));
+  cluster.reads('n2', 'y', null, 'cause-missing');
+  cluster.delivers(first);
+  cluster.reads('n2', 'y', 'b', 'all-arrived');
+  cluster.reads('n2', 'x', 'a', 'all-arrived');
+  cluster.put('n1', 'x', '');
+  cluster.flows();
+  cluster.reads('n2', 'x', '', 'empty-string');
+});
 
-const ownOrderBackwards: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    for (let i = 1; i <= 40; i++) cluster.put('n1', 'x', `v${i}`);
-    for (const packet of [...cluster.onTheirWay].reverse()) cluster.deliver(packet);
-    cluster.reads('n2', 'x', 'v40', 'all-arrived');
-  },
-};
+const ownOrderBackwards = withReplicas<Causal>(two, (cluster) => {
+  for (let i = 1; i <= 40; i++) cluster.put('n1', 'x', `v${i}`);
+  for (const packet of [...cluster.onTheirWay].reverse()) cluster.deliver(packet);
+  cluster.reads('n2', 'x', 'v40', 'all-arrived');
+});
 
 /** A copy of an old update arrives after a newer one. */
-const repeatedLater: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
-    const copies = cluster.copies(first);
-    cluster.delivers(first);
-    cluster.delivers(cluster.sentIn(() => cluster.put('n1', 'x', 'b')));
-    cluster.delivers(copies);
-    cluster.reads('n2', 'x', 'b', 'old-copy');
-    cluster.put('n1', 'x', 'c');
-    cluster.flows();
-    cluster.reads('n2', 'x', 'c', 'counts-once');
-  },
-};
+const repeatedLater = withReplicas<Causal>(two, (cluster) => {
+  const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
+  const copies = cluster.copies(first);
+  cluster.delivers(first);
+  cluster.delivers(cluster.sentIn(() => cluster.put('n1', 'x', 'b')));
+  cluster.delivers(copies);
+  cluster.reads('n2', 'x', 'b', 'old-copy');
+  cluster.put('n1', 'x', 'c');
+  cluster.flows();
+  cluster.reads('n2', 'x', 'c', 'counts-once');
+});
 
-const repeatedWhileItWaits: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
-    const second = cluster.sentIn(() => cluster.put('n1', 'x', 'b'));
-    const copies = [...cluster.copies(second), ...cluster.copies(second)];
-    for (const packets of [second, copies, cluster.copies(first), first]) cluster.delivers(packets);
-    cluster.reads('n2', 'x', 'b', 'counts-once');
-    cluster.put('n1', 'x', 'c');
-    cluster.flows();
-    cluster.reads('n2', 'x', 'c', 'counts-once');
-  },
-};
+const repeatedWhileItWaits = withReplicas<Causal>(two, (cluster) => {
+  const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
+  const second = cluster.sentIn(() => cluster.put('n1', 'x', 'b'));
+  const copies = [...cluster.copies(second), ...cluster.copies(second)];
+  for (const packets of [second, copies, cluster.copies(first), first]) cluster.delivers(packets);
+  cluster.reads('n2', 'x', 'b', 'counts-once');
+  cluster.put('n1', 'x', 'c');
+  cluster.flows();
+  cluster.reads('n2', 'x', 'c', 'counts-once');
+});
 
 /** A replica replies to a write immediately. The write then reaches all replicas. */
-const appliedEverywhere: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    cluster.answered(cluster.put('n1', 'x', 'a'), 'accepts-writes');
-    cluster.reads('n1', 'x', 'a', 'written-here');
+const appliedEverywhere = withReplicas<Causal>(three, (cluster) => {
+  cluster.answered(cluster.put('n1', 'x', 'a'), 'accepts-writes');
+  cluster.reads('n1', 'x', 'a', 'written-here');
+  cluster.flows();
+  for (const node of three) cluster.reads(node, 'x', 'a', 'update-arrived');
+  for (const writer of three) {
+    cluster.put(writer, `key-${writer}`, 'b');
     cluster.flows();
-    for (const node of three) cluster.reads(node, 'x', 'a', 'update-arrived');
-    for (const writer of three) {
-      cluster.put(writer, `key-${writer}`, 'b');
-      cluster.flows();
-      for (const node of three) cluster.reads(node, `key-${writer}`, 'b', 'cause-arrived');
-    }
-  },
-};
+    for (const node of three) cluster.reads(node, `key-${writer}`, 'b', 'cause-arrived');
+  }
+});
 
 /** Concurrent writes can arrive in any order. All replicas must keep the same one. */
 const concurrent = (ahead: Record<Address, number>): ReplicaScenario<Causal> => ({
@@ -206,13 +192,10 @@ const unknownKeyDeleted: ReplicaScenario<Causal> = {
 };
 
 /** No message arrives, and no client waits. Neither client sees the other's write, so this is not sequentially consistent. */
-const withoutMessages: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const [first, second] = [client('c1'), client('c2')];
-    cluster.answered(cluster.put('n1', 'x', 'a', first), 'accepts-writes');
-    cluster.answered(cluster.put('n2', 'y', 'b', second), 'accepts-writes');
-    cluster.reads('n1', 'y', null, 'not-received', first);
-    cluster.reads('n2', 'x', null, 'not-received', second);
-  },
-};
+const withoutMessages = withReplicas<Causal>(two, (cluster) => {
+  const [first, second] = [client('c1'), client('c2')];
+  cluster.answered(cluster.put('n1', 'x', 'a', first), 'accepts-writes');
+  cluster.answered(cluster.put('n2', 'y', 'b', second), 'accepts-writes');
+  cluster.reads('n1', 'y', null, 'not-received', first);
+  cluster.reads('n2', 'x', null, 'not-received', second);
+});

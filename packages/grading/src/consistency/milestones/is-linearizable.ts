@@ -1,16 +1,14 @@
 /** Compares the student's checker with ours (Herlihy and Wing, 1990). `unknown` is allowed for large histories only. */
 import { linearizable, registerModel } from '@weekend/checkers';
-import type { Consistency, History } from '@weekend/consistency';
+import type { Consistency, History, Operation } from '@weekend/consistency';
 import { Random } from '@weekend/simulator';
-import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
-import { commonEvent } from '../../texts/events.ts';
 import { callChecker } from '../call-checker.ts';
 import { failure } from '../check.ts';
 import {
   cas,
   failed,
-  formatHistory,
+  findHistoryMistake,
   randomHistory,
   read,
   shuffled,
@@ -22,38 +20,32 @@ import {
 import { written } from '../scenarios.ts';
 import type { Reason } from '../texts/reasons.en.ts';
 
-export const isLinearizable: MilestoneTest<Consistency> = (stage, { seed, seeds }) => {
-  const story: string[] = [];
-  const judges = (history: History, reason: Reason | null) => checkVerdict(stage, history, reason, story);
-  return findMistake(
-    () => {
-      for (const [history, reason] of table) judges(history, reason);
-      for (let i = 0; i < 3 * seeds; i++) {
-        const random = new Random(seed + i, 'histories');
-        const options = { processes: random.between(1, 4), operations: random.between(1, 9), isPlain: false };
-        const history = randomHistory(random, options);
-        judges(i % 2 === 0 ? history : shuffled(random, history), null);
-      }
-      for (let i = 0; i < seeds / 4; i++) {
-        const random = new Random(seed + i, 'a dozen');
-        judges(withRealTimes(randomHistory(random, { processes: 4, operations: 12, isPlain: false })), null);
-        // Long histories without overlapping operations, so there is only one order to check.
-        const operations = random.between(20, 70);
-        judges(randomHistory(random, { processes: 1, operations, isPlain: false, isCertain: true }), null);
-      }
-    },
-    story,
-    commonEvent('history-times'),
-  );
-};
+export const isLinearizable: MilestoneTest<Consistency> = (stage, { seed, seeds }) =>
+  findHistoryMistake((shown) => {
+    const judges = (history: History, reason: Reason | null) => checkVerdict(stage, history, reason, shown);
+    for (const [history, reason] of table) judges(history, reason);
+    for (let i = 0; i < 3 * seeds; i++) {
+      const random = new Random(seed + i, 'histories');
+      const options = { processes: random.between(1, 4), operations: random.between(1, 9), isPlain: false };
+      const history = randomHistory(random, options);
+      judges(i % 2 === 0 ? history : shuffled(random, history), null);
+    }
+    for (let i = 0; i < seeds / 4; i++) {
+      const random = new Random(seed + i, 'a dozen');
+      judges(withRealTimes(randomHistory(random, { processes: 4, operations: 12, isPlain: false })), null);
+      // Long histories without overlapping operations, so there is only one order to check.
+      const operations = random.between(20, 70);
+      judges(randomHistory(random, { processes: 1, operations, isPlain: false, isCertain: true }), null);
+    }
+  });
 
-function checkVerdict(stage: Consistency, history: History, reason: Reason | null, story: string[]): void {
+function checkVerdict(stage: Consistency, history: History, reason: Reason | null, shown: Operation[]): void {
   const answer: unknown = callChecker('isLinearizable', { history }, (own) =>
     written(stage, ['isLinearizable']).isLinearizable(own.history),
   );
   const expected = linearizable(toCheckerHistory(history), registerModel).kind === 'ok';
   if (answer === expected || (answer === 'unknown' && history.length > aDozen)) return;
-  story.push(...formatHistory(history));
+  shown.push(...history);
   const found = JSON.stringify(answer) ?? 'undefined';
   throw failure('wrong-verdict', { found, expected, operations: history.length, reason });
 }

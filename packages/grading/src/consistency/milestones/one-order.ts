@@ -7,7 +7,15 @@ import { checkAllAnswered, checkConsistency, checkReplicasAgree, model } from '.
 import { sequential } from '../kinds.ts';
 import { randomWalk } from '../random-walk.ts';
 import { type Cluster, client } from '../replica-cluster.ts';
-import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, three, two } from '../scenarios.ts';
+import {
+  type Handler,
+  type ReplicaScenario,
+  runRandomWalks,
+  runScenarios,
+  three,
+  two,
+  withReplicas,
+} from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['onSequentialGet', 'onSequentialPut', 'onForward', 'onOrdered'];
 
@@ -40,7 +48,7 @@ export const oneOrder: MilestoneTest<Consistency> = (stage, randomOptions) =>
 
 const keys = ['x', 'y'];
 
-function checkSequential(cluster: Cluster<Sequential>): void {
+export function checkSequential(cluster: Cluster<Sequential>): void {
   const history = cluster.history();
   checkConsistency(history, sequentialChecker(history, model));
 }
@@ -69,120 +77,99 @@ const writesAtEachReplica = (nodes: readonly string[]): ReplicaScenario<Sequenti
 });
 
 /** The numbered writes arrive at n3 in reverse order. */
-const reversedMessages: ReplicaScenario<Sequential> = {
-  nodes: three,
-  act(cluster) {
-    for (let i = 1; i <= 40; i++) cluster.put('n1', 'x', `v${i}`);
-    cluster.flows(({ to }) => to !== 'n3');
-    for (const packet of [...cluster.onTheirWay].reverse()) cluster.deliver(packet);
-    cluster.flows();
-    cluster.reads('n3', 'x', 'v40', 'highest-number');
-    checkReplicasAgree(cluster, ['x']);
-  },
-};
+const reversedMessages = withReplicas<Sequential>(three, (cluster) => {
+  for (let i = 1; i <= 40; i++) cluster.put('n1', 'x', `v${i}`);
+  cluster.flows(({ to }) => to !== 'n3');
+  for (const packet of [...cluster.onTheirWay].reverse()) cluster.deliver(packet);
+  cluster.flows();
+  cluster.reads('n3', 'x', 'v40', 'highest-number');
+  checkReplicasAgree(cluster, ['x']);
+});
 
 /** The second write must not be visible without the first. */
-const waitsForGap: ReplicaScenario<Sequential> = {
-  nodes: three,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows(({ to }) => to !== 'n3');
-    const first = cluster.onTheirWay;
-    cluster.put('n1', 'y', 'b');
-    cluster.flows((packet) => !first.includes(packet));
-    const [y, x] = [cluster.get('n3', 'y'), cluster.get('n3', 'x')].map((request) =>
-      cluster.answered(request, 'reads-own-copy'),
-    );
-    check(y === null || x === 'a', 'gap-skipped');
-    cluster.flows();
-    cluster.reads('n3', 'x', 'a', 'all-arrived');
-    cluster.reads('n3', 'y', 'b', 'all-arrived');
-  },
-};
+const waitsForGap = withReplicas<Sequential>(three, (cluster) => {
+  cluster.put('n1', 'x', 'a');
+  cluster.flows(({ to }) => to !== 'n3');
+  const first = cluster.onTheirWay;
+  cluster.put('n1', 'y', 'b');
+  cluster.flows((packet) => !first.includes(packet));
+  const [y, x] = [cluster.get('n3', 'y'), cluster.get('n3', 'x')].map((request) =>
+    cluster.answered(request, 'reads-own-copy'),
+  );
+  check(y === null || x === 'a', 'gap-skipped');
+  cluster.flows();
+  cluster.reads('n3', 'x', 'a', 'all-arrived');
+  cluster.reads('n3', 'y', 'b', 'all-arrived');
+});
 
 /** A copy of a write arrives after many other writes, some of them by the same client. */
-const repeatedMuchLater: ReplicaScenario<Sequential> = {
-  nodes: two,
-  act(cluster) {
-    const own = client('c1');
-    const forwards = cluster.sentIn(() => cluster.put('n2', 'x', 'a', own));
-    const copies = cluster.copies(forwards);
+const repeatedMuchLater = withReplicas<Sequential>(two, (cluster) => {
+  const own = client('c1');
+  const forwards = cluster.sentIn(() => cluster.put('n2', 'x', 'a', own));
+  const copies = cluster.copies(forwards);
+  cluster.flows((packet) => !copies.includes(packet));
+  for (let i = 1; i <= 60; i++) {
+    // Request 11 of c1 and request 1 of c11 are different writes.
+    const put = cluster.put('n2', 'x', `v${i}`, i % 2 === 0 ? own : client(`c1${i}`));
     cluster.flows((packet) => !copies.includes(packet));
-    for (let i = 1; i <= 60; i++) {
-      // Request 11 of c1 and request 1 of c11 are different writes.
-      const put = cluster.put('n2', 'x', `v${i}`, i % 2 === 0 ? own : client(`c1${i}`));
-      cluster.flows((packet) => !copies.includes(packet));
-      cluster.answered(put, 'new-write');
-    }
-    cluster.flows();
-    for (const node of two) cluster.reads(node, 'x', 'v60', 'old-copy');
-  },
-};
+    cluster.answered(put, 'new-write');
+  }
+  cluster.flows();
+  for (const node of two) cluster.reads(node, 'x', 'v60', 'old-copy');
+});
 
-const repeatedOrdered: ReplicaScenario<Sequential> = {
-  nodes: two,
-  act(cluster) {
-    const put = cluster.put('n1', 'x', 'a');
-    cluster.flows(({ to }) => to !== 'n2');
-    const copies = cluster.copies(cluster.onTheirWay);
-    cluster.put('n1', 'x', 'b');
-    cluster.flows((packet) => !copies.includes(packet));
-    cluster.flows();
-    cluster.answered(put, 'all-arrived');
-    cluster.reads('n2', 'x', 'b', 'old-copy');
-    cluster.put('n1', 'x', 'c');
-    cluster.flows();
-    cluster.reads('n2', 'x', 'c', 'counts-once');
-  },
-};
+const repeatedOrdered = withReplicas<Sequential>(two, (cluster) => {
+  const put = cluster.put('n1', 'x', 'a');
+  cluster.flows(({ to }) => to !== 'n2');
+  const copies = cluster.copies(cluster.onTheirWay);
+  cluster.put('n1', 'x', 'b');
+  cluster.flows((packet) => !copies.includes(packet));
+  cluster.flows();
+  cluster.answered(put, 'all-arrived');
+  cluster.reads('n2', 'x', 'b', 'old-copy');
+  cluster.put('n1', 'x', 'c');
+  cluster.flows();
+  cluster.reads('n2', 'x', 'c', 'counts-once');
+});
 
 /** A replica must not show a write that has no number yet. Another write could still get a smaller number and change the order. */
-const notShownWithoutNumber: ReplicaScenario<Sequential> = {
-  nodes: two,
-  act(cluster) {
-    const reader = client('c9');
-    cluster.put('n1', 'x', 'a');
-    cluster.flows(({ to }) => to !== 'n2');
-    const first = cluster.onTheirWay;
-    cluster.put('n2', 'x', 'b');
-    cluster.get('n2', 'x', reader);
-    cluster.delivers(first);
-    cluster.get('n2', 'x', reader);
-    cluster.flows();
-    cluster.reads('n2', 'x', 'b', 'all-arrived', reader);
-    checkSequential(cluster);
-  },
-};
+const notShownWithoutNumber = withReplicas<Sequential>(two, (cluster) => {
+  const reader = client('c9');
+  cluster.put('n1', 'x', 'a');
+  cluster.flows(({ to }) => to !== 'n2');
+  const first = cluster.onTheirWay;
+  cluster.put('n2', 'x', 'b');
+  cluster.get('n2', 'x', reader);
+  cluster.delivers(first);
+  cluster.get('n2', 'x', reader);
+  cluster.flows();
+  cluster.reads('n2', 'x', 'b', 'all-arrived', reader);
+  checkSequential(cluster);
+});
 
 /** The replica that received the request replies to the client. */
-const repliesWhereAsked: ReplicaScenario<Sequential> = {
-  nodes: three,
-  act(cluster) {
-    const own = client('c1');
-    for (const value of ['a', 'a', null]) {
-      const put = cluster.put('n3', 'x', value, own);
-      cluster.flows(({ to }) => to !== 'n3');
-      cluster.unanswered(put, 'not-applied-here');
-      cluster.flows();
-      cluster.answered(put, 'new-write');
-      cluster.reads('n3', 'x', value, 'confirmed', own);
-    }
-  },
-};
-
-const repliesWhenApplied: ReplicaScenario<Sequential> = {
-  nodes: two,
-  act(cluster) {
-    const own = client('c1');
-    cluster.put('n1', 'x', 'a');
-    cluster.flows(({ to }) => to !== 'n2');
-    const first = cluster.onTheirWay;
-    const put = cluster.put('n2', 'y', 'b', own);
-    cluster.flows((packet) => !first.includes(packet));
-    // The sequencer may have sent the first write again, and then n2 can apply both.
-    const isApplied = cluster.answered(cluster.get('n2', 'y'), 'reads-own-copy') === 'b';
-    if (!isApplied) cluster.unanswered(put, 'not-applied-here');
+const repliesWhereAsked = withReplicas<Sequential>(three, (cluster) => {
+  const own = client('c1');
+  for (const value of ['a', 'a', null]) {
+    const put = cluster.put('n3', 'x', value, own);
+    cluster.flows(({ to }) => to !== 'n3');
+    cluster.unanswered(put, 'not-applied-here');
     cluster.flows();
-    cluster.answered(put, 'all-arrived');
-  },
-};
+    cluster.answered(put, 'new-write');
+    cluster.reads('n3', 'x', value, 'confirmed', own);
+  }
+});
+
+const repliesWhenApplied = withReplicas<Sequential>(two, (cluster) => {
+  const own = client('c1');
+  cluster.put('n1', 'x', 'a');
+  cluster.flows(({ to }) => to !== 'n2');
+  const first = cluster.onTheirWay;
+  const put = cluster.put('n2', 'y', 'b', own);
+  cluster.flows((packet) => !first.includes(packet));
+  // The sequencer may have sent the first write again, and then n2 can apply both.
+  const isApplied = cluster.answered(cluster.get('n2', 'y'), 'reads-own-copy') === 'b';
+  if (!isApplied) cluster.unanswered(put, 'not-applied-here');
+  cluster.flows();
+  cluster.answered(put, 'all-arrived');
+});

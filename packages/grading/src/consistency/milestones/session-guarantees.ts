@@ -14,6 +14,7 @@ import {
   three,
   two,
   updatesWith,
+  withReplicas,
 } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['newest', 'mergeClocks', 'compareClocks', 'onCausalGet', 'onCausalPut', 'onUpdate'];
@@ -49,81 +50,66 @@ export const sessionsKept: MilestoneTest<Consistency> = (stage, randomOptions) =
 
 const keys = ['x', 'y'];
 
-const readYourWrites: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const moving = client('c1');
-    cluster.put('n1', 'x', 'a', moving);
-    const read = cluster.get('n2', 'x', moving);
-    cluster.unanswered(read, 'client-saw-more');
-    cluster.flows();
-    cluster.found(read, 'a', 'client-saw-no-more');
-  },
-};
+const readYourWrites = withReplicas<Causal>(two, (cluster) => {
+  const moving = client('c1');
+  cluster.put('n1', 'x', 'a', moving);
+  const read = cluster.get('n2', 'x', moving);
+  cluster.unanswered(read, 'client-saw-more');
+  cluster.flows();
+  cluster.found(read, 'a', 'client-saw-no-more');
+});
 
-const monotonicReads: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows(updatesWith('a', 'n2'));
-    const moving = client('c9');
-    cluster.reads('n2', 'x', 'a', 'update-arrived', moving);
-    const read = cluster.get('n3', 'x', moving);
-    cluster.unanswered(read, 'client-saw-more');
-    cluster.flows(updatesWith('a', 'n3'));
-    cluster.found(read, 'a', 'client-saw-no-more');
-  },
-};
+const monotonicReads = withReplicas<Causal>(three, (cluster) => {
+  cluster.put('n1', 'x', 'a');
+  cluster.flows(updatesWith('a', 'n2'));
+  const moving = client('c9');
+  cluster.reads('n2', 'x', 'a', 'update-arrived', moving);
+  const read = cluster.get('n3', 'x', moving);
+  cluster.unanswered(read, 'client-saw-more');
+  cluster.flows(updatesWith('a', 'n3'));
+  cluster.found(read, 'a', 'client-saw-no-more');
+});
 
 /** One client deletes x at n1, and another one sees this. n2 still has the old value, and must not return it to them. */
-const deletionWasSeen: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    const [writer, reader] = [client('c8'), client('c9')];
-    cluster.put('n1', 'x', null, writer);
-    cluster.reads('n1', 'x', null, 'deleted', reader);
-    const reads = [writer, reader].map((moving) => cluster.get('n2', 'x', moving));
-    for (const read of reads) cluster.unanswered(read, 'client-saw-more');
-    cluster.flows();
-    for (const read of reads) cluster.found(read, null, 'deleted');
-  },
-};
+const deletionWasSeen = withReplicas<Causal>(two, (cluster) => {
+  cluster.put('n1', 'x', 'a');
+  cluster.flows();
+  const [writer, reader] = [client('c8'), client('c9')];
+  cluster.put('n1', 'x', null, writer);
+  cluster.reads('n1', 'x', null, 'deleted', reader);
+  const reads = [writer, reader].map((moving) => cluster.get('n2', 'x', moving));
+  for (const read of reads) cluster.unanswered(read, 'client-saw-more');
+  cluster.flows();
+  for (const read of reads) cluster.found(read, null, 'deleted');
+});
 
-const monotonicWrites: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    const moving = client('c1');
-    cluster.put('n1', 'x', 'first', moving);
-    const second = cluster.put('n2', 'y', 'second', moving);
-    cluster.flows(updatesWith('second', 'n3'));
-    cluster.reads('n3', 'y', null, 'cause-missing');
-    cluster.flows();
-    cluster.answered(second, 'all-arrived');
-    cluster.reads('n3', 'x', 'first', 'all-arrived');
-    cluster.reads('n3', 'y', 'second', 'all-arrived');
-  },
-};
+const monotonicWrites = withReplicas<Causal>(three, (cluster) => {
+  const moving = client('c1');
+  cluster.put('n1', 'x', 'first', moving);
+  const second = cluster.put('n2', 'y', 'second', moving);
+  cluster.flows(updatesWith('second', 'n3'));
+  cluster.reads('n3', 'y', null, 'cause-missing');
+  cluster.flows();
+  cluster.answered(second, 'all-arrived');
+  cluster.reads('n3', 'x', 'first', 'all-arrived');
+  cluster.reads('n3', 'y', 'second', 'all-arrived');
+});
 
 /** One client writes a post, another client a reply to it. A third client must not see the reply without the post. */
-const writesFollowReads: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    cluster.put('n1', 'x', 'post');
-    const moving = client('c9');
-    cluster.reads('n1', 'x', 'post', 'written-here', moving);
-    const reply = cluster.put('n2', 'y', 'reply', moving);
-    cluster.flows(updatesWith('reply', 'n3'));
-    cluster.reads('n3', 'y', null, 'cause-missing');
-    cluster.flows(updatesWith('post', 'n2'));
-    cluster.flows(updatesWith('reply', 'n3'));
-    cluster.reads('n3', 'y', null, 'cause-missing');
-    cluster.flows();
-    cluster.answered(reply, 'all-arrived');
-    cluster.reads('n3', 'y', 'reply', 'all-arrived');
-  },
-};
+const writesFollowReads = withReplicas<Causal>(three, (cluster) => {
+  cluster.put('n1', 'x', 'post');
+  const moving = client('c9');
+  cluster.reads('n1', 'x', 'post', 'written-here', moving);
+  const reply = cluster.put('n2', 'y', 'reply', moving);
+  cluster.flows(updatesWith('reply', 'n3'));
+  cluster.reads('n3', 'y', null, 'cause-missing');
+  cluster.flows(updatesWith('post', 'n2'));
+  cluster.flows(updatesWith('reply', 'n3'));
+  cluster.reads('n3', 'y', null, 'cause-missing');
+  cluster.flows();
+  cluster.answered(reply, 'all-arrived');
+  cluster.reads('n3', 'y', 'reply', 'all-arrived');
+});
 
 const waitingWriteRunsOnce = (value: string | null): ReplicaScenario<Causal> => ({
   nodes: two,
@@ -142,51 +128,42 @@ const waitingWriteRunsOnce = (value: string | null): ReplicaScenario<Causal> => 
   },
 });
 
-const newClientDoesNotWait: ReplicaScenario<Causal> = {
-  nodes: two,
-  act(cluster) {
-    const moving = client('c8');
-    cluster.put('n1', 'x', 'a', moving);
-    const waits = cluster.get('n2', 'x', moving);
-    cluster.reads('n2', 'x', null, 'client-saw-no-more');
-    cluster.answered(cluster.put('n2', 'y', 'b'), 'client-saw-no-more');
-    cluster.flows();
-    cluster.found(waits, 'a', 'client-saw-no-more');
-  },
-};
+const newClientDoesNotWait = withReplicas<Causal>(two, (cluster) => {
+  const moving = client('c8');
+  cluster.put('n1', 'x', 'a', moving);
+  const waits = cluster.get('n2', 'x', moving);
+  cluster.reads('n2', 'x', null, 'client-saw-no-more');
+  cluster.answered(cluster.put('n2', 'y', 'b'), 'client-saw-no-more');
+  cluster.flows();
+  cluster.found(waits, 'a', 'client-saw-no-more');
+});
 
 /** The client has seen a write of n1 and a write of n2. n3 must have both before it replies to this client. */
-const waitsForEverything: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    const moving = client('c9');
-    cluster.put('n1', 'x', 'a');
-    cluster.put('n2', 'y', 'b');
-    cluster.flows(updatesWith('b', 'n1'));
-    cluster.reads('n1', 'x', 'a', 'written-here', moving);
-    cluster.reads('n1', 'y', 'b', 'update-arrived', moving);
-    const read = cluster.get('n3', 'y', moving);
-    cluster.flows(updatesWith('a', 'n3'));
-    cluster.unanswered(read, 'client-saw-more');
-    cluster.flows(updatesWith('b', 'n3'));
-    cluster.found(read, 'b', 'client-saw-no-more');
-  },
-};
+const waitsForEverything = withReplicas<Causal>(three, (cluster) => {
+  const moving = client('c9');
+  cluster.put('n1', 'x', 'a');
+  cluster.put('n2', 'y', 'b');
+  cluster.flows(updatesWith('b', 'n1'));
+  cluster.reads('n1', 'x', 'a', 'written-here', moving);
+  cluster.reads('n1', 'y', 'b', 'update-arrived', moving);
+  const read = cluster.get('n3', 'y', moving);
+  cluster.flows(updatesWith('a', 'n3'));
+  cluster.unanswered(read, 'client-saw-more');
+  cluster.flows(updatesWith('b', 'n3'));
+  cluster.found(read, 'b', 'client-saw-no-more');
+});
 
 /** Each client waits only for the writes that it has seen. */
-const manyClientsWait: ReplicaScenario<Causal> = {
-  nodes: three,
-  act(cluster) {
-    const [first, second] = [client('c8'), client('c9')];
-    cluster.put('n1', 'x', 'a', first);
-    cluster.put('n2', 'y', 'b', second);
-    const long = Array.from({ length: 12 }, (_, i) => cluster.get('n3', 'x', { ...first, name: `d${i + 1}` }));
-    const short = cluster.get('n3', 'y', second);
-    for (const read of [...long, short]) cluster.unanswered(read, 'client-saw-more');
-    cluster.flows(updatesWith('b', 'n3'));
-    cluster.found(short, 'b', 'client-saw-no-more');
-    for (const read of long) cluster.unanswered(read, 'client-saw-more');
-    cluster.flows();
-    for (const read of long) cluster.found(read, 'a', 'all-arrived');
-  },
-};
+const manyClientsWait = withReplicas<Causal>(three, (cluster) => {
+  const [first, second] = [client('c8'), client('c9')];
+  cluster.put('n1', 'x', 'a', first);
+  cluster.put('n2', 'y', 'b', second);
+  const long = Array.from({ length: 12 }, (_, i) => cluster.get('n3', 'x', { ...first, name: `d${i + 1}` }));
+  const short = cluster.get('n3', 'y', second);
+  for (const read of [...long, short]) cluster.unanswered(read, 'client-saw-more');
+  cluster.flows(updatesWith('b', 'n3'));
+  cluster.found(short, 'b', 'client-saw-no-more');
+  for (const read of long) cluster.unanswered(read, 'client-saw-more');
+  cluster.flows();
+  for (const read of long) cluster.found(read, 'a', 'all-arrived');
+});

@@ -9,7 +9,7 @@ import { primary } from '../kinds.ts';
 import { primaryDies } from '../primary-dies.ts';
 import { randomWalk } from '../random-walk.ts';
 import { type Cluster, formatRequest, type MessageFilter } from '../replica-cluster.ts';
-import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two } from '../scenarios.ts';
+import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two, withReplicas } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated', 'onView'];
 
@@ -72,13 +72,10 @@ function replaces(cluster: Cluster<PrimaryBackup>, dead: string, random: Random)
   cluster.says(alive, view(2, alive, null));
 }
 
-const withoutBackup: ReplicaScenario<PrimaryBackup> = {
-  nodes: ['n1'],
-  act(cluster) {
-    cluster.answered(cluster.put('n1', 'x', 'a'), 'no-backup');
-    cluster.reads('n1', 'x', 'a', 'confirmed');
-  },
-};
+const withoutBackup = withReplicas<PrimaryBackup>(['n1'], (cluster) => {
+  cluster.answered(cluster.put('n1', 'x', 'a'), 'no-backup');
+  cluster.reads('n1', 'x', 'a', 'confirmed');
+});
 
 const lastValues = [
   ['b', 'confirmed'],
@@ -114,19 +111,18 @@ const readsAndWrites = ([value, reason]: ExpectedValue): ReplicaScenario<Primary
  * The backup has not received a write. The primary must not return its value to a reader, because the write is lost if the primary
  * dies.
  */
-const readsOnlyConfirmedWrites: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const put = cluster.put('n1', 'x', 'a');
-    const early = cluster.get('n1', 'x');
-    cluster.loses();
-    cluster.sim.crash('n1');
-    cluster.givesUp(put);
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.reads('n2', 'x', null, 'not-received');
-    check(early.answer?.kind !== 'answered' || early.answer.value === null, 'read-of-lost-write');
-  },
-};
+const readsOnlyConfirmedWrites = withReplicas<PrimaryBackup>(two, (cluster) => {
+  const put = cluster.put('n1', 'x', 'a');
+  const early = cluster.get('n1', 'x');
+  cluster.loses();
+  cluster.sim.crash('n1');
+  cluster.givesUp(put);
+  cluster.says('n2', view(2, 'n2', null));
+  cluster.reads('n2', 'x', null, 'not-received');
+  check(early.answer?.kind !== 'answered' || early.answer.value === null, 'read-of-lost-write', {
+    client: early.client.name,
+  });
+});
 
 /**
  * Writes arrive at the backup in reverse order. The primary must not confirm any of them before the first one has
@@ -152,53 +148,47 @@ const reversedMessages = (between: readonly (string | null)[]): ReplicaScenario<
   },
 });
 
-const repeatedReplicate: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
-    const copies = cluster.copies(first);
-    cluster.flows((packet) => !copies.includes(packet));
-    const put = cluster.put('n1', 'x', 'b');
-    cluster.unanswered(put, 'backup-behind');
-    cluster.flows((packet) => !copies.includes(packet));
-    cluster.flows();
-    cluster.sim.crash('n1');
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.reads('n2', 'x', 'b', 'old-copy');
-  },
-};
+const repeatedReplicate = withReplicas<PrimaryBackup>(two, (cluster) => {
+  const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
+  const copies = cluster.copies(first);
+  cluster.flows((packet) => !copies.includes(packet));
+  const put = cluster.put('n1', 'x', 'b');
+  cluster.unanswered(put, 'backup-behind');
+  cluster.flows((packet) => !copies.includes(packet));
+  cluster.flows();
+  cluster.sim.crash('n1');
+  cluster.says('n2', view(2, 'n2', null));
+  cluster.reads('n2', 'x', 'b', 'old-copy');
+});
 
 /** A repeated confirmation does not confirm later writes. */
-const repeatedReplicated: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows(({ to }) => to === 'n2');
-    const copies = cluster.copies(cluster.onTheirWay);
-    cluster.flows((packet) => !copies.includes(packet));
-    const second = cluster.put('n1', 'x', 'b');
-    cluster.flows(({ to }) => to !== 'n2');
-    cluster.unanswered(second, 'backup-behind');
-    cluster.flows();
-    cluster.answered(second, 'all-arrived');
-    cluster.reads('n1', 'x', 'b', 'confirmed');
-  },
-};
+const repeatedReplicated = withReplicas<PrimaryBackup>(two, (cluster) => {
+  cluster.put('n1', 'x', 'a');
+  cluster.flows(({ to }) => to === 'n2');
+  const copies = cluster.copies(cluster.onTheirWay);
+  cluster.flows((packet) => !copies.includes(packet));
+  const second = cluster.put('n1', 'x', 'b');
+  cluster.flows(({ to }) => to !== 'n2');
+  cluster.unanswered(second, 'backup-behind');
+  cluster.flows();
+  cluster.answered(second, 'all-arrived');
+  cluster.reads('n1', 'x', 'b', 'confirmed');
+});
 
-const backupRefusesClients: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const put = cluster.put('n2', 'x', 'a');
-    const get = cluster.get('n2', 'x');
+const backupRefusesClients = withReplicas<PrimaryBackup>(two, (cluster) => {
+  for (const ask of [{ key: 'x', value: 'a' }, { key: 'x' }]) {
+    const request = cluster.ask('n2', ask);
     cluster.flows();
-    for (const pendingRequest of [put, get])
-      check(pendingRequest.answer?.kind === 'refused', 'backup-answered', { request: formatRequest(pendingRequest) });
-    cluster.reads('n1', 'x', null, 'refused');
-    cluster.sim.crash('n1');
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.reads('n2', 'x', null, 'refused');
-  },
-};
+    check(request.answer?.kind === 'refused', 'backup-answered', {
+      client: request.client.name,
+      request: formatRequest(ask),
+    });
+  }
+  cluster.reads('n1', 'x', null, 'refused');
+  cluster.sim.crash('n1');
+  cluster.says('n2', view(2, 'n2', null));
+  cluster.reads('n2', 'x', null, 'refused');
+});
 
 const backupDies = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBackup> => ({
   nodes: two,
@@ -216,30 +206,24 @@ const backupDies = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBack
   },
 });
 
-const lateMessagesOfDeadPrimary: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    const lost = cluster.put('n1', 'x', 'a');
-    const copies = cluster.copies(cluster.onTheirWay);
-    cluster.sim.crash('n1');
-    cluster.givesUp(lost);
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.delivers(copies);
-    cluster.reads('n2', 'x', null, 'older-view');
-    cluster.answered(cluster.put('n2', 'x', 'b'), 'no-backup');
-    cluster.flows();
-    cluster.reads('n2', 'x', 'b', 'older-view');
-  },
-};
+const lateMessagesOfDeadPrimary = withReplicas<PrimaryBackup>(two, (cluster) => {
+  const lost = cluster.put('n1', 'x', 'a');
+  const copies = cluster.copies(cluster.onTheirWay);
+  cluster.sim.crash('n1');
+  cluster.givesUp(lost);
+  cluster.says('n2', view(2, 'n2', null));
+  cluster.delivers(copies);
+  cluster.reads('n2', 'x', null, 'older-view');
+  cluster.answered(cluster.put('n2', 'x', 'b'), 'no-backup');
+  cluster.flows();
+  cluster.reads('n2', 'x', 'b', 'older-view');
+});
 
-const olderView: ReplicaScenario<PrimaryBackup> = {
-  nodes: two,
-  act(cluster) {
-    cluster.put('n1', 'x', 'a');
-    cluster.flows();
-    cluster.sim.crash('n1');
-    cluster.says('n2', view(2, 'n2', null));
-    cluster.says('n2', view(1, 'n1', 'n2'));
-    cluster.reads('n2', 'x', 'a', 'older-view');
-  },
-};
+const olderView = withReplicas<PrimaryBackup>(two, (cluster) => {
+  cluster.put('n1', 'x', 'a');
+  cluster.flows();
+  cluster.sim.crash('n1');
+  cluster.says('n2', view(2, 'n2', null));
+  cluster.says('n2', view(1, 'n1', 'n2'));
+  cluster.reads('n2', 'x', 'a', 'older-view');
+});

@@ -1,5 +1,6 @@
 /** All texts of stage 02 in English. `mistakes.en.ts` defines the ids of its mistakes and the values in their texts. */
 import type { StageTexts } from '../../texts/texts.ts';
+import { events } from './events.ts';
 import { mistakes } from './mistakes.en.ts';
 
 export const en = {
@@ -79,7 +80,7 @@ export const en = {
     },
     'strongest-model': {
       title: 'Find the strongest model that allows a history',
-      rule: 'README, section Histories: the definitions of the four models',
+      rule: 'README, step 7: the definitions of the four models',
       hints: [
         'Draw the history with one line for each process. Is there one order of all operations that explains every read?',
         'Each of the first three models requires one order of operations. The models differ in two points: which operations this order contains, and which pairs of operations must keep their order.',
@@ -97,4 +98,5 @@ export const en = {
     },
   },
   mistakes,
+  events,
 } satisfies StageTexts;

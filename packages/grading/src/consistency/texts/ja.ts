@@ -1,6 +1,7 @@
 /** All texts of stage 02 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
+import { japaneseEvents } from './events.ts';
 import { mistakes } from './mistakes.ja.ts';
 
 export const ja: Translation<typeof en> = {
@@ -80,7 +81,7 @@ export const ja: Translation<typeof en> = {
     },
     'strongest-model': {
       title: '履歴が満たす最も強いモデルを見つける',
-      rule: '課題の「履歴」：4 つのモデルの定義',
+      rule: '課題のステップ 7：4 つのモデルの定義',
       hints: [
         'プロセスごとに 1 本の線で履歴を描いてください。すべての読み取りを説明できる、全操作の順序はありますか。',
         '最初の 3 つのモデルは、どれも順序を求めます。違うのは、順序に含まれる操作と、順番を守る必要のある組です。',
@@ -98,4 +99,5 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes,
+  events: japaneseEvents,
 };

@@ -53,6 +53,13 @@ const hints: TopicHints = {
   cas: 'When does a `cas` write? Does your code compare this with the recorded result?',
 };
 
+const modelReasons: Readonly<Record<string, string>> = {
+  linearizable: 'There is a valid order of all operations that also follows their times.',
+  sequential: 'There is a valid order that keeps the order of each process. But no valid order follows the times.',
+  causal: 'Each process has its own valid order in which causes come first. But no single order fits all processes.',
+  eventual: 'At least one process has no valid order in which causes come first. So the history is not even causal.',
+};
+
 export const mistakes = {
   // Functions that return a result
   'argument-changed': ({ name, path }: { name: string; path: string }) => ({
@@ -97,7 +104,7 @@ export const mistakes = {
   }),
   'wrong-model': ({ found, expected }: { found: string; expected: string }) => ({
     found: `\`strongestModel\` returned ${found} for this history.`,
-    expected: `"${expected}".`,
+    expected: `"${expected}". ${modelReasons[expected] ?? ''}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'Does each process get its own order, with all writes and only its own reads? Does this order follow every chain of causes, and nothing else?',
@@ -133,8 +140,8 @@ export const mistakes = {
     ...hintFor(reason, hints),
   }),
   'wrong-value': ({ client, node, key, found, expected, reason }: Read) => ({
-    found: `${client} read ${key} at ${node} and received ${found}.`,
-    expected: `${expected}, because ${reasons[reason]}.`,
+    found: `Client ${client} read ${key} at replica ${node}. ${node} replied with ${found}.`,
+    expected: `${node} replies with ${expected}, because ${reasons[reason]}.`,
     ...hintFor(reason, hints),
     ...(reason === 'writer-knew-a' && {
       rule: 'A new write wins against the stored version',
@@ -169,9 +176,9 @@ export const mistakes = {
     hint: 'Which `value` does your reply to a Put contain?',
     isNote: true,
   }),
-  'backup-answered': ({ request }: { request: string }) => ({
-    found: `A client sent \`${request}\` to n2, the backup, and was not refused.`,
-    expected: '`Refused` at once, because only the primary serves clients.',
+  'backup-answered': ({ request }: { client: string; request: string }) => ({
+    found: `n2 is the backup. A client sent \`${request}\` to n2. n2 did not refuse the request.`,
+    expected: 'n2 replies with `Refused`, because only the primary serves clients.',
     hint: 'How does a replica know that it is not the primary?',
   }),
 
@@ -217,7 +224,7 @@ export const mistakes = {
     found: 'n3 applied write 2, although write 1 has not arrived.',
     expected: 'write 2 waits for write 1.',
   }),
-  'read-of-lost-write': () => ({
+  'read-of-lost-write': (_: { client: string }) => ({
     found: 'n1 returned a value that its backup did not have. Then n1 died, and the write was lost.',
     expected: 'n1 returns a value only when its backup has confirmed the write.',
   }),

@@ -41,6 +41,13 @@ const hints: TopicHints = {
   cas: '`cas` が書き込むのはどんなときですか。それを記録された結果と比べていますか。',
 };
 
+const modelReasons: Readonly<Record<string, string>> = {
+  linearizable: '時刻の前後も守る、全操作の正しい順序があります。',
+  sequential: '各プロセスの順番を守る正しい順序があります。しかし、時刻の前後を守る正しい順序はありません。',
+  causal: 'プロセスごとには、原因が先に来る正しい順序があります。しかし、全プロセスに共通の順序はありません。',
+  eventual: '原因が先に来る正しい順序のないプロセスがあります。そのため、causal でもありません。',
+};
+
 export const mistakes: MistakesTranslation<typeof en> = {
   // Functions that return a result
   'argument-changed': ({ name, path }) => ({
@@ -84,7 +91,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'wrong-model': ({ found, expected }) => ({
     found: `\`strongestModel\` が、この履歴に対して ${found} を返しました。`,
-    expected: `"${expected}" を返します。`,
+    expected: `"${expected}" を返します。${modelReasons[expected] ?? ''}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'プロセスごとに、すべての書き込みとそのプロセスの読み取りだけを並べていますか。順序の制約は、原因と結果のつながりと過不足なく一致しますか。',

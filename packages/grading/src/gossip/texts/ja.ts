@@ -95,7 +95,7 @@ export const ja: Translation<typeof en> = {
     ...probeMistakes,
     'wrong-precedence': ({ node, known, heard, result, expected }) => ({
       found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
-      expected: `${stated(expected)} です。`,
+      expected: `${stated(expected)} です。${known.incarnation === heard.incarnation ? 'インカーネーションが同じなら、上位の状態' : '大きいインカーネーション'}が勝ちます。`,
       hint: '先にインカーネーションを、次に状態を比べます。`from` は結果に影響しません。更新が勝ったとき、両方を保存していますか。',
     }),
     'new-member-ignored': ({ node, member, status }) => ({
@@ -157,7 +157,7 @@ export const ja: Translation<typeof en> = {
     }),
     'sent-too-often': ({ node, update, times, limit }) => ({
       found: `${node} は更新 \`${update}\` を ${times} 回送りました。`,
-      expected: `約 log n 回送ります。ここでは \`retransmitLimit\` は ${limit} を返します。`,
+      expected: `約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
       hint: '`sent` を増やしたり 0 に戻したりするのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
     }),
     'never-silent': ({ node }) => ({
@@ -183,7 +183,7 @@ export const ja: Translation<typeof en> = {
     }),
     'update-dropped': ({ node, update, times, limit }) => ({
       found: `${node} が更新 \`${update}\` を送ったのは ${times} 回でした。`,
-      expected: `約 log n 回送ります。ここでは \`retransmitLimit\` は ${limit} を返します。`,
+      expected: `約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
       hint: 'この更新を `sent: 0` で `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
     }),
     'leaves-silently': ({ node, incarnation }) => ({
