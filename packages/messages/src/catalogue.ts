@@ -14,3 +14,9 @@ export type Translation<Source extends Record<string, string>, Text extends Reco
       : `{${Exclude<Placeholders<Source[Key]>, Placeholders<Text[Key]>>}} of the English text is missing`
     : string;
 };
+
+type Merged<Parts> = Parts extends [infer First, ...infer Rest] ? First & Merged<Rest> : unknown;
+
+/** Joins the parts of a catalogue. V8 stores an object without a prototype as a hash table, which fills faster than a spread. */
+export const mergeTexts = <Parts extends object[]>(...parts: Parts): Merged<Parts> =>
+  Object.assign(Object.create(null), ...parts);
