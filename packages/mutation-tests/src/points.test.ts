@@ -3,9 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { gradedFiles, readPoints } from './points.ts';
 import { stages } from './stages.ts';
 
-const withTable = stages.filter((stage) => readPoints(stage).size > 0);
-
-describe.each(withTable)('points.txt of $name', (stage) => {
+describe.each(stages)('points.txt of $name', (stage) => {
   const rows = [...readPoints(stage).values()].map((line) => {
     const [file = '', points, ...rest] = line.split(' ');
     return { file, points: Number(points), failed: rest.filter((word) => !word.startsWith('note:')) };
