@@ -1,7 +1,7 @@
 /** Explores three nodes with every loss, repetition and delay of messages, every timer, and a crash at any point. */
 import { type Election, electionSafety, noPast, type Past, type Raft, type Term } from '@weekend/raft';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
-import { formatRun } from '../raft/format-run.ts';
+import { formatElectionRun } from '../raft/format-run.ts';
 import { property } from '../raft/properties.ts';
 import type { RuleViolation } from '../suite.ts';
 import { electionRestriction } from './invariants.ts';
@@ -11,7 +11,7 @@ const nodes = names(3);
 
 /** Explores one term, beginning with the start of the nodes. */
 export const oneTerm = (stage: Election): RuleViolation | undefined =>
-  everyOrder<Raft, Past>({ ...among(stage), within: upTo(1), crashes: 1, invariants: [safety] }, formatRun);
+  everyOrder<Raft, Past>({ ...among(stage), within: upTo(1), crashes: 1, invariants: [safety] }, formatElectionRun);
 
 /**
  * One node has more entries. The two others have fewer, but their last entry has a newer term, so their logs are more up to
@@ -23,7 +23,7 @@ export const byLogs = (stage: Election): RuleViolation | undefined => {
   const start = { nodes: Object.fromEntries(nodes.map((node) => [node, { saved: saved(node) }])) };
   return everyOrder<Raft, Past>(
     { ...among(stage), start, within: upTo(3), invariants: [safety, restriction] },
-    formatRun,
+    formatElectionRun,
   );
 };
 

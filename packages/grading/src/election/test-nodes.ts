@@ -7,7 +7,7 @@ import { type Address, checkHandlers, type Protocol, type Trace } from '@weekend
 import type { Election, Raft } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { standing } from '../raft/check.ts';
-import { formatRun } from '../raft/format-run.ts';
+import { formatElectionRun } from '../raft/format-run.ts';
 import { ofKind, preVoteReply, vote } from '../raft/messages.ts';
 import { type RandomScenario, runScenarios, Scenario } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
@@ -46,7 +46,7 @@ export function runElectionScenarios(
           act: (testNodes: TestNodes, events: readonly number[]) => each.act(testNodes.withoutHandlerChecks(), events),
         },
   );
-  return runScenarios<Raft, TestNodes>(formatRun, sampled, (scenario) => new TestNodes(scenario, written));
+  return runScenarios<Raft, TestNodes>(formatElectionRun, sampled, (scenario) => new TestNodes(scenario, written));
 }
 
 export class TestNodes {

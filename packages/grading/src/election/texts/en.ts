@@ -2,7 +2,7 @@
  * All texts of stage 03 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
  * each mistake.
  */
-import { raftMistakes } from '../../raft/texts/en.ts';
+import { raftEvents, raftMistakes } from '../../raft/texts/en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { elections } from './elections.en.ts';
 import { preVote } from './pre-vote.en.ts';
@@ -114,4 +114,5 @@ export const en = {
     },
   },
   mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  events: raftEvents,
 } satisfies StageTexts;

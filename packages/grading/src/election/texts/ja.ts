@@ -1,5 +1,5 @@
 /** All texts of stage 03 in Japanese. */
-import { raftMistakes } from '../../raft/texts/ja.ts';
+import { raftEvents, raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import { elections } from './elections.ja.ts';
 import type { en } from './en.ts';
@@ -112,4 +112,5 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  events: raftEvents,
 };
