@@ -30,8 +30,10 @@ const maxSteps = 7;
 
 /** `shown`: the events of `trace` to choose from. `deciding`: the index of the event that broke the rule. */
 export function plainEvents(trace: Trace<Raft>, shown: Trace<Raft>, topic: Topic, deciding: number): PlainEvent[] {
-  const isDeciding = ([{ source }]: Step) => source === trace[deciding];
   const all = stepsOf(shown);
+  const later = new Set(trace.slice(deciding + 1));
+  const decidingLine = all.findLast(([{ source }]) => !later.has(source))?.[0];
+  const isDeciding = ([line]: Step) => line === decidingLine;
   const wins = new Set(all.filter(isWin));
   // The votes show the mistake if the last election went wrong, or if several nodes run the student's election.
   const needsVotes = (win: Step) => topic === 'election' && (isDeciding(win) || !isScenario(trace));
