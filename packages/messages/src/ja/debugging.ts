@@ -11,6 +11,8 @@ export const debuggingWords = {
   'lines-omitted': '… この前に {count} 行あります。replay コマンドで表示できます',
   'lines-of-call': '{name} が実行した行：{lines}',
   'step-entry': 'ログのエントリ {index}',
+  'report-events': 'テストで起きたこと：',
+  'report-marked-events': 'テストで起きたこと（✘ は誤りが現れた場所）：',
   'report-instead': 'ここでの正しい動作：{expected}',
   'report-events-omitted': '… この間の出来事は再現コマンドで表示できます',
   'report-ran': '{functions} で最後に実行された行：',

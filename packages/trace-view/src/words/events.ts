@@ -43,7 +43,10 @@ export function encodeEvent<S extends Shape>(event: UntimedEvent<S>): string | u
 
 function withDetails(envelope: Envelope): string {
   const { sentence, details } = encodeMessage(envelope);
-  return details === '' ? sentence : phrase('with-details', { sentence, details });
+  if (details === '') return sentence;
+  const hasNews =
+    ['updates', 'members'].some((field) => field in envelope.message) || envelope.message.kind === 'Gossip';
+  return phrase(hasNews ? 'with-news' : 'with-details', { sentence, details });
 }
 
 const timer = (node: string, name: string): string =>

@@ -1,4 +1,4 @@
-/** Describes a node's state as a few facts: those of Raft, of stage 02's replicas, and of gossip. */
+/** Describes a node's state as a few short facts, for diagrams: those of Raft, of stage 02's replicas, and of gossip. */
 import type { Address } from '@weekend/protocol';
 import { pair, version } from './messages.ts';
 import { formatTerms, phrase } from './templates.ts';
@@ -20,10 +20,13 @@ export interface RaftFields {
   };
   commitIndex: number;
   snapshot?: { lastIndex: number };
-  configurations: readonly { members: Record<'voters' | 'learners', readonly Address[]> }[];
+  configurations: readonly { members: Members }[];
 }
 
-interface OtherFields {
+type Members = Record<'voters' | 'learners', readonly Address[]>;
+
+export interface OtherFields {
+  me?: Address;
   members?: Record<Address, { status: string; incarnation: number }>;
   entries?: Record<string, Parameters<typeof version>[1]>;
   values?: Record<string, unknown>;
@@ -39,23 +42,25 @@ export function encodeFacts(state: object): Facts {
 }
 
 function* raftFacts(state: RaftFields): Generator<[string, string]> {
-  const { currentTerm: term, votedFor, log, role, commitIndex, snapshot, configurations } = state;
+  const { currentTerm: term, votedFor, log, role, commitIndex, snapshot } = state;
   yield ['role', phrase(role.kind, { term })];
   yield ['vote', votedFor === null ? phrase('no-vote') : phrase('voted-for', { node: votedFor })];
   if (role.leader) yield ['leader', phrase('follows', { node: role.leader })];
   if (snapshot) yield ['snapshot', phrase('snapshot', { index: snapshot.lastIndex })];
   yield ['log', log.length === 0 ? phrase('empty-log') : phrase('log', { terms: `[${formatTerms(log)}]` })];
   yield ['commitIndex', `commitIndex ${commitIndex}`];
-  const latest = configurations.length > 1 ? configurations.at(-1)?.members : undefined;
-  // Before stage 08, the members in the log have no effect. They would contradict the events.
-  const members = latest?.voters.every((voter) => voter === state.me || state.peers?.includes(voter))
-    ? latest
-    : undefined;
+  const members = currentMembers(state);
   for (const group of ['voters', 'learners'] as const)
     if (members?.[group].length) yield [group, phrase(group, { nodes: members[group].join(' ') })];
   for (const field of ['matchIndex', 'nextIndex'] as const)
     for (const [peer, index] of Object.entries(role[field] ?? {}))
       yield [`${field}[${peer}]`, `${field}[${peer}] ${index}`];
+}
+
+/** Before stage 08, the members in the log have no effect and would contradict the events. Then this returns undefined. */
+export function currentMembers({ configurations, me, peers }: RaftFields): Members | undefined {
+  const latest = configurations.length > 1 ? configurations.at(-1)?.members : undefined;
+  return latest?.voters.every((voter) => voter === me || peers?.includes(voter)) ? latest : undefined;
 }
 
 function* otherFacts({ members = {}, entries = {}, values = {} }: OtherFields): Generator<[string, string]> {

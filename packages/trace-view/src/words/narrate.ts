@@ -1,41 +1,89 @@
-/** Puts the events of a run into plain words, each with the facts that it changed on its node. */
+/** Puts the events of a run into plain words, each with what it changed on its node. */
 import type { Address, Shape, Trace, TraceEvent } from '@weekend/protocol';
 import { encodeEvent } from './events.ts';
-import { encodeFacts, type Facts } from './facts.ts';
-import { encodeCommands } from './messages.ts';
-import { firstItems, phrase } from './templates.ts';
+import { encodeCommands, encodeMessage } from './messages.ts';
+import { changedPredicates, encodePredicates, joinPredicates } from './node-state.ts';
+import { phrase } from './templates.ts';
 
 export interface NarrateOptions {
   /** Replaces the receiver of a message that went to several nodes. */
   receivers?: string | undefined;
   /** Whether the run is about clients. Then entries are shown by their commands, and of a node only its role. */
   isAboutClients?: boolean | undefined;
+  /** Replaces the event's own sentence. */
+  sentence?: string | undefined;
 }
+
+/** The fields of messages that decide which details a reader needs. */
+type Message = { kind: string; id?: unknown; success?: boolean; matchIndex?: number };
 
 /** Returns the encoded lines of event `index`: the test's changes to the node, if there are any, and then the event. */
 export function narrate<S extends Shape>(trace: Trace<S>, index: number, options: NarrateOptions = {}): string[] {
   const event = trace[index] as TraceEvent<S>;
-  const text = sentenceOf(event, options);
+  const text = options.sentence ?? sentenceOf(trace, index, options);
   const node = handlingNode(event);
   if (node === undefined) return [isUndelivered(trace, event) ? phrase('on-its-way', { event: text }) : text];
   const { state, setUp } = event as { state?: object; setUp?: object };
   const previous = trace.findLast((each, i) => i < index && handlingNode(each) === node && 'state' in each);
   const before = (previous as { state?: object } | undefined)?.state;
-  if (event.kind === 'boot') return [start(node, state, previous !== undefined)];
+  if (event.kind === 'boot') return [start(trace, node, state, previous !== undefined)];
   const sentence = isRepeated(trace, index) ? phrase('again', { event: text }) : text;
-  const hasOneReceiver = !options.receivers?.includes(',');
-  const facts = state && hasOneReceiver ? changedFacts(setUp ?? before, state, options.isAboutClients) : '';
-  const changedByTest = setUp ? changedFacts(before, setUp) : '';
+  const changes = state && !options.receivers?.includes(',') ? changedPredicates(setUp ?? before, state) : {};
+  const isShown = ([topic]: [string, string]): boolean =>
+    options.isAboutClients ? topic === 'role' : !isUsualIndex(topic, event);
+  const facts = joinPredicates(Object.entries(changes).flatMap((change) => (isShown(change) ? change[1] : [])));
+  const changedByTest = setUp ? joinPredicates(Object.values(changedPredicates(before, setUp))) : '';
   return [
     ...(changedByTest === '' ? [] : [phrase('set-up', { node, facts: changedByTest })]),
     facts === '' ? sentence : phrase('with-effect', { event: sentence, node, facts }),
   ];
 }
 
-function sentenceOf<S extends Shape>(event: TraceEvent<S>, { receivers, isAboutClients }: NarrateOptions): string {
+function sentenceOf<S extends Shape>(trace: Trace<S>, index: number, options: NarrateOptions): string {
+  const event = trace[index] as TraceEvent<S>;
   if (!('message' in event)) return encodeEvent(event) ?? '';
-  const merged = { ...event, to: receivers ?? event.to };
-  return (isAboutClients && event.kind !== 'drop' && encodeCommands(merged)) || (encodeEvent(merged) ?? '');
+  const merged = { ...event, to: options.receivers ?? event.to };
+  if (event.kind === 'drop') return encodeEvent(merged) ?? '';
+  if (confirmsPut(trace, event)) return phrase('put-done', { from: merged.from, to: merged.to });
+  const commands = options.isAboutClients && encodeCommands(merged);
+  if (commands) return commands;
+  return hasNeedlessDetails(trace, index) ? encodeMessage(merged).sentence : (encodeEvent(merged) ?? '');
+}
+
+const messageOf = <S extends Shape>(event: TraceEvent<S>): Message | undefined =>
+  'message' in event ? event.message : undefined;
+
+/** In stage 02, the reply to a write looks like the reply to a read of a missing key. */
+const confirmsPut = <S extends Shape>(trace: Trace<S>, reply: { to: Address; message: Message }): boolean =>
+  reply.message.kind === 'Reply' &&
+  trace.some(
+    (each) =>
+      each.kind === 'deliver' &&
+      each.from === reply.to &&
+      each.message.kind === 'Put' &&
+      messageOf(each)?.id === reply.message.id,
+  );
+
+/** Returns whether a message that the student's code sent had no bad effect, so that its other fields do not matter. */
+function hasNeedlessDetails<S extends Shape>(trace: Trace<S>, index: number): boolean {
+  const event = trace[index] as TraceEvent<S>;
+  if (event.kind !== 'send') return false;
+  const later = trace.slice(index + 1).map(messageOf);
+  if (event.message.kind === 'RequestVote') return later.some((each) => each?.kind === 'RequestVoteReply');
+  const replies = later.filter((each) => each?.kind === 'AppendEntriesReply');
+  return event.message.kind === 'AppendEntries' && replies.length > 0 && replies.every((each) => each?.success);
+}
+
+/** Returns whether a leader's `matchIndex` or `nextIndex` has the value that the event makes a reader expect. */
+function isUsualIndex<S extends Shape>(topic: string, event: TraceEvent<S>): boolean {
+  const [, field, peer] = /^(matchIndex|nextIndex)\[(.*)\]$/.exec(topic) ?? [];
+  if (field === undefined || peer === undefined) return false;
+  const reply = messageOf(event);
+  if (reply?.kind !== 'AppendEntriesReply') return field === 'nextIndex';
+  const { role } = (event as { state: { role: Record<string, Record<Address, number>> } }).state;
+  const [value, acknowledged = 0] = [role[field]?.[peer] ?? 0, reply.matchIndex];
+  const isOfSender = event.kind === 'deliver' && event.from === peer && reply.success === true;
+  return isOfSender && value === (field === 'matchIndex' ? acknowledged : acknowledged + 1);
 }
 
 /** Returns the node whose handler runs in this event. */
@@ -44,33 +92,24 @@ export function handlingNode<S extends Shape>(event: TraceEvent<S>): Address | u
   return event.kind === 'boot' || event.kind === 'timer' ? event.node : undefined;
 }
 
-function start(node: Address, state: { peers?: readonly Address[] } = {}, isRestart: boolean): string {
-  const { commitIndex: _, ...saved } = encodeFacts(state);
-  const facts = firstItems(Object.values(saved), 6).join(', ');
+function start<S extends Shape>(
+  trace: Trace<S>,
+  node: Address,
+  state: { peers?: readonly Address[] } = {},
+  isRestart: boolean,
+): string {
+  const { commitIndex: _, ...saved } = encodePredicates(state);
+  const isAskedToVote = trace.some(
+    (each) => each.kind === 'deliver' && each.to === node && /Vote$/.test(each.message.kind),
+  );
+  const shown = Object.entries(saved).filter(([topic]) => topic !== 'vote' || isAskedToVote || isRestart);
+  const facts = joinPredicates(shown.map(([, text]) => text));
   if (facts === '') return phrase(isRestart ? 'restarts' : 'starts', { node });
   if (isRestart) return phrase('restarts-as', { node, facts });
   // The members say more than the number of peers, which was set at the first start.
-  if ('voters' in saved) return phrase('starts-with', { node, facts });
+  if ('members' in saved) return phrase('starts-with', { node, facts });
   const size = (state.peers?.length ?? 0) + 1;
   return phrase(size === 1 ? 'starts-alone' : 'starts-as', { node, size, facts });
-}
-
-function changedFacts(earlier: object | undefined, later: object, onlyRole = false): string {
-  const [before, after] = [encodeFacts(earlier ?? later), encodeFacts(later)];
-  const changed = Object.keys(after).filter((topic) => isNews(topic, before, after) && (!onlyRole || topic === 'role'));
-  return firstItems(
-    changed.map((topic) => after[topic] as string),
-    4,
-  ).join(', ');
-}
-
-/** Leaves out what a reader expects anyway, such as the empty vote of a new term or the indexes of a new leader. */
-function isNews(topic: string, before: Facts, after: Facts): boolean {
-  const hasNewRole = before.role !== after.role;
-  if (topic === 'leader' || (hasNewRole && topic.includes('Index['))) return false;
-  if (hasNewRole && topic === 'vote')
-    return after.vote !== phrase('no-vote') && after.role?.includes('follower') === true;
-  return after[topic] !== before[topic];
 }
 
 /** Returns whether a sent message is for a simulated node. Scenarios deliver their messages by hand, with the id 0. */
@@ -98,6 +137,8 @@ function isRepeated<S extends Shape>(trace: Trace<S>, index: number): boolean {
   return earlier.some((each) => 'id' in each && original(each.id) === id);
 }
 
-/** Returns all facts of a node as an encoded line, for a run that begins in the middle. */
-export const encodeState = (node: Address, state: object): string =>
-  `${node}: ${Object.values(encodeFacts(state)).slice(0, 5).join(', ')}`;
+/** Returns a node's state as an encoded line, for a run that begins in the middle. */
+export function encodeState(node: Address, state: object): string {
+  const { role = '', log = '', commitIndex = '' } = encodePredicates(state);
+  return phrase('at-first', { node, facts: joinPredicates([role, log, commitIndex]) });
+}

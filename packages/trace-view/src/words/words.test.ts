@@ -8,7 +8,7 @@ const request = { kind: 'RequestVote', term: 5, candidateId: 'n2', lastLogIndex:
 test('a message has a sentence, details and a label', () => {
   expect(describeMessage({ from: 'n2', to: 'n1', message: request }, 'en')).toEqual({
     sentence: 'n2 asks n1 for a vote in term 5',
-    details: 'last entry: 4 of term 3',
+    details: 'lastLogIndex 4, lastLogTerm 3',
     label: 'vote request, term 5',
   });
   expect(describeMessage({ from: 'n2', to: 'n1', message: request }, 'ja').sentence).toBe(
@@ -19,7 +19,7 @@ test('a message has a sentence, details and a label', () => {
 test('an empty session and an empty value are visible', () => {
   const message = { kind: 'Request', id: { session: '', seq: 1 }, ask: { kind: 'put', key: 'x', value: '' } };
   expect(describeEvent({ kind: 'drop', why: 'lost', id: 1, from: 'c1', to: 'n1', message }, 'en')).toBe(
-    'Lost: c1 sends n1 the request put x = "" (session "", request 1)',
+    'c1 asks n1 to put x = "" (session "", request 1). The message is lost',
   );
 });
 
@@ -27,7 +27,7 @@ test.each([{ kind: 'AppendEntries' }, { kind: 'Hello' }, { kind: 'constructor' }
   '%j is named by its kind',
   (message) => {
     expect(describeMessage({ from: 'a', to: 'b', message }, 'en').sentence).toBe(
-      `a sends b the message ${message.kind}`,
+      `a sends the message ${message.kind} to b`,
     );
   },
 );
