@@ -56,6 +56,17 @@ test('sessions survive if both followers pause and return one after the other', 
   ).toEqual([]);
 });
 
+test('a session survives a false report that its node refutes within three seconds', () => {
+  const reportedFor = (seconds: number) =>
+    endedSessions([
+      [10, healthy],
+      [seconds, oneFailed],
+      [10, healthy],
+    ]);
+  expect(reportedFor(2.5)).toEqual([]);
+  expect(reportedFor(3)).toEqual(['of n3']);
+});
+
 test('after all nodes restart, a node that stays unknown for five seconds has failed', () => {
   expect(endedSessions([[5, { n2: 'alive' }]])).toEqual([]);
   expect(endedSessions([[6, { n2: 'alive' }]])).toEqual(['of n3']);

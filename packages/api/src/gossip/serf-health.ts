@@ -19,20 +19,30 @@ const checkInterval = 500;
  */
 const minStableChecks = 10;
 
+/**
+ * The number of checks in a row in which a node must be failed: 3 seconds. A node that returns from a partition reports healthy
+ * nodes as failed, and they need time to refute this.
+ */
+const minFailedChecks = 6;
+
 const maxSessionsPerCheck = 500;
 
 /** Starts the checks. Returns a function that stops them. */
 export function watchSerfHealth(options: SerfHealthOptions): () => void {
   let stableChecks = 0;
+  /** The nodes that were alive in each of the last checks. */
+  let recentlyLive: ReadonlyMap<string, GossipMember>[] = [];
   const timer = setInterval(() => {
     const { role, voters } = options.description();
     const live = new Map(
       options.members().flatMap((member) => (member.status === 'alive' ? [[member.name, member]] : [])),
     );
+    recentlyLive = [...recentlyLive, live].slice(-minFailedChecks);
     const healthyVoters = namesIn(voters).filter((name) => live.has(name) && !live.get(name)?.isSuspect);
     stableChecks = healthyVoters.length > namesIn(voters).length / 2 ? stableChecks + 1 : 0;
     if (role !== 'leader' || stableChecks <= minStableChecks) return;
-    const failed = options.sessions().filter(({ node, serfHealth }) => serfHealth && !live.has(node));
+    const hasFailed = (node: string): boolean => recentlyLive.every((members) => !members.has(node));
+    const failed = options.sessions().filter(({ node, serfHealth }) => serfHealth && hasFailed(node));
     // The next check repeats a request that fails.
     for (const { key } of failed.slice(0, maxSessionsPerCheck)) options.destroy(key, checkInterval).catch(() => {});
   }, checkInterval);

@@ -30,10 +30,10 @@ test('a partition cuts gossip, and ends the sessions of the lost node that have 
   await cluster.partition([['n1', 'n2'], ['n3']]);
   await expectMembers(port, 'alive', 'alive', 'failed');
   await expect.poll(() => request(port, 'session/node/n3'), polling).toMatchObject([{ NodeChecks: [] }]);
-  expect(await request(port, 'session/node/n2')).toMatchObject([{ NodeChecks: ['serfHealth'] }]);
   await cluster.heal();
   await expectMembers(port, 'alive', 'alive', 'alive');
   await expectMembers(port + 2, 'alive', 'alive', 'alive');
+  expect(await request(port, 'session/node/n2')).toMatchObject([{ NodeChecks: ['serfHealth'] }]);
 });
 
 type NodeProcess = ChildProcessByStdio<null, null, Readable>;

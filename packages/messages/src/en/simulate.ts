@@ -66,7 +66,7 @@ export const simulateWords = {
   'simulate-problem-wrong-data':
     'The keys or sessions of a node do not match the committed log. The expected ones follow ≠.',
   'simulate-problem-unexpected-write':
-    'This write took effect twice, or although the client was told that nothing was done.',
+    'This write took effect twice, or although the reply said that nothing was done.',
   'simulate-problem-forgot-reply':
     'After a restart, a node has forgotten a vote or an entry that it had confirmed. Save before you reply.',
   'simulate-problem-watch-keeps-waiting': 'A node was cut off from the others, but this blocking query did not fail.',
