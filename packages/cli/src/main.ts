@@ -1,5 +1,9 @@
 /** The entry point of `weekend`. */
-import { run } from './program/program.ts';
+import { startEarly } from '@weekend/runner/isolation/start';
+
+const [command, stage] = process.argv.slice(2);
+const stopUnusedChild = (command === 'grade' || command === 'test') && stage ? startEarly(stage) : undefined;
+const { run } = await import('./program/program.ts');
 
 // `weekend status | head` closes the pipe early. This is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -7,3 +11,4 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 process.exitCode = await run(process.argv.slice(2));
+stopUnusedChild?.();
