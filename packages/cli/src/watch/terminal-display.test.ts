@@ -67,3 +67,27 @@ test('two saves in quick succession do not clear the screen', () => {
   expect(shownText()).toContain('10 of 10 points');
   show.close();
 });
+
+test('the failure that the key s opened stays open when the result of a new save arrives', () => {
+  const { screen, shownText } = createTestScreen();
+  const show = terminalDisplay(screen);
+  const id = 'one-vote-a-term';
+  const fail = (round: Round, milestoneBefore: string): void => {
+    const failure = { kind: 'broken', rule: 'a rule', message: 'two votes', story: [], replay: '', hint: '' } as const;
+    round.milestoneBefore = milestoneBefore;
+    addProgress(round, { kind: 'milestones', milestones: [{ ...milestone, id }] }, 0);
+    addProgress(round, { kind: 'result', result: { ...passed, id, passed: false, failure } }, 40);
+    show.onRoundEnd(round);
+  };
+  const [first, second] = [begun(), begun()];
+  show.onRoundStart(first);
+  fail(first, 'stand-for-election');
+  show.onRoundStart(second);
+  expect(shownText()).toContain('Press s to see why');
+  show.toggleStep();
+  fail(second, id);
+  expect(shownText()).toContain('two votes');
+  show.toggleStep();
+  expect(shownText()).toContain('Press s to see why');
+  show.close();
+});
