@@ -1,8 +1,10 @@
 /** Accounts that take time to read and to write. They notice each access without a lock. */
 import type { Account } from '@weekend/concurrency';
 import { event } from './check.ts';
+import type { Line } from './coroutine-test.ts';
 import { FairLock } from './fair-lock.ts';
 import type { SchedulePoints } from './interleavings.ts';
+import { shownError } from './lists.ts';
 
 /** Returns the balance at the start. One account differs, so that a transfer must check the right one. */
 export const initialBalance = (id: number): number => (id === 2 ? 300 : 100);
@@ -14,13 +16,9 @@ export interface FailingAccess {
   error: unknown;
 }
 
-interface BankOptions {
-  /** Whether only one transfer uses the accounts. Then every account must be locked at each access. */
-  isForOneTransfer: boolean;
-  failing?: FailingAccess;
-}
-
 export class Bank {
+  /** The event of the last write, for each account. */
+  readonly lastWrites = new Map<number, Line>();
   readonly #schedule: SchedulePoints;
   readonly #isForOneTransfer: boolean;
   readonly #failing: FailingAccess | undefined;
@@ -28,9 +26,10 @@ export class Bank {
   readonly #locks = new Map<number, FairLock>();
   readonly #accounts = new Map<number, Account>();
 
-  constructor(schedule: SchedulePoints, { isForOneTransfer, failing }: BankOptions) {
+  /** If only one of the `transfers` uses the accounts, then every account must be locked at each access. */
+  constructor(schedule: SchedulePoints, transfers: number, failing?: FailingAccess) {
     this.#schedule = schedule;
-    this.#isForOneTransfer = isForOneTransfer;
+    this.#isForOneTransfer = transfers === 1;
     this.#failing = failing;
   }
 
@@ -53,31 +52,35 @@ export class Bank {
   #open(id: number): Account {
     const { scenario, pass } = this.#schedule;
     const lock = new FairLock({
-      requested: () => scenario.record(event('account-lock-requested', { id })),
+      waits: () => scenario.record(event('account-lock-awaited', { id })),
       acquired: () => this.#acquired(id),
       released: () => scenario.record(event('account-lock-released', { id })),
     });
     this.#locks.set(id, lock);
-    const begin = async (access: FailingAccess['access']) => {
-      await pass();
+    const use = (access: FailingAccess['access'], balance: number): Line => {
+      const failing = this.#failing?.id === id && this.#failing.access === access && this.#failing;
+      const line = scenario.record(
+        failing
+          ? event('account-fails', { id, access, error: shownError(failing.error) })
+          : event(access === 'read' ? 'account-read' : 'account-written', { id, balance: `${balance}` }),
+      );
       const needed = this.#isForOneTransfer ? [id, ...this.#locks.keys()] : [id];
       const unlocked = needed.find((each) => !this.held.includes(each));
       scenario.expect(unlocked === undefined, 'access-without-lock', { id, access, unlocked: unlocked ?? id });
-      if (this.#failing?.id !== id || this.#failing.access !== access) return;
-      scenario.record(event(access === 'read' ? 'account-read-fails' : 'account-write-fails', { id }));
-      throw this.#failing.error;
+      if (failing) throw failing.error;
+      return line;
     };
     return {
       id,
       lock,
       read: async () => {
-        await begin('read');
-        scenario.record(event('account-read', { id, balance: this.balance(id) }));
+        await pass();
+        use('read', this.balance(id));
         return this.balance(id);
       },
       write: async (written) => {
-        await begin('write');
-        scenario.record(event('account-written', { id, balance: written }));
+        await pass();
+        this.lastWrites.set(id, use('write', written));
         this.#balances.set(id, written);
       },
     };

@@ -1,117 +1,107 @@
-/** Uses a student's channel, and checks it whenever all coroutines wait. */
+/** Uses a student's channel, and compares each call with the expected result whenever all coroutines wait. */
 import { allCoroutinesBlocked, type Channel, type Concurrency, type Received } from '@weekend/concurrency';
+import type { Settled } from '../async-scenario.ts';
 import { isNotWritten } from '../stage-errors.ts';
-import { check, failure } from './check.ts';
-import type { Coroutine, CoroutineTest } from './coroutine-test.ts';
-import { shown } from './lists.ts';
+import { check, event, failure } from './check.ts';
+import { type Coroutine, type CoroutineTest, describeEnd } from './coroutine-test.ts';
+import { shown, shownError } from './lists.ts';
 
-interface Send {
-  value: unknown;
-  coroutine: Coroutine<void>;
-}
+type Call = { kind: 'send'; value: unknown } | { kind: 'receive' | 'close' };
 
 export class ChannelUnderTest {
   readonly #scenario: CoroutineTest;
   readonly #capacity: number;
   readonly #channel: Channel<unknown>;
-  readonly #sends: Send[] = [];
+  /** The values that were sent before `close`, and the calls that sent them. */
+  readonly #values: unknown[] = [];
+  readonly #sends: Coroutine<void>[] = [];
   /** The sends that were called after `close`. */
-  readonly #lateSends: Send[] = [];
+  readonly #lateSends: Coroutine<void>[] = [];
   readonly #receives: Coroutine<Received<unknown>>[] = [];
   #isClosed = false;
+  /** Whether all coroutines have waited since the last call. */
+  #isIdle = true;
 
   constructor(scenario: CoroutineTest, stage: Concurrency, capacity: number) {
     this.#scenario = scenario;
     this.#capacity = capacity;
-    scenario.record(`channel(${capacity})`);
-    this.#channel = newChannel(scenario, stage, capacity);
+    scenario.record(event('channel-created', { capacity }));
+    this.#channel = scenario.make(`channel(${capacity})`, ['send', 'receive', 'close'], () => stage.channel(capacity));
   }
 
-  send(value: unknown): void {
-    const name = `send(${shown(value)})`;
-    this.#scenario.record(name);
-    const coroutine = this.#scenario.start(name, () => this.#channel.send(value));
-    (this.#isClosed ? this.#lateSends : this.#sends).push({ value, coroutine });
-  }
-
-  sendNext(): void {
-    this.send(`value ${this.#sends.length + this.#lateSends.length + 1}`);
-  }
-
-  receive(): void {
-    const name = `receive() #${this.#receives.length + 1}`;
-    this.#scenario.record(name);
-    this.#receives.push(this.#scenario.start(name, async () => checkReceived(await this.#channel.receive())));
-  }
-
-  close(): void {
-    this.#scenario.record('close()');
-    this.#scenario.call(() => this.#channel.close());
-    this.#isClosed = true;
-  }
-
-  /**
-   * Checks everything that `checkCounts` checks, and also the order: the first `receive` gets the first value, and
-   * senders do not overtake each other.
-   */
-  async checkInOrder(): Promise<void> {
-    await this.checkCounts();
-    for (const [index, { status }] of this.#receives.entries()) {
-      if (status.kind !== 'done' || status.value.kind !== 'value') continue;
-      const { value } = status.value;
-      const due = this.#sends.findIndex((send) => send.value === value) + 1;
-      const values = { receive: index + 1, value: shown(value), due };
-      check(value === this.#sends[index]?.value, 'wrong-receiver', values);
+  make(call: Call): void {
+    const scenario = this.#scenario;
+    const record = (text: string) => scenario.record(this.#isIdle ? text : event('without-pause', { event: text }));
+    if (call.kind === 'send') {
+      const name = `send(${shown(call.value)})`;
+      record(event('test-calls', { name }));
+      const onEnd = (status: Settled<void>) => describeEnd(name, status);
+      const send = scenario.start(name, () => this.#channel.send(call.value), onEnd);
+      (this.#isClosed ? this.#lateSends : this.#sends).push(send);
+      if (!this.#isClosed) this.#values.push(call.value);
+    } else if (call.kind === 'receive') {
+      const receiver = this.#receives.length + 1;
+      record(event('receiver-calls', { receiver }));
+      const onEnd = (status: Settled<Received<unknown>>) =>
+        status.kind === 'done' ? event('receiver-gets', { receiver, value: shownReceived(status.value) }) : undefined;
+      this.#receives.push(scenario.start('receive', async () => checkReceived(await this.#channel.receive()), onEnd));
+    } else {
+      record(event('test-calls', { name: 'close()' }));
+      scenario.call(() => this.#channel.close());
+      this.#isClosed = true;
     }
-    const running = this.#sends.map(({ coroutine }) => coroutine.running);
-    const overtaken = running.findIndex((isRunning, index) => isRunning && running[index + 1] === false);
-    check(overtaken < 0, 'send-overtaken', { send: `${this.#sends[overtaken]?.coroutine.name}` });
+    this.#isIdle = false;
   }
 
-  /** Checks how many calls wait, and that no value is lost, invented or received twice. */
-  async checkCounts(): Promise<void> {
+  /** Waits until all coroutines wait, and checks the state of every call so far. */
+  async checkCalls(): Promise<void> {
     await allCoroutinesBlocked();
-    for (const { coroutine } of this.#lateSends)
-      check(coroutine.status.kind === 'failed', 'send-after-close', { send: coroutine.name, hangs: coroutine.running });
-
-    const [sends, receives] = [this.#sends.length, this.#receives.length];
-    const situation = { capacity: this.#capacity, sends, receives, isClosed: this.#isClosed };
-    const ended = this.#sends.filter(({ coroutine }) => !coroutine.running);
-    for (const { coroutine } of ended) this.#checkEarlySend(coroutine);
-    const waiting = sends - Math.min(sends, this.#capacity + receives);
-    const found = sends - ended.length;
-    check(found === waiting, 'wrong-waiting-sends', { ...situation, found, expected: waiting });
-
-    const received = this.#receives.flatMap((each) => (each.running ? [] : [each.value()]));
-    const values = received.flatMap((each) => (each.kind === 'value' ? [each.value] : []));
-    this.#checkEachValueOnce(values);
-    const expected = Math.min(sends, receives);
-    check(values.length === expected, 'wrong-received-values', { ...situation, found: values.length, expected });
-    const closed = received.length - values.length;
-    const rest = this.#isClosed ? receives - expected : 0;
-    check(closed === rest, 'wrong-closed-receives', { ...situation, found: closed, expected: rest });
+    this.#isIdle = true;
+    for (const { name, status, running, end } of this.#lateSends)
+      if (status.kind !== 'failed') throw failure('send-after-close', { send: name, hangs: running }).at(end);
+    for (const send of this.#sends) if (send.status.kind === 'failed') this.#reportFailedSend(send, send.status.error);
+    // A wrong result explains why another call still waits, so it is reported first.
+    for (const running of [false, true]) {
+      for (const [index, receive] of this.#receives.entries())
+        if (receive.running === running) this.#checkReceive(receive, index);
+      for (const [index, send] of this.#sends.entries()) if (send.running === running) this.#checkSend(send, index);
+    }
   }
 
-  #checkEarlySend(send: Coroutine<void>): void {
-    const { status, name } = send;
-    if (this.#isClosed && status.kind === 'failed' && !isNotWritten(status.error))
-      throw failure('early-send-rejected', { send: name, error: shown(status.error) });
+  #reportFailedSend(send: Coroutine<void>, error: unknown): void {
+    if (this.#isClosed && !isNotWritten(error))
+      throw failure('waiting-send-rejected', { send: send.name, error: shownError(error) }).at(send.end);
     send.value();
   }
 
-  #checkEachValueOnce(values: readonly unknown[]): void {
-    const pool = this.#sends.map(({ value }) => value);
-    for (const value of values) {
-      const place = pool.indexOf(value);
-      const isSent = this.#sends.some((each) => each.value === value);
-      check(place >= 0, isSent ? 'value-received-twice' : 'value-never-sent', { value: shown(value) });
-      pool.splice(place, 1);
-    }
+  /** The n-th `send` waits exactly as long as the earlier values that no receiver has taken fill the channel. */
+  #checkSend({ name, running, end }: Coroutine<void>, index: number): void {
+    const [capacity, receives] = [this.#capacity, this.#receives.length];
+    const ahead = Math.max(0, index - receives);
+    if (running === ahead >= capacity) return;
+    throw failure(running ? 'send-keeps-waiting' : 'send-does-not-wait', { send: name, capacity, ahead, receives }).at(
+      end,
+    );
+  }
+
+  /** The n-th `receive` gets the n-th value. Without such a value, it waits until the channel is closed. */
+  #checkReceive(receive: Coroutine<Received<unknown>>, index: number): void {
+    const value = this.#values[index];
+    const withoutValue = this.#isClosed ? ({ kind: 'closed' } as const) : undefined;
+    const expected = index < this.#values.length ? ({ kind: 'value', value } as const) : withoutValue;
+    const found = receive.running ? undefined : receive.value();
+    if (found?.kind === expected?.kind && (found?.kind !== 'value' || found.value === value)) return;
+    throw failure('wrong-receive', {
+      receiver: index + 1,
+      sent: this.#values.length,
+      found: found ? shownReceived(found) : null,
+      expected: expected ? shownReceived(expected) : null,
+    }).at(receive.end);
   }
 }
 
-const newChannel = (scenario: CoroutineTest, stage: Concurrency, capacity: number): Channel<unknown> =>
-  scenario.make(`channel(${capacity})`, ['send', 'receive', 'close'], () => stage.channel<unknown>(capacity));
+const shownReceived = (received: Received<unknown>): string =>
+  `\`${received.kind === 'value' ? shown(received.value) : shown({ kind: 'closed' })}\``;
 
 function checkReceived<T>(received: Received<T>): Received<T> {
   const kind = (received as Received<T> | undefined)?.kind;

@@ -1,10 +1,10 @@
-import { allCoroutinesBlocked } from '@weekend/concurrency';
+import { allCoroutinesBlocked, type Concurrency } from '@weekend/concurrency';
 import { NotWritten } from '@weekend/protocol';
 import { describe, expect, test } from 'vitest';
 import { StageError } from '../stage-errors.ts';
-import type { TestEnvironment } from '../suite.ts';
+import { defaultRandomOptions, type TestEnvironment } from '../suite.ts';
 import { check } from './check.ts';
-import { type CoroutineTest, ExpectedError, runScenario } from './coroutine-test.ts';
+import { type CoroutineTest, ExpectedError, shortest, testOf } from './coroutine-test.ts';
 
 /** Returns a test environment that reports these values as unhandled rejections at the end of the scenario. */
 const environmentWith = (...rejections: unknown[]): TestEnvironment => {
@@ -19,12 +19,12 @@ const environmentWith = (...rejections: unknown[]): TestEnvironment => {
   };
 };
 
-const run = (act: (scenario: CoroutineTest) => Promise<void>, environment = environmentWith()) =>
-  runScenario(environment, act);
+const run = async (act: (scenario: CoroutineTest) => Promise<void>, environment = environmentWith()) =>
+  testOf(act)({} as Concurrency, defaultRandomOptions, environment);
 
 describe('a scenario', () => {
   test('returns nothing if no check fails', async () => {
-    expect(await run(async (scenario) => scenario.record('first'))).toBeUndefined();
+    expect(await run(async (scenario) => void scenario.record('first'))).toBeUndefined();
   });
 
   test('returns the mistake and the events before it', async () => {
@@ -43,7 +43,7 @@ describe('a scenario', () => {
       scenario.expect(false, 'locks-not-independent');
       throw new StageError(new Error('a consequence'));
     });
-    expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, story: ['first'] });
+    expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, events: [{ text: 'first', role: 'deciding' }] });
   });
 
   test('keeps a limited number of events', async () => {
@@ -57,6 +57,17 @@ describe('a scenario', () => {
   test('throws errors of the grader', async () => {
     await expect(run(() => Promise.reject(new TypeError('ours')))).rejects.toThrow(TypeError);
   });
+});
+
+test('a failing list is shortened to the items that cause the same mistake', async () => {
+  const testWith = (items: readonly string[]) =>
+    testOf(async (scenario) => {
+      for (const item of items) scenario.record(item);
+      check(!items.includes('b') || !items.includes('d'), 'run-fails');
+      check(items.length > 1, 'thread-ended');
+    });
+  const broken = await shortest([...'abcde'], testWith)({} as Concurrency, defaultRandomOptions, environmentWith());
+  expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, story: ['b', 'd'] });
 });
 
 describe('a part that is not written yet', () => {
@@ -91,7 +102,7 @@ describe('a coroutine', () => {
         throw error;
       });
       await allCoroutinesBlocked();
-      coroutine.failedWith(error);
+      coroutine.failedWith(error, 'g');
     };
     expect(await run(act)).toBeUndefined();
   });
@@ -100,10 +111,10 @@ describe('a coroutine', () => {
     const fails = (thrown: unknown) => async (scenario: CoroutineTest) => {
       const coroutine = scenario.start('f', () => Promise.reject(thrown));
       await allCoroutinesBlocked();
-      coroutine.failedWith(error);
+      coroutine.failedWith(error, 'g');
     };
     expect(await run(fails(new ExpectedError('another')))).toMatchObject({
-      mistake: { id: 'error-replaced', values: { name: 'f', error: '"as planned"', found: '"another"' } },
+      mistake: { id: 'other-error', values: { name: 'f', error: '"as planned"', found: '"another"' } },
     });
     await expect(run(fails(new TypeError('theirs')))).rejects.toMatchObject({ cause: { message: 'theirs' } });
   });

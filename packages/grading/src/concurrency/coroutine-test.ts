@@ -1,33 +1,35 @@
 /** Runs coroutines of the student, watches them, and records what happens. The recorded events are the trace of a failure. */
-
-import { allCoroutinesBlocked, BusyWaitError } from '@weekend/concurrency';
+import { allCoroutinesBlocked, BusyWaitError, type Concurrency } from '@weekend/concurrency';
 import { startRun } from '@weekend/protocol/execution';
+import {
+  type AsyncScenario,
+  type CallStatus,
+  runAsyncScenario,
+  type Settled,
+  toEvents,
+  watchCall,
+} from '../async-scenario.ts';
 import { CheckFailed } from '../check.ts';
-import { failureDetails } from '../run.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
-import type { RuleViolation, TestEnvironment } from '../suite.ts';
-import { checkUnhandledRejections } from '../unhandled-rejections.ts';
-import { check, failure } from './check.ts';
-import { shown } from './lists.ts';
+import type { FailureReport, MilestoneTest } from '../suite.ts';
+import { check, event, failure } from './check.ts';
+import { shown, shownError } from './lists.ts';
 import type { en } from './texts/en.ts';
 
-export type CoroutineStatus<T> = { kind: 'running' } | { kind: 'done'; value: T } | { kind: 'failed'; error: unknown };
+export type Test = MilestoneTest<Concurrency>;
+
+/** A recorded event. It is an object, so that a mistake can name it: `throw failure(…).at(line)`. */
+export type Line = { text: string };
 
 export class Coroutine<T> {
-  /** The call that started the coroutine: `transfer(1, 2, 30)`. */
+  /** The student's function that the coroutine runs. */
   readonly name: string;
-  status: CoroutineStatus<T> = { kind: 'running' };
+  status: CallStatus<T> = { kind: 'running' };
+  /** The event in which the coroutine ended. */
+  end: Line = { text: '' };
 
-  constructor(name: string, promise: Promise<T>, ended: () => void) {
+  constructor(name: string) {
     this.name = name;
-    const end = (status: CoroutineStatus<T>) => {
-      this.status = status;
-      ended();
-    };
-    promise.then(
-      (value) => end({ kind: 'done', value }),
-      (error) => end({ kind: 'failed', error }),
-    );
   }
 
   /** Returns the coroutine's result. Throws the student's error if the coroutine failed, and `CheckFailed` if it has not ended. */
@@ -37,19 +39,17 @@ export class Coroutine<T> {
     return this.status.value;
   }
 
-  /** Checks that the coroutine has failed with exactly this value. Any value can be thrown. */
-  failedWith(thrown: unknown): void {
+  /** Checks that the coroutine has failed with exactly this value. `source`: the function or the number of the task that threw it. */
+  failedWith(thrown: unknown, source: string | number): void {
     const { status, name } = this;
-    const error = describeThrown(thrown);
-    check(status.kind !== 'running', 'error-lost', { name, error, result: 'hangs' });
-    check(status.kind !== 'done', 'error-lost', { name, error, result: 'succeeds' });
-    if (status.error === thrown) return;
-    const isProgrammingError =
-      status.error instanceof Error && /^(Type|Reference|BusyWait)Error$/.test(status.error.name);
-    if (isNotWritten(status.error) || (isProgrammingError && thrown instanceof Error))
-      throw new StageError(status.error);
-    const found = thrown instanceof Error ? describeThrown(status.error) : shown(status.error);
-    throw failure('error-replaced', { name, error, found });
+    const values = { name, source, error: shownError(thrown) };
+    if (status.kind !== 'failed') throw failure('error-ignored', { ...values, hangs: this.running }).at(this.end);
+    const { error } = status;
+    if (error === thrown) return;
+    const isProgrammingError = error instanceof Error && /^(Type|Reference|BusyWait)Error$/.test(error.name);
+    if (isNotWritten(error) || (isProgrammingError && thrown instanceof Error)) throw new StageError(error);
+    const isCopy = error instanceof Error && error.message === (thrown instanceof Error ? thrown.message : `${thrown}`);
+    throw failure('other-error', { ...values, found: shownError(error), isCopy }).at(this.end);
   }
 
   get running(): boolean {
@@ -57,7 +57,12 @@ export class Coroutine<T> {
   }
 }
 
-const describeThrown = (thrown: unknown): string => (thrown instanceof Error ? `"${thrown.message}"` : shown(thrown));
+/** Returns the event in which a call of the function `name` ends. */
+export function describeEnd(name: string, status: Settled<unknown>): string {
+  if (status.kind === 'failed') return event('call-fails', { name, error: shownError(status.error) });
+  const value = shown(status.value);
+  return status.value === undefined ? event('call-ends', { name }) : event('call-returns', { name, value });
+}
 
 /** Unusual values that a task can throw. They are not `Error` objects, and one of them is undefined. */
 export const unusualErrors: readonly unknown[] = [undefined, null, 'oops'];
@@ -70,29 +75,40 @@ export class ExpectedError extends Error {
   override name = 'ExpectedError';
 }
 
-export class CoroutineTest {
-  readonly story: string[] = [];
+/** Returns an ordinary error of `source`, followed by the unusual ones. */
+export const errorsOf = (source: string): unknown[] => [new ExpectedError(`${source} failed`), ...unusualErrors];
+
+export class CoroutineTest implements AsyncScenario {
+  readonly lines: Line[] = [];
+  /** The events that the report shows. By default, it shows all events up to the deciding one. */
+  visible: readonly Line[] | undefined;
   /** The first mistake that `expect` has stored. */
   mistake: CheckFailed | undefined;
   readonly #coroutines: Coroutine<unknown>[] = [];
 
-  record(event: string): void {
-    if (this.mistake) return;
-    if (this.story.length < mostEvents) this.story.push(event);
+  record(text: string): Line {
+    const line = { text };
+    if (!this.mistake && this.lines.length < maxEvents) this.lines.push(line);
+    return line;
   }
 
-  /** Like `check`, but stores the mistake instead of throwing it, because the student's code could catch the error. */
+  /** Like `check`, but stores the mistake instead of throwing it, because the student's code could catch the error. Marks the last event. */
   expect<Id extends keyof (typeof en)['mistakes']>(
     holds: boolean,
     id: Id,
     ...values: Parameters<(typeof en)['mistakes'][Id]>
   ): void {
-    if (!holds) this.mistake ??= failure(id, ...values);
+    if (!holds) this.mistake ??= failure(id, ...values).at(this.lines.at(-1) ?? {});
   }
 
-  /** Starts a function of the student and watches it. An error before its first `await` counts as a rejection. */
-  start<T>(name: string, act: () => Promise<T>, ended: () => void = () => {}): Coroutine<T> {
-    const coroutine = new Coroutine(name, callAsync(act), ended);
+  /** Starts a function of the student and watches it. `onEnd` can return an event for its end. */
+  start<T>(name: string, act: () => Promise<T>, onEnd?: (status: Settled<T>) => string | undefined): Coroutine<T> {
+    const coroutine = new Coroutine<T>(name);
+    watchCall(act, (status) => {
+      coroutine.status = status;
+      const text = onEnd?.(status);
+      if (text) coroutine.end = this.record(text);
+    });
     this.#coroutines.push(coroutine);
     return coroutine;
   }
@@ -114,65 +130,59 @@ export class CoroutineTest {
     return made as T;
   }
 
-  /** Returns the error of the first coroutine that failed because a function is not written yet, or undefined. */
-  unwritten(): Error | undefined {
-    return this.#coroutines
-      .map(({ status }) => (status.kind === 'failed' ? status.error : undefined))
-      .find((error) => isNotWritten(error));
+  causeOf(thrown: unknown): unknown {
+    for (const { status } of this.#coroutines)
+      if (status.kind === 'failed' && isNotWritten(status.error)) return new StageError(status.error);
+    const isBusy = thrown instanceof StageError && thrown.cause instanceof BusyWaitError;
+    return this.mistake ?? (isBusy ? failure('busy-loop') : thrown);
+  }
+
+  report(failed?: CheckFailed): FailureReport {
+    const deciding = this.lines.findIndex((line) => line === failed?.event);
+    const visible = this.visible ?? (deciding < 0 ? this.lines : this.lines.slice(0, deciding + 1));
+    return { story: textsOf(this.lines), events: toEvents(textsOf(visible), this.lines[deciding]?.text) };
   }
 }
+
+const textsOf = (lines: readonly Line[]): string[] => lines.map(({ text }) => text);
 
 /** The maximum number of recorded events. Without a limit, an endless loop could fill the memory. */
-const mostEvents = 1_000;
+const maxEvents = 1_000;
 
-/** Returns an ordinary error of `source`, followed by the unusual ones. */
-export const errorsOf = (source: string): unknown[] => [new ExpectedError(`error of ${source}`), ...unusualErrors];
+/** Returns a test that runs one scenario. */
+export const testOf =
+  (act: (scenario: CoroutineTest, ...args: Parameters<Test>) => Promise<void>): Test =>
+  (stage, randomOptions, environment) => {
+    startRun();
+    const scenario = new CoroutineTest();
+    return runAsyncScenario(environment, scenario, async () => {
+      await act(scenario, stage, randomOptions, environment);
+      await allCoroutinesBlocked();
+      if (scenario.mistake) throw scenario.mistake;
+    });
+  };
 
-/** Runs one scenario. Returns the failure, or nothing. */
-export async function runScenario(
-  environment: TestEnvironment,
-  act: (scenario: CoroutineTest) => Promise<void>,
-): Promise<RuleViolation | undefined> {
-  environment.failures();
-  startRun();
-  const scenario = new CoroutineTest();
-  try {
-    await act(scenario);
-    await allCoroutinesBlocked();
-    if (scenario.mistake) throw scenario.mistake;
-    checkUnhandledRejections(environment.failures());
-    return undefined;
-  } catch (error) {
-    await allCoroutinesBlocked();
-    const unwritten = scenario.unwritten() ?? environment.failures().find(isNotWritten);
-    if (unwritten) throw new StageError(unwritten);
-    const { story, mistake } = scenario;
-    if (mistake) return { ...failureDetails(mistake), story };
-    if (error instanceof CheckFailed) return { ...failureDetails(error), story };
-    if (!(error instanceof StageError) || isNotWritten(error.cause)) throw error;
-    if (error.cause instanceof BusyWaitError) return { ...failureDetails(failure('busy-loop')), story };
-    throw new StageError(error.cause, { story });
-  }
+/** Shortening a longer list would take too long. */
+const maxItemsToShorten = 30;
+
+/** Returns a test of `items`. If it fails, the test leaves out each item that the mistake does not need. */
+export const shortest =
+  <Item>(items: readonly Item[], testWith: (items: readonly Item[]) => Test): Test =>
+  async (...args) => {
+    let [kept, broken] = [items, await testWith(items)(...args)];
+    if (!broken || items.length > maxItemsToShorten) return broken;
+    for (let i = kept.length - 1; i >= 0 && kept.length > 1; i -= 1) {
+      const fewer = kept.toSpliced(i, 1);
+      const other = await Promise.resolve(testWith(fewer)(...args)).catch(ignoreStageError);
+      if (other?.mistake?.id === broken?.mistake?.id) [kept, broken, i] = [fewer, other, fewer.length];
+    }
+    return broken;
+  };
+
+function ignoreStageError(error: unknown): undefined {
+  if (!(error instanceof StageError)) throw error;
 }
 
-/**
- * Returns a `CheckFailed` or `StageError` unchanged. Any other error comes from the student's code, and is returned as a
- * `StageError`.
- */
+/** Wraps an error of the student's code in a `StageError`. Returns the grader's errors unchanged. */
 const thrownBy = (error: unknown): Error =>
   error instanceof CheckFailed || error instanceof StageError ? error : new StageError(error);
-
-/** Runs the scenarios in order and returns the first failure. */
-export async function runInOrder(
-  scenarios: readonly (() => Promise<RuleViolation | undefined>)[],
-): Promise<RuleViolation | undefined> {
-  for (const scenario of scenarios) {
-    const broken = await scenario();
-    if (broken) return broken;
-  }
-  return undefined;
-}
-
-async function callAsync<T>(act: () => Promise<T>): Promise<T> {
-  return act();
-}

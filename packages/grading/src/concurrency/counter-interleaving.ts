@@ -3,11 +3,8 @@
  * found in every run.
  */
 import type { Access, CounterObserver } from '@weekend/concurrency/watched-counter';
-import { createEvent } from '../texts/events.ts';
-import { events } from './texts/events.en.ts';
+import { event } from './check.ts';
 import type { InterleavingResult } from './thread-jobs.ts';
-
-const event = createEvent(events);
 
 const longestStory = 40;
 const longestKey = 30;
@@ -20,6 +17,9 @@ export class CounterInterleaving implements CounterObserver {
   #atomics = 0;
   #value = 0;
   #unseen = false;
+  /** Whether the other thread has changed the counter since the student's code last read it. */
+  #isStale = false;
+  #deciding = -1;
 
   /**
    * `interruptions`: the moments at which the other thread adds 1. Each access has two possible moments: just before and just after
@@ -37,8 +37,12 @@ export class CounterInterleaving implements CounterObserver {
 
   after(access: Access, key: string, left: number): number {
     if (access === 'Atomics') this.#atomics += 1;
+    const [name, before] = [key.slice(0, longestKey), this.#value];
     this.#value = left | 0;
-    this.#record(event('own-access', { access: formatAccess(access, key), value: this.#value }));
+    const isRead = access === 'reads' || name === 'load';
+    if (this.#isStale && !isRead && name !== 'add') this.#deciding = this.#story.length;
+    this.#isStale = false;
+    this.#record(describeAccess(access, name, before, this.#value));
     this.#interrupt();
     return this.#value;
   }
@@ -46,7 +50,8 @@ export class CounterInterleaving implements CounterObserver {
   /** `seen`: the content of the memory at the end. */
   result(seen: number): InterleavingResult {
     this.#compare(seen);
-    return { unseen: this.#unseen, value: this.#value, added: this.#added, atomics: this.#atomics, story: this.#story };
+    const counts = { value: this.#value, added: this.#added, atomics: this.#atomics };
+    return { ...counts, unseen: this.#unseen, story: this.#story, deciding: this.#deciding };
   }
 
   #interrupt(): void {
@@ -54,12 +59,11 @@ export class CounterInterleaving implements CounterObserver {
     if (!this.#interruptions.has(this.#moments - 1)) return;
     this.#value = (this.#value + 1) | 0;
     this.#added += 1;
+    this.#isStale = true;
     this.#record(event('other-thread-adds', { value: this.#value }));
   }
 
-  /**
-   * Compares the memory with the expected value. If they differ, the student's code has changed the memory through another array.
-   */
+  /** Notices if the student's code has changed the memory through another array. */
   #compare(seen: number): void {
     this.#unseen ||= seen !== this.#value;
   }
@@ -69,9 +73,10 @@ export class CounterInterleaving implements CounterObserver {
   }
 }
 
-/** Returns, for example, `read counter[0]` or `Atomics.add`. */
-function formatAccess(access: Access, key: string): string {
-  const name = key.slice(0, longestKey);
-  if (access === 'Atomics') return `Atomics.${name}`;
-  return `${access.replace(/s$/, '')} ${name === '0' ? 'counter[0]' : `counter.${name}`}`;
+function describeAccess(access: Access, key: string, before: number, value: number): string {
+  if (key === '0') return event(access === 'reads' ? 'counter-read' : 'counter-written', { value });
+  const name = access === 'Atomics' ? `Atomics.${key}` : `counter.${key}`;
+  if (name === 'Atomics.load') return event('counter-loaded', { value });
+  if (value !== before) return event('counter-changed', { name, before, value });
+  return key === 'compareExchange' ? event('exchange-fails', { value }) : event('counter-unchanged', { name, value });
 }

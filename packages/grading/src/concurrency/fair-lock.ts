@@ -1,8 +1,8 @@
-/** A correct lock, for student functions that need a lock as an argument. It reports each request, acquisition and release. */
+/** A correct lock, for student functions that need a lock as an argument. It reports each wait, acquisition and release. */
 import type { Mutex, Release } from '@weekend/concurrency';
 
 export interface LockObserver {
-  requested?(): void;
+  waits?(): void;
   acquired?(): void;
   released?(): void;
 }
@@ -17,7 +17,7 @@ export class FairLock implements Mutex {
   }
 
   async acquire(): Promise<Release> {
-    this.#observer.requested?.();
+    if (this.held) this.#observer.waits?.();
     if (this.held) await new Promise<void>((turn) => this.#waiting.push(turn));
     this.held = true;
     this.#observer.acquired?.();

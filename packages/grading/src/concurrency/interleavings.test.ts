@@ -1,10 +1,14 @@
+import type { Concurrency } from '@weekend/concurrency';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { TestEnvironment } from '../suite.ts';
 import { check } from './check.ts';
+import type { Test } from './coroutine-test.ts';
 import { everyInterleaving, manyInterleavings, type SchedulePoints } from './interleavings.ts';
 
-const environment: TestEnvironment = { submission: '', fences: [], failures: () => [] };
+const run = (test: Test, seed = 1, seeds = 100) =>
+  test({} as Concurrency, { seed, seeds }, { submission: '', fences: [], failures: () => [] });
+
+const runEvery = (act: (schedule: SchedulePoints) => Promise<void>) => run(everyInterleaving(act));
 
 /**
  * Starts one coroutine for each number in `steps`. The coroutine takes this number of steps. Returns which coroutine took each
@@ -32,7 +36,7 @@ describe('every interleaving', () => {
     [[5], 1],
   ])('of %j steps runs once: there are %d', async (steps, count) => {
     const orders: string[] = [];
-    await everyInterleaving(environment, async (schedule) => {
+    await runEvery(async (schedule) => {
       orders.push(await takeSteps(schedule, steps));
     });
     expect(orders).toHaveLength(count);
@@ -40,7 +44,7 @@ describe('every interleaving', () => {
   });
 
   test('stops at the first failure, and shows only the events of this run', async () => {
-    const broken = await everyInterleaving(environment, async (schedule) => {
+    const broken = await runEvery(async (schedule) => {
       const order = await takeSteps(schedule, [2, 2]);
       schedule.scenario.record(order);
       check(order !== '1100', 'run-fails');
@@ -49,7 +53,7 @@ describe('every interleaving', () => {
   });
 
   test('reports coroutines that never end', async () => {
-    const broken = await everyInterleaving(environment, async ({ scenario, pass, finish }) => {
+    const broken = await runEvery(async ({ scenario, pass, finish }) => {
       scenario.start('a coroutine', async () => {
         for (;;) await pass();
       });
@@ -61,28 +65,27 @@ describe('every interleaving', () => {
 
 describe('many interleavings', () => {
   const steps = fc.nat({ max: 3 });
-  const find = (seed: number) =>
-    manyInterleavings({ seed, seeds: 100 }, environment, steps, async (schedule, count) => {
-      schedule.scenario.record(`${count + 1} steps`);
-      const order = await takeSteps(schedule, [count + 1, 2]);
-      check(!order.startsWith('11'), 'run-fails');
-    });
+  const rare = manyInterleavings(steps, (count) => async (schedule) => {
+    schedule.scenario.record(`${count + 1} steps`);
+    const order = await takeSteps(schedule, [count + 1, 2]);
+    check(!order.startsWith('11'), 'run-fails');
+  });
 
   test('find a rare order, and the smallest scenario for it, with its seed', async () => {
-    const broken = await find(5);
+    const broken = await run(rare, 5);
     expect(broken).toMatchObject({ mistake: { id: 'run-fails' }, seed: 5, story: ['1 steps'] });
   });
 
   test('are the same for the same seed', async () => {
-    expect(await find(6)).toEqual(await find(6));
+    expect(await run(rare, 6)).toEqual(await run(rare, 6));
   });
 
   test('run once for each seed if none fails', async () => {
     let runs = 0;
-    const broken = await manyInterleavings({ seed: 1, seeds: 37 }, environment, steps, async () => {
+    const counting = manyInterleavings(steps, () => async () => {
       runs += 1;
     });
-    expect(broken).toBeUndefined();
+    expect(await run(counting, 1, 37)).toBeUndefined();
     expect(runs).toBe(37);
   });
 });

@@ -5,13 +5,18 @@ export function shown(value: unknown, depth = 3): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'function') return '[Function]';
   if (value instanceof Promise) return '[Promise]';
-  if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
+  if (value instanceof Error) return `Error('${value.message}')`;
+  if (typeof value !== 'object' || value === null) return String(value);
   if (depth === 0) return '…';
   if (Array.isArray(value))
     return `[${Array.from(value.slice(0, 100), (item) => shown(item, depth - 1)).join(', ')}${value.length > 100 ? ', …' : ''}]`;
   const fields = Object.entries(value).map(([name, field]) => `${name}: ${shown(field, depth - 1)}`);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
+
+/** Returns the message of an `Error` in quotes, and any other thrown value as code. */
+export const shownError = (thrown: unknown): string =>
+  thrown instanceof Error ? `"${thrown.message}"` : `\`${shown(thrown)}\``;
 
 /** Returns whether the value is an array with exactly these items in this order. Inner arrays may be copies, as in `class grade`. */
 export const isList = (value: unknown, expected: readonly unknown[]): boolean =>

@@ -1,9 +1,9 @@
 /** Uses a student's lock from several coroutines, and checks who holds it and who gets it next. */
 import type { Mutex, Release } from '@weekend/concurrency';
-import { event } from './check.ts';
+import { check, event } from './check.ts';
 import { type Coroutine, ExpectedError } from './coroutine-test.ts';
 import { runMicrotasks, type SchedulePoints } from './interleavings.ts';
-import { shown } from './lists.ts';
+import { shown, shownError } from './lists.ts';
 
 /** The plan for one critical section: how a coroutine takes, holds and releases the lock. */
 export interface CriticalSection {
@@ -19,13 +19,21 @@ export interface CriticalSection {
   again: 'no' | 'at once' | 'later';
 }
 
+/** One request for the lock. Callers are numbered in the order of their requests. */
+interface Caller extends CriticalSection {
+  caller: number;
+}
+
 export class MutexObserver {
   readonly #schedule: SchedulePoints;
   readonly #lock: Mutex;
-  readonly coroutines: Coroutine<void>[] = [];
-  /** The names of the coroutines that have requested the lock, in order. */
-  readonly #queue: string[] = [];
-  #holder: string | undefined;
+  readonly #coroutines: Coroutine<void>[] = [];
+  /** The callers that wait for the lock, in order. */
+  readonly #queue: Caller[] = [];
+  #callers = 0;
+  #holder: Caller | undefined;
+  #lastHolder: Caller | undefined;
+  #wasReleasedTwice = false;
 
   constructor(schedule: SchedulePoints, lock: Mutex) {
     this.#schedule = schedule;
@@ -33,47 +41,64 @@ export class MutexObserver {
   }
 
   /** Starts a coroutine for the first critical section. When a critical section ends, the coroutine for the next one starts. */
-  start(name: string, [plan, ...rest]: readonly CriticalSection[]): void {
-    if (!plan) return;
-    const next = () => this.start(`${name}’`, rest);
-    this.coroutines.push(this.#schedule.scenario.start(name, () => this.#use(name, plan, next)));
+  start([plan, ...rest]: readonly CriticalSection[]): void {
+    if (plan)
+      this.#coroutines.push(this.#schedule.scenario.start(plan.by, () => this.#use(plan, () => this.start(rest))));
   }
 
-  async #use(name: string, plan: CriticalSection, next: () => void): Promise<void> {
+  /** Checks that every caller has got the lock and has finished. */
+  checkFinished(): void {
+    const isAfterError = this.#lastHolder?.by === 'run' && this.#lastHolder.ends !== 'well';
+    for (const coroutine of this.#coroutines) {
+      const caller = this.#queue[0]?.caller ?? 0;
+      check(!coroutine.running || caller === 0, 'caller-waits-forever', { caller, isAfterError });
+      coroutine.value();
+    }
+  }
+
+  async #use(plan: CriticalSection, next: () => void): Promise<void> {
     if (plan.arrives) await this.#schedule.pass();
     if (plan.moments > 0) await runMicrotasks(plan.moments);
-    this.#record(event('lock-requested', { name }));
-    this.#queue.push(name);
-    if (plan.by === 'run') await this.#run(name, plan, next);
-    else await this.#acquire(name, plan, next);
+    this.#callers += 1;
+    const request = { ...plan, caller: this.#callers };
+    this.#record(event('lock-requested', { caller: request.caller, by: plan.by }));
+    this.#queue.push(request);
+    if (plan.by === 'run') await this.#run(request, next);
+    else await this.#acquire(request, next);
   }
 
-  async #run(name: string, { steps, ends }: CriticalSection, next: () => void): Promise<void> {
-    const error = new ExpectedError(`error of ${name}`);
-    const value = `result of ${name}`;
+  async #run(request: Caller, next: () => void): Promise<void> {
+    const { caller, steps, ends } = request;
+    const thrown = new ExpectedError(`caller ${caller} failed`);
+    const [value, error] = [`result ${caller}`, shownError(thrown)];
     const work = async () => {
       await this.#hold(steps);
-      this.#endHolding(event(ends === 'well' ? 'function-returns' : 'function-fails', { name }));
+      this.#endHolding(
+        ends === 'well' ? event('function-returns', { caller }) : event('function-fails', { caller, error }),
+      );
       next();
-      if (ends === 'failing') throw error;
+      if (ends === 'failing') throw thrown;
       return value;
     };
     const critical = (): Promise<string> => {
-      this.#beginHolding(name);
+      this.#beginHolding(request);
       if (ends !== 'throwing at once') return work();
-      this.#endHolding(event('function-throws', { name }));
+      this.#endHolding(event('function-throws', { caller, error }));
       next();
-      throw error;
+      throw thrown;
     };
     const { scenario } = this.#schedule;
     try {
-      const result = await this.#lock.run(critical);
-      scenario.expect(ends === 'well', 'error-lost', { name: 'run', error: `"${error.message}"`, result: 'succeeds' });
-      const values = { call: 'run', found: shown(result), expected: shown(value) };
-      scenario.expect(ends !== 'well' || result === value, 'wrong-result', values);
-    } catch (thrown) {
-      if (thrown !== error) throw thrown;
-      scenario.expect(ends !== 'well', 'run-fails');
+      const found = await this.#lock.run(critical);
+      if (ends === 'well' && found === value) return;
+      this.#record(event('run-returns', { caller, value: shown(found) }));
+      scenario.expect(ends === 'well', 'error-ignored', { name: 'run', source: 'critical', error, hangs: false });
+      scenario.expect(false, 'wrong-run-result', { found: shown(found), expected: shown(value) });
+    } catch (caught) {
+      if (caught === thrown) return;
+      if (!(caught instanceof ExpectedError)) throw caught;
+      this.#record(event('run-rejects', { caller, error: shownError(caught) }));
+      scenario.expect(false, 'run-fails');
     }
   }
 
@@ -81,37 +106,37 @@ export class MutexObserver {
     for (let step = 0; step < steps; step += 1) await this.#schedule.pass();
   }
 
-  async #acquire(name: string, { steps, again }: CriticalSection, next: () => void): Promise<void> {
+  async #acquire(request: Caller, next: () => void): Promise<void> {
+    const { caller, steps, again } = request;
     const release = await this.#lock.acquire();
-    this.#beginHolding(name);
+    this.#beginHolding(request);
     await this.#hold(steps);
-    this.#endHolding(event('release-called', { name }));
+    this.#endHolding(event('release-called', { caller }));
     release();
     next();
-    if (again === 'at once') this.#releaseAgain(name, release);
-    if (again !== 'later') return;
-    await this.#schedule.pass();
-    this.#releaseAgain(name, release);
+    if (again === 'later') await this.#schedule.pass();
+    if (again !== 'no') this.#releaseAgain(caller, release);
   }
 
-  /** A second call of `release` can throw or do nothing. It must not give the lock to another coroutine. */
-  #releaseAgain(name: string, release: Release): void {
-    this.#record(event('release-called-again', { name }));
+  #releaseAgain(caller: number, release: Release): void {
+    this.#record(event('release-called-again', { caller }));
+    this.#wasReleasedTwice = true;
     try {
       release();
     } catch {
-      this.#record(event('release-throws'));
+      // A second call may throw. It only must not give the lock to another caller.
     }
   }
 
-  #beginHolding(name: string): void {
-    this.#record(event('lock-acquired', { name }));
+  #beginHolding(request: Caller): void {
     const { scenario } = this.#schedule;
-    scenario.expect(this.#holder === undefined, 'two-holders', { name, holder: `${this.#holder}` });
-    const first = `${this.#queue[0]}`;
-    scenario.expect(first === name, 'lock-overtaken', { name, first });
-    this.#queue.splice(Math.max(this.#queue.indexOf(name), 0), 1);
-    this.#holder = name;
+    const [{ caller }, holder, first] = [request, this.#holder, this.#queue[0]];
+    this.#record(event('lock-acquired', { caller }));
+    const context = this.#wasReleasedTwice ? 'release' : request.by === holder?.by ? request.by : 'both';
+    scenario.expect(!holder, 'second-holder', { caller, holder: holder?.caller ?? 0, context });
+    scenario.expect(first === request, 'caller-overtaken', { caller, first: first?.caller ?? 0 });
+    this.#queue.splice(Math.max(this.#queue.indexOf(request), 0), 1);
+    this.#holder = this.#lastHolder = request;
   }
 
   #endHolding(line: string): void {

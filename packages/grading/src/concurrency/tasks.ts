@@ -1,11 +1,11 @@
 /** Runs tasks in virtual time with a function of the student, and compares the run with a model of a task pool. */
-import type { Task } from '@weekend/concurrency';
+import type { Concurrency, Task } from '@weekend/concurrency';
 import { Random } from '@weekend/simulator';
-import type { RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
-import { check, event } from './check.ts';
-import { ExpectedError, unusualErrors, unusualValues } from './coroutine-test.ts';
+import type { RandomOptions } from '../suite.ts';
+import { check, event, failure } from './check.ts';
+import { ExpectedError, shortest, type Test, unusualErrors, unusualValues } from './coroutine-test.ts';
 import { callsOverlap, inVirtualTime, type Timed } from './in-virtual-time.ts';
-import { isList, shown } from './lists.ts';
+import { isList, shown, shownError } from './lists.ts';
 
 export interface Plan {
   /** The duration of the task in milliseconds. */
@@ -20,8 +20,10 @@ export interface TaskRunner {
   way: 'oneAfterAnother' | 'allAtOnce' | 'atMost';
   /** The number of tasks that must run at the same time. */
   limit: number;
-  run(tasks: readonly Task<unknown>[]): Promise<unknown>;
 }
+
+const runTasks = (stage: Concurrency, { way, limit }: TaskRunner, tasks: readonly Task<unknown>[]) =>
+  way === 'atMost' ? stage.atMost(limit, tasks) : stage[way](tasks);
 
 const waits = (...seconds: number[]): Plan[] => seconds.map((each) => ({ takes: each * 1000 }));
 const failsAfter = (seconds: number): Plan => ({ takes: seconds * 1000, fails: 'at its end' });
@@ -52,61 +54,65 @@ export const randomPlans = ({ seed, seeds }: RandomOptions): Plan[][] =>
     );
   });
 
-export const checkTasks = (
-  environment: TestEnvironment,
-  runner: TaskRunner,
-  plans: readonly Plan[],
-): Promise<RuleViolation | undefined> =>
-  inVirtualTime(environment, async (timed) => {
-    const { way } = runner;
-    const tasks = new Tasks(timed, runner, plans);
-    // The list is frozen, so a change throws an error. In `class grade`, the student's code only receives a copy.
-    const list = Object.freeze(tasks.list);
-    let unfinished = 0;
-    const call = timed.scenario.start(
-      way,
-      () => runner.run(list),
-      () => {
-        unfinished = plans.length - tasks.ended;
-        timed.record(event('call-ends', { name: way }));
-      },
-    );
-    await timed.finish();
+export const checkTasks = (runner: TaskRunner, plans: readonly Plan[]): Test =>
+  shortest(plans, (fewer) => inVirtualTime((timed) => checkRun(timed, runner, fewer)));
 
-    const { status } = call;
-    check(status.kind !== 'failed' || !frozenArrayError.test(String(status.error)), 'task-list-changed', { way });
+async function checkRun(timed: Timed, runner: TaskRunner, plans: readonly Plan[]): Promise<void> {
+  const { way, limit } = runner;
+  const tasks = new Tasks(timed, runner, plans);
+  // The list is frozen, so a change throws an error. In `class grade`, the student's code only receives a copy.
+  const list = Object.freeze(tasks.list);
+  const given = plans.length === 1 ? event('one-task') : event('several-tasks', { count: plans.length });
+  timed.scenario.record(
+    way === 'atMost' ? event('pool-called', { limit, given }) : event('runner-called', { way, given }),
+  );
+  let unfinished = -1;
+  const findUnfinished = () => (unfinished = plans.findIndex((_plan, index) => !tasks.ended.has(index)));
+  const call = await timed.run(way, () => runTasks(timed.stage, runner, list), findUnfinished);
+
+  const { status } = call;
+  if (status.kind === 'failed' && frozenArrayError.test(String(status.error))) {
+    timed.scenario.visible = [];
+    throw failure('task-list-changed', { way });
+  }
+  const [first] = tasks.failures;
+  if (first) {
     // If several tasks fail first at the same time, each of their errors is correct.
-    const errors = tasks.failures.filter(({ at }) => at === tasks.failures[0]?.at).map(({ error }) => error);
-    if (errors.length > 0) {
-      call.failedWith(status.kind === 'failed' && errors.includes(status.error) ? status.error : errors[0]);
-      check(way === 'oneAfterAnother' || tasks.ended === plans.length, 'tasks-left-out', {
-        ended: tasks.ended,
-        tasks: plans.length,
-      });
-      return;
-    }
-    const value = call.value();
-    check(unfinished === 0, 'returned-before-tasks', { way, unfinished, tasks: plans.length });
-    const expected = plans.map(outcomeOf);
-    check(isList(value, expected), 'wrong-result', { call: way, found: shown(value), expected: shown(expected) });
-  });
+    const reported = tasks.failures.find(
+      ({ at, error }) => at === first.at && 'error' in status && status.error === error,
+    );
+    call.failedWith((reported ?? first).error, first.task);
+    findUnfinished();
+    check(way === 'oneAfterAnother' || unfinished < 0, 'task-left-out', {
+      way,
+      failed: first.task,
+      left: unfinished + 1,
+    });
+    return;
+  }
+  const value = call.value();
+  if (unfinished >= 0) throw failure('returned-before-task', { way, task: unfinished + 1 }).at(call.end);
+  const expected = plans.map(outcomeOf);
+  if (!isList(value, expected))
+    throw failure('wrong-task-results', { way, found: shown(value), expected: shown(expected) }).at(call.end);
+}
 
 /** Tests concurrent calls. Only the second call has a task that fails. */
-export const checkOverlap = (environment: TestEnvironment, { way, run }: TaskRunner) =>
-  callsOverlap(environment, way, (world, call) => {
+export const checkOverlap = (runner: TaskRunner): Test =>
+  callsOverlap(runner.way, ({ stage, world }, call) => {
     const task = (ms: number) => async () => {
       await world.wait(10 * call + ms);
-      if (call === 2 && ms === 1) throw new ExpectedError('error of a task');
+      if (call === 2 && ms === 1) throw new ExpectedError('a task failed');
       return 10 * call + ms;
     };
-    return run([3, 1, 2].map(task));
+    return runTasks(stage, runner, [3, 1, 2].map(task));
   });
 
 const frozenArrayError = /^TypeError: Cannot (assign to read only|delete) property .*\[object Array\]/;
 
 function outcomeOf(plan: Plan, index: number): unknown {
   if ('value' in plan) return plan.value;
-  return plan.fails ? new ExpectedError(`error of task ${index + 1}`) : `result ${index + 1}`;
+  return plan.fails ? new ExpectedError(`task ${index + 1} failed`) : `result ${index + 1}`;
 }
 
 /** Returns the correct start time of each task: it takes the first of `limit` places that becomes free. */
@@ -122,8 +128,9 @@ function startTimes(plans: readonly Plan[], limit: number): number[] {
 /** Tasks that check when they are started. */
 class Tasks {
   readonly list: readonly Task<unknown>[];
-  readonly failures: { at: number; error: unknown }[] = [];
-  ended = 0;
+  readonly failures: { task: number; at: number; error: unknown }[] = [];
+  /** The indexes of the tasks that have ended. */
+  readonly ended = new Set<number>();
   readonly #started = new Set<number>();
   readonly #timed: Timed;
 
@@ -139,31 +146,32 @@ class Tasks {
 
   #start({ way, limit }: TaskRunner, task: number, expected: number): void {
     const { scenario, world, record } = this.#timed;
-    const started = this.#started.size;
-    const running = started - this.ended + 1;
-    const isAfterError = this.failures.length > 0;
+    const next = this.#started.size + 1;
+    const running = next - this.ended.size;
+    const failed = this.failures[0]?.task ?? 0;
     record(event('task-starts', { task }));
     scenario.expect(!this.#started.has(task), 'task-started-twice', { task });
-    scenario.expect(way === 'allAtOnce' || task === started + 1, 'wrong-task-order', { task, started });
-    scenario.expect(way !== 'oneAfterAnother' || !isAfterError, 'started-after-error', { task });
-    if (way === 'oneAfterAnother') scenario.expect(running === 1, 'tasks-overlap', { running });
-    scenario.expect(running <= limit, 'too-many-tasks', { running, limit });
+    scenario.expect(way === 'allAtOnce' || task === next, 'task-skipped', { way, task, next });
+    scenario.expect(way !== 'oneAfterAnother' || !failed, 'continued-after-error', { task, failed });
+    if (way === 'oneAfterAnother') scenario.expect(running === 1, 'previous-task-running', { task });
+    scenario.expect(running <= limit, 'limit-exceeded', { task, limit });
     const times = { task, found: world.now, expected };
     if (way === 'allAtOnce') scenario.expect(world.now === 0, 'not-started-at-once', times);
-    else scenario.expect(world.now === expected, 'task-started-late', { ...times, limit, isAfterError });
+    else scenario.expect(world.now === expected, 'task-started-late', { ...times, limit, isAfterError: failed > 0 });
     this.#started.add(task);
   }
 
   /** Returns the result of the task, or throws its error. */
   #end(plan: Plan, index: number): unknown {
     const { world, record } = this.#timed;
-    const outcome = outcomeOf(plan, index);
-    this.ended += 1;
-    record(event(plan.fails ? failureEvents[plan.fails] : 'task-ends', { task: index + 1 }));
-    if (!plan.fails) return outcome;
-    this.failures.push({ at: world.now, error: outcome });
+    const [task, outcome] = [index + 1, outcomeOf(plan, index)];
+    this.ended.add(index);
+    if (!plan.fails) {
+      record(event('task-ends', { task, value: shown(outcome) }));
+      return outcome;
+    }
+    record(event(plan.fails === 'at once' ? 'task-throws' : 'task-fails', { task, error: shownError(outcome) }));
+    this.failures.push({ task, at: world.now, error: outcome });
     throw outcome;
   }
 }
-
-const failureEvents = { 'at once': 'task-throws', 'at its end': 'task-fails' } as const;

@@ -31,6 +31,8 @@ export interface InterleavingResult {
   /** Whether the student's code changed the counter without using the given array. */
   unseen: boolean;
   story: readonly string[];
+  /** The index in `story` of the last change that came right after a change by the simulated thread, or -1. */
+  deciding: number;
 }
 
 /** The messages to the thread. `pong` is the reply to a `ping`. */

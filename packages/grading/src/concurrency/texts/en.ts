@@ -11,7 +11,7 @@ export const en = {
   title: 'Async concurrency',
   milestones: {
     'one-after-another': {
-      title: 'Three waits of one second take 3 s in sequence and 1 s concurrently',
+      title: 'Tasks run one after another, or all at the same time',
       rule: 'Each task runs once: in sequence in `oneAfterAnother`, concurrently in `allAtOnce`',
       hints: [
         'A task starts when you call it, and `await` waits for its result. How many tasks have you called before your first `await`?',
@@ -47,8 +47,8 @@ export const en = {
       ],
     },
     'lost-update': {
-      title: 'Ten unsafe increments add 1, and ten safe ones add 10',
-      rule: 'An increment awaits a read and then a write. A safe one holds the lock for both',
+      title: 'An unsafe increment loses updates, and a safe increment loses none',
+      rule: 'An increment reads the cell and then writes it. A safe increment holds the lock for both',
       hints: [
         'Other functions can run between `read` and `write`. Which of the two calls must happen while the lock is held?',
         'In the events, look at the last `read` before each `write`. Did another function write in between?',
@@ -74,7 +74,7 @@ export const en = {
       ],
     },
     'two-locks': {
-      title: 'Transfers between two accounts never block each other forever',
+      title: 'Transfers move money correctly, and never block each other forever',
       rule: 'A transfer takes both locks, moves the money or throws an Error, and releases both',
       hints: [
         'One transfer holds lock A and waits for B, another holds B and waits for A. How could both decide to take the same lock first?',
@@ -83,7 +83,7 @@ export const en = {
       ],
     },
     workers: {
-      title: 'Threads divide a calculation, and the event loop stays free',
+      title: 'Several workers count the primes in a range',
       rule: 'Workers count equal parts of the range at the same time, and their results are added',
       hints: [
         '`workers.run` returns a promise. How many workers have you started before you wait for the first result?',

@@ -3,50 +3,75 @@ import type { EventsTranslation } from '../../texts/events.ts';
 import type { events as en } from './events.en.ts';
 
 export const events: EventsTranslation<typeof en> = {
-  at: '{ms} ms：{event}',
+  at: '{ms} ms の時点で、{event}',
+  'test-calls': 'テストが `{name}` を呼び出します。',
+  'call-ends': '`{name}` が戻ります。',
+  'call-returns': '`{name}` が {value} を返します。',
+  'call-fails': '`{name}` がエラー {error} で失敗します。',
 
   // Tasks
-  'task-starts': 'タスク {task} が始まります',
-  'task-ends': 'タスク {task} が終わります',
-  'task-fails': 'タスク {task} が失敗します',
-  'task-throws': 'タスク {task} が、呼び出されるとすぐに例外を投げます',
-  'call-ends': '{name} が終わります',
+  'runner-called': 'テストが、{given}を渡して `{way}` を呼び出します。',
+  'pool-called': 'テストが、{given}と上限 {limit} を渡して `atMost` を呼び出します。',
+  'one-task': '1 個のタスク',
+  'several-tasks': '{count} 個のタスク',
+  'task-starts': 'あなたのコードがタスク {task} を開始します。',
+  'task-ends': 'タスク {task} が {value} を返します。',
+  'task-fails': 'タスク {task} がエラー {error} で失敗します。',
+  'task-throws': 'タスク {task} がすぐにエラー {error} を投げます。プロミスは返しません。',
 
-  // Loops
-  'loop-progress': 'ループ {loop} が {steps} ステップを呼び出しました',
-  'late-coroutine': '別の関数が再開します。予定は {due} ms でした',
+  // Futures
+  'settle-called': 'テストが `{call}` を呼び出し、{found} が返ります。',
+  'reader-calls': '読み手 {reader} が `read()` を呼び出します。',
+  'reader-gets': '読み手 {reader} が値 {value} を受け取ります。',
+  'reader-fails': '読み手 {reader} がエラー {error} を受け取ります。',
 
   // Shared cells
-  'other-adds': '別の関数が 100 を足します',
+  'increment-called': 'セルの値は {value} です。テストが `{way}` を呼び出します。',
+  'increments-called': 'セルの値は 0 です。テストが `{way}` を同時に {calls} 回呼び出します。',
+  'cell-read': '{who}がセルから {value} を読み取ります。',
+  'cell-written': '{who}がセルに {value} を書き込みます。',
+  'your-code': 'あなたのコード',
+  'one-call': '呼び出しの 1 つ',
+  'other-function': '別の関数',
 
   // Locks
-  'lock-requested': '{name} がロックを要求します',
-  'lock-acquired': '{name} がロックを取得します',
-  'function-returns': '{name} の関数が戻ります',
-  'function-fails': '{name} の関数が失敗します',
-  'function-throws': '{name} の関数が、最初の await の前に例外を投げます',
-  'release-called': '{name} が release() を呼び出します',
-  'release-called-again': '{name} が release() をもう一度呼び出します',
-  'release-throws': '2 回目の release() が例外を投げます',
-
-  // Accounts
-  'account-lock-requested': '送金が、口座 {id} のロックを要求します',
-  'account-lock-acquired': '送金が、口座 {id} のロックを取得します',
-  'account-lock-released': '口座 {id} のロックが解放されます',
-  'account-read': '口座 {id} が読み取られます：{balance}',
-  'account-written': '口座 {id} に書き込まれます：{balance}',
-  'account-read-fails': '口座 {id} の読み取りが失敗します',
-  'account-write-fails': '口座 {id} への書き込みが失敗します',
+  'lock-requested': '呼び出し元 {caller} が `{by}` でロックを要求します。',
+  'lock-acquired': '呼び出し元 {caller} がロックを取得します。',
+  'function-returns': '呼び出し元 {caller} の関数 `critical` が戻ります。',
+  'function-fails': '呼び出し元 {caller} の関数 `critical` がエラー {error} で失敗します。',
+  'function-throws': '呼び出し元 {caller} の関数 `critical` がすぐにエラー {error} を投げます。プロミスは返しません。',
+  'run-returns': '`run` が呼び出し元 {caller} に {value} を返します。',
+  'run-rejects': '呼び出し元 {caller} の `run` がエラー {error} で失敗します。',
+  'release-called': '呼び出し元 {caller} がロックを解放します。',
+  'release-called-again': '呼び出し元 {caller} が解放の関数をもう一度呼び出します。',
 
   // Channels
-  'calls-without-pause': 'すべての関数が待っています。その後、次の呼び出しが間を置かずに続きます：',
+  'channel-created': 'テストが容量 {capacity} のチャネルを作ります。',
+  'without-pause': '{event}これは前の呼び出しの直後です。',
+  'receiver-calls': '受け手 {receiver} が `receive()` を呼び出します。',
+  'receiver-gets': '受け手 {receiver} が {value} を受け取ります。',
+
+  // Accounts
+  'transfer-starts': 'テストが、口座 {from} から口座 {to} への {amount} の送金を開始します。',
+  'account-lock-awaited': 'あなたのコードが、すでに取得されている口座 {id} のロックを待ちます。',
+  'account-lock-acquired': 'あなたのコードが口座 {id} をロックします。',
+  'account-lock-released': 'あなたのコードが口座 {id} のロックを解放します。',
+  'account-read': 'あなたのコードが口座 {id} から残高 {balance} を読み取ります。',
+  'account-written': 'あなたのコードが口座 {id} に残高 {balance} を書き込みます。',
+  'account-fails': 'あなたのコードが口座 {id} の `{access}` を呼び出します。呼び出しはエラー {error} で失敗します。',
 
   // Workers
-  'worker-starts': 'ワーカーが、{from} 以上 {to} 未満の数を始めます',
-  'worker-ends': '{from} 以上 {to} 未満の数のワーカーが終わりました',
-  'worker-fails': '{from} 以上 {to} 未満の数のワーカーが失敗します',
+  'worker-starts': 'ワーカーが、あなたの呼び出し `workers.run({from}, {to})` を開始します。',
+  'worker-ends': '`workers.run({from}, {to})` が {value} を返します。',
+  'worker-fails': '`workers.run({from}, {to})` がエラー {error} で失敗します。',
 
   // Shared memory
-  'own-access': 'あなたのスレッド：{access}。カウンターは {value} です',
-  'other-thread-adds': '別のスレッドが 1 を足します。カウンターは {value} です',
+  'counter-read': 'あなたのコードが `counter[0]` から {value} を読み取ります。',
+  'counter-loaded': 'あなたのコードが `Atomics.load` で {value} を読み取ります。',
+  'counter-written': 'あなたのコードが `counter[0]` に {value} を書き込みます。',
+  'counter-changed': 'あなたのコードが `{name}` を呼び出し、カウンターが {before} から {value} に変わります。',
+  'counter-unchanged': 'あなたのコードが `{name}` を使います。カウンターはその前も {value}、その後も {value} です。',
+  'exchange-fails':
+    'あなたのコードが `Atomics.compareExchange` を呼び出します。何も変更されず、カウンターは {value} のままです。',
+  'other-thread-adds': '別のスレッドが 1 を足します。カウンターは {value} になります。',
 };

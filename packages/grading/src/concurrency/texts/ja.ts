@@ -9,7 +9,7 @@ export const ja: Translation<typeof en> = {
   title: '非同期の並行処理',
   milestones: {
     'one-after-another': {
-      title: '1 秒の待ち時間 3 つは、順番なら 3 秒、同時なら 1 秒かかる',
+      title: 'タスクを順番に、またはすべて同時に実行する',
       rule: '各タスクは 1 回実行する。`oneAfterAnother` では順番に、`allAtOnce` では並行に実行する',
       hints: [
         'タスクは呼び出すと始まり、`await` はその結果を待ちます。最初の `await` の前に、いくつのタスクを呼び出しましたか。',
@@ -45,7 +45,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'lost-update': {
-      title: '安全でない加算 10 回では 1、安全な加算 10 回では 10 増える',
+      title: '安全でない加算は更新を失い、安全な加算は失わない',
       rule: 'インクリメントは読み取りと書き込みを順に待つ。安全な版は、その間ロックを保持する',
       hints: [
         '`read` と `write` の間に、ほかの関数が動けます。2 つの呼び出しのうち、ロックを持っている間に行うのはどれですか。',
@@ -72,7 +72,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'two-locks': {
-      title: '2 つの口座の間の送金が、互いを待ち続けることはない',
+      title: '送金はお金を正しく移し、互いを待ち続けることはない',
       rule: '送金は両方のロックを取得し、お金を移すか Error を投げ、両方を解放する',
       hints: [
         '1 つの送金はロック A を持って B を待ち、もう 1 つは B を持って A を待っています。両方が同じロックを先に取るには、何で決めればよいですか。',
@@ -81,7 +81,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     workers: {
-      title: '計算を複数のスレッドに分け、イベントループを空けておく',
+      title: '複数のワーカーで、範囲の中の素数を数える',
       rule: 'ワーカーは範囲を均等に分けて同時に数え、その結果を合計する',
       hints: [
         '`workers.run` はプロミスを返します。最初の結果を待つ前に、いくつのワーカーを始めましたか。',

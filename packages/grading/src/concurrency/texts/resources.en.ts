@@ -1,205 +1,238 @@
 /** Mistakes of stage 01 in English: channels, accounts, workers and shared memory. */
 import type { MistakeTexts } from '../../texts/texts.ts';
+import { count, type Numbers, type Strings } from './mistakes.en.ts';
 
-const call = (name: string): string => `\`${name}\``;
+export type Transfer = readonly [from: number, to: number, amount: number];
 
-const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;
+/** A transfer, and the balance of the account `from` before it. */
+export type Attempt = Numbers<'from' | 'to' | 'amount' | 'balance'>;
 
-const situation = ({ capacity, sends, receives, isClosed }: ChannelSituation): string =>
-  `There were ${count(sends, 'send')} and ${count(receives, 'receive')} on a channel of capacity ${capacity}${isClosed ? ', which was closed' : ''}.`;
+/** `ahead`: the number of earlier values that no receiver has taken. */
+type Send = { send: string } & Numbers<'capacity' | 'ahead' | 'receives'>;
+
+/** `found` and `expected` are null for a receiver that waits. */
+type Receive = Numbers<'receiver' | 'sent'> & Record<'found' | 'expected', string | null>;
+
+export const closed = "`{ kind: 'closed' }`";
+const closeRule = 'After `close`, new sends fail, and receivers get the remaining values and then `closed`';
+const onPurposeHint = 'This function is wrong on purpose. How would you write it if there were only one thread?';
+const bordersHint =
+  'Does the first part begin at `from`, and the last part end at `to`? Does each part begin where the previous part ends?';
+
+const ahead = ({ capacity, ahead }: Send): string =>
+  `The channel had the capacity ${capacity}, and ${ahead === 0 ? 'no earlier value was' : ahead === 1 ? '1 earlier value was' : `${ahead} earlier values were`} left in it.`;
+const transfer = ([from, to, amount]: Transfer): string =>
+  `a transfer of ${amount} from account ${from} to account ${to}`;
+const attempt = ({ from, to, amount, balance }: Attempt): string =>
+  `Account ${from} had a balance of ${balance}. The test started ${transfer([from, to, amount])}.`;
+const accountsOf = (ids: readonly number[]): string => `account${ids.length > 1 ? 's' : ''} ${ids.join(' and ')}`;
+const range = ({ from, to }: Numbers<'from' | 'to'>): string =>
+  `The test called \`countPrimesOn(workers, ${from}, ${to})\`, for the numbers ${from} to ${to - 1}.`;
 
 export const resources = {
   // Channels
-  'wrong-receiver': ({ receive, value, due }: { receive: number; value: string; due: number }) => ({
-    found: `\`receive() #${receive}\` returned ${value}.`,
-    expected: `\`receive() #${due}\` returns this value, because values and callers keep their order.`,
-    hint: 'Do you always take the oldest value and the oldest waiting caller? Can a new caller overtake one that was woken but has not continued yet?',
+  'wrong-receive': ({ receiver, sent, found, expected }: Receive) => ({
+    found: `The test sent ${sent === 0 ? 'no value' : count(sent, 'value')}${expected === closed ? ' and closed the channel' : ''}. Receiver ${receiver} called \`receive()\` and ${found ? `got ${found}` : 'kept waiting'}.`,
+    expected: !expected
+      ? `receiver ${receiver} waits. ${sent === 0 ? 'The channel is empty' : 'Each value goes only to the receiver that has waited longest'}.`
+      : `receiver ${receiver} gets ${expected}${expected === closed ? ', because no value is left for it' : '. Receivers get the values in the order of sending'}.`,
+    ...([found, expected].includes(closed) && { rule: closeRule }),
+    hint:
+      expected === closed
+        ? 'Does `close` wake every waiting receiver? What does a receiver do when the channel is closed and empty?'
+        : found === closed
+          ? 'Are there values left when your code returns `closed`? Also think of the values of waiting senders.'
+          : found
+            ? 'Does each value go to exactly one receiver, the oldest value to the oldest receiver? Can a new caller overtake a caller that was just woken?'
+            : 'Which line passes a value to a waiting receiver? Does it also work for the value `undefined`?',
   }),
-  'send-overtaken': ({ send }: { send: string }) => ({
-    found: `${call(send)} is still waiting, but a later \`send\` has succeeded.`,
-    expected: 'the sender that has waited longest gets the next free place.',
-    hint: 'Which waiting sender gets a free place? Can your code skip it, or can a new sender take the place first?',
+  'send-does-not-wait': (values: Send) => ({
+    found: `${ahead(values)} So the channel was full. But \`${values.send}\` returned without waiting.`,
+    expected: `\`${values.send}\` waits until a receiver has made room for its value.`,
+    rule: 'A sender waits while the channel is full. Waiting senders continue in order',
+    hint:
+      values.receives === 0
+        ? 'How does your `send` decide that the channel is full? Does it `await` a free place?'
+        : 'One place becomes free. Does only the sender that has waited longest get this place?',
+  }),
+  'send-keeps-waiting': (values: Send) => ({
+    found: `${ahead(values)} So there was room for another value. But \`${values.send}\` kept waiting.`,
+    expected: `\`${values.send}\` returns as soon as the channel has room for its value.`,
+    rule: 'A sender waits only while the channel is full',
+    hint:
+      values.receives === 0
+        ? 'How does your `send` decide that the channel is full? Does each channel have its own values and its own `capacity`?'
+        : '`receive` makes room for a value. Which line then wakes the sender that has waited longest?',
   }),
   'send-after-close': ({ send, hangs }: { send: string; hangs: boolean }) => ({
-    found: `${call(send)} was called after \`close\`, and ${hangs ? 'it waits' : 'it succeeded'}.`,
-    expected: 'it fails, because the channel is closed.',
-    rule: 'After `close`, new sends fail, and receivers get the remaining values and then `closed`',
-    hint: 'At which point does `send` check whether the channel is closed?',
+    found: `The test closed the channel, and then called \`${send}\`. This call ${hangs ? 'kept waiting' : 'succeeded'}.`,
+    expected: 'the call fails with an error, because a closed channel accepts no new values.',
+    rule: closeRule,
+    hint: 'Does `send` first check whether the channel is closed?',
   }),
-  'early-send-rejected': ({ send, error }: { send: string; error: string }) => ({
-    found: `${call(send)} was called before \`close\`, and failed with "${error}".`,
-    expected: 'its value can still be received.',
-    hint: 'Which senders does `close` affect: those that are already waiting, or only later ones?',
+  'waiting-send-rejected': ({ send, error }: Strings<'send' | 'error'>) => ({
+    found: `The test called \`${send}\`, and closed the channel afterwards. This \`send\` failed with the error ${error}.`,
+    expected: 'this `send` does not fail, because it began before `close`. A receiver can still get its value.',
+    rule: closeRule,
+    hint: 'Does your `send` check for `close` again after it has waited?',
   }),
-  'wrong-waiting-sends': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
-    found: `${situation(rest)} ${found} of the sends are waiting.`,
-    expected: `${expected}, because a send waits exactly as long as its value has neither a free place nor a receiver.`,
-    rule: 'A sender waits while the channel is full',
-    hint: 'When is the channel full? Which line wakes a waiting sender when a place becomes free?',
-  }),
-  'wrong-received-values': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
-    found: `${situation(rest)} ${found} of the receives returned a value.`,
-    expected: `${expected}. A receiver must not wait while there is a value.`,
-    hint: 'Follow one value from `send` to `receive`. Can it get lost while a caller waits, at `close`, or if it is `undefined`?',
-  }),
-  'wrong-closed-receives': ({ found, expected, ...rest }: ChannelSituation & Numbers) => ({
-    found: `${situation(rest)} ${found} of the receives returned \`{ kind: 'closed' }\`.`,
-    expected: `${expected}, because ${rest.isClosed ? 'no value is left for them' : 'the channel is open'}.`,
-    rule: 'After `close`, new sends fail, and receivers get the remaining values and then `closed`',
-    hint: 'A receiver learns that the channel is closed when no value can arrive any more. Which receivers are still waiting then?',
-  }),
-  'value-received-twice': ({ value }: { value: string }) => ({
-    found: `${value} was received twice, but sent once.`,
-    expected: 'each value is received once.',
-    hint: 'When a receiver gets a value, does the value also stay in your queue?',
-  }),
-  'value-never-sent': ({ value }: { value: string }) => ({
-    found: `${value} was received, but never sent.`,
-    expected: 'only values that were sent.',
-    hint: 'A receiver was woken, but another receiver took the value before the first one continued. What does the first one read then?',
-  }),
-  'wrong-received-object': ({ result }: { result: string }) => ({
+  'wrong-received-object': ({ result }: Strings<'result'>) => ({
     found: `\`receive()\` returned ${result}.`,
-    expected: "`{ kind: 'value', value }` or `{ kind: 'closed' }`.",
+    expected: `\`receive()\` returns \`{ kind: 'value', value }\` or ${closed}.`,
     hint: 'Compare the result with the type `Received` in `packages/concurrency/src/stage.ts`.',
   }),
 
   // Accounts
-  'access-without-lock': ({ id, access, unlocked }: { id: number; access: 'read' | 'write'; unlocked: number }) => ({
-    found: `A transfer ${access === 'read' ? 'read' : 'wrote'} account ${id} while ${unlocked === id ? 'its lock' : `the lock of account ${unlocked}`} was not held.`,
-    expected: 'both locks are held from the first read to the last write.',
-    hint: 'Which of your lines use an account? Compare them with the part of your code that holds the locks.',
+  'access-without-lock': ({ id, access, unlocked }: Numbers<'id' | 'unlocked'> & { access: 'read' | 'write' }) => ({
+    found: `\`transfer\` ${access === 'read' ? 'read' : 'wrote'} the balance of account ${id}. At this moment, account ${unlocked} was not locked.`,
+    expected:
+      '`transfer` holds the locks of both accounts from its first read to its last write. Otherwise, another transfer can run in between.',
+    hint: 'Is every `read` and `write` inside the part of your code that holds both locks? Does your code `await` each of them there?',
   }),
   'money-in-transit': ({ found, expected }: { found: string; expected: number }) => ({
-    found: `After a transfer released its locks, the accounts had ${found} in total.`,
-    expected: `${expected}. A transfer holds both locks until the money has arrived.`,
+    found: `The accounts had ${expected} in total at the start. At a moment when no account was locked, they had ${found} in total.`,
+    expected: `the total is always ${expected}. \`transfer\` holds both locks until it has written both balances.`,
     hint: 'Another transfer may run between your two writes. Which locks do you hold there?',
   }),
-  'wrong-balance': ({ id, before, found, expected, transfers }: Balance) => ({
-    found: `Account ${id} had ${before}. After ${transfers.map(call).join(' and ')}, it has ${found}.`,
-    expected: `${expected}.`,
-    hint: 'Compare each written balance in the events with the read before it. Is the difference `amount`? Did you hold both locks from the check of the balance to the last write?',
+  'balance-differs': (
+    values: Numbers<'id' | 'before' | 'expected'> & { found: string; transfers: readonly Transfer[] },
+  ) => ({
+    found: `Account ${values.id} had a balance of ${values.before}. The test ran ${values.transfers.map(transfer).join(', and ')}. Then account ${values.id} had ${values.found}.`,
+    expected: `account ${values.id} has ${values.expected}. ${values.transfers.some(([from, to]) => from === to) ? 'A transfer to the same account changes nothing' : 'Each transfer moves exactly its amount'}.`,
+    hint: 'Compare the marked write with the read before it. Is the difference `amount`, and was the balance still up to date?',
   }),
-  deadlock: ({ transfers, accounts }: { transfers: readonly string[]; accounts: readonly number[] }) => ({
-    found: `${transfers.map(call).join(' and ')} never ${transfers.length === 1 ? 'ends' : 'end'}. ${accounts.length === 0 ? 'No lock is held' : `The locks of these accounts are held: ${accounts.join(', ')}`}.`,
-    expected: 'every transfer ends, whatever the other transfers do.',
-    rule: 'Transfers take each lock once, all in the same order, and release it',
-    ...(accounts.length === 1 && {
-      hint: 'Does a transfer request a lock that it already holds, or that an earlier transfer never released?',
-    }),
+  'money-spent-twice': ({ found }: Strings<'found'>) => ({
+    found: `Account 1 had a balance of 100. Two transfers of 60 from account 1 ran at the same time. Then account 1 had ${found}.`,
+    expected: 'account 1 has 40. One transfer succeeds, and the other fails because only 40 are left.',
+    hint: 'Does your code hold both locks without a break, from the check of the balance to the last write?',
   }),
-  'account-locks-not-released': ({ accounts }: { accounts: readonly number[] }) => ({
-    found: `All transfers have ended, but the locks of these accounts are still held: ${accounts.join(', ')}.`,
-    expected: 'a transfer releases both locks, also after an error.',
-    hint: 'What releases each of the two locks if `read` or `write` fails?',
+  'transfers-wait-forever': ({
+    transfers,
+    accounts,
+  }: {
+    transfers: readonly Transfer[];
+    accounts: readonly number[];
+  }) => ({
+    found: `The test started ${transfers.map(transfer).join(', and ')}. ${transfers.length === 1 ? 'This transfer' : 'These transfers'} waited forever.${accounts.length > 0 ? ` Your code kept ${accountsOf(accounts)} locked.` : ''}`,
+    expected: 'every transfer ends. A transfer must never wait for a lock that cannot become free.',
+    hint:
+      accounts.length > 1
+        ? 'Each transfer holds one lock and waits for another one. How can all transfers agree on which account to lock first?'
+        : 'Does your code request a lock that it already holds, for example if `from` and `to` are the same account?',
   }),
-  'overdraft-accepted': ({ transfer, balance, hangs }: { transfer: string; balance: number; hangs: boolean }) => ({
-    found: `The account \`from\` has ${balance}, but ${call(transfer)} ${hangs ? 'never ends' : 'succeeded'}.`,
-    expected: 'the transfer fails, because the account has too little money.',
-    hint: 'When does your code compare the balance with the amount?',
+  'account-locks-kept': ({ accounts, hasFailed }: { accounts: readonly number[]; hasFailed: boolean }) => ({
+    found: `\`transfer\` ${hasFailed ? 'failed with an error' : 'returned'}, and left ${accountsOf(accounts)} locked.`,
+    expected: `\`transfer\` releases both locks${hasFailed ? ' after an error too' : ''}. Otherwise, later transfers wait forever.`,
+    hint: 'Which lines release the two locks? Do they run however your function ends?',
   }),
-  'transfer-refused': ({ transfer, error }: { transfer: string; error: string }) => ({
-    found: `\`${transfer}\` failed with "${error}".`,
-    expected: 'it succeeds, because the account has enough money.',
+  'overdraft-not-refused': (values: Attempt & { hangs: boolean }) => ({
+    found: `${attempt(values)} \`transfer\` ${values.hangs ? 'waited forever' : 'returned without an error'}.`,
+    expected: `\`transfer\` fails with an \`Error\`, because account ${values.from} has too little money.`,
+    hint: 'Does your code compare the balance with `amount`? Does it throw an `Error` if the balance is too low?',
+  }),
+  'valid-transfer-refused': (values: Attempt & { error: string }) => ({
+    found: `${attempt(values)} \`transfer\` failed with the error ${values.error}.`,
+    expected: `the transfer succeeds, because account ${values.from} has enough money.`,
     hint: 'When does your code refuse a transfer? Refuse it only if `from` has less than `amount`.',
   }),
-  'no-error-object': ({ transfer, error }: { transfer: string; error: string }) => ({
-    found: `${call(transfer)} failed with ${error}.`,
-    expected: 'an `Error` that gives the reason.',
+  'no-error-object': ({ error }: Strings<'error'>) => ({
+    found: `An account had too little money. \`transfer\` threw ${error}, which is not an \`Error\` object.`,
+    expected: '`transfer` throws `new Error(…)` with the reason.',
     hint: 'Which value does your code throw if the account has too little money?',
   }),
-  'failed-transfer-moved-money': ({ transfer, balances }: { transfer: string; balances: readonly string[] }) => ({
-    found: `${call(transfer)} failed, and the accounts have ${balances.join(' and ')}.`,
-    expected: 'the same balances as before, because a refused transfer changes nothing.',
+  'refused-transfer-moved-money': ({ id, found, expected }: Numbers<'id' | 'expected'> & { found: string }) => ({
+    found: `\`transfer\` failed because of too little money. But it changed the balance of account ${id} from ${expected} to ${found}.`,
+    expected: `account ${id} still has ${expected}, because a refused transfer changes nothing.`,
     hint: 'Does your code check the balance before it writes for the first time?',
   }),
 
   // Workers
-  'invalid-range': ({ from, to }: { from: string; to: string }) => ({
+  'wrong-prime-count': ({
+    call,
+    found,
+    expected,
+    primes,
+  }: Strings<'call' | 'found'> & { expected: number; primes: number[] }) => ({
+    found: `\`${call}\` returned ${found}.`,
+    expected: `the call returns ${expected}. The range includes its start but not its end, and contains ${count(expected, 'prime')}${primes.length > 0 ? `: ${primes.join(', ')}` : ''}.`,
+    rule: '`countPrimes` counts the primes p with `from` <= p < `to`',
+    hint: 'Which numbers does your code count? Check 0, 1, 2, squares such as 9, and both ends of the range.',
+  }),
+  'invalid-range': ({ from, to }: Strings<'from' | 'to'>) => ({
     found: `Your code called \`workers.run(${from}, ${to})\`.`,
-    expected: 'two whole numbers, and the second is not smaller than the first.',
+    expected: 'both arguments are whole numbers, and the second is not smaller than the first.',
     hint: 'Compute the borders of the parts by hand for the range 10 to 13 and 8 workers.',
   }),
-  'wrong-sum': ({ call: name, found, expected }: { call: string; found: string; expected: number }) => ({
-    found: `${call(name)} returned ${found}.`,
-    expected: `${expected}, the sum of the results of all workers.`,
-    hint: 'Several workers finish at different times. Does your code add every result? Is there an `await` between reading and writing the sum?',
+  'sum-differs': ({ results, found, expected }: { results: number[]; found: string; expected: number }) => ({
+    found: `The workers of this test returned made-up counts: ${results.join(', ')}. \`countPrimesOn\` returned ${found}.`,
+    expected: `\`countPrimesOn\` returns ${expected}, the sum of these counts.`,
+    hint: 'Does your code add every count? Is there an `await` between reading the sum and writing it, as in `sum += await …`?',
   }),
-  'work-not-divided': ({ call: name, workers, found, expected }: { call: string; workers: number } & Numbers) => ({
-    found: `${call(name)} took ${found} ms with ${count(workers, 'worker')}, which need a millisecond for each number.`,
-    expected: `about ${expected} ms, because all workers run at the same time on parts of about equal size.`,
-    hint: 'How long is each part? Do you start all workers before you wait for the first result?',
+  'workers-too-slow': ({
+    numbers,
+    workers,
+    found,
+    expected,
+  }: Numbers<'numbers' | 'workers' | 'found' | 'expected'>) => ({
+    found: `\`countPrimesOn\` had ${numbers} numbers to check, and ${count(workers, 'worker')}. A worker needs 1 ms per number. Your code needed ${found} ms.`,
+    expected: `your code needs about ${expected} ms. All workers run at the same time, each with about ${count(expected, 'number')}.`,
+    hint: 'Does each worker get a part of about the same length? Do you start all workers before your first `await`?',
   }),
-  'number-left-out': ({ number, from, to }: { number: number; from: number; to: number }) => ({
-    found: `For the range from ${from} to below ${to}, no worker received the number ${number}.`,
-    expected: 'each number is checked by one worker.',
-    hint: 'Does your code pass every part to `workers.run`? Do the parts cover the whole range, including the borders and the remainder?',
+  'number-left-out': (values: Numbers<'number' | 'from' | 'to'>) => ({
+    found: `${range(values)} Your code gave the number ${values.number} to no worker.`,
+    expected: 'your code gives each number to one worker. `workers.run(a, b)` checks the numbers from a to b - 1.',
+    hint: bordersHint,
   }),
-  'number-counted-twice': ({ number, from, to }: { number: number; from: number; to: number }) => ({
-    found: `For the range from ${from} to below ${to}, the number ${number} was given to two workers, or it is outside the range.`,
-    expected: 'each number of the range is checked by one worker.',
-    hint: 'Write down the range of each part. Does the first part begin at `from`, and each other part where the previous one ends?',
+  'number-given-twice': (values: Numbers<'number' | 'from' | 'to'>) => ({
+    found: `${range(values)} Your code gave the number ${values.number} to two workers.`,
+    expected: 'your code gives each number to only one worker. `workers.run(a, b)` checks the numbers from a to b - 1.',
+    hint: bordersHint,
   }),
-  'wrong-end-of-range': ({ found, expected }: Numbers) => ({
-    found: `The parts of the workers end before ${found}.`,
-    expected: `they end before ${expected}, the end of the range.`,
-    hint: 'What happens to the rest if the range cannot be divided equally?',
+  'number-outside-range': (values: Numbers<'number' | 'from' | 'to'>) => ({
+    found: `${range(values)} Your code gave the number ${values.number} to a worker.`,
+    expected: `the workers get only the numbers ${values.from} to ${values.to - 1}.`,
+    hint: bordersHint,
+  }),
+  'wrong-speed-up': (values: Numbers<'share' | 'workers' | 'expected' | 'seconds'> & { found: string }) => ({
+    found: `\`speedUp(${values.share}, ${values.workers})\` returned ${values.found}.`,
+    expected: `the call returns ${values.expected}. Take a job of 100 s, of which ${Number((100 * values.share).toFixed(1))} s can run in parallel. With ${count(values.workers, 'worker')}, the job takes ${values.seconds} s. So the speed-up is 100 / ${values.seconds}.`,
+    hint: 'Only the parallel share is divided among the workers. Does your code return the old time divided by the new time?',
   }),
 
   // Shared memory
-  'wrong-counter': ({ call: name, before, added, found, expected }: Counter) => ({
-    found: `The counter was ${before}. After ${call(name)}${added === 0 ? '' : `, while another thread added ${added}`}, the counter is ${found}.`,
-    expected: `${expected}.`,
-    ...(added === 0 && { hint: 'Which value does your loop start from, and how often does it run?' }),
+  'wrong-count': ({ way, times, found, expected }: { way: string } & Numbers<'times' | 'found' | 'expected'>) => ({
+    found: `The counter was 7, and no other thread was running. After \`${way}(counter, ${times})\`, the counter was ${found}.`,
+    expected: `the counter is ${expected}, because the call adds ${times} to 7.`,
+    hint: 'Does your code add to the value that is already in `counter[0]`? Does it add 1 exactly `times` times?',
   }),
-  'other-elements-changed': ({ way }: { way: string }) => ({
-    found: `${call(way)} changed other elements than \`counter[0]\`.`,
-    expected: 'the other elements do not change.',
+  'count-lost': ({ times, added, found, expected }: Numbers<'times' | 'added' | 'found' | 'expected'>) => ({
+    found: `The counter was 0. The test called \`addSafely(counter, ${times})\`. During this call, another thread added ${added}. In the end, the counter was ${found}.`,
+    expected: `the counter is ${expected}: ${times} from your code and ${added} from the other thread.`,
+    hint: 'Another thread can change the counter between two of your accesses. Which function of `Atomics` reads and adds in one step?',
+  }),
+  'other-elements-changed': ({ way }: Strings<'way'>) => ({
+    found: `\`${way}\` changed \`counter[1]\` or \`counter[2]\`.`,
+    expected: `\`${way}\` changes only \`counter[0]\`.`,
     hint: 'Which index does your code use?',
   }),
   'unsafe-uses-atomics': () => ({
-    found: '`addUnsafely` used `Atomics`.',
-    expected: 'it reads and writes `counter[0]` like any number, to show how updates are lost.',
-    hint: 'This function is wrong on purpose. How would you write it if there were only one thread?',
+    found: '`addUnsafely` called a function of `Atomics`.',
+    expected:
+      '`addUnsafely` reads and writes `counter[0]` without `Atomics`. Its purpose is to show how updates are lost.',
+    hint: onPurposeHint,
   }),
-  'unsafe-loses-nothing': ({ times, added }: { times: number; added: number }) => ({
-    found: `\`addUnsafely(counter, ${times})\` lost no update, although another thread changed the counter ${added} times.`,
-    expected: 'it reads the counter and writes the value plus 1, so that updates are lost.',
-    hint: 'This function is wrong on purpose. How would you write it if there were only one thread?',
+  'unsafe-loses-nothing': ({ times, added }: Numbers<'times' | 'added'>) => ({
+    found: `Another thread changed the counter ${added} times during \`addUnsafely(counter, ${times})\`. No update was lost.`,
+    expected: '`addUnsafely` reads the counter and writes the value plus 1, so that updates are lost.',
+    hint: onPurposeHint,
   }),
-  'other-array-used': ({ way }: { way: string }) => ({
-    found: `${call(way)} changed the memory through an array of its own.`,
-    expected: 'it uses only `counter` and `Atomics`, so that the test can observe it.',
-    hint: 'Does your code create another array for the same buffer?',
+  'other-array-used': ({ way }: Strings<'way'>) => ({
+    found: `\`${way}\` changed the counter through a second array on the same memory.`,
+    expected: `\`${way}\` uses the given array \`counter\` directly. The test cannot check accesses through another array.`,
+    hint: 'Does your code create another array, for example from `counter.buffer`?',
   }),
-  'parallel-updates-lost': ({ times, found, expected }: { times: number } & Numbers) => ({
-    found: `Two threads called \`addSafely(counter, ${times})\` at the same time, and the counter is ${found}.`,
-    expected: `${expected}.`,
+  'parallel-updates-lost': ({ times, found, expected }: Numbers<'times' | 'found' | 'expected'>) => ({
+    found: `The counter was 0. Two threads called \`addSafely(counter, ${times})\` at the same time. Then the counter was ${found}.`,
+    expected: `the counter is ${expected}, because no update is lost.`,
   }),
 } satisfies MistakeTexts;
-
-interface ChannelSituation {
-  capacity: number;
-  sends: number;
-  receives: number;
-  isClosed: boolean;
-}
-
-interface Numbers {
-  found: number;
-  expected: number;
-}
-
-interface Balance {
-  id: number;
-  before: number;
-  found: string;
-  expected: number;
-  transfers: readonly string[];
-}
-
-interface Counter extends Numbers {
-  call: string;
-  before: number;
-  added: number;
-}
