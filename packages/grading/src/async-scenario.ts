@@ -76,6 +76,6 @@ const maxFullEvents = 12;
 export function toEvents(lines: readonly string[], deciding?: string, kindOf = withoutNumbers): EventLine[] {
   const kinds = lines.map((text) => ({ text, kind: text === deciding ? text : kindOf(text) }));
   const shown = shortenTrace(lines.length > maxFullEvents ? collapseRounds(kinds) : lines, maxEventLines);
-  const marked = shown.findLastIndex((text) => text === deciding);
+  const marked = deciding === undefined ? -1 : shown.lastIndexOf(deciding);
   return shown.map((text, i) => ({ text, ...(i === marked && { role: 'deciding' }) }));
 }

@@ -61,11 +61,13 @@ export class ChannelUnderTest {
       if (status.kind !== 'failed') throw failure('send-after-close', { send: name, hangs: running }).at(end);
     for (const send of this.#sends) if (send.status.kind === 'failed') this.#reportFailedSend(send, send.status.error);
     // A wrong result explains why another call still waits, so it is reported first.
-    for (const running of [false, true]) {
-      for (const [index, receive] of this.#receives.entries())
-        if (receive.running === running) this.#checkReceive(receive, index);
-      for (const [index, send] of this.#sends.entries()) if (send.running === running) this.#checkSend(send, index);
-    }
+    for (const running of [false, true]) this.#checkCallsThatAre(running);
+  }
+
+  #checkCallsThatAre(running: boolean): void {
+    for (const [index, receive] of this.#receives.entries())
+      if (receive.running === running) this.#checkReceive(receive, index);
+    for (const [index, send] of this.#sends.entries()) if (send.running === running) this.#checkSend(send, index);
   }
 
   #reportFailedSend(send: Coroutine<void>, error: unknown): void {

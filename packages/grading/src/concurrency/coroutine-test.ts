@@ -138,7 +138,7 @@ export class CoroutineTest implements AsyncScenario {
   }
 
   report(failed?: CheckFailed): FailureReport {
-    const deciding = this.lines.findIndex((line) => line === failed?.event);
+    const deciding = this.lines.indexOf(failed?.event as Line);
     const visible = this.visible ?? (deciding < 0 ? this.lines : this.lines.slice(0, deciding + 1));
     return { story: textsOf(this.lines), events: toEvents(textsOf(visible), this.lines[deciding]?.text) };
   }

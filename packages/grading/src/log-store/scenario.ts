@@ -1,14 +1,10 @@
 /** Runs the scenarios of a milestone. A scenario starts and restarts the process of a log store, and returns the events if a check fails. */
 
-import { allCoroutinesBlocked } from '@weekend/concurrency';
 import type { LogStore } from '@weekend/log-store';
 import { startRun } from '@weekend/protocol/execution';
-import { CheckFailed } from '../check.ts';
+import { inOrder, runAsyncScenario } from '../async-scenario.ts';
 import { collapseRounds, type Line, maxEventLines } from '../failures/shorten-trace.ts';
-import { failureDetails } from '../run.ts';
-import { isNotWritten, StageError } from '../stage-errors.ts';
-import type { RandomOptions, RuleViolation, TestEnvironment } from '../suite.ts';
-import { checkUnhandledRejections } from '../unhandled-rejections.ts';
+import type { FailureReport, MilestoneTest, RandomOptions, TestEnvironment } from '../suite.ts';
 import { type Pick, Session } from './session.ts';
 import type { Contents, StoreAfterCrash } from './simulated-store.ts';
 import { formatTape } from './trace.ts';
@@ -79,9 +75,10 @@ export class LogStoreScenario {
   }
 
   /** The trace. If it is long, repeated rounds are summarized. */
-  get story(): string[] {
+  report(): FailureReport {
     const whole = this.#format((lines) => lines.map(({ text }) => text));
-    return whole.length <= maxEventLines ? whole : this.#format(collapseRounds);
+    const story = whole.length <= maxEventLines ? whole : this.#format(collapseRounds);
+    return { story, ...(this.seed !== undefined && { seed: this.seed }) };
   }
 
   #format(formatLines: (lines: readonly Line[]) => string[]): string[] {
@@ -92,41 +89,17 @@ export class LogStoreScenario {
   }
 }
 
-/** Runs the scenarios in order and returns the first failure. */
-export async function runScenarios(
+/** Returns a test that runs the scenarios in order, and reports the first failure. */
+export const runScenarios = (
   stage: LogStore,
   randomOptions: RandomOptions,
   environment: TestEnvironment,
   steps: readonly ScenarioStep[],
-): Promise<RuleViolation | undefined> {
-  for (const step of steps) {
-    const broken = await runScenario(stage, randomOptions, environment, step);
-    if (broken) return broken;
-  }
-  return undefined;
-}
+) => inOrder(() => steps.map(testOf))(stage, randomOptions, environment);
 
-async function runScenario(
-  stage: LogStore,
-  randomOptions: RandomOptions,
-  environment: TestEnvironment,
-  step: ScenarioStep,
-): Promise<RuleViolation | undefined> {
-  environment.failures();
-  const scenario = new LogStoreScenario(stage);
-  try {
-    await step(scenario, randomOptions);
-    await allCoroutinesBlocked();
-    checkUnhandledRejections(environment.failures());
-    return undefined;
-  } catch (error) {
-    await allCoroutinesBlocked();
-    const unwritten = environment.failures().find(isNotWritten);
-    if (unwritten) throw new StageError(unwritten);
-    const { story, seed } = scenario;
-    if (error instanceof StageError)
-      throw isNotWritten(error.cause) ? error : new StageError(error.cause, { story, seed });
-    if (!(error instanceof CheckFailed)) throw error;
-    return { ...failureDetails(error), story, ...(seed !== undefined && { seed }) };
-  }
-}
+const testOf =
+  (step: ScenarioStep): MilestoneTest<LogStore> =>
+  (stage, randomOptions, environment) => {
+    const scenario = new LogStoreScenario(stage);
+    return runAsyncScenario(environment, scenario, () => step(scenario, randomOptions));
+  };
