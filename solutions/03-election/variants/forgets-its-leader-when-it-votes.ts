@@ -1,6 +1,6 @@
-/** Forgets the leader of its term when it grants a late vote request (state.role.leader). */
+/** Forgets the leader of its term when it grants a late vote request. The next heartbeat names the leader again. */
 import type { Election } from '@weekend/raft';
-import { election as reference } from '../../election.ts';
+import { election as reference } from '../election.ts';
 
 export const election: Election = {
   ...reference,
