@@ -2,35 +2,29 @@
  * Sends vote requests from random candidates to a voter whose log changes between the requests. Each request has a new term, so
  * that only the logs decide (§5.4.1).
  */
+
 import type { Address } from '@weekend/protocol';
-import { lastIndex, lastTerm } from '@weekend/raft';
-import { Random } from '@weekend/simulator';
-import { heartbeat, heartbeatRefused, isUpToDate, type LogEnd, requestVote } from '../raft/messages.ts';
+import type { Random } from '@weekend/simulator';
+import { endOf, heartbeat, heartbeatRefused, isUpToDate, type LogEnd, names, requestVote } from '../raft/messages.ts';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
-import { logOf, names } from './node.ts';
+import { logOf } from './node.ts';
 import type { Node, TestNodes } from './test-nodes.ts';
 import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
-const eventsPerRun = 40;
-
-/** Creates one scenario for every ten seeds. */
-export const changingLogs = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] =>
-  Array.from({ length: Math.ceil(seeds / 10) }, (_, i) => ({
-    seed: seed + i,
-    events: eventsPerRun,
-    act(testNodes, events) {
-      const voter = testNodes.follower(names(4), { term: 3, log: [1, 3] });
-      const ends: Record<Address, LogEnd> = {};
-      for (const event of events) someEvent(voter, ends, new Random(seed + i, `changing logs, event ${event}`));
-    },
-  }));
+export const changingLogs = (options: RandomOptions): RandomScenario<TestNodes>[] =>
+  randomScenarios(options, { label: 'changing logs, event', seedsPerRun: 10, events: 40 }, (testNodes, randoms) => {
+    const voter = testNodes.follower(names(4), { term: 3, log: [1, 3] });
+    const ends: Record<Address, LogEnd> = {};
+    for (const random of randoms) someEvent(voter, ends, random);
+  });
 
 /** `ends`: the last entry of each candidate at its last request. */
 function someEvent(voter: Node, ends: Record<Address, LogEnd>, random: Random): void {
   const peer = random.pick(voter.peers);
   if (random.happens(0.3)) receivesEntries(voter, peer, random);
-  const own = { lastLogIndex: lastIndex(voter.state.log), lastLogTerm: lastTerm(voter.state.log) };
+  const own = endOf(voter.state.log);
   const end = random.happens(0.5) ? (ends[peer] ?? own) : near(own, random);
   ends[peer] = end;
   const request = requestVote(voter.state.currentTerm + 1, peer, end);

@@ -1,11 +1,13 @@
 /** Explores three nodes with every loss, repetition and delay of messages, every timer, and a crash at any point. */
+
 import { type Election, electionSafety, noPast, type Past, type Raft, type Term } from '@weekend/raft';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
 import { formatElectionRun } from '../raft/format-run.ts';
+import { names } from '../raft/messages.ts';
 import { property } from '../raft/properties.ts';
 import type { RuleViolation } from '../suite.ts';
 import { electionRestriction } from './invariants.ts';
-import { electionNode, logOf, names } from './node.ts';
+import { electionNode, logOf } from './node.ts';
 
 const nodes = names(3);
 

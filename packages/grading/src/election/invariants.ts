@@ -2,19 +2,12 @@
  * Invariants of an election in addition to Figure 3. They are checked after every handler call and use only messages and
  * logs.
  */
+
 import type { Address, Sent } from '@weekend/protocol';
-import {
-  type Log,
-  lastIndex,
-  lastTerm,
-  type Message,
-  type Past,
-  type Raft,
-  type State,
-  type Term,
-} from '@weekend/raft';
+import type { Message, Past, Raft, State, Term } from '@weekend/raft';
 import type { CompletedTurn } from '@weekend/simulator';
 import type { CheckFailed } from '../check.ts';
+import { endOf, isUpToDate } from '../raft/messages.ts';
 import { failure } from './check.ts';
 
 /** For each term, the candidate that each node voted for. */
@@ -70,13 +63,8 @@ const termOf = (message: Message): Term | undefined =>
 export function electionRestriction(leader: State, others: () => readonly State[]): CheckFailed | undefined {
   if (leader.role.kind !== 'leader') return undefined;
   const clusterSize = leader.peers.length + 1;
-  const ahead = others().filter((other) => isMoreUpToDate(other.log, leader.log));
+  const ahead = others().filter((other) => !isUpToDate(endOf(leader.log), endOf(other.log)));
   if (ahead.length < clusterSize / 2) return undefined;
   const { me, currentTerm } = leader;
   return failure('outdated-leader', { node: me, term: currentTerm, ahead: ahead.map((other) => other.me) });
-}
-
-function isMoreUpToDate(one: Log, other: Log): boolean {
-  if (lastTerm(one) !== lastTerm(other)) return lastTerm(one) > lastTerm(other);
-  return lastIndex(one) > lastIndex(other);
 }

@@ -1,29 +1,23 @@
 /** Sends random vote requests from several candidates to one voter. The voter may give only one vote per term. */
+
 import type { Address } from '@weekend/protocol';
 import type { Term } from '@weekend/raft';
-import { Random } from '@weekend/simulator';
-import { heartbeat, heartbeatRefused, requestVote, vote } from '../raft/messages.ts';
+import type { Random } from '@weekend/simulator';
+import { heartbeat, heartbeatRefused, names, requestVote, vote } from '../raft/messages.ts';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { makeCandidate, type Node, type TestNodes } from './test-nodes.ts';
 import { checkFullGrant, checkFullRefusal } from './vote-checks.ts';
 
-const eventsPerRun = 60;
-
-/** Creates one scenario for every five seeds. `crashes`: the voter may crash between any two events. */
-export function manyElections({ seed, seeds }: RandomOptions, { crashes = false } = {}): RandomScenario<TestNodes>[] {
-  return Array.from({ length: Math.ceil(seeds / 5) }, (_, i) => ({
-    seed: seed + i,
-    events: eventsPerRun,
-    act(testNodes, events) {
-      const voter = testNodes.follower(['n1', 'n2', 'n3', 'n4', 'n5'], { term: 3 });
-      const votes: Votes = {};
-      for (const event of events)
-        someEvent(voter, votes, new Random(seed + i, `many elections, event ${event}`), crashes);
-    },
-  }));
-}
+/** `crashes`: the voter may crash between any two events. */
+export const manyElections = (options: RandomOptions, { crashes = false } = {}): RandomScenario<TestNodes>[] =>
+  randomScenarios(options, { label: 'many elections, event', seedsPerRun: 5, events: 60 }, (testNodes, randoms) => {
+    const voter = testNodes.follower(names(5), { term: 3 });
+    const votes: Votes = {};
+    for (const random of randoms) someEvent(voter, votes, random, crashes);
+  });
 
 function someEvent(voter: Node, votes: Votes, random: Random, crashes: boolean): void {
   const { currentTerm } = voter.state;

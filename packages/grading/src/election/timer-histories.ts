@@ -2,50 +2,33 @@
  * Checks the rules of the election timer after random earlier events: a node can have won and lost several elections, and can
  * have followed several leaders.
  */
+
 import { Random } from '@weekend/simulator';
-import { heartbeat, heartbeatRefused, requestVote } from '../raft/messages.ts';
+import { heartbeat, heartbeatRefused, names, requestVote } from '../raft/messages.ts';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
-import { names } from './node.ts';
 import { makeCandidate, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
 import { timerRules, upToDate } from './timer-rules.ts';
 import { checkVoteGranted } from './vote-checks.ts';
 
-const eventsPerRun = 8;
-
-/** Creates one scenario for every two seeds. */
-export const timerHistories = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] =>
-  Array.from({ length: Math.ceil(seeds / 2) }, (_, i) => ({
-    seed: seed + i,
-    events: eventsPerRun,
-    act(testNodes, events) {
-      const node = testNodes.follower(names(4), { term: 5, log: [1, 3] });
-      node.state.commitIndex = 1;
-      for (const event of events) someEvent(node, new Random(seed + i, `timer history, event ${event}`));
-      new Random(seed + i, 'timer rule').pick(timerRules)(node);
-    },
-  }));
+export const timerHistories = (options: RandomOptions): RandomScenario<TestNodes>[] =>
+  randomScenarios(options, { label: 'timer history, event', seedsPerRun: 2, events: 8 }, (testNodes, randoms, run) => {
+    const node = testNodes.follower(names(4), { term: 5, log: [1, 3] });
+    node.state.commitIndex = 1;
+    for (const random of randoms) someEvent(node, random);
+    new Random(run.seed, 'timer rule').pick(timerRules)(node);
+  });
 
 /** Something happens in the current or in a new term. Then the node sees a newer term and is a follower again. */
 function someEvent(node: Node, random: Random): void {
   const peer = random.pick(node.peers);
   const newer = node.state.currentTerm + 1;
-  switch (random.below(5)) {
-    case 0:
-      node.hears(peer, heartbeat(newer, peer));
-      break;
-    case 1:
-      makeCandidate(node);
-      break;
-    case 2:
-      makeCandidate(node);
-      makeLeader(node);
-      break;
-    case 3:
-      checkVoteGranted(node, requestVote(newer, peer, upToDate));
-      break;
-    default:
-      node.crashes();
-  }
+  const kind = random.pick(['heartbeat', 'stands', 'wins', 'votes', 'crash']);
+  if (kind === 'heartbeat') node.hears(peer, heartbeat(newer, peer));
+  if (kind === 'stands' || kind === 'wins') makeCandidate(node);
+  if (kind === 'wins') makeLeader(node);
+  if (kind === 'votes') checkVoteGranted(node, requestVote(newer, peer, upToDate));
+  if (kind === 'crash') node.crashes();
   node.hears(peer, heartbeatRefused(node.state.currentTerm + 1));
 }

@@ -3,8 +3,8 @@
  * `votedFor` and `currentTerm` in the student's state may be wrong.
  */
 import type { Address } from '@weekend/protocol';
-import { lastIndex, lastTerm, type RequestVote, type Term } from '@weekend/raft';
-import { isUpToDate } from '../raft/messages.ts';
+import type { RequestVote, Term } from '@weekend/raft';
+import { endOf, isUpToDate } from '../raft/messages.ts';
 import { eventsOf, type Node } from './test-nodes.ts';
 import type { Logs, WhyGrant, WhyRefuse } from './texts/votes.en.ts';
 
@@ -46,5 +46,5 @@ const newestTerm = (node: Node): Term =>
 
 const logsOf = ({ state: { log } }: Node, { lastLogIndex, lastLogTerm }: RequestVote): Logs => ({
   candidate: { lastLogIndex, lastLogTerm },
-  voter: { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) },
+  voter: endOf(log),
 });

@@ -27,7 +27,16 @@ export function shrinkLivenessFailure<S extends Shape>(
 ): SimulateOptions<S> {
   let { best, fewest } = asked(seed, make);
   const adopt = (instead: Instead): Instead | undefined => {
-    if (budget.left <= 0 || !fails(seed, make, kind, instead, budget)) return undefined;
+    if (budget.left <= 0) return undefined;
+    try {
+      const run = make(seed, (options) => simulate(changed(options, instead)));
+      const failure = runSimulation(run);
+      budget.left -= run.sim.turns;
+      if (!failure || failureKind(failure) !== kind) return undefined;
+    } catch {
+      // This version is impossible: the run needs a node that was left out.
+      return undefined;
+    }
     best = instead;
     return instead;
   };
@@ -54,28 +63,12 @@ function asked<S extends Shape>(seed: number, make: CreateRun<S>): { best: Inste
   return { best, fewest: fewest ?? best.nodes.length };
 }
 
-function fails<S extends Shape>(
-  seed: number,
-  make: CreateRun<S>,
-  kind: string,
-  instead: Instead,
-  budget: Budget,
-): boolean {
-  try {
-    const run = make(seed, (options) => simulate(changed(options, instead)));
-    const failure = runSimulation(run);
-    budget.left -= run.sim.turns;
-    return failure !== undefined && failureKind(failure) === kind;
-  } catch {
-    // This version is impossible: the run needs a node that was left out.
-    return false;
-  }
+function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {
+  return { ...options, nodes: pickNodes(options.nodes, nodes), network, plan };
 }
 
-function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {
-  const left = Object.entries(options.nodes).filter(([node]) => nodes.includes(node));
-  return { ...options, nodes: Object.fromEntries(left), network, plan };
-}
+export const pickNodes = <S extends Shape>(nodes: Options<S>['nodes'], only: readonly Address[]): Options<S>['nodes'] =>
+  Object.fromEntries(Object.entries(nodes).filter(([node]) => only.includes(node)));
 
 const isNotOf =
   (node: Address) =>

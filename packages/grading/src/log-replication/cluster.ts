@@ -1,5 +1,6 @@
 /** Simulates a cluster that replicates a log. Checks the properties of Figure 3 after every step. */
-import { type Address, checkHandlers, type Millis, type Protocol } from '@weekend/protocol';
+
+import { type Address, checkHandlers, type Millis } from '@weekend/protocol';
 import {
   electionSafety,
   electionTimeout,
@@ -17,27 +18,17 @@ import {
   stateMachineSafety,
   termAt,
 } from '@weekend/raft';
-import type { CompletedTurn, Fault, Network, Simulation } from '@weekend/simulator';
+import type { CompletedTurn, Simulation } from '@weekend/simulator';
 import type { CheckFailed } from '../check.ts';
 import { raftFailure, standing } from '../raft/check.ts';
+import { RaftCluster, type Setting, statesUp } from '../raft/cluster.ts';
 import { formatRun } from '../raft/format-run.ts';
 import { otherStages } from '../raft/other-stages.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
-import type { Run, SimulateOptions } from '../run.ts';
 import { failure } from './check.ts';
 import { appliedBy, createRequest, findWronglyApplied } from './recording-client.ts';
 import { replicationNode } from './test-nodes.ts';
 import type { NodeState } from './texts/runs.en.ts';
-
-export interface Setting {
-  seed: number;
-  simulate: SimulateOptions<Raft>;
-  nodes: readonly Address[];
-  /** The nodes that run `plainReplication` instead of the student's code. */
-  plain?: readonly Address[];
-  network?: Network;
-  plan?: readonly Fault[];
-}
 
 const figure3: readonly Invariant[] = [
   electionSafety,
@@ -53,57 +44,28 @@ const stepsPerHeartbeat = 400;
 /** Only every 25th run checks the handlers, because this check takes two thirds of a run's time. */
 const inspectEvery = 25;
 
-export class Cluster {
+export class Cluster extends RaftCluster {
   readonly sim: Simulation<Raft>;
   /** The number of entries and of AppendEntries messages that were sent, including repeated ones. */
   costs = { entries: 0, appends: 0 };
+  protected readonly story = formatRun;
   readonly #past = noPast();
-  /** The first broken rule, if any. It is stored here because the simulation keeps only its message. */
-  #broken: CheckFailed | undefined;
   /** For each node: the number of correctly applied entries, and its `commitIndex`. */
   readonly #applied: Record<Address, { count: Index; commit: Index }> = {};
 
-  constructor(stage: Replication, { nodes, plain = [], simulate, ...options }: Setting) {
-    const isInspected = options.seed % inspectEvery === 0;
-    const nodeOf = (name: Address): Protocol<Raft> => {
+  /** `plain`: the nodes that run `plainReplication` instead of the student's code. */
+  constructor(stage: Replication, setting: Setting, plain: readonly Address[] = []) {
+    super();
+    this.sim = this.start(setting, (name) => {
       const replication = plain.includes(name) ? plainReplication : stage;
       const node = replicationNode(replication, otherStages());
-      return isInspected && replication === stage ? checkHandlers(node) : node;
-    };
-    this.sim = simulate({
-      ...options,
-      nodes: Object.fromEntries(nodes.map((name) => [name, nodeOf(name)])),
-      afterTurn: (node, sim, taken) => {
-        this.#broken = this.#findViolation(node, sim, taken);
-        return this.#broken?.message;
-      },
+      return setting.seed % inspectEvery === 0 && replication === stage ? checkHandlers(node) : node;
     });
-  }
-
-  /** The run, in the form that `trySeeds` needs. */
-  run(act: () => void): Run<Raft> {
-    return {
-      sim: this.sim,
-      act,
-      fewest: Math.min(3, this.sim.nodes.length),
-      verdict: () => this.#broken,
-      story: formatRun,
-    };
   }
 
   /** A client sends a write to any node. */
   ask(node: Address, value: string): void {
     this.sim.inject('c1', node, createRequest(value));
-  }
-
-  passes(time: Millis): void {
-    this.#run(Math.ceil(this.sim.now + time));
-  }
-
-  /** Runs until the condition is true, at most for `timeout`. Returns whether it became true. */
-  comes(timeout: Millis, when: () => boolean): boolean {
-    this.#run(Math.ceil(this.sim.now + timeout), when);
-    return when();
   }
 
   /**
@@ -112,61 +74,50 @@ export class Cluster {
    */
   settles(): State {
     const ms = 100 * electionTimeout.max;
-    this.comes(ms, () => this.leader() !== undefined);
+    this.passes(ms, () => this.leader() !== undefined);
     const leader = this.leader();
-    if (!leader) throw failure('no-leader', { ms, nodes: this.describe() });
+    if (!leader) throw failure('no-leader', { ms, nodes: this.#describe() });
     return leader;
   }
 
-  /** Returns the node that all other running nodes follow. */
-  leader(): State | undefined {
-    const up = this.up();
-    const leader = up.find(({ role }) => role.kind === 'leader');
-    const follows = ({ me, role, currentTerm }: State) =>
-      currentTerm === leader?.currentTerm &&
-      (me === leader.me || (role.kind === 'follower' && role.leader === leader.me));
-    return up.every(follows) ? leader : undefined;
-  }
-
-  /** Returns whether every running node has applied the leader's whole log. */
-  agrees(): boolean {
-    return this.leader() !== undefined && this.upToDate().length === this.up().length;
+  /** Waits at most `heartbeats` until every running node has applied the leader's whole log. */
+  agreesWithin(heartbeats: number): void {
+    const agrees = () => this.leader() !== undefined && this.#upToDate().length === statesUp(this.sim).length;
+    this.passes(heartbeats * heartbeatInterval, agrees);
+    if (agrees()) return;
+    throw failure('not-committed-everywhere', { heartbeats, nodes: this.#describe(), applied: this.#upToDate() });
   }
 
   /** Returns the nodes that have applied the leader's whole log. */
-  upToDate(): Address[] {
+  #upToDate(): Address[] {
     const log = this.leader()?.log;
-    return log ? this.up().flatMap((state) => (appliedBy(state) >= lastIndex(log) ? [state.me] : [])) : [];
+    return log ? statesUp(this.sim).flatMap((state) => (appliedBy(state) >= lastIndex(log) ? [state.me] : [])) : [];
   }
 
   forgetCosts(): void {
     this.costs = { entries: 0, appends: 0 };
   }
 
-  up(): State[] {
-    return statesUp(this.sim);
+  #describe(): NodeState[] {
+    return statesUp(this.sim).map((state) => ({
+      ...standing(state),
+      last: state.log.length,
+      commit: state.commitIndex,
+    }));
   }
 
-  describe(): NodeState[] {
-    return this.up().map((state) => ({ ...standing(state), last: state.log.length, commit: state.commitIndex }));
+  protected nextPeriod(end: Millis) {
+    const [steps, ms] = [stepsPerHeartbeat * this.sim.nodes.length, heartbeatInterval];
+    const until = Math.min(end, this.sim.now + ms);
+    return { until, steps, tooManySteps: () => failure('too-many-steps', { steps, ms }) };
   }
 
-  /** Runs until `end`, in whole milliseconds. The simulation rounds other times, so it could stop just before `end` again and again. */
-  #run(end: Millis, when?: () => boolean): void {
-    const steps = stepsPerHeartbeat * this.sim.nodes.length;
-    while (!when?.() && this.sim.now < end) {
-      const until = Math.min(end, this.sim.now + heartbeatInterval);
-      const stopped = this.sim.run({ until, steps, ...(when && { when }) });
-      if (stopped === 'broken') throw this.#broken;
-      if (stopped === 'quiet') return;
-      // A handler threw: `run.ts` reports its error instead of this failure.
-      if (stopped === 'failed' || stopped === 'steps')
-        throw failure('too-many-steps', { steps, ms: heartbeatInterval });
-    }
-  }
-
-  #findViolation(node: Address, sim: Simulation<Raft>, { sends, call }: CompletedTurn<Raft>): CheckFailed | undefined {
-    const state = sim.state(node) as State;
+  protected findViolation(
+    state: State,
+    { sends, call }: CompletedTurn<Raft>,
+    sim: Simulation<Raft>,
+  ): CheckFailed | undefined {
+    const { me: node } = state;
     if (call.kind === 'start') delete this.#applied[node];
     for (const { message } of sends)
       if (message.kind === 'AppendEntries') {
@@ -201,5 +152,3 @@ export class Cluster {
     return findWronglyApplied(state, count);
   }
 }
-
-const statesUp = (sim: Simulation<Raft>): State[] => sim.nodes.flatMap((node) => sim.state(node) ?? []);

@@ -1,13 +1,21 @@
-/** Short ways to write messages in scenarios: only the fields that matter there. */
-import type {
-  AppendEntries,
-  AppendEntriesReply,
-  Message,
-  PreVote,
-  PreVoteReply,
-  RequestVote,
-  RequestVoteReply,
+/** Short ways to write names and messages in scenarios: only the fields that matter there. */
+import {
+  type AppendEntries,
+  type AppendEntriesReply,
+  type Log,
+  lastIndex,
+  lastTerm,
+  type Message,
+  type PreVote,
+  type PreVoteReply,
+  type RequestVote,
+  type RequestVoteReply,
 } from '@weekend/raft';
+
+/** Returns the names `n1`, `n2`, … */
+export const names = (size: number): string[] => Array.from({ length: size }, (_, i) => `n${i + 1}`);
+
+export const three = names(3);
 
 /** The last entry of a candidate's log. */
 export interface LogEnd {
@@ -15,34 +23,24 @@ export interface LogEnd {
   lastLogTerm: number;
 }
 
+export const endOf = (log: Log): LogEnd => ({ lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) });
+
 export const emptyLog: LogEnd = { lastLogIndex: 0, lastLogTerm: 0 };
 
 /** In scenarios that are not about logs, the candidate has a longer log, so that no one refuses it because of its log. */
 const oneEntry: LogEnd = { lastLogIndex: 1, lastLogTerm: 1 };
 
-export const requestVote = (
-  term: number,
-  candidateId: string,
-  { lastLogIndex, lastLogTerm } = oneEntry,
-): RequestVote => ({
-  kind: 'RequestVote',
-  term,
-  candidateId,
-  lastLogIndex,
-  lastLogTerm,
-});
+export function requestVote(term: number, candidateId: string, end = oneEntry): RequestVote {
+  return { kind: 'RequestVote', term, candidateId, ...end };
+}
 
 export const vote = (term: number): RequestVoteReply => ({ kind: 'RequestVoteReply', term, voteGranted: true });
 
 export const refusal = (term: number): RequestVoteReply => ({ kind: 'RequestVoteReply', term, voteGranted: false });
 
-export const preVote = (term: number, candidateId: string, { lastLogIndex, lastLogTerm } = emptyLog): PreVote => ({
-  kind: 'PreVote',
-  term,
-  candidateId,
-  lastLogIndex,
-  lastLogTerm,
-});
+export function preVote(term: number, candidateId: string, end = emptyLog): PreVote {
+  return { kind: 'PreVote', term, candidateId, ...end };
+}
 
 export const preVoteReply = (term: number, voteGranted: boolean): PreVoteReply => ({
   kind: 'PreVoteReply',

@@ -17,28 +17,21 @@ type Fields = Partial<Record<string, Readonly<Record<string, Check>>>>;
 export const wellFormed = (protocol: Protocol<Raft>): Protocol<Raft> => ({
   ...protocol,
   start: (me, peers, saved, world) => protocol.start(me, peers, saved, world),
-  onMessage(state, from, message, world) {
-    const checked = new Checked(world);
-    explainingErrors(state, () => protocol.onMessage(state, from, message, checked));
-    checkState(state, checked.appendedAfter);
-    return undefined;
-  },
-  onTimer(state, timer, world) {
-    const checked = new Checked(world);
-    explainingErrors(state, () => protocol.onTimer(state, timer, checked));
-    checkState(state, checked.appendedAfter);
-    return undefined;
-  },
+  onMessage: (state, from, message, world) =>
+    checkCall(state, new Checked(world), (checked) => protocol.onMessage(state, from, message, checked)),
+  onTimer: (state, timer, world) =>
+    checkCall(state, new Checked(world), (checked) => protocol.onTimer(state, timer, checked)),
 });
 
-/** The node throws if it must apply an entry that does not exist. Reports the cause instead of this error. */
-function explainingErrors(state: State, handle: () => void): void {
+function checkCall(state: State, world: Checked, handle: (world: Checked) => void): undefined {
   try {
-    handle();
+    handle(world);
   } catch (error) {
+    // The node throws if it must apply an entry that does not exist. Reports the cause instead of this error.
     if (!(error instanceof RangeError && state.commitIndex > state.log.length)) throw error;
     throw failure('commit-beyond-log', { node: state.me, index: state.commitIndex, last: state.log.length });
   }
+  checkState(state, world.appendedAfter);
 }
 
 class Checked implements World<Raft> {

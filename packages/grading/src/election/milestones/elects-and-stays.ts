@@ -1,11 +1,13 @@
 /** §5.2, §5.6: tests that a cluster with a connected majority soon has a leader, and keeps it as long as nothing fails. */
+
 import type { Address } from '@weekend/protocol';
 import type { Election, Raft } from '@weekend/raft';
 import { type Network, Random, reliableNetwork } from '@weekend/simulator';
+import { names } from '../../raft/messages.ts';
 import { trySeeds } from '../../seeds.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { Cluster } from '../cluster.ts';
-import { names, randomLogs } from '../node.ts';
+import { randomLogs } from '../node.ts';
 
 export const electsAndStays: MilestoneTest<Election> = (stage, randomOptions) =>
   trySeeds<Raft>({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds * 0.7) }, (seed, simulate) => {
@@ -65,14 +67,9 @@ const leaderCutOff: Day = {
   sizes: [3, 4, 5],
   act(cluster, random) {
     const { me } = cluster.settles();
-    const others = shuffled(
-      cluster.sim.nodes.filter((node) => node !== me),
-      random,
-    );
-    cluster.sim.partition([[me, ...others.slice(0, minority(cluster.sim.nodes) - 1)]]);
-    cluster.passesTimeouts(10);
-    cluster.sim.heal();
-    cluster.stays(10);
+    const others = cluster.sim.nodes.filter((node) => node !== me);
+    cluster.sim.partition([[me, ...shuffled(others, random).slice(0, minority(cluster.sim.nodes) - 1)]]);
+    healsAfter(cluster, 10);
   },
 };
 
@@ -82,9 +79,7 @@ const followerCutOff: Day = {
     const { me } = cluster.settles();
     const alone = random.pick(cluster.sim.nodes.filter((node) => node !== me));
     cluster.sim.partition([[alone]]);
-    cluster.passesTimeouts(10);
-    cluster.sim.heal();
-    cluster.stays(10);
+    healsAfter(cluster, 10);
   },
 };
 
@@ -98,9 +93,7 @@ const oneWay: Day = {
     for (const other of cluster.sim.nodes.filter((each) => each !== node))
       if (deaf) cluster.sim.cut(other, node);
       else cluster.sim.cut(node, other);
-    cluster.passesTimeouts(5);
-    cluster.sim.heal();
-    cluster.stays(10);
+    healsAfter(cluster, 5);
   },
 };
 
@@ -117,6 +110,12 @@ const days: readonly Day[] = [
   oneWay,
   logsDiffer,
 ];
+
+function healsAfter(cluster: Cluster, timeouts: number): void {
+  cluster.passesTimeouts(timeouts);
+  cluster.sim.heal();
+  cluster.stays(10);
+}
 
 const minority = (nodes: readonly Address[]): number => Math.floor((nodes.length - 1) / 2);
 

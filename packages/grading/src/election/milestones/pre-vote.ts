@@ -5,7 +5,17 @@
 import { copyPlainData, findDifference, NotWritten } from '@weekend/protocol';
 import { type Election, heartbeatInterval, type Raft } from '@weekend/raft';
 import { standing } from '../../raft/check.ts';
-import { emptyLog, heartbeat, type LogEnd, ofKind, preVote, preVoteReply, requestVote } from '../../raft/messages.ts';
+import {
+  emptyLog,
+  heartbeat,
+  type LogEnd,
+  names,
+  ofKind,
+  preVote,
+  preVoteReply,
+  requestVote,
+  three,
+} from '../../raft/messages.ts';
 import type { SimulateOptions } from '../../run.ts';
 import { trySeeds } from '../../seeds.ts';
 import { StageError } from '../../stage-errors.ts';
@@ -13,7 +23,7 @@ import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { Cluster } from '../cluster.ts';
 import { timeout } from '../election-timeouts.ts';
-import { handlers, names } from '../node.ts';
+import { handlers } from '../node.ts';
 import {
   type ElectionScenario,
   isLeader,
@@ -37,7 +47,6 @@ export const preVoteFirst: MilestoneTest<Election> = (stage, randomOptions) => {
   );
 };
 
-const three = names(3);
 const five = names(5);
 
 const askingChangesNothing: ElectionScenario = (testNodes) => {

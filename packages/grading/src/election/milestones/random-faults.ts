@@ -1,13 +1,16 @@
 /**
  * §5.2, Figure 3: tests that no term has two leaders under random faults, and that there is a leader after the faults.
  */
+
 import type { Election, Raft } from '@weekend/raft';
-import { allFaultKinds, type Network, Random, randomPlan } from '@weekend/simulator';
+import { Random, randomPlan } from '@weekend/simulator';
+import { names } from '../../raft/messages.ts';
+import { roughNetwork, sorts } from '../../raft/random-runs.ts';
 import { trySeeds } from '../../seeds.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { Cluster } from '../cluster.ts';
 import { byLogs, oneTerm } from '../every-order.ts';
-import { names, randomLogs } from '../node.ts';
+import { randomLogs } from '../node.ts';
 
 export const randomFaults: MilestoneTest<Election> = (stage, randomOptions) =>
   oneTerm(stage) ??
@@ -18,7 +21,7 @@ export const randomFaults: MilestoneTest<Election> = (stage, randomOptions) =>
     const plan = randomPlan({ seed, nodes, until: lull, every: 250, mostDown: nodes.length, sorts });
     // Uses different logs in half of the runs, because some mistakes only show with them.
     const saved = seed % 2 === 0 ? randomLogs(nodes, random) : {};
-    const cluster = new Cluster(stage, { seed, simulate, nodes, plan, saved, network: rough(random) });
+    const cluster = new Cluster(stage, { seed, simulate, nodes, plan, saved, network: roughNetwork(random, latest) });
     return cluster.run(() => {
       cluster.passes(lull + latest);
       cluster.stays(5);
@@ -28,14 +31,5 @@ export const randomFaults: MilestoneTest<Election> = (stage, randomOptions) =>
 /** The time at which all faults end, in milliseconds. */
 const lull = 4000;
 
-/** The longest delay of a message in milliseconds. A delayed message can arrive in a later term, or after the last fault. */
+/** The longest delay of a message in milliseconds. */
 const latest = 1000;
-
-const sorts = allFaultKinds.filter((sort) => sort !== 'network');
-
-const rough = (random: Random): Network => ({
-  delay: { min: 1, max: random.between(2, 40) },
-  loss: random.between(0, 10) / 100,
-  duplication: random.between(0, 20) / 100,
-  late: { share: random.between(0, 10) / 100, delay: { min: 100, max: latest } },
-});

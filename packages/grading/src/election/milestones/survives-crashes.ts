@@ -1,6 +1,6 @@
 /** §5.1, Figure 2 "Persistent state": tests that a node keeps its term and its vote after a crash. */
 import type { Election } from '@weekend/raft';
-import { heartbeat, heartbeatRefused, requestVote } from '../../raft/messages.ts';
+import { heartbeat, heartbeatRefused, requestVote, three } from '../../raft/messages.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { manyElections } from '../many-elections.ts';
@@ -20,8 +20,6 @@ export const survivesCrashes: MilestoneTest<Election> = (stage, randomOptions) =
       ...manyElections(randomOptions, { crashes: true }),
     ],
   );
-
-const three = ['n1', 'n2', 'n3'];
 
 const theVoteForAnother: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(three, { term: 4 });
