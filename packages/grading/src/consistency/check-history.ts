@@ -1,8 +1,8 @@
 /** Checks what the clients of a run have seen. */
 import { type History, type KvInput, type KvOutput, kvModel, type Operation, type Verdict } from '@weekend/checkers';
-import type { Address, Shape } from '@weekend/protocol';
+import type { Shape } from '@weekend/protocol';
 import { check, failure } from './check.ts';
-import { type Cluster, formatRequest, type PendingRequest } from './replica-cluster.ts';
+import { type Cluster, valuesOf } from './replica-cluster.ts';
 import type { Violation } from './texts/violations.en.ts';
 
 type KvHistory = History<KvInput, KvOutput>;
@@ -39,27 +39,19 @@ function formatOperation({ process, input, call, completion }: Operation<KvInput
 
 /** Checks that every request has a reply, except requests to dead replicas. Call this when all messages have arrived. */
 export function checkAllAnswered<S extends Shape>({ pendingRequest, sim }: Cluster<S>): void {
-  for (const request of pendingRequest) {
-    const { client, node, answer } = request;
-    const values = { client: client.name, node, request: formatRequest(request), reason: 'all-arrived' } as const;
-    check(answer !== undefined || !sim.isUp(node), 'no-reply', values);
-  }
+  for (const request of pendingRequest)
+    check(request.answer !== undefined || !sim.isUp(request.node), 'no-reply', valuesOf(request, 'all-arrived'));
 }
 
 /** Checks that all replicas return the same value for each key. Call this when all messages have arrived. */
 export function checkReplicasAgree<S extends Shape>(cluster: Cluster<S>, keys: readonly string[]): void {
   for (const key of keys) {
-    const reads = cluster.sim.nodes.map((node): [Address, PendingRequest] => [node, cluster.get(node, key)]);
-    const values = reads.map(([node, pendingRequest]) => ({
-      node,
-      value: cluster.answered(pendingRequest, 'reads-own-copy'),
+    const reads = cluster.sim.nodes.map((node) => cluster.get(node, key));
+    const [first, ...others] = reads.map((read) => ({
+      node: read.node,
+      value: JSON.stringify(cluster.answered(read, 'reads-own-copy')),
     }));
-    const [first, ...others] = values;
     const other = others.find(({ value }) => value !== first?.value);
-    if (first && other)
-      throw failure('copies-differ', {
-        ...{ key, node: first.node, value: JSON.stringify(first.value) },
-        ...{ other: other.node, otherValue: JSON.stringify(other.value) },
-      });
+    if (first && other) throw failure('copies-differ', { key, ...first, other: other.node, otherValue: other.value });
   }
 }

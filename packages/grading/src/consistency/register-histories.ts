@@ -7,6 +7,7 @@ import {
 } from '@weekend/checkers';
 import type { History, Operation, RegisterInput } from '@weekend/consistency';
 import type { Random } from '@weekend/simulator';
+import { shortenTrace } from '../failures/shorten-trace.ts';
 import { findMistake } from '../find-mistake.ts';
 import type { RuleViolation } from '../suite.ts';
 import { event } from './texts/events.ts';
@@ -85,7 +86,7 @@ export function findHistoryMistake(run: (shown: Operation[]) => void): RuleViola
     broken && {
       ...broken,
       story: shown.map(formatOperation),
-      events: shown.map((each) => ({ text: describeOperation(each) })),
+      events: shortenTrace(shown.map(describeOperation), 14).map((text) => ({ text })),
     }
   );
 }

@@ -131,9 +131,9 @@ const appliedEverywhere = withReplicas<Causal>(three, (cluster) => {
   cluster.flows();
   for (const node of three) cluster.reads(node, 'x', 'a', 'update-arrived');
   for (const writer of three) {
-    cluster.put(writer, `key-${writer}`, 'b');
+    cluster.put(writer, `k${writer.slice(1)}`, 'b');
     cluster.flows();
-    for (const node of three) cluster.reads(node, `key-${writer}`, 'b', 'cause-arrived');
+    for (const node of three) cluster.reads(node, `k${writer.slice(1)}`, 'b', 'cause-arrived');
   }
 });
 

@@ -6,7 +6,7 @@ import { check } from '../check.ts';
 import { checkAllAnswered, checkConsistency, checkReplicasAgree, model } from '../check-history.ts';
 import { sequential } from '../kinds.ts';
 import { randomWalk } from '../random-walk.ts';
-import { type Cluster, client } from '../replica-cluster.ts';
+import { type Cluster, client, valuesOf } from '../replica-cluster.ts';
 import {
   type Handler,
   type ReplicaScenario,
@@ -93,10 +93,9 @@ const waitsForGap = withReplicas<Sequential>(three, (cluster) => {
   const first = cluster.onTheirWay;
   cluster.put('n1', 'y', 'b');
   cluster.flows((packet) => !first.includes(packet));
-  const [y, x] = [cluster.get('n3', 'y'), cluster.get('n3', 'x')].map((request) =>
-    cluster.answered(request, 'reads-own-copy'),
-  );
-  check(y === null || x === 'a', 'gap-skipped');
+  const read = cluster.get('n3', 'y');
+  const [y, x] = [read, cluster.get('n3', 'x')].map((request) => cluster.answered(request, 'reads-own-copy'));
+  check(y === null || x === 'a', 'gap-skipped', valuesOf(read, 'cause-missing'));
   cluster.flows();
   cluster.reads('n3', 'x', 'a', 'all-arrived');
   cluster.reads('n3', 'y', 'b', 'all-arrived');

@@ -8,7 +8,7 @@ import { checkAllAnswered, checkConsistency, model } from '../check-history.ts';
 import { primary } from '../kinds.ts';
 import { primaryDies } from '../primary-dies.ts';
 import { randomWalk } from '../random-walk.ts';
-import { type Cluster, formatRequest, type MessageFilter } from '../replica-cluster.ts';
+import { type Cluster, type MessageFilter, valuesOf } from '../replica-cluster.ts';
 import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two, withReplicas } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated', 'onView'];
@@ -119,9 +119,8 @@ const readsOnlyConfirmedWrites = withReplicas<PrimaryBackup>(two, (cluster) => {
   cluster.givesUp(put);
   cluster.says('n2', view(2, 'n2', null));
   cluster.reads('n2', 'x', null, 'not-received');
-  check(early.answer?.kind !== 'answered' || early.answer.value === null, 'read-of-lost-write', {
-    client: early.client.name,
-  });
+  const isLost = early.answer?.kind === 'answered' && early.answer.value !== null;
+  check(!isLost, 'read-of-lost-write', valuesOf(early, 'backup-behind'));
 });
 
 /**
@@ -179,10 +178,7 @@ const backupRefusesClients = withReplicas<PrimaryBackup>(two, (cluster) => {
   for (const ask of [{ key: 'x', value: 'a' }, { key: 'x' }]) {
     const request = cluster.ask('n2', ask);
     cluster.flows();
-    check(request.answer?.kind === 'refused', 'backup-answered', {
-      client: request.client.name,
-      request: formatRequest(ask),
-    });
+    check(request.answer?.kind === 'refused', 'backup-answered', valuesOf(request, 'serves-clients'));
   }
   cluster.reads('n1', 'x', null, 'refused');
   cluster.sim.crash('n1');

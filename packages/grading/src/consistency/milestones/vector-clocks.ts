@@ -7,6 +7,7 @@ import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { callChecker } from '../call-checker.ts';
 import { check } from '../check.ts';
+import { formatClock } from '../plain-events.ts';
 import { written } from '../scenarios.ts';
 
 export const vectorClocks: MilestoneTest<Consistency> = (stage, { seed, seeds }) =>
@@ -23,20 +24,20 @@ export const vectorClocks: MilestoneTest<Consistency> = (stage, { seed, seeds })
 
 const table: readonly (readonly [VectorClock, VectorClock, ClockOrder])[] = [
   [{}, {}, 'equal'],
-  [{ a: 1 }, { a: 1 }, 'equal'],
-  [{ a: 1 }, { a: 2 }, 'before'],
-  [{ a: 2 }, { a: 1 }, 'after'],
-  [{}, { a: 1 }, 'before'],
-  [{ a: 1 }, {}, 'after'],
-  [{ a: 0 }, {}, 'equal'],
-  [{}, { a: 0, b: 0 }, 'equal'],
-  [{ a: 1 }, { b: 1 }, 'concurrent'],
-  [{ a: 1, b: 1 }, { b: 1, c: 1, d: 1 }, 'concurrent'],
-  [{ a: 1, b: 2 }, { a: 2, b: 1 }, 'concurrent'],
-  [{ a: 1, b: 2 }, { a: 1, b: 2, c: 1 }, 'before'],
-  [{ b: 2, a: 1 }, { a: 1, b: 2 }, 'equal'],
-  [{ a: 3 }, { a: 1, b: 1 }, 'concurrent'],
-  [{ a: 9, b: 9, c: 10 }, { a: 10, b: 10, c: 10 }, 'before'],
+  [{ n1: 1 }, { n1: 1 }, 'equal'],
+  [{ n1: 1 }, { n1: 2 }, 'before'],
+  [{ n1: 2 }, { n1: 1 }, 'after'],
+  [{}, { n1: 1 }, 'before'],
+  [{ n1: 1 }, {}, 'after'],
+  [{ n1: 0 }, {}, 'equal'],
+  [{}, { n1: 0, n2: 0 }, 'equal'],
+  [{ n1: 1 }, { n2: 1 }, 'concurrent'],
+  [{ n1: 1, n2: 1 }, { n2: 1, n3: 1, n4: 1 }, 'concurrent'],
+  [{ n1: 1, n2: 2 }, { n1: 2, n2: 1 }, 'concurrent'],
+  [{ n1: 1, n2: 2 }, { n1: 1, n2: 2, n3: 1 }, 'before'],
+  [{ n2: 2, n1: 1 }, { n1: 1, n2: 2 }, 'equal'],
+  [{ n1: 3 }, { n1: 1, n2: 1 }, 'concurrent'],
+  [{ n1: 9, n2: 9, n3: 10 }, { n1: 10, n2: 10, n3: 10 }, 'before'],
 ];
 
 function compares(stage: Consistency, a: VectorClock, b: VectorClock, expected: ClockOrder): void {
@@ -71,9 +72,6 @@ function orderOf(a: VectorClock, b: VectorClock): ClockOrder {
 }
 
 const names = (a: VectorClock, b: VectorClock): string[] => [...new Set([...Object.keys(a), ...Object.keys(b)])];
-
-/** Returns, for example, `{n1:2,n3:1}`. */
-const formatClock = (clock: VectorClock): string => `{${Object.entries(clock).map((entry) => entry.join(':'))}}`;
 
 const draw = (random: Random): VectorClock =>
   Object.fromEntries(['n1', 'n2', 'n3'].filter(() => random.happens(0.7)).map((name) => [name, random.below(3)]));

@@ -1,4 +1,4 @@
-/** The operations of a history as sentences, in English and Japanese. */
+/** The operations of a history and the events of replicas as sentences, in English and Japanese. */
 import { createEvent, type EventsTranslation } from '../../texts/events.ts';
 
 export const events = {
@@ -7,6 +7,28 @@ export const events = {
   'history-cas': 'From time {call} to {at}, process {process} calls {operation} and receives {output}.',
   'history-fail': 'At time {call}, process {process} calls {operation}. The operation fails.',
   'history-info': 'At time {call}, process {process} calls {operation}. The operation times out (`info`).',
+  'replica-Put': '{from} writes {pair} at {to}',
+  'replica-Get': '{from} reads {key} at {to}',
+  'replica-Gossip': '{to} receives gossip from {from} with {pair}',
+  'replica-Update': '{to} receives an `Update` from {from} for {pair}',
+  'replica-Forward': '{to} receives a `Forward` from {from} for {pair} (client {client}, id {id})',
+  'replica-Ordered': '{to} receives write number {number} from {from}: {pair}',
+  'replica-Replicate': '{to} receives write number {number} from {from}: {pair}',
+  'replica-Replicated': '{to} receives the confirmation of write number {number} from {from}',
+  'replica-View': '{to} receives view {number}: the primary is {primary}, and `backup` is {backup}',
+  'replica-timer': '`onGossipTimer` runs on {to}',
+  'replica-delayed': '{from} sends {pair} to {to}, but the network delays this message',
+  'replica-Reply': '{from} replies {value} to {to}',
+  'replica-written': '{from} replies to the write of {to}',
+  'replica-Refused': '{from} replies `Refused` to {to}',
+  'replica-unreached': 'No message brings {pair} to {node}',
+  'replica-silent': '{node} sends no reply to {client}',
+  'replica-clock': '{text}, with `{name}` = {clock}',
+  'replica-now': '{text}. Now {to} has {pair}',
+  'replica-still': '{text}. {to} still has {pair}',
+  'replica-no-entry': 'no entry for {key}',
+  'replica-version': '{pair} (time {time})',
+  'replica-version-by': '{pair} (time {time}, writer {writer})',
 } as const;
 
 export const japaneseEvents: EventsTranslation<typeof events> = {
@@ -16,6 +38,28 @@ export const japaneseEvents: EventsTranslation<typeof events> = {
   'history-fail': '時刻 {call} に、プロセス {process} が {operation} を呼びます。この操作は失敗します。',
   'history-info':
     '時刻 {call} に、プロセス {process} が {operation} を呼びます。この操作はタイムアウトします（`info`）。',
+  'replica-Put': '{from} が {to} に {pair} を書き込みます',
+  'replica-Get': '{from} が {to} で {key} を読み取ります',
+  'replica-Gossip': '{to} が {from} からゴシップ（{pair}）を受け取ります',
+  'replica-Update': '{to} が {from} から `Update`（{pair}）を受け取ります',
+  'replica-Forward': '{to} が {from} から `Forward`（{pair}、client {client}、id {id}）を受け取ります',
+  'replica-Ordered': '{to} が {from} から {number} 番の書き込み（{pair}）を受け取ります',
+  'replica-Replicate': '{to} が {from} から {number} 番の書き込み（{pair}）を受け取ります',
+  'replica-Replicated': '{to} が {from} から {number} 番の書き込みの確認を受け取ります',
+  'replica-View': '{to} がビュー {number} を受け取ります。プライマリは {primary}、`backup` は {backup} です',
+  'replica-timer': '{to} で `onGossipTimer` が動きます',
+  'replica-delayed': '{from} が {to} に {pair} を送りますが、このメッセージは遅れています',
+  'replica-Reply': '{from} が {to} に {value} を返します',
+  'replica-written': '{from} が {to} の書き込みに返信します',
+  'replica-Refused': '{from} が {to} に `Refused` を返します',
+  'replica-unreached': '{pair} を {node} に届けるメッセージがありません',
+  'replica-silent': '{node} は {client} に返信しません',
+  'replica-clock': '{text}。`{name}` は {clock} です',
+  'replica-now': '{text}。{to} のデータは「{pair}」になります',
+  'replica-still': '{text}。{to} のデータは「{pair}」のままです',
+  'replica-no-entry': '{key} のエントリなし',
+  'replica-version': '{pair}、時刻 {time}',
+  'replica-version-by': '{pair}、時刻 {time}、writer {writer}',
 };
 
 export const event = createEvent(events);

@@ -1,20 +1,15 @@
-/**
- * The messages about mistakes in stage 02, in English. They write requests as `put x="a"` and `get x`, and operations
- * of a history with their times: `c1 [1, 2] put x="a"`.
- */
+/** The messages about mistakes in stage 02, in English. */
 
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
-import { type Reason, reasons } from './reasons.en.ts';
+import { because, type Reason } from './reasons.en.ts';
 import { hintFor, type TopicHints } from './topics.ts';
 import { type Violation, violations } from './violations.en.ts';
 
 /** A request that a client sent to a replica. */
-interface Sent {
-  client: string;
-  node: string;
-  request: string;
-  reason: Reason;
-}
+type Sent = Values<'client' | 'node' | 'key' | 'request'> & { reason: Reason };
+type Compared = Values<'found' | 'expected'>;
+type Verdict = { found: string; expected: boolean; operations: number; reason: Reason | null };
 
 const hints: TopicHints = {
   time: 'Look at the `time` that your Put handler gives a new version. Is it always higher than the time of the stored version?',
@@ -22,17 +17,16 @@ const hints: TopicHints = {
   deletion: 'A deletion is a write of `null`. Does your code store it, send it and keep it like every other write?',
   copy: 'A message arrived twice. How does your handler recognize the copy, even much later?',
   merge: 'A version arrives for a key that already has one. Which function decides between the two?',
-  delivery:
-    'Follow this write through the events. Was it sent to this replica? Was it applied, dropped, or left waiting?',
+  delivery: 'Does your code send this write to every replica? Does the receiver apply it, even if it arrives early?',
   entry: 'Compare the entry that your Put handler writes with the entry that your Get handler reads.',
   session:
-    'Does the `after` of each reply contain all that the client has seen? Does each Get and Put wait until `state.applied` has reached every entry of its `after`?',
+    'Does each request wait until the replica has all writes in `after`? Does the `after` of each reply include all that the client has seen?',
   reply: 'Which replica replies to a write, and what must it have applied before?',
   view: 'Each message has the number of its view. Which of your handlers compare it with `state.view`?',
   version:
     'Does every Put create and send a new version, even with an equal value? Does the receiver store exactly the version that `newest` chooses?',
   clock:
-    'Compare the clock of this update with `state.applied`. Does each write count once? Do you keep an early update, and check it again after each applied one?',
+    'Does `state.applied` count each write exactly once? Do you check all of `state.early` again after each applied update?',
   served: 'Does a request stay in `state.waiting` after you have replied to it?',
   early:
     'Do you keep all writes that arrive too early, and apply them in the order of their numbers? One message can complete several writes.',
@@ -53,18 +47,27 @@ const hints: TopicHints = {
   cas: 'When does a `cas` write? Does your code compare this with the recorded result?',
 };
 
+const orderReasons: Readonly<Record<string, string>> = {
+  equal: 'each replica has the same count in `a` and in `b`',
+  before: '`b` has a higher count for at least one replica, and `a` has no higher count',
+  after: '`a` has a higher count for at least one replica, and `b` has no higher count',
+  concurrent: '`a` has a higher count for one replica, and `b` has a higher count for another replica',
+};
+
 const modelReasons: Readonly<Record<string, string>> = {
-  linearizable: 'There is a valid order of all operations that also follows their times.',
-  sequential: 'There is a valid order that keeps the order of each process. But no valid order follows the times.',
-  causal: 'Each process has its own valid order in which causes come first. But no single order fits all processes.',
-  eventual: 'At least one process has no valid order in which causes come first. So the history is not even causal.',
+  linearizable: 'A valid order exists that also follows the times of the operations.',
+  sequential:
+    'If the operations follow their times, no order is valid. If only each process keeps its own order, a valid order exists.',
+  causal:
+    'No single order of all operations explains every read. But each process on its own has a valid order in which causes come first.',
+  eventual: 'The history is not causal: if causes come first, no order explains the reads of {reader}.',
 };
 
 export const mistakes = {
   // Functions that return a result
   'argument-changed': ({ name, path }: { name: string; path: string }) => ({
-    found: `\`${name}\` changed its argument \`${path}\`.`,
-    expected: 'the arguments do not change. A result that differs from them is a new object.',
+    found: `\`${name}\` changed \`${path}\`, which belongs to one of its arguments.`,
+    expected: 'the arguments stay unchanged, because the caller still uses them.',
     hint: 'Which line assigns to a field of an argument? Copy the object before you change it.',
   }),
   'other-version': ({ a, b, result }: { a: string; b: string; result: string }) => ({
@@ -73,28 +76,29 @@ export const mistakes = {
     hint: 'Does every path through `newest` return `a` or `b`?',
   }),
   'older-version-wins': ({ a, b }: { a: string; b: string }) => ({
-    found: `\`newest\` received the versions ${a} and ${b}, and returned the older one.`,
-    expected: 'the version with the higher `time`.',
-    hint: 'If the times differ, nothing else matters. Do you compare the unchanged times first, and return the higher one?',
+    found: `The test called \`newest\` with \`a\` = ${a} and \`b\` = ${b}. \`newest\` returned the version with the lower time.`,
+    expected: '`newest` returns the version with the higher time.',
+    hint: 'Do you compare the two times first, as plain numbers? The writer matters only if the times are equal.',
   }),
-  'order-of-arguments': ({ a, b, first, second }: { a: string; b: string; first: string; second: string }) => ({
-    found: `\`newest\` returned ${first} for the versions ${a} and ${b}. With the arguments swapped, it returned ${second}.`,
-    expected: 'the same version, because the replicas receive the two versions in different orders.',
+  'order-of-arguments': ({ a, b, first }: Values<'a' | 'b' | 'first' | 'second'>) => ({
+    found: `Version A is ${a}. Version B is ${b}. \`newest(A, B)\` returned ${first === a ? 'A' : 'B'}, but \`newest(B, A)\` returned ${first === a ? 'B' : 'A'}.`,
+    expected: 'both calls return the same version, because replicas receive versions in different orders.',
+    hint: 'If the times are equal, does your code compare the whole names in `writer`?',
   }),
-  'no-total-order': ({ a, b, c, first, second }: Record<'a' | 'b' | 'c' | 'first' | 'second', string>) => ({
+  'no-total-order': ({ a, b, c, first, second }: Values<'a' | 'b' | 'c' | 'first' | 'second'>) => ({
     found: `Of the versions ${a}, ${b} and ${c}, either ${first} or ${second} wins. This depends on which two versions are compared first.`,
     expected: 'one order for all versions, so that the same one always wins.',
     hint: 'Which rule decides if the times are equal? Check that it cannot form a circle: a before b, b before c, c before a.',
   }),
-  'wrong-clock-order': ({ a, b, found, expected }: Record<'a' | 'b' | 'found' | 'expected', string>) => ({
-    found: `\`compareClocks\` returned ${found} for the clocks ${a} and ${b}.`,
-    expected: `"${expected}".`,
-    hint: 'Compare the clocks entry by entry, with 0 for a missing one. Is `a` larger anywhere? Is `b`?',
+  'wrong-clock-order': ({ a, b, found, expected }: Values<'a' | 'b' | 'found' | 'expected'>) => ({
+    found: `The test called \`compareClocks\` with \`a\` = ${a} and \`b\` = ${b}. \`compareClocks\` returned ${found}.`,
+    expected: `"${expected}", because ${orderReasons[expected]}.`,
+    hint: 'Does your code compare the counts of every replica in `a` and in `b`? A missing replica counts as 0.',
   }),
-  'wrong-merge': ({ a, b, found, expected }: Record<'a' | 'b' | 'found' | 'expected', string>) => ({
-    found: `\`mergeClocks\` returned ${found} for the clocks ${a} and ${b}.`,
-    expected: `${expected}, the larger entry for each replica.`,
-    hint: 'The merged clock contains everything that `a` and `b` know. Which entry does each replica get, also if one clock has none?',
+  'wrong-merge': ({ a, b, found, expected }: Values<'a' | 'b' | 'found' | 'expected'>) => ({
+    found: `The test called \`mergeClocks\` with \`a\` = ${a} and \`b\` = ${b}. \`mergeClocks\` returned ${found}.`,
+    expected: `${expected}, because each replica gets the higher of its two counts.`,
+    hint: 'Which count does your code choose for a replica that is in both clocks? And for a replica that is in only one clock?',
   }),
   'clock-not-new': ({ a, b }: { a: string; b: string }) => ({
     found: `\`mergeClocks\` returned one of its arguments for the clocks ${a} and ${b}.`,
@@ -102,17 +106,17 @@ export const mistakes = {
     hint: 'Which `return` gives back `a` or `b` without a copy?',
     isNote: true,
   }),
-  'wrong-model': ({ found, expected }: { found: string; expected: string }) => ({
-    found: `\`strongestModel\` returned ${found} for this history.`,
-    expected: `"${expected}". ${modelReasons[expected] ?? ''}`,
+  'wrong-model': ({ found, expected, reader = 'some process' }: Compared & { reader?: string }) => ({
+    found: `The test called \`strongestModel\` with the history below. \`strongestModel\` returned ${found}.`,
+    expected: `"${expected}". ${modelReasons[expected]?.replace('{reader}', reader)}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'Does each process get its own order, with all writes and only its own reads? Does this order follow every chain of causes, and nothing else?',
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }: Verdict) => ({
-    found: `\`isLinearizable\` returned ${found} for this history of ${operations} ${operations === 1 ? 'operation' : 'operations'}.`,
-    expected: `${expected}${reason === null ? '' : `, because ${reasons[reason]}`}.`,
+    found: `The test called \`isLinearizable\` with the history below. \`isLinearizable\` returned ${found}.`,
+    expected: `${expected}, because ${because(reason ?? (expected ? 'some-order' : 'no-order'))}.`,
     ...hintFor(reason, hints),
     ...(operations > 32 && {
       hint: 'This history is long. Does your search use bit operations? They work with only 32 bits.',
@@ -123,27 +127,27 @@ export const mistakes = {
   }),
 
   // Replies to clients
-  'no-reply': ({ client, node, request, reason }: Sent) => ({
-    found: `${client} sent \`${request}\` to ${node} and received no reply.`,
-    expected: `a reply, because ${reasons[reason]}.`,
+  'no-reply': (sent: Sent) => ({
+    found: `Client ${sent.client} sent \`${sent.request}\` to replica ${sent.node}. ${sent.node} did not reply.`,
+    expected: `${sent.node} replies, because ${because(sent.reason, sent)}.`,
     hint: 'Which handler replies to this request? If the request waits, does a later handler still reply to it?',
-    ...(reason !== 'all-arrived' && hintFor(reason, hints)),
+    ...(sent.reason !== 'all-arrived' && hintFor(sent.reason, hints)),
   }),
-  'request-refused': ({ client, node, request, reason }: Sent) => ({
-    found: `${client} sent \`${request}\` to ${node} and was refused.`,
-    expected: `a reply with a value, because ${reasons[reason]}.`,
+  'request-refused': (sent: Sent) => ({
+    found: `Client ${sent.client} sent \`${sent.request}\` to replica ${sent.node}. ${sent.node} replied with \`Refused\`.`,
+    expected: `${sent.node} serves the request, because ${because(sent.reason, sent)}.`,
     hint: 'Do you send `Refused` only if `state.view` names another primary? Does `onView` store every newer view, and no older one?',
   }),
-  'early-reply': ({ client, node, request, reason }: Sent) => ({
-    found: `${node} replied to \`${request}\` of ${client} too early.`,
-    expected: `${node} delays its reply, because ${reasons[reason]}.`,
-    ...hintFor(reason, hints),
+  'early-reply': (sent: Sent) => ({
+    found: `Client ${sent.client} sent \`${sent.request}\` to replica ${sent.node}. ${sent.client} received the reply too early.`,
+    expected: `the reply waits, because ${because(sent.reason, sent)}.`,
+    ...hintFor(sent.reason, hints),
   }),
-  'wrong-value': ({ client, node, key, found, expected, reason }: Read) => ({
-    found: `Client ${client} read ${key} at replica ${node}. ${node} replied with ${found}.`,
-    expected: `${node} replies with ${expected}, because ${reasons[reason]}.`,
-    ...hintFor(reason, hints),
-    ...(reason === 'writer-knew-a' && {
+  'wrong-value': (sent: Sent & Compared) => ({
+    found: `Client ${sent.client} read the key ${sent.key} at replica ${sent.node}. ${sent.node} replied with ${sent.found}.`,
+    expected: `${sent.node} replies with ${sent.expected}, because ${because(sent.reason, sent)}.`,
+    ...hintFor(sent.reason, hints),
+    ...(sent.reason === 'writer-knew-a' && {
       rule: 'A new write wins against the stored version',
       hintsOf: 'newest-version',
     }),
@@ -159,15 +163,9 @@ export const mistakes = {
     replica,
     found,
     expected,
-  }: {
-    node: string;
-    request: string;
-    replica: string;
-    found: number;
-    expected: number;
-  }) => ({
-    found: `${node} replied to \`${request}\` with \`after.${replica}\` = ${found}.`,
-    expected: `at least ${expected}, as in the request, because the client has seen these writes.`,
+  }: Sent & Values<'replica', 'found' | 'expected'>) => ({
+    found: `A client sent \`${request}\` to ${node}. In the request, \`after.${replica}\` was ${expected}. In the reply of ${node}, \`after.${replica}\` is only ${found}.`,
+    expected: `\`after.${replica}\` is at least ${expected} in the reply. Otherwise, the client forgets a write that it has seen.`,
     hint: hints.session,
   }),
   'put-returned-value': ({ node, request, value }: { node: string; request: string; value: string }) => ({
@@ -176,7 +174,7 @@ export const mistakes = {
     hint: 'Which `value` does your reply to a Put contain?',
     isNote: true,
   }),
-  'backup-answered': ({ request }: { client: string; request: string }) => ({
+  'backup-answered': ({ request }: Sent) => ({
     found: `n2 is the backup. A client sent \`${request}\` to n2. n2 did not refuse the request.`,
     expected: 'n2 replies with `Refused`, because only the primary serves clients.',
     hint: 'How does a replica know that it is not the primary?',
@@ -194,39 +192,54 @@ export const mistakes = {
     hint: 'Which message does your code reply to? Does this reply cause another reply?',
   }),
   'read-sent-messages': ({ node }: { node: string }) => ({
-    found: `${node} sent messages to other replicas because a client read.`,
-    expected: 'it replies from its own copy without asking the others.',
+    found: `A client read a key at replica ${node}. ${node} then sent a message to a replica.`,
+    expected: `${node} sends only the reply, because a read needs no message to another replica.`,
     hint: 'Which messages does `onSequentialGet` send besides the reply?',
   }),
 
   // Data of the replicas
-  'copies-differ': ({ key, node, value, other, otherValue }: Copies) => ({
-    found: `All messages have arrived, but ${node} has ${key}=${value}, and ${other} has ${key}=${otherValue}.`,
-    expected: 'the same value on all replicas.',
+  'copies-differ': ({
+    key,
+    node,
+    value,
+    other,
+    otherValue,
+  }: Values<'key' | 'node' | 'value' | 'other' | 'otherValue'>) => ({
+    found: `All messages have arrived. A read of ${key} returns ${value} at ${node}, but ${otherValue} at ${other}.`,
+    expected: 'both replicas return the same value, because they have received the same writes.',
     rule: 'Convergence: replicas with the same updates have the same data',
-    hint: 'Follow this key through the events. Which replica drops or changes a version? A deletion is a version too, and must stay stored.',
+    hint: 'Does each replica store exactly the version that `newest` returns? A deletion is a version too.',
   }),
-  'older-value-returned': ({ node, key, before, after }: Record<'node' | 'key' | 'before' | 'after', string>) => ({
+  'older-value-returned': ({ node, key, before, after }: Values<'node' | 'key' | 'before' | 'after'>) => ({
     found: `${node} had ${key}=${before}, and now it has the older ${key}=${after}.`,
     expected: 'each update counts once and never replaces a newer one.',
     hint: 'Did this update arrive twice or late? How does your code recognize that?',
   }),
-  'effect-before-cause': ({ node, effect, key, cause, found }: Effect) => ({
+  'effect-before-cause': ({
+    node,
+    effect,
+    key,
+    cause,
+    found,
+  }: Values<'node' | 'effect' | 'key' | 'cause' | 'found'>) => ({
     found: `${node} shows "${effect}". The client that wrote it had seen ${key}="${cause}", but ${node} has ${key}=${found}.`,
     expected: 'the update waits until everything that its writer had seen is applied.',
   }),
-  'newer-value-missing': ({ node, key, found, expected }: Record<'node' | 'key' | 'found' | 'expected', string>) => ({
+  'newer-value-missing': ({ node, key, found, expected }: Values<'node' | 'key' | 'found' | 'expected'>) => ({
     found: `All updates have arrived at ${node}, and it has ${key}=${found}.`,
     expected: `"${expected}", which was written later.`,
     hint: 'Some updates arrive too early. When does your code look at them again?',
   }),
-  'gap-skipped': () => ({
-    found: 'n3 applied write 2, although write 1 has not arrived.',
-    expected: 'write 2 waits for write 1.',
+  'gap-skipped': (_: Sent) => ({
+    found:
+      'n3 received write number 2 (y = "b"). Write number 1 had not arrived at n3 yet. But a read of y at n3 already returned a value.',
+    expected: 'the read returns null, because n3 must apply write 1 before write 2.',
   }),
-  'read-of-lost-write': (_: { client: string }) => ({
-    found: 'n1 returned a value that its backup did not have. Then n1 died, and the write was lost.',
-    expected: 'n1 returns a value only when its backup has confirmed the write.',
+  'read-of-lost-write': (_: Sent) => ({
+    found:
+      'A client wrote x = "a" at the primary n1. The backup had not received this write yet. But a read at n1 already returned the new value.',
+    expected: 'n1 shows "a" only after the backup has confirmed the write. If n1 dies earlier, the write is lost.',
+    hint: 'Which handler changes `state.values` on the primary?',
   }),
   'inconsistent-history': ({ violation, operations }: { violation: Violation; operations: readonly string[] }) => {
     const { found, ...text } = violations[violation];
@@ -236,35 +249,3 @@ export const mistakes = {
     };
   },
 } satisfies MistakeTexts;
-
-interface Verdict {
-  found: string;
-  expected: boolean;
-  operations: number;
-  reason: Reason | null;
-}
-
-interface Read {
-  client: string;
-  node: string;
-  key: string;
-  found: string;
-  expected: string;
-  reason: Reason;
-}
-
-interface Copies {
-  key: string;
-  node: string;
-  value: string;
-  other: string;
-  otherValue: string;
-}
-
-interface Effect {
-  node: string;
-  effect: string;
-  key: string;
-  cause: string;
-  found: string;
-}

@@ -2,7 +2,7 @@
 
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { mistakes as en } from './mistakes.en.ts';
-import { reasons } from './reasons.ja.ts';
+import { because } from './reasons.ja.ts';
 import { hintFor, type TopicHints } from './topics.ts';
 import { violations } from './violations.ja.ts';
 
@@ -12,8 +12,7 @@ const hints: TopicHints = {
   deletion: '削除は `null` の書き込みです。ほかの書き込みと同じように保存し、送り、残し続けていますか。',
   copy: '同じメッセージが 2 回届きました。ずっと後に届いたコピーも見分けられますか。',
   merge: 'すでにバージョンのあるキーに、別のバージョンが届きます。どちらを残すかを決めるのはどの関数ですか。',
-  delivery:
-    'この書き込みを出来事の中で追ってください。このレプリカに送られましたか。適用されましたか、捨てられましたか、待ったままですか。',
+  delivery: 'この書き込みをすべてのレプリカに送っていますか。受け取る側は、早く届いた書き込みも適用しますか。',
   entry: 'Put のハンドラーが書くエントリと、Get のハンドラーが読むエントリを比べてください。',
   session:
     '返信の `after` には、クライアントが見たものがすべて入っていますか。Get も Put も、`state.applied` が `after` のすべての要素に追いつくまで待ちますか。',
@@ -22,7 +21,7 @@ const hints: TopicHints = {
   version:
     '値が同じでも、Put のたびに新しいバージョンを作って送っていますか。受け取る側は、`newest` が選んだバージョンをそのまま保存しますか。',
   clock:
-    'この更新のクロックを `state.applied` と比べてください。書き込みを 1 回ずつ数えていますか。早く届いた更新を保存し、更新を適用するたびに調べ直していますか。',
+    '`state.applied` は、各書き込みをちょうど 1 回数えていますか。更新を適用するたびに、`state.early` をすべて調べ直していますか。',
   served: '返信した後も、要求が `state.waiting` に残っていませんか。',
   early:
     '早く届いた書き込みをすべて保存し、番号の順に適用していますか。1 つのメッセージで、複数の書き込みが完了することもあります。',
@@ -41,18 +40,25 @@ const hints: TopicHints = {
   cas: '`cas` が書き込むのはどんなときですか。それを記録された結果と比べていますか。',
 };
 
+const orderReasons: Readonly<Record<string, string>> = {
+  equal: 'どのレプリカの値も、`a` と `b` で同じです',
+  before: '`b` のほうが大きいレプリカがあり、`a` のほうが大きいレプリカはありません',
+  after: '`a` のほうが大きいレプリカがあり、`b` のほうが大きいレプリカはありません',
+  concurrent: '`a` のほうが大きいレプリカも、`b` のほうが大きいレプリカもあります',
+};
+
 const modelReasons: Readonly<Record<string, string>> = {
   linearizable: '時刻の前後も守る、全操作の正しい順序があります。',
   sequential: '各プロセスの順番を守る正しい順序があります。しかし、時刻の前後を守る正しい順序はありません。',
   causal: 'プロセスごとには、原因が先に来る正しい順序があります。しかし、全プロセスに共通の順序はありません。',
-  eventual: '原因が先に来る正しい順序のないプロセスがあります。そのため、causal でもありません。',
+  eventual: 'causal ではありません。原因を先に置くと、{reader} の読み取りを説明できる順序がありません。',
 };
 
 export const mistakes: MistakesTranslation<typeof en> = {
   // Functions that return a result
   'argument-changed': ({ name, path }) => ({
     found: `\`${name}\` が引数の \`${path}\` を変更しました。`,
-    expected: '引数は変更しません。引数と違う結果は、新しいオブジェクトで返します。',
+    expected: '呼び出し元がまだ使うので、引数は変更しません。',
     hint: '引数のフィールドに代入しているのはどの行ですか。変更する前にオブジェクトをコピーしてください。',
   }),
   'other-version': ({ a, b, result }) => ({
@@ -61,13 +67,14 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`newest` は、どの場合にも `a` か `b` を返していますか。',
   }),
   'older-version-wins': ({ a, b }) => ({
-    found: `\`newest\` にバージョン ${a} と ${b} を渡すと、古いほうを返しました。`,
+    found: `\`newest\` に \`a\` = ${a} と \`b\` = ${b} を渡しました。\`newest\` は時刻の小さいほうを返しました。`,
     expected: '`time` の大きいほうを返します。',
-    hint: '時刻が違えば、ほかのフィールドは関係ありません。最初に時刻をそのまま比べ、大きいほうを返していますか。',
+    hint: '最初に 2 つの時刻を数値のまま比べていますか。writer を使うのは、時刻が等しいときだけです。',
   }),
-  'order-of-arguments': ({ a, b, first, second }) => ({
-    found: `\`newest\` にバージョン ${a} と ${b} を渡すと ${first} を、引数を入れ替えると ${second} を返しました。`,
+  'order-of-arguments': ({ a, b, first }) => ({
+    found: `バージョン A は ${a}、B は ${b} です。\`newest(A, B)\` は ${first === a ? 'A' : 'B'} を、\`newest(B, A)\` は ${first === a ? 'B' : 'A'} を返しました。`,
     expected: '2 つが届く順番はレプリカによって違うので、いつも同じバージョンを返します。',
+    hint: '時刻が等しいとき、`writer` の名前全体を比べていますか。',
   }),
   'no-total-order': ({ a, b, c, first, second }) => ({
     found: `バージョン ${a}、${b}、${c} のうち、先にどの 2 つを比べるかによって、${first} か ${second} が残ります。`,
@@ -76,30 +83,30 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'wrong-clock-order': ({ a, b, found, expected }) => ({
     found: `\`compareClocks\` が、クロック ${a} と ${b} に対して ${found} を返しました。`,
-    expected: `"${expected}" を返します。`,
-    hint: 'ない要素は 0 として、要素ごとに比べてください。`a` が大きい要素はありますか。`b` はどうですか。',
+    expected: `"${expected}" を返します。${orderReasons[expected]}。`,
+    hint: '`a` と `b` のすべてのレプリカについて比べていますか。ないレプリカは 0 として数えます。',
   }),
   'wrong-merge': ({ a, b, found, expected }) => ({
     found: `\`mergeClocks\` が、クロック ${a} と ${b} に対して ${found} を返しました。`,
     expected: `レプリカごとに大きいほうを取った ${expected} を返します。`,
-    hint: '合わせたクロックには、`a` と `b` が知っていることがすべて入ります。片方にしかないレプリカも含めて、値はいくつになりますか。',
+    hint: '両方のクロックにあるレプリカでは、どの値を選びますか。片方にしかないレプリカではどうですか。',
   }),
   'clock-not-new': ({ a, b }) => ({
     found: `\`mergeClocks\` が、クロック ${a} と ${b} に対して、引数そのものを返しました。`,
     expected: '呼び出し元が結果を変更することがあるので、新しいオブジェクトを返します。',
     hint: '`a` や `b` をコピーせずに返している `return` はどれですか。',
   }),
-  'wrong-model': ({ found, expected }) => ({
+  'wrong-model': ({ found, expected, reader = 'あるプロセス' }) => ({
     found: `\`strongestModel\` が、この履歴に対して ${found} を返しました。`,
-    expected: `"${expected}" を返します。${modelReasons[expected] ?? ''}`,
+    expected: `"${expected}" を返します。${modelReasons[expected]?.replace('{reader}', reader)}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'プロセスごとに、すべての書き込みとそのプロセスの読み取りだけを並べていますか。順序の制約は、原因と結果のつながりと過不足なく一致しますか。',
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }) => ({
-    found: `\`isLinearizable\` が、操作が ${operations} 個のこの履歴に対して ${found} を返しました。`,
-    expected: `${expected} を返します。${reason === null ? '' : `${reasons[reason]}。`}`,
+    found: `\`isLinearizable\` に下の履歴を渡すと、${found} を返しました。`,
+    expected: `${expected} を返します。${because(reason ?? (expected ? 'some-order' : 'no-order'))}。`,
     ...hintFor(reason, hints),
     ...(operations > 32 && {
       hint: '長い履歴です。探索でビット演算を使っていませんか。ビット演算は 32 ビットしか扱えません。',
@@ -110,27 +117,27 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
 
   // Replies to clients
-  'no-reply': ({ client, node, request, reason }) => ({
-    found: `${client} が \`${request}\` を ${node} に送りましたが、応答がありませんでした。`,
-    expected: `応答が返ります。${reasons[reason]}。`,
+  'no-reply': (sent) => ({
+    found: `クライアント ${sent.client} がレプリカ ${sent.node} に \`${sent.request}\` を送りました。${sent.node} は返信しませんでした。`,
+    expected: `${sent.node} は返信します。${because(sent.reason, sent)}。`,
     hint: 'この要求に応答するのはどのハンドラーですか。必要なときだけ待たせていますか。どの出来事で再開しますか。',
-    ...(reason !== 'all-arrived' && hintFor(reason, hints)),
+    ...(sent.reason !== 'all-arrived' && hintFor(sent.reason, hints)),
   }),
-  'request-refused': ({ client, node, request, reason }) => ({
-    found: `${client} が \`${request}\` を ${node} に送ると、拒否されました。`,
-    expected: `値の入った応答が返ります。${reasons[reason]}。`,
+  'request-refused': (sent) => ({
+    found: `クライアント ${sent.client} がレプリカ ${sent.node} に \`${sent.request}\` を送りました。${sent.node} は \`Refused\` を返しました。`,
+    expected: `${sent.node} は要求を処理します。${because(sent.reason, sent)}。`,
     hint: '`Refused` を送るのは、`state.view` のプライマリが自分でないときだけですか。`onView` は新しいビューを必ず保存し、古いビューは無視しますか。',
   }),
-  'early-reply': ({ client, node, request, reason }) => ({
-    found: `${node} は、${client} の \`${request}\` に早く応答しすぎました。`,
-    expected: `${node} は応答を遅らせます。${reasons[reason]}。`,
-    ...hintFor(reason, hints),
+  'early-reply': (sent) => ({
+    found: `クライアント ${sent.client} がレプリカ ${sent.node} に \`${sent.request}\` を送りました。返信が早すぎました。`,
+    expected: `返信を待たせます。${because(sent.reason, sent)}。`,
+    ...hintFor(sent.reason, hints),
   }),
-  'wrong-value': ({ client, node, key, found, expected, reason }) => ({
-    found: `${client} が ${node} で ${key} を読むと、${found} でした。`,
-    expected: `${expected} です。${reasons[reason]}。`,
-    ...hintFor(reason, hints),
-    ...(reason === 'writer-knew-a' && { rule: '新しい書き込みは、保存されているバージョンに勝つ' }),
+  'wrong-value': (sent) => ({
+    found: `クライアント ${sent.client} がレプリカ ${sent.node} でキー ${sent.key} を読みました。${sent.node} は ${sent.found} を返しました。`,
+    expected: `${sent.node} は ${sent.expected} を返します。${because(sent.reason, sent)}。`,
+    ...hintFor(sent.reason, hints),
+    ...(sent.reason === 'writer-knew-a' && { rule: '新しい書き込みは、保存されているバージョンに勝つ' }),
   }),
   'invalid-value': ({ node, request, value }) => ({
     found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
@@ -138,8 +145,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '一度も書き込まれていないキーには、エントリがありません。そのとき何を送っていますか。',
   }),
   'after-incomplete': ({ node, request, replica, found, expected }) => ({
-    found: `${node} が \`${request}\` に、\`after.${replica}\` = ${found} で返信しました。`,
-    expected: `クライアントはそこまでの書き込みを見ているので、要求と同じ ${expected} 以上です。`,
+    found: `クライアントが ${node} に \`${request}\` を送りました。要求の \`after.${replica}\` は ${expected} でした。${node} の返信では ${found} しかありません。`,
+    expected: `返信の \`after.${replica}\` は ${expected} 以上です。そうしないと、クライアントは見た書き込みを忘れます。`,
     hint: hints.session,
   }),
   'put-returned-value': ({ node, request, value }) => ({
@@ -175,7 +182,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `すべてのメッセージが届きましたが、${node} では ${key}=${value}、${other} では ${key}=${otherValue} です。`,
     expected: 'すべてのレプリカが同じ値を持ちます。',
     rule: '収束：同じ更新が届いたレプリカは、同じデータを持つ',
-    hint: 'このキーを出来事の中で追ってください。バージョンを捨てたり変えたりしているのはどのレプリカですか。削除もバージョンなので、保存し続けます。',
+    hint: 'どのレプリカも、`newest` が返したバージョンをそのまま保存していますか。削除もバージョンです。',
   }),
   'older-value-returned': ({ node, key, before, after }) => ({
     found: `${node} の値は ${key}=${before} でしたが、古い ${key}=${after} に戻りました。`,
@@ -192,12 +199,15 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '早すぎる時点で届く更新があります。それをもう一度確認するのはいつですか。',
   }),
   'gap-skipped': () => ({
-    found: '書き込み 1 がまだ届いていないのに、n3 が書き込み 2 を適用しました。',
-    expected: '書き込み 2 は書き込み 1 を待ちます。',
+    found:
+      'n3 が 2 番の書き込み（y = "b"）を受け取りました。1 番はまだ届いていません。それでも、n3 での y の読み取りが値を返しました。',
+    expected: 'n3 は 1 番を先に適用しなければならないので、読み取りは null を返します。',
   }),
   'read-of-lost-write': () => ({
-    found: 'n1 が、バックアップにない値を返しました。その後 n1 が停止し、書き込みは失われました。',
-    expected: 'n1 が値を返すのは、バックアップがその書き込みを確認した後です。',
+    found:
+      'クライアントがプライマリの n1 に x = "a" を書き込みました。バックアップにはまだ届いていません。それでも、n1 での読み取りが新しい値を返しました。',
+    expected: 'n1 が "a" を見せるのは、バックアップの確認の後です。その前に n1 が停止すると、書き込みは失われます。',
+    hint: 'プライマリの `state.values` を変更するのはどのハンドラーですか。',
   }),
   'inconsistent-history': ({ violation, operations }) => {
     const { found, ...text } = violations[violation];
