@@ -24,8 +24,6 @@ export class CorrectFollower {
   readonly me: Address;
   log: Entry[];
   commitIndex: Index = 0;
-  /** The number of entries that the follower has received, including repeated ones. */
-  received = 0;
   behaviour: FollowerBehaviour;
 
   constructor(me: Address, log: readonly Entry[], behaviour: FollowerBehaviour = {}) {
@@ -37,7 +35,6 @@ export class CorrectFollower {
   answer(message: AppendEntries): AppendEntriesReply {
     const { term, prevLogIndex, prevLogTerm } = message;
     const { matchIndexOfNo = 0, hints, most } = this.behaviour;
-    this.received += message.entries.length;
     if (termAt(this.log, prevLogIndex) !== prevLogTerm) {
       const conflict = hints ? { conflict: this.#conflictAt(prevLogIndex) } : {};
       return { kind: 'AppendEntriesReply', term, success: false, matchIndex: matchIndexOfNo, ...conflict };

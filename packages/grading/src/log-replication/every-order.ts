@@ -1,6 +1,6 @@
 /** Explores every order of events, starting with a dangerous state of a cluster. */
-import type { ExploreOptions, NodeStart } from '@weekend/explorer';
-import { type Address, copyPlainData } from '@weekend/protocol';
+import type { NodeStart } from '@weekend/explorer';
+import { copyPlainData } from '@weekend/protocol';
 import {
   bootedState,
   leaderCompleteness,
@@ -8,9 +8,7 @@ import {
   type Past,
   type Raft,
   type Replication,
-  type Role,
   stateMachineSafety,
-  type Term,
 } from '@weekend/raft';
 import { everyOrder } from '../exhaustive.ts';
 import { formatRun } from '../raft/format-run.ts';
@@ -34,22 +32,25 @@ export const figure8 = (stage: Replication): RuleViolation | undefined => {
     ['onElected', 'onCommand', 'sendEntries', 'onAppendEntriesReply'],
     [
       (testNodes) => {
-        const leader = testNodes.leader(nodes, { term: 3, log: logOf(logs.s1.slice(0, 2)) });
+        const leader = testNodes.leader(nodes, { term: 3, log: logs.s1.slice(0, 2) });
         leader.hears('c1', createRequest('a'));
-        for (const [peer, matchIndex] of [
-          ['s2', 2],
-          ['s3', 1],
-          ['s4', 1],
-        ] as const)
+        for (const [peer, matchIndex] of Object.entries({ s2: 2, s3: 1, s4: 1 }))
           leader.hears(peer, { kind: 'AppendEntriesReply', term: 4, success: true, matchIndex });
         s1 = { saved: copyPlainData(leader.disk), state: copyPlainData(leader.state), timers: [] };
       },
     ],
   );
   if (broken || !s1) return broken;
+  const follower = (me: keyof typeof logs): NodeStart<Raft> => {
+    const saved = { currentTerm: 4, votedFor: 's1', log: logOf(logs[me]) };
+    const peers = nodes.filter((node) => node !== me);
+    return { saved, state: { ...bootedState(me, peers, saved), role: { kind: 'follower', leader: 's1' } }, timers: [] };
+  };
   const start = {
     nodes: {
-      ...following(nodes, 's1', 4, logs),
+      s2: follower('s2'),
+      s3: follower('s3'),
+      s4: follower('s4'),
       s1,
       s5: { down: true, saved: { currentTerm: 3, votedFor: 's5', log: logOf(logs.s5) } },
     },
@@ -57,43 +58,9 @@ export const figure8 = (stage: Replication): RuleViolation | undefined => {
       { from: 's3', to: 's1', message: { kind: 'AppendEntriesReply' as const, term: 4, success: true, matchIndex: 2 } },
     ],
   };
-  return search(stage, nodes, { start, within: ({ currentTerm }) => currentTerm <= 5 });
-};
-
-const search = (
-  stage: Replication,
-  nodes: readonly Address[],
-  options: Partial<ExploreOptions<Raft, Past>>,
-): RuleViolation | undefined => {
   const node = replicationNode(stage);
-  const question = { nodes: Object.fromEntries(nodes.map((each) => [each, node])), past: noPast(), invariants };
-  return everyOrder<Raft, Past>({ ...question, ...options }, formatRun);
+  const question = { nodes: Object.fromEntries(nodes.map((each) => [each, node])), past: noPast(), invariants, start };
+  return everyOrder<Raft, Past>({ ...question, within: ({ currentTerm }) => currentTerm <= 5 }, formatRun);
 };
 
 const invariants = [property(leaderCompleteness), property(stateMachineSafety)];
-
-function following(
-  nodes: readonly Address[],
-  leader: Address,
-  term: Term,
-  logs: Readonly<Record<Address, readonly Term[]>>,
-): Record<Address, NodeStart<Raft>> {
-  const others = nodes.filter((node) => node !== leader);
-  return Object.fromEntries(
-    others.map((node) => [node, inTerm(nodes, node, term, logs[node] ?? [], { kind: 'follower', leader })]),
-  );
-}
-
-function inTerm(
-  nodes: readonly Address[],
-  me: Address,
-  term: Term,
-  log: readonly Term[],
-  role: Role,
-  timers: readonly Raft['Timer'][] = [],
-): NodeStart<Raft> {
-  const votedFor = role.kind === 'follower' ? role.leader : me;
-  const saved = { currentTerm: term, votedFor, log: logOf(log) };
-  const peers = nodes.filter((node) => node !== me);
-  return { saved, state: { ...bootedState(me, peers, saved), role }, timers };
-}

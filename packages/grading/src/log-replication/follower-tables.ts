@@ -1,11 +1,22 @@
-/**
- * Tests every combination of short logs of a follower and a leader that can occur in one cluster, and every part of the
- * log that the leader can send.
- */
-import { type Entry, type Index, termAt } from '@weekend/raft';
-import { entriesBetween, logOf } from './entries.ts';
+/** Creates scenarios in which one follower receives a list of messages. */
+
+import type { AppendEntries, Index, Term } from '@weekend/raft';
+import { three } from '../raft/messages.ts';
+import { entriesBetween, logOf, type Part } from './entries.ts';
 import { FollowerChecker, type FollowerRule } from './follower-checker.ts';
-import { cluster, type ReplicationScenario } from './test-nodes.ts';
+import { type ReplicationScenario, type Start, withoutHandlerChecks } from './test-nodes.ts';
+
+/** Returns a scenario in which the first of `nodes` starts with this saved state and receives these messages. */
+export const receives =
+  (rule: FollowerRule, start: Start, messages: readonly AppendEntries[], nodes = three): ReplicationScenario =>
+  (testNodes) => {
+    const follower = new FollowerChecker(testNodes.follower(nodes, start), rule);
+    for (const message of messages) follower.hears(message);
+  };
+
+/** Returns a part of a log with entries of these terms. By default, n2 sends it in term 5. */
+export const part = (terms: readonly Term[], which: Partial<Part> & Pick<Part, 'prev'>): AppendEntries =>
+  entriesBetween(logOf(terms), { term: 5, leader: 'n2', ...which });
 
 const shapes = [
   [],
@@ -21,27 +32,15 @@ const shapes = [
   [1, 2, 2, 4],
 ];
 
-/** Creates one scenario for each combination of the two logs, the sent part and the commit index. */
-export function everyPair(
-  concern: FollowerRule,
-  commits: (log: readonly Entry[]) => readonly Index[] = () => [0],
-): ReplicationScenario[] {
-  const logs = shapes.map(logOf);
-  return logs.flatMap((follower) =>
-    logs
-      .filter((leader) => couldMeet(follower, leader))
-      .flatMap((leader) => parts(leader).map((part) => ({ ...part, leader })))
-      .flatMap(({ leader, ...part }) =>
-        commits(leader).map(
-          (commit): ReplicationScenario =>
-            (testNodes) => {
-              const node = testNodes.withoutHandlerChecks().follower(cluster(3), { term: 4, log: follower });
-              new FollowerChecker(node, concern).hears(
-                entriesBetween(leader, { term: 5, leader: 'n2', commit, ...part }),
-              );
-            },
-        ),
-      ),
+/** Creates one scenario for each combination of two short logs, the part that the leader sends, and its commit index. */
+export function everyPair(rule: FollowerRule, commits = (_log: readonly Term[]) => [0]): ReplicationScenario[] {
+  const messages = (leader: readonly Term[]) =>
+    ranges(leader).flatMap((range) => commits(leader).map((commit) => part(leader, { ...range, commit })));
+  return shapes.flatMap((log) =>
+    shapes
+      .filter((leader) => couldMeet(log, leader))
+      .flatMap(messages)
+      .map((message) => withoutHandlerChecks(receives(rule, { term: 4, log }, [message]))),
   );
 }
 
@@ -49,15 +48,13 @@ export function everyPair(
  * Returns whether two logs can occur in one cluster: if they have an entry with the same index and term, they are equal
  * up to there (Log Matching, §5.3).
  */
-function couldMeet(one: Entry[], other: Entry[]): boolean {
-  let same = Math.min(one.length, other.length);
-  while (same > 0 && termAt(one, same) !== termAt(other, same)) same--;
-  return one.slice(0, same).every(({ term }, i) => other[i]?.term === term);
+function couldMeet(one: readonly Term[], other: readonly Term[]): boolean {
+  const same = one.findLastIndex((term, i) => term === other[i]) + 1;
+  return one.slice(0, same).every((term, i) => term === other[i]);
 }
 
-function parts(log: readonly Entry[]): { prev: Index; count: number }[] {
-  return [...log, undefined].flatMap((_, prev) => {
-    const left = log.length - prev;
-    return [...new Set([0, left])].map((count) => ({ prev, count }));
-  });
-}
+/** After each index, the leader sends no entries or all of them. */
+const ranges = ({ length }: readonly Term[]): { prev: Index; count: number }[] =>
+  Array.from({ length: length + 1 }).flatMap((_, prev) =>
+    [...new Set([0, length - prev])].map((count) => ({ prev, count })),
+  );

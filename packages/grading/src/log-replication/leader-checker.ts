@@ -14,10 +14,10 @@ import {
 } from '@weekend/raft';
 import { ofKind } from '../raft/messages.ts';
 import { check, failure } from './check.ts';
-import type { CorrectFollower } from './correct-followers.ts';
-import { areEqualEntries, describeAppend, firstDifference, formatLog } from './entries.ts';
+import { CorrectFollower, type FollowerBehaviour } from './correct-followers.ts';
+import { areEqualEntries, describeAppend, firstDifference, formatLog, logOf } from './entries.ts';
 import { answered, appliedBy, createRequest, findWronglyApplied, valueIn } from './recording-client.ts';
-import { isLeader, type Node } from './test-nodes.ts';
+import { isLeader, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
 
 /** A message that is on its way to a peer. */
 export interface PendingMessage {
@@ -25,7 +25,7 @@ export interface PendingMessage {
   message: AppendEntries;
 }
 
-export type LeaderRule = 'messages' | 'commit';
+type LeaderRule = 'messages' | 'commit';
 
 /**
  * Returns the maximum number of messages between two heartbeats. A leader that sends more never stops, because it answers each
@@ -33,6 +33,22 @@ export type LeaderRule = 'messages' | 'commit';
  */
 const maxMessagesPerRound = ({ peers, state }: Node): number =>
   Math.min(5_000, 200 + 20 * peers.length * state.log.length);
+
+interface Election extends FollowerBehaviour {
+  /** The term before the election. */
+  term?: Term;
+  /** The terms in the log of each follower. By default, they have the log that the leader had before its election. */
+  logs?: readonly (readonly Term[])[];
+}
+
+/** Returns a function that elects the first of `names`, whose log has entries of `terms`, among correct followers. */
+export const leaderWithRule =
+  (rule: LeaderRule) =>
+  (testNodes: TestNodes, names: readonly Address[], terms: readonly Term[], election: Election = {}): LeaderChecker => {
+    const node = testNodes.leader(names, { term: election.term ?? 3, log: terms });
+    const peers = node.peers.map((peer, i) => new CorrectFollower(peer, logOf(election.logs?.[i] ?? terms), election));
+    return new LeaderChecker(node, peers, rule);
+  };
 
 export class LeaderChecker {
   readonly node: Node;
@@ -78,6 +94,12 @@ export class LeaderChecker {
     return index;
   }
 
+  /** Lets the node win the next election after it has stepped down. Returns the checker for its new term. */
+  reelected(commitIndex: Index = 0): LeaderChecker {
+    makeLeader(this.node);
+    return new LeaderChecker(this.node, this.#peers, this.#concern, commitIndex);
+  }
+
   /** Fires the leader's heartbeat timer. */
   heartbeat(): void {
     const { node } = this;
@@ -116,6 +138,11 @@ export class LeaderChecker {
     this.#look();
   }
 
+  /** Delivers a successful reply of the leader's term, unless `changes` replaces these fields. */
+  acknowledges(from: Address, matchIndex: Index, changes: Partial<AppendEntriesReply> = {}): void {
+    this.reply(from, { kind: 'AppendEntriesReply', term: this.#term, success: true, matchIndex, ...changes });
+  }
+
   peer(name: Address): CorrectFollower {
     const peer = this.#peers.find(({ me }) => me === name);
     if (!peer) throw new Error(`Cannot find the peer ${name}`);
@@ -124,11 +151,8 @@ export class LeaderChecker {
 
   /** Removes the messages to `peer` from the network and returns them. */
   taken(peer: Address): AppendEntries[] {
-    const [theirs, others] = [
-      this.letters.filter(({ to }) => to === peer),
-      this.letters.filter(({ to }) => to !== peer),
-    ];
-    this.letters = others;
+    const theirs = this.letters.filter(({ to }) => to === peer);
+    this.letters = this.letters.filter(({ to }) => to !== peer);
     return theirs.map(({ message }) => message);
   }
 
@@ -136,7 +160,7 @@ export class LeaderChecker {
    * Checks that these peers soon have exactly the leader's log. `timeout`: the maximum number of rounds. By default, the
    * leader may go back and forward one entry at a time.
    */
-  bringsUpToDate(peers: readonly Address[], timeout = 2 * lastIndex(this.node.state.log) + 10): void {
+  bringsUpToDate(peers = this.node.peers, timeout = 2 * lastIndex(this.node.state.log) + 10): void {
     const { me: node, state } = this.node;
     const lagging = () => peers.find((peer) => !areEqualEntries(this.peer(peer).log, state.log));
     for (let round = 0; round < timeout && lagging() !== undefined; round++) this.round(peers);

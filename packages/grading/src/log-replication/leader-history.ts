@@ -2,10 +2,12 @@
  * §5.3, §5.4.2: tests one node that leads several terms. Other nodes lead in between and overwrite entries. Messages and
  * replies are lost, late or repeated, also in later terms.
  */
+
 import type { Address } from '@weekend/protocol';
 import { type AppendEntriesReply, type Entry, type Index, type Term, termAt } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
-import { heartbeatRefused } from '../raft/messages.ts';
+import { heartbeatRefused, names } from '../raft/messages.ts';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
@@ -13,25 +15,20 @@ import { CorrectFollower } from './correct-followers.ts';
 import { entriesBetween, entry, logOf } from './entries.ts';
 import { electionData } from './follower-checker.ts';
 import { LeaderChecker } from './leader-checker.ts';
-import { cluster, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
-
-const events = 60;
+import type { Node, TestNodes } from './test-nodes.ts';
 
 /** Only every tenth scenario checks the handlers, because this check takes most of its time. */
 const inspectEvery = 10;
 
-/** Creates one scenario for every three seeds. */
-export const leaderHistories = ({ seed, seeds }: RandomOptions): RandomScenario<TestNodes>[] =>
-  Array.from({ length: Math.ceil(seeds / 3) }, (_, i) => ({
-    seed: seed + i,
-    events,
-    act(checkedNodes, part) {
-      const testNodes = i % inspectEvery === 0 ? checkedNodes : checkedNodes.withoutHandlerChecks();
-      const history = new LeaderHistory(testNodes, new Random(seed + i, 'leader history'));
-      for (const event of part) history.step(new Random(seed + i, `leader history, event ${event}`));
-      history.end(new Random(seed + i, 'end of the leader history'));
-    },
-  }));
+const runs = { label: 'leader history, event', seedsPerRun: 3, events: 60 };
+
+export const leaderHistories = (options: RandomOptions): RandomScenario<TestNodes>[] =>
+  randomScenarios(options, runs, (testNodes, randoms, { seed, position }) => {
+    testNodes.checksHandlers = position % inspectEvery === 0;
+    const history = new LeaderHistory(testNodes, new Random(seed, 'leader history'));
+    for (const random of randoms) history.step(random);
+    history.end(new Random(seed, 'end of the leader history'));
+  });
 
 class LeaderHistory {
   readonly #n1: Node;
@@ -43,8 +40,9 @@ class LeaderHistory {
   readonly #replies: { from: Address; message: AppendEntriesReply }[] = [];
 
   constructor(testNodes: TestNodes, random: Random) {
-    const log = logOf([1, 1, 2, 3].slice(0, random.between(0, 4)));
-    this.#n1 = testNodes.leader(cluster(random.between(2, 6)), { term: 3, log });
+    const terms = [1, 1, 2, 3].slice(0, random.between(0, 4));
+    const log = logOf(terms);
+    this.#n1 = testNodes.leader(names(random.between(2, 6)), { term: 3, log: terms });
     this.#peers = this.#n1.peers.map(
       (peer) => new CorrectFollower(peer, log.slice(0, random.between(0, log.length)), { hints: random.happens(0.5) }),
     );
@@ -102,9 +100,7 @@ class LeaderHistory {
     const before = electionData(n1);
     n1.hears(late.from, late.message);
     check(before === electionData(n1), 'election-data-changed', { node: n1.me, handler: 'onAppendEntriesReply' });
-    if (n1.state.role.kind === 'follower') n1.fires('election');
-    makeLeader(n1);
-    this.#leader = new LeaderChecker(n1, this.#peers, 'commit', commitIndex);
+    this.#leader = this.#leader.reelected(commitIndex);
   }
 
   /** Finds the last entry of `term` that a majority stores (§5.4.2). */
