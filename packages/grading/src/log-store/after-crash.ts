@@ -27,7 +27,7 @@ export async function checkCrash(
   continues: boolean,
 ): Promise<void> {
   scenario.returnTo(session, crash.moment);
-  const next = scenario.start(crash.remains, undefined, [() => formatCrash(crash)]);
+  const next = scenario.start(crash.remains, [() => formatCrash(crash)]);
   const restored = await next.open();
   countRestoredSaves(restored, session.states, expectedSavesAt(session.store.tape, crash.moment));
   if (continues) await checkNextRestart(scenario, next);
@@ -38,8 +38,8 @@ export async function checkNextRestart(scenario: LogStoreScenario, session: Sess
   const { log } = session.expected;
   const length = Array.isArray(log) ? log.length : 0;
   await session.saveOneByOne({ currentTerm: 99, ...tail(length, entry(99, 'after the restart')) });
-  const next = scenario.start(minimumAfterCrash(session.store), undefined, [event('power-fails-again')]);
-  checkSameData(await next.open(), session.expected);
+  const next = scenario.start(minimumAfterCrash(session.store), [event('power-fails')]);
+  checkSameData(await next.open(), session.expected, 'recovered');
 }
 
 /**
@@ -57,7 +57,7 @@ export async function checkSettledSaves(
     const moment = position + 1;
     if (!isTested(moment)) continue;
     scenario.returnTo(session, moment);
-    const next = scenario.start(minimumAfterCrash(session.store, moment), undefined, [event('power-fails')]);
+    const next = scenario.start(minimumAfterCrash(session.store, moment), [event('power-fails')]);
     countRestoredSaves(await next.open(), session.states, expectedSavesAt(tape, moment));
   }
 }

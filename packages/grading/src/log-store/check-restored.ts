@@ -1,11 +1,9 @@
 /** Compares the data that `open` returned after a restart with the data that was saved before. */
-
 import type { Saved } from '@weekend/log-store';
 import { findDifference } from '@weekend/protocol';
-import type { CheckFailed } from '../check.ts';
 import { failure } from './check.ts';
-import { shown } from './shown.ts';
-import type { DataTopic } from './texts/mistakes.en.ts';
+import { isName, shown } from './shown.ts';
+import type { DataTopic, Difference } from './texts/mistakes.en.ts';
 
 /** After a crash, at least the first `least` and at most the first `most` saves exist. */
 export interface ExpectedSaves {
@@ -13,44 +11,41 @@ export interface ExpectedSaves {
   most: number;
 }
 
+export const isSameData = (a: unknown, b: unknown): boolean => findDifference(a, b, 'saved') === undefined;
+
 /** `topic`: what the scenario tests. It selects the explanation. */
-export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic = 'saves'): void {
-  const path = findDifference(ownFields(expected), ownFields(restored), 'saved');
-  if (path === undefined) return;
-  const values = { path, found: shown(at(restored, path)), expected: shown(at(expected, path)) };
-  // A path is ambiguous if the name of a field is empty or contains a dot.
-  const whole = { path: 'saved', found: shown(restored), expected: shown(expected) };
-  throw failure('value-differs', {
-    ...(values.found === values.expected || path === 'saved.' ? whole : values),
-    topic,
-  });
+export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic): void {
+  if (!isSameData(ownFields(expected), ownFields(restored)))
+    throw failure('restored-data-differs', { ...firstDifference(restored, expected), topic });
 }
 
 /** Returns the data without a prototype, so that a missing field is also missing if its name is `constructor`, for example. */
-const ownFields = (saved: Saved): Saved => Object.assign(Object.create(null), saved);
+const ownFields = (saved: unknown): Saved => Object.assign(Object.create(null), saved);
 
 /** Returns how many saves were restored. `states[n]` is the data after the first n saves. */
 export function countRestoredSaves(restored: Saved, states: readonly Saved[], { least, most }: ExpectedSaves): number {
-  for (let count = most; count >= least; count -= 1)
-    if (findDifference(states[count], restored, 'saved') === undefined) return count;
-  throw wrongSaves(restored, states, { least, most });
+  const count = states.findLastIndex((state, saves) => saves <= most && isSameData(state, restored));
+  if (count >= least) return count;
+  if (count >= 0 || (least === most && least > 0))
+    throw failure('resolved-save-lost', { ...firstDifference(restored, states[least]), save: least });
+  const possible = states.slice(least, most + 1).map((state, index) => ({ save: least + index, data: shown(state) }));
+  throw failure('incomplete-saves', { restored: shown(restored), possible });
 }
 
-function wrongSaves(restored: Saved, states: readonly Saved[], { least, most }: ExpectedSaves): CheckFailed {
-  const restoredSaves = states.findLastIndex(
-    (state, count) => count < least && findDifference(state, restored, 'saved') === undefined,
-  );
-  if (restoredSaves >= 0)
-    return failure('successful-save-lost', { restored: shown(restored), first: restoredSaves + 1, last: least });
-  const possible = states
-    .slice(least, most + 1)
-    .map((state, index) => ({ save: least + index, data: shown(state) }))
-    .reverse();
-  return failure('incomplete-saves', { restored: shown(restored), possible: possible.slice(0, 3) });
+/** A report shows a value of up to this many characters as a whole. */
+const maxWholeValue = 40;
+
+/** Returns the first field that differs. In a long value, returns the first part that differs. */
+function firstDifference(found: unknown, expected: unknown, path = 'saved'): Difference {
+  const values = { path, found: shownIfThere(found), expected: shownIfThere(expected) };
+  const isLong = path === 'saved' || [found, expected].some((each) => shown(each).length > maxWholeValue);
+  const areObjects = [found, expected].every((each) => typeof each === 'object' && each !== null);
+  if (!isLong || !areObjects || Array.isArray(found) !== Array.isArray(expected)) return values;
+  const [a, b] = [ownFields(found), ownFields(expected)];
+  const key = Object.keys({ ...b, ...a }).find((each) => !isSameData(a[each], b[each]));
+  if (key === undefined) return values;
+  const step = isName(key) ? `.${key}` : `[${Array.isArray(found) ? key : shown(key)}]`;
+  return firstDifference(a[key], b[key], path + step);
 }
 
-/** Returns the value at a path such as `saved.log[3].term`. */
-function at(value: unknown, path: string): unknown {
-  const steps = path.match(/[^.[\]]+/g)?.slice(1) ?? [];
-  return steps.reduce<unknown>((inner, step) => Object.getOwnPropertyDescriptor(inner ?? {}, step)?.value, value);
-}
+const shownIfThere = (value: unknown): string | null => (value === undefined ? null : shown(value));

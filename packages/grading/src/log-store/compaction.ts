@@ -10,8 +10,7 @@ import { oldestFirst, type Session } from './session.ts';
 import type { SimulatedStore } from './simulated-store.ts';
 
 export const checkCompaction: ScenarioStep = async (scenario) => {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
+  const session = await scenario.open(oldestFirst);
   await saveOften(session);
   for (const crash of selectCrashes(session.store)) await checkCrash(scenario, session, crash, true);
 };

@@ -4,7 +4,6 @@
  */
 import type { Operation } from '@weekend/log-store';
 import { event } from './check.ts';
-import { asText } from './shown.ts';
 import {
   apply,
   type Contents,
@@ -99,7 +98,13 @@ function operationsOf(tape: readonly StoreEvent[]): RecordedOperation[] {
 
 /** Describes a crash in one line of a trace. */
 export function formatCrash({ torn, lost }: Crash): string {
-  if (torn) return event('torn-value', { key: torn.key, value: asText(torn.is) });
+  if (torn) {
+    const length = torn.is.replace(/\0+$/, '').length;
+    return event(length < torn.is.length ? 'torn-with-nulls' : length > 0 ? 'torn-value' : 'torn-empty', {
+      key: torn.key,
+      length,
+    });
+  }
   if (lost === 0) return event('nothing-lost');
   return lost === 1 ? event('last-operation-lost') : event('last-operations-lost', { count: lost });
 }

@@ -1,38 +1,26 @@
 /** Tests random fields with random values: names that objects have by default, empty values, and lists that the caller changes. */
 import type { Saved } from '@weekend/log-store';
 import { type Changes, copyPlainData, isTail } from '@weekend/protocol';
-import { Random } from '@weekend/simulator';
-import { event } from './check.ts';
-import { checkSameData } from './check-restored.ts';
-import type { SaveSequence } from './save-sequences.ts';
-import type { LogStoreScenario, ScenarioStep } from './scenario.ts';
+import type { Random } from '@weekend/simulator';
+import { type SaveSequence, sequentialSaves } from './save-sequences.ts';
+import { type LogStoreScenario, randomRuns, type ScenarioStep } from './scenario.ts';
 import type { Session } from './session.ts';
 import { shortestOf } from './shortest.ts';
 
-export const restoresRandomData: ScenarioStep = async (scenario, { seed, seeds }) => {
-  for (let each = seed; each < seed + seeds / 2; each += 1) {
-    scenario.startOver(each);
-    await shortestOf(scenario, randomData(new Random(each, 'data')), restoresAll);
-  }
-};
+export const restoresRandomData = randomRuns('data', 2, (random) =>
+  shortestOf(randomData(random), undefined, restoresAll),
+);
 
 /** Runs the saves, and restarts the log after every second step. */
-async function restoresAll(scenario: LogStoreScenario, sequence: SaveSequence): Promise<void> {
-  let session = scenario.start();
-  await session.open();
+async function restoresAll(scenario: LogStoreScenario, first: Session, sequence: SaveSequence): Promise<void> {
+  let session = first;
   const objects = new Map<string, object>();
   for (const [step, { saves }] of sequence.entries()) {
     for (const changes of saves) session.save(reuseObjects(objects, changes));
     await session.finishSaves();
     if (step % 2 === 0 && step < sequence.length - 1) continue;
-    session = await restart(scenario, session);
+    session = await scenario.restart(session, 'values');
   }
-}
-
-async function restart(scenario: LogStoreScenario, session: Session): Promise<Session> {
-  const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), session.expected, 'values');
-  return next;
 }
 
 /** The caller has one list for each field. It changes this list and saves it again. */
@@ -95,19 +83,17 @@ function randomValue(random: Random, depth: number): unknown {
  * Saves the texts that the log store itself writes, as names and as values. If it marks a removed field with a special text,
  * for example, this text is also a valid value.
  */
-export const ownTextsAsData: ScenarioStep = async (scenario) => {
-  const first = scenario.start();
-  await first.open();
+export const ownTextsAsData: ScenarioStep = async (scenario, randomOptions) => {
+  const first = await scenario.open();
   await first.saveOneByOne({ a: 1, b: [1, 2], c: null }, { a: undefined, b: { from: 1, items: [] } }, { c: [] }, {});
   const own = [...textsIn(first.store.contents.values())].slice(0, 40);
-  const session = scenario.start(first.store.contents, undefined, [event('restart')]);
-  await session.open();
-  await session.saveOneByOne(
+  const saves = [
     ...own.map((text) => ({ [text]: 'a name', value: text, list: [text] })),
     Object.fromEntries(own.map((text, i) => [`value ${i}`, text])),
     Object.fromEntries(own.map((text, i) => [`object ${i}`, { [text]: true }])),
-  );
-  await restart(scenario, session);
+  ];
+  scenario.replaceWith(scenario.another());
+  await shortestOf(sequentialSaves([{ saves }]), undefined, restoresAll)(scenario, randomOptions);
 };
 
 /** Yields every JSON string in the values, without its quotes. */

@@ -1,24 +1,28 @@
 /** Runs the scenarios of a milestone. A scenario starts and restarts the process of a log store, and returns the events if a check fails. */
-
 import type { LogStore } from '@weekend/log-store';
 import { startRun } from '@weekend/protocol/execution';
+import { Random } from '@weekend/simulator';
 import { inOrder, runAsyncScenario } from '../async-scenario.ts';
-import { collapseRounds, type Line, maxEventLines } from '../failures/shorten-trace.ts';
-import type { FailureReport, MilestoneTest, RandomOptions, TestEnvironment } from '../suite.ts';
+import type { CheckFailed } from '../check.ts';
+import type { FailureReport, MilestoneTest, RandomOptions } from '../suite.ts';
+import { event } from './check.ts';
+import { checkSameData } from './check-restored.ts';
+import { reportedEvents } from './report.ts';
 import { type Pick, Session } from './session.ts';
 import type { Contents, StoreAfterCrash } from './simulated-store.ts';
-import { formatTape } from './trace.ts';
+import type { DataTopic } from './texts/mistakes.en.ts';
+import { formatTape, type TraceLine } from './trace.ts';
 
 export type ScenarioStep = (scenario: LogStoreScenario, randomOptions: RandomOptions) => Promise<void>;
 
-/** A line of the trace. A function creates the line only if a check fails, because formatting thousands of crashes takes long. */
-export type TraceLine = string | (() => string);
+/** A sentence about a crash. A function creates it only if a check fails, because formatting thousands of crashes takes long. */
+export type Cause = string | (() => string);
 
 /** One process of a log store, from its start to its end. A scenario can restart the store in a new process. */
 interface Process {
   session: Session;
-  /** Lines of the trace that explain how the process started. */
-  before: readonly TraceLine[];
+  /** The sentences that explain how the process started. */
+  before: readonly Cause[];
   /** The number of the process's events that belong to the trace. */
   until?: number;
 }
@@ -34,22 +38,32 @@ export class LogStoreScenario {
     this.#stage = stage;
   }
 
-  /**
-   * Starts a process with this data. `pick` chooses the running batch that the disk continues. Without `pick`, the disk
-   * finishes every operation at once.
-   */
-  start(remains: StoreAfterCrash | Contents = new Map(), pick?: Pick, before: readonly TraceLine[] = []): Session {
-    const session = new Session(
-      this.#stage,
-      remains instanceof Map ? { durable: remains } : (remains as StoreAfterCrash),
-      pick,
-    );
+  /** Starts a process with this data. `pick` is as in `Session`. */
+  start(remains: StoreAfterCrash | Contents, before: readonly Cause[], pick?: Pick): Session {
+    const last = this.#processes.at(-1);
+    const calls = last?.session.store.tape.slice(0, last.until).filter(({ kind }) => kind === 'called') ?? [];
+    const earlierSaves = (last?.session.earlierSaves ?? 0) + calls.length;
+    const session = new Session(this.#stage, 'durable' in remains ? remains : { durable: remains }, earlierSaves, pick);
     this.#processes.push({ session, before });
     return session;
   }
 
+  /** Starts a process with an empty store, and opens the log. */
+  async open(pick?: Pick): Promise<Session> {
+    const session = this.start(new Map(), [], pick);
+    await session.open();
+    return session;
+  }
+
+  /** Opens the store of `session` in a new process, and checks that the log contains the `expected` data. */
+  async restart(session: Session, topic: DataTopic, expected = session.expected): Promise<Session> {
+    const next = this.start(session.store.contents, [event('restart')]);
+    checkSameData(await next.open(), expected, topic);
+    return next;
+  }
+
   /** Removes everything after the event `until` of `session` from the trace. */
-  returnTo(session: Session, until: number): void {
+  returnTo(session: Session, until = session.store.tape.length): void {
     const index = this.#processes.findIndex((process) => process.session === session);
     this.#processes = this.#processes.slice(0, index + 1);
     (this.#processes[index] as Process).until = until;
@@ -57,9 +71,7 @@ export class LogStoreScenario {
 
   /** Returns an empty scenario for the same stage. */
   another(): LogStoreScenario {
-    const other = new LogStoreScenario(this.#stage);
-    other.seed = this.seed;
-    return other;
+    return new LogStoreScenario(this.#stage);
   }
 
   /** Replaces this trace by that of another scenario. */
@@ -67,39 +79,37 @@ export class LogStoreScenario {
     this.#processes = other.#processes;
   }
 
-  /** Starts an empty trace for the random run `seed`. */
-  startOver(seed: number): void {
-    startRun();
-    this.seed = seed;
-    this.#processes = [];
-  }
-
-  /** The trace. If it is long, repeated rounds are summarized. */
-  report(): FailureReport {
-    const whole = this.#format((lines) => lines.map(({ text }) => text));
-    const story = whole.length <= maxEventLines ? whole : this.#format(collapseRounds);
-    return { story, ...(this.seed !== undefined && { seed: this.seed }) };
-  }
-
-  #format(formatLines: (lines: readonly Line[]) => string[]): string[] {
-    return this.#processes.flatMap(({ session, before, until }) => [
-      ...before.map((line) => (typeof line === 'string' ? line : line())),
-      ...formatLines(formatTape(session.store.tape.slice(0, until))),
+  report(failed?: CheckFailed): FailureReport {
+    const lines = this.#processes.flatMap(({ session, before, until }): TraceLine[] => [
+      ...before.map((line) => ({ sentence: typeof line === 'string' ? line : line() })),
+      ...formatTape(session.store.tape.slice(0, until), session.earlierSaves),
     ]);
+    const story = lines.flatMap(({ notation, sentence }) => notation ?? sentence ?? []);
+    return {
+      story,
+      events: reportedEvents(lines, failed?.mistake),
+      ...(this.seed !== undefined && { seed: this.seed }),
+    };
   }
 }
 
 /** Returns a test that runs the scenarios in order, and reports the first failure. */
-export const runScenarios = (
-  stage: LogStore,
-  randomOptions: RandomOptions,
-  environment: TestEnvironment,
-  steps: readonly ScenarioStep[],
-) => inOrder(() => steps.map(testOf))(stage, randomOptions, environment);
+export const scenarios = (steps: () => readonly ScenarioStep[]): MilestoneTest<LogStore> =>
+  inOrder(() =>
+    steps().map((step) => (stage, randomOptions, environment) => {
+      const scenario = new LogStoreScenario(stage);
+      return runAsyncScenario(environment, scenario, () => step(scenario, randomOptions));
+    }),
+  );
 
-const testOf =
-  (step: ScenarioStep): MilestoneTest<LogStore> =>
-  (stage, randomOptions, environment) => {
-    const scenario = new LogStoreScenario(stage);
-    return runAsyncScenario(environment, scenario, () => step(scenario, randomOptions));
+/** Returns a step that does one random run for every `seedsPerRun` seeds. `pick` continues the batches in random order. */
+export const randomRuns =
+  (stream: string, seedsPerRun: number, stepOf: (random: Random, pick: Pick) => ScenarioStep): ScenarioStep =>
+  async (scenario, { seed, seeds }) => {
+    for (let each = seed; each < seed + seeds / seedsPerRun; each += 1) {
+      scenario.replaceWith(scenario.another());
+      scenario.seed = each;
+      const random = new Random(each, stream);
+      await stepOf(random, (running) => random.below(running))(scenario, { seed, seeds });
+    }
   };

@@ -2,8 +2,9 @@
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import type { LogStore, OpenedLog, Saved } from '@weekend/log-store';
 import { applyChanges, type Changes, copyPlainData, findNonPlainValue } from '@weekend/protocol';
+import { type CallStatus, type Settled, watchCall } from '../async-scenario.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
-import { check, failure } from './check.ts';
+import { check, event, failure } from './check.ts';
 import { shown } from './shown.ts';
 import { SimulatedStore, type StoreAfterCrash } from './simulated-store.ts';
 
@@ -13,13 +14,13 @@ export type Pick = (running: number) => number;
 export const oldestFirst: Pick = () => 0;
 export const newestFirst: Pick = (running) => running - 1;
 
-type CallStatus<T> = { kind: 'running' } | { kind: 'done'; value: T } | { kind: 'failed'; error: unknown };
-
 export class Session {
   readonly store: SimulatedStore;
   /** `states[n]` is the data after the first n saves. */
   readonly states: Saved[] = [];
   readonly saves: CallStatus<void>[] = [];
+  /** The number of saves in earlier processes. Reports count on from there. */
+  readonly earlierSaves: number;
   readonly #stage: LogStore;
   readonly #pick: Pick;
   #log: OpenedLog | undefined;
@@ -27,7 +28,8 @@ export class Session {
   #done = 0;
 
   /** `pick` chooses the running batch that the disk continues. Without `pick`, the disk finishes every operation at once. */
-  constructor(stage: LogStore, remains: StoreAfterCrash, pick?: Pick) {
+  constructor(stage: LogStore, remains: StoreAfterCrash, earlierSaves: number, pick?: Pick) {
+    this.earlierSaves = earlierSaves;
     this.store = new SimulatedStore(remains, { atOnce: pick === undefined });
     this.#stage = stage;
     this.#pick = pick ?? oldestFirst;
@@ -41,18 +43,23 @@ export class Session {
   }
 
   /** Like `open`, but the log store may refuse to open the store. */
-  async tryToOpen(): Promise<Exclude<CallStatus<Saved>, { kind: 'running' }>> {
+  async tryToOpen(): Promise<Settled<Saved>> {
+    const result = { kind: 'opened' as const, saved: {} };
     const opened = await this.#settle(async () => {
       const log = await this.#stage.open(this.store);
-      this.store.tape.push({ kind: 'opened' });
+      this.store.tape.push(result);
       return log;
     });
-    if (opened.kind === 'failed') return opened;
+    if (opened.kind === 'failed') {
+      this.store.tape.push({ kind: 'refused' });
+      return opened;
+    }
     this.#log = checkLog(opened.value);
     // `findNonPlainValue` returns a sentence that begins with the path of the value.
     const [path] = findNonPlainValue(this.#log.saved, 'saved')?.split(' ') ?? [];
     if (path !== undefined) throw failure('no-plain-data', { path });
     const saved = copyPlainData(this.#log.saved);
+    result.saved = saved;
     this.states.push(saved);
     return { kind: 'done', value: saved };
   }
@@ -63,22 +70,30 @@ export class Session {
     this.states.push(after(this.states[number] as Saved, changes));
     this.store.tape.push({ kind: 'called', save: number, changes: copyPlainData(changes) });
     this.saves.push({ kind: 'running' });
-    const settle = (kind: 'done' | 'rejected', status: CallStatus<void>) => {
-      this.saves[number] = status;
-      this.store.tape.push({ kind, save: number });
-    };
-    void callAsync(() => this.#openLog.save(changes)).then(
-      () => settle('done', { kind: 'done', value: undefined }),
-      (error) => settle('rejected', { kind: 'failed', error }),
+    watchCall(
+      () => this.#openLog.save(changes),
+      (status) => {
+        this.saves[number] = status;
+        this.store.tape.push({ kind: status.kind === 'done' ? 'done' : 'rejected', save: number });
+      },
     );
+  }
+
+  /** Adds a sentence to the events. */
+  note(text: string): void {
+    this.store.tape.push({ kind: 'note', text });
   }
 
   /** Calls `close` without waiting for it. The returned function says whether it has settled. */
   close(): () => boolean {
     let status: CallStatus<void> = { kind: 'running' };
-    void callAsync(() => this.#openLog.close()).then(
-      (value) => (status = { kind: 'done', value }),
-      (error) => (status = { kind: 'failed', error }),
+    this.note(event('close-called'));
+    watchCall(
+      () => this.#openLog.close(),
+      (settled) => {
+        status = settled;
+        if (settled.kind === 'done') this.store.tape.push({ kind: 'closed' });
+      },
     );
     return () => {
       if (status.kind === 'failed') throw closeFailed(status.error);
@@ -100,8 +115,8 @@ export class Session {
   async finishSaves(): Promise<void> {
     await this.runDisk();
     for (; this.#done < this.saves.length; this.#done += 1) {
-      const number = this.#done;
-      const status = this.saves[number] as CallStatus<void>;
+      const number = this.earlierSaves + this.#done;
+      const status = this.saves[this.#done] as CallStatus<void>;
       if (status.kind === 'failed') throw saveFailed(number, status.error);
       check(status.kind === 'done', 'save-hangs', { save: number + 1 });
     }
@@ -162,12 +177,9 @@ export class Session {
     this.store.step(this.#pick(this.store.steps));
   }
 
-  async #settle<T>(call: () => Promise<T>): Promise<Exclude<CallStatus<T>, { kind: 'running' }>> {
+  async #settle<T>(call: () => Promise<T>): Promise<Settled<T>> {
     let status = running<T>();
-    void callAsync(call).then(
-      (value) => (status = { kind: 'done', value }),
-      (error) => (status = { kind: 'failed', error }),
-    );
+    watchCall(call, (settled) => (status = settled));
     for (let taken = 0; ; taken += 1) {
       await allCoroutinesBlocked();
       const now = status;
@@ -219,9 +231,4 @@ const saveFailed = (number: number, error: unknown): Error =>
 export function isOwnError(error: unknown): error is Error {
   if (isNotWritten(error) || !(error instanceof Error)) return false;
   return !['SyntaxError', 'TypeError', 'ReferenceError', 'InternalError'].includes(error.name);
-}
-
-/** Calls an async function. An error that it throws before its first `await` also becomes a rejection. */
-async function callAsync<T>(call: () => Promise<T>): Promise<T> {
-  return call();
 }

@@ -1,41 +1,37 @@
 /** Shortens a sequence of saves that fails, so that its report is easier to read. */
+import type { Saved } from '@weekend/log-store';
+import { type Changes, isTail } from '@weekend/protocol';
 import { CheckFailed } from '../check.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
-import type { SaveSequence } from './save-sequences.ts';
-import type { LogStoreScenario } from './scenario.ts';
+import type { Entry, SaveSequence } from './save-sequences.ts';
+import type { LogStoreScenario, ScenarioStep } from './scenario.ts';
+import type { Pick, Session } from './session.ts';
 
-export type Attempt = (scenario: LogStoreScenario, sequence: SaveSequence) => Promise<void>;
+/** `session` has opened an empty store. */
+type Attempt = (scenario: LogStoreScenario, session: Session, sequence: SaveSequence) => Promise<void>;
 
-/** Runs the sequence. If it fails, throws the error of the shortest sequence that fails too, and `scenario` gets its trace. */
-export async function shortestOf(scenario: LogStoreScenario, sequence: SaveSequence, attempt: Attempt): Promise<void> {
-  let failed = await run(scenario, sequence, attempt);
-  if (failed === undefined) return;
-  for (let next: SaveSequence | undefined = sequence; next; ) {
-    const shorter: SaveSequence[] = shortened(next);
-    next = undefined;
-    for (const each of shorter) {
-      const other = scenario.another();
-      const error = await run(other, each, attempt).catch(ignoreInvalid);
-      if (error === undefined || isNotWritten(error)) continue;
+/** Returns a step that runs the sequence. If it fails, the step reports the shortest sequence that fails too. */
+export const shortestOf =
+  (sequence: SaveSequence, pick: Pick | undefined, attempt: Attempt): ScenarioStep =>
+  async (scenario) => {
+    const run = async (own: LogStoreScenario, saves: SaveSequence) => attempt(own, await own.open(pick), saves);
+    let failed = await run(scenario, sequence).catch(asFailure);
+    if (!failed) return;
+    for (let candidates = shortened(sequence); candidates.length > 0; ) {
+      const [shorter, other] = [candidates.shift() as SaveSequence, scenario.another()];
+      const error = await run(other, shorter).catch(asFailure).catch(ignoreInvalid);
+      if (!error || isNotWritten(error)) continue;
       scenario.replaceWith(other);
-      failed = error;
-      next = each;
-      break;
+      [failed, candidates] = [error, shortened(shorter)];
     }
-  }
-  throw failed;
-}
+    throw failed;
+  };
 
-async function run(scenario: LogStoreScenario, sequence: SaveSequence, attempt: Attempt): Promise<Error | undefined> {
-  try {
-    await attempt(scenario, sequence);
-    return undefined;
-  } catch (error) {
-    if (error instanceof CheckFailed || error instanceof StageError) return error;
-    // The sequence is invalid: a save contains the end of a list, but the save with its start was left out.
-    if (error instanceof RangeError) return undefined;
-    throw error;
-  }
+function asFailure(error: unknown): Error | undefined {
+  if (error instanceof CheckFailed || error instanceof StageError) return error;
+  // The sequence is invalid: a save contains the end of a list, but the save with its start was left out.
+  if (error instanceof RangeError) return undefined;
+  throw error;
 }
 
 /** Without the save that made a field a list, a later save may extend a value that is not a list. */
@@ -43,11 +39,39 @@ function ignoreInvalid(error: unknown): undefined {
   if (!(error instanceof TypeError)) throw error;
 }
 
-/** Returns all sequences that have one step less, or one save less. */
+/** With more saves, it would take too long to simplify each of them. */
+const maxSavesToSimplify = 12;
+
+/** Returns all sequences that have one step less, one save less, or simpler saves. */
 function shortened(sequence: SaveSequence): SaveSequence[] {
-  return sequence.flatMap((step, at) => {
-    const [before, after] = [sequence.slice(0, at), sequence.slice(at + 1)];
-    const fewer = step.saves.map((_, i) => ({ ...step, saves: step.saves.filter((_save, other) => other !== i) }));
-    return [[...before, ...after], ...(step.saves.length > 1 ? fewer.map((each) => [...before, each, ...after]) : [])];
-  });
+  const withEachSave = (replace: (save: Changes<Saved>) => Changes<Saved>[][]) =>
+    sequence.flatMap((step, at) =>
+      step.saves.flatMap((save, i) =>
+        replace(save).map((saves) => sequence.with(at, { ...step, saves: step.saves.toSpliced(i, 1, ...saves) })),
+      ),
+    );
+  const shorter = [...sequence.map((_, at) => sequence.toSpliced(at, 1)), ...withEachSave(() => [[]])];
+  if (sequence.flatMap(({ saves }) => saves).length > maxSavesToSimplify) return shorter;
+  return [...shorter, ...withEachSave((save) => simplified(save).map((each) => [each])), ...withLetters(sequence)];
+}
+
+/** Returns all saves that have one field less, or only the first half of the new entries. */
+function simplified(save: Changes<Saved>): Changes<Saved>[] {
+  const fields = Object.entries(save);
+  const fewer = fields.length > 1 ? fields.map((_, i) => Object.fromEntries(fields.toSpliced(i, 1))) : [];
+  const { log } = save;
+  if (!isTail(log) || log.items.length < 2) return fewer;
+  return [...fewer, { ...save, log: { from: log.from, items: log.items.slice(0, log.items.length >> 1) } }];
+}
+
+/** Returns the sequence with a letter in place of each entry, or nothing if it has no entries. */
+function withLetters(sequence: SaveSequence): SaveSequence[] {
+  let count = 0;
+  const replace = (item: unknown) => ((item as Entry | null)?.command ? ((count++ % 26) + 10).toString(36) : item);
+  const inSave = (save: Changes<Saved>, { log } = save): Changes<Saved> => {
+    if (isTail(log)) return { ...save, log: { from: log.from, items: log.items.map(replace) } };
+    return Array.isArray(log) ? { ...save, log: log.map(replace) } : save;
+  };
+  const replaced = sequence.map((step) => ({ ...step, saves: step.saves.map((save) => inSave(save)) }));
+  return count > 0 ? [replaced] : [];
 }

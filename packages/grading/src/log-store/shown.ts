@@ -1,26 +1,34 @@
 /** Formats values for messages and traces, each in one short line. */
 
-const longest = 90;
+const maxLength = 90;
 const endLength = 22;
 
-/** Returns plain data as JSON. A value that is undefined is written as `undefined`. */
-export function shown(value: unknown): string {
-  if (value === undefined) return 'undefined';
-  const text = JSON.stringify(value, (_key, inner) => (inner === undefined ? marker : inner)) ?? String(value);
-  return clipped(text.replaceAll(JSON.stringify(marker), 'undefined'));
+/** Returns plain data as it would be written in code. */
+export const shown = (value: unknown): string => clipped(literal(value));
+
+function literal(value: unknown): string {
+  if (typeof value === 'string') return quoted(value);
+  if (typeof value === 'function') return '[Function]';
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
+  const fields = Object.entries(value).map(
+    ([name, field]) => `${isName(name) ? name : quoted(name)}: ${literal(field)}`,
+  );
+  return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-const marker = '(undefined)';
+export const isName = (text: string): boolean => /^[a-z_]\w*$/i.test(text);
 
-/** Returns a value of the store. Control characters are visible, so that `\0` characters differ from an empty value. */
-export const asText = (text: string): string => (text === '' ? '""' : visible(clipped(text)));
+const quoted = (text: string): string => `'${JSON.stringify(text).slice(1, -1).replace(invisible, escaped)}'`;
 
-/** The control characters are those before the space. */
-const visible = (text: string): string => text.replace(/[^ -\uffff]/g, pictureOf);
+/** The invisible characters that JSON does not escape. */
+const invisible = /[\p{C}\p{Zl}\p{Zp}]/gu;
 
-/** Returns Unicode's symbol for a control character: ␀ for the null character (`\0`). */
-const pictureOf = (control: string): string => String.fromCharCode(0x2400 + control.charCodeAt(0));
+const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-export function clipped(text: string, most = longest): string {
-  return text.length <= most ? text : `${text.slice(0, most - endLength - 3)} … ${text.slice(-endLength)}`;
-}
+/** Returns a value of the store. A control character becomes its symbol in Unicode, such as ␀ for `\0`. */
+export const asText = (text: string): string =>
+  clipped(text).replace(/[^ -\uffff]/g, (control) => String.fromCharCode(0x2400 + control.charCodeAt(0))) || '""';
+
+const clipped = (text: string): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength - endLength - 3)} … ${text.slice(-endLength)}`;

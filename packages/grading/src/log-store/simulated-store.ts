@@ -14,9 +14,12 @@ export type StoreEvent =
   | { kind: 'synced'; batch: number; covers: number }
   | { kind: 'failed'; batch: number; code: DiskError }
   /** Calls to the student's log, and their results. */
-  | { kind: 'opened' }
+  | { kind: 'opened'; saved: Saved }
+  | { kind: 'refused' | 'closed' }
   | { kind: 'called'; save: number; changes: Changes<Saved> }
-  | { kind: 'done' | 'rejected'; save: number };
+  | { kind: 'done' | 'rejected'; save: number }
+  /** A sentence about something else that the test does. */
+  | { kind: 'note'; text: string };
 
 type DiskError = 'ENOSPC' | 'EIO';
 

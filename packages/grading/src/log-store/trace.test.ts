@@ -1,5 +1,7 @@
+import { decodeText } from '@weekend/protocol/encoded-text';
 import { expect, test } from 'vitest';
 import type { StoreEvent } from './simulated-store.ts';
+import { events } from './texts/events.en.ts';
 import { formatTape } from './trace.ts';
 
 const put = (key: string, batch: number): StoreEvent => ({
@@ -8,46 +10,25 @@ const put = (key: string, batch: number): StoreEvent => ({
   batch,
 });
 
-const synced = (batch: number): StoreEvent => ({ kind: 'synced', batch, covers: 0 });
+const synced = (batch: number, covers: number): StoreEvent => ({ kind: 'synced', batch, covers });
 
-const textsOf = (...tape: StoreEvent[]): string[] => formatTape(tape).map(({ text }) => text);
+const sentencesOf = (...tape: StoreEvent[]): string[] =>
+  formatTape(tape, 0).flatMap(({ sentence }) => (sentence ? decodeText(sentence, events) : []));
 
-test('a save whose batch is not interrupted has two lines', () => {
-  expect(
-    textsOf({ kind: 'called', save: 0, changes: { currentTerm: 1 } }, put('a', 2), put('b', 2), synced(2), {
-      kind: 'done',
-      save: 0,
-    }),
-  ).toEqual(['save 1: {"currentTerm":1}', 'batch 2: put a = v, put b = v; synced; save 1 done']);
+test('a write and its sync are one sentence, and a sync without a write is left out', () => {
+  expect(sentencesOf(synced(1, 0), put('a', 2), synced(2, 2))).toEqual(['your code writes the key a with a sync']);
 });
 
-test('batches that run at the same time have one line for each part', () => {
-  expect(
-    textsOf(
-      put('a', 2),
-      put('b', 3),
-      synced(3),
-      { kind: 'called', save: 4, changes: {} },
-      synced(2),
-      { kind: 'done', save: 0 },
-      { kind: 'done', save: 1 },
-      { kind: 'done', save: 2 },
-    ),
-  ).toEqual(['batch 2: put a = v', 'batch 3: put b = v; synced', 'save 5: {}', 'batch 2: synced; saves 1–3 done']);
+test('a sync that began before the last write says which writes it covers', () => {
+  expect(sentencesOf(put('a', 1), put('b', 2), synced(1, 1)).at(-1)).toContain('only the writes up to the key a');
 });
 
-test('an error of the disk is in one line with the saves that fail', () => {
+test('the notation has the written values, and the numbers of saves continue after a restart', () => {
   const failed: StoreEvent = { kind: 'failed', batch: 2, code: 'ENOSPC' };
-  expect(textsOf(put('a', 2), failed, { kind: 'rejected', save: 0 }, { kind: 'rejected', save: 2 })).toEqual([
-    'batch 2: put a = v; ENOSPC; saves 1, 3 failed',
+  const tape: StoreEvent[] = [{ kind: 'called', save: 0, changes: { 'a b': ['\u2028'] } }, put('a', 2), failed];
+  expect(formatTape(tape, 4).map(({ notation }) => notation)).toEqual([
+    "save 5: { 'a b': ['\\u2028'] }",
+    'batch 2: put a = v',
+    'batch 2: ENOSPC',
   ]);
-  expect(textsOf(failed, { kind: 'done', save: 0 })).toEqual(['batch 2: ENOSPC', 'save 1 done']);
-});
-
-test('saves of the same fields are of the same kind', () => {
-  const kinds = [{ 'field 1': 1 }, { 'field 2': 'two' }, { log: [] }].map(
-    (changes, save) => formatTape([{ kind: 'called', save, changes }])[0]?.kind,
-  );
-  expect(kinds[0]).toBe(kinds[1]);
-  expect(kinds[0]).not.toBe(kinds[2]);
 });

@@ -26,7 +26,7 @@ const cases: [string, string, object | undefined][] = [
       ],
     },
   ],
-  ['log-store', 'durable/forgets-to-sync', { sides: ['caller', 'caller', 'disk', 'caller', 'between', 'caller'] }],
+  ['log-store', 'durable/forgets-to-sync', { sides: ['caller', 'disk', 'caller', 'between', 'caller'] }],
   [
     'coordinates',
     'confidence/force-with-wrong-sign',

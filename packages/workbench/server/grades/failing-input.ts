@@ -8,7 +8,6 @@ type Reader = (lines: readonly string[], values: Values) => FailingInput | undef
 const readers: Readonly<Record<string, Reader>> = {
   concurrency: readTimeline,
   consistency: readHistory,
-  'log-store': readRecords,
   coordinates: readMap,
   'secret-sharing': readShares,
   scheduling: readMachines,
@@ -18,6 +17,8 @@ const readers: Readonly<Record<string, Reader>> = {
 export function readFailingInput(stage: string, failure: Failure): FailingInput | undefined {
   if (failure.kind !== 'broken' && failure.kind !== 'threw') return undefined;
   const lines = (failure.encoded?.story ?? failure.story).filter((line) => !line.startsWith('✘ '));
+  // The picture of a log store contains the sentences of the report.
+  if (stage === 'log-store') return readRecords(failure.encoded?.events?.map(({ text }) => text) ?? []);
   return readers[stage]?.(lines, { ...failure.mistake?.values });
 }
 
@@ -62,8 +63,13 @@ function readHistory(lines: readonly string[]): FailingInput | undefined {
   return bars.length > 0 && bars.length === lines.length ? { kind: 'timeline', subject: 'operation', bars } : undefined;
 }
 
+/** Assigns each sentence of the report to the caller or to the disk. Crashes and gaps are between them. */
 function readRecords(lines: readonly string[]): FailingInput | undefined {
-  const sides = lines.map((line) => (decode(line).id ? 'between' : /^(batch|unsynced)/.test(line) ? 'disk' : 'caller'));
+  const sides = lines.map((line) => {
+    const { id } = decode(line);
+    if (/^(open|save|close)-/.test(id)) return 'caller';
+    return /^(key-(un)?synced|(old-)?sync-ends|batch-fails-\w+)$/.test(id) ? 'disk' : 'between';
+  });
   return sides.includes('disk') ? { kind: 'records', sides } : undefined;
 }
 

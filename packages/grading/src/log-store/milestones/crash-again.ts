@@ -1,56 +1,48 @@
-/** Tests that the data that a restart returned survives the next crash, because a node may already have acted on it. */
-import type { LogStore } from '@weekend/log-store';
-import type { MilestoneTest } from '../../suite.ts';
 import { expectedSavesAt } from '../after-crash.ts';
 import { event } from '../check.ts';
 import { checkSameData, countRestoredSaves, type ExpectedSaves } from '../check-restored.ts';
 import { crashes, formatCrash, minimumAfterCrash, noTornValues, someTornValues } from '../crashes.ts';
 import { runSequence, type SaveSequence, shortSequences, typicalSaves } from '../save-sequences.ts';
-import { type LogStoreScenario, runScenarios, type ScenarioStep, type TraceLine } from '../scenario.ts';
+import { type Cause, type LogStoreScenario, type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst, type Session } from '../session.ts';
 import { shortestOf } from '../shortest.ts';
 import { contentsAfter, durableEvents, type SimulatedStore, type StoreAfterCrash } from '../simulated-store.ts';
 import { runWithFullDisk } from './disk-full.ts';
 
-export const crashAgain: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    ...[...shortSequences, typicalSaves, ...tornGroups].map(powerFailsAfterKill),
-    ...[...shortSequences, typicalSaves].map(powerFailsDuringRestart),
-    ...[...shortSequences, ...tornGroups].map(diskFailsDuringRestart),
-  ]);
+export const crashAgain = scenarios(() => [
+  ...[...shortSequences, typicalSaves, ...tornGroups].map(powerFailsAfterKill),
+  ...[...shortSequences, typicalSaves].map(powerFailsDuringRestart),
+  ...[...shortSequences, ...tornGroups].map(diskFailsDuringRestart),
+]);
 
 /** The disk becomes full during a group of saves. This can leave a torn value after complete ones that are not durable. */
 const tornGroups = [120, 200].map((room) => [{ saves: [1, 2, 3, 4, 5].map((currentTerm) => ({ currentTerm })), room }]);
 
 /** The process is killed while the disk is busy, restarts, and then the power fails. */
-const powerFailsAfterKill =
-  (sequence: SaveSequence): ScenarioStep =>
-  (scenario) =>
-    shortestOf(scenario, sequence, async (attempt, saves) => {
-      const session = await runSaves(attempt, saves);
-      for (const { remains, moment } of kills(session.store)) {
-        attempt.returnTo(session, moment);
-        const expected = expectedSavesAt(session.store.tape, moment);
-        await checkRestoredTwice(attempt, session, remains, event('killed'), expected);
-      }
-    });
+const powerFailsAfterKill = (sequence: SaveSequence): ScenarioStep =>
+  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
+    await runSaves(session, saves);
+    for (const { remains, moment } of kills(session.store)) {
+      attempt.returnTo(session, moment);
+      const expected = expectedSavesAt(session.store.tape, moment);
+      await checkRestoredTwice(attempt, session, remains, event('killed'), expected);
+    }
+  });
 
 /** The disk fails while the log is opened. Either `open` fails too, or the data that it returns is durable anyway. */
-const diskFailsDuringRestart =
-  (sequence: SaveSequence): ScenarioStep =>
-  (scenario) =>
-    shortestOf(scenario, sequence, async (attempt, saves) => {
-      const session = await runSaves(attempt, saves);
-      for (const { remains, moment } of kills(session.store)) {
-        attempt.returnTo(session, moment);
-        const second = attempt.start(remains, oldestFirst, [event('killed'), event('disk-fails')]);
-        second.store.broken = true;
-        const opened = await second.tryToOpen();
-        if (opened.kind === 'failed') continue;
-        const third = attempt.start(minimumAfterCrash(second.store), undefined, [event('power-fails')]);
-        checkSameData(await third.open(), opened.value, 'opened');
-      }
-    });
+const diskFailsDuringRestart = (sequence: SaveSequence): ScenarioStep =>
+  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
+    await runSaves(session, saves);
+    for (const { remains, moment } of kills(session.store)) {
+      attempt.returnTo(session, moment);
+      const second = attempt.start(remains, [event('killed'), event('disk-fails')], oldestFirst);
+      second.store.broken = true;
+      const opened = await second.tryToOpen();
+      if (opened.kind === 'failed') continue;
+      const third = attempt.start(minimumAfterCrash(second.store), [event('power-fails')]);
+      checkSameData(await third.open(), opened.value, 'opened');
+    }
+  });
 
 /** Yields the data that a killed process leaves, for each moment at which some of the data is not durable. */
 function* kills({ durable, tape }: SimulatedStore): Generator<{ remains: StoreAfterCrash; moment: number }> {
@@ -63,40 +55,34 @@ function* kills({ durable, tape }: SimulatedStore): Generator<{ remains: StoreAf
 }
 
 /** The power fails, and fails again while the log is opened. */
-const powerFailsDuringRestart =
-  (sequence: SaveSequence): ScenarioStep =>
-  (scenario) =>
-    shortestOf(scenario, sequence, async (attempt, saves) => {
-      const session = await runSaves(attempt, saves);
-      for (const crash of crashes(session.store, someTornValues)) {
-        attempt.returnTo(session, crash.moment);
-        const expected = expectedSavesAt(session.store.tape, crash.moment);
-        await checkRestoredTwice(attempt, session, { durable: crash.remains }, () => formatCrash(crash), expected);
-      }
-    });
+const powerFailsDuringRestart = (sequence: SaveSequence): ScenarioStep =>
+  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
+    await runSaves(session, saves);
+    for (const crash of crashes(session.store, someTornValues)) {
+      attempt.returnTo(session, crash.moment);
+      const expected = expectedSavesAt(session.store.tape, crash.moment);
+      await checkRestoredTwice(attempt, session, { durable: crash.remains }, () => formatCrash(crash), expected);
+    }
+  });
 
-async function runSaves(scenario: LogStoreScenario, sequence: SaveSequence): Promise<Session> {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
-  await (sequence[0]?.room === undefined ? runSequence : runWithFullDisk)(session, sequence);
-  return session;
-}
+const runSaves = (session: Session, sequence: SaveSequence): Promise<void> =>
+  (sequence[0]?.room === undefined ? runSequence : runWithFullDisk)(session, sequence);
 
 /** Opens the log, lets the power fail at each moment, and opens it again. */
 async function checkRestoredTwice(
   scenario: LogStoreScenario,
   first: Session,
   remains: StoreAfterCrash,
-  crashLine: TraceLine,
+  crashLine: Cause,
   expected: ExpectedSaves,
 ): Promise<void> {
-  const second = scenario.start(remains, oldestFirst, [crashLine]);
+  const second = scenario.start(remains, [crashLine], oldestFirst);
   const restored = await second.open();
   const count = countRestoredSaves(restored, first.states, expected);
   const opened = second.store.tape.findIndex(({ kind }) => kind === 'opened');
   for (const crash of crashes(second.store, noTornValues)) {
     scenario.returnTo(second, crash.moment);
-    const third = scenario.start(crash.remains, undefined, [() => formatCrash(crash)]);
+    const third = scenario.start(crash.remains, [() => formatCrash(crash)]);
     const restoredAgain = await third.open();
     if (crash.moment > opened) checkSameData(restoredAgain, first.states[count] ?? {}, 'opened');
     else countRestoredSaves(restoredAgain, first.states, expected);

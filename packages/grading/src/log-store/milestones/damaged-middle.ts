@@ -1,28 +1,27 @@
 /** Tests that the log store reports damage to durable data. A log with a gap is worse than no log. */
-import type { LogStore, Saved } from '@weekend/log-store';
-import { findDifference } from '@weekend/protocol';
-import type { MilestoneTest } from '../../suite.ts';
+
+import type { Saved } from '@weekend/log-store';
 import { expectedSavesAt } from '../after-crash.ts';
 import { check, event, failure } from '../check.ts';
+import { isSameData } from '../check-restored.ts';
 import { type Crash, crashes, formatCrash, someTornValues } from '../crashes.ts';
 import { entry, largeSaves, runSequence, type SaveSequence, tail } from '../save-sequences.ts';
-import { type LogStoreScenario, runScenarios, type ScenarioStep } from '../scenario.ts';
+import { type LogStoreScenario, type ScenarioStep, scenarios } from '../scenario.ts';
 import { isOwnError, type Session } from '../session.ts';
 import { shortestOf } from '../shortest.ts';
 import { shown } from '../shown.ts';
 import type { Contents } from '../simulated-store.ts';
 
-export const damagedMiddle: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    eachValueDamaged(voterSaves),
-    // No later save replaces the large value, so damage anywhere in it changes the result.
-    eachValueDamaged([...largeSaves.slice(0, 2), { saves: [{ currentTerm: 2 }] }]),
-    eachValueDamaged(separateFields),
-    firstValuesMissing,
-    readingFails,
-    damagedAfterRestart,
-    damagedBesidesTorn,
-  ]);
+export const damagedMiddle = scenarios(() => [
+  eachValueDamaged(voterSaves),
+  // No later save replaces the large value, so damage anywhere in it changes the result.
+  eachValueDamaged([...largeSaves.slice(0, 2), { saves: [{ currentTerm: 2 }] }]),
+  eachValueDamaged(separateFields),
+  firstValuesMissing,
+  readingFails,
+  damagedAfterRestart,
+  damagedBesidesTorn,
+]);
 
 const voterSaves: SaveSequence = [
   { saves: [{ currentTerm: 1, votedFor: 'n1' }] },
@@ -44,44 +43,38 @@ const separateFields: SaveSequence = [
   { saves: [{ peers: ['n1', 'n2'] }] },
 ];
 
-const eachValueDamaged =
-  (sequence: SaveSequence): ScenarioStep =>
-  (scenario) =>
-    shortestOf(scenario, sequence, async (attempt, saves) => {
-      const session = attempt.start();
-      await session.open();
-      await runSequence(session, saves);
-      await damageOldValues(attempt, session);
-    });
+const afterSaves = (sequence: SaveSequence, damage: typeof damageOldValues): ScenarioStep =>
+  shortestOf(sequence, undefined, async (scenario, session, saves) => {
+    await runSequence(session, saves);
+    await damage(scenario, session);
+  });
+
+const eachValueDamaged = (sequence: SaveSequence): ScenarioStep => afterSaves(sequence, damageOldValues);
 
 /** Data that an earlier process has written is durable too, so damage to it must be reported. */
 const damagedAfterRestart: ScenarioStep = async (scenario) => {
-  const first = scenario.start();
-  await first.open();
+  const first = await scenario.open();
   await runSequence(first, voterSaves.slice(0, 4));
-  const session = scenario.start(first.store.contents, undefined, [event('restart')]);
+  const session = scenario.start(first.store.contents, [event('restart')]);
   await session.open();
   await runSequence(session, voterSaves.slice(4, 6));
   await damageOldValues(scenario, session);
 };
 
 async function damageOldValues(scenario: LogStoreScenario, session: Session): Promise<void> {
-  const { contents, tape } = session.store;
+  const { contents } = session.store;
   for (const [key, value] of contents) {
     if (!isOlderThanLastSave(session, key)) continue;
     for (const { line, damaged } of damages(key, value)) {
       const remains = withValue(contents, key, damaged);
-      scenario.returnTo(session, tape.length);
-      await checkRefusal(scenario.start(remains, undefined, [line]), [session.expected]);
+      scenario.returnTo(session);
+      await checkRefusal(scenario.start(remains, [line]), key, [session.expected]);
     }
   }
 }
 
 /** The oldest values are missing, and everything after them is complete. */
-const firstValuesMissing: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
-  await runSequence(session, separateFields);
+const firstValuesMissing = afterSaves(separateFields, async (scenario, session) => {
   const remains = new Map(session.store.contents);
   const lines: string[] = [];
   for (const key of session.store.contents.keys()) {
@@ -89,25 +82,25 @@ const firstValuesMissing: ScenarioStep = async (scenario) => {
     if (!isOlderThanLastSave(session, key) || remains.size <= 2) continue;
     remains.delete(key);
     lines.push(event('key-removed', { key }));
-    scenario.returnTo(session, session.store.tape.length);
-    await checkRefusal(scenario.start(new Map(remains), undefined, lines), [session.expected]);
+    scenario.returnTo(session);
+    await checkRefusal(scenario.start(new Map(remains), lines), key, [session.expected]);
   }
-};
+});
 
 /** If the disk cannot read a value, `open` must not continue without it. */
-const readingFails: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
-  await runSequence(session, separateFields);
+const readingFails = afterSaves(separateFields, async (scenario, session) => {
   for (let readable = 0; readable < session.store.contents.size; readable += 1) {
-    scenario.returnTo(session, session.store.tape.length);
-    const next = scenario.start(session.store.contents, undefined, [event('reading-fails', { count: readable })]);
+    scenario.returnTo(session);
+    const next = scenario.start(session.store.contents, [
+      event('restart'),
+      event('reading-fails', { count: readable + 1 }),
+    ]);
     next.store.readable = readable;
     const opened = await next.tryToOpen();
-    if (opened.kind === 'failed' || findDifference(session.expected, opened.value, 'saved') === undefined) continue;
+    if (opened.kind === 'failed' || isSameData(session.expected, opened.value)) continue;
     throw failure('read-error-ignored', { restored: shown(opened.value) });
   }
-};
+});
 
 /**
  * Returns whether this key was written before the last save. The test damages only such keys, because damage in the
@@ -122,11 +115,16 @@ function isOlderThanLastSave({ store: { tape } }: Session, key: string): boolean
  * Checks that `open` fails and changes nothing except the key `torn`. A log store with copies may return one of the `allowed`
  * results instead.
  */
-async function checkRefusal(session: Session, allowed: readonly Saved[], torn?: string): Promise<void> {
+async function checkRefusal(
+  session: Session,
+  damaged: string,
+  allowed: readonly Saved[],
+  torn?: string,
+): Promise<void> {
   const opened = await session.tryToOpen();
   if (opened.kind === 'done') {
-    if (allowed.some((saved) => findDifference(saved, opened.value, 'saved') === undefined)) return;
-    throw failure('damage-ignored', { restored: shown(opened.value) });
+    if (allowed.some((saved) => isSameData(saved, opened.value))) return;
+    throw failure('damage-accepted', { key: damaged, isMissing: !session.store.durable.has(damaged) });
   }
   const { error } = opened;
   check(error instanceof Error, 'unclear-error', { error: String(error) });
@@ -145,21 +143,18 @@ const isSentence = (message: string): boolean =>
   message.trim().split(/\s+/).length >= 3 || /\P{ASCII}{6}/u.test(message);
 
 /** The last write is torn, and an older value is missing or looks torn too. */
-const damagedBesidesTorn: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
-  await runSequence(session, voterSaves);
+const damagedBesidesTorn = afterSaves(voterSaves, async (scenario, session) => {
   const crash = [...crashes(session.store, someTornValues)].findLast(({ torn }) => torn);
   if (!crash) return;
   for (const [key, value] of crash.remains) {
     if (!isOlderThanLastSave(session, key)) continue;
     for (const { line, damaged } of damages(key, value).slice(0, 3)) {
-      scenario.returnTo(session, session.store.tape.length);
-      const next = scenario.start(withValue(crash.remains, key, damaged), undefined, [formatCrash(crash), line]);
-      await checkRefusal(next, statesAfter(session, crash), crash.torn?.key);
+      scenario.returnTo(session);
+      const next = scenario.start(withValue(crash.remains, key, damaged), [formatCrash(crash), line]);
+      await checkRefusal(next, key, statesAfter(session, crash), crash.torn?.key);
     }
   }
-};
+});
 
 function withValue(contents: Contents, key: string, value: string | undefined): Contents {
   const changed = new Map(contents);
@@ -190,8 +185,8 @@ function damages(key: string, value: string): Damage[] {
   const found: Damage[] = [
     { line: event('key-removed', { key }), damaged: undefined },
     { line: event('value-cut-off', { key, length }), damaged: start },
-    { line: event('value-zeroed', { key, length }), damaged: start.padEnd(value.length, '\0') },
-    { line: event('value-cut-off', { key, length: 0 }), damaged: '' },
+    { line: event('value-zeroed', { key }), damaged: start.padEnd(value.length, '\0') },
+    { line: event('value-emptied', { key }), damaged: '' },
   ];
   const distance = Math.ceil(value.length / mostPlaces);
   for (let at = 0; at < value.length; at += distance) {

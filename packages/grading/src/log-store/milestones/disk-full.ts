@@ -1,25 +1,24 @@
 /** Tests that a save fails if the disk is full, and that the data of successful saves stays. */
-import type { LogStore, Saved } from '@weekend/log-store';
-import { type Changes, findDifference, isTail } from '@weekend/protocol';
-import { Random } from '@weekend/simulator';
-import type { MilestoneTest } from '../../suite.ts';
+
+import type { Saved } from '@weekend/log-store';
+import { type Changes, isTail } from '@weekend/protocol';
 import { checkNextRestart } from '../after-crash.ts';
 import { check, event, failure } from '../check.ts';
+import { isSameData } from '../check-restored.ts';
 import { minimumAfterCrash } from '../crashes.ts';
 import { entry, type SaveSequence, tail } from '../save-sequences.ts';
-import { type LogStoreScenario, runScenarios, type ScenarioStep } from '../scenario.ts';
+import { type LogStoreScenario, randomRuns, type ScenarioStep, scenarios } from '../scenario.ts';
 import { after, oldestFirst, type Session } from '../session.ts';
 import { shortestOf } from '../shortest.ts';
 import { shown } from '../shown.ts';
 import type { Contents } from '../simulated-store.ts';
 
-export const diskFull: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    ...freeSpaces.map((room) => staysSafe(savesWith(room), false)),
-    ...freeSpaces.map((room) => staysSafe(savesWith(room), true)),
-    randomlyFull,
-    ...[0, 1, 2, 3].map(failsDuringClose),
-  ]);
+export const diskFull = scenarios(() => [
+  ...freeSpaces.map((room) => staysSafe(savesWith(room), false)),
+  ...freeSpaces.map((room) => staysSafe(savesWith(room), true)),
+  randomlyFull,
+  ...[0, 1, 2, 3].map(failsDuringClose),
+]);
 
 /** The tested amounts of free space, in characters. With most of them, the disk becomes full in the middle of an operation. */
 const freeSpaces = [0, 1, 7, 15, 16, 20, 24, 30, 40, 55, 70, 85, 100, 120, 150, 190, 240, 300];
@@ -41,54 +40,42 @@ const savesWith = (room: number): SaveSequence => [
 ];
 
 /** With `recovers`, the disk has free space again as soon as one batch has failed. */
-const staysSafe =
-  (sequence: SaveSequence, recovers: boolean): ScenarioStep =>
-  (scenario) =>
-    shortestOf(scenario, sequence, async (attempt, saves) => {
-      const session = attempt.start(new Map(), oldestFirst);
-      await session.open();
-      session.store.recovers = recovers;
-      await runWithFullDisk(session, saves);
-      const closed = session.close();
-      await session.runDisk();
-      check(closed(), 'close-hangs');
+const staysSafe = (sequence: SaveSequence, recovers: boolean): ScenarioStep =>
+  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
+    session.store.recovers = recovers;
+    await runWithFullDisk(session, saves);
+    const closed = session.close();
+    await session.runDisk();
+    check(closed(), 'close-hangs');
 
-      const { contents, tape } = session.store;
-      const { length } = tape;
-      const spaceAgain = tape.some(({ kind }) => kind === 'failed') ? [event('space-again')] : [];
-      const possible = possibleData(session);
-      await checkRestart(attempt, possible, contents, [...spaceAgain, event('restart')]);
-      attempt.returnTo(session, length);
-      await checkRestart(attempt, possible, minimumAfterCrash(session.store), [...spaceAgain, event('power-fails')]);
-    });
+    const possible = possibleData(session);
+    await checkRestart(attempt, possible, session.store.contents, 'restart');
+    attempt.returnTo(session);
+    await checkRestart(attempt, possible, minimumAfterCrash(session.store), 'power-fails');
+  });
 
 /** The disk becomes full during random saves, and has free space again later. */
-const randomlyFull: ScenarioStep = async (scenario, { seed, seeds }) => {
-  for (let each = seed; each < seed + seeds / 3; each += 1) {
-    scenario.startOver(each);
-    const random = new Random(each, 'disk full');
-    let length = 0;
-    // Each save appends to the log, so it depends on all earlier ones.
-    const append = (): Changes<Saved> => ({ [`field ${length}`]: length, ...tail(length++, entry(1, 'x')) });
-    const appends = (most: number) => Array.from({ length: random.between(1, most) }, append);
-    const sequence: SaveSequence = [
-      { saves: appends(3) },
-      { saves: [], room: random.between(0, 500) },
-      { saves: random.happens(0.5) ? appends(5) : [{ currentTerm: 2 }, { currentTerm: 3 }, { votedFor: 'n3' }] },
-      { saves: [], room: Number.POSITIVE_INFINITY },
-      { saves: [{ currentTerm: 4 }] },
-      { saves: appends(2) },
-    ];
-    await staysSafe(sequence, random.happens(0.5))(scenario, { seed, seeds });
-  }
-};
+const randomlyFull = randomRuns('disk full', 3, (random) => {
+  let length = 0;
+  // Each save appends to the log, so it depends on all earlier ones.
+  const append = (): Changes<Saved> => ({ [`field ${length}`]: length, ...tail(length++, entry(1, 'x')) });
+  const appends = (most: number) => Array.from({ length: random.between(1, most) }, append);
+  const sequence: SaveSequence = [
+    { saves: appends(3) },
+    { saves: [], room: random.between(0, 500) },
+    { saves: random.happens(0.5) ? appends(5) : [{ currentTerm: 2 }, { currentTerm: 3 }, { votedFor: 'n3' }] },
+    { saves: [], room: Number.POSITIVE_INFINITY },
+    { saves: [{ currentTerm: 4 }] },
+    { saves: appends(2) },
+  ];
+  return staysSafe(sequence, random.happens(0.5));
+});
 
 /** After `steps` steps, every batch fails, even one that only syncs. `close` is already waiting then. */
 const failsDuringClose =
   (steps: number): ScenarioStep =>
   async (scenario) => {
-    const session = scenario.start(new Map(), oldestFirst);
-    await session.open();
+    const session = await scenario.open(oldestFirst);
     session.save({ currentTerm: 1 });
     await session.runDisk(0);
     session.save({ votedFor: 'n1' });
@@ -97,12 +84,13 @@ const failsDuringClose =
     session.store.broken = true;
     await checkAllSettled(session);
     check(closed(), 'close-hangs');
-    await checkRestart(scenario, possibleData(session), minimumAfterCrash(session.store), [event('power-fails')]);
+    await checkRestart(scenario, possibleData(session), minimumAfterCrash(session.store), 'power-fails');
   };
 
 export async function runWithFullDisk(session: Session, sequence: SaveSequence): Promise<void> {
   let isFull = false;
   for (const { saves, steps, room } of sequence) {
+    if (room === Number.POSITIVE_INFINITY && session.store.room === 0) session.note(event('space-again'));
     if (room !== undefined) session.store.room = room;
     isFull ||= room !== undefined;
     for (const changes of saves) session.save(changes);
@@ -122,11 +110,11 @@ async function checkRestart(
   scenario: LogStoreScenario,
   possible: readonly Saved[],
   contents: Contents,
-  before: readonly string[],
+  cause: 'restart' | 'power-fails',
 ): Promise<void> {
-  const next = scenario.start(contents, undefined, before);
+  const next = scenario.start(contents, [event(cause)]);
   const restored = await next.open();
-  if (!possible.some((each) => findDifference(each, restored, 'saved') === undefined))
+  if (!possible.some((each) => isSameData(each, restored)))
     throw failure('wrong-data-after-full-disk', { restored: shown(restored), expected: shown(possible[0]) });
   await checkNextRestart(scenario, next);
 }

@@ -1,27 +1,24 @@
 /** Tests that saves that are called while the disk is busy share the next sync. */
-import type { LogStore, Saved } from '@weekend/log-store';
-import { Random } from '@weekend/simulator';
-import type { MilestoneTest } from '../../suite.ts';
-import { check, event } from '../check.ts';
-import { checkSameData } from '../check-restored.ts';
+
+import type { Saved } from '@weekend/log-store';
+import { check } from '../check.ts';
 import { entry, randomSequence, tail, typicalSaves } from '../save-sequences.ts';
-import { type LogStoreScenario, runScenarios, type ScenarioStep } from '../scenario.ts';
+import { type LogStoreScenario, randomRuns, type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst, type Session } from '../session.ts';
 import type { SavePattern } from '../texts/mistakes.en.ts';
 import { keepsSuccessfulSaves } from './durable.ts';
 
-export const groupCommit: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    alone,
-    atOnce(200, everyKindOfChange),
-    // A store that limits its groups to 64 kB still passes.
-    atOnce(64, (i) => tail(i, entry(1, 'x'.repeat(5_000)))),
-    duringSyncOneByOne,
-    manyCallers,
-    continuousSaves,
-    keepsSuccessfulSaves(typicalSaves, oldestFirst),
-    keepsRandomSaves,
-  ]);
+export const groupCommit = scenarios(() => [
+  alone,
+  atOnce(200, everyKindOfChange),
+  // A store that limits its groups to 64 kB still passes.
+  atOnce(64, (i) => tail(i, entry(1, 'x'.repeat(5_000)))),
+  duringSyncOneByOne,
+  manyCallers,
+  continuousSaves,
+  keepsSuccessfulSaves(typicalSaves, oldestFirst),
+  keepsRandomSaves,
+]);
 
 /**
  * The required number of saves per sync, on average. Two or three syncs are enough for all saves that are called at the same
@@ -35,8 +32,7 @@ const append = (i: number) => tail(i, entry(1, `command ${i}`));
 const everyKindOfChange = (i: number) => ({ currentTerm: i, votedFor: 'n1', a: [i], b: undefined, ...append(i >> 1) });
 
 async function openLog(scenario: LogStoreScenario): Promise<{ session: Session; syncs: () => number }> {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
+  const session = await scenario.open(oldestFirst);
   const before = session.store.asked.syncs;
   return { session, syncs: () => session.store.asked.syncs - before };
 }
@@ -59,7 +55,7 @@ const atOnce =
     for (let i = 0; i < saves; i += 1) session.save(changesOf(i));
     await session.finishSaves();
     checkSyncCount(saves, syncs(), 'at-once');
-    await checkRestart(scenario, session);
+    await scenario.restart(session, 'values');
   };
 
 /** Saves arrive during a sync. Other code runs between the calls, so they cannot be collected until the caller returns. */
@@ -73,7 +69,7 @@ const duringSyncOneByOne: ScenarioStep = async (scenario) => {
   }
   await session.finishSaves();
   checkSyncCount(100, syncs(), 'during-a-sync');
-  await checkRestart(scenario, session);
+  await scenario.restart(session, 'values');
 };
 
 /** There are 40 callers. Each saves again as soon as its last save has succeeded. */
@@ -95,7 +91,7 @@ const manyCallers: ScenarioStep = async (scenario) => {
   } while (session.store.steps > 0 || [...open].some((save) => session.isDone(save)));
   await session.finishSaves();
   checkSyncCount(400, syncs(), 'many-callers');
-  await checkRestart(scenario, session);
+  await scenario.restart(session, 'values');
 };
 
 /** There is a new save at each step of the disk. Earlier saves must not wait until there are no new ones. */
@@ -114,15 +110,6 @@ const continuousSaves: ScenarioStep = async (scenario) => {
  * The disk completes the running batches in random order. A sync makes only the data durable that was written before it
  * started.
  */
-const keepsRandomSaves: ScenarioStep = async (scenario, { seed, seeds }) => {
-  for (let each = seed; each < seed + seeds / 4; each += 1) {
-    scenario.startOver(each);
-    const random = new Random(each, 'group commit');
-    await keepsSuccessfulSaves(randomSequence(random), (running) => random.below(running))(scenario, { seed, seeds });
-  }
-};
-
-async function checkRestart(scenario: LogStoreScenario, session: Session): Promise<void> {
-  const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), session.expected, 'values');
-}
+const keepsRandomSaves = randomRuns('group commit', 4, (random, pick) =>
+  keepsSuccessfulSaves(randomSequence(random), pick),
+);

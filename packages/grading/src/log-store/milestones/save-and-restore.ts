@@ -1,47 +1,43 @@
 /** Tests that saved data is there when the log is opened again: all kinds of plain data, and the last value of each field. */
-import type { LogStore, Saved } from '@weekend/log-store';
-import { type Changes, copyPlainData, findDifference } from '@weekend/protocol';
-import type { MilestoneTest } from '../../suite.ts';
+
+import type { Saved } from '@weekend/log-store';
+import { type Changes, findDifference } from '@weekend/protocol';
 import { event, failure } from '../check.ts';
 import { checkSameData } from '../check-restored.ts';
 import { ownTextsAsData, restoresRandomData } from '../random-data.ts';
-import { type LogStoreScenario, runScenarios, type ScenarioStep } from '../scenario.ts';
-import { oldestFirst, type Session } from '../session.ts';
+import { type ScenarioStep, scenarios } from '../scenario.ts';
+import { oldestFirst } from '../session.ts';
+import { shortestOf } from '../shortest.ts';
 import type { DataTopic } from '../texts/mistakes.en.ts';
 
-export const saveAndRestore: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    emptyStore,
-    oneSave,
-    lastValueOfEachField,
-    allPlainData,
-    saved({ '': 1, a: 2, b: 3, c: 4 }, { '': undefined, a: undefined, b: undefined }),
-    manySaves,
-    manyRestarts,
-    callerReusesObject,
-    restoresRandomData,
-    ownTextsAsData,
-    callerChangesObject,
-    callerChangesWaitingObjects,
-    callerChangesResult,
-    twoLogsAtOnce,
-  ]);
+export const saveAndRestore = scenarios(() => [
+  emptyStore,
+  oneSave,
+  lastValueOfEachField,
+  allPlainData,
+  saved({ '': 1, a: 2, b: 3, c: 4 }, { '': undefined, a: undefined, b: undefined }),
+  manySaves,
+  manyRestarts,
+  callerReusesObject,
+  restoresRandomData,
+  ownTextsAsData,
+  callerChangesObject,
+  callerChangesWaitingObjects,
+  callerChangesResult,
+  twoLogsAtOnce,
+]);
 
 /** Saves the given changes one after another, restarts the log store, and checks that it returns the same data. */
-export const restoresSaves =
-  (topic: DataTopic, ...saves: Changes<Saved>[]): ScenarioStep =>
-  async (scenario) => {
-    const session = scenario.start();
-    await session.open();
-    await session.saveOneByOne(...saves);
-    const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-    checkSameData(await next.open(), session.expected, topic);
-  };
+export const restoresSaves = (topic: DataTopic, ...saves: Changes<Saved>[]): ScenarioStep =>
+  shortestOf([{ saves }], undefined, async (scenario, session, sequence) => {
+    await session.saveOneByOne(...sequence.flatMap((step) => step.saves));
+    await scenario.restart(session, topic);
+  });
 
 const saved = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('values', ...saves);
 
 const emptyStore: ScenarioStep = async (scenario) => {
-  checkSameData(await scenario.start().open(), {});
+  checkSameData(await scenario.start(new Map(), []).open(), {}, 'empty');
 };
 
 const oneSave = saved({ currentTerm: 1, votedFor: 'n1' });
@@ -73,87 +69,77 @@ const allPlainData = saved({
   nestedTail: { log: { from: 1, items: [1] } },
 });
 
-const manySaves = saved(...Array.from({ length: 25 }, (_, i) => ({ currentTerm: i, [`field ${i % 7}`]: i })));
+const manySaves = restoresSaves(
+  'many',
+  ...Array.from({ length: 25 }, (_, i) => ({ currentTerm: i, [`field ${i % 7}`]: i })),
+);
 
 const manyRestarts: ScenarioStep = async (scenario) => {
-  let session = scenario.start();
-  await session.open();
+  let session = await scenario.open();
   for (let restart = 0; restart < 12; restart += 1) {
     await session.saveOneByOne({ restarts: restart }, { [`restart ${restart}`]: 'done' });
-    const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-    checkSameData(await next.open(), session.expected);
-    session = next;
+    session = await scenario.restart(session, 'restarts');
   }
 };
 
 /** The caller may change its object as soon as the call has returned. */
 const callerChangesObject: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
+  const session = await scenario.open();
   const peers = ['n1', 'n2'];
   const changes: { currentTerm: number; peers: string[] } = { currentTerm: 1, peers };
   session.save(changes);
+  session.note(event('arguments-changed'));
   peers.push('n3');
   changes.currentTerm = 7;
   await session.finishSaves();
-  const before = [event('arguments-changed'), event('restart')];
-  const next = scenario.start(session.store.contents, undefined, before);
-  const expected = copyPlainData(session.expected);
-  checkSameData(await next.open(), expected, 'copy');
+  await scenario.restart(session, 'copy');
 };
 
 /** The caller has one object and one list, and saves them again after each change. */
 const callerReusesObject: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
+  const session = await scenario.open();
   const changes = { currentTerm: 0, peers: [] as string[] };
   for (const peer of ['n1', 'n2']) {
     changes.currentTerm += 1;
     changes.peers.push(peer);
     await session.saveOneByOne(changes);
   }
-  const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-  checkSameData(await next.open(), { currentTerm: 2, peers: ['n1', 'n2'] }, 'copy');
+  await scenario.restart(session, 'reused', { currentTerm: 2, peers: ['n1', 'n2'] });
 };
 
 /** The caller also changes its objects while the saves still wait for the disk. */
 const callerChangesWaitingObjects: ScenarioStep = async (scenario) => {
-  const session = scenario.start(new Map(), oldestFirst);
-  await session.open();
+  const session = await scenario.open(oldestFirst);
   const all = [1, 2, 3].map((currentTerm) => ({ currentTerm, peers: { voters: ['n1'] } }));
   for (const changes of all) session.save(changes);
+  session.note(event('arguments-changed'));
   for (const changes of all) changes.peers.voters.push('n2');
   await session.runDisk(1);
   for (const changes of all) Object.assign(changes, { currentTerm: 7, peers: 'changed' });
   await session.finishSaves();
-  const before = [event('arguments-changed'), event('restart')];
-  const next = scenario.start(session.store.contents, undefined, before);
-  checkSameData(await next.open(), { currentTerm: 3, peers: { voters: ['n1'] } }, 'copy');
+  await scenario.restart(session, 'copy', { currentTerm: 3, peers: { voters: ['n1'] } });
 };
 
 /** A node changes the list that `open` returned, and saves the end of it. */
 const callerChangesResult: ScenarioStep = async (scenario) => {
-  const first = scenario.start();
-  await first.open();
+  const first = await scenario.open();
   await first.saveOneByOne({ currentTerm: 1, log: ['a'], deep: { inner: [1] } });
-  const session = scenario.start(first.store.contents, undefined, [event('restart')]);
+  const session = scenario.start(first.store.contents, [event('restart')]);
   const restored = await session.open();
   await session.saveOneByOne({ currentTerm: 2, log: { from: 1, items: ['b'] } });
   const path = findDifference(restored, session.returned, 'saved');
   if (path !== undefined) throw failure('returned-data-changed', { path });
+  session.note(event('result-changed'));
   Object.assign(session.returned, { currentTerm: 9, deep: 'changed' });
   (session.returned.log as string[]).push('x', 'y');
   await session.saveOneByOne({ votedFor: 'n1' }, { log: { from: 2, items: ['c'] } });
-  const before = [event('result-changed'), event('restart')];
-  checkSameData(await scenario.start(session.store.contents, undefined, before).open(), session.expected, 'copy');
+  await scenario.restart(session, 'result');
 };
 
 /** Two logs are open on two stores, and both disks are busy. */
 const twoLogsAtOnce: ScenarioStep = async (scenario) => {
-  const first = scenario.start(new Map(), oldestFirst);
-  await first.open();
-  const second = scenario.start(new Map(), oldestFirst, [event('second-log')]);
-  await second.open();
+  const first = await scenario.open(oldestFirst);
+  const second = await scenario.open(oldestFirst);
   for (let i = 0; i < 3; i += 1) {
     first.save({ currentTerm: i });
     second.save({ votedFor: `n${i}` });
@@ -161,12 +147,5 @@ const twoLogsAtOnce: ScenarioStep = async (scenario) => {
   }
   await second.finishSaves();
   await first.finishSaves();
-  await reopenBoth(scenario, first, second);
+  for (const session of [first, second]) await scenario.restart(session, 'two-logs');
 };
-
-async function reopenBoth(scenario: LogStoreScenario, first: Session, second: Session): Promise<void> {
-  const firstAgain = scenario.start(first.store.contents, undefined, [event('first-log-again')]);
-  checkSameData(await firstAgain.open(), first.expected, 'two-logs');
-  const secondAgain = scenario.start(second.store.contents, undefined, [event('second-log-again')]);
-  checkSameData(await secondAgain.open(), second.expected, 'two-logs');
-}

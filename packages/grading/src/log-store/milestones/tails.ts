@@ -2,65 +2,58 @@
  * Tests saves that contain only the end of a list and the position where it begins. The store must replace everything
  * from this position on.
  */
-import type { LogStore, Saved } from '@weekend/log-store';
+import type { Saved } from '@weekend/log-store';
 import type { Changes } from '@weekend/protocol';
-import type { MilestoneTest } from '../../suite.ts';
 import { event } from '../check.ts';
-import { checkSameData } from '../check-restored.ts';
 import { entry, tail } from '../save-sequences.ts';
-import { runScenarios, type ScenarioStep } from '../scenario.ts';
+import { type ScenarioStep, scenarios } from '../scenario.ts';
 import { restoresSaves } from './save-and-restore.ts';
 
-export const tails: MilestoneTest<LogStore> = (stage, randomOptions, environment) =>
-  runScenarios(stage, randomOptions, environment, [
-    oneRestart(tail(0, a), tail(1, b), tail(2, c, d)),
-    oneRestart(tail(0, a, b, c, d), tail(1, x)),
-    oneRestart(tail(0, a, b, c), tail(1, x, y, z, z)),
-    oneRestart(tail(0, a, b, c, d), tail(2)),
-    oneRestart(tail(0, a, b), tail(0), tail(0, x)),
-    oneRestart({ log: [a, b, c, d] }, tail(4, x), { log: [y] }, tail(1, z)),
-    oneRestart({ log: [a, b] }, { log: 'a string now' }, { log: [x] }, tail(1, y), { log: [] }),
-    oneRestart({ log: [a], other: [1, 2, 3] }, { other: { from: 2, items: [7, 8] } }, tail(1, b)),
-    oneRestart({ currentTerm: 2, ...tail(0, a, b) }, { currentTerm: 3, votedFor: 'n1', ...tail(1, x) }),
-    restoresSaves('values', { votedFor: 'n1', ...tail(0, a) }, { votedFor: undefined, log: undefined }, tail(0, b)),
-    restoresSaves('values', { votedFor: undefined, currentTerm: 1 }, { votedFor: null }),
-    oneRestart(tail(0, ...many), tail(700, ...many), { other: { from: 0, items: many }, ...tail(1500, x) }),
-    restartAfterEach(tail(0, a, b, c), tail(3, d), tail(1, x), tail(2, y, z), tail(3), tail(3, d)),
-    callerChangesList,
-  ]);
+export const tails = scenarios(() => [
+  oneRestart(tail(0, a), tail(1, b), tail(2, c, d)),
+  oneRestart(tail(0, a, b, c, d), tail(1, x)),
+  oneRestart(tail(0, a, b, c), tail(1, x, y, z, z)),
+  oneRestart(tail(0, a, b, c, d), tail(2)),
+  oneRestart(tail(0, a, b), tail(0), tail(0, x)),
+  oneRestart({ log: [a, b, c, d] }, tail(4, x), { log: [y] }, tail(1, z)),
+  oneRestart({ log: [a, b] }, { log: 'a string now' }, { log: [x] }, tail(1, y), { log: [] }),
+  oneRestart({ log: [a], other: [1, 2, 3] }, { other: { from: 2, items: [7, 8] } }, tail(1, b)),
+  oneRestart({ currentTerm: 2, ...tail(0, a, b) }, { currentTerm: 3, votedFor: 'n1', ...tail(1, x) }),
+  restoresSaves('values', { votedFor: 'n1', ...tail(0, a) }, { votedFor: undefined, log: undefined }, tail(0, b)),
+  restoresSaves('values', { votedFor: undefined, currentTerm: 1 }, { votedFor: null }),
+  oneRestart(tail(0, ...many), tail(700, ...many), { other: { from: 0, items: many }, ...tail(1500, x) }),
+  restartAfterEach(tail(0, a, b, c), tail(3, d), tail(1, x), tail(2, y, z), tail(3), tail(3, d)),
+  callerChangesList,
+]);
 
 const [a, b, c, d] = [entry(1, 'a'), entry(1, 'b'), entry(1, 'c'), entry(1, 'd')];
 const many = Array.from({ length: 1200 }, (_, i) => entry(1, `${i}`));
 const [x, y, z] = [entry(2, 'x'), entry(2, 'y'), entry(2, 'z')];
 
-const oneRestart = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('saves', ...saves);
+const oneRestart = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('lists', ...saves);
 
 function restartAfterEach(...saves: Changes<Saved>[]): ScenarioStep {
   return async (scenario) => {
-    let session = scenario.start();
-    await session.open();
+    let session = await scenario.open();
     for (const changes of saves) {
       await session.saveOneByOne(changes);
-      const next = scenario.start(session.store.contents, undefined, [event('restart')]);
-      checkSameData(await next.open(), session.expected);
-      session = next;
+      session = await scenario.restart(session, 'lists');
     }
   };
 }
 
 /** The caller may change its list while the store is still writing. */
 const callerChangesList: ScenarioStep = async (scenario) => {
-  const session = scenario.start();
-  await session.open();
+  const session = await scenario.open();
   const log = [entry(1, 'a'), entry(1, 'b')];
   session.save({ log: { from: 0, items: log } });
+  session.note(event('arguments-changed'));
   log.push(entry(1, 'c'));
   (log[0] as { term: number }).term = 9;
   await session.finishSaves();
   session.save({ log: { from: 2, items: log } });
+  session.note(event('arguments-changed'));
   log.length = 0;
   await session.finishSaves();
-  const before = [event('arguments-changed'), event('restart')];
-  const next = scenario.start(session.store.contents, undefined, before);
-  checkSameData(await next.open(), session.expected, 'copy');
+  await scenario.restart(session, 'copy');
 };

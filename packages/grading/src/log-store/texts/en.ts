@@ -30,7 +30,7 @@ export const en = {
       hints: [
         'A batch that has finished can be read. When is it also durable? Read the comment at `batch` in `ordered-store.ts`.',
         'A sync makes only those operations durable that were done before it. Is your data among them?',
-        'In the events, find the line with `save … done` and the line with `synced`. Which comes first?',
+        'In the events, find the line where the save resolves. Was its data written and synced before this line?',
       ],
     },
     'save-order': {
@@ -39,7 +39,7 @@ export const en = {
       hints: [
         'The store can finish two running batches in any order. How many batches does your code run at the same time?',
         'A caller can call `save` three times without waiting. When does your code decide on the order of these saves?',
-        'Compare the order of the calls in the events with the order of the batches. Where do they first differ?',
+        'Compare the order of the calls in the events with the order of the writes. Where do they first differ?',
       ],
     },
     'group-commit': {
@@ -48,7 +48,7 @@ export const en = {
       hints: [
         'More saves arrive while the disk is busy. Which event can all of them wait for?',
         'One sync is enough for any number of saves. Which part of your code starts it, and with which saves?',
-        'For each `synced` in the events, count the saves that had been called before this sync began.',
+        'When a sync ends, which saves does your code resolve? Was their data written before this sync began?',
       ],
     },
     close: {

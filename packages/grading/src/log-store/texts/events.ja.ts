@@ -3,36 +3,50 @@ import type { EventsTranslation } from '../../texts/events.ts';
 import type { events as en } from './events.en.ts';
 
 export const events: EventsTranslation<typeof en> = {
-  // The process
-  restart: 'プロセスが再起動します',
-  killed: 'プロセスが強制終了され、再起動します。同期していないデータもストアに残っています',
-  'second-log': '別のストアで 2 つ目のログを開きます',
-  'first-log-again': '1 つ目のログを開き直します',
-  'second-log-again': '2 つ目のログを開き直します',
+  // Calls and their results
+  'open-returns': '`open` がデータ {saved} を返します',
+  'open-finds': '`open` が、`{path}` が {found} のデータを返します',
+  'open-omits': '`open` が、`{path}` のないデータを返します',
+  'open-rejects': '`open` が失敗します',
+  'save-called': 'save {save} の開始：テストが `save({changes})` を呼び出します',
+  'save-resolves': 'save {save} が成功します',
+  'save-rejects': 'save {save} が失敗します',
+  'many-saves': 'さらに {count} 回の save が順番に成功します。最後は `save({last})` です',
+  'close-called': 'テストが `close()` を呼び出します',
+  'close-resolves': '`close()` が完了します',
+  'arguments-changed': 'テストが、`save` に渡したデータを変更します',
+  'result-changed': 'テストがオブジェクト `log.saved` を変更します',
 
-  // The caller
-  'many-saves': 'さらに {count} 回の save が、1 つずつ順番に成功します',
-  'arguments-changed': '呼び出し元は、上の `save` を呼んだ直後に、渡したオブジェクトを変更していました',
-  'result-changed': '呼び出し元が、`open` の返したオブジェクトを変更します',
-
-  // The disk
+  // The store
+  'writes-key': 'キー {key} を書き込みます',
+  'overwrites-key': 'キー {key} を上書きします',
+  'deletes-key': 'キー {key} を削除します',
+  'key-synced': 'あなたのコードが sync 付きで{action}',
+  'key-unsynced': 'あなたのコードが{action}。この変更はまだ sync されていません',
+  'sync-ends': 'sync が終わります。ここまでの書き込みはすべて永続化されました',
+  'old-sync-ends': 'sync が終わります。最後の書き込みより前に始まったので、永続化されたのはキー {key} までです',
+  'batch-fails-ENOSPC': 'ディスクが満杯なので、`store.batch` が失敗します。そのデータは途中で切れるか、残りません',
+  'batch-fails-EIO': '`store.batch` がディスクのエラーで失敗します',
   'space-again': 'ディスクに空きができます',
-  'disk-fails': 'これ以降、書き込みはすべて失敗します',
-  'reading-fails':
-    'プロセスが再起動します。ディスクは値を {count} 個読み込めますが、その後の読み込みはすべて失敗します',
+  'disk-fails': 'これ以降、書き込みと sync はすべて失敗します',
+  'reading-fails': '{count} 回目以降の読み込みで、ディスクがエラーを報告します',
 
-  // A power failure
-  'power-fails': '停電が起き、同期していないデータがすべて失われます',
-  'power-fails-again': 'もう一度停電が起き、同期していないデータがすべて失われます',
-  'nothing-lost': '停電が起きますが、失われる操作はありません',
-  'last-operation-lost': '停電が起き、最後の操作が失われます',
-  'last-operations-lost': '停電が起き、最後の {count} 個の操作が失われます',
-  'torn-value': '{key} の書き込み中に停電が起きます。値は {value} になりました',
+  // Restarts and crashes
+  restart: 'プロセスが再起動します',
+  killed: 'プロセスが強制終了され、再起動します。sync していないデータもストアに残っています',
+  'power-fails': '停電が起きます。sync 済みのデータだけが残ります',
+  'nothing-lost': '停電が起きます。ここまでの書き込みはすべて残ります',
+  'last-operation-lost': '停電が起きます。最後の書き込みが失われます',
+  'last-operations-lost': '停電が起きます。最後の {count} 個の書き込みが失われます',
+  'torn-empty': 'キー {key} の書き込み中に停電が起きます。値は空文字列になります',
+  'torn-value': 'キー {key} の書き込み中に停電が起きます。値は {length} 文字目で切れます',
+  'torn-with-nulls': 'キー {key} の書き込み中に停電が起きます。値の長さは同じですが、末尾がヌル文字になります',
 
   // Damage
-  'key-removed': 'ストアから {key} がなくなります',
-  'value-cut-off': '{key} の値が {length} 文字目で切れます',
-  'value-zeroed': '{key} の値の {length} 文字目より後が、ゼロで上書きされます',
-  'character-changed': '{key} の {place} 文字目が {before} から {after} に変わります',
-  'characters-swapped': '{key} の {place} 文字目と {next} 文字目が入れ替わります',
+  'key-removed': 'テストがストアからキー {key} を削除します',
+  'value-emptied': 'テストがキー {key} の値を空文字列にします',
+  'value-cut-off': 'テストがキー {key} の値を {length} 文字目で切ります',
+  'value-zeroed': 'テストがキー {key} の値の後半をヌル文字で埋めます',
+  'character-changed': 'テストがキー {key} の値の {place} 文字目を「{before}」から「{after}」に変えます',
+  'characters-swapped': 'テストがキー {key} の値の {place} 文字目と {next} 文字目を入れ替えます',
 };

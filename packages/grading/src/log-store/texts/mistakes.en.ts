@@ -1,67 +1,128 @@
-/**
- * The messages about mistakes in stage 06, in English. They count saves from 1, as the list of events does, and write
- * saved data as short JSON.
- */
+/** The messages about mistakes in stage 06, in English. They count saves from 1, as the list of events does. */
 import type { MistakeTexts } from '../../texts/texts.ts';
 
-const dataHints = {
-  saves: {},
-  opened: {},
+/** What a scenario did before `open` returned wrong data. */
+const topics = {
+  empty: {
+    situation: 'The store was empty.',
+    reason: 'because nothing was saved',
+    hint: 'Does `open` start with a new, empty object each time?',
+  },
   values: {
-    hint: 'Find this field in the events. Does the store contain its last change? Does `open` read it unchanged, and in the right order?',
+    situation: 'The test saved data and restarted the process.',
+    hint: 'Does `save` write this change to the store exactly as it is? Does `open` read it back unchanged?',
+  },
+  lists: {
+    situation: 'The test saved changes to a list and restarted the process.',
+    hint: 'A change `{ from, items }` replaces all items from index `from` to the end. Does your code remove the old ones?',
+  },
+  many: {
+    situation: 'The test made many saves and restarted the process.',
+    hint: 'The store sorts keys as texts, so 10 comes before 9. Does `open` read all your keys in the order of the saves?',
+  },
+  restarts: {
+    situation: 'The test saved data and restarted the process, several times.',
+    hint: 'Which key does the first save after a restart get? Is that key still free?',
+  },
+  recovered: {
+    situation: 'After a crash or a disk error, the test opened the log and saved once more. Then the power failed.',
+    hint: 'What did the first failure leave in the store? Which key does the next save get, and does `open` read that key?',
   },
   order: {
-    hint: 'Compare the calls with the batches in the events. Is every save written, in the order of the calls?',
+    situation:
+      'The test called `save` without waiting for the disk. When all saves had resolved, the process restarted.',
+    reason: 'because saves take effect in the order of their calls',
+    hint: 'Does your code write every save? Does it fix their order before its first `await`?',
   },
-  closed: { hint: 'Is every save written that was called before `close`, and none that was called after it?' },
-  copy: { hint: 'The caller changes its objects after the call. Does your code still use one of them then?' },
-  'two-logs': { hint: 'Two logs are open. Which of your variables is declared outside `open`?' },
+  closed: {
+    situation: 'The test closed the log and restarted the process.',
+    reason: 'because exactly the saves before `close` must be stored',
+    hint: 'Does your code write every save that was called before `close`, and no later one?',
+  },
+  copy: {
+    situation:
+      'The test called `save`, and changed the passed data right after the call. Later, the process restarted.',
+    reason: 'because `save` must store the data as it was during the call',
+    hint: 'Does `save` copy or encode its argument at once, before it waits for anything?',
+  },
+  reused: {
+    situation: 'The test saved an object, changed it, and saved the same object again. Then the process restarted.',
+    hint: 'Does your code remember an object from an earlier save? Its content can be different at the next call.',
+  },
+  result: {
+    situation: 'The test changed the object `log.saved`, and made more saves. Then the process restarted.',
+    reason: 'because only `save` may change the stored data',
+    hint: 'Does your code still read `log.saved` after `open` has returned?',
+  },
+  'two-logs': {
+    situation:
+      'Two logs were open at the same time, each on its own store. The test saved data in both, and opened one of them again.',
+    reason: 'because each log contains exactly its own saves',
+    hint: 'Which of your variables is declared outside `open`? Both logs share such a variable.',
+  },
+  opened: {
+    situation:
+      'After a crash, `open` returned the data in the store. Then the power failed, and the test called `open` again.',
+    reason: 'as in the first `open`. `open` may return only durable data, because the node acts on it',
+    hint: 'A killed process can leave unsynced data. Does `open` always sync before it returns, and fail if this sync fails?',
+  },
 };
 
-export type DataTopic = keyof typeof dataHints;
+export type DataTopic = keyof typeof topics;
+
+/** Null stands for a value that does not exist. */
+export type Difference = { path: string; found: string | null; expected: string | null };
+
+const foundData = ({ path, found }: Difference): string =>
+  found === null
+    ? `\`open\` returned data without \`${path}\`.`
+    : `\`open\` returned data in which \`${path}\` is ${found}.`;
+
+const expectedData = ({ path, expected }: Difference): string =>
+  `\`${path}\` ${expected === null ? 'does not exist' : `is ${expected}`}`;
 
 export const mistakes = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }: { result: string }) => ({
     found: `\`open\` returned ${result}.`,
-    expected: 'an object with `saved`, `save` and `close`.',
+    expected: '`open` returns an object with `saved`, `save` and `close`.',
     hint: 'Compare the object that `open` returns with the interface `OpenedLog` in `log-store.ts`.',
   }),
   'no-plain-data': ({ path }: { path: string }) => ({
     found: `\`open\` returned a value that is not plain data. Look at \`${path}\`.`,
-    expected: 'only objects, arrays, strings, numbers, booleans and null.',
+    expected: 'the data has only objects, arrays, strings, numbers, booleans and null.',
     hint: 'Which kind of value is there: a `Map`, a `Set`, a date? The saved data contained only what JSON can represent.',
   }),
   'open-failed': ({ error }: { error: string }) => ({
-    found: `\`open\` failed with the error "${error}".`,
+    found: `The test opened the log. \`open\` failed with the error "${error}".`,
     expected:
-      'the log opens, because this store contains only what your code wrote before a restart, a crash or a full disk.',
-    hint: 'Which keys and values cause this error? Should `open` accept them, or should `save` never have written them?',
+      '`open` succeeds, because the test damaged no durable data. A crash or a full disk can tear the last write, and `open` must ignore such a write.',
+    hint: 'Find the key that causes this error in the events. Should `open` accept this key, or should `save` have written something else?',
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
-    found: `\`open\` used a damaged value, and failed with "${error}".`,
+    found: `\`open\` tried to use an invalid value from the store, and failed with "${error}".`,
     expected:
-      '`open` checks the checksum first. If an earlier record than the last is damaged, it throws an `Error` that says so.',
+      '`open` checks each value before it uses the value. It ignores a torn last write, and reports other damage with its own `Error`.',
     hint: 'Do you verify a `checksum` of the whole text of every value before you parse it? Do you parse exactly the text that `save` encoded?',
   }),
   'open-hangs': () => ({
-    found: '`open` does not settle, although the store has finished all its work.',
-    expected: 'it settles when it has read the saved data.',
+    found: 'The store had finished all its work, but `open` was still waiting.',
+    expected: '`open` returns when it has read the saved data.',
     hint: 'Which promise does `open` wait for, and which line of your code settles it?',
   }),
   'save-failed': ({ save, error }: { save: number; error: string }) => ({
-    found: `Save ${save} failed with the error "${error}", although the store reported no error.`,
-    expected: 'the save succeeds.',
+    found: `Save ${save} failed with the error "${error}". But the store had reported no error.`,
+    expected: `save ${save} resolves.`,
     hint: 'Search for this error in your code. Which save does your code refuse there, and why?',
   }),
   'save-hangs': ({ save }: { save: number }) => ({
-    found: `Save ${save} does not settle, although the store has finished all its work.`,
-    expected: 'it settles when its data is durable.',
+    found: `The store had finished all its work. But save ${save} never resolved.`,
+    expected: `save ${save} resolves as soon as its data is durable.`,
     hint: 'Follow the promise that `save` returned. Which line of your code resolves it?',
   }),
   'endless-writes': ({ steps }: { steps: number }) => ({
-    found: `After ${steps} steps of the disk, your code still starts new operations.`,
-    expected: 'a few operations for each save, and none after the last save has finished.',
+    found: `The disk finished ${steps} writes and syncs. But your code still started new ones.`,
+    expected: 'your code needs a few writes for each save, and then stops.',
     hint: 'Which part of your code writes again and again? What should end it?',
   }),
 
@@ -72,86 +133,89 @@ export const mistakes = {
     hint: 'Which promise does `close` wait for? If a save has failed, this promise may be rejected too.',
   }),
   'close-hangs': () => ({
-    found: '`close` does not settle, although no save is running.',
-    expected: 'it settles when every earlier save has succeeded or failed.',
+    found: 'The test called `close`, and the store finished all its work. But `close` never resolved.',
+    expected: '`close` resolves when every earlier save has resolved or failed.',
     hint: 'Which promise does `close` wait for? Is it also settled if a save has failed, or if there was none?',
   }),
   'repeated-close-hangs': () => ({
-    found: '`close` was called more than once, but not every call settled.',
-    expected: 'every call settles, also when the log is already closed.',
+    found: 'The test called `close` twice, and all saves resolved. But a call of `close` never resolved.',
+    expected: 'both calls of `close` resolve.',
     hint: 'What is different for your code when `close` is called again?',
   }),
   'closed-too-early': ({ save }: { save: number }) => ({
-    found: `\`close\` settled while save ${save} was still being written.`,
-    expected: '`close` waits for all earlier saves, because the process may end right after that.',
-    hint: '`close` can be called twice. Does each call wait for all saves, also those that still wait for the disk?',
+    found: `Save ${save} was still running. But a call of \`close\` already resolved.`,
+    expected: 'every call of `close` waits for all earlier saves, because the process may end right after `close`.',
+    hint: 'Does `close` also wait for saves whose write has not begun? Does a second call of `close` wait too?',
   }),
   'save-dropped-by-close': () => ({
-    found: '`close` was called while save 1 was being written, and save 1 did not succeed.',
-    expected: 'save 1 succeeds, and then `close` settles.',
+    found: 'Save 1 was running, and the test called `close`. Save 1 did not resolve.',
+    expected: 'save 1 resolves, because it began before `close`.',
   }),
   'saved-after-close': ({ save }: { save: number }) => ({
-    found: `Save ${save} was called after \`close\`, but it did not fail.`,
-    expected: 'it fails, because the log is closed.',
+    found: `The test called \`close\`, and then began save ${save}. This save did not fail.`,
+    expected: `save ${save} fails, because the log accepts no saves after the call of \`close\`.`,
     hint: 'Does `close` mark the log as closed before it waits? Does `save` check this before anything else?',
+  }),
+  'other-log-closed': () => ({
+    found:
+      'Two logs were open, each on its own store. The test closed the second log. After that, a save in the first log did not resolve.',
+    expected: 'the save resolves, because the first log is still open.',
+    hint: topics['two-logs'].hint,
   }),
 
   // Data that is found when the log is opened
-  'value-differs': ({
-    path,
-    found,
-    expected,
-    topic,
-  }: Record<'path' | 'found' | 'expected', string> & { topic: DataTopic }) => ({
-    found: `When the log was opened again, \`${path}\` was ${found}.`,
-    expected: `${expected}, ${topic === 'opened' ? 'because the previous `open` returned this' : 'the result of all accepted saves'}.`,
-    ...dataHints[topic],
-  }),
-  'successful-save-lost': ({ restored, first, last }: { restored: string; first: number; last: number }) => ({
-    found: `${first === last ? `Save ${last} succeeded, but its data is` : `Save ${last} succeeded, but the data of saves ${first} to ${last} is`} missing after the restart. \`open\` returned ${restored}.`,
-    expected: 'all data up to the last successful save, because the node may already have acted on it.',
-    hint: 'Find this save in the events. Was its data written and then synced before it succeeded? Did a later write overwrite it?',
+  'restored-data-differs': (values: Difference & { topic: DataTopic }) => {
+    const { situation, reason, hint } = { reason: 'because this is the result of the saves', ...topics[values.topic] };
+    return { found: `${situation} ${foundData(values)}`, expected: `${expectedData(values)}, ${reason}.`, hint };
+  },
+  'resolved-save-lost': (values: Difference & { save: number }) => ({
+    found: `Save ${values.save} resolved. Later, the process crashed and restarted. ${foundData(values)}`,
+    expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.`,
+    hint: 'Is all data of a save written and synced before the save resolves? Can a later write destroy this data?',
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
-    found: `After the crash, \`open\` returned data that matches no complete save: ${restored}.`,
-    expected: `${possible.map(({ save, data }) => `${data} (${save === 0 ? 'before the first save' : `after save ${save}`})`).join(' or ')}.`,
-    hint: 'Is one save written in several operations or batches? How does `open` notice that a crash kept only some of them?',
+    found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. The data never had this value, before or after any save.`,
+    expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} as ${save === 0 ? 'before save 1' : `after save ${save}`}`).join(', or ')}. A save survives completely or not at all, and only together with all earlier saves.`,
+    hint: 'A crash can keep some of your writes and lose the others. How does `open` notice that a part is missing?',
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
-    found: `\`open\` returned \`${path}\` to the caller, and a later save changed it.`,
-    expected: 'the returned data stays as it is, because it belongs to the caller.',
+    found: `\`open\` returned the object \`log.saved\`. During a later save, your code changed \`${path}\` in this object.`,
+    expected: 'your code leaves `log.saved` unchanged, because this object belongs to the caller.',
     hint: 'Does your code still use an object after `open` has returned it?',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }: { restored: string; expected: string }) => ({
-    found: `A write to the disk failed. Then \`open\` returned ${restored}.`,
-    expected: `${expected}, the result of all successful saves. Saves that failed may be there too, but only as a whole.`,
-    hint: 'Can a save resolve although its batch failed or was never written? Can it follow a torn value, or a failed save that it needs?',
+    found: `The disk was full or broken during some saves. After the restart, \`open\` returned ${restored}.`,
+    expected: `\`open\` returns ${expected}, the result of the saves that resolved. A save may resolve only if its data is durable.`,
+    hint: 'Does a save fail if its `store.batch` fails? May a later save still resolve after that?',
   }),
 
   // Damaged data and a full disk
-  'damage-ignored': ({ restored }: { restored: string }) => ({
-    found: `Durable data was damaged or removed, but \`open\` returned ${restored}.`,
-    expected: '`open` fails and says what is wrong. A node that has lost its vote could vote twice in a term.',
-    hint: 'Only the last write can be torn. Does `open` fail for every other value that is missing, or that differs from its `checksum`?',
+  'damage-accepted': ({ key, isMissing }: { key: string; isMissing: boolean }) => ({
+    found: `The test ${isMissing ? 'removed' : 'damaged the value of'} the key ${key}. This key was durable, and your code had written newer data after it. But \`open\` returned without an error.`,
+    expected:
+      '`open` throws an `Error`, because saved data is lost. A crash can tear only the last write, so it cannot explain this damage.',
+    hint: isMissing
+      ? 'How can `open` notice that a key is missing, at the start or in the middle?'
+      : 'Does `open` compare every whole value with its `checksum`? What does it do if a value is wrong, and more keys follow?',
   }),
   'read-error-ignored': ({ restored }: { restored: string }) => ({
-    found: `The store reported an error while \`open\` was reading, but \`open\` returned ${restored}.`,
-    expected: '`open` fails too, because it does not know all saved data. A node without its vote could vote twice.',
+    found: `\`open\` read from the store, and the read failed. But \`open\` continued, and returned ${restored}.`,
+    expected: '`open` fails too, because it could not read all saved data.',
     hint: 'Which part of your code handles an error of `get` or `iterator`? What does it return then?',
   }),
   'unclear-error': ({ error }: { error: string }) => ({
-    found: `Durable data was damaged, and \`open\` failed with the error "${error}".`,
-    expected: 'an `Error` with a whole sentence that says what is wrong.',
+    found: `The test damaged durable data. \`open\` failed with the error "${error}".`,
+    expected: '`open` throws an `Error` with a whole sentence that describes the damage.',
     hint: 'Which record is damaged? What does a person need to know to find it?',
   }),
   'damaged-store-changed': () => ({
-    found: '`open` refused a damaged store, but it also changed the data in it.',
-    expected: 'the store stays as it is, so that a person can still examine or repair it.',
+    found: 'The test damaged durable data, and `open` correctly failed. But `open` also changed the store.',
+    expected: '`open` leaves a damaged store unchanged, so that a person can still repair it.',
     hint: 'Does your code delete or write something before it has checked all data?',
   }),
   'save-hangs-on-full-disk': ({ save }: { save: number }) => ({
-    found: `A write to the disk failed, and save ${save} neither succeeds nor fails.`,
-    expected: 'it fails, so that the caller knows that its data may be missing after a restart.',
+    found: `The disk was full or broken. Save ${save} never resolved and never failed.`,
+    expected: `save ${save} fails if its data cannot be written. Otherwise, its caller waits forever.`,
     hint: 'Some saves wait for a batch that fails. Which line of your code rejects their promises?',
   }),
 
@@ -161,35 +225,31 @@ export const mistakes = {
     syncs,
     most,
     calls,
-  }: {
-    saves: number;
-    syncs: number;
-    most: number;
-    calls: SavePattern;
-  }) => ({
+  }: Record<'saves' | 'syncs' | 'most', number> & { calls: SavePattern }) => ({
     found: `${savePatterns[calls](saves)} Your code needed ${syncs} syncs for them.`,
-    expected: `at most ${most} syncs. A sync is slow, so all saves that are waiting share the next one.`,
+    expected: `your code needs at most ${most} syncs. A sync is slow, so all waiting saves must share the next sync.`,
   }),
   'save-postponed': ({ save, later }: { save: number; later: number }) => ({
-    found: `Save ${save} has not settled, although the disk kept working while ${later} more saves were called.`,
-    expected: 'it settles after the sync that made it durable, without waiting for later saves.',
+    found: `The test began save ${save}, and then ${later} more saves. The disk was working all this time. But save ${save} had still not resolved.`,
+    expected: `save ${save} resolves as soon as its own data is synced. It must not wait for later saves.`,
     hint: 'When does your code resolve a save: after its own sync, or when no other save is left?',
   }),
   'writes-too-much': ({ saves, size, length, written, most }: WriteCost) => ({
-    found: `On a log of ${length} entries, ${saves} saves with ${size} characters in total wrote ${written} characters to the store.`,
-    expected: `at most ${most} characters, because a save writes only what changed.`,
+    found: `The log had ${length} entries. Then the test made ${saves} small saves, with ${size} characters in total. For these saves, your code wrote ${written} characters to the store.`,
+    expected: `your code writes at most ${most} characters. A save must write only its changes, not the old data.`,
   }),
   'reads-too-much': ({ read, size, most }: { read: number; size: number; most: number }) => ({
-    found: `The store contains ${size} values, but \`open\` read ${read}.`,
-    expected: `at most ${most}. It is enough to read each value once or twice.`,
+    found: `The store contained ${size} values. \`open\` made ${read} reads.`,
+    expected: `\`open\` makes at most ${most} reads. It is enough to read each value once or twice.`,
     hint: 'How often does `open` go through the whole store?',
   }),
 } satisfies MistakeTexts;
 
 const savePatterns = {
-  'at-once': (saves: number) => `${saves} saves were called at the same time.`,
-  'during-a-sync': (saves: number) => `${saves} saves were called, all but the first during the first sync.`,
-  'many-callers': (saves: number) => `40 callers made ${saves} saves, each caller one after the other.`,
+  'at-once': (saves: number) => `The test called \`save\` ${saves} times without waiting.`,
+  'during-a-sync': (saves: number) => `The test made ${saves} saves. All but the first began during the first sync.`,
+  'many-callers': (saves: number) =>
+    `40 callers made ${saves} saves in total. About 40 saves were waiting at any time.`,
 };
 
 export type SavePattern = keyof typeof savePatterns;
@@ -200,10 +260,4 @@ interface SavedState {
   data: string;
 }
 
-interface WriteCost {
-  saves: number;
-  size: number;
-  length: number;
-  written: number;
-  most: number;
-}
+type WriteCost = Record<'saves' | 'size' | 'length' | 'written' | 'most', number>;

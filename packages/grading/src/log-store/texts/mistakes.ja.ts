@@ -1,20 +1,77 @@
 /** The messages about mistakes in stage 06, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import type { mistakes as en, SavePattern } from './mistakes.en.ts';
+import type { Difference, mistakes as en, SavePattern } from './mistakes.en.ts';
 
-const dataHints = {
-  saves: {},
-  opened: {},
+const topics = {
+  empty: {
+    situation: 'ストアは空でした。',
+    reason: '何も保存していないからです',
+    hint: '`open` は毎回、新しい空のオブジェクトから始めていますか。',
+  },
   values: {
-    hint: 'このフィールドを出来事の中で探してください。最後の変更はストアにありますか。`open` はそれを変えずに、正しい順番で読んでいますか。',
+    situation: 'テストはデータを保存し、プロセスを再起動しました。',
+    hint: '`save` はこの変更をそのままストアに書いていますか。`open` はそれを変えずに読んでいますか。',
   },
-  order: { hint: '出来事の中で、呼び出しとバッチを比べてください。すべての save を、呼び出しの順に書いていますか。' },
-  closed: { hint: '`close` の前に呼び出された save はすべて書き、後の save は書かないようになっていますか。' },
+  lists: {
+    situation: 'テストはリストの変更を保存し、プロセスを再起動しました。',
+    hint: '変更 `{ from, items }` は、インデックス `from` 以降の要素をすべて置き換えます。古い要素を削除していますか。',
+  },
+  many: {
+    situation: 'テストは何度も保存し、プロセスを再起動しました。',
+    hint: 'ストアはキーを文字列として並べるので、10 は 9 より前です。`open` はすべてのキーを save の順に読んでいますか。',
+  },
+  restarts: {
+    situation: 'テストは、保存とプロセスの再起動を繰り返しました。',
+    hint: '再起動後の最初の save は、どのキーを使いますか。そのキーは空いていますか。',
+  },
+  recovered: {
+    situation: 'クラッシュやディスクのエラーの後、テストはログを開いてもう一度保存しました。その後、停電が起きました。',
+    hint: '最初の障害はストアに何を残しましたか。次の save はどのキーを使い、`open` はそのキーを読みますか。',
+  },
+  order: {
+    situation: 'テストはディスクを待たずに `save` を呼び出しました。すべて成功した後、プロセスが再起動しました。',
+    reason: 'save は呼び出しの順に反映されるからです',
+    hint: 'すべての save を書いていますか。その順番を、最初の `await` より前に決めていますか。',
+  },
+  closed: {
+    situation: 'テストはログを閉じ、プロセスを再起動しました。',
+    reason: '`close` より前の save だけがすべて保存されるからです',
+    hint: '`close` の前に呼び出された save はすべて書き、後の save は書かないようになっていますか。',
+  },
   copy: {
-    hint: '呼び出し側は、呼び出しの後でオブジェクトを変更します。そのとき、まだそのオブジェクトを使っていませんか。',
+    situation: 'テストは `save` を呼び出した直後に、渡したデータを変更しました。その後、プロセスが再起動しました。',
+    reason: '`save` は呼び出された時点のデータを保存するからです',
+    hint: '`save` は、何かを待つ前に、引数をすぐにコピーまたは文字列化していますか。',
   },
-  'two-logs': { hint: '2 つのログが開いています。`open` の外で宣言している変数はどれですか。' },
+  reused: {
+    situation:
+      'テストはオブジェクトを保存し、変更してから、同じオブジェクトをもう一度保存しました。その後、プロセスが再起動しました。',
+    hint: '前の save のオブジェクトを覚えていませんか。次の呼び出しでは、内容が変わっていることがあります。',
+  },
+  result: {
+    situation: 'テストはオブジェクト `log.saved` を変更し、さらに保存しました。その後、プロセスが再起動しました。',
+    reason: '保存されたデータを変えるのは `save` だけだからです',
+    hint: '`open` が返った後も、`log.saved` を読んでいませんか。',
+  },
+  'two-logs': {
+    situation: '2 つのログが、別々のストアで同時に開いていました。テストは両方に保存し、片方を開き直しました。',
+    reason: 'ログには、そのログへの save だけがすべて入るからです',
+    hint: '`open` の外で宣言している変数はどれですか。そのような変数は 2 つのログで共有されます。',
+  },
+  opened: {
+    situation:
+      'クラッシュの後、`open` がストアのデータを返しました。その後に停電が起き、テストはもう一度 `open` を呼び出しました。',
+    reason:
+      '最初の `open` がそう返し、ノードはそれに基づいて動くからです。`open` が返してよいのは永続化されたデータだけです',
+    hint: '強制終了されたプロセスは、sync していないデータを残します。`open` は返る前に必ず sync し、その失敗時には失敗しますか。',
+  },
 };
+
+const foundData = ({ path, found }: Difference): string =>
+  `\`open\` は、\`${path}\` ${found === null ? 'のない' : `が ${found} の`}データを返しました。`;
+
+const expectedData = ({ path, expected }: Difference): string =>
+  `\`${path}\` は${expected === null ? '存在しません' : ` ${expected} です`}。`;
 
 export const mistakes: MistakesTranslation<typeof en> = {
   // Calls that fail or never end
@@ -29,13 +86,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'そこにあるのは `Map`、`Set`、日付のどれですか。保存したデータには、JSON で表せるものしかありませんでした。',
   }),
   'open-failed': ({ error }) => ({
-    found: `\`open\` がエラー「${error}」で失敗しました。`,
+    found: `テストがログを開くと、\`open\` がエラー「${error}」で失敗しました。`,
     expected:
-      'このストアには、再起動、クラッシュ、容量不足の前にあなたのコードが書いたものしかないので、ログは開きます。',
-    hint: 'このエラーの原因はどのキーと値ですか。`open` が受け入れるべきものですか。それとも `save` が書いてはいけなかったものですか。',
+      'テストは永続化されたデータを壊していないので、`open` は成功します。クラッシュや容量不足で途中で切れた最後の書き込みは、無視します。',
+    hint: 'このエラーの原因のキーを出来事の中で探してください。`open` が受け入れるべきですか。それとも `save` が別のものを書くべきでしたか。',
   }),
   'invalid-value-used': ({ error }) => ({
-    found: `\`open\` は壊れた値を使い、「${error}」で失敗しました。`,
+    found: `\`open\` はストアの不正な値を使おうとして、「${error}」で失敗しました。`,
     expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
     hint: 'どの値についても、解析する前に文字列全体の `checksum` を確認していますか。解析するのは、`save` が作った文字列そのものですか。',
   }),
@@ -55,7 +112,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`save` が返したプロミスを追ってください。それを解決するのは、コードのどの行ですか。',
   }),
   'endless-writes': ({ steps }) => ({
-    found: `ディスクが ${steps} ステップ進んでも、新しい処理の依頼が続いています。`,
+    found: `ディスクは書き込みと sync を ${steps} 回終えました。しかし、あなたのコードは新しい処理を始め続けました。`,
     expected: '1 回の save に必要な処理は数個だけです。その後、ストアの処理はなくなります。',
     hint: '何度も書き込みを繰り返しているのは、コードのどの部分ですか。それはいつ終わるべきですか。',
   }),
@@ -79,34 +136,38 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'closed-too-early': ({ save }) => ({
     found: `save ${save} をまだ書き込んでいる間に、\`close\` が完了しました。`,
     expected: 'それまでの save をすべて待ちます。直後にプロセスが終了することがあるからです。',
-    hint: '`close` は 2 回呼ばれることもあります。どちらの呼び出しも、ディスクを待っている save を含めて、すべての save を待ちますか。',
+    hint: '`close` は、書き込みがまだ始まっていない save も待ちますか。2 回目の `close` も待ちますか。',
   }),
   'save-dropped-by-close': () => ({
     found: 'save 1 を書き込んでいる間に `close` を呼び出すと、save 1 が成功しませんでした。',
-    expected: 'save 1 が成功し、その後で `close` が完了します。',
+    expected: 'save 1 は `close` より前に始まったので、成功します。',
   }),
   'saved-after-close': ({ save }) => ({
     found: `\`close\` の後に呼び出した save ${save} が失敗しませんでした。`,
     expected: 'ログは閉じているので、失敗します。',
     hint: '`close` は、待つ前にログを閉じた状態にしていますか。`save` は、最初にそれを確認していますか。',
   }),
+  'other-log-closed': () => ({
+    found:
+      '2 つのログが別々のストアで開いていました。テストが 2 つ目のログを閉じると、1 つ目のログへの save が成功しませんでした。',
+    expected: '1 つ目のログは開いたままなので、save は成功します。',
+    hint: topics['two-logs'].hint,
+  }),
 
   // Data that is found when the log is opened
-  'value-differs': ({ path, found, expected, topic }) => ({
-    found: `ログを開き直すと、\`${path}\` は ${found} でした。`,
-    expected: `${topic === 'opened' ? '前回の `open` が返した値' : '受け付けたすべての保存の結果'}は ${expected} です。`,
-    ...dataHints[topic],
-  }),
-  'successful-save-lost': ({ restored, first, last }) => ({
-    found: `\`open\` が ${restored} を返しました。save ${last} は成功していましたが、${first === last ? `save ${last}` : `save ${first} から ${last} まで`}のデータがありません。`,
-    expected:
-      '最後に成功した save までのデータをすべて返します。ノードがそのデータに基づいてすでに動いていることがあるからです。',
-    hint: '出来事の中からこの save を探してください。成功する前に、データを書いてから sync しましたか。後の書き込みが上書きしていませんか。',
+  'restored-data-differs': (values) => {
+    const { situation, reason, hint } = { reason: 'これが save の結果だからです', ...topics[values.topic] };
+    return { found: `${situation}${foundData(values)}`, expected: `${expectedData(values)}${reason}。`, hint };
+  },
+  'resolved-save-lost': (values) => ({
+    found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。${foundData(values)}`,
+    expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。`,
+    hint: 'save が成功する前に、そのデータをすべて書いて sync していますか。後の書き込みがそのデータを壊しませんか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
-    found: `\`open\` が ${restored} を返しました。どの save の後のデータとも一致しません。`,
-    expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。`,
-    hint: '1 回の save を複数の操作やバッチで書いていませんか。クラッシュで一部だけが残ったことを、`open` はどうやって見分けますか。',
+    found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。どの save の前後にも、データがこの値だったことはありません。`,
+    expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。save は全体が残るか、まったく残らないかのどちらかで、残るときは前の save もすべて残ります。`,
+    hint: 'クラッシュでは、書き込みの一部だけが残ることがあります。一部が欠けていることを、`open` はどうやって見分けますか。',
   }),
   'returned-data-changed': ({ path }) => ({
     found: `\`open\` が呼び出し元に返した \`${path}\` を、後の save が変更しました。`,
@@ -114,22 +175,23 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`open` が返した後のオブジェクトを、コードの中でまだ使っていませんか。',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }) => ({
-    found: `ディスクへの書き込みが失敗しました。その後、\`open\` が ${restored} を返しました。`,
-    expected: `成功した save の結果は ${expected} です。失敗した save が加わっていてもかまいませんが、一部だけが残ることはありません。`,
-    hint: 'バッチが失敗した save や、書いていない save が成功していませんか。途中で切れた値や、前提となる save の失敗の後に、書き続けていませんか。',
+    found: `一部の save の間、ディスクが満杯か故障していました。再起動後、\`open\` は ${restored} を返しました。`,
+    expected: `成功した save の結果である ${expected} を返します。save が成功してよいのは、データが永続化されたときだけです。`,
+    hint: '`store.batch` が失敗したとき、その save は失敗しますか。その後の save を成功させてもよいですか。',
   }),
 
   // Damaged data and a full disk
-  'damage-ignored': ({ restored }) => ({
-    found: `永続化されたデータが壊れているか、なくなっていますが、\`open\` は ${restored} を返しました。`,
+  'damage-accepted': ({ key, isMissing }) => ({
+    found: `テストはキー ${key} ${isMissing ? 'を削除しました' : 'の値を壊しました'}。このキーは永続化済みで、その後に新しいデータも書かれていました。しかし \`open\` はエラーなしで返りました。`,
     expected:
-      '`open` は失敗し、何が問題かを伝えます。投票先を失ったノードは、同じタームで 2 回投票するおそれがあります。',
-    hint: '途中で切れるのは最後の書き込みだけです。ほかの値が欠けていたり、`checksum` と合わなかったりしたとき、`open` は必ず失敗しますか。',
+      '保存したデータが失われているので、`open` は `Error` を投げます。クラッシュで切れるのは最後の書き込みだけなので、この破損はクラッシュでは起きません。',
+    hint: isMissing
+      ? '先頭や途中のキーが欠けていることに、`open` はどうすれば気づけますか。'
+      : '`open` は、どの値も全体を `checksum` と比べていますか。値が合わず、後ろにまだキーがあるとき、どうしますか。',
   }),
   'read-error-ignored': ({ restored }) => ({
     found: `\`open\` の読み込み中にストアがエラーを報告しましたが、\`open\` は ${restored} を返しました。`,
-    expected:
-      '保存されたデータがすべてはわからないので、`open` も失敗します。投票先を失ったノードは、2 回投票するおそれがあります。',
+    expected: '保存されたデータをすべては読めなかったので、`open` も失敗します。',
     hint: '`get` や `iterator` のエラーを処理しているのは、コードのどの部分ですか。そのとき何を返しますか。',
   }),
   'unclear-error': ({ error }) => ({
@@ -143,8 +205,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'すべてのデータを確認する前に、削除や書き込みをしていませんか。',
   }),
   'save-hangs-on-full-disk': ({ save }) => ({
-    found: `ディスクへの書き込みが失敗した後、save ${save} が成功も失敗もしません。`,
-    expected: '失敗します。再起動後にデータがない可能性を、呼び出し元に伝えるためです。',
+    found: `ディスクが満杯か故障していました。save ${save} は成功も失敗もしませんでした。`,
+    expected: `データを書けないなら、save ${save} は失敗します。そうしないと、呼び出し元が待ち続けます。`,
     hint: '失敗するバッチを待っている save があります。それらのプロミスを失敗させるのは、コードのどの行ですか。',
   }),
 
@@ -172,5 +234,6 @@ export const mistakes: MistakesTranslation<typeof en> = {
 const savePatterns: Record<SavePattern, (saves: number) => string> = {
   'at-once': (saves) => `${saves} 回の save を同時に呼び出しました。`,
   'during-a-sync': (saves) => `${saves} 回の save のうち、2 回目以降はすべて最初の sync の間に呼び出しました。`,
-  'many-callers': (saves) => `40 の呼び出し元が、それぞれ順番に、合計 ${saves} 回の save を行いました。`,
+  'many-callers': (saves) =>
+    `40 の呼び出し元が合計 ${saves} 回の save を行いました。常に約 40 の save が待っていました。`,
 };

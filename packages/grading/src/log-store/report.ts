@@ -1,0 +1,49 @@
+/** Selects the events that the report of a failure shows, and marks the one in which the student's code went wrong. */
+import { toEvents } from '../async-scenario.ts';
+import type { EventLine } from '../suite.ts';
+import type { Mistake } from '../texts/texts.ts';
+import { event } from './check.ts';
+import type { mistakes } from './texts/mistakes.en.ts';
+import type { TraceLine } from './trace.ts';
+
+type Values = { save?: number; topic?: string; path?: string; found?: string | null };
+
+export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | undefined): EventLine[] {
+  const [id, values] = [mistake?.id as keyof typeof mistakes, (mistake?.values ?? {}) as Values];
+  if (withoutEvents.test(id) || values.topic === 'two-logs') return [];
+  // Almost every scenario begins by opening an empty store.
+  const lines = trace.filter((line) => line.sentence).filter((line, i) => i > 0 || line.source?.kind !== 'opened');
+  const sentences = lines.map(({ sentence }) => sentence as string);
+  const { path, found } = values;
+  // The whole data can be so long that the wrong value would be cut out.
+  if (path && found !== undefined && sentences.at(-1)?.includes('…'))
+    sentences.splice(-1, 1, found === null ? event('open-omits', { path }) : event('open-finds', { path, found }));
+  const deciding = findDeciding(lines, id, values);
+  const isAboutClose = id === 'closed-too-early' || id === 'saved-after-close';
+  return toEvents(
+    isAboutClose && deciding >= 0 ? sentences.slice(0, deciding + 1) : sentences,
+    sentences[deciding],
+    kindOf,
+  );
+}
+
+/** The statements of these mistakes contain everything that the reader needs. */
+const withoutEvents =
+  /^(too-many-syncs|save-postponed|\w+-too-much|other-log-closed|wrong-result-of-open|no-plain-data)$/;
+
+/** Lines are of the same kind if they use the same sentence. */
+const kindOf = (line: string): string => line.split(',')[0] ?? line;
+
+function findDeciding(lines: readonly TraceLine[], id: keyof typeof mistakes, { save, topic }: Values): number {
+  const kinds = lines.map(({ source }) => source?.kind ?? '');
+  const lastResolved = kinds.lastIndexOf('done');
+  if (save !== undefined && id !== 'closed-too-early') {
+    const results = [event('save-resolves', { save }), event('save-rejects', { save })];
+    return lines.findLastIndex(({ sentence = '' }) => results.includes(sentence));
+  }
+  if (id === 'closed-too-early') return kinds.indexOf('closed');
+  if (id === 'damaged-store-changed') return kinds.lastIndexOf('operation');
+  if (topic === 'opened') return kinds.lastIndexOf('opened', -2);
+  if (id === 'wrong-data-after-full-disk' && kinds.lastIndexOf('failed', lastResolved) >= 0) return lastResolved;
+  return ['opened', 'refused'].includes(kinds.at(-1) ?? '') ? kinds.length - 1 : -1;
+}
