@@ -2,7 +2,6 @@
 import { event } from './check.ts';
 import { checkSameData, countRestoredSaves, type ExpectedSaves } from './check-restored.ts';
 import { type Crash, crashes, formatCrash, minimumAfterCrash, type TornValues } from './crashes.ts';
-import { entry, tail } from './save-sequences.ts';
 import type { LogStoreScenario } from './scenario.ts';
 import type { Session } from './session.ts';
 import type { StoreEvent } from './simulated-store.ts';
@@ -37,7 +36,7 @@ export async function checkCrash(
 export async function checkNextRestart(scenario: LogStoreScenario, session: Session): Promise<void> {
   const { log } = session.expected;
   const length = Array.isArray(log) ? log.length : 0;
-  await session.saveOneByOne({ currentTerm: 99, ...tail(length, entry(99, 'after the restart')) });
+  await session.saveOneByOne({ currentTerm: 99, log: { from: length, items: ['z'] } });
   const next = scenario.start(minimumAfterCrash(session.store), [event('power-fails')]);
   checkSameData(await next.open(), session.expected, 'recovered');
 }

@@ -14,9 +14,12 @@ export interface ExpectedSaves {
 export const isSameData = (a: unknown, b: unknown): boolean => findDifference(a, b, 'saved') === undefined;
 
 /** `topic`: what the scenario tests. It selects the explanation. */
-export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic): void {
-  if (!isSameData(ownFields(expected), ownFields(restored)))
-    throw failure('restored-data-differs', { ...firstDifference(restored, expected), topic });
+export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic | 'opened'): void {
+  if (isSameData(ownFields(expected), ownFields(restored))) return;
+  const values = firstDifference(restored, expected);
+  throw topic === 'opened'
+    ? failure('opened-data-changed', values)
+    : failure('restored-data-differs', { ...values, topic });
 }
 
 /** Returns the data without a prototype, so that a missing field is also missing if its name is `constructor`, for example. */

@@ -3,16 +3,18 @@ import { toEvents } from '../async-scenario.ts';
 import type { EventLine } from '../suite.ts';
 import type { Mistake } from '../texts/texts.ts';
 import { event } from './check.ts';
-import type { mistakes } from './texts/mistakes.en.ts';
 import type { TraceLine } from './trace.ts';
 
 type Values = { save?: number; topic?: string; path?: string; found?: string | null };
 
 export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | undefined): EventLine[] {
-  const [id, values] = [mistake?.id as keyof typeof mistakes, (mistake?.values ?? {}) as Values];
+  const [id, values] = [mistake?.id ?? '', (mistake?.values ?? {}) as Values];
   if (withoutEvents.test(id) || values.topic === 'two-logs') return [];
-  // Almost every scenario begins by opening an empty store.
-  const lines = trace.filter((line) => line.sentence).filter((line, i) => i > 0 || line.source?.kind !== 'opened');
+  const lines = withoutRoutine(
+    trace.filter(({ sentence }) => sentence),
+    id,
+    values,
+  );
   const sentences = lines.map(({ sentence }) => sentence as string);
   const { path, found } = values;
   // The whole data can be so long that the wrong value would be cut out.
@@ -31,19 +33,36 @@ export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | u
 const withoutEvents =
   /^(too-many-syncs|save-postponed|\w+-too-much|other-log-closed|wrong-result-of-open|no-plain-data)$/;
 
+function withoutRoutine(lines: readonly TraceLine[], id: string, { save }: Values): TraceLine[] {
+  const kinds = lines.map(({ source }) => source?.kind);
+  const isAboutResults = save !== undefined || /incomplete|full-disk|close|rejection/.test(id);
+  const isAboutFullDisk = kinds.includes('failed') && !/close|rejection/.test(id);
+  return lines.filter(({ sentence }, i) => {
+    // Almost every scenario begins by opening an empty store.
+    if (kinds[i] === 'opened') return i > 0;
+    if (kinds[i] === 'closed' || sentence === event('close-called')) return !isAboutFullDisk;
+    return isAboutResults || isAboutFullDisk || `${kinds.slice(i - 2, i + 1)}` !== 'called,operation,done';
+  });
+}
+
 /** Lines are of the same kind if they use the same sentence. */
 const kindOf = (line: string): string => line.split(',')[0] ?? line;
 
-function findDeciding(lines: readonly TraceLine[], id: keyof typeof mistakes, { save, topic }: Values): number {
+function findDeciding(lines: readonly TraceLine[], id: string, { save }: Values): number {
   const kinds = lines.map(({ source }) => source?.kind ?? '');
   const lastResolved = kinds.lastIndexOf('done');
-  if (save !== undefined && id !== 'closed-too-early') {
+  if (id === 'unhandled-rejection') return -1;
+  if (id === 'closed-too-early') return kinds.indexOf('closed');
+  // A save that was durable can still be destroyed by a later write.
+  const isOverwritten =
+    id === 'resolved-save-lost' && lines.some(({ sentence }) => sentence?.includes('overwrites-key'));
+  if (save !== undefined && !isOverwritten) {
     const results = [event('save-resolves', { save }), event('save-rejects', { save })];
     return lines.findLastIndex(({ sentence = '' }) => results.includes(sentence));
   }
-  if (id === 'closed-too-early') return kinds.indexOf('closed');
   if (id === 'damaged-store-changed') return kinds.lastIndexOf('operation');
-  if (topic === 'opened') return kinds.lastIndexOf('opened', -2);
-  if (id === 'wrong-data-after-full-disk' && kinds.lastIndexOf('failed', lastResolved) >= 0) return lastResolved;
+  if (id === 'opened-data-changed') return kinds.lastIndexOf('opened', -2);
+  if (id === 'wrong-data-after-full-disk' && lastResolved >= 0 && kinds.lastIndexOf('failed', lastResolved) >= 0)
+    return lastResolved;
   return ['opened', 'refused'].includes(kinds.at(-1) ?? '') ? kinds.length - 1 : -1;
 }

@@ -82,7 +82,7 @@ export class LogStoreScenario {
   report(failed?: CheckFailed): FailureReport {
     const lines = this.#processes.flatMap(({ session, before, until }): TraceLine[] => [
       ...before.map((line) => ({ sentence: typeof line === 'string' ? line : line() })),
-      ...formatTape(session.store.tape.slice(0, until), session.earlierSaves),
+      ...formatTape(session.store.tape.slice(0, until), session.earlierSaves, session.store.durable.keys()),
     ]);
     const story = lines.flatMap(({ notation, sentence }) => notation ?? sentence ?? []);
     return {

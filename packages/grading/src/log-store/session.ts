@@ -79,6 +79,14 @@ export class Session {
     );
   }
 
+  /** Calls `save`, lets `change` modify its argument at once, and waits for the save. */
+  async saveAndChange(changes: Changes<Saved>, change: () => void): Promise<void> {
+    this.save(changes);
+    change();
+    this.note(event('arguments-changed', { changes: shown(changes) }));
+    await this.finishSaves();
+  }
+
   /** Adds a sentence to the events. */
   note(text: string): void {
     this.store.tape.push({ kind: 'note', text });

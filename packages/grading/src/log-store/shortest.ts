@@ -14,7 +14,9 @@ type Attempt = (scenario: LogStoreScenario, session: Session, sequence: SaveSequ
 export const shortestOf =
   (sequence: SaveSequence, pick: Pick | undefined, attempt: Attempt): ScenarioStep =>
   async (scenario) => {
-    const run = async (own: LogStoreScenario, saves: SaveSequence) => attempt(own, await own.open(pick), saves);
+    const choices: number[] = [];
+    const run = async (own: LogStoreScenario, saves: SaveSequence) =>
+      attempt(own, await own.open(pick && repeating(pick, choices)), saves);
     let failed = await run(scenario, sequence).catch(asFailure);
     if (!failed) return;
     for (let candidates = shortened(sequence); candidates.length > 0; ) {
@@ -26,6 +28,16 @@ export const shortestOf =
     }
     throw failed;
   };
+
+/** Returns a `Pick` that repeats the `choices` of earlier runs, so that a shorter sequence gets the same order of batches. */
+function repeating(pick: Pick, choices: number[]): Pick {
+  let next = 0;
+  return (running) => {
+    if (running === 1) return pick(running);
+    choices[next] ??= pick(running);
+    return Math.min(choices[next++] as number, running - 1);
+  };
+}
 
 function asFailure(error: unknown): Error | undefined {
   if (error instanceof CheckFailed || error instanceof StageError) return error;
@@ -55,13 +67,19 @@ function shortened(sequence: SaveSequence): SaveSequence[] {
   return [...shorter, ...withEachSave((save) => simplified(save).map((each) => [each])), ...withLetters(sequence)];
 }
 
-/** Returns all saves that have one field less, or only the first half of the new entries. */
+/** Returns all saves that have one field less, or half of a long text or of the new items of a list. */
 function simplified(save: Changes<Saved>): Changes<Saved>[] {
   const fields = Object.entries(save);
   const fewer = fields.length > 1 ? fields.map((_, i) => Object.fromEntries(fields.toSpliced(i, 1))) : [];
-  const { log } = save;
-  if (!isTail(log) || log.items.length < 2) return fewer;
-  return [...fewer, { ...save, log: { from: log.from, items: log.items.slice(0, log.items.length >> 1) } }];
+  return [...fewer, ...fields.flatMap(([name, change]) => halves(change).map((half) => ({ ...save, [name]: half })))];
+}
+
+function halves(change: unknown): unknown[] {
+  if (typeof change === 'string' && change.length > 12)
+    return [change.slice(0, change.length >> 1), change.slice(change.length >> 1)];
+  return isTail(change) && change.items.length > 1
+    ? [{ ...change, items: change.items.slice(0, change.items.length >> 1) }]
+    : [];
 }
 
 /** Returns the sequence with a letter in place of each entry, or nothing if it has no entries. */

@@ -13,14 +13,14 @@ const put = (key: string, batch: number): StoreEvent => ({
 const synced = (batch: number, covers: number): StoreEvent => ({ kind: 'synced', batch, covers });
 
 const sentencesOf = (...tape: StoreEvent[]): string[] =>
-  formatTape(tape, 0).flatMap(({ sentence }) => (sentence ? decodeText(sentence, events) : []));
+  formatTape(tape).flatMap(({ sentence }) => (sentence ? decodeText(sentence, events) : []));
 
 test('a write and its sync are one sentence, and a sync without a write is left out', () => {
-  expect(sentencesOf(synced(1, 0), put('a', 2), synced(2, 2))).toEqual(['your code writes the key a with a sync']);
+  expect(sentencesOf(synced(1, 0), put('a', 2), synced(2, 2))).toEqual(['Your code writes the key "a" with a sync']);
 });
 
 test('a sync that began before the last write says which writes it covers', () => {
-  expect(sentencesOf(put('a', 1), put('b', 2), synced(1, 1)).at(-1)).toContain('only the writes up to the key a');
+  expect(sentencesOf(put('a', 1), put('b', 2), synced(1, 1)).at(-1)).toContain('only the writes up to the key "a"');
 });
 
 test('the notation has the written values, and the numbers of saves continue after a restart', () => {

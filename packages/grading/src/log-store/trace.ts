@@ -13,14 +13,15 @@ export interface TraceLine {
 }
 
 /** `earlierSaves`: the number of saves in earlier processes. The numbers of saves continue after a restart. */
-export function formatTape(tape: readonly StoreEvent[], earlierSaves: number): TraceLine[] {
-  const keys = new Set<string>();
+export function formatTape(tape: readonly StoreEvent[], earlierSaves = 0, oldKeys: Iterable<string> = []): TraceLine[] {
+  const keys = new Set(oldKeys);
   return tape.map((source, at) => {
     if (source.kind !== 'operation') return { ...formatEvent(source, tape, at, earlierSaves), source };
     const { operation, batch } = source;
     const { key } = operation;
     const action = operation.type === 'del' ? 'deletes' : keys.has(key) ? 'overwrites' : 'writes';
-    keys.add(key);
+    if (operation.type === 'put') keys.add(key);
+    else keys.delete(key);
     const text = operation.type === 'put' ? `put ${key} = ${asText(operation.value)}` : `del ${key}`;
     // Batch 0 contains the operations of an earlier process that were not durable.
     if (batch === 0) return { notation: `unsynced: ${text}` };

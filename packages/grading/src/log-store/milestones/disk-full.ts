@@ -4,7 +4,7 @@ import type { Saved } from '@weekend/log-store';
 import { type Changes, isTail } from '@weekend/protocol';
 import { checkNextRestart } from '../after-crash.ts';
 import { check, event, failure } from '../check.ts';
-import { isSameData } from '../check-restored.ts';
+import { checkSameData, isSameData } from '../check-restored.ts';
 import { minimumAfterCrash } from '../crashes.ts';
 import { entry, type SaveSequence, tail } from '../save-sequences.ts';
 import { type LogStoreScenario, randomRuns, type ScenarioStep, scenarios } from '../scenario.ts';
@@ -48,10 +48,9 @@ const staysSafe = (sequence: SaveSequence, recovers: boolean): ScenarioStep =>
     await session.runDisk();
     check(closed(), 'close-hangs');
 
-    const possible = possibleData(session);
-    await checkRestart(attempt, possible, session.store.contents, 'restart');
+    await checkRestart(attempt, session, session.store.contents, 'restart');
     attempt.returnTo(session);
-    await checkRestart(attempt, possible, minimumAfterCrash(session.store), 'power-fails');
+    await checkRestart(attempt, session, minimumAfterCrash(session.store), 'power-fails');
   });
 
 /** The disk becomes full during random saves, and has free space again later. */
@@ -84,7 +83,7 @@ const failsDuringClose =
     session.store.broken = true;
     await checkAllSettled(session);
     check(closed(), 'close-hangs');
-    await checkRestart(scenario, possibleData(session), minimumAfterCrash(session.store), 'power-fails');
+    await checkRestart(scenario, session, minimumAfterCrash(session.store), 'power-fails');
   };
 
 export async function runWithFullDisk(session: Session, sequence: SaveSequence): Promise<void> {
@@ -100,22 +99,27 @@ export async function runWithFullDisk(session: Session, sequence: SaveSequence):
   await checkAllSettled(session);
 }
 
+const hasFailed = ({ store }: Session): boolean => store.tape.some(({ kind }) => kind === 'failed');
+
 async function checkAllSettled(session: Session): Promise<void> {
   await session.runDisk();
   const hanging = session.saves.findIndex(({ kind }) => kind === 'running');
-  check(hanging < 0, 'save-hangs-on-full-disk', { save: hanging + 1 });
+  check(hanging < 0, hasFailed(session) ? 'save-hangs-on-full-disk' : 'save-hangs', { save: hanging + 1 });
 }
 
 async function checkRestart(
   scenario: LogStoreScenario,
-  possible: readonly Saved[],
+  session: Session,
   contents: Contents,
   cause: 'restart' | 'power-fails',
 ): Promise<void> {
   const next = scenario.start(contents, [event(cause)]);
   const restored = await next.open();
-  if (!possible.some((each) => isSameData(each, restored)))
+  const possible = possibleData(session);
+  if (!possible.some((each) => isSameData(each, restored))) {
+    if (!hasFailed(session)) checkSameData(restored, session.expected, 'values');
     throw failure('wrong-data-after-full-disk', { restored: shown(restored), expected: shown(possible[0]) });
+  }
   await checkNextRestart(scenario, next);
 }
 

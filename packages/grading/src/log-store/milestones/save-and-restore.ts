@@ -8,6 +8,7 @@ import { ownTextsAsData, restoresRandomData } from '../random-data.ts';
 import { type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst } from '../session.ts';
 import { shortestOf } from '../shortest.ts';
+import { shown } from '../shown.ts';
 import type { DataTopic } from '../texts/mistakes.en.ts';
 
 export const saveAndRestore = scenarios(() => [
@@ -16,6 +17,7 @@ export const saveAndRestore = scenarios(() => [
   lastValueOfEachField,
   allPlainData,
   saved({ '': 1, a: 2, b: 3, c: 4 }, { '': undefined, a: undefined, b: undefined }),
+  restoresSaves('many', ...Array.from({ length: 11 }, (_, i) => ({ currentTerm: i + 1 }))),
   manySaves,
   manyRestarts,
   callerReusesObject,
@@ -77,7 +79,7 @@ const manySaves = restoresSaves(
 const manyRestarts: ScenarioStep = async (scenario) => {
   let session = await scenario.open();
   for (let restart = 0; restart < 12; restart += 1) {
-    await session.saveOneByOne({ restarts: restart }, { [`restart ${restart}`]: 'done' });
+    await session.saveOneByOne({ currentTerm: restart + 1 }, { [`field${restart + 1}`]: 'x' });
     session = await scenario.restart(session, 'restarts');
   }
 };
@@ -85,13 +87,11 @@ const manyRestarts: ScenarioStep = async (scenario) => {
 /** The caller may change its object as soon as the call has returned. */
 const callerChangesObject: ScenarioStep = async (scenario) => {
   const session = await scenario.open();
-  const peers = ['n1', 'n2'];
-  const changes: { currentTerm: number; peers: string[] } = { currentTerm: 1, peers };
-  session.save(changes);
-  session.note(event('arguments-changed'));
-  peers.push('n3');
-  changes.currentTerm = 7;
-  await session.finishSaves();
+  const changes = { currentTerm: 1, peers: ['n1', 'n2'] };
+  await session.saveAndChange(changes, () => {
+    changes.peers.push('n3');
+    changes.currentTerm = 7;
+  });
   await scenario.restart(session, 'copy');
 };
 
@@ -112,10 +112,10 @@ const callerChangesWaitingObjects: ScenarioStep = async (scenario) => {
   const session = await scenario.open(oldestFirst);
   const all = [1, 2, 3].map((currentTerm) => ({ currentTerm, peers: { voters: ['n1'] } }));
   for (const changes of all) session.save(changes);
-  session.note(event('arguments-changed'));
   for (const changes of all) changes.peers.voters.push('n2');
   await session.runDisk(1);
   for (const changes of all) Object.assign(changes, { currentTerm: 7, peers: 'changed' });
+  session.note(event('arguments-changed', { changes: shown(all[2]) }));
   await session.finishSaves();
   await scenario.restart(session, 'copy', { currentTerm: 3, peers: { voters: ['n1'] } });
 };

@@ -4,8 +4,7 @@
  */
 import type { Saved } from '@weekend/log-store';
 import type { Changes } from '@weekend/protocol';
-import { event } from '../check.ts';
-import { entry, tail } from '../save-sequences.ts';
+import { type Entry, entry, tail } from '../save-sequences.ts';
 import { type ScenarioStep, scenarios } from '../scenario.ts';
 import { restoresSaves } from './save-and-restore.ts';
 
@@ -45,15 +44,11 @@ function restartAfterEach(...saves: Changes<Saved>[]): ScenarioStep {
 /** The caller may change its list while the store is still writing. */
 const callerChangesList: ScenarioStep = async (scenario) => {
   const session = await scenario.open();
-  const log = [entry(1, 'a'), entry(1, 'b')];
-  session.save({ log: { from: 0, items: log } });
-  session.note(event('arguments-changed'));
-  log.push(entry(1, 'c'));
-  (log[0] as { term: number }).term = 9;
-  await session.finishSaves();
-  session.save({ log: { from: 2, items: log } });
-  session.note(event('arguments-changed'));
-  log.length = 0;
-  await session.finishSaves();
+  const items = [entry(1, 'a'), entry(1, 'b')];
+  await session.saveAndChange({ log: { from: 0, items } }, () => {
+    items.push(entry(1, 'c'));
+    (items[0] as Entry).term = 9;
+  });
+  await session.saveAndChange({ log: { from: 2, items } }, () => items.splice(0));
   await scenario.restart(session, 'copy');
 };

@@ -36,7 +36,7 @@ const topics = {
   },
   closed: {
     situation: 'The test closed the log and restarted the process.',
-    reason: 'because exactly the saves before `close` must be stored',
+    reason: 'because the log stores every save before `close`, and no save after it',
     hint: 'Does your code write every save that was called before `close`, and no later one?',
   },
   copy: {
@@ -60,12 +60,6 @@ const topics = {
     reason: 'because each log contains exactly its own saves',
     hint: 'Which of your variables is declared outside `open`? Both logs share such a variable.',
   },
-  opened: {
-    situation:
-      'After a crash, `open` returned the data in the store. Then the power failed, and the test called `open` again.',
-    reason: 'as in the first `open`. `open` may return only durable data, because the node acts on it',
-    hint: 'A killed process can leave unsynced data. Does `open` always sync before it returns, and fail if this sync fails?',
-  },
 };
 
 export type DataTopic = keyof typeof topics;
@@ -73,10 +67,8 @@ export type DataTopic = keyof typeof topics;
 /** Null stands for a value that does not exist. */
 export type Difference = { path: string; found: string | null; expected: string | null };
 
-const foundData = ({ path, found }: Difference): string =>
-  found === null
-    ? `\`open\` returned data without \`${path}\`.`
-    : `\`open\` returned data in which \`${path}\` is ${found}.`;
+const dataWith = (path: string, value: string | null): string =>
+  value === null ? `data without \`${path}\`` : `data in which \`${path}\` is ${value}`;
 
 const expectedData = ({ path, expected }: Difference): string =>
   `\`${path}\` ${expected === null ? 'does not exist' : `is ${expected}`}`;
@@ -94,16 +86,16 @@ export const mistakes = {
     hint: 'Which kind of value is there: a `Map`, a `Set`, a date? The saved data contained only what JSON can represent.',
   }),
   'open-failed': ({ error }: { error: string }) => ({
-    found: `The test opened the log. \`open\` failed with the error "${error}".`,
+    found: `The store contained only data that your code had written. But \`open\` failed with the error "${error}".`,
     expected:
-      '`open` succeeds, because the test damaged no durable data. A crash or a full disk can tear the last write, and `open` must ignore such a write.',
+      '`open` succeeds. `open` must be able to read whatever your saves leave in the store, also after a crash or a full disk.',
     hint: 'Find the key that causes this error in the events. Should `open` accept this key, or should `save` have written something else?',
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
-    found: `\`open\` tried to use an invalid value from the store, and failed with "${error}".`,
+    found: `\`open\` used a value from the store that was not valid. This caused the error "${error}".`,
     expected:
-      '`open` checks each value before it uses the value. It ignores a torn last write, and reports other damage with its own `Error`.',
-    hint: 'Do you verify a `checksum` of the whole text of every value before you parse it? Do you parse exactly the text that `save` encoded?',
+      '`open` detects the invalid value before it uses the value. If this is the last write, `open` ignores it. Otherwise, `open` throws its own `Error`.',
+    hint: 'Does `open` compare each whole value with its `checksum` before it parses the value?',
   }),
   'open-hangs': () => ({
     found: 'The store had finished all its work, but `open` was still waiting.',
@@ -133,14 +125,9 @@ export const mistakes = {
     hint: 'Which promise does `close` wait for? If a save has failed, this promise may be rejected too.',
   }),
   'close-hangs': () => ({
-    found: 'The test called `close`, and the store finished all its work. But `close` never resolved.',
-    expected: '`close` resolves when every earlier save has resolved or failed.',
-    hint: 'Which promise does `close` wait for? Is it also settled if a save has failed, or if there was none?',
-  }),
-  'repeated-close-hangs': () => ({
-    found: 'The test called `close` twice, and all saves resolved. But a call of `close` never resolved.',
-    expected: 'both calls of `close` resolve.',
-    hint: 'What is different for your code when `close` is called again?',
+    found: 'The store had finished all its work. But a call of `close` never resolved.',
+    expected: 'every call of `close` resolves when every earlier save has resolved or failed.',
+    hint: 'Which promise does `close` wait for? Is it also settled if a save has failed, or if `close` is called twice?',
   }),
   'closed-too-early': ({ save }: { save: number }) => ({
     found: `Save ${save} was still running. But a call of \`close\` already resolved.`,
@@ -165,17 +152,30 @@ export const mistakes = {
 
   // Data that is found when the log is opened
   'restored-data-differs': (values: Difference & { topic: DataTopic }) => {
-    const { situation, reason, hint } = { reason: 'because this is the result of the saves', ...topics[values.topic] };
-    return { found: `${situation} ${foundData(values)}`, expected: `${expectedData(values)}, ${reason}.`, hint };
+    const { situation, reason, hint } = {
+      reason: 'because `open` must return exactly what was saved',
+      ...topics[values.topic],
+    };
+    return {
+      found: `${situation} \`open\` returned ${dataWith(values.path, values.found)}.`,
+      expected: `${expectedData(values)}, ${reason}.`,
+      hint,
+    };
   },
+  'opened-data-changed': ({ path, found, expected }: Difference) => ({
+    found: `After a crash, \`open\` returned ${dataWith(path, expected)}. Then the power failed. The next \`open\` returned ${dataWith(path, found)}.`,
+    expected:
+      'both calls of `open` return the same data. `open` must make its data durable before it returns, because the node acts on this data.',
+    hint: 'A killed process can leave unsynced data. Does `open` always sync before it returns, and fail if this sync fails?',
+  }),
   'resolved-save-lost': (values: Difference & { save: number }) => ({
-    found: `Save ${values.save} resolved. Later, the process crashed and restarted. ${foundData(values)}`,
+    found: `Save ${values.save} resolved. Later, the process crashed and restarted. \`open\` returned ${dataWith(values.path, values.found)}.`,
     expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.`,
     hint: 'Is all data of a save written and synced before the save resolves? Can a later write destroy this data?',
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
-    found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. The data never had this value, before or after any save.`,
-    expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} as ${save === 0 ? 'before save 1' : `after save ${save}`}`).join(', or ')}. A save survives completely or not at all, and only together with all earlier saves.`,
+    found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. This data is not the result of complete saves.`,
+    expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} (the data ${save === 0 ? 'before save 1' : `after save ${save}`})`).join(' or ')}. A crash may lose the newest saves, but never only a part of a save.`,
     hint: 'A crash can keep some of your writes and lose the others. How does `open` notice that a part is missing?',
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
@@ -184,16 +184,16 @@ export const mistakes = {
     hint: 'Does your code still use an object after `open` has returned it?',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }: { restored: string; expected: string }) => ({
-    found: `The disk was full or broken during some saves. After the restart, \`open\` returned ${restored}.`,
+    found: `A call of \`store.batch\` failed. After the restart, \`open\` returned ${restored}.`,
     expected: `\`open\` returns ${expected}, the result of the saves that resolved. A save may resolve only if its data is durable.`,
     hint: 'Does a save fail if its `store.batch` fails? May a later save still resolve after that?',
   }),
 
   // Damaged data and a full disk
   'damage-accepted': ({ key, isMissing }: { key: string; isMissing: boolean }) => ({
-    found: `The test ${isMissing ? 'removed' : 'damaged the value of'} the key ${key}. This key was durable, and your code had written newer data after it. But \`open\` returned without an error.`,
+    found: `The test ${isMissing ? 'removed' : 'damaged the value of'} the key "${key}". This key was already durable before the last save. But \`open\` returned without an error.`,
     expected:
-      '`open` throws an `Error`, because saved data is lost. A crash can tear only the last write, so it cannot explain this damage.',
+      '`open` throws an `Error`, because durable data is lost. `open` may ignore damage only in the last write.',
     hint: isMissing
       ? 'How can `open` notice that a key is missing, at the start or in the middle?'
       : 'Does `open` compare every whole value with its `checksum`? What does it do if a value is wrong, and more keys follow?',
@@ -214,7 +214,7 @@ export const mistakes = {
     hint: 'Does your code delete or write something before it has checked all data?',
   }),
   'save-hangs-on-full-disk': ({ save }: { save: number }) => ({
-    found: `The disk was full or broken. Save ${save} never resolved and never failed.`,
+    found: `A call of \`store.batch\` failed. Save ${save} never resolved and never failed.`,
     expected: `save ${save} fails if its data cannot be written. Otherwise, its caller waits forever.`,
     hint: 'Some saves wait for a batch that fails. Which line of your code rejects their promises?',
   }),

@@ -58,17 +58,10 @@ const topics = {
     reason: 'ログには、そのログへの save だけがすべて入るからです',
     hint: '`open` の外で宣言している変数はどれですか。そのような変数は 2 つのログで共有されます。',
   },
-  opened: {
-    situation:
-      'クラッシュの後、`open` がストアのデータを返しました。その後に停電が起き、テストはもう一度 `open` を呼び出しました。',
-    reason:
-      '最初の `open` がそう返し、ノードはそれに基づいて動くからです。`open` が返してよいのは永続化されたデータだけです',
-    hint: '強制終了されたプロセスは、sync していないデータを残します。`open` は返る前に必ず sync し、その失敗時には失敗しますか。',
-  },
 };
 
-const foundData = ({ path, found }: Difference): string =>
-  `\`open\` は、\`${path}\` ${found === null ? 'のない' : `が ${found} の`}データを返しました。`;
+const dataWith = (path: string, value: string | null): string =>
+  `、\`${path}\` ${value === null ? 'のない' : `が ${value} の`}データ`;
 
 const expectedData = ({ path, expected }: Difference): string =>
   `\`${path}\` は${expected === null ? '存在しません' : ` ${expected} です`}。`;
@@ -86,15 +79,14 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'そこにあるのは `Map`、`Set`、日付のどれですか。保存したデータには、JSON で表せるものしかありませんでした。',
   }),
   'open-failed': ({ error }) => ({
-    found: `テストがログを開くと、\`open\` がエラー「${error}」で失敗しました。`,
-    expected:
-      'テストは永続化されたデータを壊していないので、`open` は成功します。クラッシュや容量不足で途中で切れた最後の書き込みは、無視します。',
+    found: `ストアには、あなたのコードが書いたデータしかありませんでした。しかし \`open\` はエラー「${error}」で失敗しました。`,
+    expected: '`open` は成功します。クラッシュや容量不足の後でも、save がストアに残したものを読めなければなりません。',
     hint: 'このエラーの原因のキーを出来事の中で探してください。`open` が受け入れるべきですか。それとも `save` が別のものを書くべきでしたか。',
   }),
   'invalid-value-used': ({ error }) => ({
-    found: `\`open\` はストアの不正な値を使おうとして、「${error}」で失敗しました。`,
+    found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error}」が起きました。`,
     expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
-    hint: 'どの値についても、解析する前に文字列全体の `checksum` を確認していますか。解析するのは、`save` が作った文字列そのものですか。',
+    hint: '`open` は、値を解析する前に、値の全体を `checksum` と比べていますか。',
   }),
   'open-hangs': () => ({
     found: 'ストアの処理はすべて終わりましたが、`open` が完了しません。',
@@ -126,12 +118,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'close-hangs': () => ({
     found: '実行中の save はありませんが、`close` が完了しません。',
     expected: 'それまでの save がすべて成功または失敗したら完了します。',
-    hint: '`close` はどのプロミスを待っていますか。save が失敗したときや、save が 1 つもなかったときにも完了しますか。',
-  }),
-  'repeated-close-hangs': () => ({
-    found: '`close` を複数回呼び出しましたが、完了しない呼び出しがありました。',
-    expected: 'ログがすでに閉じていても、どの呼び出しも完了します。',
-    hint: 'もう一度 `close` を呼び出すと、コードの中では何が変わりますか。',
+    hint: '`close` はどのプロミスを待っていますか。save が失敗したときや、`close` を 2 回呼んだときにも完了しますか。',
   }),
   'closed-too-early': ({ save }) => ({
     found: `save ${save} をまだ書き込んでいる間に、\`close\` が完了しました。`,
@@ -156,17 +143,30 @@ export const mistakes: MistakesTranslation<typeof en> = {
 
   // Data that is found when the log is opened
   'restored-data-differs': (values) => {
-    const { situation, reason, hint } = { reason: 'これが save の結果だからです', ...topics[values.topic] };
-    return { found: `${situation}${foundData(values)}`, expected: `${expectedData(values)}${reason}。`, hint };
+    const { situation, reason, hint } = {
+      reason: '`open` は保存された内容をそのまま返すからです',
+      ...topics[values.topic],
+    };
+    return {
+      found: `${situation}\`open\` は${dataWith(values.path, values.found)}を返しました。`,
+      expected: `${expectedData(values)}${reason}。`,
+      hint,
+    };
   },
+  'opened-data-changed': ({ path, found, expected }) => ({
+    found: `クラッシュの後、\`open\` は${dataWith(path, expected)}を返しました。その後に停電が起きました。次の \`open\` は${dataWith(path, found)}を返しました。`,
+    expected:
+      'どちらの `open` も同じデータを返します。ノードはそのデータに基づいて動くので、`open` は返る前にデータを永続化します。',
+    hint: '強制終了されたプロセスは、sync していないデータを残します。`open` は返る前に必ず sync し、その失敗時には失敗しますか。',
+  }),
   'resolved-save-lost': (values) => ({
-    found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。${foundData(values)}`,
+    found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。\`open\` は${dataWith(values.path, values.found)}を返しました。`,
     expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。`,
     hint: 'save が成功する前に、そのデータをすべて書いて sync していますか。後の書き込みがそのデータを壊しませんか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
-    found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。どの save の前後にも、データがこの値だったことはありません。`,
-    expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。save は全体が残るか、まったく残らないかのどちらかで、残るときは前の save もすべて残ります。`,
+    found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。これは、完全な save の結果ではありません。`,
+    expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。クラッシュで最新の save が失われてもかまいませんが、save の一部だけが失われてはいけません。`,
     hint: 'クラッシュでは、書き込みの一部だけが残ることがあります。一部が欠けていることを、`open` はどうやって見分けますか。',
   }),
   'returned-data-changed': ({ path }) => ({
@@ -175,16 +175,16 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`open` が返した後のオブジェクトを、コードの中でまだ使っていませんか。',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }) => ({
-    found: `一部の save の間、ディスクが満杯か故障していました。再起動後、\`open\` は ${restored} を返しました。`,
+    found: `\`store.batch\` の呼び出しが失敗しました。再起動後、\`open\` は ${restored} を返しました。`,
     expected: `成功した save の結果である ${expected} を返します。save が成功してよいのは、データが永続化されたときだけです。`,
     hint: '`store.batch` が失敗したとき、その save は失敗しますか。その後の save を成功させてもよいですか。',
   }),
 
   // Damaged data and a full disk
   'damage-accepted': ({ key, isMissing }) => ({
-    found: `テストはキー ${key} ${isMissing ? 'を削除しました' : 'の値を壊しました'}。このキーは永続化済みで、その後に新しいデータも書かれていました。しかし \`open\` はエラーなしで返りました。`,
+    found: `テストはキー「${key}」${isMissing ? 'を削除しました' : 'の値を壊しました'}。このキーは、最後の save より前に永続化されていました。しかし \`open\` はエラーなしで返りました。`,
     expected:
-      '保存したデータが失われているので、`open` は `Error` を投げます。クラッシュで切れるのは最後の書き込みだけなので、この破損はクラッシュでは起きません。',
+      '保存したデータが失われているので、`open` は `Error` を投げます。無視してよいのは、最後の書き込みの破損だけです。',
     hint: isMissing
       ? '先頭や途中のキーが欠けていることに、`open` はどうすれば気づけますか。'
       : '`open` は、どの値も全体を `checksum` と比べていますか。値が合わず、後ろにまだキーがあるとき、どうしますか。',
@@ -205,7 +205,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: 'すべてのデータを確認する前に、削除や書き込みをしていませんか。',
   }),
   'save-hangs-on-full-disk': ({ save }) => ({
-    found: `ディスクが満杯か故障していました。save ${save} は成功も失敗もしませんでした。`,
+    found: `\`store.batch\` の呼び出しが失敗しました。save ${save} は成功も失敗もしませんでした。`,
     expected: `データを書けないなら、save ${save} は失敗します。そうしないと、呼び出し元が待ち続けます。`,
     hint: '失敗するバッチを待っている save があります。それらのプロミスを失敗させるのは、コードのどの行ですか。',
   }),
