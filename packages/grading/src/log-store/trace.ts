@@ -19,14 +19,14 @@ export function formatTape(tape: readonly StoreEvent[], earlierSaves = 0, oldKey
     if (source.kind !== 'operation') return { ...formatEvent(source, tape, at, earlierSaves), source };
     const { operation, batch } = source;
     const { key } = operation;
-    const action = operation.type === 'del' ? 'deletes' : keys.has(key) ? 'overwrites' : 'writes';
+    const action = operation.type === 'del' ? 'deletes-key' : keys.has(key) ? 'overwrites-key' : 'writes-key';
     if (operation.type === 'put') keys.add(key);
     else keys.delete(key);
     const text = operation.type === 'put' ? `put ${key} = ${asText(operation.value)}` : `del ${key}`;
     // Batch 0 contains the operations of an earlier process that were not durable.
     if (batch === 0) return { notation: `unsynced: ${text}` };
     const sentence = event(isSyncedAtOnce(tape, at) ? 'key-synced' : 'key-unsynced', {
-      action: event(`${action}-key`, { key }),
+      action: event(action, { key }),
     });
     return { sentence, notation: `batch ${batch}: ${text}`, source };
   });
@@ -60,7 +60,10 @@ function formatEvent(source: OtherEvent, tape: readonly StoreEvent[], at: number
     case 'refused':
       return { sentence: event('open-rejects') };
     case 'failed':
-      return { sentence: event(`batch-fails-${source.code}`), notation: `batch ${source.batch}: ${source.code}` };
+      return {
+        sentence: event(source.code === 'EIO' ? 'batch-fails' : 'batch-fails-full'),
+        notation: `batch ${source.batch}: ${source.code}`,
+      };
     case 'synced': {
       const last = tape.slice(0, source.covers).findLast((each) => each.kind === 'operation');
       const isShown = last && !isSyncedAtOnce(tape, at - 1);

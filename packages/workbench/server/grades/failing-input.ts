@@ -68,7 +68,7 @@ function readRecords(lines: readonly string[]): FailingInput | undefined {
   const sides = lines.map((line) => {
     const { id } = decode(line);
     if (/^(open|save|close)-/.test(id)) return 'caller';
-    return /^(key-(un)?synced|(old-)?sync-ends|batch-fails-\w+)$/.test(id) ? 'disk' : 'between';
+    return /^(key-(un)?synced|(old-)?sync-ends|batch-fails(-full)?)$/.test(id) ? 'disk' : 'between';
   });
   return sides.includes('disk') ? { kind: 'records', sides } : undefined;
 }
