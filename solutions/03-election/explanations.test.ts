@@ -21,7 +21,7 @@ test('a second vote is explained by the first one, and the heartbeat that cleare
       state.votedFor = null;
     },
   });
-  expect(failure?.message).toContain('it already voted for n2 in this term');
+  expect(failure?.message).toContain('it already voted for n2 in term 5');
   expect(failure?.story.join('\n')).toMatch(/AppendEntries.*votedFor=null/);
 });
 

@@ -30,7 +30,7 @@ export class CheckFailed extends Error {
     this.mistake = mistake;
   }
 
-  /** Names the event that broke the rule: `throw failure(…).at(event)`. */
+  /** Names the event that broke the rule, or a message of the last handler call: `throw failure(…).at(event)`. */
   at(event: object): this {
     this.event = event;
     return this;

@@ -187,6 +187,13 @@ export function checkLeadsExactlyWith(
 ): void {
   const needed = Math.floor(size / 2) + 1;
   const { me, state } = node;
-  if (votes >= needed) check(isLeader(node), 'majority-ignored', { ...standing(state), votes, size, votedIn });
-  else check(!isLeader(node), 'leader-too-early', { node: me, term: state.currentTerm, votes, size, needed });
+  if (votes < needed)
+    check(!isLeader(node), 'leader-too-early', { node: me, term: state.currentTerm, votes, size, needed });
+  if (votes < needed || isLeader(node)) return;
+  const turns = eventsOf(node).filter((event) => event.kind === 'deliver' || event.kind === 'timer');
+  const asCandidate = turns.findLastIndex(
+    ({ state }) => state?.role.kind === 'candidate' && state.currentTerm === votedIn,
+  );
+  const gaveUp = turns[asCandidate + 1];
+  throw failure('majority-ignored', { ...standing(state), votes, size, votedIn }).at(gaveUp ?? node.lastEvent);
 }

@@ -9,7 +9,7 @@ import { check, failure } from './check.ts';
 import { describeAppend, firstDifference, formatLog } from './entries.ts';
 import { findWronglyApplied } from './recording-client.ts';
 import type { Node } from './test-nodes.ts';
-import type { WhyNotMatching } from './texts/followers.en.ts';
+import type { ElectionField, WhyNotMatching } from './texts/followers.en.ts';
 
 export type FollowerRule = 'answers' | 'log' | 'commit';
 
@@ -44,15 +44,16 @@ export class FollowerChecker {
     else if (!this.#skippedCommitted(message, before)) this.#accepted(message, before);
     const isOld = message.term < before.term;
     if (reason && !isOld) this.#explained(message, before);
-    const isKept = isOld ? electionBefore === electionData(this.node) : this.#follows(message, hasVotedForSender);
-    check(isKept, 'election-data-changed', { node: this.node.me, handler: 'onAppendEntries' });
+    const field = isOld ? changedElectionField(this.node, electionBefore) : this.#lost(message, hasVotedForSender);
+    checkElectionData(this.node, 'onAppendEntries', field);
   }
 
-  /** Returns whether the node follows the sender, runs its election timer, and has not lost a vote for the sender. */
-  #follows({ leaderId }: AppendEntries, hasVotedForSender: boolean): boolean {
+  /** Returns what is wrong unless the node follows the sender, runs its election timer, and keeps a vote for the sender. */
+  #lost({ leaderId }: AppendEntries, hasVotedForSender: boolean): ElectionField | undefined {
     const { state, disk, timers } = this.node;
-    if (hasVotedForSender && (state.votedFor !== leaderId || disk.votedFor !== leaderId)) return false;
-    return state.role.kind === 'follower' && state.role.leader === leaderId && timers.has('election');
+    if (hasVotedForSender && (state.votedFor !== leaderId || disk.votedFor !== leaderId)) return 'vote';
+    if (state.role.kind !== 'follower' || state.role.leader !== leaderId) return 'role';
+    return timers.has('election') ? undefined : 'timer';
   }
 
   /** Restarts the node with its saved data, and forgets up to which index the two logs match. */
@@ -112,7 +113,7 @@ export class FollowerChecker {
     const reply = replies.length > 0 ? ('refused' as const) : ('none' as const);
     const [append, log] = [describeAppend(message), formatLog(before.log)];
     const isAccepted = replies.some(({ success }) => success);
-    check(isAccepted, 'wrong-refusal', { node, log, append, reply, index: prevLogIndex });
+    check(isAccepted, 'wrong-refusal', { node, log, append, reply });
     if (this.#concern === 'answers') return;
     const expected = expectedLog(before.log, message);
     // An entry of this term comes from the same leader, so the two logs match up to there (§5.3, Log Matching).
@@ -143,13 +144,8 @@ export class FollowerChecker {
     const { me: node, state, disk } = this.node;
     const expected = message.prevLogIndex + message.entries.length;
     const most = Math.max(this.#verified.index, before.commit);
-    check(matchIndex >= expected && matchIndex <= most, 'wrong-match-index', {
-      node,
-      before: formatLog(before.log),
-      append: describeAppend(message),
-      found: matchIndex,
-      expected,
-    });
+    const values = { node, append: describeAppend(message), found: matchIndex, expected };
+    check(matchIndex >= expected && matchIndex <= most, 'wrong-match-index', values);
     const [log, saved] = [state.log.slice(0, matchIndex), (disk.log ?? []).slice(0, matchIndex)];
     check(findDifference(saved, log, 'log') === undefined, 'acknowledged-but-not-saved', {
       node,
@@ -202,9 +198,21 @@ export class FollowerChecker {
   }
 }
 
-/** Returns the data of stage 03 as a text, for comparison. */
-export const electionData = ({ state: { currentTerm, votedFor, role }, timers }: Node): string =>
-  [currentTerm, votedFor, role.kind === 'follower' ? role.leader : role.kind, timers.get('election')].join();
+/** Returns the data of stage 03, for comparison. */
+export const electionData = ({ state: { currentTerm: term, votedFor: vote, role }, timers }: Node) =>
+  Object.entries({
+    term,
+    vote,
+    role: role.kind === 'follower' ? role.leader : role.kind,
+    timer: timers.get('election'),
+  });
+
+export const changedElectionField = (node: Node, before: ReturnType<typeof electionData>) =>
+  electionData(node).find(([, value], i) => value !== before[i]?.[1])?.[0] as ElectionField | undefined;
+
+export function checkElectionData({ me: node }: Node, handler: string, field: ElectionField | undefined): void {
+  if (field) check(false, 'election-data-changed', { node, handler, field });
+}
 
 /** Returns the expected log, according to Figure 2, AppendEntries receiver 3 and 4. */
 export function expectedLog(log: readonly Entry[], { prevLogIndex, entries }: AppendEntries): readonly Entry[] {

@@ -12,6 +12,7 @@ import {
   type Term,
   termAt,
 } from '@weekend/raft';
+import type { CheckFailed } from '../check.ts';
 import { ofKind } from '../raft/messages.ts';
 import { check, failure } from './check.ts';
 import { CorrectFollower, type FollowerBehaviour } from './correct-followers.ts';
@@ -54,8 +55,10 @@ export class LeaderChecker {
   readonly node: Node;
   /** Messages that were sent but not delivered yet, the oldest first. */
   letters: PendingMessage[] = [];
-  /** The event of the last successful reply. */
+  /** The event of the last reply that acknowledged a new entry. */
   lastSuccess: object | undefined;
+  /** The event of the last heartbeat. */
+  lastHeartbeat: object = {};
   readonly #peers: readonly CorrectFollower[];
   readonly #concern: LeaderRule;
   readonly #term: Term;
@@ -66,6 +69,8 @@ export class LeaderChecker {
   #commitIndex: Index;
   /** The last entry that each peer has acknowledged to this leader. */
   readonly #acknowledged = new Map<Address, Index>();
+  /** The last message to each peer since the last heartbeat began. */
+  readonly #lastSent = new Map<Address, AppendEntries>();
 
   /**
    * `node` is the leader, and the messages of its last handler call are on their way. `commitIndex`: the leader's
@@ -103,7 +108,9 @@ export class LeaderChecker {
   /** Fires the leader's heartbeat timer. */
   heartbeat(): void {
     const { node } = this;
+    this.#lastSent.clear();
     check(node.fires('heartbeat'), 'no-heartbeat-timer', { node: node.me });
+    this.lastHeartbeat = node.lastEvent;
     this.#look();
   }
 
@@ -132,9 +139,10 @@ export class LeaderChecker {
   /** Delivers a reply to the leader. */
   reply(from: Address, message: AppendEntriesReply): void {
     const counts = message.success && message.term === this.#term && isLeader(this.node.state);
-    if (counts) this.#acknowledged.set(from, Math.max(this.#acknowledged.get(from) ?? 0, message.matchIndex));
+    const isNew = counts && message.matchIndex > (this.#acknowledged.get(from) ?? 0);
+    if (isNew) this.#acknowledged.set(from, message.matchIndex);
     this.node.hears(from, message);
-    if (counts) this.lastSuccess = this.node.lastEvent;
+    if (isNew) this.lastSuccess = this.node.lastEvent;
     this.#look();
   }
 
@@ -164,11 +172,13 @@ export class LeaderChecker {
     const { me: node, state } = this.node;
     const lagging = () => peers.find((peer) => !areEqualEntries(this.peer(peer).log, state.log));
     for (let round = 0; round < timeout && lagging() !== undefined; round++) this.round(peers);
-    const behind = lagging();
-    if (behind === undefined) return;
-    const follower = { name: behind, log: formatLog(this.peer(behind).log) };
-    const log = formatLog(state.log);
-    throw failure('follower-stays-behind', { node, term: this.#term, log, follower, heartbeats: timeout });
+    const follower = lagging();
+    if (follower === undefined) return;
+    const { index } = firstDifference(this.peer(follower).log, state.log);
+    const last = this.#lastSent.get(follower);
+    const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null };
+    const isRefused = last && last.prevLogIndex >= index;
+    throw failure('entry-never-sent', values).at(isRefused ? this.node.lastEvent : this.lastHeartbeat);
   }
 
   /** Checks that the leader soon sends only heartbeats, because the followers have all entries. It may first go through its log again. */
@@ -180,6 +190,13 @@ export class LeaderChecker {
     this.talk();
   }
 
+  /** Returns the nodes that the leader may count for this entry. */
+  holders(index: Index): Address[] {
+    const { me, state, peers, disk } = this.node;
+    const isSaved = findDifference(disk.log?.slice(0, index), state.log.slice(0, index), 'log') === undefined;
+    return [...(isSaved ? [me] : []), ...peers.filter((peer) => (this.#acknowledged.get(peer) ?? 0) >= index)];
+  }
+
   #look(): void {
     const { me: node, state, sent } = this.node;
     if (!isLeader(state)) return;
@@ -189,39 +206,37 @@ export class LeaderChecker {
     }
     for (const entry of state.log.slice(this.#log.length)) this.#log.push({ ...entry });
     for (const letter of ofKind('AppendEntries', sent)) {
-      this.#isTrue(letter);
+      const wrong = this.#findMistake(letter);
+      if (wrong) throw wrong.at(letter.message);
       this.letters.push(letter);
+      this.#lastSent.set(letter.to, letter.message);
     }
     if (this.#concern === 'commit') this.#commitIsTrue();
     this.#commitIndex = state.commitIndex;
   }
 
-  #isTrue(sent: PendingMessage): void {
+  #findMistake(sent: PendingMessage): CheckFailed | undefined {
     const { me, state, peers } = this.node;
     const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = sent.message;
+    const values = this.#describe(sent);
     const next = state.log.slice(prevLogIndex, prevLogIndex + entries.length);
-    const isPrevious = prevLogIndex >= 0 && prevLogTerm === termAt(state.log, prevLogIndex);
-    if (!peers.includes(sent.to)) throw failure('sent-to-no-peer', this.#describe(sent));
-    if (term !== this.#term || leaderId !== me) throw failure('wrong-sender', this.#describe(sent));
-    if (!isPrevious)
-      throw failure('wrong-previous-entry', {
-        ...this.#describe(sent),
-        expected: termAt(state.log, prevLogIndex) ?? null,
-      });
+    const expected = termAt(state.log, prevLogIndex) ?? null;
+    if (!peers.includes(sent.to)) return failure('sent-to-no-peer', values);
+    if (term !== this.#term || leaderId !== me) return failure('wrong-sender', values);
+    if (prevLogIndex < 0 || prevLogTerm !== expected) return failure('wrong-previous-entry', { ...values, expected });
     if (findDifference(entries, next, 'entries') !== undefined) {
       const difference = firstDifference(entries, next, prevLogIndex);
       const copied = state.log.findLastIndex(
         (entry) => !findDifference(entry, entries[difference.index - prevLogIndex - 1], ''),
       );
-      throw failure('wrong-entries', { ...this.#describe(sent), difference, copied: copied + 1 });
+      return failure('wrong-entries', { ...values, difference, copied: copied + 1 });
     }
-    if (leaderCommit < 0 || leaderCommit > state.commitIndex)
-      throw failure('wrong-leader-commit', { ...this.#describe(sent), commit: state.commitIndex });
+    if (leaderCommit >= 0 && leaderCommit <= state.commitIndex) return undefined;
+    return failure('wrong-leader-commit', { ...values, commit: state.commitIndex });
   }
 
   #describe({ to, message }: PendingMessage) {
-    const { me: node, state } = this.node;
-    return { node, term: this.#term, log: formatLog(state.log), to, append: describeAppend(message) };
+    return { node: this.node.me, term: this.#term, to, append: describeAppend(message) };
   }
 
   /**
@@ -229,7 +244,7 @@ export class LeaderChecker {
    * entry of its own term.
    */
   #commitIsTrue(): void {
-    const { me: node, state, peers, disk } = this.node;
+    const { me: node, state, peers } = this.node;
     const { commitIndex: index, log } = state;
     const term = this.#term;
     check(index >= this.#commitIndex, 'commit-index-decreased', { node, before: this.#commitIndex, after: index });
@@ -237,11 +252,7 @@ export class LeaderChecker {
     if (wrong) throw wrong;
     this.#applied = appliedBy(state);
     if (index === this.#commitIndex) return;
-    const isSaved = findDifference(disk.log?.slice(0, index), log.slice(0, index), 'log') === undefined;
-    const holders = [
-      ...(isSaved ? [node] : []),
-      ...peers.filter((peer) => (this.#acknowledged.get(peer) ?? 0) >= index),
-    ];
+    const holders = this.holders(index);
     const size = peers.length + 1;
     check(holders.length > size / 2, 'committed-without-majority', { node, term, size, index, holders });
     const entryTerm = termAt(log, index) ?? 0;

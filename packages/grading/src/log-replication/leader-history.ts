@@ -13,7 +13,7 @@ import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { CorrectFollower } from './correct-followers.ts';
 import { entriesBetween, entry, logOf } from './entries.ts';
-import { electionData } from './follower-checker.ts';
+import { changedElectionField, checkElectionData, electionData } from './follower-checker.ts';
 import { LeaderChecker } from './leader-checker.ts';
 import type { Node, TestNodes } from './test-nodes.ts';
 
@@ -99,7 +99,7 @@ class LeaderHistory {
     const late = random.pick([...this.#replies.slice(-2), { from: other.me, message: heartbeatRefused(term) }]);
     const before = electionData(n1);
     n1.hears(late.from, late.message);
-    check(before === electionData(n1), 'election-data-changed', { node: n1.me, handler: 'onAppendEntriesReply' });
+    checkElectionData(n1, 'onAppendEntriesReply', changedElectionField(n1, before));
     this.#leader = this.#leader.reelected(commitIndex);
   }
 

@@ -59,7 +59,11 @@ class Checked implements World<Raft> {
     const isValid = isValidMessage(message);
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
     if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
-    if (!isValid) throw failure('invalid-message', { kind: message.kind, json: formatValue(message) });
+    if (!isValid) {
+      const [negative, value = message] =
+        Object.entries(message).find(([, each]) => typeof each === 'number' && each < 0) ?? [];
+      throw failure('invalid-message', { kind: message.kind, json: formatValue(value), ...(negative && { negative }) });
+    }
     this.#world.send(to, message);
   }
 

@@ -5,30 +5,31 @@ import type { MistakeTexts } from './texts.ts';
 export const contract = {
   /** `field`: the first part of the result that differed. `places`: suspicious lines, such as ``election.ts:12 (`Math.random`)``. */
   'not-deterministic': ({ field, places }: { field: string; places: readonly string[] }) => ({
-    found: `Your handler gave two different results for the same event${field === '' ? '' : `: \`${field}\` differed`}.${places.length === 0 ? '' : ` Look at ${list(places)}.`}`,
-    expected: 'the same result each time, because the tests run each handler twice and compare.',
+    found: `The test ran your handler twice, with the same state and the same event. The two results differed${field && ` in \`${field}\``}.${places.length === 0 ? '' : ` Look at ${list(places)}.`}`,
+    expected: 'both runs give the same result, because a handler uses only `state`, its arguments and `world`.',
     rule: 'A handler uses only `state`, its arguments and `world`',
-    hint: 'Look for `Date`, `Math.random`, a variable outside the handlers, or one object that is stored in two places. Use `world.now`, `world.setTimer` and fields of `state` instead.',
+    hint: 'Look for `Date`, `Math.random`, a variable outside the handlers, or one object stored in two places. Use `world` and fields of `state` instead.',
   }),
   /** `path`: the position of the value, such as `state.role.votes`. */
   'not-plain-data': ({ path }: { path: string }) => ({
-    found: `\`${path}\` is not plain data.`,
-    expected: 'only objects, arrays, strings, numbers, booleans and null in the state, in saved data and in messages.',
+    found: `Your code put a value that is not plain data into \`${path}\`.`,
+    expected:
+      'the state, saved data and messages contain only plain data: objects, arrays, strings, numbers, booleans and null.',
     rule: 'State and messages are plain data',
     hint: 'A `Set` or a `Map` cannot be saved or sent. Which array or object can hold the same data?',
   }),
   'stored-twice': ({ first, second }: { first: string; second: string }) => ({
-    found: `\`${first}\` and \`${second}\` are the same object.`,
-    expected: 'two separate objects. Otherwise, a change to one also changes the other.',
+    found: `Your code stored the same object in \`${first}\` and in \`${second}\`.`,
+    expected: 'each field has its own object. Otherwise, a change to one field also changes the other.',
     rule: 'State and messages are plain data',
     hint: 'An assignment does not copy an object. Which line stores this object a second time?',
   }),
   /** `value` is written as JSON, `type` in the notation of TypeScript. */
   'wrong-type': ({ path, value, type }: { path: string; value: string; type: string }) => ({
-    found: `\`${path}\` is ${value}.`,
-    expected: `a value of the type \`${type}\`.`,
+    found: `Your code produced a value of the wrong type: \`${path}\` is ${value}.`,
+    expected: `\`${path}\` has the type \`${type}\`.`,
     rule: 'States and messages have the fields that their types define',
-    hint: 'Which line writes this field, and where does the value come from? Compare it with the expected type, field by field.',
+    hint: 'Which line writes this field, and where does the value come from?',
   }),
   'async-handler': ({ handler }: { handler: string }) => ({
     found: `\`${handler}\` returned a promise.`,
@@ -71,10 +72,10 @@ export const contract = {
       : 'What did your functions return, send or write to `state` just before?',
   }),
   'shared-between-nodes': ({ by, other, path }: { by: string; other: string; path: string }) => ({
-    found: `${by} handled an event, and \`${path}\` of ${other} changed.`,
-    expected: 'each node changes only its own state.',
+    found: `Your handler ran on ${by}. This also changed \`${path}\` on another node, ${other}.`,
+    expected: `a handler changes only the state of its own node. So ${by} and ${other} must not share an object.`,
     rule: 'A handler uses only `state`, its arguments and `world`',
-    hint: 'Do two nodes share one object? Look for a variable outside the handlers. Copy an object from a message before you store it.',
+    hint: 'Is an object from a variable outside the handlers, or from a message, stored in `state` without a copy?',
   }),
   /** Only stages with async functions have this mistake. `error`: the message. */
   'unhandled-rejection': ({ error, place }: { error: string; place?: string }) => ({

@@ -24,10 +24,10 @@ export const contract: MistakesTranslation<typeof en> = {
     hint: '代入では、オブジェクトはコピーされません。このオブジェクトを 2 か所目に入れているのはどの行ですか。',
   }),
   'wrong-type': ({ path, value, type }) => ({
-    found: `\`${path}\` が ${value} になっています。`,
+    found: `あなたのコードが作った値の型が違います。\`${path}\` が ${value} になっています。`,
     expected: `型 \`${type}\` の値です。`,
     rule: '状態とメッセージのフィールドは型のとおり',
-    hint: 'このフィールドに書き込んでいるのはどの行で、値はどこから来ますか。正しい型と、フィールドごとに比べてください。',
+    hint: 'このフィールドに書き込んでいるのはどの行で、値はどこから来ますか。',
   }),
   'async-handler': ({ handler }) => ({
     found: `\`${handler}\` がプロミスを返しました。`,
@@ -67,9 +67,9 @@ export const contract: MistakesTranslation<typeof en> = {
   }),
   'shared-between-nodes': ({ by, other, path }) => ({
     found: `${by} が出来事を処理すると、${other} の \`${path}\` が変わりました。`,
-    expected: '各ノードは、自分の状態だけを変更します。',
+    expected: `各ノードは、自分の状態だけを変更します。${by} と ${other} はオブジェクトを共有しません。`,
     rule: 'ハンドラーが使うのは `state`、引数、`world` だけ',
-    hint: '両方のノードが使っているのは、どのオブジェクトですか。ハンドラーの外の変数と、メッセージから状態に入れたオブジェクトを探してください。',
+    hint: 'ハンドラーの外の変数やメッセージのオブジェクトを、コピーせずに `state` に入れていませんか。',
   }),
   'unhandled-rejection': ({ error, place }) => ({
     found: `プロミスが「${error}」で失敗しましたが${place === undefined ? '' : `（${place}）`}、それを待っているコードがありませんでした。`,

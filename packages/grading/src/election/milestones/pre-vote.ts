@@ -150,7 +150,7 @@ const aLeaderComesFirst: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(five, { term: 4 });
   n1.fires('election');
   n1.hears('n2', heartbeat(4, 'n2'));
-  for (const peer of ['n3', 'n4', 'n5']) n1.hears(peer, preVoteReply(4, true));
+  for (const peer of ['n3', 'n4', 'n5']) if (n1.state.currentTerm === 4) n1.hears(peer, preVoteReply(4, true));
   check(asksStill(n1, 4), 'pre-vote-despite-leader', standing(n1.state));
 };
 

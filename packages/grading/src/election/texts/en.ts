@@ -68,7 +68,7 @@ export const en = {
       ],
     },
     'election-timer': {
-      title: 'The election timer restarts only when the paper says so',
+      title: 'The election timer restarts at the right events, with a random timeout',
       rule: 'Raft §5.2; Figure 2, Rules for Followers',
       hints: [
         'Read "Followers" in Figure 2. Which two events keep a follower from starting an election?',

@@ -66,7 +66,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'election-timer': {
-      title: '選挙タイマーの再開は論文の定める場合だけ',
+      title: '選挙タイマーは正しい出来事で、ランダムなタイムアウトで再開する',
       rule: 'Raft §5.2、図 2「Rules for Followers」',
       hints: [
         '図 2 の「Followers」を読んでください。フォロワーが選挙を始めずに待つのは、どの 2 つの場合ですか。',

@@ -1,66 +1,60 @@
 /** Mistakes with Pre-Vote, in English. */
 import { type Standing, standing } from '../../raft/texts/en.ts';
+import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const preVote = {
   'no-pre-vote': ({ node, to }: { node: string; to: string }) => ({
     found: `The election timer of ${node} fired, but ${node} sent no PreVote to ${to}.`,
-    expected: 'every other node receives a PreVote.',
+    expected: `${node} first sends a PreVote to every other node, before each election.`,
     hint: 'Every election begins with a PreVote, also the second one of a candidate. What does `onElectionTimeout` send?',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }: Standing & PreVoteCount) => ({
-    found: `In its latest round of PreVotes, ${found.node} received yes from ${votes - 1} of the ${size - 1} other nodes. Now it is ${standing(found)}.`,
-    expected: `the node stays in its term and waits for more replies. With its own vote, it has ${votes} of ${size} votes.`,
-    hint: 'Count PreVotes like votes. Which replies count, and when does the node discard them?',
+    found: `${preVotes(found.node, votes, size)} But ${found.node} is now ${standing(found)}.`,
+    expected: `${found.node} starts no election yet, because ${votes} of ${size} nodes are not a majority.`,
+    hint: 'Count pre-votes like votes. Which replies count, and when does the node forget them?',
   }),
   'pre-vote-majority-ignored': ({ votes, size, ...found }: Standing & PreVoteCount) => ({
-    found: `In its latest round of PreVotes, ${found.node} received yes from ${votes - 1} of the ${size - 1} other nodes, but is ${standing(found)}.`,
-    expected: `the node starts an election in the next term. With its own vote, it has ${votes} of ${size} votes.`,
-    hint: 'Count PreVotes like votes. Which replies count, and when does the node discard them?',
+    found: `${preVotes(found.node, votes, size)} But ${found.node} is ${standing(found)}.`,
+    expected: `${found.node} starts an election in the next term, because ${votes} of ${size} nodes are a majority.`,
+    hint: 'Count pre-votes like votes. Which replies count, and when does the node forget them?',
   }),
   'pre-vote-despite-leader': (found: Standing) => ({
-    found: `${found.node} sent PreVotes and then received a heartbeat. Late replies arrived, and now it is ${standing(found)}.`,
-    expected: 'the node follows the leader and ignores the replies.',
-    hint: 'Count PreVotes like votes. Which replies count, and when does the node discard them?',
+    found: `${found.node} asked for pre-votes. Then ${found.node} received a heartbeat from a leader. Then the pre-votes arrived, and ${found.node} became ${standing(found)}.`,
+    expected: `${found.node} ignores these pre-votes and stays a follower, because the cluster has a leader.`,
+    hint: 'When does the node forget that it asked for pre-votes?',
+    suspect: 'onPreVoteReply',
   }),
   'pre-vote-changed-state': ({ node, event, field }: { node: string; event: 'sent' | 'answered'; field: string }) => ({
-    found: `${node} ${event} a PreVote, and \`${field}\` changed.`,
-    expected: 'a PreVote changes neither the term nor the vote nor the log.',
+    found: `${node} changed its \`${field}\` when it ${event} a PreVote.`,
+    expected: `\`${field}\` stays the same, because a PreVote is only a question and not an election.`,
   }),
   'pre-vote-reply': ({ node, candidate, reason }: { node: string; candidate: string; reason: PreVoteReason }) => ({
-    found: `${node} answered the PreVote of ${candidate} with ${preVoteReasons[reason].expected === 'yes' ? 'no or not at all' : 'yes'}.`,
-    expected: `${preVoteReasons[reason].expected}, because ${preVoteReasons[reason].because}.`,
-    hint: 'Read §9.6 of Ongaro’s dissertation, "Preventing disruptions when a server rejoins the cluster". When does a node answer no?',
+    found: `${candidate} asked ${node} for a pre-vote. ${node} ${preVoteReasons[reason].isYes ? 'did not grant' : 'granted'} the pre-vote.`,
+    expected: `${node} ${preVoteReasons[reason].isYes ? 'grants the pre-vote' : 'refuses'}, because ${preVoteReasons[reason].because}.`,
+    hint: 'When does a node refuse a pre-vote? See §9.6 of the dissertation, and §5.4.1 of the paper for the logs.',
   }),
-  'leader-replaced': ({
-    leader,
-    term,
-    away,
-    now,
-  }: {
-    leader: string;
-    term: number;
-    away: string;
-    now: { leader: string; term: number };
-  }) => ({
+  'leader-replaced': ({ leader, term, away, now }: Leader & { away: string; now: Leader }) => ({
     found: `${leader} was the leader of term ${term}. ${away} lost its connection for a while, and now ${now.leader} is the leader of term ${now.term}.`,
     expected: `${leader} stays the leader, because a majority received its heartbeats all the time.`,
     hint: 'Read §9.6 of Ongaro’s dissertation, "Preventing disruptions when a server rejoins the cluster". When does a node answer no?',
   }),
 } satisfies MistakeTexts;
 
+type Leader = Values<'leader', 'term'>;
+
 /** `votes` includes the node's own vote. */
-interface PreVoteCount {
-  votes: number;
-  size: number;
-}
+type PreVoteCount = Values<never, 'votes' | 'size'>;
+
+const preVotes = (node: string, votes: number, size: number): string =>
+  `Since its timer last fired, ${node} has pre-votes from ${votes} of the ${size} nodes, including itself.`;
 
 const preVoteReasons = {
-  'would-vote': { expected: 'yes', because: 'the log is up to date and the node receives no heartbeats' },
-  'outdated-log': { expected: 'no', because: 'the log of the node is more up to date' },
-  'recent-heartbeat': { expected: 'no', because: 'the node received a heartbeat a moment ago' },
-  'silent-leader': { expected: 'yes', because: 'the node received no heartbeat for a full election timeout' },
-  'is-leader': { expected: 'no', because: 'the node is the leader' },
+  'would-vote': { isYes: true, because: 'it hears no leader and the candidate’s log is up to date' },
+  'outdated-log': { isYes: false, because: 'its own log is more up to date' },
+  'recent-heartbeat': { isYes: false, because: 'it received a heartbeat from its leader a moment ago' },
+  'silent-leader': { isYes: true, because: 'it received no heartbeat for a full election timeout' },
+  'is-leader': { isYes: false, because: 'it is the leader' },
 };
 
 export type PreVoteReason = keyof typeof preVoteReasons;

@@ -6,7 +6,7 @@ import type { preVote as en, PreVoteReason } from './pre-vote.en.ts';
 export const preVote: MistakesTranslation<typeof en> = {
   'no-pre-vote': ({ node, to }) => ({
     found: `${node} の選挙タイマーが切れましたが、${to} に PreVote を送っていません。`,
-    expected: 'ほかのすべてのノードに PreVote を送ります。',
+    expected: '選挙のたびに、まずほかのすべてのノードに PreVote を送ります。',
     hint: '候補者の 2 回目の選挙も、PreVote から始めます。`onElectionTimeout` は何を送っていますか。',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }) => ({
@@ -21,18 +21,19 @@ export const preVote: MistakesTranslation<typeof en> = {
   }),
   'pre-vote-despite-leader': (found) => ({
     found: `${found.node} は PreVote を送った後、ハートビートを受け取りました。その後で返信が届くと、${standing(found)}になりました。`,
-    expected: 'ノードはリーダーに従い、遅れた返信を無視します。',
-    hint: 'PreVote は票と同じように数えます。どの返信を数え、いつ捨てますか。',
+    expected: 'クラスターにはリーダーがいるので、ノードはこれらの返信を無視し、フォロワーのままです。',
+    hint: 'PreVote を送ったことを、ノードはいつ忘れますか。',
   }),
   'pre-vote-changed-state': ({ node, event, field }) => ({
     found: `${node} が${event === 'sent' ? ' PreVote を送った' : ' PreVote に返信した'}ときに、\`${field}\` が変わりました。`,
-    expected: 'PreVote では、タームも投票先もログも変わりません。',
+    expected: `PreVote は問い合わせであって選挙ではないので、\`${field}\` は変わりません。`,
   }),
   'pre-vote-reply': ({ node, candidate, reason }) => {
     const { isYes, because } = preVoteReasons[reason];
     return {
       found: `${candidate} の PreVote に、${node} は賛成し${isYes ? 'ませんでした' : 'ました'}。`,
       expected: `${isYes ? '賛成' : '反対'}します。${because}からです。`,
+      hint: 'ノードが PreVote に反対するのはどんなときですか。博士論文の §9.6 と、ログについては論文の §5.4.1 を読んでください。',
     };
   },
   'leader-replaced': ({ leader, term, away, now }) => ({

@@ -1,5 +1,6 @@
 /** Mistakes with crashes and random runs, in English. */
 import { type Standing, standing } from '../../raft/texts/en.ts';
+import type { Values } from '../../raft/texts/values.ts';
 import { list } from '../../texts/english.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
@@ -9,21 +10,11 @@ export const runs = {
     expected: `term ${before}, because the node had already sent messages in it.`,
   }),
   'no-leader': ({ ms, nodes, closest, timeouts }: NoLeader) => ({
-    found: `After ${ms} ms, the nodes do not follow one leader: ${standings(nodes)}. ${closestMoment(closest)}`,
-    expected: `all nodes follow one leader within ${timeouts} election timeouts.`,
+    found: `The cluster ran for ${ms / 1000} seconds. ${closestMoment(closest)} At the end, ${standings(nodes)}.`,
+    expected: `one node wins an election, and all other nodes follow it. The test waits for ${timeouts} election timeouts.`,
     rule: liveness,
   }),
-  'leader-lost': ({
-    leader,
-    term,
-    heartbeats,
-    nodes,
-  }: {
-    leader: string;
-    term: number;
-    heartbeats: number;
-    nodes: Standing[];
-  }) => ({
+  'leader-lost': ({ leader, term, heartbeats, nodes }: LeaderLost) => ({
     found: `${leader} was the leader of term ${term} in a healthy cluster. This changed within ${heartbeats} heartbeats: ${standings(nodes)}.`,
     expected: `${leader} stays the leader, because its heartbeats reach the other nodes.`,
     rule: liveness,
@@ -42,32 +33,24 @@ export const runs = {
     hintsOf: 'up-to-date-log',
   }),
   'term-decreased': ({ node, newer, term, kind }: { node: string; newer: number; term: number; kind: string }) => ({
-    found: `${node} had already seen term ${newer}, and then sent a message of term ${term} (${kind}).`,
-    expected: 'a node that sees a newer term moves to it and never goes back.',
+    found: `${node} had seen term ${newer}. Then ${node} sent a ${kind} with the older term ${term}.`,
+    expected: `the message has at least term ${newer}, because a node always moves to the newest term that it has seen.`,
     rule: 'Raft §5.1: terms only increase',
-    hint: 'Find the message with the newer term in the events. Which of your handlers saw it, and what did it do with `currentTerm`?',
+    hint: 'Which of your handlers saw the newer term? What did it do with `currentTerm`?',
   }),
 } satisfies MistakeTexts;
 
 const liveness = 'Raft §5.2, §5.6: the cluster elects a leader and keeps it';
 
 /** The moment at which the largest number of nodes followed the same leader. */
-interface ClosestMoment {
-  ms: number;
-  leader: string;
-  term: number;
-  followers: string[];
-}
+type ClosestMoment = Values<'leader', 'ms' | 'term'> & { followers: string[] };
 
-export interface NoLeader {
-  ms: number;
-  nodes: Standing[];
-  closest: ClosestMoment | null;
-  timeouts: number;
-}
+export type NoLeader = Values<never, 'ms' | 'timeouts'> & { nodes: Standing[]; closest: ClosestMoment | null };
+
+type LeaderLost = Values<'leader', 'term' | 'heartbeats'> & { nodes: Standing[] };
 
 function closestMoment(closest: ClosestMoment | null): string {
-  if (!closest) return 'No node was the leader during this time.';
+  if (!closest) return 'No node ever became the leader.';
   const { ms, leader, term, followers } = closest;
   const support = followers.length === 0 ? 'had no followers' : `only ${list(followers)} followed`;
   return `At ${ms} ms, ${leader} was the leader of term ${term}, but ${support}.`;

@@ -12,7 +12,7 @@ export const runs: MistakesTranslation<typeof en> = {
     expected: `すでにターム ${before} でメッセージを送っているので、ターム ${before} で再起動します。`,
   }),
   'no-leader': ({ ms, nodes, closest, timeouts }) => ({
-    found: `${ms} ms 経っても、すべてのノードが従うリーダーがいません（${standings(nodes)}）。${closestMoment(closest)}`,
+    found: `クラスターを ${ms / 1000} 秒間動かしました。${closestMoment(closest)}最後の状態は、${standings(nodes)}です。`,
     expected: `選挙タイムアウト ${timeouts} 回分の時間のうちに、すべてのノードが 1 人のリーダーに従います。`,
     rule: liveness,
   }),
@@ -36,7 +36,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `${node} はすでにターム ${newer} を見ていましたが、その後でターム ${term} のメッセージ（${kind}）を送りました。`,
     expected: 'より新しいタームを見たノードはそのタームに移り、古いタームには戻りません。',
     rule: 'Raft §5.1：タームは増えるだけ',
-    hint: 'より新しいタームのメッセージを探してください。どのハンドラーが受け取り、`currentTerm` をどうしましたか。',
+    hint: 'より新しいタームを受け取ったのはどのハンドラーですか。`currentTerm` をどうしましたか。',
   }),
 };
 

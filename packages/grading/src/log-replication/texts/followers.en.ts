@@ -5,82 +5,58 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 
 export const followers = {
   'no-reply': ({ node, append }: OnAppend) => ({
-    found: `${node} did not reply to ${describe(append)}.`,
-    expected: 'a refusal, so that the leader learns that the logs differ.',
+    found: `${received(node, append)}. The message does not match the log of ${node}, and ${node} sent no reply.`,
+    expected: `${node} replies with \`success: false\`, so that the leader learns that the logs differ.`,
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
     onlyIn: 'consistency-check',
   }),
-  'election-data-changed': ({ node, handler }: { node: string; handler: string }) => ({
-    found: `\`${handler}\` changed the election timer, role, term or vote of ${node}.`,
-    expected: 'log replication changes none of them.',
-    hint: 'Stage 03 handles the election timer, `role`, `currentTerm` and `votedFor`. Which of them does your code change or save?',
+  'election-data-changed': ({ node, handler, field }: Values<'node' | 'handler'> & { field?: ElectionField }) => ({
+    found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.`,
+    expected:
+      'your code leaves this to the election of stage 03. Log replication changes no role, term, vote or election timer.',
+    hint: 'Which of your lines changes or saves this value?',
     ...(handler === 'onAppendEntries' && { onlyIn: 'consistency-check' }),
   }),
-  'wrong-success': ({ node, log, append, reason }: OnAppend & { log: string; reason: WhyNotMatching }) => ({
-    found: `${node} had the log terms ${log} and accepted ${describe(append)}.`,
-    expected: `a refusal, because ${whyNot(reason)}.`,
+  'wrong-success': ({ node, log, append, reason }: OnAppend<'log'> & { reason: WhyNotMatching }) => ({
+    found: `${had(node, log)} ${received(node, append)}, with ${position(append, reason)}. ${node} accepted the message.`,
+    expected: `${node} refuses, because ${whyNot(reason)}.`,
     hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
     hintsOf: 'consistency-check',
     instead: `${node} refuses`,
   }),
-  'wrong-refusal': ({
-    node,
-    log,
-    append,
-    reply,
-    index,
-  }: OnAppend & { log: string; reply: 'refused' | 'none'; index: number }) => ({
-    found: `${node} had the log terms ${log} and ${reply === 'refused' ? 'refused' : 'did not reply to'} ${describe(append)}.`,
-    expected: `success, because ${index === 0 ? '`prevLogIndex` 0 matches every log' : `its entry ${index} has the term \`prevLogTerm\` (${append.prevLogTerm})`}.`,
-    hint: 'Steps 1 and 2 of the receiver in Figure 2 name the only reasons to refuse. Which condition does your code use? Does it change the log before this check?',
+  'wrong-refusal': ({ node, log, append, reply }: OnAppend<'log'> & { reply: 'refused' | 'none' }) => ({
+    found: `${had(node, log)} ${received(node, append)}, with ${position(append)}. ${node} ${reply === 'refused' ? 'refused the message' : 'sent no reply'}.`,
+    expected: `${node} accepts, because ${append.prevLogIndex === 0 ? '`prevLogIndex` 0 matches every log' : `its entry ${append.prevLogIndex} has term ${append.prevLogTerm}`}.`,
+    hint: 'Steps 1 and 2 of the receiver in Figure 2 name the only reasons to refuse. What does your code do before and in these checks?',
     hintsOf: 'consistency-check',
     instead: `${node} accepts`,
   }),
-  'refusal-changed-log': ({ node, append, before, after }: OnAppend & { before: string; after: string }) => ({
-    found: `${node} refused ${describe(append)}. Its log terms changed from ${before} to ${after}.`,
+  'refusal-changed-log': ({ node, append, before, after }: OnAppend<'before' | 'after'>) => ({
+    found: `${had(node, before)} ${received(node, append)}, and had to refuse the message. But now ${node} has ${terms(after)}.`,
     expected:
-      'the log stays the same. The follower may only delete an entry that conflicts with the current leader, and all later entries.',
+      'the log stays the same. A follower deletes entries only from the first one that conflicts with the current leader’s log.',
     hint: 'Do you change the log before both checks have passed, or continue after a refusal?',
   }),
-  'wrong-log': ({
-    node,
-    before,
-    append,
-    log,
-    expected,
-    difference,
-  }: OnAppend & { before: string; log: string; expected: string; difference: Difference }) => ({
-    found: `${node} had the log terms ${before} and received ${describe(append)}. Now the terms are ${log}.`,
-    expected: `${expected}. ${differs(difference)}.`,
+  'wrong-log': ({ node, before, append, log, expected, difference }: WrongLog) => ({
+    found: `${had(node, before)} ${received(node, append)}. Now ${node} has ${terms(log)}.`,
+    expected: `${node} has ${terms(expected)}. ${differs(difference, append)}.`,
     hint: 'Read steps 3 and 4 of the receiver in Figure 2. Which entries does a follower keep, delete and append?',
     hintsOf: 'appends-what-is-new',
   }),
-  'wrong-match-index': ({
-    node,
-    before,
-    append,
-    found,
-    expected,
-  }: OnAppend & { before: string; found: number; expected: number }) => ({
-    found: `${node} accepted ${describe(append)}, and replied with \`matchIndex\` ${found}. Its log terms before were ${before}.`,
-    expected: `\`matchIndex\` ${expected}, because this message shows that the two logs agree up to this index.`,
+  'wrong-match-index': ({ node, append, found, expected }: OnAppend<never, 'found' | 'expected'>) => ({
+    found: `${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex}. ${node} accepted the message and replied with \`matchIndex\` ${found}.`,
+    expected: `\`matchIndex\` is ${expected}, because this message confirms ${expected === 0 ? 'no entry' : `the log up to entry ${expected}, and no further`}.`,
     hint: '`matchIndex` is the index of the last entry that this message confirms. How do you compute it from `prevLogIndex` and `entries`?',
-    instead: `accepted up to entry ${expected}`,
+    instead: `the reply has \`matchIndex\` ${expected}`,
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
-    found: `${node} acknowledged the entries up to ${index}, with the terms ${log}. But its disk has ${saved === log ? 'other commands' : `the terms ${saved}`}.`,
-    expected: 'the entries are saved before the reply, so that a crash cannot undo them.',
+    found: `${node} accepted the entries up to entry ${index}, and now has ${terms(log)} up to there. But its disk has ${saved === log ? 'other commands in these entries' : terms(saved)}.`,
+    expected: `${node} saves the entries in the same handler that replies. Otherwise, a crash loses entries that the leader counts on.`,
     hint: 'After a crash, a node has only the log that it saved. Do you pass the result of `replaceAfter` to `world.save`?',
   }),
-  'wrong-commit-index': ({
-    node,
-    before,
-    append,
-    found,
-    expected,
-  }: OnAppend & { before: { log: string; commit: number }; found: number; expected: number }) => ({
-    found: `${node} had the log terms ${before.log} and \`commitIndex\` ${before.commit}, and received ${describe(append)} with \`leaderCommit\` ${append.leaderCommit}. Its \`commitIndex\` is now ${found}.`,
-    expected: `\`commitIndex\` is ${expected}.`,
+  'wrong-commit-index': ({ node, before, append, found, expected }: WrongCommitIndex) => ({
+    found: `${node} had ${terms(before.log)} and \`commitIndex\` ${before.commit}. ${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex} and \`leaderCommit\` ${append.leaderCommit}. Now its \`commitIndex\` is ${found}.`,
+    expected: `\`commitIndex\` is ${expected}, because ${whyCommitIndex(append, expected)}.`,
     hint: 'Read step 5 of the receiver in Figure 2. For which messages does it run, and which two numbers does it compare?',
     hintsOf: 'follower-commits',
     ...(found < expected && { onlyIn: 'follower-commits' }),
@@ -93,16 +69,14 @@ export const followers = {
     hintsOf: 'follower-commits',
   }),
   'entries-not-applied': ({ node, commit, applied }: { node: string; commit: number; applied: number }) => ({
-    found: `${node} committed entries up to index ${commit}, but applied only ${applied}.`,
-    expected:
-      'every committed entry is applied. The framework does this and counts in `state.lastApplied`, so do not change that field.',
+    found: `The \`commitIndex\` of ${node} is ${commit}, but the framework applied only ${applied} entries on ${node}.`,
+    expected: `every committed entry is applied. ${lastAppliedRule}`,
     rule: 'Figure 2, Rules for All Servers',
     hint: 'Which of your lines changes `state.lastApplied`?',
   }),
   'applied-out-of-order': ({ node, position, index }: { node: string; position: number; index: number }) => ({
-    found: `${node} applied entry ${index} in place of entry ${position}.`,
-    expected:
-      'each committed entry is applied once, in the order of the log. The framework does this and counts in `state.lastApplied`, so do not change that field.',
+    found: `${node} had to apply entry ${position} next, but applied entry ${index}.`,
+    expected: `each committed entry is applied once, in order. ${lastAppliedRule}`,
     rule: 'Figure 2, Rules for All Servers',
     hint: 'Which of your lines changes `state.lastApplied`?',
   }),
@@ -117,33 +91,22 @@ export const followers = {
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
   }),
   'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
-    found: `${node} replied to ${to} with term ${term}, but is in term ${current}.`,
-    expected: `term ${current}, because a reply contains the current term of its sender.`,
+    found: `${node} is in term ${current}. But its reply to ${to} has \`term\` ${term}.`,
+    expected: `\`term\` is ${current}, because a reply always has the current term of its sender.`,
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
     onlyIn: 'consistency-check',
+    instead: `the reply has term ${current}`,
   }),
-  'conflict-not-before': ({
-    node,
-    log,
-    append,
-    index,
-    most,
-  }: OnAppend & { log: string; index: number; most: number }) => ({
-    found: `${node} had the log terms ${log} and refused ${describe(append)} with \`conflict.index\` ${index}.`,
-    expected: `an index from 1 to ${most}. Otherwise the leader sends the same message again.`,
+  'conflict-not-before': ({ node, append, index, most }: OnAppend<never, 'index' | 'most'>) => ({
+    found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused and replied with \`conflict.index\` ${index}.`,
+    expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}. The leader sends entries from this index next, so it must be at least 1 and at most \`prevLogIndex\`.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
     onlyIn: 'consistency-check',
   }),
-  'conflict-with-wrong-term': ({
-    node,
-    log,
-    append,
-    term,
-    expected,
-  }: OnAppend & { log: string; term: number; expected: number | null }) => ({
-    found: `${node} had the log terms ${log} and refused ${describe(append)} with \`conflict.term\` ${term}.`,
-    expected: `${expected}, the term of its own entry at that index.`,
+  'conflict-with-wrong-term': ({ node, log, append, term, expected }: WrongConflictTerm) => ({
+    found: `${had(node, log)} ${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex}. ${node} refused and replied with \`conflict.term\` ${term}.`,
+    expected: `\`conflict.term\` is ${expected}, because ${node} has ${expected === null ? 'no entry' : 'this term'} at index ${append.prevLogIndex}.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
     onlyIn: 'consistency-check',
@@ -154,16 +117,21 @@ export const followers = {
 export type Append = Values<'from', 'term' | 'prevLogIndex' | 'prevLogTerm' | 'count' | 'leaderCommit'>;
 
 /** The first index at which two logs differ, and the terms there. Null stands for a missing entry. */
-export interface Difference {
-  index: number;
-  found: number | null;
-  expected: number | null;
-}
+export type Difference = { index: number } & Record<'found' | 'expected', number | null>;
 
-interface OnAppend {
-  node: string;
-  append: Append;
-}
+type OnAppend<S extends string = never, N extends string = never> = Values<'node' | S, N> & { append: Append };
+
+type WrongLog = OnAppend<'before' | 'log' | 'expected'> & { difference: Difference };
+
+type WrongCommitIndex = OnAppend<never, 'found' | 'expected'> & { before: Values<'log', 'commit'> };
+
+type WrongConflictTerm = OnAppend<'log', 'term'> & { expected: number | null };
+
+const electionFields = { term: 'the term', vote: 'the vote', role: 'the role', timer: 'the election timer' };
+
+export type ElectionField = keyof typeof electionFields;
+
+const lastAppliedRule = 'The framework uses `state.lastApplied` for this, so your code must not change that field.';
 
 /** Returns, for example, `entries 3 to 4`. */
 export const content = ({ prevLogIndex, count }: Append): string =>
@@ -173,14 +141,28 @@ export const content = ({ prevLogIndex, count }: Append): string =>
       ? `entry ${prevLogIndex + 1}`
       : `entries ${prevLogIndex + 1} to ${prevLogIndex + count}`;
 
-const describe = (append: Append): string => `${content(append)} from ${append.from}`;
+export const terms = (log: string): string => (log === '[]' ? 'an empty log' : `the log terms ${log}`);
 
-function differs({ index, found, expected }: Difference): string {
-  if (found === null) return `Entry ${index} is missing`;
-  if (expected === null) return `Entry ${index} must not be there`;
-  return found === expected
-    ? `Entry ${index} has the wrong command`
-    : `Entry ${index} must have term ${expected}, not ${found}`;
+const had = (node: string, log: string): string => `The follower ${node} had ${terms(log)}.`;
+
+const received = (node: string, append: Append): string => `${node} received ${content(append)} from ${append.from}`;
+
+/** Returns the fields of the message that decide whether a follower accepts it. */
+export const position = ({ term, prevLogIndex, prevLogTerm }: Append, reason?: WhyNotMatching): string =>
+  reason?.kind === 'old-term' ? `\`term\` ${term}` : `\`prevLogIndex\` ${prevLogIndex}, \`prevLogTerm\` ${prevLogTerm}`;
+
+function differs({ index, expected }: Difference, { prevLogIndex, count }: Append): string {
+  if (expected === null)
+    return `The log ends before index ${index}. No entry stays behind a conflict or is added twice`;
+  return index > prevLogIndex && index <= prevLogIndex + count
+    ? `Entry ${index} must be the entry that the leader sent for index ${index}, with term ${expected}`
+    : `Entry ${index} stays as it was, because nothing in the message conflicts with it`;
+}
+
+function whyCommitIndex({ prevLogIndex, count, leaderCommit }: Append, expected: number): string {
+  if (leaderCommit <= expected) return 'the leader has committed the entries up to this index';
+  if (prevLogIndex + count > expected) return 'a message that the follower must refuse commits nothing';
+  return `this message confirms the log only up to index ${prevLogIndex + count}. Later entries may differ from the leader’s`;
 }
 
 export type WhyNotMatching =
@@ -191,11 +173,11 @@ export type WhyNotMatching =
 function whyNot(reason: WhyNotMatching): string {
   switch (reason.kind) {
     case 'old-term':
-      return `term ${reason.term} is over and the follower is in term ${reason.current}`;
+      return `it is already in term ${reason.current}`;
     case 'no-entry':
-      return `\`prevLogIndex\` is ${reason.index}, and its log has no such entry`;
+      return `its log has no entry ${reason.index}`;
     case 'other-term':
-      return `its entry ${reason.index} has term ${reason.term}, but \`prevLogTerm\` is ${reason.expected}`;
+      return `its entry ${reason.index} has term ${reason.term}, not term ${reason.expected}`;
     default:
       return reason satisfies never;
   }

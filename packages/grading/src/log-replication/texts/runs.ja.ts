@@ -21,7 +21,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `ハートビート ${heartbeats} 回の間ネットワークは正常で、クライアントのコマンドも届きました。しかし、ログ全体を適用したのは${applied.length === 0 ? ' 0 台' : ` ${list(applied)} だけ`}です（${states(nodes)}）。`,
     expected: '安定したリーダーのログ全体を、すべてのノードがコミットして適用します。',
     rule: liveness,
-    hint: '遅れているフォロワーの `nextIndex` と `matchIndex` を追ってください。最初の値は何で、返信のたびにどう変わり、その後どのエントリを送りますか。',
+    hint: '遅れているフォロワーの `nextIndex` を追ってください。返信のたびにどう変わり、その後どのエントリを送りますか。',
   }),
   'too-many-entries': ({ size, entries, most }) => ({
     found: `${size} ノードのリーダーは、${most === 0 ? 'すべてのフォロワーにログ全体が届いた後で' : '重複を含めて'} ${entries} 個のエントリを送りました。`,
@@ -29,7 +29,7 @@ export const runs: MistakesTranslation<typeof en> = {
   }),
   'too-many-messages': ({ size, messages, most }) => ({
     found: `${size} ノードのリーダーは、AppendEntries を ${messages} 通送りました。`,
-    expected: `多くても ${most} 通です。`,
+    expected: `多くても ${most} 通です。送る必要があるのは、ハートビートのときと、フォロワーに足りないものがあるときだけです。`,
     hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
   }),
   'whole-log-saved': ({ node, saved }) => ({
@@ -40,7 +40,7 @@ export const runs: MistakesTranslation<typeof en> = {
   'slow-backtracking': ({ behind, requests, index, most }) => ({
     found: `n2 は ${behind} エントリ遅れています。リーダーの n1 は AppendEntries を ${requests} 通送り、インデックス ${index} まで戻りました。`,
     expected: `最後に一致するエントリを、多くても ${most} 通で見つけます。`,
-    hint: '出来事の `prevLogIndex` を追ってください。拒否のたびにどれだけ戻り、何がそれを制限していますか。大きく戻る方法は §5.3 の最後にあります。',
+    hint: '拒否のたびに `nextIndex` はどれだけ戻り、何がそれを制限していますか。大きく戻る方法は §5.3 の最後にあります。',
   }),
   'entries-missing': ({ agreed, received, all }) => ({
     found: `リーダーの n1 は、インデックス ${agreed} まで n2 とログが一致することを確かめました。1 分後、n2 にあるのは ${all} エントリのうち ${received} 個です。`,
