@@ -3,29 +3,24 @@
  * until a node is, for example, a candidate. A node may also send PreVotes first, repeat its requests or wait longer after each
  * timeout.
  */
-import { type Address, checkHandlers, type Protocol, type Trace } from '@weekend/protocol';
+
+import type { Address, Trace } from '@weekend/protocol';
 import type { Election, Raft } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { standing } from '../raft/check.ts';
 import { formatElectionRun } from '../raft/format-run.ts';
 import { ofKind, preVoteReply, vote } from '../raft/messages.ts';
+import { RaftTestNodes, type Start } from '../raft/test-nodes.ts';
 import { type RandomScenario, runScenarios, Scenario } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
-import type { RandomChoices, TestNode } from '../test-node.ts';
+import type { TestNode } from '../test-node.ts';
 import { check, failure } from './check.ts';
 import { electionNode, logOf } from './node.ts';
 import type { LeaderEvent } from './texts/elections.en.ts';
 
 export type Node = TestNode<Raft>;
 
-export interface Start {
-  term?: number;
-  votedFor?: Address | null;
-  /** The terms of the log entries. */
-  log?: readonly number[];
-  randomChoices?: RandomChoices;
-}
-
+/** Only every fifth random scenario checks the handlers. */
 const inspectEvery = 5;
 
 export type ElectionScenario = (testNodes: TestNodes) => void;
@@ -36,45 +31,23 @@ export function runElectionScenarios(
   needed: readonly (keyof Election)[],
   acts: readonly (ElectionScenario | RandomScenario<TestNodes>)[],
 ): RuleViolation | undefined {
-  const written = ignoreUnwrittenHandlers(stage, needed, ['disregards']);
-  // Running each handler twice takes most of the time, so only some of the random scenarios do it.
-  const sampled = acts.map((each) =>
-    typeof each === 'function' || each.seed % inspectEvery === 1
-      ? each
-      : {
-          ...each,
-          act: (testNodes: TestNodes, events: readonly number[]) => each.act(testNodes.withoutHandlerChecks(), events),
-        },
-  );
-  return runScenarios<Raft, TestNodes>(formatElectionRun, sampled, (scenario) => new TestNodes(scenario, written));
+  const protocol = electionNode(ignoreUnwrittenHandlers(stage, needed, ['disregards']));
+  const sampled = acts.map((each) => {
+    if (typeof each === 'function' || each.seed % inspectEvery === 1) return each;
+    const act: typeof each.act = (nodes, events) => each.act(Object.assign(nodes, { checksHandlers: false }), events);
+    return { ...each, act };
+  });
+  return runScenarios<Raft, TestNodes>(formatElectionRun, sampled, (scenario) => new TestNodes(scenario, protocol));
 }
 
-export class TestNodes {
-  readonly #scene: Scenario<Raft>;
-  readonly #protocol: Protocol<Raft>;
-  readonly #stage: Election;
+export class TestNodes extends RaftTestNodes {
+  protected readonly logOf = logOf;
 
-  constructor(scenario: Scenario<Raft>, stage: Election, isChecked = true) {
-    this.#scene = scenario;
-    this.#stage = stage;
-    this.#protocol = isChecked ? checkHandlers(electionNode(stage)) : electionNode(stage);
-  }
-
-  withoutHandlerChecks(): TestNodes {
-    return new TestNodes(this.#scene, this.#stage, false);
-  }
-
-  /** Returns a node that has just started with this saved state. The first name is its own. */
-  follower(
-    [me, ...peers]: readonly Address[],
-    { term = 0, votedFor = null, log = [], randomChoices }: Start = {},
-  ): Node {
-    if (me === undefined) throw new Error('Cannot create a test node without a name');
-    const disk = { currentTerm: term, votedFor, log: logOf(log) };
-    const { trace } = this.#scene;
-    const start = trace.length;
-    const node = this.#scene.actor(this.#protocol, { me, peers, disk, ...(randomChoices && { randomChoices }) });
-    histories.set(node, () => trace.slice(start));
+  override follower(names: readonly Address[], start?: Start): Node {
+    const { trace } = this.scenario;
+    const first = trace.length;
+    const node = super.follower(names, start);
+    histories.set(node, () => trace.slice(first));
     return node;
   }
 
@@ -97,7 +70,7 @@ export class TestNodes {
    * built as in Figure 2.
    */
   already(role: 'candidate' | 'leader', names: readonly Address[], start: Start = {}): Node {
-    const trial = new TestNodes(new Scenario<Raft>(), this.#stage);
+    const trial = new TestNodes(new Scenario<Raft>(), this.protocol);
     try {
       trial[role](names, start);
     } catch {

@@ -1,9 +1,14 @@
 /** §5.2: checks for one node which events restart its election timer. The node may have any history. */
+
 import { heartbeatInterval } from '@weekend/raft';
-import { emptyLog, heartbeat, ofKind, refusal, requestVote } from '../raft/messages.ts';
+import { Random } from '@weekend/simulator';
+import { emptyLog, heartbeat, heartbeatRefused, names, ofKind, refusal, requestVote } from '../raft/messages.ts';
+import { randomScenarios } from '../raft/random-runs.ts';
+import type { RandomScenario } from '../scenario.ts';
+import type { RandomOptions } from '../suite.ts';
 import { check, failure } from './check.ts';
 import { startsElectionWithin, timeout } from './election-timeouts.ts';
-import { makeCandidate, makeLeader, type Node, stillLeads } from './test-nodes.ts';
+import { makeCandidate, makeLeader, type Node, stillLeads, type TestNodes } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
 import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
@@ -132,4 +137,26 @@ export function keepsWaitingOn(node: Node, only: IrrelevantEvent, happens: () =>
 function mustStand(node: Node): void {
   const silence = 4 * timeout(node);
   check(startsElectionWithin(node, silence), 'silent-leader', { node: node.me, ms: Math.round(silence) });
+}
+
+/** Checks one rule after random earlier events: the node can have won and lost elections, and followed several leaders. */
+export const timerHistories = (options: RandomOptions): RandomScenario<TestNodes>[] =>
+  randomScenarios(options, { label: 'timer history, event', seedsPerRun: 2, events: 8 }, (testNodes, randoms, run) => {
+    const node = testNodes.follower(names(4), { term: 5, log: [1, 3] });
+    node.state.commitIndex = 1;
+    for (const random of randoms) someEvent(node, random);
+    new Random(run.seed, 'timer rule').pick(timerRules)(node);
+  });
+
+/** Something happens in the current or in a new term. Then the node sees a newer term and is a follower again. */
+function someEvent(node: Node, random: Random): void {
+  const peer = random.pick(node.peers);
+  const newer = node.state.currentTerm + 1;
+  const kind = random.pick(['heartbeat', 'stands', 'wins', 'votes', 'crash']);
+  if (kind === 'heartbeat') node.hears(peer, heartbeat(newer, peer));
+  if (kind === 'stands' || kind === 'wins') makeCandidate(node);
+  if (kind === 'wins') makeLeader(node);
+  if (kind === 'votes') checkVoteGranted(node, requestVote(newer, peer, upToDate));
+  if (kind === 'crash') node.crashes();
+  node.hears(peer, heartbeatRefused(node.state.currentTerm + 1));
 }

@@ -16,7 +16,7 @@ import { property } from '../raft/properties.ts';
 import type { RuleViolation } from '../suite.ts';
 import { logOf } from './entries.ts';
 import { createRequest } from './recording-client.ts';
-import { replicationNode, runReplicationScenarios } from './test-nodes.ts';
+import { handlersOf, replicationNode, runReplicationScenarios } from './test-nodes.ts';
 
 /**
  * Figure 8 (c): s1 leads term 4. Its entry of term 2 has just reached s3, so that three of five nodes store it, and the
@@ -27,19 +27,15 @@ export const figure8 = (stage: Replication): RuleViolation | undefined => {
   const logs = { s1: [1, 2, 4], s2: [1, 2], s3: [1, 2], s4: [1], s5: [1, 3] };
   const nodes = Object.keys(logs);
   let s1: NodeStart<Raft> | undefined;
-  const broken = runReplicationScenarios(
-    stage,
-    ['onElected', 'onCommand', 'sendEntries', 'onAppendEntriesReply'],
-    [
-      (testNodes) => {
-        const leader = testNodes.leader(nodes, { term: 3, log: logs.s1.slice(0, 2) });
-        leader.hears('c1', createRequest('a'));
-        for (const [peer, matchIndex] of Object.entries({ s2: 2, s3: 1, s4: 1 }))
-          leader.hears(peer, { kind: 'AppendEntriesReply', term: 4, success: true, matchIndex });
-        s1 = { saved: copyPlainData(leader.disk), state: copyPlainData(leader.state), timers: [] };
-      },
-    ],
-  );
+  const broken = runReplicationScenarios(stage, handlersOf.leader, [
+    (testNodes) => {
+      const leader = testNodes.leader(nodes, { term: 3, log: logs.s1.slice(0, 2) });
+      leader.hears('c1', createRequest('a'));
+      for (const [peer, matchIndex] of Object.entries({ s2: 2, s3: 1, s4: 1 }))
+        leader.hears(peer, { kind: 'AppendEntriesReply', term: 4, success: true, matchIndex });
+      s1 = { saved: copyPlainData(leader.disk), state: copyPlainData(leader.state), timers: [] };
+    },
+  ]);
   if (broken || !s1) return broken;
   const follower = (me: keyof typeof logs): NodeStart<Raft> => {
     const saved = { currentTerm: 4, votedFor: 's1', log: logOf(logs[me]) };

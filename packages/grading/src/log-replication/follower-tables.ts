@@ -2,9 +2,10 @@
 
 import type { AppendEntries, Index, Term } from '@weekend/raft';
 import { three } from '../raft/messages.ts';
+import type { Start } from '../raft/test-nodes.ts';
 import { entriesBetween, logOf, type Part } from './entries.ts';
 import { FollowerChecker, type FollowerRule } from './follower-checker.ts';
-import { type ReplicationScenario, type Start, withoutHandlerChecks } from './test-nodes.ts';
+import { type ReplicationScenario, withoutHandlerChecks } from './test-nodes.ts';
 
 /** Returns a scenario in which the first of `nodes` starts with this saved state and receives these messages. */
 export const receives =

@@ -1,6 +1,8 @@
 /** The shortest correct election, for suites that grade another stage and need a leader. It has no optional parts. */
+
 import type { World } from '@weekend/protocol';
-import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+import { type Election, electionTimeout, type Raft, type State } from '@weekend/raft';
+import { endOf, isUpToDate, requestVote } from './messages.ts';
 
 export const plainElection: Election = {
   onNewerTerm(state, term, world) {
@@ -18,16 +20,13 @@ export const plainElection: Election = {
     state.role = { kind: 'candidate', votes: [me] };
     world.save({ currentTerm: state.currentTerm, votedFor: me });
     restartTimer(world);
-    const end = { lastLogIndex: lastIndex(log), lastLogTerm: lastTerm(log) };
-    for (const peer of state.peers)
-      world.send(peer, { kind: 'RequestVote', term: state.currentTerm, candidateId: me, ...end });
+    for (const peer of state.peers) world.send(peer, requestVote(state.currentTerm, me, endOf(log)));
     leadWithMajority(state, world);
   },
 
-  onRequestVote(state, from, { term, lastLogIndex, lastLogTerm }, world) {
+  onRequestVote(state, from, request, world) {
     const free = state.votedFor === null || state.votedFor === from;
-    const behind = lastLogTerm - lastTerm(state.log) || lastLogIndex - lastIndex(state.log);
-    const voteGranted = term === state.currentTerm && free && behind >= 0;
+    const voteGranted = request.term === state.currentTerm && free && isUpToDate(request, endOf(state.log));
     if (voteGranted) {
       state.votedFor = from;
       world.save({ votedFor: from });

@@ -62,12 +62,7 @@ const askingChangesNothing: ElectionScenario = (testNodes) => {
 const aMajorityWouldVote: ElectionScenario = (testNodes) => {
   const n1 = testNodes.follower(five, { term: 4 });
   n1.fires('election');
-  for (const [peer, yes] of [
-    ['n2', true],
-    ['n2', true],
-    ['n3', false],
-  ] as const)
-    n1.hears(peer, preVoteReply(4, yes));
+  for (const peer of ['n2', 'n2', 'n3']) n1.hears(peer, preVoteReply(4, peer === 'n2'));
   n1.hears('n4', preVoteReply(3, true));
   check(asksStill(n1, 4), 'pre-vote-without-majority', { ...standing(n1.state), votes: 2, size: 5 });
   n1.hears('n4', preVoteReply(4, true));
@@ -197,11 +192,10 @@ const partlyCutOff = (stage: Election) => (seed: number, simulate: SimulateOptio
     }
     cluster.passesTimeouts(20);
     cluster.sim.heal();
-    const { me, currentTerm: nowTerm } = cluster.settles();
-    const now = { leader: me, term: nowTerm };
-    const isSame = me === leader && nowTerm === currentTerm;
-    check(isSame, 'leader-replaced', { leader, term: currentTerm, away, now });
-  }, three.length);
+    const { me, currentTerm: term } = cluster.settles();
+    const isSame = me === leader && term === currentTerm;
+    check(isSame, 'leader-replaced', { leader, term: currentTerm, away, now: { leader: me, term } });
+  });
 };
 
 const asksStill = ({ state, sent }: Node, term: number): boolean =>
