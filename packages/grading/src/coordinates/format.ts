@@ -1,5 +1,6 @@
 /** Shows coordinates and times in the reports of this stage. */
 import { type Coordinate, initialCoordinates, maxError } from '@weekend/gossip';
+import type { Fields } from './texts/values.ts';
 
 /** Returns, for example, `12.5 ms`. Times are seconds in the code, and milliseconds in the reports. */
 export const formatTime = (seconds: unknown): string =>
@@ -7,10 +8,8 @@ export const formatTime = (seconds: unknown): string =>
 
 /** Returns, for example, `(30, 0, 40) ms, height 2 ms`. Leaves out zeros at the end, the smallest height and the largest error. */
 export function formatCoordinate({ vector, height, error, adjustment }: Coordinate): string {
-  const last = vector.findLastIndex((x) => x !== 0);
-  const shown = vector.length === dimensions ? vector.slice(0, Math.max(last + 1, 2)) : vector;
   const parts = [
-    `(${shown.map((x) => (Number.isFinite(x) ? round(x * 1000) : x)).join(', ')}) ms`,
+    formatPosition(vector),
     ...(vector.length === dimensions ? [] : [`${vector.length} dimensions`]),
     ...(height <= 0.0001 ? [] : [`height ${formatTime(height)}`]),
     ...(error === maxError ? [] : [`error ${round(error)}`]),
@@ -19,6 +18,19 @@ export function formatCoordinate({ vector, height, error, adjustment }: Coordina
   return parts.join(', ');
 }
 
+export function formatPosition(vector: readonly number[]): string {
+  const last = vector.findLastIndex((x) => x !== 0);
+  const shown = vector.length === dimensions ? vector.slice(0, Math.max(last + 1, 2)) : vector;
+  return `(${shown.map((x) => round(x * 1000)).join(', ')}) ms`;
+}
+
+export const formatFields = ({ vector, height, error, adjustment }: Coordinate): Fields => ({
+  position: formatPosition(vector),
+  height: formatTime(height),
+  error: `${round(error)}`,
+  adjustment: formatTime(adjustment),
+});
+
 export const dimensions = initialCoordinates().own.vector.length;
 
-const round = (value: number): number => Number(value.toPrecision(4));
+export const round = (value: number): number => Number(value.toPrecision(4));

@@ -2,6 +2,7 @@
 import type { Machine, Task } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import { check } from './check.ts';
+import type { Room, Size } from './texts/values.ts';
 
 /** Returns a task with 1 CPU and 1 memory that is the only one of its job, unless `changes` says otherwise. */
 export const task = (id: string, changes: Partial<Task> = {}): Task => ({
@@ -28,8 +29,13 @@ export function startTask(on: Machine, started: Task): void {
   on.tasks.push(started);
 }
 
-export const hasRoom = ({ freeCpu, freeMemory }: Machine, { cpu, memory }: Pick<Task, 'cpu' | 'memory'>): boolean =>
+export const hasRoom = ({ freeCpu, freeMemory }: Machine, { cpu, memory }: Size): boolean =>
   cpu <= freeCpu && memory <= freeMemory;
+
+export const roomFor = ({ freeCpu, freeMemory }: Machine, { cpu, memory }: Size): Room => ({
+  needs: { cpu, memory },
+  free: { cpu: freeCpu, memory: freeMemory },
+});
 
 const noResources = { cpu: 0, memory: 0 };
 
@@ -80,25 +86,25 @@ export const randomAffinities = (random: Random): Task['affinities'] =>
 
 export const copyMachine = (original: Machine): Machine => ({ ...original, tasks: [...original.tasks] });
 
-/** Checks the free resources and the tasks of a machine after the student's function `call` has updated it. */
-export function checkMachine(actual: Machine, expected: Machine, call: string): void {
-  const [tasks, expectedTasks] = [idsOf(actual), idsOf(expected)];
-  check(tasks.join() === expectedTasks.join(), 'wrong-tasks', {
+/** Checks a machine after the student's function `call` has updated it. `ended`: the task for which `finish` was called. */
+export function checkMachine(call: string, before: Machine, actual: Machine, expected: Machine, ended?: string): void {
+  const started = idsOf(expected.tasks.slice(before.tasks.length));
+  const update = <Value>(read: (each: Machine) => Value) => ({
     call,
-    machine: expected.id,
-    tasks,
-    expected: expectedTasks,
+    machine: before.id,
+    tasks: ended ? [ended] : started,
+    before: read(before),
+    after: read(actual),
+    expected: read(expected),
   });
-  for (const resource of ['freeCpu', 'freeMemory'] as const)
-    check(Math.abs(actual[resource] - expected[resource]) < 1e-6, 'wrong-resources', {
-      call,
-      machine: expected.id,
-      resource,
-      free: actual[resource],
-      expected: expected[resource],
-    });
+  const ids = update(({ tasks }) => idsOf(tasks).sort());
+  check(ids.after.join() === ids.expected.join(), 'wrong-tasks', ids);
+  for (const resource of ['freeCpu', 'freeMemory'] as const) {
+    const free = update((each) => each[resource]);
+    check(Math.abs(free.after - free.expected) < 1e-6, 'wrong-resources', { ...free, resource });
+  }
   const changed = (['cpu', 'memory', 'labels'] as const).find((key) => `${actual[key]}` !== `${expected[key]}`);
   check(changed === undefined, 'changed-argument', { call, argument: `${expected.id}.${changed}` });
 }
 
-const idsOf = ({ tasks }: Machine): string[] => tasks.map(({ id }) => id).sort();
+export const idsOf = (items: readonly { id: string }[]): string[] => items.map(({ id }) => id);

@@ -1,8 +1,10 @@
 /** Reports a mistake of stage 12: `check(score > 0, 'wrong-score', { … })`. */
-import { type Check, createCheck } from '../check.ts';
+import { type Check, createCheck, createFailure } from '../check.ts';
 import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
+
+export const failure = createFailure(en);
 
 export const event = createEvent(en.events);

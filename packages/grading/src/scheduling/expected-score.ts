@@ -1,20 +1,17 @@
 /** The score of a machine, as Nomad computes it. */
 import type { Machine, Task } from '@weekend/scheduling';
+import { hasRoom, idsOf } from './cell.ts';
+import type { Choice, ScoreParts, Scores } from './texts/values.ts';
 
-export interface ScoreParts {
-  binPacking: number;
-  /** The score for anti-affinity, if other tasks of the job run on the machine. */
-  antiAffinity?: number;
-  /** The score for affinity, if the task has affinities. */
-  affinity?: number;
-}
+export const countCollisions = ({ tasks }: Machine, task: Task): number =>
+  tasks.filter(({ job }) => job === task.job).length;
 
 export function scoreParts(machine: Machine, task: Task): ScoreParts {
   const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
   const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
   const parts: ScoreParts = { binPacking: (20 - 10 ** freeCpu - 10 ** freeMemory) / 18 };
 
-  const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+  const collisions = countCollisions(machine, task);
   if (collisions > 0) parts.antiAffinity = -(collisions + 1) / task.count;
 
   let [matching, total] = [0, 0];
@@ -26,18 +23,19 @@ export function scoreParts(machine: Machine, task: Task): ScoreParts {
   return parts;
 }
 
-export const meanScore = (parts: ScoreParts): number => {
-  const scores = Object.values(parts) as number[];
+export function scoreOf(machine: Machine, task: Task): number {
+  const scores = Object.values(scoreParts(machine, task)) as number[];
   return scores.reduce((sum, score) => sum + score, 0) / scores.length;
-};
+}
 
-export const isScore = (score: number, parts: ScoreParts): boolean => Math.abs(meanScore(parts) - score) <= 0.001;
+export const isScore = ({ score, expected }: Scores): boolean => Math.abs(expected - score) <= 0.001;
 
-export const scoreOf = (machine: Machine, task: Task): number => meanScore(scoreParts(machine, task));
-
-export const bestOf = (candidates: readonly Machine[], task: Task): Machine =>
-  candidates.reduce((best, each) => (scoreOf(each, task) > scoreOf(best, task) ? each : best));
-
-/** Returns whether a machine is as good as the best one. If several machines have the best score, each of them is correct. */
-export const isAsGood = (machine: Machine, best: Machine, task: Task): boolean =>
-  scoreOf(machine, task) >= scoreOf(best, task) - 1e-9;
+/** Compares `chosen` with what `select` must return. If several machines have the best score, each of them is correct. */
+export function judgeChoice(machines: readonly Machine[], task: Task, limit: number, chosen: string | undefined) {
+  const compared = machines.filter((each) => hasRoom(each, task)).slice(0, limit);
+  const [candidates, scores] = [idsOf(compared), compared.map((each) => scoreOf(each, task))];
+  const highest = Math.max(...scores);
+  const choice: Choice = { limit, candidates, scores, best: candidates[scores.indexOf(highest)], chosen };
+  const isAsGood = candidates.some((id, i) => id === chosen && (scores[i] as number) >= highest - 1e-9);
+  return { choice, isCorrect: isAsGood || chosen === choice.best };
+}

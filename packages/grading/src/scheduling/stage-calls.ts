@@ -10,12 +10,25 @@ import type { EventLine, RandomOptions, RuleViolation } from '../suite.ts';
 import { check, event } from './check.ts';
 import { describeMachine, describeTask } from './describe-input.ts';
 import { formatMachine, formatTask, formatValue, isPlacement } from './format-values.ts';
-import { hasResultType, type ResultType } from './result-types.ts';
+import { formatArray, quote, type ResultType } from './texts/values.ts';
+
+const hasResultType: Record<ResultType, (value: unknown) => boolean> = {
+  boolean: (value) => typeof value === 'boolean',
+  number: Number.isFinite,
+  machine: (value) => value === undefined || typeof value === 'string',
+  placements: (value) => Array.isArray(value) && value.every(isPlacement),
+  ids: (value) => value === undefined || (Array.isArray(value) && value.every((id) => typeof id === 'string')),
+  workers: (value) => Array.isArray(value) && value.every((worker) => Number.isSafeInteger(worker)),
+  task: (value) => value === undefined || typeof value === 'string',
+};
 
 export class StageCalls {
   readonly story: string[] = [];
-  /** The last call in sentences. The calls of `nextTask` and `probe` are all kept, because a mistake can span several. */
-  events: EventLine[] = [];
+  /** The last call in sentences. The calls of `nextTask` are all kept, because a mistake can span several. */
+  #events: string[] = [];
+  #lastCall = '';
+  /** The event in which the student's code went wrong, if it is not the last one. */
+  deciding: string | undefined;
   readonly #stage: Scheduling;
   /** For each machine and task, the last text that described it in the report. */
   readonly #shown = new Map<string, string>();
@@ -32,7 +45,7 @@ export class StageCalls {
 
   select = (machines: readonly Machine[], task: Task, limit: number): string | undefined =>
     this.#ask('select', 'machine', { machines, task, limit }, (own) =>
-      this.#stage.select(own.machines, own.task, own.limit),
+      this.#stage.select(own.machines, own.task, limit),
     );
 
   preempt = (machine: Machine, task: Task): string[] | undefined =>
@@ -47,16 +60,10 @@ export class StageCalls {
     );
 
   /** Calls `schedule`, which updates `machines`. */
-  schedule = (machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] =>
-    this.#ask(
-      'schedule',
-      'placements',
-      { queue, limit },
-      (own) => this.#stage.schedule(machines, own.queue, own.limit),
-      {
-        machines,
-      },
-    );
+  schedule = (machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] => {
+    const call = (own: { queue: readonly Task[] }) => this.#stage.schedule(machines, own.queue, limit);
+    return this.#ask('schedule', 'placements', { queue, limit }, call, { machines });
+  };
 
   /** Calls `finish`, which updates `machine`. */
   finish = (machine: Machine, taskId: string): void => {
@@ -74,48 +81,52 @@ export class StageCalls {
   };
 
   addEvent(...texts: string[]): void {
-    this.events.push(...texts.map((text) => ({ text })));
+    this.#events.push(...texts);
+  }
+
+  /** Returns the events of a mistake, or none if its text already has all of the input that matters. */
+  events(mistake = ''): EventLine[] {
+    const isAboutResult = !['changed-argument', 'wrong-tasks', 'wrong-resources'].includes(mistake);
+    if (!isAboutResult || !['schedule', 'commit', 'preempt', 'nextTask'].includes(this.#lastCall)) return [];
+    const marked = this.#events.findLastIndex((text) => text === (this.deciding ?? text));
+    return this.#events.map((text, i) => ({ text, ...(i === marked && { role: 'deciding' }) }));
   }
 
   /** `given`: the arguments that the function must not change. `updated`: those that it may. */
-  #ask<Given extends object, Result>(
+  #ask<Given extends object, T>(
     name: string,
     type: ResultType,
     given: Given,
-    call: (own: Given) => Result,
-    updated: object = {},
-  ): Result {
+    call: (own: Given) => T,
+    updated = {},
+  ): T {
     const own = copyPlainData(given);
     const result = this.#call(name, { ...updated, ...given }, () => call(own));
-    const changed = Object.keys(given).find((key) =>
-      findDifference(given[key as keyof Given], own[key as keyof Given], key),
+    const argument = Object.keys(given).find((key) =>
+      findDifference(Reflect.get(given, key), Reflect.get(own, key), ''),
     );
-    check(changed === undefined, 'changed-argument', {
-      call: name,
-      argument: changed ?? '',
-      isOnlySorted: changed !== undefined && name === 'preempt' && isPermutation(given, own),
-    });
+    const isOnlySorted = argument !== undefined && name === 'preempt' && isPermutation(given, own);
+    check(argument === undefined, 'changed-argument', { call: name, argument: argument ?? '', isOnlySorted });
     return this.#checked(name, type, result);
   }
 
   #call<Result>(name: string, args: object, call: () => Result): Result {
-    if (name !== 'nextTask' && name !== 'probe') this.events = [];
+    this.#lastCall = name;
+    this.deciding = undefined;
+    if (name !== 'nextTask') this.#events = [];
     for (const arg of Object.values(args)) this.#show(name, arg);
-    const named = Object.entries(args).filter(([key]) => key !== 'cell');
-    this.addEvent(
-      event('scheduler-called', {
-        call: name,
-        args: named.map(([key, value]) => `${key} = ${inWords(value)}`).join(', '),
-      }),
+    const named = Object.entries(args).flatMap(([key, value]) =>
+      key === 'cell' ? [] : `${key} = ${inWords(value, name)}`,
     );
+    this.addEvent(event('scheduler-called', { call: name, args: named.join(', ') }));
     const line = `${name}(${Object.entries(args).map(formatArgument).join(', ')})`;
     try {
       const result = call();
       this.story.push(name === 'finish' ? line : `${line} → ${formatValue(result)}`);
-      if (name !== 'finish') this.addEvent(event('scheduler-returns', { result: inWords(result) }));
+      if (name !== 'nextTask') this.addEvent(event('scheduler-returns', { call: name, result: inWords(result, name) }));
       return result;
     } catch (error) {
-      throw new StageError(error, { story: [...this.story, line], events: this.events });
+      throw new StageError(error, { story: [...this.story, line], events: this.#events.map((text) => ({ text })) });
     }
   }
 
@@ -148,33 +159,28 @@ export class StageCalls {
 
 const formatArgument = ([name, value]: [string, unknown]): string => (name === 'cell' ? name : formatValue(value));
 
-const inWords = (value: unknown): string =>
-  formatValue(value).replaceAll(/([\w-]+)@(\w+)/g, (_, task, machine) => event('placement-of', { task, machine }));
+const inWords = (value: unknown, call: string): string =>
+  call === 'nextTask'
+    ? formatArray((value as string[]).map(quote))
+    : formatValue(value).replaceAll(/([\w-]+)@(\w+)/g, (_, task, machine) => event('placement-of', { task, machine }));
 
 const isMachine = (value: unknown): value is Machine =>
   typeof value === 'object' && value !== null && 'freeCpu' in value && 'tasks' in value;
 
 const isTask = (value: unknown): value is Task => typeof value === 'object' && value !== null && 'affinities' in value;
 
-/** Runs `act`, which throws `CheckFailed` at the first mistake. */
-export function runCalls(stage: Scheduling, act: (calls: StageCalls) => void): RuleViolation | undefined {
-  startRun();
-  const calls = new StageCalls(stage);
-  const violation = findMistake(() => act(calls), calls.story);
-  return violation && { ...violation, events: calls.events };
-}
-
-/** Runs the examples one after another. Each has its own trace. */
-export function runExamples(
-  stage: Scheduling,
-  examples: readonly ((calls: StageCalls) => void)[],
-): RuleViolation | undefined {
+/** Runs the examples until one throws `CheckFailed`. Each has its own trace. */
+export function runExamples(stage: Scheduling, examples: readonly Example[]): RuleViolation | undefined {
   for (const example of examples) {
-    const violation = runCalls(stage, example);
-    if (violation) return violation;
+    startRun();
+    const calls = new StageCalls(stage);
+    const violation = findMistake(() => example(calls), calls.story);
+    if (violation) return { ...violation, events: calls.events(violation.mistake?.id) };
   }
   return undefined;
 }
+
+type Example = (calls: StageCalls) => void;
 
 const maxSize = 6;
 
@@ -189,7 +195,7 @@ export function runRandomExamples(
     return { seed: first + i, random, size: random.between(1, maxSize) };
   });
   for (const { seed, random, size } of examples.sort((a, b) => a.size - b.size)) {
-    const violation = runCalls(stage, (calls) => act(calls, random, size));
+    const violation = runExamples(stage, [(calls) => act(calls, random, size)]);
     if (violation) return { ...violation, seed };
   }
   return undefined;

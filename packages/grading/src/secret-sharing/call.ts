@@ -1,12 +1,11 @@
 /** Calls a function of the student's file. Checks that it does not change its arguments, and that it returns plain data. */
 import { copyPlainData, findDifference } from '@weekend/protocol';
 import { startRun } from '@weekend/protocol/execution';
-import type { Byte, SecretSharing, Share } from '@weekend/secret-sharing';
+import type { SecretSharing } from '@weekend/secret-sharing';
 import { isNotWritten, StageError } from '../stage-errors.ts';
 import { failure } from './check.ts';
-import type { ErrorReason, ResultType, WrongResult } from './texts/values.ts';
+import type { Calculation, Call, Cause, ErrorReason, Name } from './texts/values.ts';
 
-type Name = keyof SecretSharing & string;
 type Arguments<N extends Name> = Parameters<SecretSharing[N]>;
 
 function call<N extends Name>(stage: SecretSharing, name: N, ...given: Arguments<N>): unknown {
@@ -14,8 +13,7 @@ function call<N extends Name>(stage: SecretSharing, name: N, ...given: Arguments
   // Passes a copy to the student's code, so that it cannot change the test's own data.
   const copy = copyPlainData(given);
   const result = run(stage, name, copy);
-  if (findDifference(given, copy, '') !== undefined)
-    throw failure('argument-changed', { call: formatCall(name, given) });
+  if (findDifference(given, copy, '') !== undefined) throw failure('argument-changed', describeCall(name, given));
   return result;
 }
 
@@ -24,55 +22,68 @@ function run(stage: SecretSharing, name: Name, given: readonly unknown[]): unkno
   try {
     return (stage[name] as (...given: unknown[]) => unknown).apply(stage, [...given]);
   } catch (error) {
-    throw new StageError(error, { story: [formatCall(name, given)] });
+    throw new StageError(error, { story: [describeCall(name, given).call] });
   }
 }
 
-/** Calls a function that returns a number, and compares the result. `cause` selects the hint. */
-export function compareNumber<N extends Name>(
+/**
+ * Calls a function that returns a number, and compares the result. `cause` selects another hint than the function's own.
+ * `coefficients`: the polynomial from which `expected` comes.
+ */
+export function compareNumber<N extends Calculation>(
   stage: SecretSharing,
+  [name, ...given]: [N, ...Arguments<N>],
   expected: number,
-  name: N,
-  given: Arguments<N>,
-  cause: (result: unknown) => WrongResult['cause'],
+  { coefficients = [], cause }: { coefficients?: readonly number[]; cause?: (result: unknown) => Cause | false } = {},
 ): void {
   const result = call(stage, name, ...given);
   if (result === expected) return;
-  const made = formatCall(name, given);
-  if (!isWholeNumber(result)) {
-    const type = name.endsWith('Modulo') ? 'number' : 'byte';
-    throw failure('wrong-type', { call: made, result: show(result), type });
-  }
-  throw failure('wrong-result', {
-    call: made,
-    result: show(result),
-    expected: show(expected),
-    cause: cause(result),
-  });
+  const results = { ...describeCall(name, given), result: show(result), expected: show(expected) };
+  const known = isWholeNumber(result) ? cause?.(result) : 'out-of-range';
+  throw failure('wrong-result', { ...results, cause: known || name, polynomial: formatPolynomial(coefficients) });
 }
 
 /** Checks that a call throws. Any error is accepted. */
 export function refuses<N extends Name>(stage: SecretSharing, name: N, given: Arguments<N>, reason: ErrorReason): void {
+  let returnsError = false;
+  const error = findError(() => {
+    returnsError = call(stage, name, ...given) instanceof Error;
+  });
+  if (error === undefined) throw failure('no-error', { ...describeCall(name, given), reason, returnsError });
+}
+
+/** Returns the message of the error that the student's code throws, if it throws one. */
+export function findError(act: () => void): string | undefined {
   try {
-    const result = call(stage, name, ...given);
-    throw failure('no-error', { call: formatCall(name, given), result: show(result), reason });
+    act();
+    return undefined;
   } catch (error) {
     if (!(error instanceof StageError) || isNotWritten(error.cause)) throw error;
+    return error.cause instanceof Error ? error.cause.message : String(error.cause);
   }
 }
 
-export const callForBytes = (stage: SecretSharing, shares: readonly Share[]): Byte[] =>
-  typed(call(stage, 'combine', shares), areBytes, 'bytes', () => formatCall('combine', [shares]));
+/** Calls a function that returns a secret or shares, and checks the type of the result. */
+export function callForArray<N extends Name>(stage: SecretSharing, name: N, ...given: Arguments<N>) {
+  const result = call(stage, name, ...given);
+  const isValid = name === 'combine' ? areBytes(result) : Array.isArray(result) && result.every(areBytes);
+  if (!isValid) throw failure('wrong-type', { ...describeCall(name, given), result: show(result) });
+  return result as ReturnType<SecretSharing[N]>;
+}
 
-export const callForShares = <N extends 'split' | 'refresh'>(
-  stage: SecretSharing,
-  name: N,
-  ...given: Arguments<N>
-): Share[] => typed(call(stage, name, ...given), areShares, 'shares', () => formatCall(name, given));
+export function describeCall<N extends Name>(name: N, given: readonly unknown[]): Call & { name: N } {
+  const args = given.map(show);
+  return { call: `${name}(${args.join(', ')})`, name, args };
+}
 
-/** Returns, for example, `split([1, 2], 3, 2, [7, 8])`. Shortens long arrays. */
-export const formatCall = (name: string, given: readonly unknown[]): string => `${name}(${given.map(show).join(', ')})`;
+/** Returns, for example, `7 + 3x + 1x²`. Shortens a long polynomial. */
+function formatPolynomial(coefficients: readonly number[]): string {
+  const powers = ['', 'x', 'x²', 'x³', 'x⁴', 'x⁵'];
+  const terms = coefficients.slice(0, powers.length + 1).map((each, i) => (i in powers ? `${each}${powers[i]}` : '…'));
+  return terms.join(' + ');
+}
 
+/** Shortens long arrays. */
 export function show(value: unknown): string {
   if (Array.isArray(value)) {
     // The last item is always shown, because it is the x of a share.
@@ -88,20 +99,7 @@ export function show(value: unknown): string {
 
 const maxItems = 6;
 
-function typed<Result>(
-  result: unknown,
-  isResult: (result: unknown) => result is Result,
-  type: ResultType,
-  made: () => string,
-): Result {
-  if (!isResult(result)) throw failure('wrong-type', { call: made(), result: show(result), type });
-  return result;
-}
-
 const isWholeNumber = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
 
-const isByte = (value: unknown): value is Byte => isWholeNumber(value) && value <= 255;
-
-const areBytes = (value: unknown): value is Byte[] => Array.isArray(value) && value.every(isByte);
-
-const areShares = (value: unknown): value is Share[] => Array.isArray(value) && value.every(areBytes);
+const areBytes = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((byte) => isWholeNumber(byte) && byte <= 255);

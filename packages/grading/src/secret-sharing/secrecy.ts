@@ -5,7 +5,7 @@
 import type { Byte, Share } from '@weekend/secret-sharing';
 import { combine, xOf } from '@weekend/secret-sharing/field';
 import { show } from './call.ts';
-import { failure } from './check.ts';
+import { check, failure } from './check.ts';
 import { allBytes } from './draw.ts';
 
 export interface Scheme {
@@ -54,9 +54,8 @@ function findRandomBytes(
   for (const position of positions) {
     const after = share(secret, threshold, random.with(position, (random[position] as Byte) ^ 5));
     const changed = secret.flatMap((_, i) => (before.some((each, at) => each[i] !== after[at]?.[i]) ? [i] : []));
-    const [byte] = changed;
-    if (byte === undefined) throw failure('random-unused', { name, position, threshold });
-    if (changed.length > 1) throw failure('random-reused', { name, position, threshold, bytes: changed.length });
+    const [byte, bytes] = [changed[0], changed.length];
+    check(byte !== undefined && bytes === 1, 'wrong-random-use', { name, position, threshold, length, bytes });
     found[byte]?.push(position);
   }
   return found;

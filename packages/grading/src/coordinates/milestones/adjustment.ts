@@ -7,8 +7,8 @@ import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { formatTime } from '../format.ts';
-import { coordinate, findMistakeWithoutEvents, Member } from '../stage-calls.ts';
-import { drawCoordinate, rawDistance } from './distance.ts';
+import { coordinate, findMistakeWithoutEvents, Member, rawDistance } from '../stage-calls.ts';
+import { drawCoordinate } from './distance.ts';
 
 export const adjustment: MilestoneTest<Coordinates> = (stage, { seed }) => {
   const story: string[] = [];
@@ -29,12 +29,9 @@ export const adjustment: MilestoneTest<Coordinates> = (stage, { seed }) => {
       const result = n1.own.adjustment;
       // As in Serf, differences that are still missing may count as 0.
       const isRight = [last.length, 20].some((count) => Math.abs(result - sum / count / 2) < 0.00005);
-      check(isRight, 'wrong-adjustment', {
-        count: last.length,
-        sum: formatTime(sum),
-        result: formatTime(result),
-        expected: formatTime(sum / last.length / 2),
-      });
+      const times = { sum: formatTime(sum), result: formatTime(result), expected: formatTime(sum / last.length / 2) };
+      const padded = last.length < 20 ? formatTime(sum / 20 / 2) : '';
+      check(isRight, 'wrong-adjustment', { ...times, padded, count: last.length });
     }
   }, story);
 };

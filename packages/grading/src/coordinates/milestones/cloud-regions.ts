@@ -15,11 +15,7 @@ const slowShare = 0.02;
 export const cloudRegions: MilestoneTest<Coordinates> = (stage, { seed }) =>
   findMistake(() => {
     const error = medianError(stage, regionTimes, { rounds, seed, slowShare });
-    check(error <= largestError, 'wrong-map', {
-      rounds,
-      error: Math.round(error * 100),
-      largest: largestError * 100,
-    });
+    check(error <= largestError, 'wrong-map', { rounds, error: Math.round(error * 100), largest: largestError * 100 });
   });
 
 /** Simulates rounds in which every member pings one other member. Returns the median of the relative errors of all pairs. */

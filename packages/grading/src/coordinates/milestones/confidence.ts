@@ -5,9 +5,9 @@ import { copyPlainData, findDifference } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../../suite.ts';
 import { check, failure } from '../check.ts';
-import { formatCoordinate, formatTime } from '../format.ts';
-import { callApplyForce, chooseWith, coordinate, findMistakeWithoutEvents, Member } from '../stage-calls.ts';
-import { drawCoordinate, gap } from './distance.ts';
+import { formatCoordinate, formatFields, formatTime, round } from '../format.ts';
+import { callApplyForce, coordinate, findMistakeWithoutEvents, gap, Member } from '../stage-calls.ts';
+import { drawCoordinate } from './distance.ts';
 
 export const confidence: MilestoneTest<Coordinates> = (stage, { seed, seeds }) => {
   const story: string[] = [];
@@ -38,20 +38,12 @@ function compare(stage: Coordinates, n1: Member, other: Coordinate, time: number
   const estimate = n1.estimates(other);
   const weight = weightOf(own, other);
   const force = 0.25 * weight * (time - estimate);
-  const moved = callApplyForce(stage, own, force, other, chooseWith(new Random(1, 'confidence')));
+  const moved = callApplyForce(stage, [own, force, other], new Random(1, 'confidence'));
   n1.measures('n2', other, time);
   const place = ({ vector, height }: Coordinate): string => formatCoordinate(coordinate(vector, { height }));
   const isInPlace = gap(n1.own, moved) + Math.abs(n1.own.height - moved.height) < 0.0001;
-  if (!isInPlace)
-    throw failure('wrong-move', {
-      own: formatCoordinate(own),
-      estimate: formatTime(estimate),
-      time: formatTime(time),
-      weight: weight.toFixed(3),
-      result: place(n1.own),
-      expected: place(moved),
-      force: formatTime(force),
-    });
+  const places = { own: place(own), result: place(n1.own), expected: place(moved), force: formatTime(force) };
+  check(isInPlace, 'wrong-move', { ...describeStep(own, other, estimate, time), ...places });
   checkError(n1, own, other, estimate, time);
 }
 
@@ -60,17 +52,19 @@ const weightOf = (own: Coordinate, other: Coordinate): number => own.error / (ow
 /** Checks the error of `n1` after a measurement. `own` is its coordinate before, and `time` is the filtered time. */
 export function checkError(n1: Member, own: Coordinate, other: Coordinate, estimate: number, time: number): void {
   const share = 0.25 * weightOf(own, other);
-  const error = Math.min((Math.abs(estimate - time) / time) * share + own.error * (1 - share), maxError);
-  if (Math.abs(n1.own.error - error) < 0.001) return;
-  throw failure('wrong-error', {
-    own: formatCoordinate(own),
-    estimate: formatTime(estimate),
-    time: formatTime(time),
-    weight: weightOf(own, other).toFixed(3),
-    result: n1.own.error.toFixed(3),
-    expected: error.toFixed(3),
-  });
+  const unlimited = (Math.abs(estimate - time) / time) * share + own.error * (1 - share);
+  const [result, expected] = [n1.own.error, Math.min(unlimited, maxError)];
+  if (Math.abs(result - expected) < 0.001) return;
+  const errors = { result: result.toFixed(3), expected: expected.toFixed(3), unlimited: unlimited.toFixed(3) };
+  throw failure('wrong-error', { ...describeStep(own, other, estimate, time), ...errors });
 }
+
+const describeStep = (own: Coordinate, other: Coordinate, estimate: number, time: number) => ({
+  coordinates: [formatFields(own), formatFields(other)] as const,
+  estimate: formatTime(estimate),
+  time: formatTime(time),
+  weight: `${round(own.error)} / (${round(own.error)} + ${round(other.error)}) = ${round(weightOf(own, other))}`,
+});
 
 /** Fails if the student's code keeps data outside the state, or uses random numbers that are not from `choose`. */
 function checkRepeatable(createMember: () => Member): void {
@@ -79,5 +73,5 @@ function checkRepeatable(createMember: () => Member): void {
     for (const seconds of [0.1, 0.3, 0.2, 0.25]) n1.measures('n2', coordinate([]), seconds);
     return copyPlainData(n1.own);
   });
-  for (const other of others) check(findDifference(first, other, '') === undefined, 'not-repeatable');
+  for (const other of others) check(findDifference(first, other, '') === undefined, 'not-repeatable', {});
 }

@@ -3,16 +3,14 @@ import type { Coordinate, Coordinates } from '@weekend/gossip';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
-import { failure } from '../check.ts';
-import { formatCoordinate, formatTime } from '../format.ts';
 import { callDistance, coordinate } from '../stage-calls.ts';
 
 export const distance: MilestoneTest<Coordinates> = (stage, { seed, seeds }) =>
   findMistake(() => {
-    for (const [a, b] of examples) compare(stage, a, b);
+    for (const [a, b] of examples) callDistance(stage, a, b, true);
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'distance');
-      compare(stage, drawCoordinate(random), drawCoordinate(random));
+      callDistance(stage, drawCoordinate(random), drawCoordinate(random), true);
     }
   });
 
@@ -34,24 +32,3 @@ export function drawCoordinate(random: Random): Coordinate {
   const position = Array.from({ length: 8 }, () => time(-200, 200));
   return coordinate(position, { height: time(1, 50), adjustment: time(-20, 20), error: time(10, 1500) });
 }
-
-function compare(stage: Coordinates, a: Coordinate, b: Coordinate): void {
-  const result = callDistance(stage, a, b);
-  const sum = rawDistance(a, b) + a.adjustment + b.adjustment;
-  const expected = sum > 0 ? sum : rawDistance(a, b);
-  if (Math.abs(result - expected) < 1e-9) return;
-  throw failure('wrong-distance', {
-    a: formatCoordinate(a),
-    b: formatCoordinate(b),
-    result: formatTime(result),
-    expected: formatTime(expected),
-    isNegative: sum <= 0,
-  });
-}
-
-/** Returns the distance of two coordinates without their adjustments. */
-export const rawDistance = (a: Coordinate, b: Coordinate): number => gap(a, b) + a.height + b.height;
-
-/** Returns the distance between two positions. */
-export const gap = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number)));

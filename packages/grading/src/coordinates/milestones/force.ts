@@ -4,13 +4,12 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { failure } from '../check.ts';
-import { formatCoordinate, formatTime } from '../format.ts';
-import { callApplyForce, chooseWith, coordinate, forceCall } from '../stage-calls.ts';
-import { drawCoordinate, gap, rawDistance } from './distance.ts';
-
-type Push = readonly [own: Coordinate, force: number, other: Coordinate];
+import { formatPosition, formatTime, round } from '../format.ts';
+import { callApplyForce, coordinate, describeCall, gap, type Push, rawDistance } from '../stage-calls.ts';
+import { drawCoordinate } from './distance.ts';
 
 const examples: readonly Push[] = [
+  [coordinate([0.05], { height: 0.01 }), 0.01, coordinate([], { height: 0.02 })],
   [coordinate([]), 0.02, coordinate([0, 0, 0.05])],
   ...[0.01, -0.01, -0.06, 0, 2].map(
     (force): Push => [coordinate([0.03], { height: 0.01 }), force, coordinate([0, 0.04], { height: 0.02 })],
@@ -32,8 +31,7 @@ const testPushes =
         const random = new Random(seed + i, 'force');
         return [drawCoordinate(random), random.between(-200, 200) / 1000, drawCoordinate(random)];
       });
-      for (const push of [...examples, ...drawn])
-        compare(push, callApplyForce(stage, ...push, chooseWith(new Random(1, 'force'))));
+      for (const push of [...examples, ...drawn]) compare(push, callApplyForce(stage, push, new Random(1, 'force')));
     });
 
 export const spring: MilestoneTest<Coordinates> = testPushes(([own, force, other], moved) => {
@@ -42,24 +40,26 @@ export const spring: MilestoneTest<Coordinates> = testPushes(([own, force, other
   const isAt = (length: number): boolean => gap(moved, after(length)) < 0.0001;
   if (acceptedLengths(own, other).some(isAt)) return;
   throw failure('wrong-position', {
-    call: forceCall(own, force, other),
-    result: formatCoordinate(coordinate(moved.vector)),
-    expected: formatCoordinate(after(gap(own, other))),
+    ...describeCall('applyForce', own, other, force),
+    result: formatPosition(moved.vector),
+    expected: formatPosition(after(gap(own, other)).vector),
     cause: isAt(-gap(own, other)) ? 'opposite' : isAt(1) ? 'not-a-unit' : 'unknown',
   });
 });
 
 export const height: MilestoneTest<Coordinates> = testPushes(([own, force, other], moved) => {
-  const expected = acceptedLengths(own, other).map((length) =>
-    Math.max(own.height + (force * (own.height + other.height)) / length, minHeight),
-  );
+  const after = (length: number): number => own.height + (force * (own.height + other.height)) / length;
+  const expected = acceptedLengths(own, other).map((length) => Math.max(after(length), minHeight));
   if (expected.some((each) => Math.abs(moved.height - each) < 1e-7)) return;
-  throw failure('wrong-height', {
-    call: forceCall(own, force, other),
-    result: formatTime(moved.height),
-    expected: formatTime(expected[0]),
-  });
+  const [a, b, size, length] = [own.height, other.height, force, gap(own, other)].map((each) => round(each * 1000));
+  const formula = `${a} ${force < 0 ? '−' : '+'} ${Math.abs(size ?? 0)} × (${a} + ${b}) / ${length} = ${formatTime(after(gap(own, other)))}`;
+  throw wrongHeight([own, force, other], moved.height, expected[0], formula);
 });
+
+export function wrongHeight([own, force, other]: Push, result: number, expected?: number, formula = ''): Error {
+  const times = { result: formatTime(result), expected: formatTime(expected), gap: formatTime(gap(own, other)) };
+  return failure('wrong-height', { ...describeCall('applyForce', own, other, force), ...times, formula });
+}
 
 /** Returns the two lengths that the task allows: that of Serf, and that of the paper, which includes the heights. */
 const acceptedLengths = (own: Coordinate, other: Coordinate): number[] => [gap(own, other), rawDistance(own, other)];

@@ -9,7 +9,7 @@ import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { formatTime } from '../format.ts';
-import { coordinate, Member } from '../stage-calls.ts';
+import { coordinate, findInvalidField, Member } from '../stage-calls.ts';
 
 const other = coordinate([], { error: 0.1 });
 const time = 0.1;
@@ -38,12 +38,9 @@ const brokenCoordinates: readonly Coordinate[] = [
 function ignores(member: Member, sent: Coordinate, seconds: number): void {
   const stored = (): unknown => [member.own, member.state.latencies, member.state.adjustmentSamples];
   const before = copyPlainData(stored());
-  member.measures('n2', sent, seconds);
-  check(findDifference(before, stored(), '') === undefined, 'invalid-used', {
-    time: formatTime(seconds),
-    vector: `[${sent.vector.join(', ')}]`,
-    height: String(sent.height),
-    error: String(sent.error),
-    adjustment: String(sent.adjustment),
-  });
+  const { field, value = `${seconds}` } = findInvalidField(sent) ?? {};
+  const invalid = { field: field ? `other.${field}` : 'seconds', value };
+  member.measures('n2', sent, seconds, () =>
+    check(findDifference(before, stored(), '') === undefined, 'invalid-stored', invalid),
+  );
 }

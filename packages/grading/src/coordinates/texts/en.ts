@@ -1,16 +1,24 @@
-/**
- * All texts of stage 10 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
- * each mistake.
- */
+/** All texts of stage 10 in English. This file defines the ids of its milestones and mistakes. */
+import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
-import type { InvalidUsed, WrongDistance, WrongPosition, WrongStep } from './values.ts';
+import { both, type Call, type Fields, type PositionCause, type Results, type WrongStep } from './values.ts';
 
-const positionHints: Record<WrongPosition['cause'], string> = {
-  unknown:
-    'Print the difference of the positions and its length. Do you use all axes, and a random direction only for equal positions?',
-  opposite: 'A positive force pushes the two coordinates apart. In which direction does your code move the coordinate?',
-  'not-a-unit': 'The force is the length of the move. Divide the difference of the positions by its own length first.',
+const positionHints: Record<PositionCause, string> = {
+  unknown: 'Print the difference of the positions and its length. Do you use all eight axes?',
+  opposite: 'Your move has the right length, but the opposite direction. Which position do you subtract from which?',
+  'not-a-unit': 'The force is the length of the move. What is the length of your direction vector?',
 };
+
+const otherAxes = (...members: Fields[]): string =>
+  members.some(({ position }) => position.split(',').length < 8) ? ' All other axes are 0.' : '';
+
+const called = ({ name, amount, coordinates: [own, other] }: Call): string =>
+  name === 'distance'
+    ? `The test called \`distance\` for members at the positions ${own.position} and ${other.position}.${otherAxes(own, other)}`
+    : `\`own\` is at position ${own.position}, and \`other\` is at ${other.position}.${otherAxes(own, other)} The test called \`${name}\` with a ${name === 'applyForce' ? 'force' : 'time'} of ${amount}.`;
+
+const measured = ({ coordinates: [own, other], estimate, time }: WrongStep): string =>
+  `Member n1 has the error ${own.error} and pings n2, which has the error ${other.error}. n2 is at position ${other.position}. The estimate is ${estimate}, and the filtered time of the ping is ${time}.`;
 
 export const en = {
   title: 'Network coordinates',
@@ -26,7 +34,7 @@ export const en = {
     },
     spring: {
       title: 'A spring pushes or pulls a coordinate along the line to the other coordinate',
-      rule: 'Vivaldi: the force acts in the direction from the other node to this one',
+      rule: 'Vivaldi: a positive force pushes `own` away from `other`',
       hints: [
         'You are at 30 and the other member is at 0. A force of 10 pushes you. Where are you then?',
         'The direction is the difference of the positions, divided by its length. It always has the length 1.',
@@ -35,7 +43,7 @@ export const en = {
     },
     'random-direction': {
       title: 'Two members at the same position are pushed apart in a random direction',
-      rule: 'Vivaldi: all nodes begin at the same place, so the direction must be random',
+      rule: 'Vivaldi: all members begin at the same position, so the direction must be random',
       hints: [
         'The first two members are both at the origin. What does your code divide by?',
         '`choose` returns one of the items of an array. Which directions can a vector with eight numbers have?',
@@ -62,7 +70,7 @@ export const en = {
     },
     'invalid-data': {
       title: 'Impossible measurements change nothing',
-      rule: 'A node checks what it receives before it uses it',
+      rule: 'A member checks what it receives before it uses it',
       hints: [
         'What happens to your position if one number of the other coordinate is NaN? And what do you send to the next member then?',
         'List what your code must check: the round-trip time, the number of dimensions of the vector, and each number of the coordinate.',
@@ -80,7 +88,7 @@ export const en = {
     },
     adjustment: {
       title: 'An adjustment corrects errors that positions cannot explain',
-      rule: 'Serf: half of the mean difference of the last 20 measurements',
+      rule: 'Serf: the adjustment is half of the mean of the last 20 samples',
       hints: [
         'Some paths make a detour, which no position can explain. What is the difference between the measured time and the distance of the coordinates?',
         'Both members add their adjustment to the distance. Which part of the difference belongs to each of them?',
@@ -98,88 +106,87 @@ export const en = {
     },
   },
   mistakes: {
-    'argument-changed': ({ call }: { call: string }) => ({
-      found: `${call} changed a coordinate that it received.`,
-      expected: 'an unchanged argument, because it belongs to the caller. Return a new coordinate.',
+    'argument-changed': (v: Call) => ({
+      found: `${called(v)} Your code changed a coordinate that it got as an argument.`,
+      expected: 'the arguments stay unchanged, because the caller still uses them.',
       hint: 'Which line assigns to an argument or to its `vector`? Copy it first.',
+      suspect: v.name,
     }),
-    'not-a-time': ({ call, result }: { call: string; result: string }) => ({
-      found: `${call} returned ${result}.`,
-      expected: 'a number of seconds.',
+    'not-a-coordinate': (v: Call & Values<'field' | 'value'>) => ({
+      found: `${called(v)} The errors of the two members were ${both(v, 'error').join(' and ')}. In the new coordinate, \`${v.field}\` is ${v.value}.`,
+      expected: 'the new coordinate has eight dimensions, and all of its numbers are finite.',
+      hint: 'Dividing by 0 gives NaN or Infinity. Which of your divisors is 0 for these values?',
+      suspect: v.name,
     }),
-    'not-a-coordinate': ({ call }: { call: string }) => ({
-      found: `After ${call}, the coordinate has a value that is not a finite number, or a vector with a different number of dimensions.`,
-      expected: 'a coordinate with finite numbers only.',
-      hint: 'NaN comes from an invalid argument, or from 0 / 0. Which arguments do you check, and which divisors can be 0?',
+    'wrong-distance': (v: Call & Results & Values<'gap'> & { isNegative: boolean }) => ({
+      found: `${called(v)} The heights are ${both(v, 'height').join(' and ')}. The adjustments are ${both(v, 'adjustment').join(' and ')}. Your code returned ${v.result}.`,
+      expected: `${v.expected}. This is the straight line of ${v.gap} between the positions, plus both heights${v.isNegative ? '. The adjustments are left out, because the sum with them would not be above 0' : ' and both adjustments'}.`,
+      hint: v.isNegative
+        ? 'What does your code return if the sum is 0 or negative?'
+        : 'Print the three parts: the straight line, the heights and the adjustments. Which one differs?',
     }),
-    'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
-      found: `Your code estimated ${result} between the coordinates [${a}] and [${b}].`,
-      expected: isNegative
-        ? `${expected}, without the adjustments. Leave them out if they would make the sum 0 or negative.`
-        : `${expected}.`,
-      hint: 'Calculate the three parts by hand: positions, heights, adjustments. Which one differs? When are the adjustments left out?',
+    'wrong-position': (v: Call & Results & { cause: PositionCause }) => ({
+      found: `${called(v)} Your code returned the position ${v.result}.`,
+      expected: `${v.expected}, because this force moves \`own\` ${v.amount.replace('-', '')} straight ${v.amount.startsWith('-') ? 'towards' : 'away from'} \`other\`.`,
+      hint: positionHints[v.cause],
     }),
-    'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
-      found: `${call} moved the coordinate to ${result}.`,
-      expected: `${expected}.`,
-      hint: positionHints[cause],
-    }),
-    'other-field-changed': ({ call }: { call: string }) => ({
-      found: `${call} changed the error or the adjustment.`,
+    'other-field-changed': (v: Call) => ({
+      found: `${called(v)} The result has a different \`error\` or \`adjustment\` than \`own\`.`,
       expected: 'a force changes only the position and the height.',
       hint: 'Which fields does the result take over from `own`?',
     }),
-    'random-not-from-choose': () => ({
-      found: 'applyForce returned two different results, although `choose` returned the same items.',
-      expected: 'the same result, because all random numbers come from `choose`.',
-      hint: 'Look for `Math.random`, or for a variable outside your functions.',
-    }),
-    'not-pushed-apart': ({ force, moved }: { force: string; moved: string }) => ({
-      found: `Two members are at the same position. A force of ${force} moved one of them by ${moved}.`,
-      expected: `a move of ${force} in a random direction.`,
-      hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
-    }),
-    'too-few-directions': ({ pushes, axes, dimensions }: { pushes: number; axes: number; dimensions: number }) => ({
-      found: `${pushes} random pushes used ${axes} of the ${dimensions} axes.`,
-      expected: 'each axis is used. Otherwise the map has fewer dimensions, and its times are less exact.',
-      hint: 'Build the direction with `choose`. Is its length 1? Can it use each of the axes?',
-    }),
-    'wrong-height': ({ call, result, expected }: { call: string; result: string; expected: string }) => ({
-      found: `${call} returned the height ${result}.`,
-      expected: `${expected}.`,
-      hint: 'Compare your code with the rules for the height: the formula, `minHeight`, and the case of equal positions.',
-    }),
-    'wrong-move': ({ own, estimate, time, weight, force, result, expected }: WrongStep & { force: string }) => ({
-      found: `A member is at ${own}. Its estimate for another member is ${estimate}, but the ping takes ${time}. \`onRoundTrip\` moved the member to ${result}.`,
-      expected: `the member moves to ${expected}. The weight is ${weight}, so the force is ${force}.`,
-      hint: 'Print your estimate, weight and force. Which one differs? Do you store the whole result of `applyForce`?',
-    }),
-    'wrong-error': ({ own, estimate, time, weight, result, expected }: WrongStep) => ({
-      found: `A member at ${own} estimated ${estimate}, and the filtered measurement was ${time}. Its new \`error\` is ${result}.`,
-      expected: `${expected}. Step 4 of the task calculates it with the weight ${weight}, and limits it to \`maxError\`.`,
-      hint: 'Calculate step 4 by hand, with this estimate and this time. Does your code use the same numbers, limit the result to `maxError`, and store it?',
-    }),
-    'not-repeatable': () => ({
-      found: 'onRoundTrip gave two different results for equal states and measurements.',
+    'not-repeatable': ({ name = 'onRoundTrip' }: { name?: string }) => ({
+      found: `The test made the same calls of \`${name}\` again, with equal arguments and the same results of \`choose\`. Your code gave a different coordinate the second time.`,
       expected:
-        'the same result. Everything that a member remembers belongs in `state`, because all members in a test share the file.',
+        'the same coordinate both times. Your code may remember data only in `state`, and get random numbers only from `choose`.',
       hint: 'Look for `Math.random`, or for a variable outside your functions.',
+      suspect: name,
     }),
-    'invalid-used': ({ time, vector, height, error, adjustment }: InvalidUsed) => ({
-      found: `A round trip of ${time} to a member with vector ${vector}, height ${height}, error ${error} and adjustment ${adjustment} changed \`state\`.`,
-      expected: 'this measurement is ignored, because it cannot be true.',
-      hint: 'Which of these values is impossible? Do you check it before you store anything?',
+    'not-pushed-apart': ({ force, moved }: Values<'force' | 'moved'>) => ({
+      found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` to move \`own\` by ${force}. Your code moved it by ${moved}.`,
+      expected: `\`own\` moves by ${force} in a random direction. Otherwise members that start at the same position never separate.`,
+      hint: 'What does your code do if the positions are equal? Build a direction of length 1 with `choose`.',
     }),
-    'valid-ignored': ({ time }: { time: string }) => ({
+    'too-few-directions': ({ pushes, axes }: Values<never, 'pushes' | 'axes'>) => ({
+      found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` ${pushes} times. Your random moves used only ${axes} of the 8 axes.`,
+      expected: 'the random moves use all 8 axes. Otherwise the members never spread over all dimensions of the map.',
+      hint: 'Which options do you pass to `choose`? Can the result lead to each of the axes?',
+    }),
+    'wrong-height': (v: Call & Results & Values<'gap' | 'formula'>) => ({
+      found: `\`own\` and \`other\` are ${v.gap} apart. Their heights are ${both(v, 'height').join(' and ')}. The test called \`applyForce\` with a force of ${v.amount}. Your code returned the height ${v.result}.`,
+      expected:
+        `${v.expected}. ${v.formula && `The formula of the task gives ${v.formula}. `}${v.formula.endsWith(`= ${v.expected}`) ? '' : 'A height is never below `minHeight`, which is 0.01 ms.'}`.trim(),
+      hint: 'Compare your code with the formula for the height. Do you apply `minHeight` afterwards?',
+    }),
+    'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({
+      found: `${measured(v)} \`onRoundTrip\` moved n1 from ${v.own} to ${v.result}.`,
+      expected: `n1 moves to ${v.expected}. The weight is ${v.weight}. So the force is 0.25 × weight × (${v.time} − ${v.estimate}) = ${v.force}.`,
+      hint: 'Print your estimate, weight and force, and compare them with the numbers above. Do you store the whole result of `applyForce`?',
+      suspect: 'onRoundTrip',
+    }),
+    'wrong-error': (v: WrongStep & Values<'unlimited'>) => ({
+      found: `${measured(v)} After \`onRoundTrip\`, the error of n1 is ${v.result}.`,
+      expected: `the error is ${v.expected}. The weight is ${v.weight}. With this weight, the formula for the new error gives ${v.unlimited}${v.unlimited === v.expected ? '' : ', but the error is limited to `maxError`'}.`,
+      hint: 'Calculate step 4 of the task by hand, with the median as the time. Does your code limit the result to `maxError`, and store it?',
+      suspect: 'onRoundTrip',
+    }),
+    'invalid-stored': ({ field, value }: Values<'field' | 'value'>) => ({
+      found: `The test called \`onRoundTrip\` with an invalid measurement: \`${field}\` was ${value}. Your code changed \`state\`.`,
+      expected: `\`onRoundTrip\` ignores the measurement and leaves \`state\` unchanged. ${field === 'seconds' ? 'A time must be from 0 to 10 seconds' : 'A coordinate must have 8 dimensions, and only finite numbers'}.`,
+      hint: `Do you check \`${field}\` before you store anything?`,
+      suspect: 'onRoundTrip',
+    }),
+    'valid-ignored': ({ time }: Values<'time'>) => ({
       found: `A round trip of ${time} did not change the coordinate.`,
       expected: 'a move, because every time from 0 to 10 s is possible.',
       hint: 'Does your check accept both limits themselves?',
       isNote: true,
     }),
-    'wrong-median': ({ name, times, result, expected }: Record<'name' | 'times' | 'result' | 'expected', string>) => ({
-      found: `The recent measurements of ${name} are: ${times}. But your code moved the member as if the time were ${result}.`,
-      expected: `${expected}, the median of the measurements of ${name} alone.`,
-      hint: 'Print `state.latencies`. Does it contain these times for this member, the oldest first? How do you find the middle one?',
+    'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
+      found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. \`onRoundTrip\` then calculated its move with a time of ${result}.`,
+      expected: `\`onRoundTrip\` uses ${expected}, ${times.includes(',') ? `the median of these times${times.split(',').length > 3 ? '. More than three times count here, because your earlier moves used more than three' : ''}` : `the only time of ${name}. Times of other members do not count`}.`,
+      hint: `Print \`state.latencies.${name}\`: does it hold exactly these times, the oldest first? How do you find the middle one?`,
+      suspect: 'onRoundTrip',
     }),
     'too-many-times': ({ name, count }: { name: string; count: number }) => ({
       found: `\`state.latencies\` has ${count} times for ${name}.`,
@@ -187,20 +194,17 @@ export const en = {
       hint: 'Which line removes the oldest time from the stored list?',
       isNote: true,
     }),
-    'wrong-adjustment': ({
-      count,
-      sum,
-      result,
-      expected,
-    }: { count: number } & Record<'sum' | 'result' | 'expected', string>) => ({
-      found: `Each measurement gives one sample: the time minus the new distance without adjustments. ${count === 1 ? 'The first sample is' : `The last ${count} samples add up to`} ${sum}. \`onRoundTrip\` set the adjustment to ${result}.`,
-      expected: `the adjustment is ${expected}, half of the mean of the samples.${count < 20 ? ' The sum divided by 40 is also correct.' : ''}`,
-      hint: 'Print `state.adjustmentSamples`. Is each one the filtered time minus the new distance without adjustments? Do you store half of the mean of the last 20?',
+    'wrong-adjustment': ({ count, sum, result, expected, padded }: Results & Values<'sum' | 'padded', 'count'>) => ({
+      found: `Each ping gives one sample: the measured time minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,
+      expected: `${expected}, which is half of ${count === 1 ? 'this sample' : 'the mean of these samples'}.${padded ? ` ${padded} is also correct, if you take the mean of 20 samples and count the missing ones as 0.` : ''}`,
+      hint: 'Print `state.adjustmentSamples`, and compare it with the numbers above. Do you take half of the mean of the last 20 samples?',
+      suspect: 'onRoundTrip',
     }),
-    'wrong-map': ({ rounds, error, largest }: { rounds: number; error: number; largest: number }) => ({
-      found: `After ${rounds} rounds among 20 regions of a cloud, the median error of the estimates is ${error}%.`,
-      expected: `at most ${largest}%.`,
-      hint: 'Fix the earlier milestones first. Then print the force of each move. Are the moves too small or too large?',
+    'wrong-map': ({ rounds, error, largest }: Values<never, 'rounds' | 'error' | 'largest'>) => ({
+      found: `Members in 20 cloud regions each sent ${rounds} pings. Then the test compared your estimates with the real round-trip times. Half of the estimates were wrong by ${error}% or more.`,
+      expected: `half of the estimates are wrong by at most ${largest}%.`,
+      hint: 'Fix the earlier milestones first. Then print the force in `onRoundTrip`: are the moves too small or too large?',
+      suspect: 'onRoundTrip',
     }),
   },
 } satisfies StageTexts;

@@ -1,14 +1,19 @@
 /** All texts of stage 10 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import type { InvalidUsed, WrongDistance, WrongPosition } from './values.ts';
+import { both, type Call, type PositionCause, type WrongStep } from './values.ts';
 
-const positionHints: Record<WrongPosition['cause'], string> = {
-  unknown:
-    '位置の差とその長さを表示してください。すべての軸を使っていますか。ランダムな方向を使うのは、同じ位置のときだけですか。',
-  opposite: '正の力は 2 つを遠ざけます。あなたのコードは、座標をどちらへ動かしていますか。',
-  'not-a-unit': '力は、動く距離そのものです。先に、位置の差をその長さで割ってください。',
+const positionHints: Record<PositionCause, string> = {
+  unknown: '位置の差とその長さを表示してください。8 本の軸をすべて使っていますか。',
+  opposite: '動く距離は合っていますが、向きが逆です。どちらの位置からどちらを引いていますか。',
+  'not-a-unit': '力は、動く距離そのものです。方向ベクトルの長さはいくつですか。',
 };
+
+const called = ({ name, amount, coordinates: [own, other] }: Call): string =>
+  `テストは、位置 ${own.position} のメンバーと位置 ${other.position} の相手について、${amount && `${name === 'applyForce' ? '力' : '時間'} ${amount} で `}\`${name}\` を呼びました。`;
+
+const measured = ({ coordinates: [own, other], estimate, time }: WrongStep): string =>
+  `誤差 ${own.error} のメンバー n1 が、位置 ${other.position}、誤差 ${other.error} の n2 に ping を送ります。推定は ${estimate}、フィルター後の時間は ${time} です。`;
 
 export const ja: Translation<typeof en> = {
   title: 'ネットワーク座標',
@@ -24,7 +29,7 @@ export const ja: Translation<typeof en> = {
     },
     spring: {
       title: 'ばねが、相手の座標との直線に沿って座標を動かす',
-      rule: 'Vivaldi：力は、相手から自分への方向に働く',
+      rule: 'Vivaldi：正の力は、`own` を `other` から遠ざける',
       hints: [
         'あなたは 30 に、相手は 0 にいます。大きさ 10 の力で押されると、あなたはどこに行きますか。',
         '方向は、位置の差をその長さで割ったものです。方向の長さは、いつも 1 です。',
@@ -78,7 +83,7 @@ export const ja: Translation<typeof en> = {
     },
     adjustment: {
       title: '位置では説明できない誤差を補正する',
-      rule: 'Serf：最後の 20 回の差の平均の半分',
+      rule: 'Serf：補正値は、最後の 20 個のサンプルの平均の半分',
       hints: [
         '遠回りする経路があり、それはどんな位置でも表せません。測った時間は、座標の距離とどのくらい違いますか。',
         '両方のメンバーが、補正値を距離に足します。差のうち、それぞれの分はどれだけですか。',
@@ -96,77 +101,67 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes: {
-    'argument-changed': ({ call }) => ({
-      found: `${call} が、受け取った座標を変えました。`,
-      expected: '座標は呼び出し側のものなので、変えません。新しい座標を返してください。',
+    'argument-changed': (v) => ({
+      found: `${called(v)}コードは、引数の座標を書き換えました。`,
+      expected: '引数は呼び出し側がまだ使うので、変えません。',
       hint: '引数やその `vector` に代入しているのはどの行ですか。先にコピーしてください。',
     }),
-    'not-a-time': ({ call, result }) => ({
-      found: `${call} が ${result} を返しました。`,
-      expected: '秒数を返します。',
+    'not-a-coordinate': (v) => ({
+      found: `${called(v)}2 つの誤差は ${both(v, 'error').join(' と ')} でした。新しい座標の \`${v.field}\` は ${v.value} です。`,
+      expected: '新しい座標は 8 次元で、値はすべて有限の数です。',
+      hint: '0 で割ると NaN や Infinity になります。この値で 0 になる除数はどれですか。',
     }),
-    'not-a-coordinate': ({ call }) => ({
-      found: `${call} のあと、座標に有限の数でない値があるか、ベクトルの次元の数が違います。`,
-      expected: '座標の値は、すべて有限の数です。',
-      hint: 'NaN は、不正な引数か 0 / 0 から生まれます。どの引数を確かめていますか。0 になりうる除数はどれですか。',
+    'wrong-distance': (v) => ({
+      found: `${called(v)}高さは ${both(v, 'height').join(' と ')}、補正値は ${both(v, 'adjustment').join(' と ')} です。戻り値は ${v.result} でした。`,
+      expected: `${v.expected} を返します。位置の間の直線距離 ${v.gap} に、両方の高さ${v.isNegative ? 'を足します。補正値は、足すと合計が 0 以下になるので足しません' : 'と補正値を足します'}。`,
+      hint: v.isNegative
+        ? '合計が 0 以下のとき、何を返していますか。'
+        : '直線距離、高さ、補正値の 3 つを表示してください。違うのはどれですか。',
     }),
-    'wrong-distance': ({ a, b, result, expected, isNegative }: WrongDistance) => ({
-      found: `${a} と ${b} の間の推定時間が ${result} になりました。`,
-      expected: isNegative
-        ? `合計が 0 以下になるので、補正値を含まない距離の ${expected} です。`
-        : `${expected} になります。`,
-      hint: '位置、高さ、補正値の 3 つを手で計算してください。違うのはどれですか。補正値を足さないのはどんなときですか。',
+    'wrong-position': (v) => ({
+      found: `${called(v)}返された位置は ${v.result} でした。`,
+      expected: `${v.expected} です。この力で、\`own\` は \`other\` ${v.amount.startsWith('-') ? 'に向かって' : 'から離れる向きに'}まっすぐ ${v.amount.replace('-', '')} 動きます。`,
+      hint: positionHints[v.cause],
     }),
-    'wrong-position': ({ call, result, expected, cause }: WrongPosition) => ({
-      found: `${call} が、座標を ${result} に動かしました。`,
-      expected: `${expected} に動かします。`,
-      hint: positionHints[cause],
-    }),
-    'other-field-changed': ({ call }) => ({
-      found: `${call} が、誤差か補正値を変えました。`,
+    'other-field-changed': (v) => ({
+      found: `${called(v)}結果の \`error\` か \`adjustment\` が、\`own\` と違います。`,
       expected: '力が変えるのは、位置と高さだけです。',
       hint: '結果が `own` から引き継ぐフィールドはどれですか。',
     }),
-    'random-not-from-choose': () => ({
-      found: '`choose` が同じ要素を返したのに、applyForce の結果が 2 回で違いました。',
-      expected: '乱数はすべて `choose` から得るので、同じ結果になります。',
+    'not-repeatable': ({ name = 'onRoundTrip' }) => ({
+      found: `テストは、同じ引数と同じ \`choose\` の結果で、\`${name}\` の呼び出しを繰り返しました。2 回目は違う座標になりました。`,
+      expected: '同じ座標になります。データは `state` だけに保存し、乱数は `choose` だけから得ます。',
       hint: '`Math.random` や、関数の外の変数を探してください。',
     }),
     'not-pushed-apart': ({ force, moved }) => ({
-      found: `2 つのメンバーが同じ位置にいます。${force} の力で、片方が ${moved} 動きました。`,
-      expected: `ランダムな方向に ${force} 動きます。`,
-      hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
+      found: `\`own\` と \`other\` は同じ位置にいます。テストは、\`own\` を ${force} 動かす力で \`applyForce\` を呼びました。動いたのは ${moved} でした。`,
+      expected: `ランダムな方向に ${force} 動きます。そうしないと、同じ位置のメンバーが離れません。`,
+      hint: '位置が同じとき、コードは何をしますか。`choose` で長さ 1 の方向を作ってください。',
     }),
-    'too-few-directions': ({ pushes, axes, dimensions }) => ({
-      found: `${pushes} 回ランダムに押しましたが、${dimensions} 本の軸のうち ${axes} 本しか使われませんでした。`,
-      expected: 'どの軸も使います。使わないと地図の次元が減り、推定が不正確になります。',
-      hint: '方向は `choose` で作ります。その長さは 1 ですか。どの軸も使われますか。',
+    'too-few-directions': ({ pushes, axes }) => ({
+      found: `\`own\` と \`other\` は同じ位置にいます。テストは \`applyForce\` を ${pushes} 回呼びました。ランダムな移動に使われた軸は、8 本のうち ${axes} 本だけでした。`,
+      expected: '8 本の軸をすべて使います。そうしないと、メンバーが地図のすべての次元に広がりません。',
+      hint: '`choose` にどんな選択肢を渡していますか。どの軸も選ばれますか。',
     }),
-    'wrong-height': ({ call, result, expected }) => ({
-      found: `${call} が返した高さは ${result} です。`,
-      expected: `${expected} になります。`,
-      hint: 'コードを高さの規則と比べてください。式、`minHeight`、同じ位置の場合の 3 つです。',
+    'wrong-height': (v) => ({
+      found: `\`own\` と \`other\` は ${v.gap} 離れていて、高さは ${both(v, 'height').join(' と ')} です。テストは力 ${v.amount} で \`applyForce\` を呼びました。返された高さは ${v.result} でした。`,
+      expected: `${v.expected} です。${v.formula && `課題の式では ${v.formula} です。`}高さは \`minHeight\`（0.01 ms）より低くしません。`,
+      hint: 'コードを高さの式と比べてください。その後で `minHeight` を適用していますか。',
     }),
-    'wrong-move': ({ own, estimate, time, weight, force, result, expected }) => ({
-      found: `${own} にいるメンバーの推定は ${estimate}、測定は ${time} でした。今は ${result} にいます。`,
-      expected: `重みが ${weight}、力が ${force} なので、${expected} です。`,
-      hint: '推定、重み、力を表示してください。違うのはどれですか。`applyForce` の結果をすべて保存していますか。',
+    'wrong-move': (v) => ({
+      found: `${measured(v)}\`onRoundTrip\` は n1 を ${v.own} から ${v.result} に動かしました。`,
+      expected: `${v.expected} に動きます。重みは ${v.weight} なので、力は 0.25 × 重み × (${v.time} − ${v.estimate}) = ${v.force} です。`,
+      hint: '推定、重み、力を表示して、上の値と比べてください。`applyForce` の結果をすべて保存していますか。',
     }),
-    'wrong-error': ({ own, estimate, time, weight, result, expected }) => ({
-      found: `${own} にいるメンバーの推定は ${estimate}、手順 2 の後の時間は ${time} です。今の誤差は ${result} です。`,
-      expected: `重み ${weight} で手順 4 を計算した ${expected} です。`,
-      hint: 'この推定と時間で、手順 4 を手で計算してください。コードは同じ数を使い、結果を `maxError` 以下にして保存していますか。',
+    'wrong-error': (v) => ({
+      found: `${measured(v)}\`onRoundTrip\` の後、n1 の誤差は ${v.result} です。`,
+      expected: `誤差は ${v.expected} です。重みは ${v.weight} で、誤差の式の結果は ${v.unlimited} です。上限は \`maxError\` です。`,
+      hint: '時間に中央値を使って、手順 4 を手で計算してください。結果を `maxError` 以下にして保存していますか。',
     }),
-    'not-repeatable': () => ({
-      found: '同じ状態と同じ測定に対して、onRoundTrip の結果が 2 回で違いました。',
-      expected:
-        '同じ結果になります。テストでは全メンバーが 1 つのファイルを共有するので、覚えておくことはすべて `state` に入れます。',
-      hint: '`Math.random` や、関数の外の変数を探してください。',
-    }),
-    'invalid-used': ({ time, vector, height, error, adjustment }: InvalidUsed) => ({
-      found: `ベクトル ${vector}、高さ ${height}、誤差 ${error}、補正値 ${adjustment} のメンバーとの ${time} の往復で、\`state\` が変わりました。`,
-      expected: 'ありえない測定なので、無視します。',
-      hint: 'ありえない値はどれですか。何かを保存する前に、それを確かめていますか。',
+    'invalid-stored': ({ field, value }) => ({
+      found: `テストは、\`${field}\` が ${value} の不正な測定で \`onRoundTrip\` を呼びました。コードは \`state\` を変えました。`,
+      expected: `この測定は無視して、\`state\` を変えません。${field === 'seconds' ? '時間は 0 から 10 秒までです' : '座標は 8 次元で、値はすべて有限の数です'}。`,
+      hint: `何かを保存する前に、\`${field}\` を確かめていますか。`,
     }),
     'valid-ignored': ({ time }) => ({
       found: `${time} の往復で、座標が変わりませんでした。`,
@@ -174,24 +169,24 @@ export const ja: Translation<typeof en> = {
       hint: '範囲の両端の値も受け入れていますか。',
     }),
     'wrong-median': ({ name, times, result, expected }) => ({
-      found: `${name} との最近の往復は ${times} でした。メンバーは、時間が ${result} であるかのように動きました。`,
-      expected: `${name} の測定値だけの中央値である ${expected} を使います。`,
-      hint: '`state.latencies` を表示してください。この相手の時間が古い順に入っていますか。中央の値をどう求めていますか。',
+      found: `メンバー ${name} への最近の ping は、順に ${times} でした。\`onRoundTrip\` は、時間を ${result} として移動を計算しました。`,
+      expected: `${name} の時間だけの中央値である ${expected} を使います。`,
+      hint: `\`state.latencies.${name}\` に、これらの時間だけが古い順に入っていますか。中央の値をどう求めていますか。`,
     }),
     'too-many-times': ({ name, count }) => ({
       found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,
       expected: '最後の 3 個か 5 個だけを残します。',
       hint: '保存したリストから最も古い時間を取り除くのは、どの行ですか。',
     }),
-    'wrong-adjustment': ({ count, sum, result, expected }) => ({
-      found: `測定ごとに、時間から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
-      expected: `補正値は、サンプルの平均の半分、${expected} です。${count < 20 ? '合計を 40 で割った値でもかまいません。' : ''}`,
-      hint: '`state.adjustmentSamples` を表示してください。どれも、フィルター後の時間から補正値を含まない新しい距離を引いた値ですか。最後の 20 個の平均の半分を保存していますか。',
+    'wrong-adjustment': ({ count, sum, result, expected, padded }) => ({
+      found: `ping ごとに、測った時間から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
+      expected: `サンプルの平均の半分、${expected} です。${padded ? `20 個に足りない分を 0 と数えるなら、${padded} も正しい値です。` : ''}`,
+      hint: '`state.adjustmentSamples` を表示して、上の値と比べてください。最後の 20 個の平均の半分にしていますか。',
     }),
     'wrong-map': ({ rounds, error, largest }) => ({
-      found: `クラウドの 20 のリージョンで ${rounds} ラウンド測りました。推定の誤差の中央値は ${error}% です。`,
-      expected: `${largest}% 以下になります。`,
-      hint: '先に、前のマイルストーンを直してください。次に、動くたびに力を表示してください。動きが小さすぎたり、大きすぎたりしませんか。',
+      found: `クラウドの 20 のリージョンのメンバーが、それぞれ ${rounds} 回 ping を送りました。推定を実際の往復時間と比べると、半数が ${error}% 以上ずれていました。`,
+      expected: `半数の推定のずれが ${largest}% 以下になります。`,
+      hint: '先に、前のマイルストーンを直してください。次に `onRoundTrip` で力を表示し、動きが小さすぎたり大きすぎたりしないか確かめてください。',
     }),
   },
 };

@@ -1,32 +1,19 @@
-/**
- * Types for the values of this stage's mistakes. Times and coordinates are already formatted, because both languages show them
- * alike.
- */
+/** The values of this stage's mistakes. Times and positions are already formatted, because both languages show them alike. */
+import type { Values } from '../../raft/texts/values.ts';
 
-export interface WrongDistance {
-  a: string;
-  b: string;
-  result: string;
-  expected: string;
-  /** Whether the adjustments would make the estimated time negative. */
-  isNegative: boolean;
-}
+export type Fields = Values<'position' | 'height' | 'error' | 'adjustment'>;
 
-export interface WrongPosition {
-  call: string;
-  result: string;
-  expected: string;
-  /** `not-a-unit`: the difference of the positions was multiplied by the force, but not divided by its length. */
-  cause: 'opposite' | 'not-a-unit' | 'unknown';
-}
+/** A call of the student's code. `amount` is the force or the measured time. The workbench draws `call`, its short notation. */
+export type Call = Values<'name' | 'amount' | 'call'> & { coordinates: readonly [own: Fields, other: Fields] };
 
-export interface InvalidUsed {
-  time: string;
-  vector: string;
-  height: string;
-  error: string;
-  adjustment: string;
-}
+export type Results = Values<'result' | 'expected'>;
+
+/** `not-a-unit`: the difference of the positions was multiplied by the force, but not divided by its length. */
+export type PositionCause = 'opposite' | 'not-a-unit' | 'unknown';
 
 /** A measurement whose result differs from the formulas of the task. */
-export type WrongStep = Record<'own' | 'estimate' | 'time' | 'weight' | 'result' | 'expected', string>;
+export type WrongStep = Results & Values<'estimate' | 'time' | 'weight'> & Pick<Call, 'coordinates'>;
+
+/** Returns a field of both coordinates. */
+export const both = ({ coordinates }: Pick<Call, 'coordinates'>, field: keyof Fields): string[] =>
+  coordinates.map((each) => each[field]);

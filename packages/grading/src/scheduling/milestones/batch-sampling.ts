@@ -7,7 +7,8 @@ import { drawWorkers } from '@weekend/scheduling/sparrow';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
-import { runCalls, runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
+import { runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
+import type { Workers } from '../texts/values.ts';
 
 export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =>
   runExamples(stage, [
@@ -22,39 +23,31 @@ export const batchSampling: MilestoneTest<Scheduling> = (stage, randomOptions) =
     const queueLengths = workers.map(() => random.between(0, 12));
     checkPlace(calls, workers, queueLengths, size);
   }) ??
-  runCalls(stage, (calls) => checkLargeJobs(calls, new Random(randomOptions.seed, 'large jobs')));
+  runExamples(stage, [(calls) => checkLargeJobs(calls, new Random(randomOptions.seed, 'large jobs'))]);
 
 function checkProbe(calls: StageCalls, draws: readonly number[], tasks: number): number[] {
   const workers = calls.probe(draws, tasks);
-  checkWorkers('probe', workers, draws, 2 * tasks);
+  checkWorkers({ call: 'probe', tasks, given: draws, returned: workers }, 2 * tasks);
   return workers;
 }
 
-function checkPlace(
-  calls: StageCalls,
-  workers: readonly number[],
-  queueLengths: readonly number[],
-  tasks: number,
-): void {
-  const chosen = calls.place(workers, queueLengths, tasks);
-  checkWorkers('place', chosen, workers, tasks);
+function checkPlace(calls: StageCalls, given: readonly number[], queueLengths: readonly number[], tasks: number): void {
+  const input = { call: 'place', tasks, given, returned: calls.place(given, queueLengths, tasks) };
+  checkWorkers(input, tasks);
   // With equally short queues, any worker is correct. So the test compares only the lengths of the chosen queues.
-  const lengths = new Map(workers.map((worker, i) => [worker, queueLengths[i] as number]));
-  const waitsFor = sum(chosen.map((worker) => lengths.get(worker) as number));
-  const expected = sum(queueLengths.toSorted((a, b) => a - b).slice(0, tasks));
-  check(waitsFor <= expected, 'long-queues', { waitsFor, expected });
+  const lengthOf = (worker: number): number => queueLengths[given.indexOf(worker)] as number;
+  const best = given.toSorted((a, b) => lengthOf(a) - lengthOf(b)).slice(0, tasks);
+  const [lengths, shortest] = [input.returned.map(lengthOf), best.map(lengthOf)];
+  check(sum(lengths) <= sum(shortest), 'long-queues', { ...input, lengths, best, shortest });
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
-function checkWorkers(call: 'probe' | 'place', workers: readonly number[], given: readonly number[], length: number) {
-  const different = new Set(workers);
-  const again = different.size < workers.length ? workers.find((each, i) => workers.indexOf(each) < i) : undefined;
-  check(again === undefined, 'worker-twice', { call, worker: again ?? 0 });
-  const known = new Set(given);
-  const unknown = workers.find((worker) => !known.has(worker));
-  check(unknown === undefined, 'unknown-worker', { call, worker: unknown ?? 0 });
-  check(workers.length === length, 'wrong-number-of-workers', { call, workers: workers.length, expected: length });
+function checkWorkers(input: Workers, length: number): void {
+  const { given, returned } = input;
+  const twice = returned.find((worker, i) => returned.indexOf(worker) < i);
+  const unknown = returned.find((worker) => !given.includes(worker));
+  check((twice ?? unknown) === undefined && returned.length === length, 'wrong-workers', { ...input, twice, unknown });
 }
 
 /** Probes 2 of 3 workers 12 times. Each worker is at each position of `draws` equally often. */

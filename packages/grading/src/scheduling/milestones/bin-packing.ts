@@ -1,9 +1,9 @@
 /** Tests Nomad's bin packing: a machine must have enough CPU and memory, and the fullest one has the best score. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../../suite.ts';
-import { hasRoom, machine, randomMachine, randomTask, task, withExactFit } from '../cell.ts';
+import { hasRoom, machine, randomMachine, randomTask, roomFor, task, withExactFit } from '../cell.ts';
 import { check } from '../check.ts';
-import { isScore, meanScore, scoreParts } from '../expected-score.ts';
+import { isScore, scoreOf } from '../expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
 
 export const binPacking: MilestoneTest<Scheduling> = (stage, randomOptions) =>
@@ -29,22 +29,11 @@ const halfOf8 = (id: string): Task => task(id, { cpu: 4, memory: 4 });
 
 function checkFit(calls: StageCalls, on: Machine, wanted: Task): void {
   const fits = calls.fits(on, wanted);
-  for (const resource of ['cpu', 'memory'] as const) {
-    const free = resource === 'cpu' ? on.freeCpu : on.freeMemory;
-    check(!fits || wanted[resource] <= free, 'fits-without-room', { resource, free, needed: wanted[resource] });
-  }
-  check(fits || !hasRoom(on, wanted), 'refuses-a-task-that-fits', {
-    isExact: wanted.cpu === on.freeCpu || wanted.memory === on.freeMemory,
-  });
+  check(fits === hasRoom(on, wanted), 'wrong-fit', { ...roomFor(on, wanted), fits });
 }
 
 function checkScore(calls: StageCalls, on: Machine, wanted: Task): void {
-  const score = calls.score(on, wanted);
-  const parts = scoreParts(on, wanted);
-  check(isScore(score, parts), 'wrong-packing-score', {
-    score,
-    expected: meanScore(parts),
-    freeCpu: (on.freeCpu - wanted.cpu) / on.cpu,
-    freeMemory: (on.freeMemory - wanted.memory) / on.memory,
-  });
+  const scores = { score: calls.score(on, wanted), expected: scoreOf(on, wanted) };
+  const total = { cpu: on.cpu, memory: on.memory };
+  check(isScore(scores), 'wrong-packing-score', { ...scores, ...roomFor(on, wanted), total });
 }

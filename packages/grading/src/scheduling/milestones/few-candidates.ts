@@ -1,9 +1,9 @@
 /** Tests that only a few random machines with room are compared, as in Nomad, and that the best one is chosen. */
 import type { Machine, Scheduling, Task } from '@weekend/scheduling';
 import type { MilestoneTest } from '../../suite.ts';
-import { hasRoom, machine, randomAffinities, randomMachine, randomTask, task, withExactFit } from '../cell.ts';
+import { hasRoom, idsOf, machine, randomAffinities, randomMachine, randomTask, task, withExactFit } from '../cell.ts';
 import { check } from '../check.ts';
-import { bestOf, isAsGood, scoreOf } from '../expected-score.ts';
+import { judgeChoice } from '../expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
 
 export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =>
@@ -11,18 +11,13 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
     (calls) => checkSelection(calls, [machine('m1', 2, 2)], task('t1'), 2),
     (calls) => checkSelection(calls, [machine('m1', 2, 2)], task('t1', { cpu: 3 }), 2),
     (calls) => checkSelection(calls, [], task('t1'), 2),
+    (calls) => checkSelection(calls, [machine('m1', 4, 4), machine('m2', 2, 2), machine('m3', 9, 9)], task('t1'), 3),
     // The best score is below 0 in the first example, and exactly 0 in the second.
     (calls) => checkSelection(calls, [gpuMachine('m1', 9)], taskAvoidingGpu(), 2),
     (calls) => checkSelection(calls, [gpuMachine('m1', 1), gpuMachine('m2', 9)], taskAvoidingGpu(), 2),
     ...[1, 2, 3, 100].map((limit) => (calls: StageCalls) => checkSelection(calls, mixedMachines(), task('t1'), limit)),
     // The scores differ very little, and the best machine is the last candidate.
-    (calls) =>
-      checkSelection(
-        calls,
-        Array.from({ length: 40 }, (_, i) => machine(`m${i + 1}`, 900 - i, 900)),
-        task('t1'),
-        35,
-      ),
+    (calls) => checkSelection(calls, similarMachines(), task('t1'), 35),
   ]) ??
   runRandomExamples(stage, randomOptions, (calls, random, size) => {
     const job = { job: 'web', count: 8 };
@@ -33,6 +28,7 @@ export const fewCandidates: MilestoneTest<Scheduling> = (stage, randomOptions) =
     checkSelection(calls, machines, newTask, random.between(1, size + 1));
   });
 
+const similarMachines = (): Machine[] => Array.from({ length: 40 }, (_, i) => machine(`m${i + 1}`, 900 - i, 900));
 const gpuMachine = (id: string, size: number): Machine => ({ ...machine(id, size, size), labels: ['gpu'] });
 const taskAvoidingGpu = (): Task => task('t1', { affinities: [{ label: 'gpu', weight: -50 }] });
 
@@ -46,27 +42,9 @@ const mixedMachines = (): Machine[] => [
   machine('m6', 1, 1),
 ];
 
-function checkSelection(calls: StageCalls, machines: readonly Machine[], expected: Task, limit: number): void {
-  const id = calls.select(machines, expected, limit);
-  const withRoom = machines.filter((each) => hasRoom(each, expected));
-  if (id === undefined) {
-    check(withRoom.length === 0, 'machine-overlooked', { machine: withRoom[0]?.id ?? '' });
-    return;
-  }
-  const selected = machines.find((each) => each.id === id);
-  check(selected !== undefined, 'unknown-machine', { call: 'select', machine: id });
-  check(hasRoom(selected, expected), 'selected-without-room', { machine: id });
-  const candidates = withRoom.slice(0, limit);
-  check(candidates.includes(selected), 'not-a-candidate', {
-    machine: id,
-    limit,
-    candidates: candidates.map((each) => each.id),
-  });
-  const best = bestOf(candidates, expected);
-  check(isAsGood(selected, best, expected), 'better-candidate', {
-    machine: id,
-    score: scoreOf(selected, expected),
-    better: best.id,
-    betterScore: scoreOf(best, expected),
-  });
+function checkSelection(calls: StageCalls, machines: readonly Machine[], wanted: Task, limit: number): void {
+  const { choice, isCorrect } = judgeChoice(machines, wanted, limit, calls.select(machines, wanted, limit));
+  const withRoom = idsOf(machines.filter((each) => hasRoom(each, wanted)));
+  const marked = choice.chosen ?? choice.best;
+  check(isCorrect, 'wrong-machine', { ...choice, machines: idsOf(machines), withRoom, machine: marked });
 }

@@ -8,16 +8,17 @@ import type { MilestoneTest } from '../../suite.ts';
 import {
   checkMachine,
   copyMachine,
-  hasRoom,
+  idsOf,
   machine,
   randomAffinities,
   randomMachines,
   randomTask,
+  roomFor,
   startTask,
   task,
 } from '../cell.ts';
 import { check } from '../check.ts';
-import { bestOf, isAsGood } from '../expected-score.ts';
+import { judgeChoice } from '../expected-score.ts';
 import { runExamples, runRandomExamples, type StageCalls } from '../stage-calls.ts';
 
 export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
@@ -28,13 +29,9 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     (calls) => checkPass(calls, [], [task('t1')], 9),
     // With a limit of one candidate, the task runs on the first machine, although the second one is fuller.
     (calls) => checkPass(calls, [machine('m1', 9, 9), machine('m2', 2, 2)], [task('t1')], 1),
-    (calls) =>
-      checkPass(
-        calls,
-        [machine('m1', 70, 70)],
-        Array.from({ length: 80 }, (_, i) => task(`t${i + 1}`)),
-        1,
-      ),
+    (calls) => checkPass(calls, [machine('m1', 1, 1)], [task('t2'), task('t1')], 9),
+    (calls) => checkPass(calls, [machine('m1', 1, 1, [task('t2')])], [task('t1', { cpu: 0, memory: 0 })], 9),
+    (calls) => checkPass(calls, [machine('m1', 70, 70)], manyTasks(), 1),
     ...['t1', 't10'].map((id) => (calls: StageCalls) => {
       const on = machine('m1', 4, 4, ['t1', 't10'].map(ofPair));
       checkFinish(calls, on, id);
@@ -55,40 +52,38 @@ export const onePass: MilestoneTest<Scheduling> = (stage, randomOptions) =>
     }
   });
 
+const manyTasks = (): Task[] => Array.from({ length: 80 }, (_, i) => task(`t${i + 1}`));
 const ofPair = (id: string): Task => task(id, { job: 'pair', count: 2 });
 const ofTwo = (id: string): Task => task(id, { cpu: 2, memory: 2 });
 
 /** Repeats the pass on a copy with the student's choices, and checks each of them. */
 function checkPass(calls: StageCalls, machines: readonly Machine[], queue: readonly Task[], limit: number): void {
-  const expected = machines.map(copyMachine);
+  const [before, expected] = [machines.map(copyMachine), machines.map(copyMachine)];
   const placements = calls.schedule(machines, queue, limit);
   const isSameList = machines.length === expected.length && machines.every(({ id }, i) => id === expected[i]?.id);
   check(isSameList, 'changed-argument', { call: 'schedule', argument: 'machines' });
   const placed = placements.map((each) => each.task.id);
   const unexpected = placed.find((id, i) => placed.indexOf(id) < i || !queue.some((each) => each.id === id));
-  check(unexpected === undefined, 'unexpected-placement', { call: 'schedule', task: unexpected ?? '' });
-  const inOrder = [...queue].sort((a, b) => b.priority - a.priority);
-  for (const each of inOrder) {
+  check(unexpected === undefined, 'unexpected-id', { call: 'schedule', id: unexpected ?? '' });
+  const [earlier, waiting]: [string[], string[]] = [[], []];
+  const input = { queue: idsOf(queue), priorities: queue.map(({ priority }) => priority), earlier, waiting };
+  for (const each of queue.toSorted((a, b) => b.priority - a.priority)) {
     const chosen = placements.find((placement) => placement.task.id === each.id)?.machine;
-    const candidates = expected.filter((one) => hasRoom(one, each)).slice(0, limit);
-    if (chosen === undefined) {
-      check(candidates.length === 0, 'left-waiting', { task: each.id, machine: candidates[0]?.id ?? '' });
+    const { choice, isCorrect } = judgeChoice(expected, each, limit, chosen);
+    const id = chosen ?? choice.best;
+    if (id === undefined) {
+      waiting.push(each.id);
       continue;
     }
-    const on = expected.find(({ id }) => id === chosen);
-    check(on !== undefined, 'unknown-machine', { call: 'schedule', machine: chosen });
-    check(hasRoom(on, each), 'started-without-room', { task: each.id, machine: chosen });
-    const best = bestOf(candidates, each);
-    check(candidates.includes(on) && isAsGood(on, best, each), 'not-the-selected-machine', {
-      task: each.id,
-      machine: chosen,
-      selected: best.id,
-    });
+    const on = expected.find((one) => one.id === id);
+    check(on !== undefined, 'unexpected-id', { call: 'schedule', id });
+    const start = { ...roomFor(on, each), task: each.id, machine: id };
+    check(isCorrect, 'wrong-start', { ...input, ...choice, ...start });
     startTask(on, each);
+    earlier.push(each.id);
   }
-  machines.forEach((each, i) => {
-    checkMachine(each, expected[i] as Machine, 'schedule');
-  });
+  for (const [i, each] of machines.entries())
+    checkMachine('schedule', before[i] as Machine, each, expected[i] as Machine);
 }
 
 /** Ends some tasks. Reports some of them twice, and some with the wrong machine. */
@@ -105,6 +100,7 @@ function finishSome(calls: StageCalls, machines: readonly Machine[], random: Ran
 function checkFinish(calls: StageCalls, on: Machine, taskId: string): void {
   const others = on.tasks.filter(({ id }) => id !== taskId);
   const expected = { ...machine(on.id, on.cpu, on.memory, others), labels: on.labels };
+  const before = copyMachine(on);
   calls.finish(on, taskId);
-  checkMachine(on, expected, 'finish');
+  checkMachine('finish', before, on, expected, taskId);
 }

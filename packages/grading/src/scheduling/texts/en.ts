@@ -1,12 +1,10 @@
-/**
- * All texts of stage 12 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
- * each mistake.
- */
+/** All texts of stage 12 in English. This file defines the ids of its milestones and mistakes. */
+import { list as join } from '../../texts/english.ts';
 import type { StageTexts } from '../../texts/texts.ts';
-import type { ScoreParts } from '../expected-score.ts';
-import type { ResultType } from '../result-types.ts';
+import type * as Values from './values.ts';
+import { clip, formatArray, formatParts, formatScores, quote } from './values.ts';
 
-const resultTypes: Record<ResultType, string> = {
+const resultTypes: Record<Values.ResultType, string> = {
   boolean: '`true` or `false`',
   number: 'a number',
   machine: 'the id of a machine, or `undefined` if the task fits on no machine',
@@ -16,23 +14,57 @@ const resultTypes: Record<ResultType, string> = {
   task: 'the task that `requestTask` returned, or `undefined`',
 };
 
-const resources = { cpu: 'CPU', memory: 'memory' };
+const partNames = { binPacking: 'Bin packing', antiAffinity: 'Anti-affinity', affinity: 'Affinity' };
 
-const list = (items: readonly string[]): string => (items.length > 0 ? items.join(', ') : 'none');
+const list = (items: readonly (string | number)[], none = 'no task'): string => join(clip(items)) || none;
+const count = (amount: number, noun: string): string => `${amount} ${noun}${amount === 1 ? '' : 's'}`;
+const named = (noun: string, ids: Values.Ids): string =>
+  ids.length === 0 ? `no ${noun}` : `${noun}${ids.length > 1 ? 's' : ''} ${list(ids)}`;
+const size = ({ cpu, memory }: Values.Size): string => `${count(cpu, 'CPU')} and ${memory} GB of memory`;
 
-const scoreNames = { binPacking: 'bin packing', antiAffinity: 'anti-affinity', affinity: 'affinity' };
+const room = ({ task, machine, needs, free, earlier }: Values.Start): string =>
+  `${task} needs ${size(needs)}. ${earlier.length > 0 ? `After the start of ${list(earlier)}, machine` : 'Machine'} ${machine} has ${size(free)} free.`;
 
-const listScores = (parts: ScoreParts): string =>
-  Object.entries(parts)
-    .map(([name, score]) => `${scoreNames[name as keyof ScoreParts]} ${score.toFixed(3)}`)
-    .join(', ');
+function order({ priorities, waiting }: Values.WrongStart): string {
+  if (waiting.length > 0) return `There is no room for ${list(waiting)}, but that does not block other tasks. `;
+  if (new Set(priorities).size > 1) return 'The highest priority goes first. ';
+  return priorities.length > 1 ? 'Equal priorities start in the order of the queue. ' : '';
+}
+
+const collisions = ({ count: total, collisions: running }: Values.WrongScore): string =>
+  running > 0
+    ? `A job has ${total} tasks, and a machine already runs ${running} of them. The test scores this machine for another task of the job.`
+    : 'The test scores a machine for a task. The machine runs no task of the same job.';
+
+const affinities = ({ affinities: all, labels }: Values.WrongScore): string =>
+  `The task has an affinity ${list(all.map(({ label, weight }) => `for "${label}" with weight ${weight}`))}. The machine has ${named('label', labels.map(quote))}. `;
+
+const choice = ({ limit, candidates, scores }: Values.Choice): string =>
+  candidates.length > 1
+    ? `With \`limit\` = ${limit}, the machines to compare are ${list(candidates)}. Their scores are ${list(formatScores(scores))}, and the highest score wins.`
+    : limit === 1
+      ? 'With `limit` = 1, only the first machine on which the task fits counts.'
+      : `The task fits only there, so the score of ${formatScores(scores)} does not matter.`;
+
+const update = ({ call, machine, tasks }: Values.Update<unknown>): string =>
+  call === 'finish'
+    ? `The test called \`finish\` for task ${list(tasks)}.`
+    : `The result of \`${call}\` says that ${named('task', tasks)} started on ${machine}.`;
+
+const preemption = ({ priority, needs, free, evicted }: Values.Preemption): string =>
+  `The new task t1 has priority ${priority} and needs ${size(needs)}. The machine has ${size(free)} free. \`preempt\` ${evicted?.length ? `chose to evict ${named('task', evicted)}` : `returned ${evicted ? 'an empty list' : 'undefined'}`}.`;
+
+const workers = ({ call, tasks, given, returned }: Values.Workers): string =>
+  `A job has ${count(tasks, 'task')}. \`${call}\` got the ${call === 'probe' ? 'draws' : 'workers'} ${formatArray(given)} and returned ${formatArray(returned)}.`;
+
+const reserved = (jobs: Values.Ids): string => `A worker has reservations for ${named('job', jobs.map(quote))}.`;
 
 export const en = {
   title: 'Scheduling',
   milestones: {
     'bin-packing': {
       title: 'A task starts only on a machine on which it fits, and the fullest machine has the best score',
-      rule: 'Borg §3.2; Nomad’s bin-packing score, (20 − 10^freeCpu − 10^freeMemory) / 18',
+      rule: 'Borg §3.2; Nomad: the bin-packing score is (20 − 10^freeCpu − 10^freeMemory) / 18',
       hints: [
         'A task needs CPU and memory. Can free memory replace missing CPU?',
         'In the formula, `freeCpu` is a fraction from 0 to 1. A fraction of which total? Before or after the task has started?',
@@ -41,7 +73,7 @@ export const en = {
     },
     affinity: {
       title: 'Tasks of one job stay apart, and tasks prefer machines with the right labels',
-      rule: 'Nomad: anti-affinity −(collisions + 1) / count; affinity Σ matching weights / Σ |weights|; the score is the mean',
+      rule: 'Nomad: the score is the mean of the parts that apply',
       hints: [
         'The final score is a mean. Which scores apply to this machine, and how many are there?',
         'Anti-affinity applies only if a task of the same job already runs on the machine. Do you count the new task too?',
@@ -50,7 +82,7 @@ export const en = {
     },
     'few-candidates': {
       title: 'The scheduler compares a few machines and takes the best',
-      rule: 'Nomad’s candidate limit; Borg §3.4, relaxed randomization',
+      rule: 'Borg §3.4; Nomad: compare only the first `limit` machines on which the task fits',
       hints: [
         'The limit counts candidates. Is a machine a candidate if the task does not fit on it?',
         'When can the search stop? And what is the result if the search reaches the end of the list first?',
@@ -68,7 +100,7 @@ export const en = {
     },
     'optimistic-commit': {
       title: 'A plan from an old snapshot starts only the tasks that still fit',
-      rule: 'Omega §3.4: optimistic concurrency control',
+      rule: 'Omega §3.4: check each placement against the machines as they are now',
       hints: [
         'The plan was made earlier. Which state of the machines decides now whether a task fits?',
         'Two tasks of the same plan can need the same machine. Does the check of the second task include the resources of the first?',
@@ -86,7 +118,7 @@ export const en = {
     },
     'batch-sampling': {
       title: 'The tasks of a job share their probes',
-      rule: 'Sparrow §3: batch sampling places m tasks on the least loaded of 2m workers',
+      rule: 'Sparrow §3: a job probes two workers per task, and uses those with the shortest queues',
       hints: [
         'A job with 3 tasks probes 6 workers. Can one of the tasks use a worker that was probed for another?',
         '`draws` can contain a worker twice. How many different workers does the job need?',
@@ -104,247 +136,211 @@ export const en = {
     },
   },
   events: {
-    'machine-has': 'Machine {id} has {freeCpu} of {cpu} CPUs and {freeMemory} of {memory} GB of memory free.',
-    'machine-labels': 'Its labels are: {labels}.',
-    'task-needs': 'Task {id} needs {cpu} CPU and {memory} GB of memory.',
-    'task-uses': 'Task {id} runs on {machine} and uses {cpu} CPU and {memory} GB.',
+    'size-of-one-cpu': '1 CPU and {memory} GB of memory',
+    'size-of-cpus': '{cpu} CPUs and {memory} GB of memory',
+    'machine-has': 'Machine {id} has {size} free.',
+    'task-needs': 'Task {id} needs {size}.',
+    'task-uses': 'Task {id} runs on {machine} and uses {size}.',
     'task-priority': 'Its priority is {priority}.',
-    'task-job': 'Its job "{job}" has {count} tasks.',
-    'task-affinity': 'Its affinity for "{label}" has the weight {weight}.',
     'placement-of': '{task} on {machine}',
     'scheduler-called': 'The test calls `{call}` with {args}.',
-    'scheduler-returns': 'Your code returns {result}.',
-    'task-requested': 'Your code calls `requestTask` for job {job} and gets {result}.',
+    'scheduler-returns': '`{call}` returns {result}.',
+    'reservations-left': '`nextTask` returns {result} and leaves the reservations {left}.',
+    'task-requested': '`nextTask` calls `requestTask` for job {job} and gets {result}.',
   },
   mistakes: {
-    'wrong-type': ({ call, type, returned }: { call: string; type: ResultType; returned: string }) => ({
+    'wrong-type': ({ call, type, returned }: { call: string; type: Values.ResultType; returned: string }) => ({
       found: `\`${call}\` returned ${returned}.`,
       expected: `${resultTypes[type]}.`,
       hint: 'Compare your result with its type in `packages/scheduling/src/stage.ts`. Does every path return one?',
     }),
-    'changed-argument': ({
-      call,
-      argument,
-      isOnlySorted,
-    }: {
-      call: string;
-      argument: string;
-      isOnlySorted?: boolean;
-    }) => ({
-      found: `\`${call}\` changed its argument \`${argument}\`.`,
+    'changed-argument': ({ call, argument, isOnlySorted }: Values.ChangedArgument) => ({
+      found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
       expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
-      hint: 'Which line changes this argument? Look for an assignment, or for `sort`, `shift` or `splice`, also in the functions that you call.',
+      hint: 'Look for an assignment, or for `sort`, `shift` or `splice`. Also look in the functions that you call.',
       isNote: isOnlySorted === true,
     }),
-    'fits-without-room': (values: { resource: 'cpu' | 'memory'; free: number; needed: number }) => ({
-      found: `\`fits\` returned true, but the task needs ${values.needed} ${resources[values.resource]} and the machine has ${values.free} left.`,
-      expected: 'false, because a task needs enough CPU and enough memory.',
-      hint: 'Do you compare both resources with what is free now?',
+    'wrong-fit': ({ free, needs, fits }: Values.Room & { fits: boolean }) => ({
+      found: `A machine has ${size(free)} free. A task needs ${size(needs)}. \`fits\` returned ${fits}.`,
+      expected: fits
+        ? `false, because the machine has too little free ${needs.cpu > free.cpu ? 'CPU' : 'memory'}.`
+        : 'true, because the task needs no more than what is free.',
+      hint: fits
+        ? 'Do you compare the task with both `freeCpu` and `freeMemory`?'
+        : 'What does your comparison return if both numbers are equal, or 0?',
     }),
-    'refuses-a-task-that-fits': ({ isExact }: { isExact: boolean }) => ({
-      found: '`fits` returned false, but the machine has enough free CPU and memory.',
-      expected: isExact
-        ? 'true, because a task can use all of the CPU or memory that is free.'
-        : 'true, because both resources are enough.',
-      hint: 'Which fields do you compare? What if they are equal, or 0?',
+    'wrong-packing-score': ({
+      total,
+      free,
+      needs,
+      score,
+      expected,
+    }: Values.Room & Values.Scores & { total: Values.Size }) => ({
+      found: `A machine has ${size(total)} in total. Of these, ${size(free)} are free. A task needs ${size(needs)}. \`score\` returned ${score.toFixed(3)}.`,
+      expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: freeCpu = ${free.cpu - needs.cpu}/${total.cpu} and freeMemory = ${free.memory - needs.memory}/${total.memory}.`,
+      hint: 'Print your two fractions. If they are correct, compare your formula with the one in the task.',
     }),
-    'wrong-packing-score': (values: { score: number; expected: number; freeCpu: number; freeMemory: number }) => ({
-      found: `\`score\` returned ${values.score.toFixed(3)}.`,
-      expected: `${values.expected.toFixed(3)}, because ${share(values.freeCpu)} of the CPU and ${share(values.freeMemory)} of the memory are free after the task has started.`,
-      hint: 'Print your two fractions, and compare them with these. Then compare the formula.',
+    'wrong-score': (v: Values.WrongScore) => ({
+      found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,
+      expected: `${v.expected.toFixed(3)}, the mean of the parts that apply. ${formatParts(v, (name, part) => `${partNames[name]} is ${part}.`).join(' ')}`,
+      hint: 'Print each part of your score, and compare it with the parts above. Do you divide their sum by the number of parts that apply?',
     }),
-    'wrong-score': ({ score, expected, parts }: { score: number; expected: number; parts: ScoreParts }) => ({
-      found: `\`score\` returned ${score.toFixed(3)}.`,
-      expected: `${expected.toFixed(3)}, the mean of the scores that apply: ${listScores(parts)}.`,
-      hint: 'Print each of your scores, and compare it with this list. Is one different, missing or extra? By what do you divide their sum?',
+    'wrong-machine': (v: Values.WrongMachine) => ({
+      found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
+      expected: v.best ? `${v.best}. ${choice(v)}` : 'undefined, because no machine has room for the task.',
+      hint: v.candidates.includes(v.chosen ?? '')
+        ? 'Do you compare all of these scores and keep the highest? A score can be 0 or negative.'
+        : 'Do you skip the machines without room, and stop after `limit` machines with room? A machine with a negative score counts too.',
+      suspect: 'select',
     }),
-    'machine-overlooked': ({ machine }: { machine: string }) => ({
-      found: `\`select\` returned undefined, but the task fits on ${machine}.`,
-      expected: 'a machine on which the task fits, even if it is late in the list or has a low score.',
-      hint: 'Which machines count towards the limit, and which of them wins? A score can be 0 or negative.',
-    }),
-    'unknown-machine': ({ call, machine }: { call: string; machine: string }) => ({
-      found: `\`${call}\` returned the machine "${machine}", which is not in the list.`,
-      expected: 'the id of one of the given machines.',
-    }),
-    'selected-without-room': ({ machine }: { machine: string }) => ({
-      found: `\`select\` returned ${machine}, but the task does not fit on this machine.`,
-      expected: 'a machine on which the task fits, or undefined if there is none.',
-      hint: 'Do you check `fits` for the machine that you return? What do you return if no machine has room?',
-    }),
-    'not-a-candidate': ({
-      machine,
-      limit,
-      candidates,
-    }: {
-      machine: string;
-      limit: number;
-      candidates: readonly string[];
-    }) => ({
-      found: `\`select\` returned ${machine}, which is not ${limit === 1 ? 'the first machine' : `one of the first ${limit} machines`} on which the task fits.`,
-      expected: limit === 1 ? `${list(candidates)}.` : `one of these machines: ${list(candidates)}.`,
-      hint: 'Count the machines with room that your code compares. Does it stop after the first `limit` of them?',
-    }),
-    'better-candidate': (values: { machine: string; score: number; better: string; betterScore: number }) => ({
-      found: `\`select\` returned ${values.machine}, which has a score of ${values.score.toFixed(5)}.`,
-      expected: `${values.better}, which has a score of ${values.betterScore.toFixed(5)}.`,
-      hint: 'Print the score of each of the first `limit` machines with room. Do you compare all of them, and keep the highest?',
-    }),
-    'left-waiting': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `\`schedule\` did not start ${task}.`,
-      expected: `${task} starts on ${machine}. A task with a higher priority starts first. If the priorities are equal, the order of the queue decides.`,
-      hint: 'In which order does your loop take the tasks? Does each one get its own call of `select`, with the current machines?',
-    }),
-    'started-without-room': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `${task} started on ${machine}. With the tasks in the correct order, it does not fit there.`,
-      expected:
-        'a task starts only if the tasks before it leave enough resources, in the order of priority and then of arrival.',
-    }),
-    'not-the-selected-machine': ({ task, machine, selected }: { task: string; machine: string; selected: string }) => ({
-      found: `${task} started on ${machine}.`,
-      expected: `${selected}, because \`select\` chooses it for ${task} with this \`limit\`.`,
-      hint: 'Does each task get its own call of `select`, with the current machines and the given `limit`? In which order do you take the tasks?',
-    }),
-    'unexpected-placement': ({ call, task }: { call: string; task: string }) => ({
-      found: `\`${call}\` returned a placement of "${task}", which was not in the given list or was returned twice.`,
-      expected: 'at most one placement for each task of the list.',
-    }),
-    'wrong-resources': (values: {
-      call: string;
-      machine: string;
-      resource: 'freeCpu' | 'freeMemory';
-      free: number;
-      expected: number;
-    }) => ({
-      found: `After \`${values.call}\`, \`${values.resource}\` of ${values.machine} is ${values.free}.`,
-      expected: `${values.expected}: the capacity of ${values.machine}, minus what its running tasks use.`,
-      hint: '`tasks`, `freeCpu` and `freeMemory` change together, once for each task that really starts or ends. Which change is missing or extra?',
-    }),
-    'wrong-tasks': (values: {
-      call: string;
-      machine: string;
-      tasks: readonly string[];
-      expected: readonly string[];
-    }) => ({
-      found: `After \`${values.call}\`, the tasks of ${values.machine} are: ${list(values.tasks)}.`,
-      expected: `${list(values.expected)}.`,
+    'wrong-start': (v: Values.WrongStart) => ({
+      found: `The queue holds ${clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ')}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
+      expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
       hint:
-        values.call === 'finish'
-          ? 'Do you remove exactly the task with this id? What happens if it is not on the machine?'
+        v.best && v.chosen
+          ? 'Does each task get its own call of `select`, with all machines and the given `limit`?'
+          : 'Do you take the highest priority first, and equal priorities in the order of the queue? Does each task get its own call of `select`, with the updated machines?',
+      suspect: 'schedule',
+    }),
+    'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
+      found: `The result of \`${call}\` contains "${id}" twice, or "${id}" is not in the arguments.`,
+      expected: 'the result uses only the given tasks and machines, and each task at most once.',
+    }),
+    'wrong-resources': (v: Values.Update<number> & { resource: string }) => ({
+      found: `At first, \`${v.resource}\` of machine ${v.machine} was ${v.before}. ${update(v)} Afterwards, \`${v.resource}\` is ${v.after}.`,
+      expected: `\`${v.resource}\` ${v.expected === v.before ? `stays ${v.before}, because no resources were taken or freed` : `is ${v.expected}, because ${list(v.tasks)} ${v.call === 'finish' ? `frees ${v.expected - v.before}` : `used up ${v.before - v.expected}`} ${v.resource === 'freeCpu' ? 'CPU' : 'GB'}`}.`,
+      hint: 'Do you update both `freeCpu` and `freeMemory`, once for each task that really starts or ends?',
+      suspect: v.call,
+    }),
+    'wrong-tasks': (v: Values.Update<Values.Ids>) => ({
+      found: `At first, machine ${v.machine} ran ${named('task', v.before)}. ${update(v)} Afterwards, \`${v.machine}.tasks\` contains ${list(v.after)}.`,
+      expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? 'exactly the started tasks are added' : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
+      hint:
+        v.call === 'finish'
+          ? 'Do you remove the task with exactly this id, and no other task? What happens if no task has this id?'
           : 'Do you add each started task to `tasks` once? Does a rejected task stay there?',
+      suspect: v.call,
     }),
-    'needless-conflict': ({ tasks }: { tasks: readonly string[] }) => ({
-      found: `\`commit\` rejected ${list(tasks)}, but the planned machine has enough free resources.`,
-      expected:
-        'a rejection only if the task no longer fits on the planned machine, or if this machine has left the cell.',
-      hint: '`commit` returns only the rejected placements. Which line adds this one? In the mode `incremental`, one conflict must not reject other placements.',
+    'needless-conflict': (v: Values.Start & { mode: string }) => ({
+      found: `A plan in the mode \`${v.mode}\` puts task ${v.task} on machine ${v.machine}. ${room(v)} \`commit\` returned ${v.task} as rejected.`,
+      expected: `${v.task} starts, because it fits. \`commit\` returns only the placements that it rejects.`,
+      hint: 'Which line adds this placement to your result? In the mode `incremental`, one rejection does not affect the other tasks.',
+      suspect: 'commit',
     }),
-    'gang-split': ({ started, rejected }: { started: readonly string[]; rejected: readonly string[] }) => ({
-      found: `In the mode all-or-nothing, \`commit\` returned ${list(rejected)} as rejected, but not ${list(started)}.`,
-      expected: 'one conflict rejects the whole plan, and `commit` returns all of its placements.',
-      hint: 'In this mode, what does your code do with the other placements after a conflict?',
+    'gang-split': ({ started, rejected }: Record<'started' | 'rejected', Values.Ids>) => ({
+      found: `\`commit\` got a plan in the mode \`all-or-nothing\`. A part of the plan cannot start. \`commit\` returned ${named('task', rejected)} as rejected, but did not return ${named('task', started)}.`,
+      expected: '`commit` returns every placement of the plan. In this mode, no task starts if one task is rejected.',
+      hint: 'In this mode, what does your code do with the other placements after a rejection?',
+      suspect: 'commit',
     }),
-    'conflict-accepted': ({ task, machine }: { task: string; machine: string }) => ({
-      found: `\`commit\` did not return ${task} as rejected, although it cannot start on ${machine}.`,
-      expected: 'a rejection if the planned machine has too little room or is missing in `cell`.',
+    'conflict-accepted': (v: Values.Start & { isMissing: boolean }) => ({
+      found: `A plan puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
+      expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
       hint: 'Do you check the planned machine, after the earlier tasks of the plan have started? Do you return each placement that fails this check?',
+      suspect: 'commit',
     }),
     'machine-added-or-removed': ({ machine }: { machine: string }) => ({
       found: `\`commit\` added or removed ${machine} in \`cell\`.`,
       expected: '`cell` has the same machines as before.',
     }),
-    'gives-up-too-early': ({ tasks }: { tasks: readonly string[] }) => ({
-      found: '`preempt` returned undefined.',
+    'gives-up-too-early': (v: Values.Preemption & { lower: Values.Ids; left: Values.Size }) => ({
+      found: preemption(v),
       expected:
-        tasks.length > 0
-          ? `a list of tasks to evict, because the new task fits without the less important tasks ${list(tasks)}.`
-          : 'an empty list, because the new task fits already.',
-      hint: 'Before you return undefined, do you add up the free resources and those of all less important tasks?',
+        v.lower.length > 0
+          ? `a list of tasks to evict. Evicting the lower-priority ${named('task', v.lower)} leaves ${size(v.left)} free, which is enough for t1.`
+          : 'an empty list, because t1 already fits.',
+      hint: 'Before you return undefined, do you add up the free resources and those of all lower-priority tasks?',
+      suspect: 'preempt',
     }),
-    'unexpected-victim': ({ task }: { task: string }) => ({
-      found: `\`preempt\` returned "${task}", which does not run on this machine or was returned twice.`,
-      expected: 'ids of tasks that run on the machine, each of them once.',
+    'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
+      found: preemption(v),
+      expected: `${v.task} keeps running, because its priority is ${v.own}. t1 may evict only tasks with a priority below ${v.priority}.`,
+      hint: 'Which comparison selects the tasks that may be evicted? What does it return for equal priorities?',
+      suspect: 'preempt',
     }),
-    'evicts-an-important-task': (values: { task: string; priority: number; newPriority: number }) => ({
-      found: `\`preempt\` evicts ${values.task} with priority ${values.priority} for a task with priority ${values.newPriority}.`,
-      expected: 'only tasks with a lower priority are evicted. Otherwise two equal tasks evict each other forever.',
+    'still-no-room': (v: Values.Preemption & { left: Values.Size; isPossible: boolean }) => ({
+      found: `${preemption(v)} That leaves only ${size(v.left)} free, so t1 still does not fit.`,
+      expected: v.isPossible
+        ? '`preempt` evicts enough lower-priority tasks for t1 to fit.'
+        : 'undefined, because t1 does not fit even if all lower-priority tasks are evicted.',
+      hint: 'Do you check both CPU and memory after the evictions? What do you return if one of them is not enough?',
+      suspect: 'preempt',
     }),
-    'still-no-room': ({ tasks, isPossible }: { tasks: readonly string[]; isPossible: boolean }) => ({
-      found: `\`preempt\` returned [${tasks.join(', ')}], but the new task still does not fit.`,
-      expected: isPossible
-        ? 'enough evicted tasks for the CPU and the memory of the new task.'
-        : 'undefined, because all less important tasks together are not enough.',
-      hint: 'Add the free resources and those of the evicted tasks. Do you check both CPU and memory? What do you return if they are not enough?',
-    }),
-    'needless-eviction': ({ task }: { task: string }) => ({
-      found: `\`preempt\` evicts ${task}, but the new task also fits if ${task} stays.`,
-      expected: 'no task is evicted unnecessarily.',
+    'needless-eviction': (v: Values.Preemption & { task: string; others: Values.Ids; left: Values.Size }) => ({
+      found: preemption(v),
+      expected: `${v.task} keeps running. Evicting ${v.others.length > 0 ? 'only ' : ''}${list(v.others)} leaves ${size(v.left)} free, which is enough for t1.`,
       hint: 'Do you count the resources that are already free? At the end, do you check for each evicted task whether it can stay?',
+      suspect: 'preempt',
     }),
-    'evicts-the-wrong-task': ({ task, instead }: { task: string; instead: string }) => ({
-      found: `\`preempt\` evicts ${task} and keeps ${instead}, which has a lower priority. Evicting ${instead} instead also frees enough resources.`,
-      expected: 'the task with the lowest priority is evicted first.',
-      hint: 'In which order does your code evict tasks? Sort them by priority first.',
+    'evicts-the-wrong-task': (
+      v: Values.Preemption & Record<'task' | 'instead', string> & { priorities: readonly number[] },
+    ) => ({
+      found: preemption(v),
+      expected: `\`preempt\` evicts task ${v.instead} instead of ${v.task}. Both have the same size, but ${v.instead} has priority ${v.priorities[0]} and ${v.task} has priority ${v.priorities[1]}. The lowest priority is evicted first.`,
+      hint: 'In which order does your code go through the running tasks?',
+      suspect: 'preempt',
     }),
-    'worker-twice': ({ call, worker }: { call: string; worker: number }) => ({
-      found: `\`${call}\` returned worker ${worker} twice.`,
-      expected: 'different workers.',
-      hint: 'Which line can add a worker that is already in your result?',
+    'wrong-workers': (v: Values.Workers & { twice: number | undefined; unknown: number | undefined }) => ({
+      found: `${workers(v)}${v.twice !== undefined ? ` Worker ${v.twice} is in the result more than once.` : v.unknown !== undefined ? ` Worker ${v.unknown} is not in the given list.` : ''}`,
+      expected: `${count(v.call === 'probe' ? 2 * v.tasks : v.tasks, 'different worker')} from the given list, ${v.call === 'probe' ? 'two' : 'one'} for each task.`,
+      hint:
+        v.unknown === undefined
+          ? 'How many workers does your code take? Do you remove duplicates before you count?'
+          : 'Do you return the number of each worker, or its position in the list?',
     }),
-    'unknown-worker': ({ call, worker }: { call: string; worker: number }) => ({
-      found: `\`${call}\` returned worker ${worker}, which is not in the given list.`,
-      expected: 'workers from the given list.',
-      hint: 'Do you return the number of each worker, or its position in the list?',
-    }),
-    'wrong-number-of-workers': (values: { call: 'probe' | 'place'; workers: number; expected: number }) => ({
-      found: `\`${values.call}\` returned a list of length ${values.workers}.`,
-      expected: `${values.expected} different workers, ${values.call === 'probe' ? 'two' : 'one'} for each task.`,
-      hint: 'How many different workers must this function return? Do you count before or after removing duplicates?',
-    }),
-    'long-queues': ({ waitsFor, expected }: { waitsFor: number; expected: number }) => ({
-      found: `The queues that \`place\` chose contain ${waitsFor} tasks in total.`,
-      expected: `at most ${expected}, in the shortest queues of all probed workers.`,
-      hint: 'Sort all workers by the lengths of their queues, as numbers, the shortest first. Does each length stay with its worker?',
+    'long-queues': (v: Values.Workers & Record<'lengths' | 'shortest' | 'best', readonly number[]>) => ({
+      found: `${workers(v)} The returned workers have the queue lengths ${list(v.lengths)}.`,
+      expected: `${formatArray(v.best)}, because these workers have the shortest queues. Their queue lengths are ${list(v.shortest)}.`,
+      hint: 'Do you compare the queue lengths of all workers, as numbers? Does each length stay with its worker?',
     }),
     'worker-never-probed': ({ worker }: { worker: number }) => ({
-      found: `Worker ${worker} was in \`draws\` in each of these calls, but \`probe\` never returned it.`,
-      expected: 'each worker has the same chance, whatever its number.',
-      hint: 'Does your code skip worker 0? Keep the order of `draws`: do not sort it, and note that an object sorts its numeric keys.',
+      found: `The test called \`probe\` 12 times. Each time, \`draws\` had the workers 0, 1 and 2, in varying order. \`probe\` never returned worker ${worker}.`,
+      expected: `\`probe\` sometimes returns worker ${worker}, because it must not prefer low or high numbers.`,
+      hint:
+        worker === 0
+          ? 'Does a condition treat the number 0 as false? Do you keep the order of `draws`?'
+          : 'Do you keep the order of `draws`? Sorting changes it, and so do numbers as the keys of an object.',
     }),
     'biased-probes': ({ mean }: { mean: number }) => ({
       found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,
       expected: 'about 5000. Otherwise some workers get most of the tasks.',
       hint: 'Does your code keep the random order of `draws`? Sorting changes it, and so do numbers as the keys of an object.',
     }),
-    'task-lost': ({ task, other }: { task: string; other: string }) => ({
-      found: `\`nextTask\` requested ${task} and then ${other}, but one slot runs only one task.`,
-      expected: 'no further request after the first task.',
-      hint: '`requestTask` has returned a task. What does your code do next?',
+    'task-lost': ({ jobs, task, other }: { jobs: Values.Ids; task: string; other: string }) => ({
+      found: `${reserved(jobs)} \`nextTask\` got task "${task}" from \`requestTask\`. In the same call, it also took task "${other}".`,
+      expected: `\`nextTask\` returns "${task}" and requests nothing more. A slot runs only one task, so "${other}" would be lost.`,
+      hint: 'Does your loop stop when `requestTask` returns a task?',
     }),
-    'idle-slot': ({ job }: { job: string }) => ({
-      found: `\`nextTask\` returned no task, although job ${job} still has one. Your code skipped or removed a reservation of ${job} without requesting a task.`,
-      expected: 'the worker requests tasks until a job returns one. Unused reservations stay in the queue.',
-      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
+    'idle-slot': ({ jobs, job, isRemoved }: { jobs: Values.Ids; job: string; isRemoved: boolean }) => ({
+      found: `${reserved(jobs)} Job "${job}" has a task left. \`nextTask\` ${isRemoved ? `removed an unused reservation of job "${job}", so the next call found no task` : `returned without calling \`requestTask\` for job "${job}"`}.`,
+      expected: isRemoved
+        ? 'an unused reservation stays in `reservations` for the next call.'
+        : `\`nextTask\` tries one reservation after another, until it gets the task of job "${job}".`,
+      hint: 'Which reservations does your loop remove, and when does it stop?',
     }),
-    'wrong-task': ({ task, expected }: { task: string; expected: string }) => ({
-      found: `\`nextTask\` returned ${task}.`,
-      expected: `${expected}, the result of \`requestTask\`.`,
-      hint: '`requestTask` has returned a task. What does your code do next?',
+    'wrong-task': ({
+      jobs,
+      task,
+      received,
+    }: {
+      jobs: Values.Ids;
+      task: string | undefined;
+      received: string | undefined;
+    }) => ({
+      found: `${reserved(jobs)} \`nextTask\` got ${received ? `task "${received}"` : 'no task'} from \`requestTask\`, but returned ${quote(task)}.`,
+      expected: `\`nextTask\` returns ${quote(received)}, the result of \`requestTask\`.`,
+      hint: 'Do you store the result of `requestTask`, and return that value?',
     }),
-    'reservation-used-twice': ({ job }: { job: string }) => ({
-      found: `The worker requested more tasks from job ${job} than the job has reservations on this worker.`,
+    'reservation-used-twice': ({ jobs, job, requests }: { jobs: Values.Ids; job: string; requests: number }) => ({
+      found: `${reserved(jobs)} Job "${job}" has ${count(jobs.filter((each) => each === job).length, 'reservation')}, but \`nextTask\` called \`requestTask\` for this job ${count(requests, 'time')}.`,
       expected:
-        'one request for each reservation. A used reservation is removed from the queue, with or without a task.',
-      hint: 'Compare `reservations` before and after the call. Which ones were used, and when did your loop stop?',
+        'one request for each reservation. `nextTask` removes a reservation when it uses it, even if the job has no task left.',
+      hint: 'Do you remove each used reservation from the array `reservations` itself?',
     }),
-    'newer-reservation-first': ({ job, expected }: { job: string; expected: string }) => ({
-      found: `\`nextTask\` took a task of job ${job}.`,
-      expected: `job ${expected}, because its reservation is older.`,
+    'newer-reservation-first': ({ jobs, job, expected }: { jobs: Values.Ids; job: string; expected: string }) => ({
+      found: `${reserved(jobs)} \`nextTask\` took a task of job "${job}".`,
+      expected: `\`nextTask\` takes a task of job "${expected}", because the reservation of this job is older.`,
       hint: 'The oldest reservation is the first in the list. Do you take that one, and keep the others in their order?',
     }),
   },
 } as const satisfies StageTexts;
-
-function share(part: number): string {
-  return `${Math.round(100 * part)} %`;
-}

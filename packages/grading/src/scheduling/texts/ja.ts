@@ -1,10 +1,10 @@
 /** All texts of stage 12 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
-import type { ScoreParts } from '../expected-score.ts';
-import type { ResultType } from '../result-types.ts';
 import type { en } from './en.ts';
+import type * as Values from './values.ts';
+import { clip, formatArray, formatParts, formatScores, quote } from './values.ts';
 
-const resultTypes: Record<ResultType, string> = {
+const resultTypes: Record<Values.ResultType, string> = {
   boolean: '`true` か `false` を返します',
   number: '数値を返します',
   machine: 'マシンの id を返します。空きのあるマシンがなければ `undefined` を返します',
@@ -14,18 +14,32 @@ const resultTypes: Record<ResultType, string> = {
   task: '`requestTask` が返したタスクか `undefined` を返します',
 };
 
-const resources = { cpu: 'CPU', memory: 'メモリー' };
+const partNames = { binPacking: 'ビンパッキング', antiAffinity: 'アンチアフィニティ', affinity: 'アフィニティ' };
 
-const list = (items: readonly string[]): string => (items.length > 0 ? items.join('、') : 'なし');
+const list = (items: readonly (string | number)[]): string => clip(items).join('、') || 'なし';
+const size = ({ cpu, memory }: Values.Size): string => `CPU ${cpu} 個とメモリー ${memory} GB`;
 
-const scoreNames = { binPacking: 'ビンパッキング', antiAffinity: 'アンチアフィニティ', affinity: 'アフィニティ' };
+const room = ({ task, machine, needs, free, earlier }: Values.Start): string =>
+  `${task} には ${size(needs)} が必要です。${earlier.length > 0 ? `${list(earlier)} が始まった後、` : ''}マシン ${machine} の空きは ${size(free)} です。`;
 
-const listScores = (parts: ScoreParts): string =>
-  Object.entries(parts)
-    .map(([name, score]) => `${scoreNames[name as keyof ScoreParts]} ${score.toFixed(3)}`)
-    .join('、');
+const affinities = ({ affinities: all, labels }: Values.WrongScore): string =>
+  `タスクのアフィニティは ${list(all.map(({ label, weight }) => `"${label}"（重み ${weight}）`))}です。マシンのラベルは ${list(labels.map(quote))} です。`;
 
-const share = (part: number): string => `${Math.round(100 * part)} %`;
+const choice = ({ limit, candidates, scores }: Values.Choice): string =>
+  `\`limit\` = ${limit} なので、比べるマシンは ${list(candidates)} です。スコアは ${list(formatScores(scores))} で、最も高いものを選びます。`;
+
+const update = ({ call, machine, tasks }: Values.Update<unknown>): string =>
+  call === 'finish'
+    ? `テストはタスク ${list(tasks)} について \`finish\` を呼びました。`
+    : `\`${call}\` の結果によると、${machine} で始まったタスクは ${list(tasks)} です。`;
+
+const preemption = ({ priority, needs, free, evicted }: Values.Preemption): string =>
+  `新しいタスク t1 は優先度が ${priority} で、${size(needs)} が必要です。マシンの空きは ${size(free)} です。\`preempt\` は ${evicted ? formatArray(evicted) : 'undefined'} を返しました。`;
+
+const workers = ({ call, tasks, given, returned }: Values.Workers): string =>
+  `ジョブのタスクは ${tasks} 個です。\`${call}\` はワーカー ${formatArray(given)} を受け取り、${formatArray(returned)} を返しました。`;
+
+const reserved = (jobs: Values.Ids): string => `ワーカーには、ジョブ ${list(jobs.map(quote))} の予約があります。`;
 
 export const ja: Translation<typeof en> = {
   title: 'スケジューリング',
@@ -41,7 +55,7 @@ export const ja: Translation<typeof en> = {
     },
     affinity: {
       title: '同じジョブのタスクは離れ、タスクは望むラベルのマシンを選ぶ',
-      rule: 'Nomad：アンチアフィニティ −(衝突数 + 1) / count、アフィニティ Σ 一致した重み / Σ |重み|、スコアはその平均',
+      rule: 'Nomad：スコアは、当てはまる部分の平均',
       hints: [
         '最終的なスコアは平均です。このマシンに当てはまるスコアはどれで、いくつありますか。',
         'アンチアフィニティは、同じジョブのタスクがすでにそのマシンで動いているときだけ当てはまります。新しいタスクも数えていますか。',
@@ -50,7 +64,7 @@ export const ja: Translation<typeof en> = {
     },
     'few-candidates': {
       title: 'スケジューラーは少数のマシンを比べ、その中で最良のものを選ぶ',
-      rule: 'Nomad の候補数の上限、Borg §3.4「relaxed randomization」',
+      rule: 'Borg §3.4、Nomad：タスクが入る最初の `limit` 台だけを比べる',
       hints: [
         '上限は候補の数です。空きのないマシンは候補ですか。',
         '探すのをいつやめられますか。上限に達する前にリストが終わったら、結果はどうなりますか。',
@@ -68,7 +82,7 @@ export const ja: Translation<typeof en> = {
     },
     'optimistic-commit': {
       title: '古いスナップショットで作った計画からは、まだ入るタスクだけが始まる',
-      rule: 'Omega §3.4：楽観的並行性制御',
+      rule: 'Omega §3.4：配置を 1 つずつ、現在のマシンで確かめる',
       hints: [
         '計画を作ったのは少し前です。タスクが入るかどうかは、マシンのいつの状態で決まりますか。',
         '同じ計画の 2 つのタスクが、同じマシンを使うこともあります。2 つ目を調べるとき、1 つ目は数に入っていますか。',
@@ -86,7 +100,7 @@ export const ja: Translation<typeof en> = {
     },
     'batch-sampling': {
       title: 'ジョブのタスクはプローブの結果を共有する',
-      rule: 'Sparrow §3：バッチサンプリングは、2m 台のうち負荷の低い m 台にタスクを置く',
+      rule: 'Sparrow §3：タスクごとに 2 台のワーカーを調べ、キューの短いものを使う',
       hints: [
         'タスクが 3 つのジョブは、6 台のワーカーを調べます。別のタスクのために調べたワーカーも使えますか。',
         '`draws` には同じワーカーが 2 回出てくることがあります。ジョブには何台の異なるワーカーが必要ですか。',
@@ -104,18 +118,17 @@ export const ja: Translation<typeof en> = {
     },
   },
   events: {
-    'machine-has':
-      'マシン {id} の空きは、CPU が {cpu} 個中 {freeCpu} 個、メモリーが {memory} GB 中 {freeMemory} GB です。',
-    'machine-labels': 'ラベルは {labels} です。',
-    'task-needs': 'タスク {id} には、CPU {cpu} 個とメモリー {memory} GB が必要です。',
-    'task-uses': 'タスク {id} は {machine} で動いていて、CPU {cpu} 個と {memory} GB を使います。',
+    'size-of-one-cpu': 'CPU 1 個とメモリー {memory} GB',
+    'size-of-cpus': 'CPU {cpu} 個とメモリー {memory} GB',
+    'machine-has': 'マシン {id} の空きは {size} です。',
+    'task-needs': 'タスク {id} には、{size} が必要です。',
+    'task-uses': 'タスク {id} は {machine} で動いていて、{size} を使います。',
     'task-priority': '優先度は {priority} です。',
-    'task-job': 'ジョブ「{job}」のタスクは {count} 個です。',
-    'task-affinity': '「{label}」へのアフィニティの重みは {weight} です。',
     'placement-of': '{machine} 上の {task}',
     'scheduler-called': 'テストが {args} で `{call}` を呼びます。',
-    'scheduler-returns': 'あなたのコードは {result} を返します。',
-    'task-requested': 'あなたのコードがジョブ {job} の `requestTask` を呼び、{result} を受け取ります。',
+    'scheduler-returns': '`{call}` は {result} を返します。',
+    'reservations-left': '`nextTask` は {result} を返します。残った予約は {left} です。',
+    'task-requested': '`nextTask` がジョブ {job} の `requestTask` を呼び、{result} を受け取ります。',
   },
   mistakes: {
     'wrong-type': ({ call, type, returned }) => ({
@@ -124,192 +137,161 @@ export const ja: Translation<typeof en> = {
       hint: '結果を `packages/scheduling/src/stage.ts` の型と比べてください。どの分岐でも値を返していますか。',
     }),
     'changed-argument': ({ call, argument }) => ({
-      found: `\`${call}\` が引数 \`${argument}\` を変更しました。`,
+      found: `\`${call}\` が引数 \`${argument}\` の中身を変更しました。`,
       expected: `\`${argument}\` は呼び出し元がまだ使うので、変更しません。`,
-      hint: 'この引数を変更しているのはどの行ですか。呼び出している関数の中も含めて、代入や、`sort`、`shift`、`splice` を探してください。',
+      hint: '代入や、`sort`、`shift`、`splice` を探してください。呼び出している関数の中も見てください。',
     }),
-    'fits-without-room': ({ resource, free, needed }) => ({
-      found: `\`fits\` は true を返しましたが、タスクに必要な${resources[resource]}は ${needed} で、マシンの空きは ${free} です。`,
-      expected: 'タスクには CPU とメモリーの両方が足りている必要があるので、false を返します。',
-      hint: '両方の資源を、現在の空きと比べていますか。',
+    'wrong-fit': ({ free, needs, fits }) => ({
+      found: `マシンの空きは ${size(free)} です。タスクには ${size(needs)} が必要です。\`fits\` は ${fits} を返しました。`,
+      expected: fits
+        ? `${needs.cpu > free.cpu ? 'CPU ' : 'メモリー'}の空きが足りないので、false を返します。`
+        : '必要な量は空きを超えないので、true を返します。',
+      hint: fits
+        ? 'タスクを `freeCpu` と `freeMemory` の両方と比べていますか。'
+        : '2 つの数が等しいときや 0 のとき、比較の結果はどうなりますか。',
     }),
-    'refuses-a-task-that-fits': ({ isExact }) => ({
-      found: '`fits` は false を返しましたが、マシンの CPU とメモリーの空きは足りています。',
-      expected: isExact
-        ? 'タスクはマシンの空きをちょうど使い切ってもよいので、true を返します。'
-        : 'どちらの資源も足りているので、true を返します。',
-      hint: 'どのフィールドを比べていますか。値が等しいときや 0 のときはどうなりますか。',
+    'wrong-packing-score': ({ total, free, needs, score, expected }) => ({
+      found: `マシン全体は ${size(total)} で、空きは ${size(free)} です。タスクには ${size(needs)} が必要です。\`score\` は ${score.toFixed(3)} を返しました。`,
+      expected: `${expected.toFixed(3)} を返します。式には、タスクが始まった後の空きの割合 freeCpu = ${free.cpu - needs.cpu}/${total.cpu} と freeMemory = ${free.memory - needs.memory}/${total.memory} を使います。`,
+      hint: '2 つの割合を表示してください。正しければ、式を課題の式と比べてください。',
     }),
-    'wrong-packing-score': ({ score, expected, freeCpu, freeMemory }) => ({
-      found: `\`score\` は ${score.toFixed(3)} を返しました。`,
-      expected: `タスクが始まった後の空きは CPU が ${share(freeCpu)}、メモリーが ${share(freeMemory)} なので、${expected.toFixed(3)} を返します。`,
-      hint: '2 つの割合を表示して、この値と比べてください。次に式を比べてください。',
+    'wrong-score': (v) => ({
+      found: `新しいタスクのジョブにはタスクが ${v.count} 個あり、そのうち ${v.collisions} 個がマシンで動いています。${v.affinities.length > 0 ? affinities(v) : ''}\`score\` は ${v.score.toFixed(3)} を返しました。`,
+      expected: `当てはまる部分の平均 ${v.expected.toFixed(3)} を返します。${formatParts(v, (name, part) => `${partNames[name]}は ${part} です。`).join('')}`,
+      hint: 'スコアの各部分を表示して、上の値と比べてください。合計を、当てはまる部分の数で割っていますか。',
     }),
-    'wrong-score': ({ score, expected, parts }) => ({
-      found: `\`score\` は ${score.toFixed(3)} を返しました。`,
-      expected: `当てはまるスコアの平均 ${expected.toFixed(3)} を返します（${listScores(parts)}）。`,
-      hint: 'スコアを 1 つずつ表示して、この一覧と比べてください。違うもの、足りないもの、余分なものはありますか。合計を何で割っていますか。',
+    'wrong-machine': (v) => ({
+      found: `\`select\` はマシン ${list(v.machines)} と \`limit\` = ${v.limit} を受け取りました。タスクが入るマシンは ${list(v.withRoom)} です。\`select\` は ${v.chosen} を返しました。`,
+      expected: v.best ? `${v.best} を返します。${choice(v)}` : '空きのあるマシンがないので、undefined を返します。',
+      hint: v.candidates.includes(v.chosen ?? '')
+        ? 'これらのスコアをすべて比べ、最も高いものを選んでいますか。スコアは 0 や負にもなります。'
+        : '空きのないマシンを飛ばし、空きのある `limit` 台で止めていますか。スコアが負のマシンも数えます。',
     }),
-    'machine-overlooked': ({ machine }) => ({
-      found: `\`select\` は undefined を返しましたが、${machine} にはタスクの入る空きがあります。`,
-      expected: 'リストの後ろにあっても、スコアが低くても、空きのあるマシンがあればその id を返します。',
-      hint: '上限に数えるのはどのマシンで、そのうちどれを選びますか。スコアは 0 や負になることもあります。',
-    }),
-    'unknown-machine': ({ call, machine }) => ({
-      found: `\`${call}\` が返したマシン「${machine}」は、リストにありません。`,
-      expected: '渡されたマシンのどれかの id を返します。',
-    }),
-    'selected-without-room': ({ machine }) => ({
-      found: `\`select\` は ${machine} を返しましたが、このマシンにはタスクの入る空きがありません。`,
-      expected: '空きのあるマシンを返します。なければ undefined を返します。',
-      hint: '返すマシンを `fits` で確かめていますか。空きのあるマシンがなければ、何を返しますか。',
-    }),
-    'not-a-candidate': ({ machine, limit, candidates }) => ({
-      found: `\`select\` が返した ${machine} は、空きのあるマシンのうち最初の ${limit} 台に入っていません。`,
-      expected: limit === 1 ? `${list(candidates)} を返します。` : `次のマシンから選びます：${list(candidates)}。`,
-      hint: '比べている、空きのあるマシンを数えてください。最初の `limit` 台で止めていますか。',
-    }),
-    'better-candidate': ({ machine, score, better, betterScore }) => ({
-      found: `\`select\` はスコア ${score.toFixed(5)} の ${machine} を返しました。`,
-      expected: `スコアが ${betterScore.toFixed(5)} の ${better} を返します。`,
-      hint: '空きのある最初の `limit` 台のスコアを表示してください。すべてを比べて、最も高いものを選んでいますか。',
-    }),
-    'left-waiting': ({ task, machine }) => ({
-      found: `\`schedule\` は ${task} を始めませんでした。`,
-      expected: `${task} は ${machine} で始まります。優先度の高い順、同じ優先度ならキューの順に始めます。`,
-      hint: 'ループはどの順番でタスクを取りますか。どのタスクにも、現在のマシンで `select` を呼んでいますか。',
-    }),
-    'started-without-room': ({ task, machine }) => ({
-      found: `${task} は ${machine} で始まりました。正しい順番で始めると、そこには入りません。`,
-      expected: '優先度の高い順、同じ優先度なら到着順に始め、先に始まったタスクが使う分を引いておきます。',
-    }),
-    'not-the-selected-machine': ({ task, machine, selected }) => ({
-      found: `${task} は ${machine} で始まりました。`,
-      expected: `この \`limit\` で \`select\` が ${task} に選ぶ ${selected} です。`,
-      hint: 'どのタスクにも、現在のマシンと渡された `limit` で `select` を呼んでいますか。タスクをどの順番で取りますか。',
-    }),
-    'unexpected-placement': ({ call, task }) => ({
-      found: `\`${call}\` が返した配置「${task}」は、リストにないか、2 回返されています。`,
-      expected: 'リストのタスクごとに、配置は多くても 1 つです。',
-    }),
-    'wrong-resources': ({ call, machine, resource, free, expected }) => ({
-      found: `\`${call}\` の後、${machine} の \`${resource}\` は ${free} です。`,
-      expected: `動いているタスクが使う分を引くと、${expected} になります。`,
-      hint: '`tasks`、`freeCpu`、`freeMemory` は、実際に始まるか終わるタスクごとに 1 回、一緒に変わります。足りない変更や余分な変更はどれですか。',
-    }),
-    'wrong-tasks': ({ call, machine, tasks, expected }) => ({
-      found: `\`${call}\` の後、${machine} のタスクは次のとおりです：${list(tasks)}。`,
-      expected: `${machine} のタスクは次のとおりです：${list(expected)}。`,
+    'wrong-start': (v) => ({
+      found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` は ${v.task} を${v.chosen ? `マシン ${v.chosen} で始めました` : '始めませんでした'}。`,
+      expected: `${v.task} は${v.best ? ` ${v.best} で始まります` : '待ちます'}。${v.best && v.chosen ? choice(v) : `優先度の高い順、同じならキューの順に始め、入らないタスクは飛ばします。${room(v)}`}`,
       hint:
-        call === 'finish'
+        v.best && v.chosen
+          ? 'タスクごとに、すべてのマシンと渡された `limit` で `select` を呼んでいますか。'
+          : '優先度の高い順、同じ優先度ならキューの順に取っていますか。タスクごとに、更新したマシンで `select` を呼んでいますか。',
+    }),
+    'unexpected-id': ({ call, id }) => ({
+      found: `\`${call}\` の結果にある「${id}」は、重複しているか、引数にありません。`,
+      expected: '渡されたタスクとマシンだけを使い、どのタスクも 1 回までにします。',
+    }),
+    'wrong-resources': (v) => ({
+      found: `最初、マシン ${v.machine} の \`${v.resource}\` は ${v.before} でした。${update(v)}その後、\`${v.resource}\` は ${v.after} です。`,
+      expected: `実際に始まったタスクと終わったタスクの分だけ変わるので、\`${v.resource}\` は ${v.expected} です。`,
+      hint: '実際に始まるか終わるタスクごとに 1 回、`freeCpu` と `freeMemory` の両方を更新していますか。',
+    }),
+    'wrong-tasks': (v) => ({
+      found: `最初、マシン ${v.machine} のタスクは ${list(v.before)} でした。${update(v)}その後、\`${v.machine}.tasks\` は ${list(v.after)} です。`,
+      expected: `${v.call === 'finish' ? 'この id のタスクがあれば、それだけを取り除く' : '始まったタスクだけを加える'}ので、\`${v.machine}.tasks\` は ${list(v.expected)} です。`,
+      hint:
+        v.call === 'finish'
           ? 'この id のタスクだけを取り除いていますか。そのタスクがマシンにないと、どうなりますか。'
           : '始めたタスクを、`tasks` に 1 回ずつ加えていますか。拒否したタスクが残っていませんか。',
     }),
-    'needless-conflict': ({ tasks }) => ({
-      found: `\`commit\` は ${list(tasks)} を拒否しましたが、空きはあります。`,
-      expected: '拒否するのは、計画したマシンにもう空きがないか、そのマシンがセルから外れたときだけです。',
-      hint: '`commit` が返すのは、拒否した配置だけです。この配置を入れているのはどの行ですか。`incremental` では、衝突していない配置は拒否しません。',
+    'needless-conflict': (v) => ({
+      found: `\`${v.mode}\` の計画で、タスク ${v.task} を ${v.machine} に置きます。${room(v)}\`commit\` は ${v.task} を、拒否した配置として返しました。`,
+      expected: `${v.task} は入るので、始めます。\`commit\` が返すのは、拒否した配置だけです。`,
+      hint: 'この配置を結果に入れているのはどの行ですか。`incremental` では、1 つを拒否しても、ほかのタスクには影響しません。',
     }),
     'gang-split': ({ started, rejected }) => ({
-      found: `all-or-nothing で、\`commit\` は拒否した配置として ${list(rejected)} を返しましたが、${list(started)} は返しませんでした。`,
-      expected: '衝突が 1 つでもあれば計画全体を拒否し、その配置をすべて返します。',
-      hint: 'このモードで衝突があったとき、ほかの配置をどうしていますか。',
+      found: `\`commit\` は \`all-or-nothing\` で計画を受け取りました。計画の一部は始められません。\`commit\` は拒否した配置として ${list(rejected)} を返しましたが、${list(started)} は返しませんでした。`,
+      expected: '計画の配置をすべて返します。このモードでは、1 つでも拒否したら、どのタスクも始めません。',
+      hint: 'このモードで配置を拒否したとき、ほかの配置をどうしていますか。',
     }),
-    'conflict-accepted': ({ task, machine }) => ({
-      found: `${task} は ${machine} で始められませんが、\`commit\` は拒否した配置として返しませんでした。`,
-      expected: '計画したマシンの空きが足りないか、そのマシンが `cell` になければ、拒否します。',
+    'conflict-accepted': (v) => ({
+      found: `計画では、タスク ${v.task} を ${v.machine} に置きます。${v.isMissing ? `マシン ${v.machine} は \`cell\` にありません。` : room(v)}\`commit\` は ${v.task} を、拒否した配置として返しませんでした。`,
+      expected: `${v.task} は ${v.machine} で始められないので、拒否して、その配置を返します。`,
       hint: '同じ計画の前のタスクを始めた後で、計画したマシンを確かめていますか。そこで入らない配置をすべて返していますか。',
     }),
     'machine-added-or-removed': ({ machine }) => ({
       found: `\`commit\` が、\`cell\` の ${machine} を追加または削除しました。`,
       expected: '`cell` のマシンは、呼び出しの前と同じです。',
     }),
-    'gives-up-too-early': ({ tasks }) => ({
-      found: '`preempt` は undefined を返しました。',
+    'gives-up-too-early': (v) => ({
+      found: preemption(v),
       expected:
-        tasks.length > 0
-          ? `重要度の低い ${list(tasks)} がなければ新しいタスクは入るので、追い出すタスクのリストを返します。`
-          : '新しいタスクはそのまま入るので、空のリストを返します。',
+        v.lower.length > 0
+          ? `追い出すタスクのリストを返します。優先度の低い ${list(v.lower)} を追い出すと、空きは ${size(v.left)} になり、t1 が入ります。`
+          : 't1 はそのまま入るので、空のリストを返します。',
       hint: 'undefined を返す前に、空きと、優先度の低いすべてのタスクの資源を足していますか。',
     }),
-    'unexpected-victim': ({ task }) => ({
-      found: `\`preempt\` が返した「${task}」は、このマシンで動いていないか、2 回返されています。`,
-      expected: 'このマシンで動いているタスクの id を、1 回ずつ返します。',
+    'evicts-an-important-task': (v) => ({
+      found: preemption(v),
+      expected: `${v.task} は優先度が ${v.own} なので、残します。t1 が追い出せるのは、優先度が ${v.priority} より低いタスクだけです。`,
+      hint: '追い出してよいタスクを、どの比較で選んでいますか。優先度が同じとき、結果はどうなりますか。',
     }),
-    'evicts-an-important-task': ({ task, priority, newPriority }) => ({
-      found: `\`preempt\` は、優先度 ${newPriority} のタスクのために、優先度 ${priority} の ${task} を追い出します。`,
-      expected: '優先度がより低いタスクだけを追い出します。そうしないと、同じ優先度のタスクが互いに追い出し続けます。',
+    'still-no-room': (v) => ({
+      found: `${preemption(v)}それでも空きは ${size(v.left)} だけなので、t1 は入りません。`,
+      expected: v.isPossible
+        ? 't1 が入るまで、優先度の低いタスクを追い出します。'
+        : '優先度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
+      hint: '追い出した後の CPU とメモリーの両方を確かめていますか。足りなければ何を返しますか。',
     }),
-    'still-no-room': ({ tasks, isPossible }) => ({
-      found: `\`preempt\` は [${tasks.join(', ')}] を返しましたが、それでも新しいタスクは入りません。`,
-      expected: isPossible
-        ? '新しいタスクの CPU とメモリーが足りるまで追い出します。'
-        : '重要度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
-      hint: '空きと、追い出すタスクの資源を足してください。CPU とメモリーの両方を確かめていますか。足りなければ何を返しますか。',
-    }),
-    'needless-eviction': ({ task }) => ({
-      found: `\`preempt\` は ${task} を追い出しますが、${task} が残っても新しいタスクは入ります。`,
-      expected: '残れるタスクはすべて残します。',
+    'needless-eviction': (v) => ({
+      found: preemption(v),
+      expected: `${v.task} は残します。${v.task} を残しても、空きは ${size(v.left)} になり、t1 が入ります。`,
       hint: 'すでにある空きを数えていますか。最後に、追い出すタスクごとに、残せないかを確かめていますか。',
     }),
-    'evicts-the-wrong-task': ({ task, instead }) => ({
-      found: `\`preempt\` は ${task} を追い出し、優先度の低い ${instead} を残しました。${instead} を追い出すだけでも足ります。`,
-      expected: '最も優先度の低いタスクから追い出します。',
-      hint: 'どの順番でタスクを追い出していますか。先に優先度で並べてください。',
+    'evicts-the-wrong-task': (v) => ({
+      found: preemption(v),
+      expected: `${v.task} ではなく ${v.instead} を追い出します。大きさは同じで、優先度は ${v.instead} が ${v.priorities[0]}、${v.task} が ${v.priorities[1]} です。優先度の低いタスクから追い出します。`,
+      hint: '動いているタスクを、どの順番で調べていますか。',
     }),
-    'worker-twice': ({ call, worker }) => ({
-      found: `\`${call}\` はワーカー ${worker} を 2 回返しました。`,
-      expected: '異なるワーカーを返します。',
-      hint: 'すでに結果にあるワーカーをもう一度加えるのは、どの行ですか。',
+    'wrong-workers': (v) => ({
+      found: `${workers(v)}${v.twice !== undefined ? `ワーカー ${v.twice} が重複しています。` : v.unknown !== undefined ? `ワーカー ${v.unknown} は、渡されたリストにありません。` : ''}`,
+      expected: `渡されたリストから、タスクごとに ${v.call === 'probe' ? 2 : 1} 台の異なるワーカーを返します。`,
+      hint:
+        v.unknown === undefined
+          ? 'ワーカーを何台選んでいますか。数える前に、重複を除いていますか。'
+          : '返しているのは、ワーカーの番号ですか、リストの中の位置ですか。',
     }),
-    'unknown-worker': ({ call, worker }) => ({
-      found: `\`${call}\` が返したワーカー ${worker} は、リストにありません。`,
-      expected: '渡されたリストのワーカーを返します。',
-      hint: '返しているのは、ワーカーの番号ですか、リストの中の位置ですか。',
-    }),
-    'wrong-number-of-workers': ({ call, workers, expected }) => ({
-      found: `\`${call}\` は ${workers} 台のワーカーを返しました。`,
-      expected: `タスクごとに ${call === 'probe' ? 2 : 1} 台、合わせて ${expected} 台の異なるワーカーを返します。`,
-      hint: 'この関数は、異なるワーカーを何台返しますか。数えるのは、重複を除く前ですか、後ですか。',
-    }),
-    'long-queues': ({ waitsFor, expected }) => ({
-      found: `\`place\` が選んだキューには、合わせて ${waitsFor} 個のタスクがあります。`,
-      expected: `調べたワーカーの中で最も短いキューを選べば、多くても ${expected} 個です。`,
-      hint: 'すべてのワーカーを、キューの長さの数値で短い順に並べてください。長さとワーカーの対応は保たれていますか。',
+    'long-queues': (v) => ({
+      found: `${workers(v)}返したワーカーのキューの長さは ${list(v.lengths)} です。`,
+      expected: `キューが最も短い ${formatArray(v.best)} を返します。そのキューの長さは ${list(v.shortest)} です。`,
+      hint: 'すべてのワーカーのキューの長さを、数値として比べていますか。長さとワーカーの対応は保たれていますか。',
     }),
     'worker-never-probed': ({ worker }) => ({
-      found: `ワーカー ${worker} はどの呼び出しでも \`draws\` にありましたが、\`probe\` は一度も返しませんでした。`,
-      expected: '番号に関係なく、どのワーカーも同じ確率で選びます。',
-      hint: 'ワーカー 0 を飛ばしたり、ランダムな順番を変えたりしていませんか。ソートしたり、数をオブジェクトのキーにしたりすると、順番が変わります。',
+      found: `テストは \`probe\` を 12 回呼びました。\`draws\` には毎回、ワーカー 0、1、2 がさまざまな順で入っていました。\`probe\` はワーカー ${worker} を一度も返しませんでした。`,
+      expected: `番号の大小で選んではいけないので、ワーカー ${worker} も返すことがあります。`,
+      hint:
+        worker === 0
+          ? '条件式が 0 を false として扱っていませんか。`draws` の順番を保っていますか。'
+          : '`draws` の順番を保っていますか。ソートしたり、数をオブジェクトのキーにしたりすると、順番が変わります。',
     }),
     'biased-probes': ({ mean }) => ({
       found: `ワーカーの番号は 0 から 9999 です。調べたワーカーの番号の平均は ${mean} でした。`,
       expected: '約 5000 です。そうでないと、一部のワーカーにタスクが集まります。',
       hint: '`draws` のランダムな順番を保っていますか。ソートしたり、数をオブジェクトのキーにしたりすると、順番が変わります。',
     }),
-    'task-lost': ({ task, other }) => ({
-      found: `\`nextTask\` は ${task} に続けて ${other} も要求しましたが、1 つのスロットで動くタスクは 1 つだけです。`,
-      expected: '最初のタスクを受け取ったら、もう要求しません。',
-      hint: '`requestTask` がタスクを返しました。次に何をしていますか。',
+    'task-lost': ({ jobs, task, other }) => ({
+      found: `${reserved(jobs)}\`nextTask\` は \`requestTask\` からタスク "${task}" を受け取り、同じ呼び出しで "${other}" も受け取りました。`,
+      expected: `"${task}" を返し、それ以上は要求しません。1 つのスロットで動くタスクは 1 つなので、"${other}" が失われます。`,
+      hint: '`requestTask` がタスクを返したら、ループを止めていますか。',
     }),
-    'idle-slot': ({ job }) => ({
-      found: `\`nextTask\` はタスクを見つけませんでしたが、このワーカーを予約したジョブ ${job} には、待っているタスクがあります。`,
-      expected: 'どれかのジョブがタスクを返すまで要求します。使わなかった予約はキューに残します。',
-      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
+    'idle-slot': ({ jobs, job, isRemoved }) => ({
+      found: `${reserved(jobs)}ジョブ "${job}" にはタスクが残っています。\`nextTask\` は${isRemoved ? 'その予約を使わずに取り除いたので、次の呼び出しでタスクが見つかりませんでした' : 'そのタスクを要求せずに終わりました'}。`,
+      expected: isRemoved
+        ? '使わなかった予約は、次の呼び出しのために `reservations` に残します。'
+        : 'タスクを受け取るまで、予約を順に試します。',
+      hint: 'ループはどの予約を取り除き、いつ止まりますか。',
     }),
-    'wrong-task': ({ task, expected }) => ({
-      found: `\`nextTask\` は ${task} を返しました。`,
-      expected: `\`requestTask\` の結果である ${expected} を返します。`,
-      hint: '`requestTask` がタスクを返しました。次に何をしていますか。',
+    'wrong-task': ({ jobs, task, received }) => ({
+      found: `${reserved(jobs)}\`nextTask\` は \`requestTask\` から ${quote(received)} を受け取りましたが、${quote(task)} を返しました。`,
+      expected: `\`requestTask\` の結果である ${quote(received)} を返します。`,
+      hint: '`requestTask` の結果を保存して、その値を返していますか。',
     }),
-    'reservation-used-twice': ({ job }) => ({
-      found: `ワーカーは、ジョブ ${job} が予約した回数より多く、そのジョブにタスクを要求しました。`,
-      expected: '1 つの予約で要求するのは 1 回です。タスクがなくても、使った予約はキューから取り除きます。',
-      hint: '呼び出しの前後で `reservations` を比べてください。どれを使い、ループはいつ止まりましたか。',
+    'reservation-used-twice': ({ jobs, job, requests }) => ({
+      found: `${reserved(jobs)}\`nextTask\` は、ジョブ "${job}" の \`requestTask\` を予約の数より多い ${requests} 回呼びました。`,
+      expected: '1 つの予約で要求するのは 1 回です。タスクがなくても、使った予約は取り除きます。',
+      hint: '使った予約を、配列 `reservations` そのものから取り除いていますか。',
     }),
-    'newer-reservation-first': ({ job, expected }) => ({
-      found: `\`nextTask\` はジョブ ${job} のタスクを受け取りました。`,
-      expected: `より古い予約を持つジョブ ${expected} のタスクを受け取ります。`,
+    'newer-reservation-first': ({ jobs, job, expected }) => ({
+      found: `${reserved(jobs)}\`nextTask\` はジョブ "${job}" のタスクを受け取りました。`,
+      expected: `より古い予約を持つジョブ "${expected}" のタスクを受け取ります。`,
       hint: '最も古い予約はリストの先頭です。それを取り、ほかの予約は順番どおりに残していますか。',
     }),
   },

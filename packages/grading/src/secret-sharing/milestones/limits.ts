@@ -4,11 +4,10 @@ import type { SecretSharing, Share } from '@weekend/secret-sharing';
 import { split } from '@weekend/secret-sharing/field';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
-import { isNotWritten, StageError } from '../../stage-errors.ts';
 import type { MilestoneTest } from '../../suite.ts';
-import { refuses, show } from '../call.ts';
+import { describeCall, findError, refuses } from '../call.ts';
 import { failure } from '../check.ts';
-import type { ErrorReason, LimitReason } from '../texts/values.ts';
+import type { ErrorReason } from '../texts/values.ts';
 import { splits } from './split-and-combine.ts';
 
 export const limits: MilestoneTest<SecretSharing> = (stage, { seed }) =>
@@ -16,18 +15,22 @@ export const limits: MilestoneTest<SecretSharing> = (stage, { seed }) =>
     for (const [reason, ...given] of impossibleSplits) refuses(stage, 'split', given, reason);
     for (const [reason, ...shares] of impossibleShares) refuses(stage, 'combine', [shares], reason);
     const random = new Random(seed, 'limits');
-    const accepts = (reason: LimitReason, secret: readonly number[], shares: number, threshold: number) =>
-      checkAccepted(reason, `split(${show(secret)}, ${shares}, ${threshold}, …)`, () =>
-        splits(stage, secret, shares, threshold, random),
-      );
-    accepts('all-needed', [9], 2, 2);
-    accepts('all-needed', [1, 2, 3], 5, 5);
-    accepts('most-shares', [1, 2, 3], 255, 2);
-    accepts('most-shares', [200], 255, 255);
+    for (const [secret, shares, threshold] of largestSplits) {
+      const error = findError(() => splits(stage, secret, shares, threshold, random));
+      const call = describeCall('split', [secret, shares, threshold]);
+      if (error !== undefined) throw failure('valid-refused', { ...call, error });
+    }
   });
 
 const secret = [1, 2, 3];
 const random = Array.from({ length: 3 * 300 }, (_, i) => (i * 7) % 256);
+
+const largestSplits = [
+  [[9], 2, 2],
+  [secret, 5, 5],
+  [secret, 255, 2],
+  [[200], 255, 255],
+] as const;
 
 type Split = Parameters<SecretSharing['split']>;
 
@@ -59,13 +62,3 @@ const impossibleShares: readonly (readonly [ErrorReason, ...Share[]])[] = [
   ['different-lengths', a, [0, ...b], c],
   ['x-only', [1], [2]],
 ];
-
-function checkAccepted(reason: LimitReason, made: string, run: () => void): void {
-  try {
-    run();
-  } catch (error) {
-    if (!(error instanceof StageError) || isNotWritten(error.cause)) throw error;
-    const message = error.cause instanceof Error ? error.cause.message : String(error.cause);
-    throw failure('valid-refused', { call: made, error: message, reason });
-  }
-}

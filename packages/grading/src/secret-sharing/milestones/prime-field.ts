@@ -8,10 +8,9 @@ import { compareNumber } from '../call.ts';
 
 export const primeField: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
-    for (const { x, y } of published) evaluates(stage, [1234, 166, 94], x, 1613, y);
+    for (const { x } of published) evaluates(stage, example, x, 1613);
     const selections = [published.slice(0, 3), published.slice(3), published.slice(1, 5), withGaps, published];
-    for (const points of [...selections, withGaps.toReversed()])
-      compareNumber(stage, 1234, 'recoverModulo', [points, 1613], () => 'recover');
+    for (const points of [...selections, withGaps.toReversed()]) recovers(stage, example, points, 1613);
     for (let i = 0; i < seeds; i++) {
       const random = new Random(seed + i, 'prime field');
       comparesRandom(stage, random, random.pick(primes), random.between(1, 6));
@@ -21,11 +20,11 @@ export const primeField: MilestoneTest<SecretSharing> = (stage, { seed, seeds })
     // A product of three such numbers is not exact. With a larger prime, trying all numbers for an inverse would take too long.
     comparesRandom(stage, random, 1_000_003, 4);
     const coefficients = Array.from({ length: 40 }, () => random.below(largestPrime));
-    for (const x of [0, largestPrime - 2, random.below(largestPrime)])
-      evaluates(stage, coefficients, x, largestPrime, evaluateExactly(coefficients, x, largestPrime));
+    for (const x of [0, largestPrime - 2, random.below(largestPrime)]) evaluates(stage, coefficients, x, largestPrime);
   });
 
-/** Points from the Wikipedia article on Shamir's scheme: 1234 + 166x + 94x² modulo 1613. */
+/** A polynomial modulo 1613 and its points, from the Wikipedia article on Shamir's scheme. */
+const example = [1234, 166, 94];
 const published: readonly Point[] = [1494, 329, 965, 176, 1188, 775].map((y, i) => ({ x: i + 1, y }));
 /** With these points, a division of ordinary numbers has a remainder. */
 const withGaps: readonly Point[] = published.filter(({ x }) => [1, 3, 6].includes(x));
@@ -38,30 +37,25 @@ const largestPrime = 67_108_859;
 
 function comparesRandom(stage: SecretSharing, random: Random, prime: number, length: number): void {
   const coefficients = Array.from({ length }, () => random.below(prime));
-  const valueAt = (x: number): number => evaluateExactly(coefficients, x, prime);
-  const x = random.below(prime);
-  evaluates(stage, coefficients, x, prime, valueAt(x));
+  evaluates(stage, coefficients, random.below(prime), prime);
   if (prime <= coefficients.length) return;
   const drawn = new Set<number>();
   const count = Math.min(prime - 1, length + (primes.includes(prime) ? random.below(3) : 0));
   while (drawn.size < count) drawn.add(random.between(1, prime - 1));
-  const points = [...drawn].map((at) => ({ x: at, y: valueAt(at) }));
-  compareNumber(stage, coefficients[0] as number, 'recoverModulo', [points, prime], () =>
-    isLarge(prime, count) ? 'inexact' : 'recover',
-  );
+  const points = [...drawn].map((x) => ({ x, y: evaluateExactly(coefficients, x, prime) }));
+  recovers(stage, coefficients, points, prime);
 }
 
-function evaluates(
-  stage: SecretSharing,
-  coefficients: readonly number[],
-  x: number,
-  prime: number,
-  expected: number,
-): void {
-  const reversed = evaluateExactly(coefficients.toReversed(), x, prime);
-  compareNumber(stage, expected, 'evaluateModulo', [coefficients, x, prime], (result) =>
-    result === reversed ? 'constant-last' : isLarge(prime, coefficients.length) ? 'inexact' : 'terms',
-  );
+function recovers(stage: SecretSharing, coefficients: number[], points: readonly Point[], prime: number): void {
+  const cause = () => isLarge(prime, points.length) && 'inexact';
+  compareNumber(stage, ['recoverModulo', points, prime], coefficients[0] as number, { coefficients, cause });
+}
+
+function evaluates(stage: SecretSharing, coefficients: readonly number[], x: number, prime: number): void {
+  const valueAt = (terms: readonly number[]): number => evaluateExactly(terms, x, prime);
+  const cause = (result: unknown) =>
+    result === valueAt(coefficients.toReversed()) ? 'constant-last' : isLarge(prime, coefficients.length) && 'inexact';
+  compareNumber(stage, ['evaluateModulo', coefficients, x, prime], valueAt(coefficients), { coefficients, cause });
 }
 
 /** Returns whether rounding can explain a wrong result. The tests with small numbers come first. */

@@ -5,7 +5,7 @@ import { split, xOf } from '@weekend/secret-sharing/field';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
-import { callForShares, formatCall } from '../call.ts';
+import { callForArray, describeCall } from '../call.ts';
 import { check } from '../check.ts';
 import { drawBytes, drawCoefficients, drawDifferent } from '../draw.ts';
 import { checkSecrecy, type Scheme } from '../secrecy.ts';
@@ -28,21 +28,17 @@ function keepsTheSecret(stage: SecretSharing, random: Random, size: Size = {}): 
   const old = split(secret, drawCoefficients(random, secret.length, threshold), xs);
   const drawn = drawBytes(random, secret.length * (threshold - 1));
   const shares = refreshed(stage, old, threshold, drawn);
-  checkSecret(formatCall('refresh', [old, threshold, drawn]), shares, secret, threshold);
+  checkSecret(describeCall('refresh', [old, threshold, drawn]), shares, secret, threshold);
 }
 
 /** Returns the new shares, sorted by x. */
 function refreshed(stage: SecretSharing, old: readonly Share[], threshold: number, random: readonly Byte[]): Share[] {
-  const shares = callForShares(stage, 'refresh', old, threshold, random);
-  const call = formatCall('refresh', [old, threshold, random]);
+  const shares = callForArray(stage, 'refresh', old, threshold, random);
+  const call = describeCall('refresh', [old, threshold, random]);
   checkShape(call, shares, old.length, (old[0]?.length ?? 0) - 1);
-  const [before, after] = [old, shares].map((list) =>
-    list
-      .map(xOf)
-      .sort((a, b) => a - b)
-      .join(', '),
-  ) as [string, string];
-  check(before === after, 'x-changed', { call, before, after });
+  const sortedXs = (list: readonly Share[]): number[] => list.map(xOf).sort((a, b) => a - b);
+  const [before, after] = [sortedXs(old).join(', '), sortedXs(shares).join(', ')];
+  check(before === after, 'x-changed', { before, after });
   return shares.toSorted((a, b) => xOf(a) - xOf(b));
 }
 
@@ -52,11 +48,7 @@ const refreshScheme = (stage: SecretSharing): Scheme => ({
     const xs = Array.from({ length: Math.max(3, threshold) }, (_, i) => 255 - 13 * i);
     // Uses fixed coefficients for the old shares, so that only the random bytes of `refresh` can hide the secret.
     const ofZero = split([0], [[9, 50, 91, 132].slice(0, threshold - 1)], xs);
-    return refreshed(
-      stage,
-      ofZero.map(([y = 0, x = 0]) => [...secret.map((byte) => byte ^ y), x]),
-      threshold,
-      random,
-    );
+    const old = ofZero.map(([y = 0, x = 0]) => [...secret.map((byte) => byte ^ y), x]);
+    return refreshed(stage, old, threshold, random);
   },
 });

@@ -8,17 +8,18 @@ import { combine, split, xOf } from '@weekend/secret-sharing/field';
 import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
-import { callForBytes, callForShares, formatCall, show } from '../call.ts';
+import { callForArray, describeCall, show } from '../call.ts';
 import { check, failure } from '../check.ts';
 import { drawBytes, drawCoefficients, drawDifferent, drawSome, pairsOfAllDistances } from '../draw.ts';
+import type { Call } from '../texts/values.ts';
 
 export const splitAndCombine: MilestoneTest<SecretSharing> = (stage, { seed, seeds }) =>
   findMistake(() => {
     for (const start of [0, 1, 2]) combines(stage, published.slice(start, start + 3), text);
     combines(stage, published.slice(2).reverse(), text);
     splits(stage, text, 5, 3, new Random(seed, 'text'));
-    for (let i = 0; i < seeds; i++) comparesRandom(stage, new Random(seed + i, 'split and combine'));
     for (const xs of pairsOfAllDistances) combines(stage, split([0, 7, 200], [[77], [0], [255]], xs), [0, 7, 200]);
+    for (let i = 0; i < seeds; i++) comparesRandom(stage, new Random(seed + i, 'split and combine'));
     // Another secret with the same length and the same x values as before.
     for (const byte of [5, 6]) combines(stage, split([byte], [[byte]], [1, 2]), [byte]);
     const random = new Random(seed, 'large');
@@ -43,23 +44,16 @@ function comparesRandom(stage: SecretSharing, random: Random): void {
   const shares = threshold + random.below(5);
   const secret = drawBytes(random, random.between(1, 24));
   splits(stage, secret, shares, threshold, random);
-  const made = split(
-    secret,
-    drawCoefficients(random, secret.length, threshold),
-    drawDifferent(random, shares, { min: 1 }),
-  );
+  const coefficients = drawCoefficients(random, secret.length, threshold);
+  const made = split(secret, coefficients, drawDifferent(random, shares, { min: 1 }));
   combines(stage, drawSome(random, made, random.between(threshold, shares)), secret);
 }
 
 function combines(stage: SecretSharing, shares: readonly Share[], secret: readonly Byte[]): void {
-  const result = callForBytes(stage, shares);
+  const result = callForArray(stage, 'combine', shares);
   if (isEqual(result, secret)) return;
-  throw failure('wrong-result', {
-    call: formatCall('combine', [shares]),
-    result: show(result),
-    expected: show(secret),
-    cause: 'combine',
-  });
+  const results = { ...describeCall('combine', [shares]), result: show(result), expected: show(secret) };
+  throw failure('wrong-result', { ...results, cause: 'combine', polynomial: '' });
 }
 
 /** Checks the result of `split`. `limits.ts` uses this too. */
@@ -71,30 +65,29 @@ export function splits(
   random: Random,
 ): void {
   const given = [secret, count, threshold, drawBytes(random, secret.length * (threshold - 1))] as const;
-  const shares = callForShares(stage, 'split', ...given);
-  const call = formatCall('split', given);
+  const shares = callForArray(stage, 'split', ...given);
+  const call = describeCall('split', given);
   checkShape(call, shares, count, secret.length);
   checkSecret(call, shares, secret, threshold);
 }
 
-export function checkShape(call: string, shares: readonly Share[], count: number, length: number): void {
-  check(shares.length === count, 'share-count', { call, count: shares.length, expected: count });
-  const other = shares.find((share) => share.length !== length + 1);
-  if (other) throw failure('share-length', { call, length: other.length, expected: length + 1 });
-  const xs = shares.map(xOf);
-  check(!xs.includes(0), 'x-zero', { call });
-  const twice = xs.find((x, i) => xs.indexOf(x) !== i);
-  if (twice !== undefined) throw failure('x-twice', { call, x: twice });
+export function checkShape(call: Call, shares: readonly Share[], expectedCount: number, secretLength: number): void {
+  const [count, expectedLength] = [shares.length, secretLength + 1];
+  const length = shares.find((share) => share.length !== expectedLength)?.length ?? expectedLength;
+  const shape = { ...call, count, length, expectedCount, expectedLength };
+  check(count === expectedCount && length === expectedLength, 'wrong-shape', shape);
+  const x = shares.map(xOf).find((each, i, xs) => each === 0 || xs.indexOf(each) !== i);
+  if (x !== undefined) throw failure('wrong-x', { ...call, x });
 }
 
 /** Checks that each share recovers the secret together with the first `threshold - 1` shares. */
-export function checkSecret(call: string, shares: readonly Share[], secret: readonly Byte[], threshold: number): void {
+export function checkSecret(call: Call, shares: readonly Share[], secret: readonly Byte[], threshold: number): void {
   for (const share of shares.slice(threshold - 1)) {
     const chosen = [...shares.slice(0, threshold - 1), share];
     const result = combine(chosen);
     if (isEqual(result, secret)) continue;
-    const used = chosen.map(xOf);
-    throw failure('shares-do-not-fit', { call, used, result: show(result), expected: show(secret), threshold });
+    const used = show(chosen.map(xOf)).slice(1, -1);
+    throw failure('shares-do-not-fit', { ...call, used, result: show(result), expected: show(secret), threshold });
   }
 }
 

@@ -1,61 +1,65 @@
-/**
- * All texts of stage 11 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
- * each mistake.
- */
+/** All texts of stage 11 in English. This file defines the ids of its milestones and mistakes. */
+import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
-import type {
-  ErrorReason,
-  LimitReason,
-  PairsMissing,
-  RandomUse,
-  ResultType,
-  SharesDoNotFit,
-  WrongResult,
-} from './values.ts';
+import type { Calculation, Call, Cause, ErrorReason, Name, RandomUse, Results, WrongResult } from './values.ts';
 
-const types: Record<ResultType, string> = {
-  number: 'a whole number that is not negative and less than the prime.',
-  byte: 'a byte, which is a whole number from 0 to 255.',
-  bytes: 'a plain array of bytes, which are whole numbers from 0 to 255.',
-  shares: 'an array of shares. Each share is a plain array of bytes, which are whole numbers from 0 to 255.',
-};
+/** Describes the arguments of a call. Leaves out the random bytes. */
+function got({ name, args: [a, b, c] }: Call): string {
+  const items = a?.slice(1, -1);
+  const inputs: Record<Name, string> = {
+    evaluateModulo: `the coefficients ${a}, x = ${b}, and the prime ${c}`,
+    recoverModulo: `the prime ${b} and the points ${items}`,
+    multiply: `the bytes ${a} and ${b}`,
+    divide: `a = ${a} and b = ${b}`,
+    evaluate: `the coefficients ${a} and x = ${b}`,
+    interpolate: `x = ${b} and these points: ${items}`,
+    split: `the secret ${a}, \`shares\` = ${b}, and \`threshold\` = ${c}`,
+    combine: items ? `these shares: ${items}` : 'an empty list of shares',
+    refresh: `\`threshold\` = ${b} and these shares: ${items}`,
+  };
+  return `The test called \`${name}\` with ${inputs[name]}.`;
+}
+
+const resultReasons = ({ expected, polynomial, args }: WrongResult): Record<Calculation, string> => ({
+  evaluateModulo: `, the value of ${polynomial} at x = ${args[1]}, modulo the prime`,
+  recoverModulo: `. The points lie on the polynomial ${polynomial}, and its constant term is the secret`,
+  multiply: ', the product of these bytes in GF(256)',
+  divide: `, because ${expected} multiplied by ${args[1]} is ${args[0]} in GF(256)`,
+  evaluate: `, the value of ${polynomial} at x = ${args[1]}, calculated in GF(256)`,
+  interpolate: `. In GF(256), the points lie on the polynomial ${polynomial}. Its value at x = ${args[1]} is ${expected}`,
+  combine: ', the secret from which the test made these shares',
+});
 
 const errorReasons: Record<ErrorReason, string> = {
   'divisor-zero': 'nothing can be divided by 0.',
-  'empty-secret': 'there is no secret to split.',
-  'threshold-below-2': 'with a threshold below 2, a single share gives the secret.',
-  'threshold-above-shares': 'there are fewer shares than the threshold, so the secret could never be recovered.',
-  'too-many-shares': 'a byte has only 255 values besides 0, and each share needs its own x.',
+  'empty-secret': 'the secret is empty.',
+  'threshold-below-2': '`threshold` must be at least 2. Otherwise a single share reveals the secret.',
+  'threshold-above-shares': '`threshold` is larger than `shares`. The secret could never be recovered.',
+  'too-many-shares': 'at most 255 shares are possible. Each share needs its own x from 1 to 255.',
   'one-share': 'at least two shares are needed.',
-  'same-x': 'two of the shares have the same x, so they are copies of one share or belong to different secrets.',
-  'different-lengths': 'shares of one secret have the same length.',
-  'x-only': 'these shares have an x and no bytes of a secret.',
+  'same-x': 'two of the shares have the same x. The x of a share is its last byte.',
+  'different-lengths': 'the shares have different lengths.',
+  'x-only': 'these shares contain only their x.',
 };
 
-const limitReasons: Record<LimitReason, string> = {
-  'most-shares': 'shares, because 255 of them are possible: x = 1 to 255.',
-  'all-needed': 'shares, because the threshold can be as large as the number of shares.',
-};
-
-const resultHints: Record<WrongResult['cause'], string> = {
-  terms:
-    'Print each term. Does every coefficient get one, with the right power of x? Do you take the remainder of the sum?',
-  recover:
-    'The secret is a sum with one product for each point. Does each product use the x of all other points? Do you divide by multiplying with the inverse? Do you take the remainder of the sum?',
-  product:
-    'If you shift bits: do you add with XOR, and reduce a ninth bit with 0x11b? If you use logarithms: the powers repeat after 255 steps.',
-  quotient: 'Your result multiplied by `b` must give `a`. Which of the two do you invert? What if `a` is 0?',
-  'byte-terms': 'Print each term. Do the powers start at x⁰ = 1? Do you multiply with `multiply`, and add with XOR?',
-  combine:
-    'Print the points that you interpolate for each byte. Is there one for every share, with the x from its last byte? Do you return every result unchanged?',
-  lagrange:
-    'Does the sum have one product for each point, with one fraction for every other point? Do you use the given x unchanged, and XOR for + and −? No point and no x needs a special case.',
+const resultHints: Record<Cause, string> = {
+  evaluateModulo: 'Print each term. Do you use every coefficient, with the right power of x?',
+  recoverModulo:
+    'Does your sum have one term for each point, with the x of that point? Do you divide by multiplying with the inverse?',
+  multiply:
+    'If you shift bits, check that you add with XOR and remove a ninth bit with 0x11b. If you use logarithms, note that the powers repeat after 255 steps.',
+  divide: 'Which of the two bytes do you invert? What happens if `a` is 0?',
+  evaluate: 'Print each term, beginning with x⁰ = 1. Do you multiply with `multiply`, and add with XOR?',
+  combine: 'Do you use every share, with the x from its last byte? Do you return each interpolated byte unchanged?',
+  interpolate:
+    'Does your formula use every point and the given x, with no special cases? Do you use XOR for both + and −?',
   inexact:
     'Numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
-  'zero-factor': '0 is not a power of any number, so it has no logarithm. Which two cases do you handle first?',
-  'other-field':
-    'This product is correct for the polynomial 0x11d, which QR codes use. Which polynomial do AES and Vault use?',
-  'constant-last': 'The first coefficient is the constant: [7, 3, 1] is 7 + 3x + x².',
+  'out-of-range':
+    'Print your intermediate results. Which is the first one that is negative, too large, a fraction or undefined?',
+  'zero-factor': 'What does your code do if a factor is 0? Note that 0 has no logarithm.',
+  'other-field': 'Your result would be correct with the polynomial 0x11d. Which polynomial does the task use?',
+  'constant-last': 'The first coefficient is the constant term. In which order does your code read the coefficients?',
 };
 
 export const en = {
@@ -90,7 +94,7 @@ export const en = {
     },
     'split-and-combine': {
       title: 'Any shares recover the secret, if there are enough of them',
-      rule: 'Shamir 1979; layout of HashiCorp Vault: x is the last byte of a share',
+      rule: 'Shamir 1979; the last byte of a share is its x, as in HashiCorp Vault',
       hints: [
         'Each byte of the secret has its own polynomial. Which coefficient is the secret? And which x must no share have?',
         'The shares arrive in any order, and some are missing. Which byte of a share is its x?',
@@ -108,7 +112,7 @@ export const en = {
     },
     'perfect-secrecy': {
       title: 'With one share too few, nothing about the secret is revealed',
-      rule: 'Shamir 1979: with k − 1 points, every secret is equally likely',
+      rule: 'Shamir 1979: with fewer than `threshold` shares, every secret is equally likely',
       hints: [
         'Take threshold 2 and a single share. For each of the 256 possible secrets, how many lines go through this share? The number must be the same for all.',
         'Each coefficient after the constant must be able to take all 256 values, and none may depend on another. Can each of your coefficients be 0?',
@@ -126,7 +130,7 @@ export const en = {
     },
     slip39: {
       title: 'Shares in the layout of SLIP-39 are recovered',
-      rule: 'SLIP-0039: the secret is the value at x = 255, and the value at x = 254 confirms it',
+      rule: 'SLIP-39 calls `interpolate` with points at x = 0 to 15, and asks for x = 254 and 255',
       hints: [
         'This milestone uses only your `interpolate`. SLIP-39 numbers its shares from 0. Which x do your own shares never have?',
         '`interpolate` gets up to 16 points with x = 0 to 15, and returns the values at x = 254 and 255.',
@@ -135,96 +139,99 @@ export const en = {
     },
   },
   mistakes: {
-    'argument-changed': ({ call }: { call: string }) => ({
-      found: `${call} changed its arguments.`,
-      expected: 'unchanged arguments, because the caller still uses them.',
-      hint: 'Which line changes an argument? Look for an assignment, or for `sort`, `reverse`, `pop` or `splice`.',
+    'argument-changed': (v: Call) => ({
+      found: `${got(v)} Your code changed an array that it got as an argument.`,
+      expected: 'the arguments stay unchanged, because the caller still uses them.',
+      hint: 'Look for an assignment to an item, or for `sort`, `reverse`, `pop` or `splice`.',
     }),
-    'wrong-type': ({ call, result, type }: { call: string; result: string; type: ResultType }) => ({
-      found: `${call} returned ${result}.`,
-      expected: types[type],
-      hint: 'Print your intermediate results. Which is the first one that is negative, too large, a fraction or undefined?',
+    'wrong-type': (v: Call & { result: string }) => ({
+      found: `${got(v)} Your code returned ${v.result}.`,
+      expected: `${v.name === 'combine' ? 'a plain array' : 'an array of shares, each a plain array'} of whole numbers from 0 to 255.`,
+      hint: resultHints['out-of-range'],
     }),
-    'wrong-result': ({ call, result, expected, cause }: WrongResult) => ({
-      found: `${call} returned ${result}.`,
-      expected: `${expected}.`,
-      hint: resultHints[cause],
+    'wrong-result': (v: WrongResult) => ({
+      found: `${got(v)} Your code returned ${v.result}.`,
+      expected: `${v.expected}${resultReasons(v)[v.name]}.`,
+      hint: resultHints[v.cause],
+      suspect: v.name,
     }),
-    'no-error': ({ call, result, reason }: { call: string; result: string; reason: ErrorReason }) => ({
-      found: `${call} returned ${result}.`,
-      expected: `a thrown error, because ${errorReasons[reason]}`,
-      hint: 'Which of your checks should refuse these arguments? Does it notice this case, and does it use `throw`?',
+    'no-error': (v: Call & { reason: ErrorReason; returnsError: boolean }) => ({
+      found: `${got(v)} Your code ${v.returnsError ? 'returned an error, but did not throw it' : 'did not throw an error'}.`,
+      expected: `\`${v.name}\` throws an error, because ${errorReasons[v.reason]}`,
+      hint: 'Which of your checks should refuse these arguments? Does that check use `throw`?',
+      suspect: v.name,
     }),
-    'valid-refused': ({ call, error, reason }: { call: string; error: string; reason: LimitReason }) => ({
-      found: `${call} threw "${error}".`,
-      expected: limitReasons[reason],
-      hint: 'Which of your checks decides about these arguments? Compare it with the rule in the task.',
+    'valid-refused': (v: Call & { error: string }) => ({
+      found: `${got(v)} Your code threw the error "${v.error}".`,
+      expected: '`split` returns shares, because these arguments are valid: 2 ≤ `threshold` ≤ `shares` ≤ 255.',
+      hint: 'Which of your checks throws this error? Does it allow equal numbers?',
     }),
-    'share-count': ({ call, count, expected }: { call: string; count: number; expected: number }) => ({
-      found: `${call} returned ${count} shares.`,
-      expected: `${expected} shares.`,
+    'wrong-shape': (v: Call & Values<never, 'count' | 'length' | 'expectedCount' | 'expectedLength'>) => ({
+      found: `${got(v)} Your code returned ${v.count === v.expectedCount ? `a share of length ${v.length}` : `a list of length ${v.count}`}.`,
+      expected: `${v.expectedCount} shares of length ${v.expectedLength}. A share has one byte for each byte of the secret, and then its x.`,
       hint: 'Which values of x does your loop go through, and what does it put into each share?',
     }),
-    'share-length': ({ call, length, expected }: { call: string; length: number; expected: number }) => ({
-      found: `${call} returned a share of ${length} bytes.`,
-      expected: `${expected} bytes: one for each byte of the secret, then x.`,
-      hint: 'Which values of x does your loop go through, and what does it put into each share?',
+    'wrong-x': (v: Call & { x: number }) => ({
+      found: `${got(v)} Your code returned ${v.x === 0 ? 'a share' : 'two shares'} with x = ${v.x}.`,
+      expected: `each share has its own x from 1 to 255. ${v.x === 0 ? 'A share with x = 0 would contain the secret itself' : 'Two shares with the same x count only as one'}.`,
+      hint: 'The x of a share is its last byte. Which line chooses it?',
+      suspect: v.name,
     }),
-    'x-zero': ({ call }: { call: string }) => ({
-      found: `${call} returned a share with x = 0.`,
-      expected: 'x is from 1 to 255, because the value of the polynomial at 0 is the secret.',
+    'shares-do-not-fit': (v: Results & Values<'used', 'threshold'>) => ({
+      found: `${got(v)} Then the test combined your ${v.name === 'refresh' ? 'new ' : ''}shares that have the x values ${v.used}. They gave the secret ${v.result}.`,
+      expected: `they give ${v.expected}, the ${v.name === 'refresh' ? 'secret of the old shares' : 'original secret'}. Any ${v.threshold} of your shares must recover it.`,
+      hint: 'Does each polynomial have `threshold` coefficients and the right constant term? Do you evaluate it for every share, at the x of that share?',
+      suspect: v.name,
     }),
-    'x-twice': ({ call, x }: { call: string; x: number }) => ({
-      found: `${call} returned two shares with x = ${x}.`,
-      expected: 'each share has its own x. Otherwise two people have the same share.',
-      hint: 'Which values of x does your loop go through, and what does it put into each share?',
-    }),
-    'shares-do-not-fit': ({ call, used, result, expected, threshold }: SharesDoNotFit) => ({
-      found: `Your shares with x = ${used.join(', ')} give the wrong secret ${result}. They come from ${call}.`,
-      expected: `${expected}, because any ${threshold} of the shares recover the secret.`,
-      hint: 'Does your polynomial have `threshold` coefficients and the right constant? Do you evaluate it for every share, at the x of that share?',
-    }),
-    'x-changed': ({ call, before, after }: { call: string; before: string; after: string }) => ({
-      found: `${call} got shares with x = ${before} and returned shares with x = ${after}.`,
-      expected: 'each share keeps its x, because it belongs to the same person as before.',
+    'x-changed': ({ before, after }: Values<'before' | 'after'>) => ({
+      found: `\`refresh\` got shares with the x values ${before}. It returned shares with the x values ${after}.`,
+      expected: 'each new share has the same x as the old share that it replaces.',
       hint: 'The last byte of a share is its x. Does your code keep it?',
+      suspect: 'refresh',
     }),
     'not-repeatable': ({ name }: { name: string }) => ({
-      found: `${name} returned two different results for the same arguments.`,
-      expected: 'the same result, because all random numbers come from the argument `random`.',
+      found: `The test called \`${name}\` twice with the same arguments. Your code returned different shares.`,
+      expected: 'the same shares, because all random numbers come from the argument `random`.',
       hint: 'Look for `Math.random`, or for a variable outside the function.',
     }),
-    'random-unused': ({ name, position, threshold }: RandomUse) => ({
-      found: `${name} does not use random[${position}] when the threshold is ${threshold}.`,
-      expected: 'each random byte is a coefficient of a polynomial.',
-      hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
-    }),
-    'random-reused': ({ name, position, threshold, bytes }: RandomUse & { bytes: number }) => ({
-      found: `${name} uses random[${position}] for ${bytes} bytes of the secret when the threshold is ${threshold}.`,
-      expected: 'each random byte is used once, so that the polynomials are independent.',
-      hint: 'Write down which positions of `random` each byte of the secret uses. Is one missing, or used twice?',
+    'wrong-random-use': ({
+      name,
+      position,
+      threshold,
+      length,
+      bytes,
+    }: RandomUse & Values<never, 'length' | 'bytes'>) => ({
+      found: `The test called \`${name}\` twice for a secret of ${length} bytes, with \`threshold\` = ${threshold}. Only \`random[${position}]\` was different in the second call. ${bytes === 0 ? 'The shares stayed the same, so this random byte has no effect' : `The shares changed at ${bytes} positions, so this random byte is used for ${bytes} bytes of the secret`}.`,
+      expected:
+        'the shares change at exactly one position. Each random byte is a coefficient for exactly one byte of the secret.',
+      hint: 'Write down which items of `random` your code reads for each byte of the secret. Is an item missing, or used twice?',
+      suspect: name,
     }),
     'random-not-uniform': ({ name, position, threshold, values }: RandomUse & { values: number }) => ({
-      found: `The test called ${name} with each of the 256 values of random[${position}] (threshold ${threshold}). Some values gave the same share byte: only ${values} different bytes appeared.`,
-      expected: 'a different byte for each of the 256 values. Otherwise, a share reveals something about the secret.',
+      found: `The test called \`${name}\` 256 times with \`threshold\` = ${threshold}, and set \`random[${position}]\` to each value from 0 to 255. The first byte of one share took only ${values} different values.`,
+      expected:
+        'that byte takes all 256 values. If a value is impossible, the shares reveal something about the secret.',
       hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
+      suspect: name,
     }),
-    'x-reveals-secret': ({ name, one, other }: { name: string; one: string; other: string }) => ({
-      found: `For one secret, ${name} returns shares with x = ${one}, and for another secret, shares with x = ${other}.`,
-      expected: 'the same x for every secret, because the x of a share is public.',
+    'x-reveals-secret': ({ name, one, other }: Values<'name' | 'one' | 'other'>) => ({
+      found: `The test called \`${name}\` twice, and changed only the secret. The first time, the shares had the x values ${one}. The second time, they had ${other}.`,
+      expected: 'the same x values both times. Otherwise the x of a share reveals something about the secret.',
       hint: 'Which line chooses the x of a share? It must not use the secret.',
+      suspect: name,
     }),
-    'secret-excluded': ({ name, x, y, secret }: { name: string; x: number; y: number; secret: number }) => ({
-      found: `${name} never gives the share [${y}, ${x}] for the secret [${secret}] when the threshold is 2. So the owner of this share knows that the secret is not ${secret}.`,
-      expected: 'a share is possible with every secret, because the random coefficient can be any byte from 0 to 255.',
+    'secret-excluded': ({ name, x, y, secret }: Values<'name', 'x' | 'y' | 'secret'>) => ({
+      found: `The test gave \`${name}\` the secret byte ${secret} and \`threshold\` = 2, with each of the 256 possible random bytes. The share with x = ${x} never got the value ${y}.`,
+      expected: `the share can get every value. Otherwise a person whose share has the value ${y} knows that the secret is not ${secret}.`,
+      hint: 'Is your coefficient the random byte itself? It must not depend on the secret.',
+      suspect: name,
+    }),
+    'pairs-missing': ({ name, x, pairs, secret }: Values<'name', 'pairs' | 'secret'> & { x: readonly number[] }) => ({
+      found: `The test gave \`${name}\` the secret byte ${secret} and \`threshold\` = 3, with all 65536 pairs of random bytes. The shares with x = ${x.join(' and ')} took only ${pairs} different pairs of values.`,
+      expected: 'all 65536 pairs appear. Otherwise two shares reveal something about the secret.',
       hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
     }),
-    'pairs-missing': ({ name, x, pairs, secret }: PairsMissing) => ({
-      found: `When the threshold is 3 and the secret ${secret}, the shares with x = ${x.join(' and ')} that ${name} returns have only ${pairs} of 65536 possible pairs of values. So two people can exclude some secrets.`,
-      expected: 'all pairs are possible, because each of the two random coefficients can be any byte from 0 to 255.',
-      hint: 'Do you use each random byte unchanged, even if it is 0 or equals another one?',
-    }),
-    'too-few-are-enough': ({ name, used, threshold }: { name: string; used: number; threshold: number }) => ({
+    'too-few-are-enough': ({ name, used, threshold }: Values<'name', 'used' | 'threshold'>) => ({
       found: `${used} of the shares that ${name} returns recover the secret.`,
       expected: `these shares reveal nothing about the secret, because the threshold is ${threshold}.`,
     }),

@@ -1,14 +1,33 @@
 /** All texts of stage 11 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import type { ErrorReason, LimitReason, ResultType, WrongResult } from './values.ts';
+import type { Calculation, Call, Cause, ErrorReason, Name, WrongResult } from './values.ts';
 
-const types: Record<ResultType, string> = {
-  number: '0 以上で素数より小さい整数です。',
-  byte: 'バイト（0 から 255 までの整数）です。',
-  bytes: 'バイト（0 から 255 までの整数）の普通の配列です。',
-  shares: 'シェアの配列です。各シェアは、バイト（0 から 255 までの整数）の普通の配列です。',
-};
+function got({ name, args: [a, b, c] }: Call): string {
+  const items = a?.slice(1, -1);
+  const inputs: Record<Name, string> = {
+    evaluateModulo: `係数 ${a}、x = ${b}、素数 ${c}`,
+    recoverModulo: `素数 ${b} と点 ${items}`,
+    multiply: `バイト ${a} と ${b}`,
+    divide: `a = ${a}、b = ${b}`,
+    evaluate: `係数 ${a} と x = ${b}`,
+    interpolate: `x = ${b} と点 ${items}`,
+    split: `秘密 ${a}、\`shares\` = ${b}、\`threshold\` = ${c}`,
+    combine: `シェア ${items || '0 個'}`,
+    refresh: `\`threshold\` = ${b} とシェア ${items}`,
+  };
+  return `テストは、${inputs[name]} で \`${name}\` を呼びました。`;
+}
+
+const resultReasons = ({ expected, polynomial, args }: WrongResult): Record<Calculation, string> => ({
+  evaluateModulo: `${polynomial} の x = ${args[1]} での値を、素数で割った余りです。`,
+  recoverModulo: `点は多項式 ${polynomial} の上にあり、その定数項が秘密です。`,
+  multiply: 'GF(256) での、この 2 つのバイトの積です。',
+  divide: `GF(256) では、${expected} に ${args[1]} を掛けると ${args[0]} になるからです。`,
+  evaluate: `${polynomial} の x = ${args[1]} での値を、GF(256) で計算したものです。`,
+  interpolate: `点は GF(256) の多項式 ${polynomial} の上にあり、これはその x = ${args[1]} での値です。`,
+  combine: 'テストは、この秘密からシェアを作りました。',
+});
 
 const errorReasons: Record<ErrorReason, string> = {
   'divisor-zero': '0 で割ることはできません。',
@@ -17,32 +36,25 @@ const errorReasons: Record<ErrorReason, string> = {
   'threshold-above-shares': 'シェアの数がしきい値より少ないので、誰も秘密を復元できません。',
   'too-many-shares': '0 以外のバイトは 255 個しかなく、シェアごとに別の x が必要です。',
   'one-share': 'シェアは 2 つ以上必要です。',
-  'same-x': '同じ x のシェアが 2 つあります。同じシェアが重複しているか、別の秘密のシェアです。',
+  'same-x': '同じ x のシェアが 2 つあります。シェアの x は最後のバイトです。',
   'different-lengths': '同じ秘密のシェアは、すべて同じ長さです。',
   'x-only': 'これらのシェアには x だけがあり、秘密のバイトがありません。',
 };
 
-const limitReasons: Record<LimitReason, string> = {
-  'most-shares': 'シェアを返します。シェアは x = 1 から 255 まで、255 個まで作れます。',
-  'all-needed': 'シェアを返します。しきい値は、シェアの数と同じでもかまいません。',
-};
-
-const resultHints: Record<WrongResult['cause'], string> = {
-  terms: '各項を表示してください。どの係数にも項があり、x の次数は合っていますか。合計の余りを取っていますか。',
-  recover:
-    'どの点にも項があり、ほかのすべての点の x を使っていますか。割り算では逆元を掛けていますか。合計の余りを取っていますか。',
-  product:
-    'ビットをずらす方法なら、XOR で足し、9 ビット目を 0x11b で消していますか。対数を使う方法なら、べき乗は 255 回で一周します。',
-  quotient: '結果に `b` を掛けると `a` になるはずです。どちらの逆元を使っていますか。`a` が 0 ならどうなりますか。',
-  'byte-terms': '各項を表示してください。べき乗は x⁰ = 1 から始まりますか。`multiply` で掛け、XOR で足していますか。',
-  combine:
-    '各バイトの補間に使う点を表示してください。すべてのシェアの点があり、x は最後のバイトですか。結果のバイトをすべて、そのまま返していますか。',
-  lagrange:
-    'どの点にも項があり、ほかの点ごとに因数がありますか。割り算をし、渡された x をそのまま使い、+ と − は XOR にしていますか。特別扱いする点や x は必要ありません。',
+const resultHints: Record<Cause, string> = {
+  evaluateModulo: '各項を表示してください。すべての係数を、正しい x の次数で使っていますか。',
+  recoverModulo: 'どの点にも項があり、その点の x を使っていますか。割り算では逆元を掛けていますか。',
+  multiply:
+    'ビットをずらすなら、XOR で足し、9 ビット目を 0x11b で消します。対数を使うなら、べき乗は 255 回で一周します。',
+  divide: 'どちらのバイトの逆元を使っていますか。`a` が 0 ならどうなりますか。',
+  evaluate: 'x⁰ = 1 から順に、各項を表示してください。`multiply` で掛け、XOR で足していますか。',
+  combine: 'すべてのシェアを使い、最後のバイトを x にしていますか。補間したバイトを、そのまま返していますか。',
+  interpolate: '特別扱いをせずに、すべての点と渡された x を使っていますか。+ と − は XOR にしていますか。',
   inexact: '数が正確なのは 2⁵³ までで、ビット演算は 32 ビットです。掛け算のたびに余りを取っていますか。',
-  'zero-factor': '0 はどの数のべき乗でもないので、対数がありません。先に処理すべき 2 つの場合は何ですか。',
-  'other-field': 'この積は、QR コードが使う多項式 0x11d なら正しい値です。AES と Vault が使う多項式はどれですか。',
-  'constant-last': '最初の係数が定数項です。[7, 3, 1] は 7 + 3x + x² を表します。',
+  'out-of-range': '途中の結果を表示してください。最初に負の数、大きすぎる数、小数、undefined になるのはどれですか。',
+  'zero-factor': 'どちらかが 0 のとき、コードはどうなりますか。0 には対数がありません。',
+  'other-field': 'この積は、多項式 0x11d なら正しい値です。課題が使う多項式はどれですか。',
+  'constant-last': '最初の係数が定数項です。係数をどの順番で読んでいますか。',
 };
 
 export const ja: Translation<typeof en> = {
@@ -95,7 +107,7 @@ export const ja: Translation<typeof en> = {
     },
     'perfect-secrecy': {
       title: 'シェアが 1 つ足りなければ、秘密について何もわからない',
-      rule: 'Shamir 1979：k − 1 個の点では、どの秘密も同じ確率',
+      rule: 'Shamir 1979：シェアが `threshold` 個未満なら、どの秘密も同じ確率',
       hints: [
         'しきい値が 2 で、シェアが 1 つあるとします。256 通りの秘密それぞれについて、このシェアを通る直線は何本ありますか。どの秘密でも同じ数になるはずです。',
         '定数項以外の係数は、256 通りのどの値にもなり、互いに無関係でなければなりません。あなたの係数は 0 にもなりますか。',
@@ -113,7 +125,7 @@ export const ja: Translation<typeof en> = {
     },
     slip39: {
       title: 'SLIP-39 の形式のシェアから復元できる',
-      rule: 'SLIP-0039：x = 255 での値が秘密で、x = 254 での値で確認する',
+      rule: 'SLIP-39：x = 0 から 15 の点で `interpolate` を呼び、x = 254 と 255 での値を求める',
       hints: [
         'ここで使うのは、あなたの `interpolate` だけです。SLIP-39 のシェアの番号は 0 から始まります。あなたのシェアにはない x はどれですか。',
         '`interpolate` は x = 0 から 15 までの点を最大 16 個受け取り、x = 254 と 255 での値を返します。',
@@ -122,58 +134,49 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes: {
-    'argument-changed': ({ call }) => ({
-      found: `${call} が引数を書き換えました。`,
+    'argument-changed': (v) => ({
+      found: `${got(v)}コードは、引数の配列を書き換えました。`,
       expected: '引数はそのままにします。呼び出した側がまだ使うからです。',
-      hint: '引数を変えているのはどの行ですか。代入や、`sort`、`reverse`、`pop`、`splice` を探してください。',
+      hint: '要素への代入や、`sort`、`reverse`、`pop`、`splice` を探してください。',
     }),
-    'wrong-type': ({ call, result, type }) => ({
-      found: `${call} の戻り値は ${result} でした。`,
-      expected: `戻り値は、${types[type]}`,
-      hint: '途中の結果を表示してください。最初に負の数、大きすぎる数、小数、undefined になるのはどれですか。',
+    'wrong-type': (v) => ({
+      found: `${got(v)}戻り値は ${v.result} でした。`,
+      expected: `0 から 255 までの整数の普通の配列${v.name === 'combine' ? '' : '（シェア）を並べた配列'}を返します。`,
+      hint: resultHints['out-of-range'],
     }),
-    'wrong-result': ({ call, result, expected, cause }) => ({
-      found: `${call} の戻り値は ${result} でした。`,
-      expected: `${expected} を返します。`,
-      hint: resultHints[cause],
+    'wrong-result': (v) => ({
+      found: `${got(v)}戻り値は ${v.result} でした。`,
+      expected: `${v.expected} を返します。${resultReasons(v)[v.name]}`,
+      hint: resultHints[v.cause],
     }),
-    'no-error': ({ call, result, reason }) => ({
-      found: `${call} は例外を投げず、${result} を返しました。`,
-      expected: `例外を投げます。${errorReasons[reason]}`,
-      hint: 'この引数を拒否するはずの条件はどれですか。この場合に気づき、`throw` していますか。',
+    'no-error': (v) => ({
+      found: `${got(v)}コードは例外を投げ${v.returnsError ? 'ずに、戻り値として返しました' : 'ませんでした'}。`,
+      expected: `例外を投げます。${errorReasons[v.reason]}`,
+      hint: 'この引数を拒否するはずの条件はどれですか。そこで `throw` していますか。',
     }),
-    'valid-refused': ({ call, error, reason }) => ({
-      found: `${call} が例外「${error}」を投げました。`,
-      expected: limitReasons[reason],
-      hint: 'この引数を判定しているのは、どの条件ですか。課題の規則と比べてください。',
+    'valid-refused': (v) => ({
+      found: `${got(v)}コードは例外「${v.error}」を投げました。`,
+      expected: '2 ≤ `threshold` ≤ `shares` ≤ 255 を満たすので、シェアを返します。',
+      hint: 'この例外を投げるのはどの条件ですか。等しい場合を許していますか。',
     }),
-    'share-count': ({ call, count, expected }) => ({
-      found: `${call} は ${count} 個のシェアを返しました。`,
-      expected: `${expected} 個のシェアを返します。`,
+    'wrong-shape': (v) => ({
+      found: `${got(v)}コードは、長さ ${v.count === v.expectedCount ? `${v.length} のシェア` : `${v.count} のリスト`}を返しました。`,
+      expected: `長さ ${v.expectedLength} のシェアを ${v.expectedCount} 個返します。シェアは、秘密の 1 バイトごとに 1 バイトと、最後の x です。`,
       hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
     }),
-    'share-length': ({ call, length, expected }) => ({
-      found: `${call} が返したシェアの 1 つは ${length} バイトでした。`,
-      expected: `${expected} バイトです。秘密の 1 バイトごとに 1 バイト、最後に x が続きます。`,
-      hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
+    'wrong-x': (v) => ({
+      found: `${got(v)}コードは x = ${v.x} のシェアを${v.x === 0 ? '' : ' 2 つ'}返しました。`,
+      expected: `シェアごとに、1 から 255 までの別の x を使います。${v.x === 0 ? 'x = 0 のシェアは秘密そのものです' : '同じ x のシェアは 1 つ分にしかなりません'}。`,
+      hint: 'シェアの x は最後のバイトです。それを決めるのはどの行ですか。',
     }),
-    'x-zero': ({ call }) => ({
-      found: `${call} が x = 0 のシェアを返しました。`,
-      expected: 'x は 1 から 255 までです。多項式の x = 0 での値は、秘密そのものだからです。',
-    }),
-    'x-twice': ({ call, x }) => ({
-      found: `${call} が x = ${x} のシェアを 2 つ返しました。`,
-      expected: 'シェアごとに別の x を使います。同じ x では、2 人が同じシェアを持つことになります。',
-      hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
-    }),
-    'shares-do-not-fit': ({ call, used, result, expected, threshold }) => ({
-      found: `${call} のシェアのうち x = ${used.join('、')} のものから復元すると、秘密は ${result} になります。`,
-      expected: `${expected} になります。どの ${threshold} 個のシェアからでも、秘密を復元できるはずです。`,
+    'shares-do-not-fit': (v) => ({
+      found: `${got(v)}返されたシェアのうち x = ${v.used} のものから復元すると、秘密は ${v.result} になりました。`,
+      expected: `元の秘密 ${v.expected} になります。どの ${v.threshold} 個のシェアからでも復元できる必要があります。`,
       hint: '多項式の係数は `threshold` 個で、定数項は合っていますか。すべてのシェアについて、そのシェアの x で計算していますか。',
     }),
-    'x-changed': ({ call, before, after }) => ({
-      found: `${call} が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,
-      expected: 'x は変わりません。新しいシェアも、前と同じ人のものだからです。',
+    'x-changed': ({ before, after }) => ({
+      found: `\`refresh\` が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,
+      expected: '新しいシェアの x は、元のシェアと同じです。',
       hint: 'シェアの最後のバイトは x です。それを残していますか。',
     }),
     'not-repeatable': ({ name }) => ({
@@ -181,31 +184,25 @@ export const ja: Translation<typeof en> = {
       expected: '同じ結果を返します。乱数はすべて引数 `random` から取ります。',
       hint: '`Math.random` や、関数の外にあって値が変わる変数を探してください。',
     }),
-    'random-unused': ({ name, position, threshold }) => ({
-      found: `しきい値が ${threshold} のとき、${name} は random[${position}] を使っていません。`,
-      expected: 'どの乱数も、多項式の係数として使います。',
-      hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
-    }),
-    'random-reused': ({ name, position, threshold, bytes }) => ({
-      found: `しきい値が ${threshold} のとき、${name} は random[${position}] を秘密の ${bytes} バイトに使っています。`,
-      expected: '多項式が互いに独立になるように、どの乱数も 1 回だけ使います。',
-      hint: '秘密の各バイトが `random` のどの位置を使うかを書き出してください。抜けや重複はありませんか。',
+    'wrong-random-use': ({ name, position, threshold, length, bytes }) => ({
+      found: `テストは、${length} バイトの秘密と \`threshold\` = ${threshold} で \`${name}\` を 2 回呼びました。2 回目は \`random[${position}]\` だけを変えました。シェアは${bytes === 0 ? '変わりませんでした' : ` ${bytes} か所で変わりました`}。`,
+      expected: 'シェアは 1 か所だけ変わります。どの乱数も、秘密のちょうど 1 バイトの係数だからです。',
+      hint: '秘密の各バイトが `random` のどの要素を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-not-uniform': ({ name, position, threshold, values }) => ({
-      found: `しきい値が ${threshold} のとき、random[${position}] を 256 通りのすべての値に変えても、${name} のシェアの値は ${values} 通りにしかなりません。`,
-      expected: 'シェアの値も 256 通りになります。どの係数も 0 から 255 までのどの値にもなるからです。',
+      found: `テストは \`threshold\` = ${threshold} で \`${name}\` を 256 回呼び、\`random[${position}]\` を 0 から 255 まで変えました。あるシェアの最初のバイトは、${values} 通りにしかなりませんでした。`,
+      expected: '256 通りすべてになります。ありえない値があると、シェアから秘密の情報が漏れます。',
       hint: '乱数のバイトが 0 でも、ほかと同じ値でも、そのまま使っていますか。',
     }),
     'x-reveals-secret': ({ name, one, other }) => ({
-      found: `${name} が返すシェアの x は、ある秘密では ${one}、別の秘密では ${other} でした。`,
-      expected: 'どの秘密でも同じ x にします。シェアの x は誰にでも見えるからです。',
+      found: `テストは、秘密だけを変えて \`${name}\` を 2 回呼びました。シェアの x は、1 回目は ${one}、2 回目は ${other} でした。`,
+      expected: 'どちらも同じ x にします。そうしないと、x から秘密の情報が漏れます。',
       hint: 'シェアの x を決めるのはどの行ですか。そこでは秘密を使えません。',
     }),
     'secret-excluded': ({ name, x, y, secret }) => ({
-      found: `しきい値が 2 で秘密が [${secret}] のとき、${name} がシェア [${y}, ${x}] を返すことはありません。そのため、このシェアを持つ人には、秘密が ${secret} ではないことがわかります。`,
-      expected:
-        'どの秘密でも、どのシェアになる可能性もあります。乱数の係数は 0 から 255 までのどの値にもなるからです。',
-      hint: '乱数のバイトが 0 でも、ほかと同じ値でも、そのまま使っていますか。',
+      found: `テストは、秘密のバイト ${secret} と \`threshold\` = 2 で、256 通りの乱数を \`${name}\` に渡しました。x = ${x} のシェアの値は、一度も ${y} になりませんでした。`,
+      expected: `シェアはどの値にもなります。そうしないと、値が ${y} のシェアを持つ人に、秘密が ${secret} ではないとわかります。`,
+      hint: '係数は乱数のバイトそのものですか。秘密によって変わってはいけません。',
     }),
     'pairs-missing': ({ name, x, pairs, secret }) => ({
       found: `しきい値が 3 で秘密が ${secret} のとき、${name} が返す x = ${x.join(' と ')} のシェアの値の組は、65536 通りのうち ${pairs} 通りだけです。そのため、2 人が協力すると、一部の秘密を除外できます。`,

@@ -1,6 +1,10 @@
 /** The values of this stage's mistakes that both catalogues turn into text. */
+import type { SecretSharing } from '@weekend/secret-sharing';
 
-export type ResultType = 'number' | 'byte' | 'bytes' | 'shares';
+export type Name = keyof SecretSharing & string;
+
+/** A call of the student's code: as a whole, as in `divide(5, 1)`, and each formatted argument. */
+export type Call = { call: string; name: Name; args: readonly string[] };
 
 /** The reason why a call must throw. */
 export type ErrorReason =
@@ -14,39 +18,12 @@ export type ErrorReason =
   | 'different-lengths'
   | 'x-only';
 
-/** The reason why a call must succeed, although one of its numbers has the largest allowed value. */
-export type LimitReason = 'most-shares' | 'all-needed';
+/** A known mistake that explains a wrong result, or else the function that returned it. */
+export type Cause = 'zero-factor' | 'other-field' | 'constant-last' | 'inexact' | 'out-of-range' | Calculation;
+export type Calculation = Exclude<Name, 'split' | 'refresh'>;
 
-type KnownMistake = 'zero-factor' | 'other-field' | 'constant-last' | 'inexact';
-/** The calculation that failed, if no known mistake explains the result. */
-type Calculation = 'terms' | 'recover' | 'product' | 'quotient' | 'byte-terms' | 'lagrange' | 'combine';
+export type Results = Call & Record<'result' | 'expected', string>;
+export type WrongResult = Results & { name: Calculation; cause: Cause; polynomial: string };
 
-export interface WrongResult {
-  call: string;
-  result: string;
-  expected: string;
-  cause: KnownMistake | Calculation;
-}
-
-export interface SharesDoNotFit {
-  call: string;
-  /** The x values of the shares that were combined. */
-  used: readonly number[];
-  result: string;
-  expected: string;
-  threshold: number;
-}
-
-export interface RandomUse {
-  name: 'split' | 'refresh';
-  position: number;
-  threshold: number;
-}
-
-export interface PairsMissing {
-  name: string;
-  /** The x values of the two shares. */
-  x: readonly number[];
-  pairs: number;
-  secret: number;
-}
+/** A test that changes `random[position]`. */
+export type RandomUse = { name: string; position: number; threshold: number };
