@@ -37,42 +37,31 @@ export class StageCalls {
     this.#stage = stage;
   }
 
-  fits = (machine: Machine, task: Task): boolean =>
-    this.#ask('fits', 'boolean', { machine, task }, (own) => this.#stage.fits(own.machine, own.task));
+  fits = (machine: Machine, task: Task) => this.#ask('fits', 'boolean', { machine, task });
 
-  score = (machine: Machine, task: Task): number =>
-    this.#ask('score', 'number', { machine, task }, (own) => this.#stage.score(own.machine, own.task));
+  score = (machine: Machine, task: Task) => this.#ask('score', 'number', { machine, task });
 
-  select = (machines: readonly Machine[], task: Task, limit: number): string | undefined =>
-    this.#ask('select', 'machine', { machines, task, limit }, (own) =>
-      this.#stage.select(own.machines, own.task, limit),
-    );
+  select = (machines: readonly Machine[], task: Task, limit: number) =>
+    this.#ask('select', 'machine', { machines, task, limit });
 
-  preempt = (machine: Machine, task: Task): string[] | undefined =>
-    this.#ask('preempt', 'ids', { machine, task }, (own) => this.#stage.preempt(own.machine, own.task));
+  preempt = (machine: Machine, task: Task) => this.#ask('preempt', 'ids', { machine, task });
 
-  probe = (draws: readonly number[], tasks: number): number[] =>
-    this.#ask('probe', 'workers', { draws, tasks }, (own) => this.#stage.probe(own.draws, own.tasks));
+  probe = (draws: readonly number[], tasks: number) => this.#ask('probe', 'workers', { draws, tasks });
 
-  place = (workers: readonly number[], queueLengths: readonly number[], tasks: number): number[] =>
-    this.#ask('place', 'workers', { workers, queueLengths, tasks }, (own) =>
-      this.#stage.place(own.workers, own.queueLengths, own.tasks),
-    );
+  place = (workers: readonly number[], queueLengths: readonly number[], tasks: number) =>
+    this.#ask('place', 'workers', { workers, queueLengths, tasks });
 
   /** Calls `schedule`, which updates `machines`. */
-  schedule = (machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] => {
-    const call = (own: { queue: readonly Task[] }) => this.#stage.schedule(machines, own.queue, limit);
-    return this.#ask('schedule', 'placements', { queue, limit }, call, { machines });
-  };
+  schedule = (machines: readonly Machine[], queue: readonly Task[], limit: number) =>
+    this.#ask('schedule', 'placements', { queue, limit }, { machines });
 
   /** Calls `finish`, which updates `machine`. */
-  finish = (machine: Machine, taskId: string): void => {
+  finish = (machine: Machine, taskId: string): void =>
     this.#call('finish', { machine, taskId }, () => this.#stage.finish(machine, taskId));
-  };
 
   /** Calls `commit`, which updates `cell`. */
-  commit = (cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode): Placement[] =>
-    this.#ask('commit', 'placements', { plan, mode }, (own) => this.#stage.commit(cell, own.plan, own.mode), { cell });
+  commit = (cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode) =>
+    this.#ask('commit', 'placements', { plan, mode }, { cell });
 
   /** Calls `nextTask`, which updates `reservations`. */
   nextTask = (reservations: string[], requestTask: (job: string) => string | undefined): string | undefined => {
@@ -92,19 +81,13 @@ export class StageCalls {
     return this.#events.map((text, i) => ({ text, ...(i === marked && { role: 'deciding' }) }));
   }
 
-  /** `given`: the arguments that the function must not change. `updated`: those that it may. */
-  #ask<Given extends object, T>(
-    name: string,
-    type: ResultType,
-    given: Given,
-    call: (own: Given) => T,
-    updated = {},
-  ): T {
+  /** The function may change the arguments in `updated`, which come first. Those in `given` follow in their order. */
+  #ask<Name extends keyof Scheduling>(name: Name, type: ResultType, given: Record<string, unknown>, updated = {}) {
     const own = copyPlainData(given);
-    const result = this.#call(name, { ...updated, ...given }, () => call(own));
-    const argument = Object.keys(given).find((key) =>
-      findDifference(Reflect.get(given, key), Reflect.get(own, key), ''),
-    );
+    const call = (): ReturnType<Scheduling[Name]> =>
+      Reflect.apply(this.#stage[name], this.#stage, Object.values({ ...updated, ...own }));
+    const result = this.#call(name, { ...updated, ...given }, call);
+    const argument = Object.keys(given).find((key) => findDifference(given[key], own[key], key));
     const isOnlySorted = argument !== undefined && name === 'preempt' && isPermutation(given, own);
     check(argument === undefined, 'changed-argument', { call: name, argument: argument ?? '', isOnlySorted });
     return this.#checked(name, type, result);

@@ -91,7 +91,6 @@ export function show(value: unknown): string {
       value.length > maxItems ? [...value.slice(0, maxItems - 1).map(show), '…', show(value.at(-1))] : value.map(show);
     return `[${items.join(', ')}]`;
   }
-  if (value instanceof Error) return `the error "${value.message}"`;
   if (typeof value === 'object' && value !== null && 'x' in value && 'y' in value) return `(${value.x}, ${value.y})`;
   if (typeof value === 'number' || value === null || value === undefined) return String(value);
   return `${/^[aeiou]/.test(typeof value) ? 'an' : 'a'} ${typeof value}`;

@@ -33,7 +33,7 @@ export function checkSecrecy(scheme: Scheme, secrets: readonly Byte[]): void {
 /** The same arguments must give the same shares. Otherwise nothing else can be measured. */
 function checkRepeatable({ name, share }: Scheme): void {
   const [once, again] = [1, 2].map(() => JSON.stringify(share(allBytes, 2, allBytes)));
-  if (once !== again) throw failure('not-repeatable', { name });
+  check(once === again, 'not-repeatable', { name });
 }
 
 /**
