@@ -4,8 +4,11 @@ import { type Address, checkHandlers, type Millis, type Protocol } from '@weeken
 import type { Fault, Network, Simulation } from '@weekend/simulator';
 import { formatEvents } from '../failures/format-events.ts';
 import { maxEventLines } from '../failures/shorten-trace.ts';
-import type { Run, SimulateOptions } from '../run.ts';
+import type { SimulateOptions } from '../run.ts';
+import { trySeeds } from '../seeds.ts';
+import type { RandomOptions, RuleViolation } from '../suite.ts';
 import { check, failure } from './check.ts';
+import { withPlainEvents } from './plain-events.ts';
 import { wellFormed } from './well-formed.ts';
 
 export interface Setting {
@@ -22,6 +25,19 @@ const checkedRuns = 5;
 /** The maximum number of steps per member and second. A correct member needs about ten. */
 const maxSteps = 400;
 
+/** Tries each seed. `create` returns the cluster of a seed, and the test to run on it. */
+export const runClusters = (
+  options: RandomOptions,
+  create: (seed: number, simulate: SimulateOptions<Gossip>) => [Cluster, () => void],
+): RuleViolation | undefined =>
+  withPlainEvents(
+    trySeeds<Gossip>(options, (seed, simulate) => {
+      const [{ sim }, act] = create(seed, simulate);
+      const dependsOn = ['members', 'events'];
+      return { sim, act, story: (trace) => formatEvents(trace, formatGossip, { lines: maxEventLines, dependsOn }) };
+    }),
+  );
+
 export class Cluster {
   readonly sim: Simulation<Gossip>;
 
@@ -30,14 +46,6 @@ export class Cluster {
     const protocol = options.seed % checkedRuns === 0 ? checkHandlers(node) : node;
     const nodes = Object.fromEntries(names.map((name) => [name, joiningThrough(names[0] as Address, protocol)]));
     this.sim = simulate({ ...options, nodes });
-  }
-
-  run(act: () => void): Run<Gossip> {
-    return {
-      sim: this.sim,
-      act,
-      story: (trace) => formatEvents(trace, formatGossip, { lines: maxEventLines, dependsOn: ['members', 'events'] }),
-    };
   }
 
   passes(time: Millis): void {
@@ -55,13 +63,8 @@ export class Cluster {
     const dissenter = this.#findDissenter(member, status);
     if (!dissenter) return;
     const actual = dissenter.members[member]?.status ?? 'unknown';
-    throw failure('no-agreement', {
-      node: dissenter.me,
-      member,
-      status: actual,
-      expected: status,
-      seconds: Math.round((this.sim.now - since) / 1000),
-    });
+    const seconds = Math.round((this.sim.now - since) / 1000);
+    throw failure('no-agreement', { node: dissenter.me, member, status: actual, expected: status, seconds });
   }
 
   /** Waits until all running members consider each other alive. */

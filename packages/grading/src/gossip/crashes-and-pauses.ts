@@ -1,8 +1,7 @@
 /** Tests a cluster in which one member pauses, one joins late, and some crash one after another. */
-import type { Gossip, Membership } from '@weekend/gossip';
-import { trySeeds } from '../seeds.ts';
+import type { Membership } from '@weekend/gossip';
 import type { RandomOptions, RuleViolation } from '../suite.ts';
-import { Cluster } from './cluster.ts';
+import { Cluster, runClusters } from './cluster.ts';
 import { spreadEverything } from './spread-everything.ts';
 import { names } from './test-members.ts';
 
@@ -12,9 +11,9 @@ const needed = ['onProbe', 'onPing', 'onAck', 'onUpdate', 'onSuspicionTimeout'] 
 const untilAllKnow = 60_000;
 
 export const crashesAndPauses = (stage: Membership, { seed }: RandomOptions): RuleViolation | undefined =>
-  trySeeds<Gossip>({ seed, seeds: 3 }, (seed, simulate) => {
+  runClusters({ seed, seeds: 3 }, (seed, simulate) => {
     const cluster = new Cluster(spreadEverything(stage, needed), { seed, simulate, names: names(6) });
-    return cluster.run(() => {
+    const act = () => {
       cluster.sim.crash('n6');
       cluster.passes(10_000);
       cluster.sim.pause('n3');
@@ -28,5 +27,6 @@ export const crashesAndPauses = (stage: Membership, { seed }: RandomOptions): Ru
       }
       cluster.sim.restart('n4');
       cluster.agreeOn('n4', 'alive', untilAllKnow);
-    });
+    };
+    return [cluster, act];
   });

@@ -2,6 +2,7 @@
 import { type MemberUpdate, retransmitLimit, type Update, updatesPerMessage } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
 import { check } from './check.ts';
+import { formatUpdate } from './plain-events.ts';
 import { entryOf, hearsUpdates, type Node, sentUpdates, update, view } from './test-members.ts';
 
 /** A member that still sends updates after this number of messages never stops. */
@@ -68,24 +69,17 @@ export class OutgoingModel {
     const { me: node, sent } = this.#node;
     for (const { to, message } of sent) {
       const texts = (message.updates ?? []).map(formatUpdate);
-      check(texts.length <= updatesPerMessage, 'too-many-updates', {
-        node,
-        updates: texts.length,
-        limit: updatesPerMessage,
-      });
+      const size = { updates: texts.length, limit: updatesPerMessage };
+      check(size.updates <= size.limit, 'too-many-updates', { node, ...size });
       // A member may repeat its refutation at any time, and a suspicion in each message to the suspect.
       const isLimited = (text: string): boolean =>
-        !text.startsWith(`${node} alive`) && !text.startsWith(`${to} suspect`);
+        !text.startsWith(`${node} is alive`) && !text.startsWith(`${to} is suspect`);
       for (const text of texts.filter(isLimited)) check(this.#news.has(text), 'old-news-again', { node, update: text });
       if (texts.length === updatesPerMessage && view(this.#node, to)?.status !== 'suspect') this.#checkOrder(texts);
       for (const due of this.#due.values()) {
         if (!texts.includes(due.update)) continue;
         due.times += 1;
-        check(!isLimited(due.update) || due.times <= maxTimes, 'sent-too-often', {
-          node,
-          ...due,
-          limit: this.#limit,
-        });
+        check(!isLimited(due.update) || due.times <= maxTimes, 'sent-too-often', { node, ...due, limit: this.#limit });
       }
     }
   }
@@ -94,16 +88,13 @@ export class OutgoingModel {
   #checkOrder(texts: readonly string[]): void {
     const all = [...this.#due.values()];
     const most = Math.max(...all.filter((due) => texts.includes(due.update)).map(({ times }) => times));
-    for (const due of all)
-      check(due.times >= most || texts.includes(due.update), 'update-waits', {
-        node: this.#node.me,
-        update: due.update,
-      });
+    for (const { update, times } of all)
+      check(times >= most || texts.includes(update), 'update-waits', { node: this.#node.me, update });
   }
 
   /** Allows the member to send its own entry again if the received update is outdated. */
   #allowCorrection(received: MemberUpdate): void {
-    const known = `${received.member} ${entryOf(this.#node, received.member)}`;
+    const known = `${received.member} is ${entryOf(this.#node, received.member)}`;
     if (known !== formatUpdate(received)) this.#news.add(known);
   }
 
@@ -115,8 +106,3 @@ export class OutgoingModel {
     this.#news.add(text);
   }
 }
-
-const formatUpdate = (each: Update): string =>
-  each.kind === 'event'
-    ? `event ${each.name}("${each.payload}", time ${each.time})`
-    : `${each.member} ${each.kind} (incarnation ${each.incarnation})`;

@@ -19,6 +19,7 @@ import { type RandomScenario, runScenarios, type Scenario } from '../scenario.ts
 import type { RuleViolation } from '../suite.ts';
 import { earliestTimers, type RandomChoices, type TestNode } from '../test-node.ts';
 import { check } from './check.ts';
+import { withPlainEvents } from './plain-events.ts';
 import { wellFormed } from './well-formed.ts';
 
 export type Node = TestNode<Gossip>;
@@ -34,7 +35,7 @@ export function runGossipScenarios(
   const dependsOn = ['members', 'events', ...(needed.includes('onIndirectPing') ? ['probe'] : [])];
   const format = (trace: Trace<Gossip>) =>
     formatEvents(withoutUsualSetUp(trace), formatGossip, { lines: maxEventLines, dependsOn });
-  return runScenarios<Gossip, TestMembers>(format, scenarios, (scenario) => new TestMembers(scenario, protocol));
+  return withPlainEvents(runScenarios(format, scenarios, (scenario) => new TestMembers(scenario, protocol)));
 }
 
 /** Lets each member start with the others alive, so that the set-up line names only the members with another entry. */
@@ -86,6 +87,9 @@ export const view = (node: Node, member: Address): Member | undefined => node.st
 
 export const statusOf = (node: Node, member: Address): Status | 'unknown' => view(node, member)?.status ?? 'unknown';
 
+/** Returns the values for a mistake about the status that a node lists for `target`. */
+export const listing = (node: Node, target: Address) => ({ node: node.me, target, status: statusOf(node, target) });
+
 /** Returns the status and the incarnation that a node lists for a member, as in `alive (incarnation 3)`. */
 export function entryOf(node: Node, member: Address): string {
   const known = view(node, member);
@@ -108,7 +112,7 @@ export function probes(node: Node): { to: Address; sequence: number } {
   const extra = live.findLastIndex(({ to }) => to === lastTarget && statusOf(node, to) === 'suspect');
   if (live.length === 2 && extra >= 0) live.splice(extra, 1);
   const ping = live.find(({ to }) => to !== node.me);
-  check(ping !== undefined, 'no-ping', { node: node.me, pinged: node.sent.map(({ to }) => to) });
+  check(ping !== undefined, 'no-ping', { node: node.me, pinged: sentOf(node, 'ping').map(({ to }) => to) });
   check(live.length === 1, 'several-pings', { node: node.me, pings: live.length });
   return { to: ping.to, sequence: ping.message.sequence };
 }

@@ -9,6 +9,7 @@ import {
   type GossipScenario,
   hearsUpdates,
   knows,
+  listing,
   type Node,
   names,
   probes,
@@ -98,7 +99,8 @@ function servesRequests(n1: Node, targets: readonly string[], first: number, mea
         // One ack may complete all requests for the same target.
         const other = requests.find((each) => each.requester === to && each.number === message.sequence);
         if (!other) continue;
-        check(other.target === target, 'ack-invented', { node: n1.me, requester: to, target: other.target });
+        const values = { node: n1.me, requester: to, target: other.target, sequence: other.number };
+        check(other.target === target, 'ack-invented', values);
         other.needsAck = false;
       }
     }
@@ -160,8 +162,7 @@ const accusesNobodyForOthers: GossipScenario = (testNodes) => {
     n1.fires('probe-timeout');
     probesWell(n1);
   }
-  const status = statusOf(n1, 'n3');
-  check(status === 'alive', 'accused-for-another', { node: n1.me, requester: 'n2', target: 'n3', status });
+  check(statusOf(n1, 'n3') === 'alive', 'accused-for-another', { ...listing(n1, 'n3'), requester: 'n2' });
 };
 
 /** Checks that the member pings the target or reuses its `pending` ping. Returns the ping's sequence number. */
@@ -169,8 +170,9 @@ function isAskedToPing(node: Node, requester: string, target: string, sequence: 
   node.hears(requester, { kind: 'indirect-ping', sequence, target });
   const reused = node.state.relays.find((each) => each.requester === requester && each.sequence === pending);
   const ping = sentOf(node, 'ping').find(({ to }) => to === target)?.message ?? reused;
-  check(ping !== undefined, 'request-ignored', { node: node.me, requester, target });
-  check(!sentOf(node, 'ack').some(({ to }) => to === requester), 'ack-invented', { node: node.me, requester, target });
+  const values = { node: node.me, requester, target, sequence };
+  check(ping !== undefined, 'request-ignored', values);
+  check(!sentOf(node, 'ack').some(({ to }) => to === requester), 'ack-invented', values);
   return ping.sequence;
 }
 

@@ -89,13 +89,8 @@ const endsEachSuspicionSeparately: GossipScenario = (testNodes) => {
   hearsUpdates(n1, 'n8', update('alive', 'n3', 4, 'n3'), update('left', 'n4', 3, 'n4'));
   timePasses(n1, mostTime, 'n2');
   isDead(n1);
-  check(statusOf(n1, 'n4') === 'left', 'no-agreement', {
-    node: n1.me,
-    member: 'n4',
-    status: statusOf(n1, 'n4'),
-    expected: 'left',
-    seconds: mostTime / 1000,
-  });
+  const values = { node: n1.me, member: 'n4', status: statusOf(n1, 'n4'), seconds: mostTime / 1000 };
+  check(values.status === 'left', 'no-agreement', { ...values, expected: 'left' });
 };
 
 /** Other members keep repeating the accusation. The suspect must still be declared dead in time. */

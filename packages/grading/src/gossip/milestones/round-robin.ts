@@ -39,13 +39,9 @@ const leavesNobodyOut =
     for (let period = 1; period <= periods; period++) {
       changeMembers(n1, changesAt(period, hasChurn), probedAt, period);
       probedAt.set(probesWell(n1), period);
+      probedAt.delete(n1.me);
       for (const [member, last] of probedAt)
-        check(member === n1.me || period - last <= longest, 'left-out', {
-          node: n1.me,
-          member,
-          periods: period - last,
-          longest,
-        });
+        check(period - last <= longest, 'left-out', { node: n1.me, member, periods: period - last, longest });
     }
   };
 

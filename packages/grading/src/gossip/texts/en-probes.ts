@@ -1,19 +1,20 @@
 /** Mistakes with pings and acks, in English. */
+import type { Values } from '../../raft/texts/values.ts';
 import type { Accused, Relayed } from './values.ts';
 
+type Pinged = Values<'node' | 'from', 'sequence' | 'acks'> & { hasLeft?: boolean };
+
 export const probeMistakes = {
-  'ping-without-ack': (
-    values: Record<'node' | 'from', string> & Record<'sequence' | 'acks', number> & { hasLeft?: boolean },
-  ) => ({
-    found: `${values.from} sent ping ${values.sequence}, and ${values.node} replied with ${values.acks} acks that have this number.`,
-    expected: `one ack with number ${values.sequence}, to ${values.from}.`,
+  'ping-without-ack': ({ node, from, sequence, acks, hasLeft }: Pinged) => ({
+    found: `${from} sent a ping with the sequence number ${sequence}. ${node} sent ${acks === 0 ? 'no ack' : `${acks} acks`} with this number.`,
+    expected: `${node} sends exactly one ack with the number ${sequence}. Every ping gets an ack, even a repeated ping.`,
     hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
-    isNote: values.hasLeft === true,
+    isNote: hasLeft === true,
     suspect: 'onPing',
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
-    found: `A period began, and ${node} sent no ping to another live member. Receivers of its messages: ${pinged.join(', ') || 'none'}.`,
-    expected: 'one ping to another member that is alive or suspect.',
+    found: `A period began. ${pinged.length === 0 ? `${node} sent no ping` : pinged.includes(node) ? `${node} pinged itself` : `${node} pinged ${pinged[0]}, which is no longer alive or suspect`}.`,
+    expected: `${node} pings one other member that is alive or suspect.`,
     hint: 'Which members can be the target of a probe? Their status can change during a round.',
     suspect: 'onProbe',
   }),
@@ -25,7 +26,7 @@ export const probeMistakes = {
   }),
   'number-used-twice': ({ node, sequence }: { node: string; sequence: number }) => ({
     found: `${node} used the sequence number ${sequence} for two pings.`,
-    expected: 'a new number for each ping. Otherwise, an old ack confirms the wrong ping.',
+    expected: 'each ping has a new number. Otherwise, a late ack could confirm the wrong ping.',
     hint: 'Which line increases `state.sequence`?',
     suspect: 'onProbe',
   }),
@@ -41,27 +42,21 @@ export const probeMistakes = {
     suspect: 'onProbe',
   }),
   'silence-ignored': ({ node, target, status }: Accused) => ({
-    found: `${node} pinged ${target}, and no ack arrived. Then the next period began. ${node} lists ${target} as ${status}.`,
-    expected: `${node} lists ${target} as suspect, because the probe failed.`,
-    hint: 'Is `state.probe` still set when the next period begins? Does your code then replace `alive` with `suspect`, although the incarnation is the same?',
+    found: `${node} pinged ${target}, and no ack arrived. Then the next period began. Now ${node} lists ${target} as ${status}.`,
+    expected: `${node} lists ${target} as suspect. The probe failed, but ${target} gets time to refute.`,
+    hint: 'Is `state.probe` still set when the next period begins? Which status does `onProbe` then give the target?',
     suspect: 'onProbe',
   }),
-  'dead-at-once': ({ node, target }: { node: string; target: string }) => ({
-    found: `${target} did not acknowledge one ping, and ${node} lists ${target} as dead.`,
-    expected: '`suspect`. A message can be lost, so the member gets time to refute.',
-    hint: 'When the next period begins, `state.probe` shows whether the ack is missing. What does your code do then?',
-    suspect: 'onProbe',
-  }),
-  'wrong-accusation': ({ node, target, known, status, expected }: Accused & Record<'known' | 'expected', string>) => ({
-    found: `${node} listed ${target} as ${known} when its probe failed. Now it lists ${target} as ${status}.`,
-    expected: `${expected}. A failed probe counts as a \`suspect\` update with the known incarnation.`,
+  'wrong-accusation': ({ node, target, known, status, expected }: Accused & Values<'known' | 'expected'>) => ({
+    found: `${node} listed ${target} as ${known}. Then the probe of ${target} failed. Now ${node} lists ${target} as ${status}.`,
+    expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and keeps the incarnation.`,
     hint: 'Which status and incarnation can the target have at the end of the period?',
     hintsOf: 'precedence',
     suspect: 'onProbe',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({
-    found: `${node} pinged ${target}, and ${target} did not reply. Ack ${sequence} arrived, but it belongs to another ping. When the next period began, ${node} did not suspect ${target}.`,
-    expected: `${target} is a suspect, because an ack confirms only the ping with the same number.`,
+    found: `${node} pinged ${target}, and ${target} did not reply. Only an ack for another ping arrived, with the number ${sequence}. In the next period, ${node} does not list ${target} as suspect.`,
+    expected: `${node} lists ${target} as suspect, because an ack confirms only the ping with the same number.`,
     hint: 'Which lines change `state.probe`? Only an ack with the number of this probe may end it early.',
     suspect: 'onAck',
   }),
@@ -77,31 +72,31 @@ export const probeMistakes = {
   }),
 
   'useless-helper': ({ node, target, helper, status }: Accused & { helper: string }) => ({
-    found:
-      helper === target
-        ? `${node} has no ack from ${target} and asked ${target} itself for help.`
-        : `${node} has no ack from ${target} and asked ${helper === node ? 'itself for help' : `${helper} for help, although ${helper} is ${status}`}.`,
-    expected: `only other members that are alive or suspect, and not ${target}.`,
-    hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
+    found: `${node} pinged ${target} and received no ack. Then ${node} asked ${helper === node ? 'itself' : helper} to ping ${target}.${[node, target].includes(helper) ? '' : ` But ${node} lists ${helper} as ${status}.`}`,
+    expected: `${node} asks only other members that are alive or suspect. The target cannot be a helper.`,
+    hint: 'From which list does your code choose the helpers?',
     suspect: 'onProbeTimeout',
   }),
-  'wrong-number-of-helpers': (
-    values: Record<'node' | 'target', string> & { helpers: string[] } & { expected: number },
-  ) => ({
-    found: `${values.node} has no ack from ${values.target} and asked ${values.helpers.length} of the other members to ping it (${values.helpers.join(', ') || 'none'}).`,
-    expected: `${values.node} asks ${values.expected} of them, because a member asks three others, or all others if there are fewer.`,
+  'wrong-number-of-helpers': ({
+    node,
+    target,
+    helpers,
+    expected,
+  }: Values<'node' | 'target', 'expected'> & { helpers: string[] }) => ({
+    found: `${node} pinged ${target} and received no ack within half a period. Then ${node} asked ${helpers.length || 'no'} ${helpers.length > 1 ? 'members' : 'member'} to ping ${target}.`,
+    expected: `${node} asks ${expected} different live ${expected > 1 ? 'members' : 'member'}. The rule is three helpers, or fewer if the cluster is too small.`,
     hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
     suspect: 'onProbeTimeout',
   }),
   'help-after-ack': ({ node, target }: { node: string; target: string }) => ({
-    found: `${target} acknowledged the ping of ${node}, but ${node} still asked others to ping ${target}.`,
-    expected: 'no further messages about this probe.',
+    found: `${node} pinged ${target}, and the ack arrived in time. But ${node} still asked other members to ping ${target}.`,
+    expected: `${node} asks no helpers, because the probe has already succeeded.`,
     hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
     suspect: 'onProbeTimeout',
   }),
   'relayed-ack-ignored': ({ node, target, helper, status }: Accused & { helper: string }) => ({
-    found: `${helper} forwarded an ack of ${target}, but ${node} lists ${target} as ${status}.`,
-    expected: '`alive`. A forwarded ack counts like a direct one.',
+    found: `${node} asked the helper ${helper} to ping ${target}. ${helper} forwarded the ack in time. But now ${node} lists ${target} as ${status}.`,
+    expected: `${target} stays alive, because a forwarded ack counts like a direct ack.`,
     hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
     suspect: 'onAck',
   }),
@@ -112,8 +107,8 @@ export const probeMistakes = {
     suspect: 'onIndirectPing',
   }),
   'ack-invented': ({ node, requester, target }: Relayed) => ({
-    found: `${requester} asked ${node} to ping ${target}. ${node} sent an ack to ${requester} before ${target} had replied.`,
-    expected: `an ack only after ${target} has acknowledged the ping of ${node}.`,
+    found: `${requester} asked ${node} to ping ${target}. ${target} had not replied yet, but ${node} already sent an ack to ${requester}.`,
+    expected: `${node} waits for the ack of ${target}, and only then forwards it to ${requester}.`,
     hint: 'A helper forwards an ack only when the ack for its own ping arrives. Where do you send the ack, and does each ping have a new number?',
   }),
   'ack-not-passed-on': ({
@@ -123,11 +118,8 @@ export const probeMistakes = {
     expected,
     sent,
   }: Relayed & { expected: number; sent: number | null }) => ({
-    found:
-      sent === null
-        ? `${target} acknowledged the ping that ${node} sent for ${requester}, but ${node} did not forward the ack to ${requester}.`
-        : `${target} acknowledged the ping that ${node} sent for ${requester}. ${node} forwarded the ack with the sequence number ${sent}.`,
-    expected: `an ack to ${requester} with the sequence number ${expected}, as in its request.`,
+    found: `${requester} asked ${node} to ping ${target}, with the sequence number ${expected}. ${target} replied to the ping of ${node}. Then ${node} sent ${sent === null ? 'no ack' : `an ack with the number ${sent}`} to ${requester}.`,
+    expected: `${node} sends ${requester} an ack with the number ${expected}, because ${requester} waits for this number.`,
     hint: 'Is this request still in `state.relays` when the ack arrives? Which sequence number does the requester expect?',
     suspect: 'onAck',
   }),
@@ -136,9 +128,9 @@ export const probeMistakes = {
     expected: `\`alive\`. ${requester} decides, because it also receives the replies of the other helpers.`,
   }),
 
-  'left-out': (values: Record<'node' | 'member', string> & Record<'periods' | 'longest', number>) => ({
-    found: `${values.node} has not probed ${values.member} for ${values.periods} periods.`,
-    expected: `at most ${values.longest}. If the members are probed in turn, each one is probed once per round.`,
+  'left-out': ({ node, member, periods, longest }: Values<'node' | 'member', 'periods' | 'longest'>) => ({
+    found: `${member} is a live member. But ${node} did not ping ${member} for ${periods} periods in a row.`,
+    expected: `${node} pings ${member} once in every round. In this test, that means at least once in ${longest} periods.`,
     hint: 'Does `state.probeOrder` get all live members for each round? Do you probe all of them before you choose a new order?',
     suspect: 'onProbe',
   }),
@@ -149,8 +141,8 @@ export const probeMistakes = {
     suspect: 'onProbe',
   }),
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({
-    found: `In each period, ${members} members together probed only ${targets} different members on average.`,
-    expected: 'at least 3. Each member needs a random order of its own.',
+    found: `The test ran your code on ${members} members. In each period, almost all of them pinged the same target. On average, a period had only ${targets} different targets.`,
+    expected: 'a period has at least 3 different targets, because each member chooses its own random order.',
     hint: 'Where does your code use `world.choose` for the order of a round?',
     suspect: 'onProbe',
   }),

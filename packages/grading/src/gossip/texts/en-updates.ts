@@ -1,48 +1,60 @@
 /** Mistakes with updates, suspicions, events and leaving, in English. */
-import type { Statement, Transmitted, Waited } from './values.ts';
+import type { Values } from '../../raft/texts/values.ts';
+import { type Listed, type Statement, stated, type Transmitted, type Waited } from './values.ts';
+
+const lists = (member: string, entry: string): string =>
+  entry === 'unknown' ? `has no entry for ${member}` : `lists ${member} as ${entry}`;
+
+const fates: Readonly<Record<string, string>> = {
+  alive: 'is running, and the network works',
+  dead: 'crashed',
+  left: 'left the cluster',
+};
 
 export const updateMistakes = {
   'wrong-precedence': (values: { node: string } & Record<'known' | 'heard' | 'result' | 'expected', Statement>) => ({
-    found: `${values.node} listed n2 as ${stated(values.known)}. Then an update said that n2 is ${stated(values.heard)}. Now ${values.node} lists n2 as ${stated(values.result)}.`,
+    found: `${values.node} listed n2 as ${stated(values.known)}. Then an update said that n2 is ${stated(values.heard)}. Now ${values.node} ${lists('n2', stated(values.result))}.`,
     expected: `${values.node} lists n2 as ${stated(values.expected)}, because ${values.known.incarnation === values.heard.incarnation ? 'the higher status wins if the incarnations are equal' : 'the higher incarnation wins'}.`,
-    hint: 'Compare the incarnations first, then the statuses. `from` does not matter. If the update wins, do you store both?',
+    hint: 'Does your code compare the incarnations first, as numbers, and then the statuses? If the update wins, do you store both fields?',
+    suspect: 'onUpdate',
   }),
-  'new-member-ignored': ({ node, member, status }: { node: string; member: string; status: string }) => ({
-    found: `${node} received the update that ${member} has joined, but lists it as ${status}.`,
-    expected: 'alive (incarnation 4), as in the update.',
+  'new-member-ignored': ({ node, member, status }: Listed) => ({
+    found: `${node} did not know ${member}. Then an update said that ${member} is alive (incarnation 4). Now ${node} ${lists(member, status)}.`,
+    expected: `${node} adds ${member} as alive (incarnation 4), because an \`alive\` update introduces a new member.`,
     hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
+    suspect: 'onUpdate',
   }),
-  'wrong-member': (values: Record<'node' | 'member' | 'accused' | 'status', string>) => ({
-    found: `${values.node} received the update that ${values.accused} is dead, and now lists ${values.member} as ${values.status}.`,
-    expected: `only the entry of ${values.accused} changes.`,
+  'wrong-member': ({ node, member, accused, status }: Listed & { accused: string }) => ({
+    found: `An update said that ${accused} is dead. Now ${node} lists another member, ${member}, as ${status}.`,
+    expected: `${member} stays alive, because the update is only about ${accused}.`,
     hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
   }),
 
-  'not-refuted': (values: Record<'node' | 'kind' | 'status', string> & Record<'accused' | 'incarnation', number>) => ({
-    found: `${values.node} received an update about itself: ${values.kind} (incarnation ${values.accused}). Now it lists itself as ${values.status} (incarnation ${values.incarnation}).`,
-    expected: `\`alive\` with an incarnation above ${values.accused}. A lower incarnation does not override the accusation.`,
+  'not-refuted': (values: Statement & Values<'node' | 'kind', 'accused'>) => ({
+    found: `${values.node} received an update about itself: ${values.node} is ${values.kind} (incarnation ${values.accused}). Now ${values.node} lists itself as ${stated(values)}.`,
+    expected: `${values.node} refutes the update: it stays alive, with an incarnation higher than ${values.accused}.`,
     hint: 'A member refutes `suspect`, `dead` and `left` about itself. Does it stay `alive`, and is its new incarnation higher than that of the update?',
     suspect: 'onUpdate',
   }),
-  'refuted-again': (values: { node: string } & Record<'accused' | 'before' | 'after', number>) => ({
-    found: `${values.node} had refuted incarnation ${values.accused}. It received only old updates about itself, and changed its incarnation from ${values.before} to ${values.after}.`,
-    expected: `incarnation ${values.before}, which already overrides the accusation.`,
+  'refuted-again': ({ node, accused, before, after }: Values<'node', 'accused' | 'before' | 'after'>) => ({
+    found: `${node} refuted a suspicion with incarnation ${accused}, and raised its incarnation to ${before}. Then only old updates about ${node} arrived. ${node} changed its incarnation again, to ${after}.`,
+    expected: `${node} keeps incarnation ${before}, because this number already wins against the old updates.`,
     hint: 'Compare the update with your own incarnation. Which updates need no refutation?',
     suspect: 'onUpdate',
   }),
   'no-time-to-refute': ({ node, member, status, periods }: Waited) => ({
-    found: `${member} was suspected, and ${periods} periods later ${node} lists it as ${status}.`,
-    expected: '`suspect`. A refutation takes a few periods to arrive. `remainingSuspicion` returns the right time.',
+    found: `${member} became a suspect for the second time. Only ${periods} periods later, ${node} ${lists(member, status)}.`,
+    expected: `${member} is still a suspect, because each new suspicion gives ${member} the full time to refute.`,
     hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
-    found: `${member} became a suspect ${periods} periods ago and never refuted the suspicion. ${node} now lists it as ${status}.`,
-    expected: '`dead`, because its time to refute has passed. This time counts from the first accusation.',
-    hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
+    found: `${member} became a suspect and never refuted the suspicion. ${periods} periods later, ${node} ${lists(member, status)}.`,
+    expected: `${node} lists ${member} as dead, because the time to refute is over. Repeated updates and failed probes do not extend this time.`,
+    hint: 'Which line starts the timer of a new suspect, and can another line restart or stop it? What happens when the timer fires?',
   }),
-  'dead-despite-refutation': ({ node, member, status }: { node: string; member: string; status: string }) => ({
-    found: `${member} refuted the suspicion in time. When the old timer was due, ${node} listed it as ${status}.`,
-    expected: '`alive`, because a refutation ends the suspicion.',
+  'dead-despite-refutation': ({ node, member, status }: Listed) => ({
+    found: `${member} was a suspect and refuted the suspicion in time. But later, ${node} listed ${member} as ${status}.`,
+    expected: `${member} stays alive, because a refutation ends the suspicion.`,
     hint: 'Is the member still a suspect when its timer fires?',
     suspect: 'onSuspicionTimeout',
   }),
@@ -50,11 +62,10 @@ export const updateMistakes = {
     node,
     member,
     known,
-    status,
-    incarnation,
-  }: Statement & { node: string; member: string; known: number }) => ({
-    found: `${node} received the update that ${member} is suspect (incarnation ${known}). No refutation arrived, and ${node} now lists it as ${status} (incarnation ${incarnation}).`,
-    expected: `incarnation ${known}. Only ${member} itself raises its incarnation.`,
+    ...entry
+  }: Statement & Values<'node' | 'member', 'known'>) => ({
+    found: `An update said that ${member} is suspect (incarnation ${known}). ${member} sent no refutation. But now ${node} lists ${member} as ${stated(entry)}.`,
+    expected: `the incarnation stays ${known}, because only ${member} itself may raise it.`,
     hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',
     suspect: 'onSuspicionTimeout',
   }),
@@ -63,20 +74,20 @@ export const updateMistakes = {
     found: `The members did ${steps} steps within ${seconds} s.`,
     expected: 'a few messages per member and second.',
   }),
-  'no-agreement': (values: Record<'node' | 'member' | 'status' | 'expected', string> & { seconds: number }) => ({
-    found: `After ${values.seconds} s, ${values.node} lists ${values.member} as ${values.status}.`,
-    expected: `\`${values.expected}\` on all members.`,
-    hint: 'Do the others still probe this member? Find the last update about it in the events. Which member should have sent or accepted a newer one?',
+  'no-agreement': ({ node, member, status, expected, seconds }: Listed & Values<'expected', 'seconds'>) => ({
+    found: `${member} ${fates[expected]}. ${seconds} seconds later, ${node} ${lists(member, status)}.`,
+    expected: `every running member lists ${member} as ${expected} by then.`,
+    hint: 'Do the other members still probe this member? Do they accept and forward the newest update about it?',
   }),
 
-  'too-many-updates': ({ node, updates, limit }: { node: string; updates: number; limit: number }) => ({
-    found: `${node} put ${updates} updates into a message.`,
-    expected: `at most ${limit}, so that the message fits into a packet.`,
+  'too-many-updates': ({ updates, limit }: Values<'node', 'updates' | 'limit'>) => ({
+    found: `\`selectUpdates\` returned ${updates} updates for one message. The argument \`limit\` was ${limit}.`,
+    expected: `\`selectUpdates\` returns at most ${limit} updates, so that the message fits into a packet.`,
     hint: 'Does your result have at most `limit` items, also after you have added one?',
   }),
   'sent-too-often': ({ node, update, times, limit }: Transmitted) => ({
     found: `${node} sent the update \`${update}\` in ${times} messages.`,
-    expected: `${node} sends this update in about ${limit} messages. \`retransmitLimit\` returns this number.`,
+    expected: `${node} stops after about ${limit} messages. \`retransmitLimit\` returns this number.`,
     hint: 'When does your code increase or reset `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'never-silent': ({ node }: { node: string }) => ({
@@ -85,62 +96,63 @@ export const updateMistakes = {
     hint: 'When does your code increase `sent`, and when does it remove an update from `state.outgoing`?',
   }),
   'update-waits': ({ node, update }: { node: string; update: string }) => ({
-    found: `${node} left \`${update}\` out of a full message, but included an update that it had sent more often.`,
-    expected: 'the updates that were sent least often go first.',
+    found: `${node} had more updates than fit into one message. ${node} left out the update \`${update}\`. Instead, it sent another update that it had already sent more often.`,
+    expected: 'a full message contains the updates that were sent least often.',
     hint: 'Is this update in `state.outgoing`, with the right number in `sent`? In which order does `selectUpdates` choose?',
+    suspect: 'selectUpdates',
   }),
   'old-news-again': ({ node, update }: { node: string; update: string }) => ({
-    found: `${node} sent \`${update}\`, which is neither a new change of its member list nor a new event.`,
-    expected: 'only updates that changed something. Otherwise, the members can forward an update forever.',
+    found: `${node} sent the update \`${update}\`. This update is not a new event, and it does not match a new change in the list of ${node}.`,
+    expected: `${node} sends only new events and the changes of its own list.`,
     hint: 'Does your code forward an update that has changed nothing, or send a different update than it stored?',
   }),
 
-  'event-count': (values: Record<'node' | 'name' | 'payload', string> & Record<'time' | 'times', number>) => ({
-    found: `${values.node} received the event "${values.name}" with the payload "${values.payload}" and the time ${values.time}. \`state.events\` ${values.times === 0 ? 'does not contain it' : `contains it ${values.times} times`}.`,
-    expected: 'it is stored once. Two events are the same only if time, name and payload are all equal.',
+  'event-count': ({ node, name, payload, time, times }: Values<'node' | 'name' | 'payload', 'time' | 'times'>) => ({
+    found: `${node} received many similar events, some of them twice. One event had the name "${name}", the payload "${payload}" and the time ${time}. \`state.events\` ${times === 0 ? 'does not contain this event' : `contains this event ${times} times`}.`,
+    expected:
+      '`state.events` contains this event once. Two events are the same only if `time`, `name` and `payload` are all equal.',
     hint: 'Do you compare a new event with all stored events? Compare `time`, `name` and `payload` separately.',
+    suspect: 'onEvent',
   }),
   'update-dropped': ({ node, update, times, limit }: Transmitted) => ({
-    found: `${node} sent the update \`${update}\` in ${times} of its messages, and now sends no more updates.`,
-    expected: `${node} sends this update in about ${limit} messages. \`retransmitLimit\` returns this number.`,
+    found: `${node} had to spread the update \`${update}\`. ${node} ${times === 0 ? 'never sent this update' : `sent this update in only ${times} of its messages`}.`,
+    expected: `${node} sends the update in about ${limit} messages, so that it reaches all members. \`retransmitLimit\` returns this number.`,
     hint: 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
     hintsOf: 'dissemination',
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({
-    found: `${node} was asked to leave, but sent no \`left\` update with its incarnation ${incarnation}.`,
-    expected: `${node} sends this update. Otherwise, the other members mark ${node} as dead.`,
+    found: `${node} had incarnation ${incarnation}, and a client asked it to leave. ${node} sent no \`left\` update with incarnation ${incarnation} or higher.`,
+    expected: `${node} sends \`${node} is left (incarnation ${incarnation})\`. Otherwise, the other members mark ${node} as dead.`,
     hint: 'Which update about itself does the member add to `state.outgoing`, and with which incarnation?',
     suspect: 'onLeave',
   }),
   'comes-back': ({ node, heard, status }: { node: string; heard: string; status: string }) => ({
-    found: `${node} has left. It received the update that it is ${heard}, and now lists or announces itself as ${status}.`,
-    expected: '`left`. A member that leaves does not refute.',
+    found: `A client asked ${node} to leave. Then an update said that ${node} is ${heard}. Now ${node} reports itself as ${status}.`,
+    expected: `${node} keeps the status \`left\`, because a member that has left does not return or refute.`,
     hint: 'Does `onLeave` change this member’s own status? Do you check it before you refute?',
     suspect: 'onUpdate',
   }),
 
   'no-doubt': ({ node, reason, periods }: { node: string; reason: 'probes-failed' | 'accused'; periods: number }) => ({
-    found:
-      reason === 'accused'
-        ? `${node} was suspected and waits ${periods} period until its next probe.`
-        : `Three probes of ${node} failed in a row, and it waits ${periods} period until its next probe.`,
-    expected: 'more than 1 period. A member that seems to be slow waits longer for the others.',
+    found: `${reason === 'accused' ? `${node} refuted a suspicion` : `Three probes of ${node} failed in a row`}. Then ${node} waited only ${periods} s until its next probe.`,
+    expected: `${node} waits longer than 1 s, because ${node} itself may be slow.`,
     hint: 'Do you call `changeHealthScore` after a failed probe, and also after a refutation?',
   }),
   'doubts-for-ever': ({ node, periods }: { node: string; periods: number }) => ({
-    found: `All probes of ${node} succeed again, but it still waits ${periods} periods until its next probe.`,
-    expected: '1 period.',
-    hint: 'Which event lowers the health score?',
+    found: `Some probes of ${node} failed, and then 13 probes in a row succeeded. ${node} still waits ${periods} s between two probes.`,
+    expected: `${node} waits only 1 s again, because each successful probe lowers the health score.`,
+    hint: 'Does `onAck` call `changeHealthScore`?',
     suspect: 'onAck',
   }),
   'suspect-not-told': ({ node, member }: { node: string; member: string }) => ({
-    found: `${node} suspects ${member}. It sent ${member} a message without this suspicion.`,
-    expected: `the suspicion in each message to ${member}, so that it can refute in time.`,
+    found: `${node} lists ${member} as suspect. ${node} sent an ack to ${member} without the \`suspect\` update about ${member}.`,
+    expected: `every message to ${member} contains this update, so that ${member} can refute in time.`,
     hint: '`selectUpdates` knows the receiver. What if the receiver is a suspect?',
+    suspect: 'selectUpdates',
   }),
-  'more-accusers-change-nothing': (values: Record<'node' | 'member', string> & Record<'first' | 'last', number>) => ({
-    found: `With one accuser, ${values.node} gives ${values.member} ${values.first} s to refute; with three accusers, ${values.last} s.`,
-    expected: 'less time with more accusers.',
+  'more-accusers-change-nothing': ({ node, member, first, last }: Values<'node' | 'member', 'first' | 'last'>) => ({
+    found: `When one member suspected ${member}, ${node} marked ${member} as dead after ${first} s. When three members suspected ${member}, ${node} waited ${last} s.`,
+    expected: `${node} waits less than ${first} s with three accusers, because they confirm the suspicion.`,
     hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
     suspect: 'onUpdate',
   }),
@@ -158,6 +170,3 @@ export const updateMistakes = {
     suspect: 'onUpdate',
   }),
 };
-
-const stated = ({ status, incarnation }: Statement): string =>
-  status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;

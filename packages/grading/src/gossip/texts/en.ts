@@ -5,6 +5,7 @@
 import type { StageTexts } from '../../texts/texts.ts';
 import { probeMistakes } from './en-probes.ts';
 import { updateMistakes } from './en-updates.ts';
+import { events } from './events.ts';
 
 export const en = {
   title: 'Gossip membership',
@@ -96,4 +97,5 @@ export const en = {
     ...probeMistakes,
     ...updateMistakes,
   },
+  events,
 } satisfies StageTexts;

@@ -5,11 +5,11 @@ import type { probeMistakes as en } from './en-probes.ts';
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
     found: `${from} が ping ${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
-    expected: `${from} に、番号 ${sequence} の ack を 1 つ返します。`,
+    expected: `${node} は番号 ${sequence} の ack をちょうど 1 つ返します。繰り返された ping にも返します。`,
     hint: '`onPing` は、どの送信元のどの ping にも返信していますか。ack にどの番号を入れていますか。',
   }),
   'no-ping': ({ node, pinged }) => ({
-    found: `周期が始まりましたが、${node} は、動いているほかのメンバーに ping を送っていません。送った相手：${pinged.join('、') || 'なし'}。`,
+    found: `周期が始まりました。${pinged.length === 0 ? `${node} は ping を送りませんでした` : pinged.includes(node) ? `${node} は自分に ping を送りました` : `${node} は、alive でも suspect でもない ${pinged[0]} に ping を送りました`}。`,
     expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
     hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
   }),
@@ -34,18 +34,13 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     hint: '失敗になるのは、直前の周期の確認だけです。`state.probe` をいつ読んでいますか。調べる相手がいないときは `null` に戻していますか。',
   }),
   'silence-ignored': ({ node, target, status }) => ({
-    found: `${target} は周期の終わりまでに応答しませんでしたが、${node} の一覧では ${status} です。`,
-    expected: '`suspect` にします。',
-    hint: '次の周期の始めに、`state.probe` は残っていますか。そのとき、インカーネーションが同じでも `alive` を `suspect` に変えていますか。',
-  }),
-  'dead-at-once': ({ node, target }) => ({
-    found: `${target} が 1 回応答しなかっただけで、${node} は dead としました。`,
-    expected: '`suspect` にします。メッセージは失われることがあるので、反論する時間を与えます。',
-    hint: '次の周期の始めに、ack が届いたかどうかは `state.probe` でわかります。そのとき何をしていますか。',
+    found: `${node} が ${target} に ping を送り、ack が届かないまま次の周期が始まりました。${node} の一覧では、${target} は ${status} です。`,
+    expected: '`suspect` にします。確認は失敗しましたが、反論する時間を与えます。',
+    hint: '次の周期の始めに、`state.probe` は残っていますか。そのとき `onProbe` は、相手をどの状態にしますか。',
   }),
   'wrong-accusation': ({ node, target, known, status, expected }) => ({
     found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
-    expected: `${expected} です。確認の失敗は、知っているインカーネーションの \`suspect\` の更新と同じです。`,
+    expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、インカーネーションは変えません。`,
     hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
@@ -69,7 +64,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
         ? `${node} は、応答のない ${target} 自身に手伝いを頼みました。`
         : `${node} は、${target} への ping を ${helper} に頼みました。${helper} は${helper === node ? '自分自身' : ` ${status} `}です。`,
     expected: `${target} 以外で、\`alive\` か \`suspect\` のメンバーに頼みます。`,
-    hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
+    hint: '頼む相手を、どのリストから選んでいますか。',
   }),
   'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
     found: `${node} は、${target} への ping を ${helpers.length} つのメンバーに頼みました（${helpers.join('、') || 'なし'}）。`,
@@ -78,7 +73,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'help-after-ack': ({ node, target }) => ({
     found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,
-    expected: 'この確認については、もう何も送りません。',
+    expected: '確認はすでに成功しているので、誰にも頼みません。',
     hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
   }),
   'relayed-ack-ignored': ({ node, target, helper, status }) => ({
@@ -111,7 +106,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
 
   'left-out': ({ node, member, periods, longest }) => ({
     found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
-    expected: `長くても ${longest} 周期です。順番に調べれば、1 ラウンドに 1 回ずつ全員を調べられます。`,
+    expected: `${member} をラウンドごとに 1 回調べます。このテストでは、${longest} 周期に 1 回以上です。`,
     hint: 'ラウンドごとに、動いているメンバー全員を `state.probeOrder` に入れていますか。全員を調べてから、次の順番を決めていますか。',
   }),
   'incomplete-round': ({ node, targets }) => ({

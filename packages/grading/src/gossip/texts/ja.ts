@@ -2,8 +2,9 @@
 
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
+import { japaneseEvents } from './events.ts';
 import { probeMistakes } from './ja-probes.ts';
-import type { Statement } from './values.ts';
+import { stated } from './values.ts';
 
 export const ja: Translation<typeof en> = {
   title: 'ゴシップによるメンバー管理',
@@ -96,7 +97,7 @@ export const ja: Translation<typeof en> = {
     'wrong-precedence': ({ node, known, heard, result, expected }) => ({
       found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
       expected: `${stated(expected)} です。${known.incarnation === heard.incarnation ? 'インカーネーションが同じなら、上位の状態' : '大きいインカーネーション'}が勝ちます。`,
-      hint: '先にインカーネーションを、次に状態を比べます。`from` は結果に影響しません。更新が勝ったとき、両方を保存していますか。',
+      hint: '先にインカーネーションを数値として比べ、次に状態を比べていますか。更新が勝ったとき、両方を保存していますか。',
     }),
     'new-member-ignored': ({ node, member, status }) => ({
       found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
@@ -105,7 +106,7 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-member': ({ node, member, accused, status }) => ({
       found: `${node} は ${accused} が停止したという知らせを受け取り、${member} を ${status} としました。`,
-      expected: `変えるのは ${accused} の項目だけです。`,
+      expected: `更新は ${accused} についてのものなので、${member} は alive のままです。`,
       hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
     }),
 
@@ -120,14 +121,14 @@ export const ja: Translation<typeof en> = {
       hint: '更新を自分のインカーネーションと比べてください。反論しなくてよいのはどの更新ですか。',
     }),
     'no-time-to-refute': ({ node, member, status, periods }) => ({
-      found: `${member} が疑われてから ${periods} 周期後に、${node} は ${status} としています。`,
-      expected: '`suspect` のままです。反論が届くには数周期かかります。正しい時間は `remainingSuspicion` が返します。',
+      found: `${member} が 2 回目の疑いを受けました。その ${periods} 周期後に、${node} は ${status} としています。`,
+      expected: '`suspect` のままです。疑われるたびに、反論の時間は最初から数えます。',
       hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
     }),
     'never-dead': ({ node, member, status, periods }) => ({
       found: `${member} は反論しませんでした。${periods} 周期後も、${node} は ${status} としています。`,
       expected: '`dead` です。反論できる時間は最初の疑いから始まり、同じ疑いが繰り返されても延びません。',
-      hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
+      hint: '新しく疑われたメンバーのタイマーを開始するのはどの行ですか。ほかの行が再設定や停止をしていませんか。タイマーが切れたら何をしますか。',
     }),
     'dead-despite-refutation': ({ node, member, status }) => ({
       found: `${member} は時間内に反論しましたが、その後、${node} は ${status} としました。`,
@@ -147,7 +148,7 @@ export const ja: Translation<typeof en> = {
     'no-agreement': ({ node, member, status, expected, seconds }) => ({
       found: `${seconds} 秒たっても、${node} は ${member} を ${status} としています。`,
       expected: `全員が \`${expected}\` と認識します。`,
-      hint: 'ほかのメンバーは、このメンバーをまだ調べていますか。このメンバーについての最後の更新を探してください。より新しい更新を送る、または受け入れるはずだったのはどのメンバーですか。',
+      hint: 'ほかのメンバーは、このメンバーをまだ調べていますか。最新の更新を受け入れ、転送していますか。',
     }),
 
     'too-many-updates': ({ node, updates, limit }) => ({
@@ -172,7 +173,7 @@ export const ja: Translation<typeof en> = {
     }),
     'old-news-again': ({ node, update }) => ({
       found: `${node} は \`${update}\` を送りました。これは、メンバーの一覧の新しい変更でも、新しいイベントでもありません。`,
-      expected: '送りません。全員がそうすると、更新はいつまでも回り続けます。',
+      expected: '送るのは、新しいイベントと、自分の一覧の変更だけです。',
       hint: '何も変えなかった更新を転送していませんか。保存したものとは違う更新を送っていませんか。',
     }),
 
@@ -208,7 +209,7 @@ export const ja: Translation<typeof en> = {
     'doubts-for-ever': ({ node, periods }) => ({
       found: `${node} の確認は、すべて成功するようになりました。それでも、次の確認まで ${periods} 周期待ちます。`,
       expected: '1 周期です。',
-      hint: 'ヘルススコアを下げるのはどの出来事ですか。',
+      hint: '`onAck` は `changeHealthScore` を呼んでいますか。',
     }),
     'suspect-not-told': ({ node, member }) => ({
       found: `${node} は ${member} を疑っています。${member} に送ったメッセージで、それを伝えていません。`,
@@ -231,7 +232,5 @@ export const ja: Translation<typeof en> = {
       hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
     }),
   },
+  events: japaneseEvents,
 };
-
-const stated = ({ status, incarnation }: Statement): string =>
-  status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;

@@ -1,33 +1,13 @@
 /** Values that several mistakes of stage 09 use. */
+import type { Values } from '../../raft/texts/values.ts';
 
-export interface Accused {
-  node: string;
-  target: string;
-  status: string;
-}
+export type Accused = Values<'node' | 'target' | 'status'>;
+export type Listed = Values<'node' | 'member' | 'status'>;
+export type Relayed = Values<'node' | 'requester' | 'target'>;
+export type Statement = Values<'status', 'incarnation'>;
+export type Transmitted = Values<'node' | 'update', 'times' | 'limit'>;
+export type Waited = Listed & { periods: number };
 
-/** A statement about a member: `suspect (incarnation 3)`. */
-export interface Statement {
-  status: string;
-  incarnation: number;
-}
-
-export interface Relayed {
-  node: string;
-  requester: string;
-  target: string;
-}
-
-export interface Transmitted {
-  node: string;
-  update: string;
-  times: number;
-  limit: number;
-}
-
-export interface Waited {
-  node: string;
-  member: string;
-  status: string;
-  periods: number;
-}
+/** Returns, for example, `suspect (incarnation 3)`. */
+export const stated = ({ status, incarnation }: Statement): string =>
+  status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;
