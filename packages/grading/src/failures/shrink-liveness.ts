@@ -25,7 +25,11 @@ export function shrinkLivenessFailure<S extends Shape>(
   kind: string,
   budget: Budget,
 ): SimulateOptions<S> {
-  let { best, fewest } = asked(seed, make);
+  let best: Instead = { nodes: [], network: 'by hand', plan: [] };
+  const { fewest = best.nodes.length } = make(seed, (options) => {
+    best = { nodes: Object.keys(options.nodes), network: options.network ?? reliableNetwork, plan: options.plan ?? [] };
+    return simulate(options);
+  });
   const adopt = (instead: Instead): Instead | undefined => {
     if (budget.left <= 0) return undefined;
     try {
@@ -52,15 +56,6 @@ export function shrinkLivenessFailure<S extends Shape>(
     if (best.nodes.length > fewest)
       adopt({ ...best, nodes: best.nodes.filter((each) => each !== node), plan: best.plan.filter(isNotOf(node)) });
   return (options) => simulate(changed(options, best));
-}
-
-function asked<S extends Shape>(seed: number, make: CreateRun<S>): { best: Instead; fewest: number } {
-  let best: Instead = { nodes: [], network: 'by hand', plan: [] };
-  const { fewest } = make(seed, (options) => {
-    best = { nodes: Object.keys(options.nodes), network: options.network ?? reliableNetwork, plan: options.plan ?? [] };
-    return simulate(options);
-  });
-  return { best, fewest: fewest ?? best.nodes.length };
 }
 
 function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {

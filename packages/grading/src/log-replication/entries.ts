@@ -54,21 +54,10 @@ export function entriesBetween(log: readonly Entry[], { term, leader, prev, coun
 }
 
 /** Returns what the texts of mistakes say about a message. */
-export const describeAppend = ({
-  term,
-  leaderId,
-  prevLogIndex,
-  prevLogTerm,
-  entries,
-  leaderCommit,
-}: AppendEntries): Append => ({
-  from: leaderId,
-  term,
-  prevLogIndex,
-  prevLogTerm,
-  count: entries.length,
-  leaderCommit,
-});
+export function describeAppend(message: AppendEntries): Append {
+  const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  return { from: leaderId, term, prevLogIndex, prevLogTerm, count: entries.length, leaderCommit };
+}
 
 /** Returns the terms of the entries, for example `[1, 1, 4]`. Shows only the ends of a long log. */
 export const formatLog = (entries: readonly Entry[]): string => `[${formatTerms(entries)}]`;

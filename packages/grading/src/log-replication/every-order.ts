@@ -11,8 +11,8 @@ import {
   stateMachineSafety,
 } from '@weekend/raft';
 import { everyOrder } from '../exhaustive.ts';
+import { property } from '../raft/check.ts';
 import { formatRun } from '../raft/format-run.ts';
-import { property } from '../raft/properties.ts';
 import type { RuleViolation } from '../suite.ts';
 import { logOf } from './entries.ts';
 import { createRequest } from './recording-client.ts';

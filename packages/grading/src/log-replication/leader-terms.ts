@@ -35,12 +35,8 @@ function nextReign(earlier: readonly LeaderTerm[], random: Random, term: Term, l
   const own = Array.from({ length: random.below(5) }, (_, i) => entry(kept.length + i + 1, term));
   const log = [...kept, ...own];
   const commits = own.length > 0 && random.happens(0.6);
-  return {
-    term,
-    leader,
-    log,
-    committed: { before, after: commits ? random.between(kept.length + 1, log.length) : before },
-  };
+  const after = commits ? random.between(kept.length + 1, log.length) : before;
+  return { term, leader, log, committed: { before, after } };
 }
 
 const beginsWith = (log: readonly Entry[], start: readonly Entry[]): boolean =>
