@@ -210,8 +210,9 @@ export const electionData = ({ state: { currentTerm: term, votedFor: vote, role 
 export const changedElectionField = (node: Node, before: ReturnType<typeof electionData>) =>
   electionData(node).find(([, value], i) => value !== before[i]?.[1])?.[0] as ElectionField | undefined;
 
-export function checkElectionData({ me: node }: Node, handler: string, field: ElectionField | undefined): void {
-  if (field) check(false, 'election-data-changed', { node, handler, field });
+export function checkElectionData({ me: node, state }: Node, handler: string, field: ElectionField | undefined): void {
+  const isWaiting = state.role.kind === 'follower' && state.role.leader === null;
+  if (field) check(false, 'election-data-changed', { node, handler, field, isWaiting });
 }
 
 /** Returns the expected log, according to Figure 2, AppendEntries receiver 3 and 4. */

@@ -10,12 +10,13 @@ export const followers = {
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
     onlyIn: 'consistency-check',
   }),
-  'election-data-changed': ({ node, handler, field }: Values<'node' | 'handler'> & { field?: ElectionField }) => ({
+  'election-data-changed': ({ node, handler, field, isWaiting }: Values<'node' | 'handler'> & ElectionChange) => ({
     found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.`,
     expected:
       'your code leaves this to the election of stage 03. Log replication changes no role, term, vote or election timer.',
     hint: 'Which of your lines changes or saves this value?',
     ...(handler === 'onAppendEntries' && { onlyIn: 'consistency-check' }),
+    isNote: handler === 'onAppendEntriesReply' && field === 'role' && isWaiting === true,
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend<'log'> & { reason: WhyNotMatching }) => ({
     found: `${had(node, log)} ${received(node, append)}, with ${position(append, reason)}. ${node} accepted the message.`,
@@ -128,6 +129,9 @@ type WrongCommitIndex = OnAppend<never, 'found' | 'expected'> & { before: Values
 type WrongConflictTerm = OnAppend<'log', 'term'> & { expected: number | null };
 
 const electionFields = { term: 'the term', vote: 'the vote', role: 'the role', timer: 'the election timer' };
+
+/** `isWaiting`: the node is now a follower without a leader, so it only waits for its next timeout. */
+type ElectionChange = { field?: ElectionField; isWaiting?: boolean };
 
 export type ElectionField = keyof typeof electionFields;
 

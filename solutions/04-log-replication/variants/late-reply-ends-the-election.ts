@@ -1,6 +1,6 @@
-/** A candidate becomes a follower when a reply to its earlier leadership arrives (§5.2). */
+/** A candidate becomes a follower when a reply to its earlier leadership arrives. This delays its election by one timeout. */
 import type { Replication } from '@weekend/raft';
-import { logReplication as reference } from '../../log-replication.ts';
+import { logReplication as reference } from '../log-replication.ts';
 
 export const logReplication: Replication = {
   ...reference,
