@@ -22,7 +22,7 @@ export const roundRobin: MilestoneTest<Membership> = (stage, { seed }) =>
   runGossipScenarios(
     stage,
     ['onProbe', 'onAck'],
-    [...Array.from({ length: 3 }, (_, i) => leavesNobodyOut(seed + i)), probesInRounds(seed), spreadsOut(seed)],
+    [...Array.from({ length: 8 }, (_, i) => leavesNobodyOut(seed + i)), probesInRounds(seed), spreadsOut(seed)],
   );
 
 const size = 8;
@@ -76,9 +76,10 @@ const probesInRounds =
       });
       check(new Set(targets).size === 4, 'incomplete-round', { node: n1.me, targets });
     }
-    // All members that remain in this round die.
+    // All members that remain in this round die. The survivor refutes its suspicion, which could end in the next period.
     const survivor = probesWell(n1);
-    for (const name of names(5).slice(1)) if (name !== survivor) changeMembers(n1, { [name]: 'dead' }, new Map(), 9);
+    for (const name of names(5).slice(1))
+      changeMembers(n1, { [name]: name === survivor ? 'alive' : 'dead' }, new Map(), 9);
     probesWell(n1);
   };
 
