@@ -6,8 +6,8 @@ import type { Answer } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { RandomOptions } from '../suite.ts';
 import { put } from './client-requests.ts';
-import { type ClientRequest, type Cluster, type KvScenario, names } from './cluster.ts';
-import { agree, hasValue } from './repeated-requests.ts';
+import { type Cluster, type KvScenario, names } from './cluster.ts';
+import { type ClientRequest, checkSameReplies } from './sent-requests.ts';
 
 /** Creates one scenario for every twenty seeds. */
 export const anyRetries = ({ seed, seeds }: RandomOptions): KvScenario[] =>
@@ -26,20 +26,16 @@ function writesAgainAndAgain(cluster: Cluster, random: Random): void {
   for (let seq = 1; seq <= 4; seq++) {
     cluster.passes(60);
     const isCut = random.happens(0.5);
-    if (isCut)
-      cluster.parts(
-        [leader],
-        nodes.filter((node) => node !== leader),
-      );
+    if (isCut) cluster.disconnects(leader);
     const request = cluster.ask(leader, put('x', `v${seq}`), { session: 's1', seq });
     if (random.happens(0.5)) cluster.askAgain(request, leader);
     if (isCut) leader = changesLeader(cluster, random, leader);
     completes(cluster, request, leader);
-    hasValue(cluster, leader, 'x', `v${seq}`);
+    cluster.hasValue(leader, `v${seq}`);
     if (random.happens(0.3)) cluster.sleeps(leader);
     for (const old of earlier) if (random.happens(0.5)) cluster.askAgain(old, leader);
     isRepeated(cluster, request, leader);
-    hasValue(cluster, leader, 'x', `v${seq}`);
+    cluster.hasValue(leader, `v${seq}`);
     earlier.push(request);
   }
 }
@@ -70,7 +66,7 @@ function isRepeated(cluster: Cluster, request: ClientRequest, leader: string): v
   cluster.askAgain(request, leader);
   cluster.within(500, () => withoutUnknown(request).length > length);
   request.answers = withoutUnknown(request);
-  agree(request);
+  checkSameReplies(request);
 }
 
 /** Leaves out replies of an old leader, which may say at any time that the result is unknown. */

@@ -4,9 +4,11 @@
  */
 import type { TurnObservation } from '@weekend/explorer';
 import { type Address, findDifference } from '@weekend/protocol';
-import type { Answer, Index, Raft, RequestId } from '@weekend/raft';
+import type { Index, Raft, RequestId, State } from '@weekend/raft';
+import type { CheckFailed } from '../check.ts';
 import type { ExploredRule } from '../exhaustive.ts';
 import { failure } from './check.ts';
+import { formatId } from './client-requests.ts';
 
 export interface ClientKnowledge {
   /** The value of x that was acknowledged last. Clients write a, b, c in alphabetical order. */
@@ -38,14 +40,10 @@ export const noStaleReads: ExploredRule<Raft, ClientKnowledge> = {
 export const noLostWrites: ExploredRule<Raft, ClientKnowledge> = {
   name: 'A leader answers for the entries of its own term (§5.3, §8)',
   check(seen) {
-    for (const { to, id, answer } of answers(seen))
+    const { node } = seen;
+    for (const { to: client, id, answer } of answers(seen))
       if (answer.kind === 'written' && firstCopy(seen, id) === 0)
-        return failure('unknown-write-confirmed', {
-          node: seen.node,
-          client: to,
-          id: named(id),
-          index: answer.index,
-        });
+        return failure('unknown-write-confirmed', { node, client, id: formatId(id), index: answer.index });
     return undefined;
   },
 };
@@ -57,7 +55,7 @@ export const noDuplicateWrites: ExploredRule<Raft, ClientKnowledge> = {
     for (const { to, id, answer } of answers(seen)) {
       const first = firstCopy(seen, id);
       if (answer.kind === 'written' && first > 0 && first !== answer.index)
-        return failure('copy-executed', { node: seen.node, client: to, id: named(id), index: answer.index, first });
+        return failure('copy-executed', { node: seen.node, client: to, id: formatId(id), index: answer.index, first });
     }
     return undefined;
   },
@@ -66,38 +64,39 @@ export const noDuplicateWrites: ExploredRule<Raft, ClientKnowledge> = {
 /** Does not detect differences between nodes that never have the same `lastApplied`. */
 export const equalStateMachines: ExploredRule<Raft, ClientKnowledge> = {
   name: 'State machines are deterministic (§2)',
-  check({ state, others }) {
-    for (const other of others) {
-      if (state?.lastApplied !== other.lastApplied) continue;
-      const { me: first, lastApplied: applied, kv } = state;
-      const field = findDifference(kv.machine, other.kv.machine, 'state.kv.machine');
-      if (field) return failure('data-differs', { first, second: other.me, applied, field });
-    }
-    return undefined;
-  },
+  check: ({ state, others }) => state && findDataDifference([state, ...others]),
 };
 
-interface Answered {
-  to: Address;
-  id: RequestId;
-  answer: Answer;
+/** Compares the state machine of the first node with those of the nodes that have applied as many entries. */
+export function findDataDifference([first, ...others]: readonly State[]): CheckFailed | undefined {
+  for (const other of others) {
+    if (first?.lastApplied !== other.lastApplied) continue;
+    const path = findDifference(first.kv.machine, other.kv.machine, 'state.kv.machine');
+    if (!path) continue;
+    // Names an item that only one node has by its key.
+    const field = path.endsWith(']') ? `${path}.key` : path;
+    const steps = field.match(/[^.[\]]+/g)?.slice(1) ?? [];
+    const values = [first, other].map(
+      (state) => JSON.stringify(steps.reduce((part, key) => Object(part)[key], state)) ?? null,
+    );
+    return failure('data-differs', { first: first.me, second: other.me, applied: first.lastApplied, field, values });
+  }
+  return undefined;
 }
 
-const answers = ({ sends }: TurnObservation<Raft>): Answered[] =>
+const answers = ({ sends }: TurnObservation<Raft>) =>
   sends.flatMap(({ to, message }) =>
     message.kind === 'Reply' ? [{ to, id: message.id, answer: message.answer }] : [],
   );
 
 const isRead = (message: Raft['Message']): boolean => message.kind === 'Request' && message.ask.kind === 'get';
 
-const named = ({ session, seq }: RequestId): string => `(session ${JSON.stringify(session)}, seq ${seq})`;
-
 const greater = (a: string, b: string): string => (a < b ? b : a);
 
 /** Returns the index of the first committed entry that contains this write, according to the node, or 0. */
 function firstCopy({ state }: TurnObservation<Raft>, id: RequestId): Index {
   const committed = state?.log.slice(0, state.commitIndex) ?? [];
-  return 1 + committed.findIndex(({ command }) => command.kind === 'write' && named(command.id) === named(id));
+  return 1 + committed.findIndex(({ command }) => command.kind === 'write' && formatId(command.id) === formatId(id));
 }
 
 function valueAt(state: Raft['State'] | undefined, index: Index): string {

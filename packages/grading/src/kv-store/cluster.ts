@@ -5,7 +5,7 @@
 
 import { type Address, checkHandlers, type Millis } from '@weekend/protocol';
 import type { Answer, Index, KeyValue, Message, Raft, Read, RequestId, State, Write } from '@weekend/raft';
-import { type KvFeature, type MissingFeatures, withoutFeatures } from '@weekend/raft';
+import { type MissingFeatures, withoutFeatures } from '@weekend/raft';
 import type { Simulation } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
@@ -13,11 +13,12 @@ import { longSleep } from '../long-sleep.ts';
 import type { SimulateOptions } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
-import { check, failure } from './check.ts';
-import { formatId, formatReply, formatRequest, noSession } from './client-requests.ts';
-import { avoidedFeatures } from './features.ts';
-import { formatClientHistory, withDecidingReply } from './format-history.ts';
-import { type Handler, inspectEvery, storeNode } from './node.ts';
+import { check, event, failure } from './check.ts';
+import { formatId, formatReply, get, noSession, put } from './client-requests.ts';
+import { formatClientHistory } from './format-history.ts';
+import { avoidedFeatures, inspectEvery, type Needs, storeNode } from './node.ts';
+import { clusterLines, type Line, withLines } from './plain-events.ts';
+import { type ClientRequest, describe, noReply, wrongValue } from './sent-requests.ts';
 
 export interface KvScenario {
   nodes: readonly Address[];
@@ -40,46 +41,32 @@ export const largeScenario = (size: number, act: KvScenario['act']): KvScenario 
   isLarge: true,
 });
 
-/** Runs these scenarios in order and returns the first failure. Only the handlers in `needed` must be written. */
-export function runScenarios(
-  stage: KeyValue,
-  needed: readonly Handler[],
-  scenes: readonly KvScenario[],
-  tested: readonly KvFeature[] = [],
-): RuleViolation | undefined {
-  const avoided = avoidedFeatures(stage, tested);
-  const written = ignoreUnwrittenHandlers(stage, needed);
+/** Runs these scenarios in order and returns the first failure. */
+export function runScenarios(stage: KeyValue, needs: Needs, scenes: readonly KvScenario[]): RuleViolation | undefined {
+  const avoided = avoidedFeatures(stage, needs);
+  const written = ignoreUnwrittenHandlers(stage, needs.handlers);
   let randomScenarios = 0;
-  for (const { nodes, clocks, act, seed: drawn, isLarge = false, needsCas } of scenes) {
+  for (const { nodes, clocks = {}, act, seed: drawn, isLarge = false, needsCas } of scenes) {
     if (needsCas && avoided.has('cas')) continue;
     const isInspected = drawn === undefined ? !isLarge && nodes.length <= 3 : randomScenarios++ % inspectEvery === 0;
+    // The last run of a failed scenario records its events.
+    let recorded!: Cluster;
     const broken = trySeeds<Raft>({ seed: drawn ?? 1, seeds: 1 }, (seed, simulate) => {
       const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected, avoided });
+      recorded = cluster;
       return { sim: cluster.sim, act: () => act(cluster), story: formatClientHistory };
     });
-    if (broken) return { ...withDecidingReply(broken), seed: drawn };
+    if (broken) return { ...recorded.explain(broken), seed: drawn };
   }
   return undefined;
-}
-
-/** A request of a client, with the replies so far. */
-export interface ClientRequest {
-  client: Address;
-  id: RequestId;
-  ask: Read | Write;
-  /** The node to which the request was sent most recently. */
-  node: Address;
-  answers: Answer[];
 }
 
 /** Whether a message is delayed. */
 export type MessageFilter = (packet: { from: Address; to: Address; message: Message }) => boolean;
 
-interface Setting {
+interface Setting extends Pick<KvScenario, 'nodes' | 'clocks'> {
   seed: number;
   simulate: SimulateOptions<Raft>;
-  nodes: readonly Address[];
-  clocks: KvScenario['clocks'] | undefined;
   /** Whether every handler runs twice, so that the results can be compared. */
   isInspected: boolean;
   avoided: MissingFeatures;
@@ -93,6 +80,8 @@ export class Cluster {
   /** The features that the stage leaves out. `ask` replaces each request that needs one. */
   readonly avoided: MissingFeatures;
   readonly #asked: ClientRequest[] = [];
+  /** The changes of the network, which the trace does not contain. */
+  readonly #notes: Line[] = [];
   #held: MessageFilter = () => false;
   #copies = 1;
 
@@ -118,22 +107,20 @@ export class Cluster {
   // Events
 
   /** Delivers a client's request to a node. Each request is from another client, unless `client` is given. */
-  ask(
-    node: Address,
-    ask: Read | Write,
-    id: RequestId = noSession,
-    client = `c${this.#asked.length + 1}`,
-  ): ClientRequest {
-    const asked = { client, id, ask: withoutFeatures(ask, this.avoided), node, answers: [] };
+  ask(node: Address, ask: Read | Write, id = noSession, client = `c${this.#asked.length + 1}`): ClientRequest {
+    const asked = { client, id, ask: withoutFeatures(ask, this.avoided), node, answers: [], attempts: [] };
     this.#asked.push(asked);
-    this.#deliver(asked);
+    this.askAgain(asked, node);
     return asked;
   }
 
   /** Delivers the same request again, as after a repeated message or a retry of the client. */
   askAgain(asked: ClientRequest, node: Address): void {
     asked.node = node;
-    this.#deliver(asked);
+    const { client, id, ask, attempts } = asked;
+    attempts.push({ order: this.sim.turns, isLeader: this.leads(node), term: this.sim.state(node)?.currentTerm ?? 0 });
+    this.sim.deliver(this.sim.inject(client, node, { kind: 'Request', id, ask }));
+    this.#goOn();
   }
 
   /** Lets `time` milliseconds pass, up to the next whole millisecond. The simulation could stop just before another time. */
@@ -159,30 +146,45 @@ export class Cluster {
   }
 
   /** Delays these messages from now on. All others are delivered, including those that were delayed before. */
-  holds(held: MessageFilter): void {
+  holds(held: MessageFilter, note?: string): void {
     this.#held = held;
+    if (note) this.#notes.push({ at: this.sim.trace.length - 0.5, text: note });
   }
 
-  /** Delays all messages between nodes of different groups. */
-  parts(...groups: (readonly Address[])[]): void {
-    const groupOf = (node: Address) => groups.findIndex((group) => group.includes(node));
-    this.holds(({ from, to }) => groupOf(from) !== groupOf(to));
+  /** Delays the messages of one kind, perhaps only those from or to one node. */
+  delays(kind: Message['kind'], end?: 'from' | 'to', node = ''): void {
+    const id = end ? ({ from: 'kv-delays-from', to: 'kv-delays-to' } as const)[end] : 'kv-delays';
+    const note = event(id, { kind: `\`${kind}\``, node });
+    this.holds((packet) => packet.message.kind === kind && (!end || packet[end] === node), note);
+  }
+
+  /** Delivers all delayed messages, and does not delay later ones. */
+  releases(): void {
+    this.holds(() => false, event('kv-network-works'));
+  }
+
+  /** Delays all messages between these nodes and the others. */
+  disconnects(...nodes: Address[]): void {
+    const note = event('kv-disconnects', { nodes: nodes.join(', ') });
+    this.holds(({ from, to }) => nodes.includes(from) !== nodes.includes(to), note);
   }
 
   /** Drops all messages that are still on their way to a node, and does not delay later ones. */
   resetNetwork(): void {
     this.loses(() => true);
-    this.holds(() => false);
+    this.releases();
   }
 
   /** Drops these messages from the network. */
   loses(which: MessageFilter): void {
-    for (const packet of this.sim.packets) if (this.#isNode(packet.to) && which(packet)) this.sim.drop(packet);
+    for (const packet of this.sim.packets)
+      if (this.sim.nodes.includes(packet.to) && which(packet)) this.sim.drop(packet);
   }
 
-  /** From now on, delivers each message `times` times. */
-  copies(times: number): void {
-    this.#copies = times;
+  /** From now on, delivers each message twice. */
+  duplicates(): void {
+    this.#copies = 2;
+    this.holds(this.#held, event('kv-duplicates'));
   }
 
   /** Makes a node the leader by an election. */
@@ -236,7 +238,7 @@ export class Cluster {
   answered(asked: ClientRequest, within: Millis = timeout): Answer {
     this.within(within, () => asked.answers.length > 0);
     const [answer] = asked.answers;
-    check(answer !== undefined, 'no-reply', { ...describe(asked), ms: within });
+    if (!answer) throw noReply(asked, within, this.sim.state(asked.node));
     return answer;
   }
 
@@ -246,7 +248,7 @@ export class Cluster {
     const isRight = answer.kind === 'written' && (done === undefined || answer.done === done);
     const expected = done === undefined ? 'written' : done ? 'done' : 'refused';
     check(isRight, 'wrong-reply', { ...describe(asked), reply: formatReply(answer), expected });
-    return answer.kind === 'written' ? answer.index : 0;
+    return answer.index;
   }
 
   /** Writes through the leader, and waits for the answer. */
@@ -256,6 +258,13 @@ export class Cluster {
     return asked;
   }
 
+  /** Makes n1 the leader and writes x=old on all nodes. */
+  startsWithOldValue(): void {
+    this.elects('n1');
+    this.puts('n1', put('x', 'old'));
+    this.passes(60);
+  }
+
   /** Expects that a read returns this value. */
   reads(asked: ClientRequest, value: string | undefined): void {
     const answer = this.answered(asked);
@@ -263,12 +272,17 @@ export class Cluster {
     this.isFresh(asked, value);
   }
 
+  /** Expects that a stale read of x returns this value. */
+  hasValue(node: Address, value: string | undefined): void {
+    this.reads(this.ask(node, get('x', 'stale')), value);
+  }
+
   /** Expects a reply from a node that is not the leader: a refusal, or this value if the node asks the leader. */
   refusesOrReads(asked: ClientRequest, value: string | undefined): void {
     const answer = this.answered(asked);
     const named = answer.kind === 'not-leader' ? answer.leader : null;
     const expected = this.sim.nodes.find((node) => this.leads(node)) ?? null;
-    check(named !== asked.node, 'wrong-leader-named', { node: asked.node, found: asked.node, expected });
+    check(named !== asked.node, 'wrong-leader-named', { ...describe(asked), found: asked.node, expected });
     this.isFresh(asked, value);
   }
 
@@ -277,19 +291,18 @@ export class Cluster {
     for (const answer of asked.answers) {
       if (answer.kind !== 'read') continue;
       const found = answer.pairs[0]?.value;
-      const values = { ...describe(asked), found: found ?? null, expected: value ?? null };
-      check(found === value, 'wrong-value', values);
+      if (found !== value) throw wrongValue(asked, found, value, this.#asked);
     }
   }
 
-  #deliver({ node, client, id, ask }: ClientRequest): void {
-    this.sim.deliver(this.sim.inject(client, node, { kind: 'Request', id, ask }));
-    this.#goOn();
+  /** Replaces the events of a failure by those that explain it. */
+  explain(broken: RuleViolation): RuleViolation {
+    return withLines(broken, this.sim.trace, (about) => clusterLines(this.sim.trace, this.#notes, about));
   }
 
   #carry(): void {
     for (const packet of this.sim.packets) {
-      if (!this.#isNode(packet.to) || this.#held(packet)) continue;
+      if (!this.sim.nodes.includes(packet.to) || this.#held(packet)) continue;
       const again = Array.from({ length: this.#copies - 1 }, () => this.sim.duplicate(packet));
       for (const each of [packet, ...again]) {
         this.sim.deliver(each);
@@ -300,18 +313,20 @@ export class Cluster {
 
   #hear(node: Address, client: Address, id: RequestId, answer: Answer): void {
     const ofClient = this.#asked.filter((each) => each.client === client);
-    if (ofClient.length === 0) return;
+    const [first] = ofClient;
+    if (!first) return;
     const asked = ofClient.find((each) => id?.session === each.id.session && id.seq === each.id.seq);
-    check(asked !== undefined, 'wrong-request-id', { node, found: formatId(id), expected: formatId(ofClient[0]?.id) });
+    check(asked !== undefined, 'wrong-request-id', {
+      ...describe(first),
+      node,
+      found: formatId(id),
+      expected: formatId(first.id),
+    });
     const isWrite = asked.ask.kind !== 'get' && asked.ask.kind !== 'list';
     const fits = isWrite ? answer.kind !== 'read' : answer.kind !== 'written' && answer.kind !== 'expired';
     const expected = isWrite ? ('write-result' as const) : ('read-result' as const);
-    check(fits, 'wrong-reply', { node, request: formatRequest(asked.ask), reply: formatReply(answer), expected });
+    check(fits, 'wrong-reply', { ...describe(asked), node, reply: formatReply(answer), expected });
     asked.answers.push(answer);
-  }
-
-  #isNode(address: Address): boolean {
-    return this.sim.nodes.includes(address);
   }
 
   #goOn(): void {
@@ -319,8 +334,6 @@ export class Cluster {
     if (this.sim.failure) throw new CheckFailed('A handler threw an error.');
   }
 }
-
-const describe = ({ node, ask }: ClientRequest) => ({ node, request: formatRequest(ask) });
 
 /** The time limit for answers in milliseconds. A healthy cluster needs less, even with several heartbeats and retries. */
 const timeout: Millis = 500;

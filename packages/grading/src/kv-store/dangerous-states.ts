@@ -7,6 +7,7 @@ import { equalStateMachines, noDuplicateWrites, noLostWrites, noStaleReads } fro
 import { get, put } from './client-requests.ts';
 import type { Cluster } from './cluster.ts';
 import { exploreFromState, requests } from './explore-from-state.ts';
+import { forNewLeaders, forReads, forSteppingDown, forWrites } from './node.ts';
 
 /**
  * n1 still thinks that it is the leader. For an earlier read it sent a heartbeat to n3, and the answer has not arrived yet.
@@ -14,15 +15,7 @@ import { exploreFromState, requests } from './explore-from-state.ts';
  */
 export const outdatedLeader = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
-    needed: [
-      'onRequest',
-      'onElected',
-      'onDeposed',
-      'apply',
-      'onConfirmLeader',
-      'onConfirmLeaderReply',
-      'onConfirmTimeout',
-    ],
+    needs: forReads,
     begin(cluster) {
       writesTwice(cluster);
       cluster.holds((packet) => isAppend(packet) || packet.to === 'n1');
@@ -45,7 +38,7 @@ export const outdatedLeader = (stage: KeyValue): RuleViolation | undefined =>
  */
 export const newlyElected = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
-    needed: ['onRequest', 'onElected', 'apply', 'onConfirmLeader', 'onConfirmLeaderReply', 'onConfirmTimeout'],
+    needs: forNewLeaders,
     begin(cluster) {
       writesTwice(cluster);
       cluster.holds(isAppend);
@@ -67,7 +60,7 @@ export const newlyElected = (stage: KeyValue): RuleViolation | undefined =>
  */
 export const overwritten = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
-    needed: ['onRequest', 'onDeposed', 'apply'],
+    needs: forSteppingDown,
     begin(cluster) {
       cluster.elects('n1');
       cluster.passes(100);
@@ -89,7 +82,7 @@ export const overwritten = (stage: KeyValue): RuleViolation | undefined =>
  */
 export const duplicateInLog = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
-    needed: ['onRequest', 'apply'],
+    needs: forWrites,
     begin(cluster) {
       cluster.elects('n1');
       cluster.puts('n1', put('x', 'a'), as('s1'));

@@ -3,20 +3,8 @@
  * result, so a scenario can choose the index of every entry.
  */
 
-import { checkHandlers } from '@weekend/protocol';
-import type {
-  Answer,
-  Command,
-  Entry,
-  Index,
-  KeyValue,
-  KvFeature,
-  MissingFeatures,
-  Raft,
-  Read,
-  RequestId,
-  Write,
-} from '@weekend/raft';
+import { checkHandlers, type Trace } from '@weekend/protocol';
+import type { Answer, Command, Index, KeyValue, MissingFeatures, Raft, Read, RequestId, Write } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { ofKind } from '../raft/messages.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
@@ -24,9 +12,9 @@ import type { RuleViolation } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 import { formatId, formatReply, formatRequest, get, list, noSession } from './client-requests.ts';
-import { avoidedFeatures } from './features.ts';
-import { formatClientHistory, withDecidingReply } from './format-history.ts';
-import { type Handler, inspectEvery, storeNode } from './node.ts';
+import { formatClientHistory } from './format-history.ts';
+import { avoidedFeatures, inspectEvery, type Needs, storeNode } from './node.ts';
+import { followerLines, withLines } from './plain-events.ts';
 
 export type FollowerScenario = (follower: Follower) => void;
 
@@ -37,15 +25,14 @@ export interface LargeScenario {
 
 type FollowerResult = Extract<Answer, { kind: 'read' }>;
 
-/** Runs these scenarios in order and returns the first failure. Only the handlers in `needed` must be written. */
+/** Runs these scenarios in order and returns the first failure. */
 export function runFollowerScenarios(
   stage: KeyValue,
-  needed: readonly Handler[],
+  needs: Needs,
   acts: readonly (FollowerScenario | LargeScenario | RandomScenario<Follower>)[],
-  tested: readonly KvFeature[] = [],
 ): RuleViolation | undefined {
-  const avoided = avoidedFeatures(stage, tested);
-  const node = storeNode(ignoreUnwrittenHandlers(stage, needed));
+  const avoided = avoidedFeatures(stage, needs);
+  const node = storeNode(ignoreUnwrittenHandlers(stage, needs.handlers));
   const checked = checkHandlers(node);
   let randomScenarios = 0;
   for (const each of acts) {
@@ -58,7 +45,8 @@ export function runFollowerScenarios(
         avoided,
       );
     });
-    if (broken) return withDecidingReply(broken);
+    const trace = broken?.trace as Trace<Raft>;
+    if (broken) return withLines(broken, trace, (about) => followerLines(trace, about));
   }
   return undefined;
 }
@@ -107,7 +95,7 @@ export class Follower {
   #commits(...commands: Command[]): Index {
     const prevLogIndex = this.#logLength;
     const prevLogTerm = prevLogIndex === 0 ? 0 : 1;
-    const entries = commands.map((command): Entry => ({ term: 1, command }));
+    const entries = commands.map((command) => ({ term: 1, command }));
     const leaderCommit = prevLogIndex + entries.length;
     this.#logLength = leaderCommit;
     const message = { kind: 'AppendEntries', term: 1, leaderId: 'n2', prevLogIndex, prevLogTerm, entries } as const;
@@ -125,7 +113,7 @@ export class Follower {
     check(replies.length === 1, 'several-replies', { ...asked, replies: replies.length });
     const { id: repliedTo, answer } = reply.message;
     const isOwnId = repliedTo?.session === null && repliedTo.seq === id.seq;
-    check(isOwnId, 'wrong-request-id', { node: 'n1', found: formatId(repliedTo), expected: formatId(id) });
+    check(isOwnId, 'wrong-request-id', { ...asked, found: formatId(repliedTo), expected: formatId(id) });
     const isRead = answer?.kind === 'read' && Array.isArray(answer.pairs);
     check(isRead, 'wrong-reply', { ...asked, reply: formatReply(answer), expected: 'read' });
     return answer;

@@ -2,21 +2,15 @@
  * Converts the requests and replies of the clients into a history for the linearizability checker, and into lines of a
  * trace.
  */
-import {
-  type Budget,
-  type History,
-  type KvInput,
-  type KvOutput,
-  kvModel,
-  linearizable,
-  type Operation,
-} from '@weekend/checkers';
+import { type Budget, type KvInput, type KvOutput, kvModel, linearizable, type Operation } from '@weekend/checkers';
 import type { Millis } from '@weekend/protocol';
-import { electionTimeout } from '@weekend/raft';
+import { type Answer, electionTimeout } from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
-import { failure } from './check.ts';
+import { bothForms } from '../failures/format-events.ts';
+import { event, failure } from './check.ts';
 import { formatRequest } from './client-requests.ts';
-import type { Client, ObservedRequest } from './simulated-client.ts';
+import { describeAnswer } from './plain-events.ts';
+import { type Client, knew, type ObservedRequest } from './simulated-client.ts';
 
 export interface Judgement {
   failure: CheckFailed;
@@ -29,32 +23,23 @@ const usual: Budget = { steps: 300_000 };
 
 /** Returns undefined if the history is linearizable, otherwise the failure. */
 export function judge(clients: readonly Client[], budget: Budget = usual): Judgement | undefined {
-  const rows = clients.flatMap((client) => [
-    ...client.seen.filter(({ ask }) => !isStale(ask)).map((seen) => rowOf(client, seen)),
-    ...pending(client),
-  ]);
-  const history: History<KvInput, KvOutput> = rows.map(({ operation }) => operation);
+  const rows = clients.flatMap((client) => {
+    const { me, seen, waiting } = client;
+    const pending = waiting && waiting.ask.kind !== 'get' ? [{ ...waiting, ...knew(client, waiting.ask) }] : [];
+    return [...seen.filter(({ ask }) => !isStale(ask)), ...pending].map((request) => rowOf(me, request));
+  });
+  const history = rows.map(({ operation }) => operation);
   const verdict = linearizable(history, kvModel, budget);
-  switch (verdict.kind) {
-    case 'ok':
-      return undefined;
-    case 'unknown':
-      return {
-        failure: failure('not-decided', { why: verdict.words }),
-        story: [],
-      };
-    case 'illegal': {
-      const core = verdict.evidence.operations.map((i) => rows[i] as Row);
-      const found = new Set(core.map(({ operation: { completion } }) => completion.kind === 'ok' && completion.output));
-      const guilty = rows.filter((row) => core.includes(row) || (row.writes !== undefined && found.has(row.writes)));
-      return {
-        failure: failure('not-linearizable'),
-        story: guilty.sort((a, b) => a.since - b.since).map(({ line }) => line),
-      };
-    }
-    default:
-      return verdict satisfies never;
-  }
+  if (verdict.kind === 'ok') return undefined;
+  if (verdict.kind === 'unknown') return { failure: failure('not-decided', { why: verdict.words }), story: [] };
+  const core = verdict.evidence.operations.map((i) => rows[i] as Row);
+  const found = new Set(core.map(({ operation: { completion } }) => completion.kind === 'ok' && completion.output));
+  const guilty = rows.filter((row) => core.includes(row) || (row.writes !== undefined && found.has(row.writes)));
+  // Only the last reply can be marked, because the earlier ones do not contradict each other yet.
+  const last = Math.max(...core.map(({ at }) => at));
+  guilty.sort((a, b) => a.since - b.since);
+  const story = guilty.map(({ short, plain, at }) => bothForms(short, plain, 1, at !== last));
+  return { failure: failure('not-linearizable'), story };
 }
 
 /** A stale read guarantees nothing, so it is not checked. */
@@ -65,7 +50,10 @@ interface Row {
   since: Millis;
   /** The value of a put. All puts have different values. */
   writes: string | undefined;
-  line: string;
+  /** The time of the reply, or 0. */
+  at: Millis;
+  short: string;
+  plain: string;
 }
 
 /**
@@ -74,38 +62,26 @@ interface Row {
  */
 const lease = electionTimeout.min / 0.9;
 
-function rowOf({ me }: Client, { ask, since, at, answer, before }: ObservedRequest): Row {
+/** Without an `answer`, the request is a write that may have been applied, or may be applied later. */
+function rowOf(me: string, { ask, since, at = 0, answer, before }: Unfinished): Row {
   const input = inputOf(ask, before);
   const isLeased = ask.kind === 'get' && ask.mode === 'default';
-  const operation = {
+  const operation: Row['operation'] = {
     process: isLeased ? `${me}, by lease` : me,
     input,
     call: isLeased ? since - lease : since,
-    completion: { kind: 'ok', at, output: outputOf(input, answer) } as const,
+    completion: answer ? { kind: 'ok', at, output: outputOf(input, answer) } : { kind: 'info' },
   };
-  return {
-    operation,
-    since,
-    writes: written(ask),
-    line: `${me} from ${ms(since)} to ${ms(at)} ms: ${formatRequest(ask)} → ${toldAnswer(answer)}`,
-  };
+  const request = formatRequest(ask);
+  const short = `${me} from ${ms(since)}${answer ? ` to ${ms(at)}` : ''} ms: ${request} → ${formatAnswer(answer)}`;
+  const reply = answer
+    ? event('kv-reply-at', { ms: Math.round(at), reply: describeAnswer(answer, {}) })
+    : event('kv-never');
+  const plain = event('kv-operation', { client: me, ms: Math.round(since), request, reply });
+  return { operation, since, at, writes: ask.kind === 'put' ? ask.value : undefined, short, plain };
 }
 
-/**
- * Returns the client's write that has no reply yet, if there is one. The write may have been applied, or may be applied
- * later.
- */
-function pending({ me, waiting, found }: Client): Row[] {
-  if (!waiting || waiting.ask.kind === 'get') return [];
-  const { ask, since } = waiting;
-  const before = ask.kind === 'put' && ask.cas !== undefined ? (found[ask.key]?.value ?? null) : undefined;
-  const operation = { process: me, input: inputOf(ask, before), call: since, completion: { kind: 'info' } as const };
-  return [
-    { operation, since, writes: written(ask), line: `${me} from ${ms(since)} ms: ${formatRequest(ask)} → no answer` },
-  ];
-}
-
-const written = (ask: ObservedRequest['ask']): string | undefined => (ask.kind === 'put' ? ask.value : undefined);
+type Unfinished = Pick<ObservedRequest, 'ask' | 'since'> & Partial<ObservedRequest>;
 
 function inputOf(ask: ObservedRequest['ask'], before: string | null | undefined): KvInput {
   switch (ask.kind) {
@@ -124,24 +100,15 @@ function inputOf(ask: ObservedRequest['ask'], before: string | null | undefined)
   }
 }
 
-function outputOf(input: KvInput, answer: ObservedRequest['answer']): KvOutput {
+function outputOf(input: KvInput, answer: Answer): KvOutput {
   if (input.kind === 'get') return answer.kind === 'read' ? (answer.pairs[0]?.value ?? null) : null;
   return input.kind === 'cas' && answer.kind === 'written' ? answer.done : null;
 }
 
-function toldAnswer(answer: ObservedRequest['answer']): string {
-  switch (answer.kind) {
-    case 'read':
-      return answer.pairs[0]?.value ?? 'nothing';
-    case 'written':
-      return answer.done ? `written at ${answer.index}` : 'refused';
-    case 'not-leader':
-    case 'unknown':
-    case 'expired':
-      return answer.kind;
-    default:
-      return answer satisfies never;
-  }
+function formatAnswer(answer: Answer | undefined): string {
+  if (answer?.kind === 'read') return answer.pairs[0]?.value ?? 'nothing';
+  if (answer?.kind === 'written') return answer.done ? `written at ${answer.index}` : 'refused';
+  return answer?.kind ?? 'no answer';
 }
 
 const ms = (time: Millis): string => time.toFixed(1);

@@ -1,10 +1,18 @@
 /** A node with the student's key-value store, and with simple reference solutions for election and replication. */
 import type { Protocol } from '@weekend/protocol';
-import { type KeyValue, type Raft, raftNode } from '@weekend/raft';
+import {
+  findMissingFeatures,
+  type KeyValue,
+  type KvFeature,
+  type MissingFeatures,
+  type Raft,
+  raftNode,
+} from '@weekend/raft';
 import type { OtherStages } from '../raft/other-stages.ts';
 import { plainElection } from '../raft/plain-election.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
 import { wellFormed } from '../raft/well-formed.ts';
+import { StageError } from '../stage-errors.ts';
 
 /**
  * The stages that a node in a scenario needs besides the key-value store. `--lineup` can replace them only in random
@@ -21,4 +29,34 @@ export const storeNode = (keyValue: KeyValue, beside: OtherStages = {}): Protoco
  */
 export const inspectEvery = 5;
 
-export type Handler = keyof KeyValue & string;
+/** What a milestone needs from a stage. */
+export interface Needs {
+  /** The handlers that must be written. The others may be missing. */
+  handlers: readonly (keyof KeyValue & string)[];
+  /** The features that the milestone uses even if the stage leaves them out. */
+  tested?: readonly KvFeature[];
+}
+
+export const forWrites: Needs = { handlers: ['onRequest', 'apply'] };
+
+export const forSteppingDown: Needs = { handlers: [...forWrites.handlers, 'onDeposed'] };
+
+export const forNewLeaders: Needs = {
+  handlers: [...forWrites.handlers, 'onElected', 'onConfirmLeader', 'onConfirmLeaderReply', 'onConfirmTimeout'],
+};
+
+export const forReads: Needs = { handlers: [...forNewLeaders.handlers, 'onDeposed'] };
+
+/**
+ * Returns the features that a milestone avoids, because the stage leaves them out. The milestone always uses those in
+ * `tested`. If the stage calls `notWritten` for one of them, the milestone ends as not written.
+ */
+export function avoidedFeatures(stage: KeyValue, { tested = [] }: Needs): MissingFeatures {
+  const missing = new Map(findMissingFeatures(stage));
+  for (const feature of tested) {
+    const notWritten = missing.get(feature);
+    if (notWritten) throw new StageError(notWritten);
+    missing.delete(feature);
+  }
+  return missing;
+}

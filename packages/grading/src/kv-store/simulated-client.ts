@@ -5,18 +5,7 @@
  */
 
 import type { Address, Millis, Protocol, Shape, World } from '@weekend/protocol';
-import type {
-  Answer,
-  ClientOperation,
-  Durable,
-  Index,
-  Message,
-  Raft,
-  ReadMode,
-  Reply,
-  RequestId,
-  State,
-} from '@weekend/raft';
+import type { Answer, ClientOperation, Durable, Index, Message, Raft, Reply, RequestId, State } from '@weekend/raft';
 import { type MissingFeatures, withoutFeatures } from '@weekend/raft';
 import { cas, put } from './client-requests.ts';
 
@@ -114,11 +103,7 @@ function begin(me: Client, { keys, avoided }: ClientOptions, world: World<KvShap
   send(me, me.waiting, world);
 }
 
-function think(
-  me: Client,
-  key: string,
-  world: World<KvShape>,
-): Exclude<ClientOperation, { kind: 'list' | 'delete-tree' }> {
+function think(me: Client, key: string, world: World<KvShape>): ClientOperation {
   const like = world.choose(likes);
   const value = `${me.me}.${me.asked + 1}`;
   switch (like) {
@@ -129,7 +114,7 @@ function think(
     case 'delete':
       return { kind: 'delete', key };
     default:
-      return { kind: 'get', key, mode: like satisfies ReadMode };
+      return { kind: 'get', key, mode: like };
   }
 }
 
@@ -172,7 +157,8 @@ function hear(me: Client, { id, answer }: Reply, clientOptions: ClientOptions, w
   }
 }
 
-const knew = (me: Client, ask: ClientOperation): Pick<ObservedRequest, 'before'> =>
+/** Returns the value that the `cas` of a request refers to. */
+export const knew = (me: Client, ask: ClientOperation): Pick<ObservedRequest, 'before'> =>
   ask.kind === 'put' && ask.cas !== undefined ? { before: me.found[ask.key]?.value ?? null } : {};
 
 function learn(me: Client, ask: ClientOperation, answer: Answer): void {

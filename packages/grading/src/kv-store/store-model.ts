@@ -1,11 +1,12 @@
 /** A model of the state machine. It applies the same writes as a follower, and checks the follower's reads. */
 
-import { findDifference } from '@weekend/protocol';
-import type { Index, Pair, RequestId, Write } from '@weekend/raft';
+import type { Index, Pair, Read, RequestId, Write } from '@weekend/raft';
 import { withoutFeatures } from '@weekend/raft';
+import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
-import { noSession } from './client-requests.ts';
+import { formatRequest, get, keyOf, list, noSession, quote } from './client-requests.ts';
 import type { Follower } from './follower.ts';
+import type { AboutKey, IndexSource, PairField } from './texts/store.en.ts';
 
 export class StoreModel {
   readonly pairs: Map<string, Pair> = new Map();
@@ -18,6 +19,8 @@ export class StoreModel {
   readonly #trees = new Set<string>();
   /** The index that the last list of each prefix returned. */
   readonly #listed = new Map<string, Index>();
+  /** For each key whose last write had to change nothing: the entry of that write, and the reason. */
+  readonly #ignored = new Map<string, AboutKey['ignored']>();
   #changedAt: Index = 0;
 
   constructor(follower: Follower) {
@@ -28,11 +31,10 @@ export class StoreModel {
   apply(asked: Write, id: RequestId = noSession): void {
     const write = withoutFeatures(asked, this.#follower.avoided);
     const index = this.#follower.applies(write, id);
-    if (id.session !== null) {
-      if (id.seq <= (this.sessions.get(id.session) ?? 0)) return;
-      this.sessions.set(id.session, id.seq);
-    }
-    this.#write(write, index);
+    const isRepeated = id.session !== null && id.seq <= (this.sessions.get(id.session) ?? 0);
+    if (id.session !== null && !isRepeated) this.sessions.set(id.session, id.seq);
+    if (isRepeated || 'cas' in write) this.#ignored.set(keyOf(write), { index, isRepeated });
+    if (!isRepeated) this.#write(write, index);
   }
 
   /** Applies many writes with one message. */
@@ -51,16 +53,17 @@ export class StoreModel {
       } else if (!this.pairs.delete(key)) return;
       if (write.kind === 'delete-tree') this.#trees.add(write.prefix);
       this.changes.set(key, index);
+      this.#ignored.delete(key);
       this.#changedAt = index;
     }
   }
 
   compareList(prefix: string): void {
     if (this.#follower.avoided.has('list')) return;
-    const request = `list ${JSON.stringify(prefix)}`;
+    const read = list(prefix, 'stale');
     const { pairs, index } = this.#follower.lists(prefix);
     const keys = this.#keys(prefix);
-    this.#comparePairs(request, pairs, keys);
+    this.#comparePairs(read, pairs, keys);
     if (!this.#hasIndexes) return;
     const changes = [...this.changes].filter(([key]) => key.startsWith(prefix)).map(([, at]) => at);
     const expected = changes.length === 0 ? this.#changedAt : Math.max(...changes);
@@ -68,34 +71,54 @@ export class StoreModel {
     // the index of the whole store.
     const isInDeletedTree = [...this.#trees].some((tree) => prefix !== tree && prefix.startsWith(tree));
     const max = keys.length === 0 && isInDeletedTree ? this.#changedAt : expected;
-    const source = changes.length === 0 ? 'store' : 'prefix';
-    check(index >= expected && index <= max, 'wrong-index', { request, found: index, expected, source });
+    this.#checkIndex(read, index, expected, changes.length === 0 ? 'store' : 'prefix', max);
     const before = this.#listed.get(prefix) ?? 0;
-    check(index >= before, 'index-decreased', { request, before, after: index });
+    check(index >= before, 'index-decreased', { request: formatRequest(read), before, after: index });
     this.#listed.set(prefix, index);
   }
 
   compareKey(key: string): void {
-    const request = `get ${formatText(key)}`;
+    const read = get(key, 'stale');
     const pair = this.pairs.get(key);
     const { pairs, index } = this.#follower.gets(key);
-    this.#comparePairs(request, pairs, [key]);
-    if (!this.#hasIndexes) return;
-    const expected = pair?.modifyIndex ?? this.#changedAt;
-    check(index === expected, 'wrong-index', { request, found: index, expected, source: pair ? 'pair' : 'store' });
+    this.#comparePairs(read, pairs, [key]);
+    if (this.#hasIndexes) this.#checkIndex(read, index, pair?.modifyIndex ?? this.#changedAt, pair ? 'pair' : 'store');
   }
 
   get #hasIndexes(): boolean {
     return !this.#follower.avoided.has('flags');
   }
 
-  #comparePairs(request: string, pairs: readonly Pair[], keys: readonly string[]): void {
+  #checkIndex(read: Read, found: Index, expected: Index, source: IndexSource, max = expected): void {
+    if (found >= expected && found <= max) return;
+    const { changedAt, pairs, graves } = this.#follower.node.state.kv.machine;
+    const changes = [...graves, ...pairs.map(({ key, modifyIndex }) => ({ key, index: modifyIndex }))];
+    const stored = changes.filter(({ key }) => key.startsWith(keyOf(read))).map(({ index }) => index);
+    const isStored = changedAt === this.#changedAt && (source !== 'prefix' || Math.max(...stored) === expected);
+    throw failure('wrong-index', { request: formatRequest(read), field: 'index', found, expected, source, isStored });
+  }
+
+  /** Reports the first difference between the pairs of a reply and the model's pairs with these keys. */
+  #comparePairs(read: Read, pairs: readonly Pair[], keys: readonly string[]): void {
+    const request = formatRequest(read);
     const own = keys.flatMap((key) => this.pairs.get(key) ?? []);
-    const compared = this.#hasIndexes ? fieldsOf : ({ key, value }: Pair) => [key, value];
-    if (!findDifference(pairs.map(compared), own.map(compared), 'pairs')) return;
-    const hasSessions = this.sessions.size > 0;
-    const [found, expected] = [formatPairs(pairs, this.#hasIndexes), formatPairs(own, this.#hasIndexes)];
-    throw failure('wrong-pairs', { request, found, expected, hasSessions });
+    const about = (key: string) => {
+      const isStored =
+        this.#follower.node.state.kv.machine.pairs.some((pair) => pair.key === key) === this.pairs.has(key);
+      const history = { entry: this.changes.get(key) ?? 0, ignored: this.#ignored.get(key) ?? null };
+      return { request, key, ...history, isStored, hasSessions: this.sessions.size > 0 };
+    };
+    const [foundKeys, ownKeys] = [new Set(pairs.map(({ key }) => key)), new Set(own.map(({ key }) => key))];
+    for (const key of ownKeys) if (!foundKeys.has(key)) throw failure('key-missing', about(key));
+    for (const key of foundKeys)
+      if (!ownKeys.has(key)) throw failure('key-unexpected', { ...about(key), exists: this.pairs.has(key) });
+    const next = pairs.findIndex(({ key }, i) => i > 0 && key <= (pairs[i - 1] as Pair).key);
+    check(next < 0, 'keys-unsorted', { request, key: pairs[next - 1]?.key ?? '', next: pairs[next]?.key ?? '' });
+    const fields = this.#hasIndexes ? pairFields : (['value'] as const);
+    for (const [i, pair] of own.entries()) {
+      const field = fields.find((name) => pairs[i]?.[name] !== pair[name]);
+      if (field) throw wrongField(about(pair.key), field, pairs[i]?.[field], pair[field]);
+    }
   }
 
   #keys(prefix: string): string[] {
@@ -103,17 +126,10 @@ export class StoreModel {
   }
 }
 
-/** Returns the fields that the task defines. A solution may add others. */
-const fieldsOf = (pair: Pair): unknown[] => [pair.key, pair.value, pair.flags, pair.createIndex, pair.modifyIndex];
+/** The fields that the task defines. A solution may add others. */
+const pairFields = ['value', 'flags', 'createIndex', 'modifyIndex'] as const;
 
-/** Returns, for example, `["a"="v1" (flags 0, createIndex 1, modifyIndex 1)]`. Shows only the ends of a long list. */
-export function formatPairs(pairs: readonly Pair[], withIndexes = true): string {
-  const texts = pairs.map(
-    ({ key, value, flags, createIndex, modifyIndex }) =>
-      `${formatText(key)}=${formatText(value)}${withIndexes ? ` (flags ${flags}, createIndex ${createIndex}, modifyIndex ${modifyIndex})` : ''}`,
-  );
-  return texts.length > 20 ? `[${texts[0]}, …, ${texts.at(-1)}] (length ${texts.length})` : `[${texts.join(', ')}]`;
+export function wrongField(about: AboutKey, field: PairField, ...values: unknown[]): CheckFailed {
+  const [found, expected] = values.map((value) => (typeof value === 'string' ? quote(value) : String(value)));
+  return failure('wrong-pair-field', { ...about, field, found: found ?? '', expected: expected ?? '' });
 }
-
-const formatText = (text: string): string =>
-  text.length > 300 ? `${JSON.stringify(text.slice(0, 20))}… (${text.length})` : JSON.stringify(text);

@@ -1,21 +1,18 @@
 /** §2, §5.3: tests that the same commands in the same order give the same data on every node. */
-import { findDifference } from '@weekend/protocol';
 import type { KeyValue, RequestId, Write } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest, RandomOptions } from '../../suite.ts';
 import { anyLog } from '../any-log.ts';
 import { check } from '../check.ts';
+import { findDataDifference } from '../client-invariants.ts';
 import { noSession, put, remove, removeTree } from '../client-requests.ts';
 import { type Cluster, type KvScenario, names, runScenarios } from '../cluster.ts';
 import { runFollowerScenarios } from '../follower.ts';
+import { forWrites } from '../node.ts';
 
 export const sameStateMachine: MilestoneTest<KeyValue> = (stage, randomOptions) =>
-  runScenarios(stage, ['onRequest', 'apply'], atRandom(randomOptions)) ??
-  runFollowerScenarios(
-    stage,
-    ['onRequest', 'apply'],
-    anyLog(randomOptions, { sessions: true, trees: true, sleeps: true }),
-  );
+  runScenarios(stage, forWrites, atRandom(randomOptions)) ??
+  runFollowerScenarios(stage, forWrites, anyLog(randomOptions, { sessions: true, trees: true, sleeps: true }));
 
 /** Creates one scenario for every twenty seeds. */
 const atRandom = ({ seed, seeds }: RandomOptions): KvScenario[] =>
@@ -54,12 +51,8 @@ function agree(cluster: Cluster): void {
   const states = () => cluster.sim.nodes.map((node) => cluster.state(node));
   const caughtUp = cluster.within(500, () => new Set(states().map(({ lastApplied }) => lastApplied)).size === 1);
   check(caughtUp, 'applied-unequally', { ms: 500 });
-  const [first, ...others] = states();
-  for (const other of others) {
-    const field = findDifference(first?.kv.machine, other.kv.machine, 'state.kv.machine') ?? '';
-    const values = { first: first?.me ?? '', second: other.me, applied: other.lastApplied, field };
-    check(field === '', 'data-differs', values);
-  }
+  const difference = findDataDifference(states());
+  if (difference) throw difference;
 }
 
 const keys = ['a', 'a/b', 'a/c', 'b', '10', '9'];

@@ -3,9 +3,9 @@ import type { KeyValue } from '@weekend/raft';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { type FollowerScenario, runFollowerScenarios } from '../follower.ts';
+import { forWrites } from '../node.ts';
 
-export const transactions: MilestoneTest<KeyValue> = (stage) =>
-  runFollowerScenarios(stage, ['onRequest', 'apply'], [twoWrites]);
+export const transactions: MilestoneTest<KeyValue> = (stage) => runFollowerScenarios(stage, forWrites, [twoWrites]);
 
 /** The writes of a transaction have the same index and the same id, but they are not copies. */
 const twoWrites: FollowerScenario = (n1) => {

@@ -2,16 +2,14 @@
 import type { Role } from '@weekend/raft';
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
+import { quote } from '../client-requests.ts';
 
 export const clients = {
-  'no-reply': ({ node, request, ms }: Asked & { ms: number }) => ({
-    found: `A client sent \`${request}\` to ${node}. ${node} did not reply to its last attempt${ms === 0 ? '' : ` within ${ms} ms`}.`,
-    expected: ms === 0 ? 'a reply immediately, from its own data.' : 'a reply.',
-    hint: /consistent|default/.test(request)
-      ? 'What does this read still wait for: its no-op in `apply`, a round that a majority confirms, an entry of this term, or later writes? Does it stay in your list until it gets a reply, also when the leader steps down?'
-      : 'Follow this request through your handlers. Which handler should reply: `onRequest`, `apply` or `onDeposed`? Does that handler still find the client?',
+  'no-reply': ({ node, request, ms, role }: Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other' }) => ({
+    found: `A client sent \`${request}\` to ${node}. ${role === 'deposed' ? `Then ${node} stepped down as the leader. ` : ''}${node} did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
+    ...missingReplies[whyReply(request, role)],
   }),
-  'client-without-reply': ({ client, request, ms }: { client: string; request: string; ms: number }) => ({
+  'client-without-reply': ({ client, request, ms }: Values<'client' | 'request', 'ms'>) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
     expected: 'every client gets a reply, because a majority works again.',
     hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply? Does that event happen?',
@@ -22,76 +20,102 @@ export const clients = {
     hint: 'Do you stop after the reply, and remove the request from the waiting ones?',
   }),
   'too-many-steps': ({ steps, ms }: { steps: number; ms: number }) => ({
-    found: `The cluster took ${steps} steps within ${ms} ms.`,
-    expected: 'a few messages per request. Then the nodes wait for the next message or timer.',
+    found: `The nodes handled ${steps} messages and timers within ${ms} ms, and they did not stop.`,
+    expected: 'each request causes only a few messages. Then the nodes wait.',
     hint: 'Which handler always sends another message, or sets a timer of 0 ms?',
   }),
-  'wrong-request-id': ({ node, found, expected }: { node: string; found: string; expected: string }) => ({
-    found: `${node} replied with the id ${found} to a request with the id ${expected}.`,
-    expected: 'the id of the request. The client needs it to find its request.',
+  'wrong-request-id': ({ node, found, expected }: Asked & Values<'found' | 'expected'>) => ({
+    found: `${node} received a request with the \`id\` ${expected}. Its reply has the \`id\` ${found}.`,
+    expected: 'the reply has the `id` of the request. The client needs it to find its request.',
     hint: 'Do you store `request.id` with the waiting client, and send it back unchanged?',
   }),
   'wrong-reply': ({ node, request, reply, expected }: Asked & { reply: string; expected: ExpectedReply }) => ({
-    found: `${node} replied to \`${request}\` with ${reply}.`,
-    expected: expectedReplies[expected],
+    found: `A client sent \`${request}\` to ${node}. ${node} replied with ${reply}.`,
+    expected: `${node} replies with ${expectedReplies(request)[String(reply).includes('expired') && expected === 'done' ? 'written' : expected]}`,
     hint: String(reply).includes('expired')
       ? 'When do you reply `expired`? Every node must remember the sessions, also after an election.'
-      : String(request).endsWith('(stale)') && /not-leader|unknown/.test(reply)
-        ? 'Every node answers a `stale` read from its own data. Do you check the mode before the role?'
-        : 'Read `Answer` in `client-messages.ts`. Which condition chose this reply, and does it belong to this request?',
+      : request.endsWith('(stale)')
+        ? 'Does `onRequest` check the mode of a read before the role of the node?'
+        : expected === 'read'
+          ? 'When does your leader refuse a read? A new leader must propose a no-op, so that it can answer reads soon.'
+          : 'Which condition chose this reply? Does the reply belong to the entry of this request?',
   }),
-  'wrong-value': ({ node, request, found, expected }: Asked & { found: string | null; expected: string | null }) => ({
-    found: `${node} replied to \`${request}\` with ${formatValue(found)}.`,
-    expected: `${formatValue(expected)}, the result of the writes before this request.`,
-    instead: formatValue(expected),
+  'wrong-value': (read: WrongRead) => ({
+    found: replied(read),
+    expected: `${read.node} replies with ${formatValue(read.expected)}, because it has applied no ${read.expected === null ? '' : 'other '}write to this key.`,
   }),
-  'wrong-write-index': ({ write, index, reply }: { write: string; index: number; reply: string }) => ({
-    found: `\`${write}\` is entry ${index} of the log, but the reply is ${reply}.`,
-    expected: `\`index\` is ${index}.`,
-    hint: '`apply` receives the index of the entry. Which index do you put into the reply? A write without a session is never a copy.',
+  'write-not-visible': (read: WrongRead & { write: string; writer: string; hasSession: boolean }) => ({
+    found: `A client sent \`${read.write}\` to the leader ${read.writer}. Later, ${replied(read, 'a')}`,
+    expected: `${read.node} replies with ${formatValue(read.expected)}, the result of this write.`,
+    hint: read.hasSession
+      ? 'Did your code take this write for a repetition? Only `apply` may store a `seq`, and each session has its own.'
+      : 'Do you propose the write, and execute it in `apply` before you reply? Does your read look up the right key?',
+    ...(read.hasSession && { suspect: 'apply' }),
+  }),
+  'repetition-executed': (read: WrongRead & { write: string }) => ({
+    found: `A client sent \`${read.write}\` twice. In between, another write changed the key. Later, ${replied(read, 'a')}`,
+    expected: `${read.node} replies with ${formatValue(read.expected)}, because a repeated write must change nothing.`,
+    hint: 'Both copies can be in the log. Does `apply` find the `session` and `seq` of the first copy when it gets the second?',
+    suspect: 'apply',
+  }),
+  'uncommitted-value': (read: WrongRead & { write: string }) => ({
+    found: `The write \`${read.write}\` was not committed yet. ${replied(read)}`,
+    expected: `${read.node} replies with ${formatValue(read.expected)}, because only a committed write changes the store.`,
+    hint: 'Does a handler other than `apply` change `state.kv.machine`?',
+  }),
+  'outdated-value': (read: WrongRead & { write: string; writer: string; role: keyof typeof outdatedReaders }) => ({
+    found: `The leader ${read.writer} confirmed \`${read.write}\`. Later, ${replied(read, 'a')}`,
+    ...outdatedReaders[read.role](read.node),
+  }),
+  'wrong-write-index': ({ write, index, reply }: Values<'write' | 'reply', 'index'>) => ({
+    found: `The leader appended \`${write}\` to its log as entry ${index}. It replied to the client with ${reply}.`,
+    expected: `the \`index\` of the reply is ${index}, the index of this entry.`,
+    hint: 'Which index does `apply` put into the reply? A write whose `session` is null is never a repetition.',
     hintsOf: 'answered-when-applied',
   }),
-  'replied-before-commit': ({ write, reply }: { write: string; reply: string }) => ({
-    found: `Only two of five nodes stored the entry of \`${write}\`, and n1 already replied with ${reply}.`,
-    expected: 'no reply until the entry is committed and applied. Before that, it can still be lost.',
+  'replied-before-commit': ({ write, reply }: Values<'write' | 'reply'>) => ({
+    found: `A client sent \`${write}\` to n1. Only 2 of 5 nodes stored the entry, but n1 replied with ${reply}.`,
+    expected: 'n1 replies only after the entry is committed and applied. Before that, the entry can still be lost.',
   }),
-  'writes-out-of-order': ({ writes, indexes }: { writes: number; indexes: string }) => ({
-    found: `${writes} writes arrived one after the other. The replies contain the indexes ${indexes}.`,
-    expected: 'each reply contains the index of its own entry, in this order.',
-    hint: '`propose` returns the index of the entry. How does `apply` find the client that waits for this index? Does `onRequest` reply to a write itself?',
+  'index-not-higher': ({ request, index, before }: Asked & Values<never, 'index' | 'before'>) => ({
+    found: `n1 confirmed a write with the \`index\` ${before}. The next write was \`${request}\`. n1 replied to it with the \`index\` ${index}.`,
+    expected: `the \`index\` is higher than ${before}, because each write gets its own entry in the log.`,
+    hint: 'Does `onRequest` propose every write? Does `apply` reply only to the client that waits for this `index`?',
     hintsOf: 'answered-when-applied',
   }),
   'not-refused': ({ node, role, request, reply }: Asked & { role: Role['kind']; reply: string | null }) => ({
-    found: `${node} is a ${role}. It received \`${request}\` and ${reply === null ? 'did not reply' : `replied with ${reply}`}.`,
-    expected: '`not-leader` immediately, so that the client can try another node.',
-    hint: '`propose` returns null on other nodes than the leader. What do you reply then, and which field names the leader?',
+    found: `A client sent \`${request}\` to the ${role} ${node}. ${node} ${reply === null ? 'did not reply' : `replied with ${reply}`}.`,
+    expected: `${node} replies with \`not-leader\` immediately, so that the client can try another node.`,
+    hint: '`propose` returns null if the node is not the leader. What do you reply then?',
   }),
-  'wrong-leader-named': ({ node, found, expected }: { node: string; found: string; expected: string | null }) => ({
-    found: `${node} is not the leader and named ${found} as the leader.`,
-    expected: expected === null ? 'null, because it does not know a leader.' : `${expected}, or null.`,
-    hint: '`propose` returns null on other nodes than the leader. What do you reply then, and which field names the leader?',
+  'wrong-leader-named': ({ node, found, expected }: Asked & { found: string; expected: string | null }) => ({
+    found: `${node} refused a request with \`not-leader\`. The field \`leader\` of this reply is ${found}.`,
+    expected: `\`leader\` is ${expected === null ? 'null, because there is no leader' : `null, or the real leader ${expected}`}. The client tries that node next.`,
+    hint: 'Which field of `state` do you put into `leader`? A follower has the leader in `state.role`.',
   }),
   'follower-appended': ({ node, role }: { node: string; role: Role['kind'] }) => ({
     found: `${node} is a ${role} and appended a client’s write to its log.`,
     expected: 'only a leader appends writes.',
   }),
   'different-reply-to-copy': ({ request, id, first, second }: Values<'request' | 'id' | 'first' | 'second'>) => ({
-    found: `\`${request}\` arrived twice with the same id ${id}. The first reply was ${first}, but a later reply was ${second}.`,
-    expected: 'the same reply both times, because the write is executed only once.',
+    found: `A client sent \`${request}\` and got the reply ${first}. The client also repeated this write. The reply to the repetition was ${second}.`,
+    expected: 'the repetition gets the first reply again, because the write is executed only once.',
     hint: id.includes('""')
       ? 'The name of this session is the empty string, which is false in a condition. Do you compare the session with `null`?'
-      : 'A copy has the same `seq` as the stored write. Does `apply` recognise an equal `seq`, and return the stored reply?',
+      : 'Does `apply` store the `seq` and the answer of each new write, even if it changes nothing? Does a repetition leave them unchanged, and get this answer?',
     suspect: 'apply',
   }),
-  'forgotten-session': ({ request, id, others, found, expected }: Forgotten) => ({
-    found: `Session s1 wrote, and then ${others} other sessions. After that, \`${request}\` arrived with the id ${id}, and now x=${found}.`,
-    expected: `x=${expected}. The state machine remembers the last write of s1, because the client can still repeat it.`,
+  'session-forgotten': ({ write, seq, found, expected }: Omit<WrongRead, keyof Asked> & Values<'write', 'seq'>) => ({
+    found: `Session s1 wrote with \`seq\` 1. Then 250 other sessions wrote. Then s1 sent \`${write}\` with \`seq\` ${seq}. Now x has ${formatValue(found)}.`,
+    expected: `x has ${formatValue(expected)}, because the last write of s1 is ${seq === 1 ? 'a repetition' : 'new'}.`,
     hint: 'When does your state machine remove a session, or consider it unknown?',
+    suspect: 'apply',
   }),
   'transaction-write-lost': ({ index, key }: Values<'key', 'index'>) => ({
-    found: `Entry ${index} is a transaction with \`put x=a\` and \`put y=a\`. After it, \`get ${key}\` did not return "a".`,
+    found: `Entry ${index} is a transaction with \`put x=a\` and \`put y=a\`. n1 applied it, but the key ${key} does not have the value "a".`,
     expected: 'both writes are executed. The node calls `apply` once for each write, with the same `index`.',
-    hint: 'Does `apply` skip a write because of its `index` or its `seq`? A write without a session is never a copy.',
+    hint: 'Does `apply` skip a write because of its `index` or its `seq`? A write without a session is never a repetition.',
+    suspect: 'apply',
   }),
   'expired-session': ({ client, request }: { client: string; request: string }) => ({
     found: `${client} sends one write at a time and waits for its result. But the reply to \`${request}\` was \`expired\`.`,
@@ -99,8 +123,8 @@ export const clients = {
     hint: 'When does your state machine remove a session, or consider it unknown?',
   }),
   'not-linearizable': () => ({
-    found: 'The replies in these events contradict each other. No order of the requests explains them.',
-    expected: 'replies as from a single store that executes one request after the other.',
+    found: 'The replies to the requests below contradict each other.',
+    expected: 'the cluster replies like a single store that executes each request exactly once.',
     hint: 'Which reply in the events contradicts the others? Look for an outdated read, a write that was executed twice, or a write that was confirmed but never committed.',
   }),
   'not-decided': ({ why }: { why: string }) => ({
@@ -109,29 +133,78 @@ export const clients = {
   }),
 } satisfies MistakeTexts;
 
-const formatValue = (value: string | null): string => (value === null ? 'no value' : `"${value}"`);
+const formatValue = (value: string | null): string => (value === null ? 'no value' : `the value ${quote(value)}`);
 
-const expectedReplies = {
-  unknown: '`unknown`, because this node stepped down while the write was waiting.',
-  read: '`read` with an array of pairs.',
-  written: '`written`.',
-  done: '`written` with `done` true.',
-  refused: '`written` with `done` false.',
-  'read-result': 'a reply to a read.',
-  'write-result': 'a reply to a write.',
+const replied = ({ node, request, found }: WrongRead, article = 'A'): string =>
+  `${article} client sent \`${request}\` to ${node}. ${node} replied with ${formatValue(found)}.`;
+
+/** Returns which rule requires a reply to a request. `role`: what the node was while the request waited. */
+export function whyReply(request: string, role = 'leader'): keyof typeof missingReplies {
+  if (request.endsWith('(stale)')) return 'stale';
+  if (role === 'deposed' || role === 'other' || role === 'new') return role;
+  return /^(get|list)/.test(request) ? 'read' : 'write';
+}
+
+const missingReplies = {
+  stale: {
+    expected: 'every node answers a stale read immediately, from its own data.',
+    hint: 'Does `onRequest` reply to a stale read without any other condition?',
+  },
+  deposed: {
+    expected: 'a leader that steps down replies to all waiting clients, so that they can try another node.',
+    hint: 'Does `onDeposed` reply to every item of `state.kv.writes` and `state.kv.reads`?',
+    suspect: 'onDeposed',
+  },
+  other: {
+    expected: 'a node that is not the leader replies with `not-leader`, so that the client can try another node.',
+    hint: '`propose` returns null if the node is not the leader. What do you reply then?',
+    suspect: 'onRequest',
+  },
+  new: {
+    expected: 'the leader commits an entry of its own term, and then answers the read. It has not committed one.',
+    hint: 'Does `onElected` always propose a no-op? Does a read wait for an entry of the current term?',
+    suspect: 'onElected',
+  },
+  read: {
+    expected: 'the leader answers the read, because it can reach a majority of the nodes.',
+    hint: 'Does the read stay in `state.kv.reads` until it is answered? If it waits for a round: is this round started, resent, and finished by a majority?',
+    suspect: 'onRequest',
+  },
+  write: {
+    expected: 'the leader commits the write and replies, because it can reach a majority of the nodes.',
+    hint: 'Does `onRequest` propose this write? Does `apply` still find its client in `state.kv.writes`?',
+  },
 };
 
-export type ExpectedReply = keyof typeof expectedReplies;
+const outdatedReaders = {
+  replaced: (node: string) => ({
+    expected: `${node} waits or refuses the read. ${node} is an old leader, so its data is outdated.`,
+    hint: 'Does the read wait for a no-op or a round that began after it arrived? In a round, does each node reply with its own term, and do you check `term` and `round`?',
+  }),
+  new: (node: string) => ({
+    expected: `${node} waits until it has applied this write. ${node} is a new leader, so it does not know yet which entries are committed.`,
+    hint: 'Does every read that is not stale wait until the leader has applied an entry of its own term?',
+  }),
+  other: (node: string) => ({
+    expected: `${node} replies with \`not-leader\`. ${node} is not the leader, so its data can be outdated.`,
+    hint: 'Does `onRequest` check the role for every read that is not stale, before it uses a lease?',
+  }),
+};
 
-interface Asked {
-  node: string;
-  request: string;
-}
+const expectedReplies = (request: string) => ({
+  unknown: '`unknown`, because it stepped down while the write was waiting.',
+  read: `\`read\` and the pairs, because ${request.endsWith('(stale)') ? 'every node answers a stale read' : 'it is the leader and can reach a majority'}.`,
+  written: '`written`, because it is the leader and can commit the write.',
+  done: `\`written\` and \`done: true\`, because ${request.includes('(cas') ? 'the `cas` matches when the entry is applied' : 'a write without `cas` always succeeds'}.`,
+  refused:
+    '`written` and `done: false`, because the `cas` differs from the key’s `modifyIndex` when the entry is applied.',
+  'read-result': '`read`, because the request is a read.',
+  'write-result': '`written`, because the request is a write.',
+});
 
-interface Forgotten {
-  request: string;
-  id: string;
-  others: number;
-  found: string | null;
-  expected: string;
-}
+export type ExpectedReply = keyof ReturnType<typeof expectedReplies>;
+
+type Asked = Values<'node' | 'request'>;
+
+/** Null: the key has no value. */
+export type WrongRead = Asked & { found: string | null; expected: string | null };

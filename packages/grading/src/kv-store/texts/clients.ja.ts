@@ -1,15 +1,13 @@
 /** Mistakes in replies to clients, in Japanese. */
 import { roles } from '../../raft/texts/ja.ts';
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import type { ExpectedReply, clients as en } from './clients.en.ts';
+import { quote } from '../client-requests.ts';
+import { type ExpectedReply, type clients as en, type WrongRead, whyReply } from './clients.en.ts';
 
 export const clients: MistakesTranslation<typeof en> = {
-  'no-reply': ({ node, request, ms }) => ({
-    found: `${node} は、出来事にある最後の \`${request}\` に${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
-    expected: ms === 0 ? '自分のデータからすぐに返信します。' : '返信します。',
-    hint: /consistent|default/.test(request)
-      ? 'この読み取りは何を待っていますか。`apply` に届く no-op、過半数が確認するラウンド、このタームのエントリのどれですか。リーダーでなくなる場合も含めて、返信するまでリストに残っていますか。後から届いた書き込みを待っていませんか。'
-      : 'この依頼をハンドラーの中で追ってください。返信するはずなのは `onRequest`、`apply`、`onDeposed` のどれですか。そのハンドラーはクライアントを見つけられますか。',
+  'no-reply': ({ node, request, ms, role }) => ({
+    found: `クライアントが ${node} に \`${request}\` を送りました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
+    ...missingReplies[whyReply(request, role)],
   }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
@@ -22,7 +20,7 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '返信した後で処理を終え、待っている依頼から取り除いていますか。',
   }),
   'too-many-steps': ({ steps, ms }) => ({
-    found: `クラスターは ${ms} ms の間に ${steps} ステップ動きました。`,
+    found: `ノードは ${ms} ms の間に ${steps} 個のメッセージとタイマーを処理し、止まりませんでした。`,
     expected: '1 つの依頼に必要なメッセージは数通です。その後は、次のメッセージかタイマーを待ちます。',
     hint: '毎回メッセージを送る、または 0 ms のタイマーを設定するハンドラーはどれですか。',
   }),
@@ -32,57 +30,79 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '待っているクライアントと一緒に `request.id` を保存し、そのまま返していますか。',
   }),
   'wrong-reply': ({ node, request, reply, expected }) => ({
-    found: `${node} は \`${request}\` に ${reply} を返信しました。`,
-    expected: expectedReplies[expected],
+    found: `クライアントが ${node} に \`${request}\` を送りました。${node} は ${reply} を返信しました。`,
+    expected: expectedReplies(request)[String(reply).includes('expired') && expected === 'done' ? 'written' : expected],
     hint: String(reply).includes('expired')
       ? '`expired` を返すのはどんなときですか。選挙の後も、すべてのノードがセッションを覚えている必要があります。'
-      : String(request).endsWith('(stale)') && /not-leader|unknown/.test(reply)
-        ? '`stale` の読み取りには、どのノードも自分のデータで答えます。役割より先にモードを確認していますか。'
-        : '`client-messages.ts` の `Answer` を読んでください。どの条件でこの返信になりましたか。この依頼への返信ですか。',
+      : request.endsWith('(stale)')
+        ? '`onRequest` は、ノードの役割より先に読み取りのモードを確認していますか。'
+        : expected === 'read'
+          ? 'リーダーが読み取りを断るのはどんなときですか。新しいリーダーは、すぐに答えられるように no-op を提案します。'
+          : 'どの条件でこの返信になりましたか。この依頼のエントリに対する返信ですか。',
   }),
-  'wrong-value': ({ node, request, found, expected }) => ({
-    found: `${node} は \`${request}\` に${found === null ? '「値なし」' : ` "${found}" `}を返信しました。`,
-    expected: `依頼が届いた時点では、${expected === null ? '値がないのが最新です' : `"${expected}" が最新の値です`}。`,
-    instead: expected === null ? '値なし' : `"${expected}"`,
+  'wrong-value': (read) => ({
+    found: replied(read),
+    expected: `${read.node} はこのキーへの${read.expected === null ? '' : 'ほかの'}書き込みを適用していないので、${formatValue(read.expected)}を返信します。`,
+  }),
+  'write-not-visible': (read) => ({
+    found: `クライアントがリーダー ${read.writer} に \`${read.write}\` を送りました。その後、${replied(read)}`,
+    expected: `${read.node} は、この書き込みの結果である${formatValue(read.expected)}を返信します。`,
+    hint: read.hasSession
+      ? 'この書き込みを再送と判断していませんか。`seq` を保存するのは `apply` だけで、セッションごとに別々です。'
+      : '書き込みを提案し、返信する前に `apply` で実行していますか。読み取りは正しいキーを探していますか。',
+  }),
+  'repetition-executed': (read) => ({
+    found: `クライアントが \`${read.write}\` を 2 回送りました。その間に、別の書き込みがキーを変更しました。その後、${replied(read)}`,
+    expected: `再送された書き込みは何も変えないので、${read.node} は${formatValue(read.expected)}を返信します。`,
+    hint: 'ログには両方のコピーが入ることがあります。`apply` は 2 つ目のとき、1 つ目の `session` と `seq` を見つけられますか。',
+  }),
+  'uncommitted-value': (read) => ({
+    found: `書き込み \`${read.write}\` はまだコミットされていませんでした。${replied(read)}`,
+    expected: `ストアを変えるのはコミットされた書き込みだけなので、${read.node} は${formatValue(read.expected)}を返信します。`,
+    hint: '`apply` 以外のハンドラーが `state.kv.machine` を変更していませんか。',
+  }),
+  'outdated-value': (read) => ({
+    found: `リーダー ${read.writer} が \`${read.write}\` の成功を返しました。その後、${replied(read)}`,
+    ...outdatedReaders[read.role](read.node),
   }),
   'wrong-write-index': ({ write, index, reply }) => ({
-    found: `\`${write}\` はログのエントリ ${index} ですが、返信は ${reply} でした。`,
-    expected: `\`index\` は ${index} です。`,
-    hint: '`apply` はエントリのインデックスを受け取ります。返信にはどのインデックスを入れていますか。セッションのない書き込みを、再送として扱ってはいけません。',
+    found: `リーダーは \`${write}\` をエントリ ${index} としてログに追加しました。クライアントへの返信は ${reply} でした。`,
+    expected: `返信の \`index\` は、このエントリのインデックス ${index} です。`,
+    hint: '`apply` は返信にどのインデックスを入れていますか。`session` が null の書き込みは再送ではありません。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` のエントリを保存したのは 5 台のうち 2 台だけですが、n1 はもう ${reply} を返信しました。`,
     expected: 'エントリがコミットされて適用されるまで返信しません。それまでは失われることがあります。',
   }),
-  'writes-out-of-order': ({ writes, indexes }) => ({
-    found: `書き込みが ${writes} 回続けて届きました。返信のインデックスは ${indexes} です。`,
-    expected: 'それぞれの返信に、自分のエントリのインデックスがこの順に入ります。',
-    hint: '`propose` はエントリのインデックスを返します。`apply` は、そのインデックスを待つクライアントをどうやって見つけますか。`onRequest` が書き込みに直接返信していませんか。',
+  'index-not-higher': ({ request, index, before }) => ({
+    found: `n1 はある書き込みに \`index\` ${before} で成功を返しました。次の書き込みは \`${request}\` でした。n1 はそれに \`index\` ${index} で返信しました。`,
+    expected: `書き込みごとにログのエントリができるので、\`index\` は ${before} より大きくなります。`,
+    hint: '`onRequest` はすべての書き込みを提案していますか。`apply` は、この `index` を待つクライアントだけに返信していますか。',
   }),
   'not-refused': ({ node, role, request, reply }) => ({
     found: `${roles[role]}の ${node} は \`${request}\` を受け取り${reply === null ? 'ましたが、返信しませんでした' : `、${reply} を返信しました`}。`,
     expected: 'クライアントが別のノードに尋ねられるように、すぐに `not-leader` を返信します。',
-    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。リーダーの名前はどのフィールドにありますか。',
+    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。',
   }),
   'wrong-leader-named': ({ node, found, expected }) => ({
-    found: `リーダーではない ${node} が、リーダーは ${found} だとクライアントに伝えました。`,
-    expected: expected === null ? 'リーダーを知らないので null です。' : `${expected} か null です。`,
-    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。リーダーの名前はどのフィールドにありますか。',
+    found: `${node} は依頼を \`not-leader\` で断りました。この返信の \`leader\` は ${found} です。`,
+    expected: `\`leader\` は${expected === null ? '、リーダーがいないので null' : ` null か、本当のリーダー ${expected}`} です。クライアントは次にそのノードを試します。`,
+    hint: '`leader` には `state` のどのフィールドを入れていますか。フォロワーでは、リーダーは `state.role` にあります。',
   }),
   'follower-appended': ({ node, role }) => ({
     found: `${roles[role]}の ${node} が、クライアントの書き込みをログに追加しました。`,
     expected: '書き込みを追加するのはリーダーだけです。',
   }),
   'different-reply-to-copy': ({ request, id, first, second }) => ({
-    found: `\`${request}\` が ID ${id} で 2 回届きました。最初の返信は ${first} でしたが、後の返信は ${second} でした。`,
+    found: `クライアントは \`${request}\` を送り、${first} を受け取りました。クライアントはこの書き込みを再送もしました。再送への返信は ${second} でした。`,
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
     hint: id.includes('""')
       ? 'このセッションの名前は空文字列で、条件式では偽になります。セッションを `null` と比べていますか。'
-      : 'コピーの `seq` は、保存された書き込みと同じです。`apply` は等しい `seq` を見分けて、保存した返信を返していますか。',
+      : '`apply` は、何も変えない場合も含めて、新しい書き込みの `seq` と返信を保存していますか。再送のときは、それを変えずに同じ返信を返していますか。',
   }),
-  'forgotten-session': ({ request, id, others, found, expected }) => ({
-    found: `セッション s1 が書き込み、その後、ほかの ${others} 個のセッションが書き込みました。それから \`${request}\` が ID ${id} で届き、x=${found} になりました。`,
-    expected: `x=${expected} です。クライアントは最後の書き込みをまだ送り直すことがあるので、状態機械は s1 の最後の書き込みを覚えています。`,
+  'session-forgotten': ({ write, seq, found, expected }) => ({
+    found: `セッション s1 が \`seq\` 1 で書き込みました。次に、ほかの 250 個のセッションが書き込みました。その後 s1 が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,
+    expected: `s1 の最後の書き込みは${seq === 1 ? '再送' : '新しい書き込み'}なので、x は${formatValue(expected)}です。`,
     hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'transaction-write-lost': ({ index, key }) => ({
@@ -96,8 +116,8 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'not-linearizable': () => ({
-    found: 'これらの出来事にある返信は、互いに矛盾しています。依頼をどの順に並べても説明できません。',
-    expected: '依頼を 1 つずつ順に実行する、1 つのストアと同じ返信になります。',
+    found: '以下の依頼への返信は、互いに矛盾しています。',
+    expected: '各依頼をちょうど 1 回実行する、1 つのストアと同じ返信になります。',
     hint: '出来事のうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
   }),
   'not-decided': ({ why: _ }) => ({
@@ -106,12 +126,60 @@ export const clients: MistakesTranslation<typeof en> = {
   }),
 };
 
-const expectedReplies: Record<ExpectedReply, string> = {
-  unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
-  read: 'ペアの配列が入った `read` を返信します。',
-  written: '`written` を返信します。',
-  done: '`done` が true の `written` を返信します。',
-  refused: '`done` が false の `written` を返信します。',
-  'read-result': '読み取りへの返信をします。',
-  'write-result': '書き込みへの返信をします。',
+const formatValue = (value: string | null): string => (value === null ? '「値なし」' : `値 ${quote(value)} `);
+
+const replied = ({ node, request, found }: WrongRead): string =>
+  `クライアントが ${node} に \`${request}\` を送りました。${node} は${formatValue(found)}を返信しました。`;
+
+const missingReplies = {
+  stale: {
+    expected: 'stale の読み取りには、どのノードも自分のデータですぐに答えます。',
+    hint: '`onRequest` は、ほかの条件なしで stale の読み取りに返信していますか。',
+  },
+  deposed: {
+    expected: 'リーダーでなくなったノードは、別のノードを試せるように、待っているすべてのクライアントに返信します。',
+    hint: '`onDeposed` は `state.kv.writes` と `state.kv.reads` のすべての要素に返信していますか。',
+  },
+  other: {
+    expected: 'リーダーでないノードは、クライアントが別のノードを試せるように `not-leader` を返信します。',
+    hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。',
+  },
+  new: {
+    expected:
+      'リーダーは自分のタームのエントリをコミットしてから、読み取りに答えます。まだ 1 つもコミットしていません。',
+    hint: '`onElected` は必ず no-op を提案していますか。読み取りは現在のタームのエントリを待っていますか。',
+  },
+  read: {
+    expected: 'リーダーは過半数のノードと通信できるので、読み取りに答えます。',
+    hint: '読み取りは、答えるまで `state.kv.reads` に残っていますか。ラウンドを待つ場合、そのラウンドは開始され、再送され、過半数で完了しますか。',
+  },
+  write: {
+    expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',
+    hint: '`onRequest` はこの書き込みを提案していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
+  },
 };
+
+const outdatedReaders = {
+  replaced: (node: string) => ({
+    expected: `${node} は待つか、読み取りを断ります。${node} は古いリーダーなので、データが古くなっています。`,
+    hint: '読み取りは、届いた後に始まった no-op やラウンドを待っていますか。ラウンドでは、各ノードが自分のタームで返信し、`term` と `round` を確認していますか。',
+  }),
+  new: (node: string) => ({
+    expected: `${node} はこの書き込みを適用するまで待ちます。${node} は新しいリーダーなので、どのエントリがコミット済みかをまだ知りません。`,
+    hint: 'stale 以外の読み取りはすべて、リーダーが自分のタームのエントリを適用するまで待っていますか。',
+  }),
+  other: (node: string) => ({
+    expected: `${node} は \`not-leader\` を返信します。${node} はリーダーではないので、データが古いことがあります。`,
+    hint: '`onRequest` は、stale 以外のすべての読み取りで、リースを使う前に役割を確認していますか。',
+  }),
+};
+
+const expectedReplies = (request: string): Record<ExpectedReply, string> => ({
+  unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
+  read: `${request.endsWith('(stale)') ? 'stale の読み取りにはどのノードも答える' : 'リーダーで、過半数と通信できる'}ので、\`read\` とペアを返信します。`,
+  written: 'リーダーで、書き込みをコミットできるので、`written` を返信します。',
+  done: `${request.includes('(cas') ? '適用の時点で `cas` が一致する' : '`cas` のない書き込みは必ず成功する'}ので、\`done: true\` の \`written\` を返信します。`,
+  refused: '適用の時点で `cas` がキーの `modifyIndex` と違うので、`done: false` の `written` を返信します。',
+  'read-result': '依頼は読み取りなので、`read` を返信します。',
+  'write-result': '依頼は書き込みなので、`written` を返信します。',
+});

@@ -4,6 +4,7 @@
  */
 import type { StageTexts } from '../../texts/texts.ts';
 import { clients } from './clients.en.ts';
+import { events } from './events.ts';
 import { leaders } from './leaders.en.ts';
 import { store } from './store.en.ts';
 
@@ -147,4 +148,5 @@ export const en = {
     },
   },
   mistakes: { ...store, ...clients, ...leaders },
+  events,
 } satisfies StageTexts;

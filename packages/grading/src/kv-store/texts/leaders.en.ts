@@ -9,23 +9,15 @@ export const leaders = {
     expected:
       'a leader. This test uses the reference solution for the election, so your code must have changed `role`, `currentTerm` or `log`.',
   }),
-  'unsure-write-refused': ({ node, write }: { node: string; write: string }) => ({
-    found: `${node} appended \`${write}\`, lost its role and replied \`not-leader\`. Then n2 committed the same entry.`,
-    expected: '`unknown`. `not-leader` promises that the write was not executed.',
+  'unsure-write-refused': ({ node, write }: Values<'node' | 'write' | 'reply'>) => ({
+    found: `${node} appended \`${write}\` to its log. Then ${node} stepped down and replied with \`not-leader\`. Later, the new leader n2 committed this write.`,
+    expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that the write is never executed.`,
+    hint: 'Which answer does `onDeposed` send for the items of `state.kv.writes`?',
   }),
-  'lost-write-confirmed': ({
-    node,
-    write,
-    client,
-    reply,
-  }: {
-    node: string;
-    write: string;
-    client: string;
-    reply: string;
-  }) => ({
-    found: `${node} appended \`${write}\` of ${client} without a majority, and a newer leader replaced the entry. But ${node} replied with ${reply}.`,
-    expected: '`unknown`, because the old leader cannot know whether the write was executed.',
+  'lost-write-confirmed': ({ node, write, reply }: Values<'node' | 'write' | 'reply'>) => ({
+    found: `The leader ${node} appended \`${write}\`, but never committed it. Then ${node} stepped down. It replied to the client with ${reply}.`,
+    expected: `${node} replies with \`unknown\`, because the next leader can replace this entry.`,
+    hint: 'What does `onDeposed` reply to the waiting writes? Does it empty `state.kv.writes`?',
   }),
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
@@ -42,20 +34,15 @@ export const leaders = {
     client,
     found,
     expected,
-  }: {
-    node: string;
-    client: string;
-    found: string | null;
-    expected: string;
-  }) => ({
-    found: `${client} read x after \`${expected}\` was confirmed, and ${node} replied with ${found ?? 'no value'}.`,
-    expected: `${expected}, or a later value.`,
+  }: Values<'node' | 'client' | 'expected'> & { found: string | null }) => ({
+    found: `A leader confirmed \`put x=${expected}\`. Later, ${client} read x from ${node}. ${node} replied with ${found === null ? 'no value' : `the older value "${found}"`}.`,
+    expected: `the reply contains "${expected}" or a newer value, because the read is not a stale read.`,
     rule: 'Raft §8: read-only operations',
     hint: 'Another leader may have been elected. What proves that this node was still the leader when the read arrived?',
   }),
-  'wrong-known-leader': ({ node, found }: { node: string; found: boolean }) => ({
-    found: `${node} answered a read with \`knownLeader\` ${found}.`,
-    expected: `${!found}, because ${node} ${found ? 'does not know' : 'knows'} the leader of its term.`,
+  'wrong-known-leader': ({ node, found }: Values<'node' | 'field'> & { found: boolean }) => ({
+    found: `${node} ${found ? 'does not know' : 'knows'} the leader of its current term. It answered a read with \`knownLeader: ${found}\`.`,
+    expected: `\`knownLeader\` is ${!found}. Only a candidate, or a follower with \`leader: null\`, does not know the leader.`,
     hint: 'Which part of `state.role` shows the leader of the current term? Check all three roles.',
   }),
   'wrong-last-contact': ({
@@ -63,39 +50,30 @@ export const leaders = {
     found,
     least,
     most,
-  }: {
-    node: string;
-    found: number | null;
-    least: number | null;
-    most: number;
-  }) => ({
-    found: `${node} answered a read with \`lastContact\` ${found}.`,
-    expected:
-      least === null
-        ? `null, because ${node} has received no message from a leader since it started.`
-        : `${least === most ? least : `${least} to ${most}`}, the milliseconds since the last message from the leader. The leader itself reports 0.`,
-    hint: 'Compare `lastContact` in your reply with `world.now`. What does a leader report? What does a node report that has never heard from a leader?',
+  }: Values<'node' | 'field', 'most'> & Record<'found' | 'least', number | null>) => ({
+    found: `${node} ${least === null ? 'has received no message from a leader since it started' : most === 0 ? 'is the leader' : `received the last message from a leader ${least} to ${most} ms ago`}. It answered a read with \`lastContact: ${found}\`.`,
+    expected: `\`lastContact\` is ${least === null ? 'null, because there was no contact' : most === 0 ? '0, because the leader has the newest data' : 'the number of milliseconds since this message'}.`,
+    hint: 'How do you calculate `lastContact` on a leader, on other nodes, and when `state.lastContact` is null?',
   }),
   'later-reads-delay-earlier': ({ reads }: { reads: number }) => ({
-    found: `${reads} consistent reads arrived at n1, the leader, one after the other. The first one is still not answered.`,
-    expected: 'later reads do not delay earlier ones.',
+    found: `The leader n1 received ${reads} consistent reads, one after the other. n1 has still not answered the first read.`,
+    expected: 'n1 answers the first read while the others arrive. Later reads must not delay it.',
     hint: 'Does a new read start a new round, restart the timer, or get its reply before the earlier reads?',
   }),
   'question-for-each-read': ({ reads, questions }: { reads: number; questions: number }) => ({
-    found: `${reads} consistent reads arrived at the same time, and n1 sent ${questions} ConfirmLeader messages.`,
-    expected: 'one round of requests for all waiting reads.',
+    found: `The leader n1 received ${reads} consistent reads at the same time. n1 sent ${questions} \`ConfirmLeader\` messages.`,
+    expected: 'n1 sends only a few messages, because one round confirms all waiting reads.',
     hint: 'The timer `confirm` can start one round for many reads. Where do you send ConfirmLeader?',
   }),
   'read-without-majority': ({ request, reached, size }: { request: string; reached: number; size: number }) => ({
-    found: `n1, the leader, could reach only ${reached} of ${size} nodes, including itself. It still answered \`${request}\`.`,
-    expected:
-      'the read waits until more than half of the nodes confirm the leader. Earlier confirmations no longer count.',
-    hint: 'Which nodes did you count for this read, and when did they reply? Each counts once, and exactly half is not a majority.',
+    found: `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
+    expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
+    hint: 'Does this read wait for a new no-op or a new round? In a round, each node counts once, and more than half are needed.',
   }),
-  'lease-too-long': ({ ms, most }: { ms: number; most: number }) => ({
-    found: `n1 answered a default read with the old value, although a newer leader had overwritten it. No majority had confirmed a round that n1 began in the last ${ms} ms.`,
-    expected: `n1 waits for a new round, because a lease ends ${most} ms after its round began.`,
-    hint: 'A lease starts when the round is first sent, and needs a majority. Where do you set its end, and where do you check it? Without a lease, does a read wait for the next round?',
+  'lease-too-long': ({ ms, most }: Values<never, 'ms' | 'most'>) => ({
+    found: `The old leader n1 was disconnected, and a new leader wrote x=new. n1 still answered \`get x (default)\` with its outdated data.`,
+    expected: `n1 waits for a new round, because it has no lease. A lease lasts ${most} ms from the start of a confirmed round, and no such round started in the last ${ms} ms.`,
+    hint: 'Where do you set the end of the lease, and where do you check it? Count from the first `ConfirmLeader` of a confirmed round, not from the replies.',
     hintsOf: 'default-reads',
   }),
   'answered-without-majority': ({ replies }: { replies: number }) => ({

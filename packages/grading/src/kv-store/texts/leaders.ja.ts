@@ -11,10 +11,12 @@ export const leaders: MistakesTranslation<typeof en> = {
   'unsure-write-refused': ({ node, write }) => ({
     found: `${node} は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。その後、n2 が同じエントリをコミットしました。`,
     expected: '`unknown` を返信します。`not-leader` は、書き込みが実行されなかったことを約束します。',
+    hint: '`onDeposed` は `state.kv.writes` の要素に何を返信していますか。',
   }),
-  'lost-write-confirmed': ({ node, write, client, reply }) => ({
-    found: `${node} は過半数のないまま ${client} の \`${write}\` を追加し、そのエントリは新しいリーダーに置き換えられました。しかし ${node} は ${reply} を返信しました。`,
-    expected: '実行されたかどうか元のリーダーにはわからないので、`unknown` を返信します。',
+  'lost-write-confirmed': ({ node, write, reply }) => ({
+    found: `リーダー ${node} は \`${write}\` を追加しましたが、コミットしていません。その後 ${node} はリーダーでなくなりました。クライアントへの返信は ${reply} でした。`,
+    expected: '次のリーダーがこのエントリを置き換えることがあるので、`unknown` を返信します。',
+    hint: '`onDeposed` は待っている書き込みに何を返信しますか。`state.kv.writes` を空にしていますか。',
   }),
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
@@ -33,17 +35,14 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: '別のリーダーが選ばれていたかもしれません。読み取りが届いたとき、このノードがまだリーダーだったことは、何からわかりますか。',
   }),
   'wrong-known-leader': ({ node, found }) => ({
-    found: `${node} は読み取りに、\`knownLeader\` ${found} で答えました。`,
-    expected: `現在のタームのリーダーを${found ? '知らない' : '知っている'}ので、${!found} です。`,
+    found: `${node} は現在のタームのリーダーを${found ? '知りません' : '知っています'}。読み取りには \`knownLeader: ${found}\` で答えました。`,
+    expected: `\`knownLeader\` は ${!found} です。false になるのは、候補者と、\`leader: null\` のフォロワーだけです。`,
     hint: '現在のタームのリーダーは、`state.role` のどこでわかりますか。3 つの役割すべてで確認してください。',
   }),
   'wrong-last-contact': ({ node, found, least, most }) => ({
-    found: `${node} は読み取りに、\`lastContact\` ${found} で答えました。`,
-    expected:
-      least === null
-        ? '起動してからリーダーのメッセージが届いていないので、null です。'
-        : `リーダーから最後にメッセージが届いてからの時間（${least === most ? least : `${least}〜${most}`} ms）です。`,
-    hint: '返信の `lastContact` を `world.now` と比べてください。リーダー自身は何を報告しますか。まだリーダーを知らないノードはどうですか。',
+    found: `${node} は${least === null ? '起動してからリーダーのメッセージを受け取っていません' : most === 0 ? 'リーダーです' : `、リーダーの最後のメッセージを ${least}〜${most} ms 前に受け取りました`}。読み取りには \`lastContact: ${found}\` で答えました。`,
+    expected: `\`lastContact\` は${least === null ? '、連絡がまだないので null ' : most === 0 ? '、リーダーのデータは最新なので 0 ' : '、このメッセージからのミリ秒数'}です。`,
+    hint: 'リーダー、ほかのノード、`state.lastContact` が null の場合のそれぞれで、`lastContact` をどう計算していますか。',
   }),
   'later-reads-delay-earlier': ({ reads }) => ({
     found: `リーダー n1 に consistent の読み取りが次々に ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
@@ -57,13 +56,13 @@ export const leaders: MistakesTranslation<typeof en> = {
   }),
   'read-without-majority': ({ request, reached, size }) => ({
     found: `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
-    expected: '半分より多いノードがリーダーを確認するまで待ちます。以前の確認は、もう使えません。',
-    hint: 'この読み取りで数えたノードはどれで、いつ返信しましたか。各ノードは 1 回だけ数えます。ちょうど半分は過半数ではありません。',
+    expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
+    hint: 'この読み取りは、新しい no-op かラウンドを待っていますか。ラウンドでは各ノードを 1 回だけ数え、半分より多くが必要です。',
   }),
   'lease-too-long': ({ ms, most }) => ({
-    found: `別のノードがリーダーになり、新しい値を書き込みました。n1 が直近 ${ms} ms に送った確認には過半数が答えていないのに、n1 は default の読み取りに古い値を返しました。`,
-    expected: `リーダーが確認を求めてから ${most} ms でリースが終わります。`,
-    hint: 'リースはラウンドを最初に送った時点から始まり、過半数が必要です。終了時刻をどこで設定し、どこで確認していますか。リースがないとき、読み取りは次のラウンドを待ちますか。',
+    found: `古いリーダー n1 は切り離され、新しいリーダーが x=new を書き込みました。n1 には、直近 ${ms} ms に始めて確認されたラウンドがありません。それでも n1 は \`get x (default)\` に古いデータで答えました。`,
+    expected: `リースはラウンドの開始から ${most} ms で終わるので、n1 は新しいラウンドを待ちます。`,
+    hint: 'リースの終了時刻をどこで設定し、どこで確認していますか。返信の時刻ではなく、確認されたラウンドの最初の `ConfirmLeader` から数えます。',
   }),
   'answered-without-majority': ({ replies }) => ({
     found: `5 台のうち 3 台が止まっている間に、書き込みと consistent の読み取り ${replies} 件に返信がありました。`,

@@ -1,0 +1,211 @@
+/** Chooses the events that explain a failed scenario, and puts them into sentences. `replay` shows all events. */
+import type { Address, Trace, TraceEvent } from '@weekend/protocol';
+import type { Answer, Message, Raft, Request } from '@weekend/raft';
+import { handlingNode } from '@weekend/trace-view/words';
+import { separateForms } from '../failures/format-events.ts';
+import { isLongSleep } from '../long-sleep.ts';
+import type { RuleViolation } from '../suite.ts';
+import { event } from './check.ts';
+import { formatReply, formatRequest, keyOf, quote } from './client-requests.ts';
+
+/** A sentence about the event at position `at` of the trace. A change of the network is between two positions. */
+export interface Line {
+  at: number;
+  text: string;
+  /** Whether it is enough to count this request or entry. */
+  isMinor?: boolean;
+  isWrong?: boolean;
+}
+
+/** The values of a mistake that select the events. */
+type Subject = Partial<Record<'id' | 'client' | 'request' | 'key' | 'field', string>> & Record<string, unknown>;
+
+/** Replaces the events of a failure by these lines. Their positions refer to `trace`, of which a report may keep only the end. */
+export function withLines(broken: RuleViolation, trace: Trace<Raft>, tell: (about: Subject) => Line[]): RuleViolation {
+  const lines = tell({ ...broken.mistake?.values, id: broken.mistake?.id ?? '' });
+  const position = (at: number): number => (broken.trace as Trace<Raft>).indexOf(trace[at] as TraceEvent<Raft>);
+  const handlerOf = (at: number) => position(trace.findLastIndex((each, i) => i <= at && handlingNode(each)));
+  const wrong = lines.find(({ isWrong }) => isWrong);
+  const events = lines.map(({ at, text, isWrong }) => ({
+    text,
+    ...(position(at) >= 0 && { event: isWrong ? handlerOf(at) : position(at) }),
+    ...(isWrong && { role: 'deciding' as const }),
+  }));
+  const deciding = wrong && position(wrong.at) >= 0 && { event: handlerOf(wrong.at), reply: position(wrong.at) };
+  return { ...broken, story: separateForms(broken).short, events, ...deciding };
+}
+
+/** Tells the entries that a follower applied, and its last reply. Of a long log, tells only the entries that matter. */
+export function followerLines(trace: Trace<Raft>, about: Subject): Line[] {
+  const reply = messages(trace, 'send', 'Reply').at(-1);
+  if (!about.request || !reply || about.id === 'no-reply') return [];
+  const entries = messages(trace, 'deliver', 'AppendEntries')
+    .flatMap(({ at, entries }) => entries.map(({ command }) => ({ at, command })))
+    .map(({ at, command }, i, { length }): Line => {
+      const request = command.kind === 'write' && { id: command.id, ask: command.write };
+      const text = event('kv-applies', { index: i + 1, command: request ? describeRequest(request) : 'no-op' });
+      const isNamed = length <= 6 || [about.found, about.expected, about.entry].includes(i + 1);
+      return { at, text, isMinor: !isNamed && !(request && keyOf(request.ask) === about.key && i > length - 4) };
+    });
+  const text = event('kv-answers', { request: about.request, reply: describeAnswer(reply.answer, about) });
+  return fold([...entries, ...nodeLines(trace), { at: reply.at, text, isWrong: true }], 'kv-other-entries');
+}
+
+/** Tells the faults, the changes of leader and the requests, up to the wrong reply. `notes`: the changes of the network. */
+export function clusterLines(trace: Trace<Raft>, notes: readonly Line[], about: Subject): Line[] {
+  const sent = messages(trace, 'deliver', 'Request');
+  const named = sent.find(({ from, ask }) => from === about.client && formatRequest(ask) === about.request);
+  if (!named) return [];
+  const own = sent.filter(({ from, id }) => from === named.from && id.seq === named.id.seq);
+  const replies = ownReplies(trace, named, about);
+  const end = replies.find(({ isWrong }) => isWrong)?.at ?? trace.length;
+  const others = otherRequests(trace, own, notes).filter(({ isMinor }) => !isMinor || about.id === 'no-reply');
+  const attempts = own.map((each) => ({ at: each.at, text: describeAttempt(each, each !== named) }));
+  const rounds = 'mode' in named.ask && named.ask.mode !== 'stale' ? roundLines(trace.slice(0, end), named, about) : [];
+  const all = [...notes, ...nodeLines(trace), ...attempts, ...replies, ...others, ...rounds];
+  const lines = withPauses(
+    fold(
+      all.filter(({ at }) => at <= end),
+      'kv-other-requests',
+    ),
+    trace,
+    about,
+  );
+  const size = new Set(trace.map(handlingNode).filter((node) => node)).size;
+  const cluster = size === 3 ? [] : [{ at: -1, text: size === 1 ? event('kv-one-node') : event('kv-nodes', { size }) }];
+  return lines.length > 12
+    ? [{ at: -1, text: event('kv-earlier-events') }, ...lines.slice(-11)]
+    : [...cluster, ...lines];
+}
+
+/** Returns the messages of one kind that were sent or delivered, each with its position. */
+const messages = <Kind extends Message['kind']>(trace: Trace<Raft>, step: 'send' | 'deliver', kind: Kind) =>
+  trace.flatMap((each, at) =>
+    each.kind === step && each.message.kind === kind ? [{ ...each.message, from: each.from, to: each.to, at }] : [],
+  ) as Traced<Kind>[];
+
+type Traced<Kind> = Extract<Message, { kind: Kind }> & { from: Address; to: Address; at: number };
+
+/** Sorts the lines and leaves out repeated ones. Replaces several minor lines in a row by their number. */
+function fold(lines: readonly Line[], id: 'kv-other-requests' | 'kv-other-entries'): Line[] {
+  let count = 0;
+  return lines
+    .toSorted((a, b) => a.at - b.at)
+    .flatMap((line, i, all) => {
+      count = line.isMinor ? count + 1 : 0;
+      if (line.isMinor ? all[i + 1]?.isMinor : !line.isWrong && line.text === all[i - 1]?.text) return [];
+      return count > 1 ? { at: line.at, text: event(id, { count }) } : line;
+    });
+}
+
+/** Adds the time between the lines, if the mistake is about time. */
+function withPauses(lines: Line[], trace: Trace<Raft>, { id = '' }: Subject): Line[] {
+  if (!['lease-too-long', 'wrong-last-contact', 'wrong-known-leader'].includes(id)) return lines;
+  const times = lines.map(({ at }) => trace[Math.floor(at)]?.at ?? 0);
+  return lines.flatMap((line, i) => {
+    const ms = Math.round((times[i] ?? 0) - (times[i - 1] ?? 0));
+    return ms >= 40 && i > 2 ? [{ at: -1, text: event('kv-time', { ms }) }, line] : line;
+  });
+}
+
+function nodeLines(trace: Trace<Raft>): Line[] {
+  const leads = new Map<Address, boolean>();
+  return trace.flatMap((each, at): Line | [] => {
+    if (each.kind === 'crash') return { at, text: event('kv-crashes', { node: each.node }) };
+    if (each.kind === 'skew' && isLongSleep(each)) return { at, text: event('kv-sleeps', { node: each.node }) };
+    if (!('state' in each) || !each.state) return [];
+    const { me: node, role, currentTerm: term } = each.state;
+    const wasLeader = leads.get(node);
+    leads.set(node, role.kind === 'leader');
+    if (each.kind === 'boot' && wasLeader !== undefined) return { at, text: event('kv-restarts', { node }) };
+    if (Boolean(wasLeader) === leads.get(node)) return [];
+    return { at, text: event(wasLeader ? 'kv-steps-down' : 'kv-elected', { node, term }) };
+  });
+}
+
+/** Tells the replies to the request that the mistake names, and marks the wrong or missing one. */
+function ownReplies(trace: Trace<Raft>, { from: client, to: node, id }: Traced<'Request'>, about: Subject): Line[] {
+  const replies = messages(trace, 'send', 'Reply').filter(
+    (each) => each.to === client && (each.id?.seq === id.seq || about.id === 'wrong-request-id'),
+  );
+  const isMissing = about.id === 'no-reply' || replies.length === 0;
+  const wrong = replies.find(({ answer }) => formatReply(answer) === (about.reply ?? about.second)) ?? replies.at(-1);
+  const lines = replies.map(({ from: node, answer, at }) => {
+    const text = event('kv-replies', { node, client, reply: describeAnswer(answer, about) });
+    return { at, text, isWrong: !isMissing && at === wrong?.at };
+  });
+  const text = event('kv-no-reply', { node: String(about.node ?? node), client });
+  return isMissing ? [...lines, { at: trace.length, text, isWrong: true }] : lines;
+}
+
+/**
+ * Tells each other request in one line, with its result if that follows directly. Only the last three earlier writes to the
+ * same key, and repeated reads, are important.
+ */
+function otherRequests(trace: Trace<Raft>, own: readonly Traced<'Request'>[], notes: readonly Line[]): Line[] {
+  const [sent, replies] = [messages(trace, 'deliver', 'Request'), messages(trace, 'send', 'Reply')];
+  const { at: last, ask: named } = own.at(-1) as Traced<'Request'>;
+  const others = sent.filter(({ at }) => !own.some((each) => each.at === at));
+  const writes = others.filter(({ at, ask }) => at < last && !('mode' in ask) && keyOf(ask).startsWith(keyOf(named)));
+  return others.map((request) => {
+    const { at, from, to: node, id } = request;
+    const isRepeated = sent.some((each) => each.at < at && each.from === from && each.id.seq === id.seq);
+    const text = describeAttempt(request, isRepeated);
+    const next = [...sent, ...notes].filter((each) => each.at > at).map((each) => each.at);
+    const reply = replies.find((each) => each.at > at);
+    const answer = reply?.to === from && reply.at < Math.min(...next) ? reply.answer : undefined;
+    const result =
+      answer?.kind === 'written' &&
+      event(answer.done ? 'kv-confirmed' : 'kv-refused', { text, node, index: answer.index });
+    return {
+      at,
+      text: result || text,
+      isMinor: !writes.slice(-3).includes(request) && !(isRepeated && 'mode' in request.ask),
+    };
+  });
+}
+
+/** Tells the last two rounds of confirmation that matter for a read. For a lease, that is the last confirmed round. */
+function roundLines(trace: Trace<Raft>, { to: node, at: start }: Traced<'Request'>, { id }: Subject): Line[] {
+  const isLease = id === 'lease-too-long';
+  const nameOf = ({ term, round }: { term: number; round: number }) => `${term} ${round}`;
+  const sent = messages(trace, 'send', 'ConfirmLeader').filter(({ from }) => from === node);
+  const replies = messages(trace, 'deliver', 'ConfirmLeaderReply').filter(
+    ({ to, at }) => to === node && (isLease || at > start),
+  );
+  const recent = [...sent.filter(({ at }) => at > start && !isLease), ...replies].sort((a, b) => a.at - b.at);
+  return [...new Set(recent.map(nameOf))].slice(isLease ? -1 : -2).flatMap((name) => {
+    const [first, own] = [sent.find((each) => nameOf(each) === name), replies.filter((each) => nameOf(each) === name)];
+    const [last, from] = [own.at(-1), [...new Set(own.map(({ from }) => from))].join(', ')];
+    return [
+      first ? { at: first.at, text: event('kv-starts-round', { node, term: first.term, round: first.round }) } : [],
+      last
+        ? { at: last.at, text: event('kv-round-confirmed', { node, term: last.term, round: last.round, from }) }
+        : [],
+    ].flat();
+  });
+}
+
+const describeAttempt = (request: Traced<'Request'>, isRepeated: boolean): string =>
+  event(isRepeated ? 'kv-repeats' : 'kv-sends', {
+    client: request.from,
+    node: request.to,
+    request: describeRequest(request),
+  });
+
+function describeRequest({ id: { session, seq }, ask }: Pick<Request, 'id' | 'ask'>): string {
+  const request = `\`${formatRequest(ask)}\``;
+  const text = 'flags' in ask && ask.flags !== 0 ? event('kv-with-flags', { request, flags: ask.flags }) : request;
+  return session === null ? text : event('kv-in-session', { request: text, session: quote(session), seq });
+}
+
+/** Describes only the part of a reply that the mistake is about. */
+export function describeAnswer(answer: Answer, { id, field, found }: Subject): string {
+  if (answer.kind !== 'read') return formatReply(answer);
+  if (field) return `\`${field}: ${found}\``;
+  const { 0: first, length: count } = answer.pairs;
+  if (!first) return event('kv-no-value');
+  if (!id?.startsWith('key')) return event('kv-value', { value: quote(first.value) });
+  const keys = answer.pairs.map(({ key }) => quote(key)).join(', ');
+  return count > 8 ? event('kv-many-keys', { count }) : event('kv-keys', { keys });
+}

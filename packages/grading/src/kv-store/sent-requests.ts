@@ -1,0 +1,74 @@
+/** The requests of a scenario, and the mistakes in their replies. */
+import type { Address, Millis } from '@weekend/protocol';
+import { type Answer, type Read, type RequestId, type State, termAt, type Write } from '@weekend/raft';
+import type { CheckFailed } from '../check.ts';
+import { check, failure } from './check.ts';
+import { formatId, formatReply, formatRequest, keyOf } from './client-requests.ts';
+
+/** A request of a client, with the replies so far. */
+export interface ClientRequest {
+  client: Address;
+  id: RequestId;
+  ask: Read | Write;
+  /** The node to which the request was sent most recently. */
+  node: Address;
+  /** For each time that the request arrived: its order among all events, and the role and term of the node. */
+  attempts: { order: number; isLeader: boolean; term: number }[];
+  answers: Answer[];
+}
+
+/** Returns the values with which a mistake names a request. */
+export const describe = ({ node, client, ask }: ClientRequest) => ({ node, client, request: formatRequest(ask) });
+
+/** `state`: the current state of the node that should have replied. */
+export function noReply(asked: ClientRequest, ms: Millis, state?: State): CheckFailed {
+  const { isLeader, term } = lastAttempt(asked);
+  const isNew = state && 'mode' in asked.ask && termAt(state.log, state.commitIndex) !== term;
+  const role = !isLeader ? 'other' : state && state.currentTerm !== term ? 'deposed' : isNew ? 'new' : 'leader';
+  return failure('no-reply', { ...describe(asked), ms, role });
+}
+
+/** Returns the mistake that explains a wrong value best. `all`: the requests of the scenario. */
+export function wrongValue(read: ClientRequest, found: Value, expected: Value, all: ClientRequest[]): CheckFailed {
+  const values = { ...describe(read), found: found ?? null, expected: expected ?? null };
+  const writes = all.filter(({ ask }) => !('mode' in ask) && keyOf(ask).startsWith(keyOf(read.ask)));
+  const lastWriteOf = (value: Value) =>
+    writes.findLast(({ ask }) => ('value' in ask ? ask.value : undefined) === value);
+  const [right, wrong] = [lastWriteOf(expected), lastWriteOf(found)];
+  if (!right) return failure('wrong-value', values);
+  if (wrong && lastAttempt(wrong).order > (right.attempts[0]?.order ?? 0)) {
+    const later = { ...values, write: formatRequest(wrong.ask) };
+    if (wrong.attempts.length > 1) return failure('repetition-executed', later);
+    if (wrong.answers.length === 0) return failure('uncommitted-value', later);
+  }
+  const earlier = { ...values, write: formatRequest(right.ask), writer: right.node };
+  const role = outdatedRole(read, lastAttempt(right).term);
+  if (role) return failure('outdated-value', { ...earlier, role });
+  return failure('write-not-visible', { ...earlier, hasSession: right.id.session !== null });
+}
+
+/** Returns why the node that answered a read can be missing a write of this term. A stale read needs no reason. */
+function outdatedRole(read: ClientRequest, written: number) {
+  const { isLeader, term } = lastAttempt(read);
+  if ('mode' in read.ask && read.ask.mode === 'stale') return undefined;
+  if (!isLeader) return 'other';
+  return term === written ? undefined : term < written ? 'replaced' : 'new';
+}
+
+const lastAttempt = ({ attempts }: ClientRequest) => attempts.at(-1) as ClientRequest['attempts'][number];
+
+type Value = string | undefined;
+
+/** Checks that each reply to a repeated write is the same as `first`. */
+export function checkSameReplies(asked: ClientRequest, first = asked.answers[0]): void {
+  for (const other of asked.answers) {
+    const isWritten = first?.kind === 'written' && other.kind === 'written';
+    const values = {
+      ...describe(asked),
+      id: formatId(asked.id),
+      first: formatReply(first),
+      second: formatReply(other),
+    };
+    check(isWritten && first.done === other.done && first.index === other.index, 'different-reply-to-copy', values);
+  }
+}
