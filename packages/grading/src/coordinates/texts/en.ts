@@ -18,7 +18,7 @@ const called = ({ name, amount, coordinates: [own, other] }: Call): string =>
     : `\`own\` is at position ${own.position}, and \`other\` is at ${other.position}.${otherAxes(own, other)} The test called \`${name}\` with a ${name === 'applyForce' ? 'force' : 'time'} of ${amount}.`;
 
 const measured = ({ coordinates: [own, other], estimate, time }: WrongStep): string =>
-  `Member n1 has the error ${own.error} and pings n2, which has the error ${other.error}. n2 is at position ${other.position}. The estimate is ${estimate}, and the filtered time of the ping is ${time}.`;
+  `Member n1 has the error ${own.error} and pings n2, which has the error ${other.error}. The estimate is ${estimate}, and the filtered time of the ping is ${time}.`;
 
 export const en = {
   title: 'Network coordinates',
@@ -51,8 +51,8 @@ export const en = {
       ],
     },
     height: {
-      title: 'The access link is part of every round trip',
-      rule: 'Vivaldi, height vectors: a force also changes the height',
+      title: 'A force also changes the height',
+      rule: 'Vivaldi, height vectors: the height is the delay of a member’s own link',
       hints: [
         'A member at home has a slow access link. All its round trips are longer by the same time. Which number of its coordinate should grow?',
         'A push changes both the position and the height. Compare your code for the height with the formula in the task.',
@@ -78,7 +78,7 @@ export const en = {
       ],
     },
     'latency-filter': {
-      title: 'A single slow message changes nothing',
+      title: 'The median of the last pings filters out a single slow ping',
       rule: 'Serf: the median of the last three times of each member',
       hints: [
         'The last times are 50, 50 and 2,000 ms. What is their mean, and what is their median?',
@@ -120,7 +120,7 @@ export const en = {
     }),
     'wrong-distance': (v: Call & Results & Values<'gap'> & { isNegative: boolean }) => ({
       found: `${called(v)} The heights are ${both(v, 'height').join(' and ')}. The adjustments are ${both(v, 'adjustment').join(' and ')}. Your code returned ${v.result}.`,
-      expected: `${v.expected}. This is the straight line of ${v.gap} between the positions, plus both heights${v.isNegative ? '. The adjustments are left out, because the sum with them would not be above 0' : ' and both adjustments'}.`,
+      expected: `${v.expected}. The positions are ${v.gap} apart in a straight line. Add both heights${v.isNegative ? '. Leave out the adjustments, because the sum with them would not be above 0' : ' and both adjustments to this'}.`,
       hint: v.isNegative
         ? 'What does your code return if the sum is 0 or negative?'
         : 'Print the three parts: the straight line, the heights and the adjustments. Which one differs?',
@@ -159,7 +159,7 @@ export const en = {
       hint: 'Compare your code with the formula for the height. Do you apply `minHeight` afterwards?',
     }),
     'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({
-      found: `${measured(v)} \`onRoundTrip\` moved n1 from ${v.own} to ${v.result}.`,
+      found: `${measured(v)} n2 is at ${v.coordinates[1].position}. \`onRoundTrip\` moved n1 from ${v.own} to ${v.result}.`,
       expected: `n1 moves to ${v.expected}. The weight is ${v.weight}. So the force is 0.25 × weight × (${v.time} − ${v.estimate}) = ${v.force}.`,
       hint: 'Print your estimate, weight and force, and compare them with the numbers above. Do you store the whole result of `applyForce`?',
       suspect: 'onRoundTrip',
@@ -184,7 +184,7 @@ export const en = {
     }),
     'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
       found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. \`onRoundTrip\` then calculated its move with a time of ${result}.`,
-      expected: `\`onRoundTrip\` uses ${expected}, ${times.includes(',') ? `the median of these times${times.split(',').length > 3 ? '. More than three times count here, because your earlier moves used more than three' : ''}` : `the only time of ${name}. Times of other members do not count`}.`,
+      expected: `\`onRoundTrip\` uses ${expected}, ${times.includes(',') ? `the median of these times${times.split(',').length > 3 ? '. The task lets you keep three or five times, and your earlier moves matched five' : ''}` : `the only time of ${name}. Times of other members do not count`}.`,
       hint: `Print \`state.latencies.${name}\`: does it hold exactly these times, the oldest first? How do you find the middle one?`,
       suspect: 'onRoundTrip',
     }),

@@ -46,8 +46,8 @@ export const ja: Translation<typeof en> = {
       ],
     },
     height: {
-      title: 'アクセス回線の時間は、すべての往復に含まれる',
-      rule: 'Vivaldi、高さベクトル：力は高さも変える',
+      title: '力は高さも変える',
+      rule: 'Vivaldi、高さベクトル：高さは、メンバー自身の回線の遅延',
       hints: [
         '自宅のメンバーは、アクセス回線が遅いとします。どの往復も、同じ時間だけ長くなります。座標のどの数が大きくなるべきですか。',
         '押す力は、位置と高さの両方を変えます。高さを計算するコードを、課題の式と比べてください。',
@@ -73,7 +73,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'latency-filter': {
-      title: '1 つだけ遅いメッセージでは、何も変わらない',
+      title: '最近の ping の中央値で、1 回だけ遅い ping を除く',
       rule: 'Serf：メンバーごとに、最後の 3 回の中央値を使う',
       hints: [
         '最後の時間が 50、50、2,000 ms だとします。平均はいくつで、中央値はいくつですか。',
@@ -170,7 +170,7 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-median': ({ name, times, result, expected }) => ({
       found: `メンバー ${name} への最近の ping は、順に ${times} でした。\`onRoundTrip\` は、時間を ${result} として移動を計算しました。`,
-      expected: `${name} の時間だけの中央値である ${expected} を使います。`,
+      expected: `${name} の時間だけの中央値である ${expected} を使います。${times.split(',').length > 3 ? 'これまでの移動は 5 回分の中央値と一致したので、5 回分で比べます。' : ''}`,
       hint: `\`state.latencies.${name}\` に、これらの時間だけが古い順に入っていますか。中央の値をどう求めていますか。`,
     }),
     'too-many-times': ({ name, count }) => ({

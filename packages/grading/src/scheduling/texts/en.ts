@@ -28,7 +28,7 @@ const room = ({ task, machine, needs, free, earlier }: Values.Start): string =>
 function order({ priorities, waiting }: Values.WrongStart): string {
   if (waiting.length > 0) return `There is no room for ${list(waiting)}, but that does not block other tasks. `;
   if (new Set(priorities).size > 1) return 'The highest priority goes first. ';
-  return priorities.length > 1 ? 'Equal priorities start in the order of the queue. ' : '';
+  return priorities.length > 1 ? 'The priorities are equal, so the order of the queue decides. ' : '';
 }
 
 const collisions = ({ count: total, collisions: running }: Values.WrongScore): string =>
@@ -44,7 +44,7 @@ const choice = ({ limit, candidates, scores }: Values.Choice): string =>
     ? `With \`limit\` = ${limit}, the machines to compare are ${list(candidates)}. Their scores are ${list(formatScores(scores))}, and the highest score wins.`
     : limit === 1
       ? 'With `limit` = 1, only the first machine on which the task fits counts.'
-      : `The task fits only there, so the score of ${formatScores(scores)} does not matter.`;
+      : `It is the only machine with room, so it wins even with a low score. Its score is ${formatScores(scores)}.`;
 
 const update = ({ call, machine, tasks }: Values.Update<unknown>): string =>
   call === 'finish'
@@ -188,18 +188,19 @@ export const en = {
     'wrong-machine': (v: Values.WrongMachine) => ({
       found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
       expected: v.best ? `${v.best}. ${choice(v)}` : 'undefined, because no machine has room for the task.',
-      hint: v.candidates.includes(v.chosen ?? '')
-        ? 'Do you compare all of these scores and keep the highest? A score can be 0 or negative.'
-        : 'Do you skip the machines without room, and stop after `limit` machines with room? A machine with a negative score counts too.',
+      hint:
+        v.candidates.includes(v.chosen ?? '') || v.scores.some((score) => score <= 0)
+          ? 'Do you always keep the machine with the highest score? A score can be 0 or negative.'
+          : 'Do you skip the machines without room, and stop after `limit` machines with room?',
       suspect: 'select',
     }),
     'wrong-start': (v: Values.WrongStart) => ({
-      found: `The queue holds ${clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ')}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
+      found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
       expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
       hint:
-        v.best && v.chosen
-          ? 'Does each task get its own call of `select`, with all machines and the given `limit`?'
-          : 'Do you take the highest priority first, and equal priorities in the order of the queue? Does each task get its own call of `select`, with the updated machines?',
+        v.best && !v.chosen && v.queue.length > 1
+          ? 'In which order does your loop take the tasks? Does it continue after a task that does not fit?'
+          : 'Does each task get its own call of `select`, with all machines and the given `limit`? Do you update the machine after each start?',
       suspect: 'schedule',
     }),
     'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
@@ -214,7 +215,7 @@ export const en = {
     }),
     'wrong-tasks': (v: Values.Update<Values.Ids>) => ({
       found: `At first, machine ${v.machine} ran ${named('task', v.before)}. ${update(v)} Afterwards, \`${v.machine}.tasks\` contains ${list(v.after)}.`,
-      expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? 'exactly the started tasks are added' : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
+      expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? 'each started task is added once, and no other task is added' : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
       hint:
         v.call === 'finish'
           ? 'Do you remove the task with exactly this id, and no other task? What happens if no task has this id?'

@@ -163,17 +163,18 @@ export const ja: Translation<typeof en> = {
     'wrong-machine': (v) => ({
       found: `\`select\` はマシン ${list(v.machines)} と \`limit\` = ${v.limit} を受け取りました。タスクが入るマシンは ${list(v.withRoom)} です。\`select\` は ${v.chosen} を返しました。`,
       expected: v.best ? `${v.best} を返します。${choice(v)}` : '空きのあるマシンがないので、undefined を返します。',
-      hint: v.candidates.includes(v.chosen ?? '')
-        ? 'これらのスコアをすべて比べ、最も高いものを選んでいますか。スコアは 0 や負にもなります。'
-        : '空きのないマシンを飛ばし、空きのある `limit` 台で止めていますか。スコアが負のマシンも数えます。',
+      hint:
+        v.candidates.includes(v.chosen ?? '') || v.scores.some((score) => score <= 0)
+          ? 'スコアが最も高いマシンを、いつも選んでいますか。スコアは 0 や負にもなります。'
+          : '空きのないマシンを飛ばし、空きのある `limit` 台で止めていますか。',
     }),
     'wrong-start': (v) => ({
       found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` は ${v.task} を${v.chosen ? `マシン ${v.chosen} で始めました` : '始めませんでした'}。`,
       expected: `${v.task} は${v.best ? ` ${v.best} で始まります` : '待ちます'}。${v.best && v.chosen ? choice(v) : `優先度の高い順、同じならキューの順に始め、入らないタスクは飛ばします。${room(v)}`}`,
       hint:
-        v.best && v.chosen
-          ? 'タスクごとに、すべてのマシンと渡された `limit` で `select` を呼んでいますか。'
-          : '優先度の高い順、同じ優先度ならキューの順に取っていますか。タスクごとに、更新したマシンで `select` を呼んでいますか。',
+        v.best && !v.chosen && v.queue.length > 1
+          ? 'ループはどの順番でタスクを取りますか。入らないタスクの後も続けますか。'
+          : 'タスクごとに、すべてのマシンと渡された `limit` で `select` を呼んでいますか。始めるたびにマシンを更新していますか。',
     }),
     'unexpected-id': ({ call, id }) => ({
       found: `\`${call}\` の結果にある「${id}」は、重複しているか、引数にありません。`,

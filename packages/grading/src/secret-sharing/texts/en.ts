@@ -22,7 +22,7 @@ function got({ name, args: [a, b, c] }: Call): string {
 
 const resultReasons = ({ expected, polynomial, args }: WrongResult): Record<Calculation, string> => ({
   evaluateModulo: `, the value of ${polynomial} at x = ${args[1]}, modulo the prime`,
-  recoverModulo: `. The points lie on the polynomial ${polynomial}, and its constant term is the secret`,
+  recoverModulo: `. Modulo the prime, the points lie on the polynomial ${polynomial}, and its constant term is the secret`,
   multiply: ', the product of these bytes in GF(256)',
   divide: `, because ${expected} multiplied by ${args[1]} is ${args[0]} in GF(256)`,
   evaluate: `, the value of ${polynomial} at x = ${args[1]}, calculated in GF(256)`,
@@ -201,9 +201,9 @@ export const en = {
       length,
       bytes,
     }: RandomUse & Values<never, 'length' | 'bytes'>) => ({
-      found: `The test called \`${name}\` twice for a secret of ${length} bytes, with \`threshold\` = ${threshold}. Only \`random[${position}]\` was different in the second call. ${bytes === 0 ? 'The shares stayed the same, so this random byte has no effect' : `The shares changed at ${bytes} positions, so this random byte is used for ${bytes} bytes of the secret`}.`,
+      found: `The test called \`${name}\` twice for a secret of ${length} bytes, with \`threshold\` = ${threshold}. Only \`random[${position}]\` was different in the second call. ${bytes === 0 ? 'The shares stayed the same, so this random byte has no effect' : `This one random byte changed the shares for ${bytes} bytes of the secret`}.`,
       expected:
-        'the shares change at exactly one position. Each random byte is a coefficient for exactly one byte of the secret.',
+        'the shares change for exactly one byte of the secret. Each random byte must be used once, as a coefficient.',
       hint: 'Write down which items of `random` your code reads for each byte of the secret. Is an item missing, or used twice?',
       suspect: name,
     }),

@@ -185,8 +185,8 @@ export const ja: Translation<typeof en> = {
       hint: '`Math.random` や、関数の外にあって値が変わる変数を探してください。',
     }),
     'wrong-random-use': ({ name, position, threshold, length, bytes }) => ({
-      found: `テストは、${length} バイトの秘密と \`threshold\` = ${threshold} で \`${name}\` を 2 回呼びました。2 回目は \`random[${position}]\` だけを変えました。シェアは${bytes === 0 ? '変わりませんでした' : ` ${bytes} か所で変わりました`}。`,
-      expected: 'シェアは 1 か所だけ変わります。どの乱数も、秘密のちょうど 1 バイトの係数だからです。',
+      found: `テストは、${length} バイトの秘密と \`threshold\` = ${threshold} で \`${name}\` を 2 回呼びました。2 回目は \`random[${position}]\` だけを変えました。シェアは${bytes === 0 ? '変わりませんでした' : `、秘密の ${bytes} バイト分が変わりました`}。`,
+      expected: 'シェアは、秘密の 1 バイト分だけ変わります。どの乱数も、係数として 1 回だけ使うからです。',
       hint: '秘密の各バイトが `random` のどの要素を使うかを書き出してください。抜けや重複はありませんか。',
     }),
     'random-not-uniform': ({ name, position, threshold, values }) => ({
