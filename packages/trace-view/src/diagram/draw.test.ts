@@ -55,10 +55,10 @@ const secondVote = traceOf(
 test('shows each request, the change that it causes, the reply, and the deciding event', () => {
   expect(rows(secondVote, { deciding: 3, verdict: 'expected: refused' })).toEqual([
     'n1: follower in term 4 · no vote',
-    'n2 → n1: vote request, term 5 empty log',
+    'n2 → n1: vote request, term 5 the candidate’s log is empty',
     'n1: follower in term 5 · voted for n2',
     'n1 → n2: vote granted, term 5',
-    'n3 → n1: vote request, term 5 empty log',
+    'n3 → n1: vote request, term 5 the candidate’s log is empty',
     'n1: voted for n3',
     'n1 → n3: vote granted, term 5',
     '✘ expected: refused',

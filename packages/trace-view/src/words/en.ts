@@ -58,6 +58,7 @@ export const phrases = {
   // Details of messages
   'last-entry': 'lastLogIndex {index}, lastLogTerm {term}',
   'empty-log': 'empty log',
+  'sender-has-no-log': 'the candidate’s log is empty',
   'entry-term': 'entry term {terms}',
   'entry-terms': 'entry terms [{terms}]',
   'after-entry': 'prevLogIndex {index}, prevLogTerm {term}',

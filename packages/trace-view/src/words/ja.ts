@@ -63,6 +63,7 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
 export const phrases: Record<keyof typeof en.phrases, string> = {
   'last-entry': 'lastLogIndex {index}、lastLogTerm {term}',
   'empty-log': 'ログは空',
+  'sender-has-no-log': '候補者のログは空',
   'entry-term': 'エントリのターム {terms}',
   'entry-terms': '各エントリのターム [{terms}]',
   'after-entry': 'prevLogIndex {index}、prevLogTerm {term}',

@@ -21,6 +21,7 @@ export function changedPredicates(earlier: object | undefined, later: object): P
   const hasNewRole = before.role !== after.role;
   const isExpected = (topic: string): boolean => {
     if (hasNewRole && topic.includes('Index[')) return true;
+    if (topic === 'leader' && (hasNewRole || before.leader === undefined)) return true;
     const { role, votedFor, me } = later as Partial<RaftFields>;
     if (hasNewRole && topic === 'vote') return votedFor === null || votedFor === me || role?.kind !== 'follower';
     return after[topic] === before[topic];
@@ -39,6 +40,7 @@ function* ofRaft(state: RaftFields): Generator<[string, string]> {
   const { currentTerm: term, votedFor, role, commitIndex, snapshot } = state;
   yield ['role', phrase(`is-${role.kind}`, { term })];
   yield ['vote', votedFor === null ? phrase('has-no-vote') : phrase('has-vote', { node: votedFor })];
+  if (role.leader) yield ['leader', phrase('has-value', { name: 'role.leader', value: role.leader })];
   if (snapshot) yield ['snapshot', phrase('has-snapshot', { index: snapshot.lastIndex })];
   yield ['log', ofLog(state)];
   yield ['commitIndex', phrase('has-value', { name: 'commitIndex', value: commitIndex })];
