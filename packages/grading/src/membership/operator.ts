@@ -21,11 +21,7 @@ export const withOperator = (node: Protocol<Raft>, nodes: readonly Address[]): P
     const other = world.choose(nodes);
     const isMember = [...voters, ...learners].includes(other);
     if (isMember && voters.length < 3) return;
-    node.onMessage(
-      state,
-      'operator',
-      { kind: 'ChangeMembers', change: isMember ? 'remove' : 'add', node: other, version },
-      world,
-    );
+    const change = isMember ? 'remove' : 'add';
+    node.onMessage(state, 'operator', { kind: 'ChangeMembers', change, node: other, version }, world);
   },
 });

@@ -3,14 +3,14 @@
  * crashes and elections. After each event, the members must be those that the rules allow.
  */
 import type { Address } from '@weekend/protocol';
-import { type Members, membersAt, type State, termAt } from '@weekend/raft';
+import { type Index, type Members, membersAt, type State, termAt } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
-import { checkChange } from './check-change.ts';
 import {
   acknowledge,
+  append,
   change,
   commitAll,
   latest,
@@ -40,69 +40,48 @@ export const randomChanges = ({ seed, seeds }: RandomOptions, focus: Focus): Ran
       const log = logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) });
       const node = lead(start(log, 'n1', (seed + i) % 2 === 0 ? 2 : 0));
       if (random.happens(0.7)) commitAll(node);
-      const history = new History(node, focus);
-      for (const event of part) history.continue(new Random(seed + i, `event ${event}`));
+      // A crash resets `commitIndex`, but the entries stay committed.
+      let committed = 0;
+      for (const event of part) {
+        committed = Math.max(committed, node.state.commitIndex);
+        happens(node, new Random(seed + i, `event ${event}`), focus, committed);
+      }
     },
   }));
 
-class History {
-  readonly #node: Node;
-  readonly #focus: Focus;
-  /** The highest index that was committed. A crash does not change it. */
-  #committed = 0;
-
-  constructor(node: Node, focus: Focus) {
-    this.#node = node;
-    this.#focus = focus;
-  }
-
-  continue(random: Random): void {
-    const node = this.#node;
-    this.#committed = Math.max(this.#committed, node.state.commitIndex);
-    const { learners } = latest(node);
-    const dice = random.below(100);
-    if (dice < 40) this.#request(random);
-    else if (dice < 60) commitAll(node);
-    else if (dice < 70) write(node);
-    else if (dice < 75) acknowledge(node, node.state.peers.slice(0, 1), random.between(2, node.state.log.length));
-    else if (dice < 80) this.#loseLeadership(random);
-    else if (dice < 83) this.#restart();
-    else if (this.#focus === 'learners' && learners.length > 0) catchUp(node, random.pick(learners));
-    else commitAll(node);
-  }
-
-  #request(random: Random): void {
-    const { state } = this.#node;
-    const { voters, version } = latest(this.#node);
-    const what = random.pick(['add', 'remove'] as const);
-    const member = random.pick(names);
-    const read = random.happens(0.8) ? version : random.between(0, version);
-    // n1 leads in all these runs, so it is only asked to remove itself if it must refuse.
-    if (what === 'remove' && member === 'n1' && voters.length > 1) return;
-    if (findObstacle(state) === 'own-term-missing' && this.#focus === 'requests') return;
-    requestChange(this.#node, { change: what, member }, read);
-  }
-
-  /** Another voter leads for a moment and overwrites all entries that are not committed. Then n1 leads again. */
-  #loseLeadership(random: Random): void {
-    const node = this.#node;
-    const { log, currentTerm } = node.state;
-    const prev = this.#committed;
-    const others = membersAt(node.state, prev).members.voters.filter((voter) => voter !== node.me);
-    if (others.length === 0) return;
-    const term = currentTerm + 1;
-    node.hears(random.pick(others), {
-      kind: 'AppendEntries',
-      ...{ term, leaderId: others[0] as Address, prevLogIndex: prev, prevLogTerm: termAt(log, prev) ?? 0 },
-      ...{ entries: logOf([term]), leaderCommit: prev },
-    });
+function happens(node: Node, random: Random, focus: Focus, committed: Index): void {
+  const { learners } = latest(node);
+  const dice = random.below(100);
+  if (dice < 40) randomRequest(node, random, focus);
+  else if (dice < 60) commitAll(node);
+  else if (dice < 70) write(node);
+  else if (dice < 75) acknowledge(node, node.state.peers.slice(0, 1), random.between(2, node.state.log.length));
+  else if (dice < 80) loseLeadership(node, random, committed);
+  else if (dice < 83) {
+    node.crashes();
     lead(node);
-  }
+  } else if (focus === 'learners' && learners.length > 0) catchUp(node, random.pick(learners));
+  else commitAll(node);
+}
 
-  #restart(): void {
-    this.#node.crashes();
-    lead(this.#node);
-  }
+function randomRequest(node: Node, random: Random, focus: Focus): void {
+  const { voters, version } = latest(node);
+  const what = random.pick(['add', 'remove'] as const);
+  const member = random.pick(names);
+  const read = random.happens(0.8) ? version : random.between(0, version);
+  // n1 leads in all these runs, so it is only asked to remove itself if it must refuse.
+  if (what === 'remove' && member === 'n1' && voters.length > 1) return;
+  if (findObstacle(node.state) === 'own-term-missing' && focus === 'requests') return;
+  requestChange(node, { change: what, member }, read);
+}
+
+/** Another voter leads for a moment and overwrites all entries that are not committed. Then n1 leads again. */
+function loseLeadership(node: Node, random: Random, committed: Index): void {
+  const others = membersAt(node.state, committed).members.voters.filter((voter) => voter !== node.me);
+  if (others.length === 0) return;
+  const term = node.state.currentTerm + 1;
+  append(node, random.pick(others), term, committed, logOf([term]), committed);
+  lead(node);
 }
 
 /** Lets a learner store the whole log, and checks whether the leader promotes it. */
@@ -166,4 +145,18 @@ function checkUnchanged(node: Node, { version }: Members, reason: Obstacle, memb
   const isSame = latest(node).version === version;
   if (reason === 'second-change') check(isSame, reason, { node: node.me, member });
   else check(isSame, reason, { node: node.me, term: node.state.currentTerm });
+}
+
+/** Checks that a leader has added or removed exactly one node, as requested. */
+function checkChange(what: 'add' | 'remove', member: string, before: Members, after: Members): void {
+  const all = ({ voters, learners }: Members) => [...voters, ...learners];
+  const isMember = all(after).includes(member);
+  check(isMember === (what === 'add'), 'not-changed', { node: 'n1', change: what, member });
+  const roles = ({ voters, learners }: Members, node: string): string =>
+    [voters, learners].map((nodes) => nodes.filter((each) => each === node).length).join();
+  const nodes = [...new Set([...all(before), ...all(after)])];
+  const others = nodes.filter((each) => each !== member && roles(before, each) !== roles(after, each));
+  check(others.length === 0, 'others-changed', { node: 'n1', member, others });
+  const expected = before.version + 1;
+  check(after.version === expected, 'wrong-version', { node: 'n1', found: after.version ?? null, expected });
 }

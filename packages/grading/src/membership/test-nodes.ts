@@ -1,4 +1,5 @@
 /** The nodes of a scenario: n1 runs the student's stage, with a correct election, replication and key-value store. */
+
 import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
 import {
   type Entry,
@@ -7,11 +8,11 @@ import {
   type Members,
   type Membership,
   membersAt,
-  type NodeLimits,
   type Raft,
   raftNode,
   type Snapshots,
   type Stages,
+  type Term,
 } from '@weekend/raft';
 import { put } from '../kv-store/client-requests.ts';
 import { formatRun } from '../raft/format-run.ts';
@@ -22,23 +23,19 @@ import { plainReplication } from '../raft/plain-replication.ts';
 import { wellFormed } from '../raft/well-formed.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
 import { isNotWritten } from '../stage-errors.ts';
-import type { RuleViolation } from '../suite.ts';
+import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 
 export type Node = TestNode<Raft>;
 
-export const membershipNode = (
-  membership: Membership,
-  others: Partial<Stages> = {},
-  limits?: NodeLimits,
-): Protocol<Raft> =>
-  wellFormed(
-    raftNode(
-      { election: plainElection, replication: plainReplication, keyValue: plainKeyValue, ...others, membership },
-      limits,
-    ),
-  );
+/** The members with which every cluster starts. */
+const firstVoters = ['n1', 'n2', 'n3'];
+
+export function membershipNode(membership: Membership, others: Partial<Stages> = {}): Protocol<Raft> {
+  const plain = { election: plainElection, replication: plainReplication, keyValue: plainKeyValue };
+  return wellFormed(raftNode({ ...plain, ...others, membership }, { voters: firstVoters }));
+}
 
 /** Starts n1 in term 4. The initial members are n1, n2 and n3. A snapshot replaces the log up to `compacted`. */
 export type StartNode = (log?: readonly Entry[], me?: Address, compacted?: Index) => Node;
@@ -57,28 +54,33 @@ const snapshots = {
   onRestored: (state, { lastIndex }) => void Object.assign(state, { commitIndex: lastIndex, lastApplied: lastIndex }),
 } as Snapshots;
 
-export type MembershipScenario = (start: StartNode, stage: Membership) => void;
+export type TestCase = (start: StartNode, stage: Membership) => void;
 
-/** Runs scenarios until one fails. Only the handlers in `needed` must be written. `ours`: handlers that replace the student's. */
-export function runMembershipScenarios(
-  stage: Membership,
+type Cases = (options: RandomOptions) => readonly (TestCase | RandomScenario<StartNode>)[];
+
+/**
+ * Returns a test that runs scenarios until one fails. Only the handlers in `needed` must be written. `ours`: handlers that replace
+ * the student's.
+ */
+export function testOf(
   needed: readonly (keyof Membership)[],
-  scenarios: readonly (MembershipScenario | RandomScenario<StartNode>)[],
+  cases: Cases,
   ours: Partial<Membership> = {},
-): RuleViolation | undefined {
-  const written = { ...withDefaults(stage, needed), ...ours };
-  const acts = scenarios.map((act) => (typeof act === 'function' ? (start: StartNode) => act(start, written) : act));
-  return runScenarios<Raft, StartNode>(formatRun, acts, (scenario) => (log = [], me = 'n1', compacted = 0) => {
-    const disk = { currentTerm: 4, votedFor: null, log: [...log] };
-    const peers = ['n1', 'n2', 'n3'].filter((name) => name !== me);
-    const protocol = membershipNode(written, compacted > 0 ? { snapshots } : {}, { voters: ['n1', 'n2', 'n3'] });
-    const node = scenario.actor(checkHandlers(protocol), { me, peers, disk });
-    if (compacted === 0) return node;
-    node.hears('n2', { ...heartbeat(4, 'n2'), prevLogIndex: compacted, prevLogTerm: 1, leaderCommit: compacted });
-    node.fires('snapshot');
-    node.crashes();
-    return node;
-  });
+): MilestoneTest<Membership> {
+  return (stage, options) => {
+    const written = { ...withDefaults(stage, needed), ...ours };
+    const acts = cases(options).map((act) => (typeof act === 'function' ? (on: StartNode) => act(on, written) : act));
+    return runScenarios<Raft, StartNode>(formatRun, acts, (scenario) => (log = [], me = 'n1', compacted = 0) => {
+      const disk = { currentTerm: 4, votedFor: null, log: [...log] };
+      const protocol = checkHandlers(membershipNode(written, compacted > 0 ? { snapshots } : {}));
+      const node = scenario.actor(protocol, { me, peers: firstVoters.filter((name) => name !== me), disk });
+      if (compacted === 0) return node;
+      append(node, 'n2', 4, compacted, [], compacted);
+      node.fires('snapshot');
+      node.crashes();
+      return node;
+    });
+  };
 }
 
 /** Handlers with the behaviour of a cluster whose members never change. */
@@ -94,20 +96,17 @@ const defaults: Membership = {
 };
 
 function withDefaults(stage: Membership, needed: readonly (keyof Membership)[]): Membership {
-  const handlers = Object.keys(defaults) as (keyof Membership)[];
-  const orDefault =
-    (handler: keyof Membership) =>
-    (...given: unknown[]): unknown => {
-      const own = stage[handler] as (...args: unknown[]) => unknown;
-      if (needed.includes(handler)) return own.apply(stage, given);
+  const handlers = { ...defaults };
+  for (const name of Object.keys(defaults) as (keyof Membership)[])
+    handlers[name] = (...args: unknown[]) => {
       try {
-        return own.apply(stage, given);
+        return Reflect.apply(stage[name], stage, args);
       } catch (error) {
-        if (!isNotWritten(error)) throw error;
-        return (defaults[handler] as (...args: unknown[]) => unknown)(...given);
+        if (needed.includes(name) || !isNotWritten(error)) throw error;
+        return Reflect.apply(defaults[name], defaults, args);
       }
     };
-  return Object.fromEntries(handlers.map((handler) => [handler, orDefault(handler)])) as unknown as Membership;
+  return handlers;
 }
 
 /** Returns entries of these terms. `members` contains the configuration entries by their index. */
@@ -117,11 +116,15 @@ export const logOf = (terms: readonly number[], members: Readonly<Record<Index, 
     return { term, command: configuration ? { kind: 'no-op', members: configuration } : { kind: 'no-op' } };
   });
 
-export const members = (version: number, voters: readonly Address[], learners: readonly Address[] = []): Members => ({
-  version,
-  voters,
-  learners,
-});
+export function members(version: number, voters: readonly Address[], learners: readonly Address[] = []): Members {
+  return { version, voters, learners };
+}
+
+/** Delivers the entries after `prev` from the leader `from`. Its log agrees with that of the node up to `prev`. */
+export function append(node: Node, from: Address, term: Term, prev: Index, entries: Entry[], leaderCommit = 0): void {
+  const prevLogTerm = node.state.log[prev - 1]?.term ?? 0;
+  node.hears(from, { ...heartbeat(term, from), prevLogIndex: prev, prevLogTerm, entries, leaderCommit });
+}
 
 /** Makes n1 the leader of the next term, usually 5. It appends an entry of this term. */
 export function lead(node: Node): Node {

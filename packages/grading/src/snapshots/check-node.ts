@@ -2,26 +2,23 @@
  * Checks a node's data and log against the committed entries. They must match at any time, whatever the node has
  * received.
  */
-import { findDifference } from '@weekend/protocol';
-import {
-  type Durable,
-  type Index,
-  machineOf,
-  type SnapshotRequest,
-  type State,
-  type StateMachine,
-  termAt,
-} from '@weekend/raft';
+import type { Sent } from '@weekend/protocol';
+import { type Index, machineOf, type Raft, type SnapshotRequest, type State, termAt } from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
+import { ofKind } from '../raft/messages.ts';
+import type { TestNode } from '../test-node.ts';
 import { check, failure } from './check.ts';
 import { machineAt, membersAfter, term, termOf } from './history.ts';
+import { findWrongField } from './wrong-field.ts';
+
+export type Node = TestNode<Raft>;
 
 /** Returns what is wrong with a node. Up to `stored`, its log must be equal to that of the other nodes. */
 export function findWrongState(state: State, stored: Index = state.commitIndex): CheckFailed | undefined {
   const { me: node, log, lastApplied, commitIndex } = state;
   if (lastApplied > commitIndex) return failure('applied-uncommitted', { node, lastApplied, commitIndex });
-  const field = wrongField(state.kv.machine, lastApplied);
-  if (field) return failure('wrong-data', { node, field, lastApplied });
+  const wrong = findWrongField({ ...state.kv.machine }, machineAt(lastApplied));
+  if (wrong) return failure('wrong-machine', { node, lastApplied, ...wrong, field: `state.kv.machine.${wrong.field}` });
   for (let index = 1; index <= stored; index++) {
     const [found = null, expected] = [termAt(log, index), termOf(index)];
     if (found !== expected) return failure('wrong-entry', { node, index, found, expected });
@@ -29,8 +26,39 @@ export function findWrongState(state: State, stored: Index = state.commitIndex):
   return undefined;
 }
 
+/** Returns the mistake of a node that confirms an entry that it does not store. */
+export function findWrongReply({ me: node, log }: State, sent: readonly Sent<Raft>[]): CheckFailed | undefined {
+  for (const { message } of ofKind('AppendEntriesReply', sent)) {
+    const { success, matchIndex: index } = message;
+    const [found = null, expected] = [termAt(log, index), termOf(index)];
+    if (success && found !== expected) return failure('wrong-match-index', { node, index, found, expected });
+  }
+  return undefined;
+}
+
+export function checkState({ state }: Node, stored?: Index): void {
+  const wrong = findWrongState(state, stored);
+  if (wrong) throw wrong;
+}
+
+/** Checks a node that has just started with a snapshot on its disk. `stored`: the last index of its log before the restart. */
+export function checkRestored(node: Node, stored: Index): void {
+  const { me, state, disk } = node;
+  const expected = disk.snapshot?.lastIndex ?? 0;
+  for (const field of ['lastApplied', 'commitIndex'] as const)
+    check(state[field] === expected, 'not-restored', { node: me, field, found: state[field] ?? null, expected });
+  checkState(node, stored);
+  checkDisk(node);
+}
+
+/** Checks the fields of a message that `expected` names. */
+export function checkFields(node: string, message: Raft['Message'], expected: object): void {
+  const wrong = findWrongField(message, { ...message, ...expected });
+  if (wrong) throw failure('wrong-sent-field', { node, kind: message.kind, ...wrong });
+}
+
 /** Checks that a node would restart with the same log, and that its snapshot is correct. */
-export function checkDisk({ me: node, state, disk }: { me: string; state: State; disk: Partial<Durable> }): void {
+export function checkDisk({ me: node, state, disk }: Node): void {
   const { snapshot, log = [], currentTerm, votedFor } = disk;
   // Every scenario starts after the node has voted for n2.
   const hasVote = state.currentTerm !== term || (currentTerm === term && votedFor === 'n2');
@@ -38,10 +66,9 @@ export function checkDisk({ me: node, state, disk }: { me: string; state: State;
   const start = snapshot?.lastIndex ?? 0;
   const known = state.snapshot?.lastIndex ?? 0;
   check(known === start, 'snapshot-differs', { node, onDisk: start, inMemory: known });
-  const [onDisk, inMemory] = [start + log.length, state.log.length];
-  check(onDisk === inMemory, 'disk-differs', { node, onDisk, inMemory });
-  for (const [i, entry] of log.entries())
-    check(entry.term === termAt(state.log, start + i + 1), 'entry-on-disk-differs', { node, index: start + i + 1 });
+  const end = Math.max(start + log.length, state.log.length);
+  for (let index = Math.min(start, state.log.length) + 1; index <= end; index++)
+    check(index > start && log[index - start - 1]?.term === termAt(state.log, index), 'log-not-saved', { node, index });
   if (!snapshot) return;
   checkLastTerm(node, snapshot);
   checkContent(node, { ...snapshot, machine: machineOf(snapshot.chunks) }, start);
@@ -49,27 +76,12 @@ export function checkDisk({ me: node, state, disk }: { me: string; state: State;
 
 /** Checks that a snapshot contains the data and the members after `index` entries. */
 export function checkContent(node: string, { machine, members }: SnapshotRequest, index: Index): void {
-  const field = wrongField(machine, index);
-  check(!field, 'snapshot-data', { node, index, field: field ?? '' });
-  const expected = membersAfter(index);
-  const path = findDifference(members ?? {}, expected, 'members')?.split(/[.[]/)[1] ?? 'voters';
-  if (!findDifference(members, expected, 'members')) return;
-  const [found = '', right = ''] = [members, expected].map((each) => formatField(Reflect.get(Object(each), path)));
-  throw failure('snapshot-member-field', { node, index, field: path, found, expected: right });
+  const found = { machine: { ...machine }, members: { ...members } };
+  const wrong = findWrongField(found, { machine: machineAt(index), members: membersAfter(index) });
+  if (wrong) throw failure('wrong-snapshot-field', { node, index, ...wrong });
 }
 
-const formatField = (value: unknown): string => (Array.isArray(value) ? `[${value.join(', ')}]` : String(value));
-
-export function checkLastTerm(
-  node: string,
-  { lastIndex: index, lastTerm }: Pick<SnapshotRequest, 'lastIndex' | 'lastTerm'>,
-): void {
+export function checkLastTerm(node: string, { lastIndex: index, lastTerm }: Omit<SnapshotRequest, 'machine'>): void {
   const expected = termOf(index);
   check(lastTerm === expected, 'wrong-last-term', { node, index, found: lastTerm ?? null, expected });
-}
-
-/** Returns the first field of the key-value data that differs from the expected data after `index` entries. */
-function wrongField(machine: StateMachine, index: Index): string | undefined {
-  const difference = findDifference(machine ?? {}, machineAt(index), 'machine');
-  return difference?.split(/[.[]/)[1];
 }

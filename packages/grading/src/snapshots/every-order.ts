@@ -1,11 +1,11 @@
 /** Explores a follower and a leader's messages to it: the snapshot and the entries after it, in every order. */
-import { type Entry, type Index, type Message, type Raft, type Snapshots, termAt } from '@weekend/raft';
+
+import type { Entry, Index, Message, Raft, Snapshots } from '@weekend/raft';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
 import { formatRun } from '../raft/format-run.ts';
 import type { RuleViolation } from '../suite.ts';
-import { failure } from './check.ts';
-import { findWrongState } from './check-node.ts';
-import { history, partsOfSnapshot, term } from './history.ts';
+import { findWrongReply, findWrongState } from './check-node.ts';
+import { appendEntries, history, partsOfSnapshot, term } from './history.ts';
 import { snapshotNode } from './test-nodes.ts';
 
 interface Past {
@@ -23,14 +23,7 @@ function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undef
       if (!state) return undefined;
       // A committed entry stays committed, even if the node's `commitIndex` decreases.
       past.committed = Math.max(past.committed, state.commitIndex);
-      let wrong = findWrongState(state, past.committed);
-      for (const { message } of sends)
-        if (message.kind === 'AppendEntriesReply' && message.success) {
-          const { matchIndex: index } = message;
-          const isStored = termAt(state.log, index) === (history[index - 1]?.term ?? 0);
-          if (!isStored) wrong ??= failure('acknowledged-missing', { node: state.me, index });
-        }
-      return wrong;
+      return findWrongState(state, past.committed) ?? findWrongReply(state, sends);
     },
   };
   const node = snapshotNode(stage);
@@ -52,10 +45,4 @@ function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undef
   );
 }
 
-const append = (prevLogIndex: number, end: number, leaderCommit: number): Message => ({
-  kind: 'AppendEntries',
-  ...{ term, leaderId: 'n2', prevLogIndex, prevLogTerm: history[prevLogIndex - 1]?.term ?? 0 },
-  ...{ entries: history.slice(prevLogIndex, end), leaderCommit },
-});
-
-const onTheirWay: readonly Message[] = [...partsOfSnapshot(5), append(3, 7, 6), append(7, 9, 9)];
+const onTheirWay: readonly Message[] = [...partsOfSnapshot(5), appendEntries(3, 7, 6), appendEntries(7, 9, 9)];

@@ -1,5 +1,6 @@
 /** The log that every scenario of this stage commits, and the resulting data, members and snapshots at each index. */
 import {
+  type AppendEntries,
   type Command,
   type Entry,
   emptyMachine,
@@ -13,6 +14,7 @@ import {
   termRanges,
   type Write,
 } from '@weekend/raft';
+import { heartbeat } from '../raft/messages.ts';
 import { applyCommand } from '../raft/plain-key-value.ts';
 
 /** The current term of every scenario. No entry is of this term. */
@@ -31,13 +33,10 @@ const changes: Record<Index, Members> = {
   17: { version: 2, voters: [...nodes, 'n4'], learners: [] },
 };
 
-const put = (
-  session: string | null,
-  seq: number,
-  key: string,
-  value: string,
-  more: { cas?: Index; flags?: number } = {},
-) => write(session, seq, { kind: 'put', key, value, flags: 0, ...more });
+type PutOptions = { cas?: Index; flags?: number };
+
+const put = (session: string | null, seq: number, key: string, value: string, more: PutOptions = {}) =>
+  write(session, seq, { kind: 'put', key, value, flags: 0, ...more });
 
 const write = (session: string | null, seq: number, change: Write): Command => ({
   kind: 'write',
@@ -106,6 +105,12 @@ export function membersAfter(index: Index): Members {
   return (latest && changes[Number(latest)]) || { version: 0, voters: nodes, learners: [] };
 }
 
+/** Returns the message of the leader n2 with the entries after `prevLogIndex`, up to `end`. */
+export function appendEntries(prevLogIndex: Index, end: Index, leaderCommit: Index): AppendEntries {
+  const [prevLogTerm, entries] = [history[prevLogIndex - 1]?.term ?? 0, history.slice(prevLogIndex, end)];
+  return { ...heartbeat(term, 'n2'), prevLogIndex, prevLogTerm, entries, leaderCommit };
+}
+
 /** Returns the messages with which a leader (n2 in the current term, n3 in other terms) sends its snapshot of the first `lastIndex` entries. */
 export function partsOfSnapshot(lastIndex: Index, leaderTerm: Term = term, size = chunkSize): InstallSnapshot[] {
   const chunks = encodeMachine(machineAt(lastIndex), size);
@@ -115,15 +120,6 @@ export function partsOfSnapshot(lastIndex: Index, leaderTerm: Term = term, size 
     members: membersAfter(lastIndex),
     terms: termRanges([...history], lastIndex),
   };
-  return chunks.map((data, chunk) => ({
-    kind: 'InstallSnapshot',
-    ...{
-      term: leaderTerm,
-      leaderId: leaderTerm === term ? 'n2' : 'n3',
-      snapshot,
-      chunk,
-      chunkCount: chunks.length,
-      data,
-    },
-  }));
+  const header = { term: leaderTerm, leaderId: leaderTerm === term ? 'n2' : 'n3', snapshot };
+  return chunks.map((data, chunk) => ({ kind: 'InstallSnapshot', ...header, chunk, chunkCount: chunks.length, data }));
 }

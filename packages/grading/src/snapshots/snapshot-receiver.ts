@@ -2,10 +2,12 @@
  * Simulates a follower with an empty log. The leader runs the student's stage and must send its snapshot to this
  * follower.
  */
-import { type Address, findDifference } from '@weekend/protocol';
-import type { InstallSnapshot, Message } from '@weekend/raft';
-import { check } from './check.ts';
-import { commit, commitUntilSnapshot, finishSnapshot, makeLeader, type Node } from './test-nodes.ts';
+import type { Address } from '@weekend/protocol';
+import type { Message } from '@weekend/raft';
+import { ofKind } from '../raft/messages.ts';
+import { check, failure } from './check.ts';
+import { checkFields, type Node } from './check-node.ts';
+import { commit, commitUntilSnapshot, finishSnapshot, makeLeader } from './test-nodes.ts';
 
 /** What happens to a message before the follower receives it. `null`: it is delivered normally. */
 export type Delivery = 'lost' | 'twice' | 'restart' | null;
@@ -32,19 +34,25 @@ export function sendsSnapshotTo(
   deliveries: readonly Delivery[] = [],
   unstable?: Address,
 ): void {
-  const follower = new SnapshotReceiver(peer, node, deliveries);
-  const { count, lastIndex } = follower;
+  const { lastIndex = 0, chunks: { length: count } = [] } = node.disk.snapshot ?? {};
   const rounds = 40 + 8 * (count + deliveries.length);
-  const other = unstable && new SnapshotReceiver(unstable, node, Array(rounds).fill('restart'));
+  const follower: Follower = { me: peer, received: 0, deliveries: [...deliveries] };
+  const followers = [follower];
+  if (unstable) followers.push({ me: unstable, received: 0, deliveries: Array(rounds).fill('restart') });
+  let { lastEvent, sent } = node;
   for (let round = 0; round < rounds && follower.received < count; round++) {
     node.fires('heartbeat');
+    ({ lastEvent, sent } = node);
     checkOnePart(node, peer, unstable);
-    for (const { to, message } of node.sent)
-      if (to === peer) follower.hear(message);
-      else if (other && to === unstable) other.hear(message);
+    for (const { to, message } of sent) {
+      const receiver = followers.find(({ me }) => me === to);
+      if (receiver) deliver(node, receiver, message);
+    }
   }
-  const { received } = follower;
-  check(received === count, 'parts-missing', { node: node.me, peer, lastIndex, received, count, rounds });
+  const { received, fault = null } = follower;
+  const part = ofKind('InstallSnapshot', sent).find(({ to }) => to === peer)?.message.chunk ?? null;
+  if (received !== count)
+    throw failure('part-not-sent', { node: node.me, peer, lastIndex, received, sent: part, fault }).at(lastEvent);
   const { currentTerm: term } = node.state;
   node.hears(peer, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
   node.fires('heartbeat');
@@ -53,71 +61,50 @@ export function sendsSnapshotTo(
   check(continues, 'does-not-continue', { node: node.me, lastIndex, sent: next?.kind ?? null });
 }
 
-class SnapshotReceiver {
-  received = 0;
-  #hasBegun = false;
-  readonly lastIndex: number;
-  readonly count: number;
-  readonly #me: Address;
-  readonly #leader: Node;
-  readonly #deliveries: Delivery[];
+interface Follower {
+  me: Address;
+  /** The number of parts that the follower has. */
+  received: number;
+  deliveries: Delivery[];
+  hasBegun?: true;
+  /** The last delivery that was not normal. */
+  fault?: Delivery;
+}
 
-  constructor(me: Address, leader: Node, deliveries: readonly Delivery[]) {
-    const { lastIndex = 0, chunks = [] } = leader.disk.snapshot ?? {};
-    this.lastIndex = lastIndex;
-    this.count = chunks.length;
-    this.#me = me;
-    this.#leader = leader;
-    this.#deliveries = [...deliveries];
-  }
-
-  hear(message: Message): void {
-    const { currentTerm: term } = this.#leader.state;
-    // Accepts only entries that start at index 0, because the follower's log is empty.
-    if (message.kind === 'AppendEntries')
-      this.#reply({ kind: 'AppendEntriesReply', term, success: message.prevLogIndex === 0, matchIndex: 0 });
-    if (message.kind !== 'InstallSnapshot') return;
-    check(this.#hasBegun || message.chunk === 0, 'wrong-first-part', {
-      node: this.#leader.me,
-      peer: this.#me,
-      chunk: message.chunk,
-    });
-    this.#hasBegun = true;
-    checkPart(this.#leader, message);
-    const delivery = this.#deliveries.shift() ?? null;
-    if (delivery === 'lost') return;
-    if (delivery === 'restart') this.received = 0;
-    if (message.chunk === this.received) this.received += 1;
-    const { lastIndex, received: nextChunk } = this;
-    if (nextChunk === this.count) return;
-    this.#reply({ kind: 'InstallSnapshotReply', term, lastIndex, nextChunk });
-    if (delivery === 'twice') this.#reply({ kind: 'InstallSnapshotReply', term, lastIndex, nextChunk });
-  }
-
-  #reply(message: Message): void {
-    this.#leader.hears(this.#me, message);
-    checkOnePart(this.#leader, this.#me);
-  }
+function deliver(leader: Node, follower: Follower, message: Message): void {
+  const [{ me: node, state, disk }, { me: peer }] = [leader, follower];
+  const { currentTerm: term } = state;
+  const reply = (answer: Message): void => {
+    leader.hears(peer, answer);
+    checkOnePart(leader, peer);
+  };
+  // Accepts only entries that start at index 0, because the follower's log is empty.
+  if (message.kind === 'AppendEntries')
+    reply({ kind: 'AppendEntriesReply', term, success: message.prevLogIndex === 0, matchIndex: 0 });
+  if (message.kind !== 'InstallSnapshot' || !disk.snapshot) return;
+  const { chunk } = message;
+  const { chunks, ...snapshot } = disk.snapshot;
+  check(follower.hasBegun || chunk === 0, 'wrong-first-part', { node, peer, chunk });
+  follower.hasBegun = true;
+  checkFields(node, message, {
+    term,
+    leaderId: node,
+    snapshot,
+    chunkCount: chunks.length,
+    data: chunks[chunk] ?? null,
+  });
+  const delivery = follower.deliveries.shift();
+  if (delivery) follower.fault = delivery;
+  if (delivery === 'lost') return;
+  if (delivery === 'restart') follower.received = 0;
+  if (chunk === follower.received) follower.received += 1;
+  if (follower.received === chunks.length) return;
+  for (let copies = delivery === 'twice' ? 2 : 1; copies > 0; copies--)
+    reply({ kind: 'InstallSnapshotReply', term, lastIndex: snapshot.lastIndex, nextChunk: follower.received });
 }
 
 /** Checks that the leader has sent at most one part, and only to `peer`. Parts for `other` do not count. */
 function checkOnePart({ me: node, sent }: Node, peer: Address, other?: Address): void {
   const receivers = sent.flatMap(({ to, message }) => (message.kind === 'InstallSnapshot' && to !== other ? to : []));
   check(receivers.length === 0 || receivers.join() === peer, 'needless-parts', { node, peer, receivers });
-}
-
-/** Checks the fields of an InstallSnapshot message (Figure 13). */
-function checkPart({ me: node, state, disk }: Node, message: InstallSnapshot): void {
-  const { chunks = [], ...header } = disk.snapshot ?? {};
-  const expected = {
-    term: state.currentTerm,
-    leaderId: node,
-    snapshot: header,
-    chunkCount: chunks.length,
-    data: chunks[message.chunk] ?? null,
-  };
-  for (const field of ['term', 'leaderId', 'snapshot', 'chunkCount', 'data'] as const)
-    check(!findDifference(message[field], expected[field], field), 'wrong-message-field', {
-      ...{ node, field, part: (message.chunk ?? 0) + 1 },
-    });
 }

@@ -1,11 +1,10 @@
 /** The nodes of a scenario: n1 runs the student's stage, with a correct election, replication and key-value store. */
+
 import { checkHandlers, type Protocol } from '@weekend/protocol';
 import {
-  type AppendEntries,
   type Entry,
   type Index,
   type InstallSnapshot,
-  type InstallSnapshotReply,
   type KeyValue,
   type Raft,
   raftNode,
@@ -16,19 +15,16 @@ import {
 } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { formatRun } from '../raft/format-run.ts';
-import { vote } from '../raft/messages.ts';
+import { ofKind, vote } from '../raft/messages.ts';
 import { plainElection } from '../raft/plain-election.ts';
 import { plainKeyValue } from '../raft/plain-key-value.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
 import { wellFormed } from '../raft/well-formed.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
-import type { RuleViolation } from '../suite.ts';
-import type { TestNode } from '../test-node.ts';
+import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
-import { checkDisk, findWrongState } from './check-node.ts';
-import { chunkSize, history, noteTombstone, term, termOf } from './history.ts';
-
-export type Node = TestNode<Raft>;
+import { checkDisk, checkFields, checkState, findWrongReply, type Node } from './check-node.ts';
+import { appendEntries, chunkSize, noteTombstone, term } from './history.ts';
 
 /** The number of applied entries after which a test node should take a snapshot. */
 const compactAfter = 5;
@@ -41,17 +37,10 @@ const keyValue: KeyValue = {
   },
 };
 
-export const snapshotNode = (
-  snapshots: Snapshots,
-  others: Partial<Stages> = {},
-  partSize = chunkSize,
-): Protocol<Raft> =>
-  wellFormed(
-    raftNode(
-      { election: plainElection, replication: plainReplication, keyValue, ...others, snapshots },
-      { compactAfter, chunkSize: partSize },
-    ),
-  );
+export function snapshotNode(snapshots: Snapshots, others: Partial<Stages> = {}, size = chunkSize): Protocol<Raft> {
+  const stages = { election: plainElection, replication: plainReplication, keyValue, ...others, snapshots };
+  return wellFormed(raftNode(stages, { compactAfter, chunkSize: size }));
+}
 
 /**
  * Starts n1 as a follower of term 6 that stores `log`. It has voted for the leader n2. `partSize`: the size of the parts of its
@@ -59,30 +48,26 @@ export const snapshotNode = (
  */
 export type StartNode = (log?: readonly Entry[], partSize?: number) => Node;
 
-export type SnapshotScenario = (start: StartNode) => void;
+export type TestCase = (start: StartNode) => void;
 
-/** Runs scenarios until one fails. Only the handlers in `needed` must be written. */
-export function runSnapshotScenarios(
-  stage: Snapshots,
-  needed: readonly (keyof Snapshots)[],
-  scenarios: readonly (SnapshotScenario | RandomScenario<StartNode>)[],
-): RuleViolation | undefined {
-  const handlers = ignoreUnwrittenHandlers(stage, needed, ['take']);
-  return runScenarios<Raft, StartNode>(formatRun, scenarios, (scenario) => (log = [], partSize = chunkSize) => {
-    const disk = { currentTerm: term, votedFor: 'n2', log: [...log] };
-    return scenario.actor(checkHandlers(snapshotNode(handlers, {}, partSize)), { me: 'n1', peers: ['n2', 'n3'], disk });
-  });
+type Cases = (options: RandomOptions) => readonly (TestCase | RandomScenario<StartNode>)[];
+
+/** Returns a test that runs scenarios until one fails. Only the handlers in `needed` must be written. */
+export function testOf(needed: readonly (keyof Snapshots)[], cases: Cases): MilestoneTest<Snapshots> {
+  return (stage, options) => {
+    const handlers = ignoreUnwrittenHandlers(stage, needed, ['take']);
+    return runScenarios<Raft, StartNode>(formatRun, cases(options), (scenario) => (log = [], partSize = chunkSize) => {
+      const disk = { currentTerm: term, votedFor: 'n2', log: [...log] };
+      const protocol = checkHandlers(snapshotNode(handlers, {}, partSize));
+      return scenario.actor(protocol, { me: 'n1', peers: ['n2', 'n3'], disk });
+    });
+  };
 }
 
 /** Delivers the entries after `prev` up to `end` from the leader n2, which has committed those up to `leaderCommit`. */
 export function append(node: Node, prev: Index, end: Index, leaderCommit: Index): void {
-  const message: AppendEntries = {
-    kind: 'AppendEntries',
-    ...{ term, leaderId: 'n2', prevLogIndex: prev, prevLogTerm: history[prev - 1]?.term ?? 0 },
-    ...{ entries: history.slice(prev, end), leaderCommit },
-  };
-  node.hears('n2', message);
-  throwIfWrong(node);
+  node.hears('n2', appendEntries(prev, end, leaderCommit));
+  checkState(node);
 }
 
 /** Informs the node one by one that the entries up to `index` are committed, and lets it apply them. */
@@ -95,11 +80,15 @@ export function commitUntilSnapshot(node: Node): SnapshotRequest {
   const before = node.state.snapshot?.lastIndex ?? 0;
   const latest = before + 2 * compactAfter;
   for (let next = node.state.commitIndex + 1; next <= latest && !node.state.writing; next++) commit(node, next);
-  const request = node.state.writing?.request;
   const applied = node.state.lastApplied - before;
-  check(request !== undefined, 'no-snapshot', { node: node.me, applied, limit: compactAfter });
+  const request = takenSnapshot(node, applied);
   check(!(applied < compactAfter / 2), 'too-early', { node: node.me, applied, limit: compactAfter });
   return request;
+}
+
+function takenSnapshot({ me: node, state }: Node, applied: number): SnapshotRequest {
+  check(state.writing !== undefined, 'no-snapshot', { node, applied, limit: compactAfter });
+  return state.writing.request;
 }
 
 /** Lets the node write all parts of its snapshot. */
@@ -108,7 +97,7 @@ export function finishSnapshot(node: Node): void {
   const { lastApplied } = node.state;
   const expected = node.state.log.length;
   // The node writes one part each time the timer fires. 20 times are enough, because the snapshots of these tests have fewer parts.
-  for (let part = 0; part < 20 && node.fires('snapshot'); part++) throwIfWrong(node);
+  for (let part = 0; part < 20 && node.fires('snapshot'); part++) checkState(node);
   const saved = node.disk.snapshot?.lastIndex ?? null;
   check(saved === lastIndex, 'snapshot-not-saved', { node: node.me, saved, lastIndex });
   const found = node.state.log.length;
@@ -128,11 +117,8 @@ export function makeLeader(node: Node): void {
 export function commitAsLeader(node: Node): SnapshotRequest {
   const { currentTerm, log } = node.state;
   node.hears('n3', { kind: 'AppendEntriesReply', term: currentTerm, success: true, matchIndex: log.length });
-  throwIfWrong(node);
-  const request = node.state.writing?.request;
-  const applied = log.length - (node.state.snapshot?.lastIndex ?? 0);
-  check(request !== undefined, 'no-snapshot', { node: node.me, applied, limit: compactAfter });
-  return request;
+  checkState(node);
+  return takenSnapshot(node, log.length - (node.state.snapshot?.lastIndex ?? 0));
 }
 
 /**
@@ -154,7 +140,11 @@ export function install(
     const replies = node.sent.filter(({ to }) => to === parts[0]?.leaderId).map(({ message }) => message);
     for (const reply of replies) {
       if (reply.kind === 'AppendEntriesReply' && reply.success) return reply.matchIndex;
-      if (reply.kind === 'InstallSnapshotReply') next = checkReply(node.me, reply, part, delivered);
+      if (reply.kind !== 'InstallSnapshotReply') continue;
+      checkFields(node.me, reply, { term: part.term, lastIndex: part.snapshot.lastIndex });
+      next = reply.nextChunk;
+      const missing = [...parts.keys(), parts.length].find((chunk) => !delivered.has(chunk)) ?? 0;
+      check(!(missing < next), 'part-skipped', { node: node.me, requested: next, missing });
     }
     // The snapshot is installed, so the transfer ends, even without a successful `AppendEntriesReply`.
     if (node.state.snapshot !== before) return null;
@@ -174,46 +164,21 @@ export function installs(...transfer: Parameters<typeof install>): void {
   check(isInstalled, 'not-installed', { node: node.me, lastIndex, matched, lastApplied });
 }
 
-/** Returns the number of the part that the node needs next. */
-function checkReply(
-  node: string,
-  reply: InstallSnapshotReply,
-  part: InstallSnapshot,
-  delivered: ReadonlySet<number>,
-): number {
-  const expected = { term: part.term, lastIndex: part.snapshot.lastIndex };
-  for (const field of ['term', 'lastIndex'] as const)
-    check(reply[field] === expected[field], 'wrong-reply-field', { node, field, part: part.chunk + 1 });
-  for (let missing = 0; missing < reply.nextChunk; missing++)
-    check(delivered.has(missing), 'part-skipped', { node, requested: reply.nextChunk, missing });
-  return reply.nextChunk;
-}
-
 export function receive(node: Node, part: InstallSnapshot): void {
   const { lastApplied } = node.state;
   node.hears(part.leaderId, part);
-  for (const { message } of node.sent) {
-    if (message.kind !== 'AppendEntriesReply' || !message.success) continue;
-    const { matchIndex: index } = message;
-    check(termAt(node.state.log, index) === termOf(index), 'acknowledged-missing', { node: node.me, index });
-    check(message.term === node.state.currentTerm, 'wrong-reply-field', {
-      node: node.me,
-      field: 'term',
-      part: part.chunk + 1,
-    });
-  }
-  throwIfWrong(node);
+  const wrong = findWrongReply(node.state, node.sent);
+  if (wrong) throw wrong;
+  for (const { message } of ofKind('AppendEntriesReply', node.sent))
+    if (message.success) checkFields(node.me, message, { term: node.state.currentTerm });
+  checkState(node);
   checkProgress(node, lastApplied, part.snapshot.lastIndex);
   checkDisk(node);
 }
 
 /** Checks that the data of a node did not go back in time. */
-function checkProgress({ me: node, state }: Node, before: Index, lastIndex: Index): void {
+function checkProgress({ me: node, state }: Node, applied: Index, lastIndex: Index): void {
   const { lastApplied: found } = state;
-  check(found >= before, 'data-went-back', { node, before, found, lastIndex });
-}
-
-function throwIfWrong({ state }: Node): void {
-  const wrong = findWrongState(state);
-  if (wrong) throw wrong;
+  const change = { field: 'lastApplied', found, expected: applied };
+  check(found >= applied, 'older-snapshot-used', { node, applied, lastIndex, ...change });
 }

@@ -3,9 +3,8 @@
  * leader.
  */
 import type { Address, Millis } from '@weekend/protocol';
-import { type Entry, electionTimeout, type Membership } from '@weekend/raft';
+import { type Entry, electionTimeout } from '@weekend/raft';
 import { heartbeat, requestVote } from '../../raft/messages.ts';
-import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { requestChange } from '../random-changes.ts';
 import {
@@ -14,27 +13,22 @@ import {
   latest,
   lead,
   logOf,
-  type MembershipScenario,
   members,
   type Node,
-  runMembershipScenarios,
+  type TestCase,
+  testOf,
   write,
 } from '../test-nodes.ts';
 
-export const disruptiveServers: MilestoneTest<Membership> = (stage) =>
-  runMembershipScenarios(
-    stage,
-    ['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'],
-    [
-      ...['n1', 'n4', 'n5'].flatMap((me) =>
-        ['n3', 'n4', 'n6'].flatMap((from) => (from === me ? [] : silences.map((ms) => hearsCandidate(me, from, ms)))),
-      ),
-      leaderLeads,
-      candidateVotes,
-      learnsOfRemoval(logOf([1]), ['n3']),
-      learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
-    ],
-  );
+export const disruptiveServers = testOf(['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'], () => [
+  ...['n1', 'n4', 'n5'].flatMap((me) =>
+    ['n3', 'n4', 'n6'].flatMap((from) => (from === me ? [] : silences.map((ms) => hearsCandidate(me, from, ms)))),
+  ),
+  leaderLeads,
+  candidateVotes,
+  learnsOfRemoval(logOf([1]), ['n3']),
+  learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
+]);
 
 /** n4 is a learner, and n5 and n6 are not in this log. All can be voters in the log of the candidate. */
 const log = logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) });
@@ -43,7 +37,7 @@ const log = logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) });
 const silences = [0, 1, electionTimeout.min - 1, 2 * electionTimeout.max];
 
 const hearsCandidate =
-  (me: Address, from: Address, silence: Millis): MembershipScenario =>
+  (me: Address, from: Address, silence: Millis): TestCase =>
   (start) => {
     const node = start(log, me);
     if (silence > 0) node.hears('n2', heartbeat(4, 'n2'));
@@ -55,7 +49,7 @@ const hearsCandidate =
     votes(node, from, electionTimeout.min + 1);
   };
 
-const leaderLeads: MembershipScenario = (start) => {
+const leaderLeads: TestCase = (start) => {
   const node = lead(start(log));
   const removeLeader = () => requestChange(node, { change: 'remove', member: 'n1' }, 1);
   for (const step of [write, commitAll, removeLeader]) {
@@ -67,7 +61,7 @@ const leaderLeads: MembershipScenario = (start) => {
   }
 };
 
-const candidateVotes: MembershipScenario = (start) => {
+const candidateVotes: TestCase = (start) => {
   const node = start(log);
   node.fires('election');
   votes(node, 'n3', 0);
@@ -88,7 +82,7 @@ function votes(node: Node, from: Address, silence: Millis): void {
 
 /** The leader must inform a removed voter. Otherwise, that node starts elections. */
 const learnsOfRemoval =
-  (entries: readonly Entry[], removed: readonly Address[], compacted = 0): MembershipScenario =>
+  (entries: readonly Entry[], removed: readonly Address[], compacted = 0): TestCase =>
   (start) => {
     const node = lead(start(entries, 'n1', compacted));
     for (const member of removed) {

@@ -6,25 +6,15 @@ import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
 import type { Index, Membership } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { StageError } from '../../stage-errors.ts';
-import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
-import {
-  acknowledge,
-  lead,
-  logOf,
-  type MembershipScenario,
-  members,
-  type Node,
-  runMembershipScenarios,
-  write,
-} from '../test-nodes.ts';
+import { acknowledge, lead, logOf, members, type Node, type TestCase, testOf, write } from '../test-nodes.ts';
 
-export const majorityOfVoters: MilestoneTest<Membership> = (stage) =>
-  runMembershipScenarios(stage, ['members', 'majorityIndex'], [...cases, ...randomCases()].map(counts), {
-    // n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
-    onMembersCommitted() {},
-    canStartElection: () => true,
-  });
+// n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
+const ours = { onMembersCommitted: () => undefined, canStartElection: () => true };
+
+const scenarios = () => [...cases, ...randomCases()].map(counts);
+
+export const majorityOfVoters = testOf(['members', 'majorityIndex'], scenarios, ours);
 
 interface Case {
   voters: readonly Address[];
@@ -63,15 +53,13 @@ const randomCases = (): Case[] =>
   });
 
 const counts =
-  ({ voters, learners = [], stored, length = 8, expected }: Case): MembershipScenario =>
+  ({ voters, learners = [], stored, length = 8, expected }: Case): TestCase =>
   (start, stage) => {
     const node = lead(start(logOf(Array(length - 2).fill(1), { 2: members(1, voters, learners) })));
     write(node);
     for (const [name, index] of Object.entries(stored)) acknowledge(node, [name], index);
     const found = majority(stage, node);
-    check(found === expected, 'wrong-majority', {
-      ...{ length, voters, learners, stored, found: found ?? null, expected },
-    });
+    check(found === expected, 'wrong-majority', { node: 'n1', length, voters, stored, found: found ?? null, expected });
   };
 
 /** Calls `majorityIndex`. The report shows its lines as those of the last event. */

@@ -8,22 +8,25 @@ import { raftMistakes } from '../../raft/texts/en.ts';
 import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 
-interface Change {
-  node: string;
-  change: 'add' | 'remove';
-  member: string;
-}
+type Nodes = readonly string[];
 
-const list = (names: readonly string[]): string => (names.length === 0 ? 'none' : names.join(', '));
+type Member = Values<'node' | 'member'>;
 
-type WrongPeers = { node: string; index: number; found: readonly string[]; expected: readonly string[] };
+type Change = Member & { change: 'add' | 'remove' };
 
-interface WrongMajority extends Record<'voters' | 'learners', readonly string[]> {
-  length: number;
-  expected: number;
-  stored: Readonly<Record<string, number>>;
+type WrongVoters = Values<'node', 'length' | 'index'> & Record<'found' | 'expected', Nodes>;
+
+/** `stored`: the number of entries of each other node. `length`: that of the leader n1. */
+type WrongMajority = Values<'node', 'length' | 'expected'> & {
+  voters: Nodes;
+  stored: Record<string, number>;
   found: number | null;
-}
+};
+
+const list = (names: Nodes): string => (names.length === 0 ? 'none' : names.join(', '));
+
+export const noLeaderHint =
+  'Does the cluster have a leader at the end? If not, check `canStartElection` and `ignoresVoteRequest`. If it has one, check `majorityIndex`.';
 
 export const en = {
   title: 'Membership changes',
@@ -107,140 +110,146 @@ export const en = {
     ...store,
     'client-without-reply': (values: Values<'client' | 'request', 'ms'>) => ({
       ...clients['client-without-reply'](values),
-      hint: 'Does the cluster have a leader at the end? If not, check `canStartElection` and `ignoresVoteRequest`. If it has one, check `majorityIndex`.',
+      hint: noLeaderHint,
     }),
-    'wrong-peers': ({ node, index, found, expected }: WrongPeers) => ({
-      found: `\`members\` returned the wrong voters on ${node}. The voters other than ${node} are: ${list(found)}.`,
-      expected: `the other voters are ${list(expected)}. The latest configuration of ${node} is ${index === 0 ? 'the one with which the cluster started' : `in entry ${index}`}.`,
-      hint: 'Does `members` return the latest configuration in the log, even if it is not committed? Do you return its lists unchanged?',
+    'wrong-voters': ({ node, length, index, found, expected }: WrongVoters) => ({
+      found: `The log of ${node} has ${length} entries. ${index === 0 ? 'None of them is a configuration' : `The latest configuration is in entry ${index}`}. Apart from ${node}, \`members\` returned these voters: ${list(found)}.`,
+      expected: `the voters apart from ${node} are ${list(expected)}, ${index === 0 ? 'as when the cluster started' : `as in entry ${index}. A node uses its latest configuration, committed or not`}.`,
+      hint: 'Does `members` look at the whole log as it is now? Does it return the lists unchanged?',
+      suspect: 'members',
     }),
     'not-changed': ({ node, change, member }: Change) => ({
-      found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not' : 'still'} in its latest configuration.`,
-      expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}, because no rule prevents this change.`,
+      found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not a member' : 'still a member'}.`,
+      expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed.`,
       hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
+      suspect: 'onChangeMembers',
     }),
-    'others-changed': ({ node, member, others }: { node: string; member: string; others: readonly string[] }) => ({
-      found: `${node} had to change only ${member}, but it also changed the membership of ${list(others)}.`,
-      expected: 'a change of one node. Otherwise two majorities may have no node in common.',
+    'others-changed': ({ node, member, others }: Member & { others: Nodes }) => ({
+      found: `The leader ${node} appended a configuration to change ${member}. But this configuration also changes ${list(others)}.`,
+      expected: `the new configuration changes only ${member}. Otherwise, an old and a new majority may have no node in common.`,
       hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
     }),
-    'wrong-version': ({ node, found, expected }: { node: string; found: number | null; expected: number }) => ({
-      found: `${node} appended new members ${found === null ? 'without a version' : `with version ${found}`}.`,
-      expected: `${expected}, one more than before, so that outdated requests can be recognized.`,
-      hint: 'Every change counts, also making a learner a voter. Which `version` do you pass to `propose`?',
+    'wrong-version': ({ node, found, expected }: Values<'node', 'expected'> & { found: number | null }) => ({
+      found: `The configuration of ${node} had version ${expected - 1}. Then ${node} appended a new configuration ${found === null ? 'without a version' : `with version ${found}`}.`,
+      expected: `the new configuration has version ${expected}. Each change adds 1, so that the leader can recognize outdated requests.`,
+      hint: 'How do you calculate the `version` that you pass to `propose`? Making a learner a voter is a change too.',
     }),
-    'second-change': ({ node, member }: { node: string; member: string }) => ({
-      found: `${node} appended a change for ${member} before the previous change was committed.`,
-      expected: 'the leader waits until the previous configuration is committed.',
-      hint: 'Before each `propose`, compare the index of the latest configuration with `commitIndex`. Adding or removing a learner is a change too.',
+    'second-change': ({ node, member }: Member) => ({
+      found: `The latest configuration of the leader ${node} was not committed yet. But ${node} already appended another configuration, to change ${member}.`,
+      expected: `${node} changes nothing until the previous configuration is committed. Two changes at once can give two leaders.`,
+      hint: 'Before each `propose`, do you compare the index of the latest configuration with `commitIndex`? A change of a learner counts too.',
     }),
-    'outdated-change': ({ node, change, member, read, version }: Change & { read: number; version: number }) => ({
-      found: `${node} accepted a request to ${change} ${member}. The request contains version ${read} of the members, but the current version is ${version}.`,
-      expected: 'no change, because the members have changed since the client read them.',
-      hint: 'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
+    'outdated-change': ({ node, change, member, read, version }: Change & Values<never, 'read' | 'version'>) => ({
+      found: `The configuration of the leader ${node} had version ${version}. A request to ${change} ${member} arrived with the older version ${read}. ${node} accepted this request.`,
+      expected: `${node} ignores the request, because the members have changed since the operator read them.`,
+      hint: 'Do you compare the `version` of every request with the current version?',
       suspect: 'onChangeMembers',
     }),
     'needless-change': ({ node, change, member }: Change) => ({
-      found: `${node} received a request to ${change} ${member}, which ${change === 'add' ? 'already belongs to the cluster' : 'does not belong to the cluster'}, but ${node} appended an entry.`,
-      expected: 'no new entry, because the request changes nothing.',
-      hint: 'An operator may repeat a command, or mistype a name. Does the cluster already have the members that the request asks for?',
+      found: `${member} was ${change === 'add' ? 'already' : 'not'} a member. The leader ${node} received a request to ${change} ${member}, and appended an entry.`,
+      expected: `${node} ignores the request, because it would change nothing.`,
+      hint: 'Do you check whether the node is already a voter or a learner?',
       suspect: 'onChangeMembers',
     }),
-    'last-voter-removed': ({ node }: { node: string }) => ({
-      found: `${node} was the only voter, and it accepted its own removal.`,
-      expected: 'the last voter stays. Without voters, no entry can be committed again.',
+    'last-voter-removed': ({ node }: Values<'node'>) => ({
+      found: `${node} was the only voter. ${node} accepted a request to remove itself, so no voter is left.`,
+      expected: `${node} ignores the request. Without voters, the cluster can never commit an entry again.`,
       hint: 'How many voters remain after this change? Learners do not count.',
       suspect: 'onChangeMembers',
     }),
-    'follower-changes': ({ node }: { node: string }) => ({
-      found: `${node} is a follower and changed its log when a client requested a new member.`,
-      expected: 'no change, because only a leader appends entries.',
+    'follower-changes': ({ node }: Values<'node'>) => ({
+      found: `The follower ${node} received a request to add a member, and changed its log.`,
+      expected: `${node} ignores the request, because only a leader appends entries.`,
     }),
-    'own-term-missing': ({ node, term }: { node: string; term: number }) => ({
-      found: `${node} was elected in term ${term} and changed the members before an entry of this term was committed.`,
-      expected: `the change waits until an entry of term ${term} is committed. An earlier leader may have left another change.`,
-      hint: 'Before each `propose`, also for a learner: which term does the last committed entry have?',
+    'own-term-missing': ({ node, term }: Values<'node', 'term'>) => ({
+      found: `${node} became the leader of term ${term}. No entry of term ${term} was committed yet. But ${node} already appended a new configuration.`,
+      expected: `${node} changes nothing until an entry of term ${term} is committed. Until then, another node may have a change from an earlier leader.`,
+      hint: 'Before each `propose`, do you check the term of the entry at `commitIndex`? This also applies when you promote a learner.',
       hintsOf: 'own-term-first',
     }),
     'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
-      found: `${node} made ${member} a voter. Since it was last added, ${member} has confirmed only ${stored} of the ${committed} committed entries.`,
-      expected: `${member} receives the log as a learner until it has caught up. Otherwise, writes may have to wait for ${member}.`,
-      hint: 'A new node starts as a learner with an empty log, even if it was a member before. Which index must its `matchIndex` reach before it may vote?',
+      found: `The leader ${node} had committed ${committed} entries. The new node ${member} had confirmed ${stored === 0 ? 'none' : `only ${stored}`} of them. But ${node} made ${member} a voter.`,
+      expected: `${member} is a learner until it stores the committed entries. Otherwise, writes may have to wait for ${member}.`,
+      hint:
+        stored === 0
+          ? 'Into which list does `onChangeMembers` put a new node?'
+          : 'With which index do you compare the `matchIndex` that `onLearnerProgress` receives? Earlier progress of this node does not count.',
     }),
-    'never-votes': ({ node, member }: { node: string; member: string }) => ({
-      found: `${member} stores the whole log of ${node}, but it did not move from \`learners\` to \`voters\`.`,
-      expected: `a new configuration in which ${member} is a voter.`,
-      hint: '`onLearnerProgress` is called with each reply of a learner. Which condition is still false?',
+    'never-votes': ({ node, member }: Member) => ({
+      found: `The learner ${member} confirmed the whole log of the leader ${node}. But ${node} did not move ${member} from \`learners\` to \`voters\`.`,
+      expected: `${node} appends a configuration in which ${member} is a voter, because ${member} has caught up.`,
+      hint: 'Which condition stops `onLearnerProgress` from calling `propose`? If none does, which lists do you pass?',
       suspect: 'onLearnerProgress',
     }),
-    'not-sent': ({ node, member }: { node: string; member: string }) => ({
-      found: `The heartbeat timer of ${node} fired, but ${node} sent no AppendEntries message to the learner ${member}.`,
-      expected: 'learners receive the log like all others.',
-      hint: 'Does `logReceivers` return every learner? `membersAt` also finds the learners in a snapshot.',
+    'not-sent': ({ node, member }: Member) => ({
+      found: `${member} is a learner. At a heartbeat, the leader ${node} sent no AppendEntries to ${member}.`,
+      expected: `\`logReceivers\` returns every learner, so that ${member} receives the log and the heartbeats.`,
+      hint: 'Where does `logReceivers` get the learners, and does it leave one out? `membersAt` also finds the learners in a snapshot.',
       suspect: 'logReceivers',
     }),
-    'wrong-majority': ({ voters, learners, stored, found, expected, length }: WrongMajority) => ({
-      found: `The voters store the log up to ${list(voters.map((name) => `entry ${name === 'n1' ? length : (stored[name] ?? 0)} (${name})`))}.${voters.includes('n1') ? '' : ' The leader n1 is not a voter.'}${learners.length > 0 ? ` The learners are ${list(learners)}.` : ''} \`majorityIndex\` returned ${found}.`,
-      expected: `${expected}. This is the last entry that more than half of the voters store (at least ${Math.floor(voters.length / 2) + 1} of ${voters.length}).`,
+    'wrong-majority': ({ voters, stored, found, expected, length }: WrongMajority) => ({
+      found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
+      expected: `\`majorityIndex\` returns ${expected}. This is the last entry that a majority stores: at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters.`,
       suspect: 'majorityIndex',
+      hint: 'Does your list have exactly one number for each voter, and none for other nodes? How do you sort it, and which position do you read?',
     }),
-    'steps-down-too-early': ({ node }: { node: string }) => ({
-      found: `${node} leads and appended its own removal. It stepped down before the entry was committed.`,
-      expected: `${node} stays the leader until the entry is committed, because another node may not have the entry yet.`,
-      hint: 'Which line changes `state.role`? The leader must continue until a majority of the remaining voters stores the entry.',
+    'steps-down-too-early': ({ node }: Values<'node'>) => ({
+      found: `The leader ${node} appended a configuration that removes ${node}. Then ${node} stepped down before a majority of the remaining voters stored this entry.`,
+      expected: `${node} stays the leader until its removal is committed, because the other nodes still need this entry from ${node}.`,
+      hint: 'Which line changes `state.role`? Does it run before the removal is committed?',
     }),
-    'stays-leader': ({ node, role }: { node: string; role: string }) => ({
-      found: `The removal of ${node} is committed, but ${node} ${role === 'follower' ? 'names itself as the leader' : role === 'leader' ? 'is still the leader' : 'is a candidate'}.`,
-      expected: 'a follower that knows no leader, so that the voters elect a new one.',
-      hint: 'In `onMembersCommitted`, is this leader among the voters? Which role does it have afterwards?',
+    'stays-leader': ({ node, role }: Values<'node' | 'role'>) => ({
+      found: `The leader ${node} removed itself from the voters, and the remaining voters confirmed this change. Now ${node} ${role === 'follower' ? 'is a follower that names itself as the leader' : role === 'leader' ? 'is still the leader' : 'is a candidate'}.`,
+      expected: `${node} becomes a follower with \`leader: null\`, so that the voters elect a new leader.`,
+      hint: 'When does `onMembersCommitted` change `state.role`, and to which value?',
       suspect: 'onMembersCommitted',
     }),
-    'step-down-changes-vote': ({ node }: { node: string }) => ({
-      found: `${node} changed \`currentTerm\` or \`votedFor\` when it stepped down.`,
-      expected: 'the same term and the same vote, because no new election has begun.',
+    'step-down-changes-field': ({ node, field, found, expected }: Values<'node' | 'field' | 'found' | 'expected'>) => ({
+      found: `The leader ${node} stepped down after its own removal. Your code also changed \`${field}\` from ${expected} to ${found}.`,
+      expected: `\`${field}\` stays ${expected}, because no new election has begun. A node votes only once in each term.`,
       hint: 'Which fields besides `role` does your `onMembersCommitted` change?',
       suspect: 'onMembersCommitted',
     }),
-    'voter-steps-down': ({ node, member }: { node: string; member: string }) => ({
-      found: `The removal of ${member} was committed, and the leader ${node} stepped down.`,
-      expected: `${node} continues to lead, because it is still a voter.`,
-      hint: 'In `onMembersCommitted`, is this leader among the voters? Which role does it have afterwards?',
+    'voter-steps-down': ({ node, member }: Member) => ({
+      found: `The leader ${node} removed ${member} from the voters. Then ${node} stepped down.`,
+      expected: `${node} stays the leader, because it is still a voter.`,
+      hint: 'Does `onMembersCommitted` check whether this leader is still a voter?',
       suspect: 'onMembersCommitted',
     }),
-    'non-voter-stands': ({ node, kind }: { node: string; kind: 'removed' | 'learner' }) => ({
-      found: `${node} ${kind === 'removed' ? 'is not a member' : 'is a learner'}, and it started an election when its timer fired.`,
-      expected: 'no election. Only a voter starts one, or a former voter whose removal is not committed yet.',
-      hint: 'A learner and a removed node have election timers too. What may happen when they fire?',
+    'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
+      found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
+      expected: `\`canStartElection\` returns false, because ${node} is not a voter and would only disturb the cluster.`,
+      hint: 'Does `canStartElection` check whether this node is a voter? The only exception is a former voter whose removal is not committed.',
       suspect: 'canStartElection',
     }),
-    'voter-does-not-stand': ({ node }: { node: string }) => ({
-      found: `${node} is a voter, its election timer fired, and it did not start an election.`,
-      expected: 'every voter can start an election. Otherwise the cluster stays without a leader.',
-      hint: 'Why does `canStartElection` return false here? Every voter of the latest configuration may start an election, even before this configuration is committed.',
+    'voter-does-not-stand': ({ node }: Values<'node'>) => ({
+      found: `${node} is a voter in its latest configuration. Its election timer fired, but ${node} started no election.`,
+      expected: '`canStartElection` returns true for every voter. Otherwise, the cluster may stay without a leader.',
+      hint: 'Which condition makes `canStartElection` return false here? The configuration does not have to be committed.',
       suspect: 'canStartElection',
     }),
-    'removal-stops-elections': ({ node }: { node: string }) => ({
-      found: `The log of ${node} contains an entry that removes ${node} from the voters. This entry is not committed. The election timer fired, and ${node} started no election.`,
+    'removal-stops-elections': ({ node }: Values<'node'>) => ({
+      found: `${node} was a voter. Its latest configuration removes ${node}, but is not committed yet. The election timer fired, and ${node} started no election.`,
       expected: `${node} starts an election. Until its removal is committed, ${node} may be the only node that can win.`,
       hint: 'Is the latest configuration committed? If not, was this node a voter just before that entry?',
       suspect: 'canStartElection',
     }),
-    disturbed: ({ node, role, term }: { node: string; role: 'leader' | 'follower'; term: number }) => ({
-      found: `${role === 'leader' ? `${node} is the leader.` : `${node} received a heartbeat less than \`electionTimeout.min\` ago.`} A vote request of term ${term} arrived, and ${node} accepted the newer term.`,
-      expected: 'the node ignores the whole request, including its term, because the cluster has a leader.',
-      hint: 'A leader, and a follower with a recent heartbeat, ignore every candidate. What does `ignoresVoteRequest` return for each?',
+    disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
+      found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
+      expected: '`ignoresVoteRequest` returns true, because the cluster has a working leader.',
+      hint: 'What does `ignoresVoteRequest` return on a leader, and on a follower with a recent heartbeat? The result must not depend on the members.',
       suspect: 'ignoresVoteRequest',
     }),
-    'ignores-every-request': ({ node, silence }: { node: string; silence: number }) => ({
-      found: `${node} ${silence === 0 ? 'has never received a heartbeat' : `has received no heartbeat for ${silence} ms`}. Then a candidate with an up-to-date log requested a vote. ${node} ignored this request.`,
-      expected: `${node} grants its vote, because the cluster needs a new leader.`,
-      hint: 'Why does `ignoresVoteRequest` return true here? On a node that does not lead, only a heartbeat within the last `electionTimeout.min` is a reason.',
+    'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
+      found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
+      expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
+      hint: 'Which condition makes `ignoresVoteRequest` return true here? The result must not depend on the members.',
       suspect: 'ignoresVoteRequest',
     }),
-    'removal-not-sent': ({ node, member }: { node: string; member: string }) => ({
-      found: `${member} has not confirmed the entry that removes it. The heartbeat timer of ${node} fired, but ${node} sent nothing to ${member}.`,
-      expected: `${member} receives the log up to this entry. Otherwise, ${member} does not know that it was removed.`,
-      hint: 'Which nodes besides the learners still need a part of the log? `formerMembers` returns them.',
+    'removal-not-sent': ({ node, member }: Member) => ({
+      found: `The leader ${node} removed ${member}, and ${member} has not confirmed this entry yet. At a heartbeat, ${node} sent nothing to ${member}.`,
+      expected: `\`logReceivers\` returns ${member} too. Otherwise, ${member} never learns that it was removed, and starts elections.`,
+      hint: 'Does `logReceivers` return all removed nodes that still need the log? Look at `formerMembers`.',
       suspect: 'logReceivers',
     }),
   },

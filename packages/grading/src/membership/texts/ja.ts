@@ -92,14 +92,14 @@ export const ja: Translation<typeof en> = {
       ...clients['client-without-reply'](values),
       hint: '最後にリーダーはいますか。いなければ `canStartElection` と `ignoresVoteRequest` を、いれば `majorityIndex` を確認してください。',
     }),
-    'wrong-peers': ({ node, index, found, expected }) => ({
-      found: `${node} が使っている、ほかの投票者は次のとおりです：${list(found)}。`,
-      expected: `${list(expected)} です。${index === 0 ? 'クラスターの開始時' : `エントリ ${index}`}のメンバーが、ログまたはスナップショットにある最新のものです。`,
-      hint: '`members` は、コミット前でも、ログにある最新の構成を返していますか。そのリストをそのまま返していますか。',
+    'wrong-voters': ({ node, length, index, found, expected }) => ({
+      found: `${node} のログのエントリは ${length} 個です。${index === 0 ? '構成のエントリはありません' : `最新の構成はエントリ ${index} にあります`}。\`members\` が返した ${node} 以外の投票者は ${list(found)} でした。`,
+      expected: `${index === 0 ? 'クラスター開始時' : `コミット前でも、エントリ ${index} `}の構成を返します。${node} 以外の投票者は ${list(expected)} です。`,
+      hint: '`members` は、現在のログ全体を見ていますか。リストをそのまま返していますか。',
     }),
     'not-changed': ({ node, change, member }) => ({
-      found: `${node} は ${member} を${change === 'add' ? '追加' : '削除'}するはずですが、最新の構成はそうなっていません。`,
-      expected: '新しいメンバーのエントリを追加します。この変更を妨げるものはありません。',
+      found: `リーダーの ${node} は、${member} を${verbs[change]}する正しい依頼を受け取りました。その後も、${member} はメンバー${change === 'add' ? 'ではありません' : 'のままです'}。`,
+      expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。`,
       hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
     }),
     'others-changed': ({ node, member, others }) => ({
@@ -108,24 +108,25 @@ export const ja: Translation<typeof en> = {
       hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
     }),
     'wrong-version': ({ node, found, expected }) => ({
-      found: `${node} が追加した新しいメンバーの${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
+      found: `${node} の構成のバージョンは ${expected - 1} でした。${node} が追加した新しい構成の${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
       expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
       hint: '学習者を投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
     }),
     'second-change': ({ node, member }) => ({
-      found: `${node} は、前の変更がコミットされる前に、${member} についての変更をログに追加しました。`,
-      expected: 'リーダーは、前の構成がコミットされるまで待ちます。',
+      found: `リーダー ${node} の最新の構成は、まだコミットされていませんでした。しかし、${node} は ${member} を変更する次の構成を追加しました。`,
+      expected:
+        '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、リーダーが 2 つ生まれることがあります。',
       hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
     }),
     'outdated-change': ({ node, change, member, read, version }) => ({
       found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
       expected: '何も変わりません。クライアントが読んだ後に、メンバーが変わっているからです。',
-      hint: '同じ依頼が、ずっと後にもう一度届くことがあります。古いメンバーに基づく依頼であることは、どの数で分かりますか。',
+      hint: 'どの依頼でも、`version` を現在のバージョンと比べていますか。',
     }),
     'needless-change': ({ node, change, member }) => ({
       found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
       expected: 'エントリを追加しません。この依頼は何も変えないからです。',
-      hint: '運用者は、同じコマンドを繰り返したり、名前を間違えたりします。そのノードは、すでに依頼のとおりになっていませんか。',
+      hint: 'そのノードがすでに投票者か学習者かどうかを確認していますか。',
     }),
     'last-voter-removed': ({ node }) => ({
       found: `${node} はただ 1 つの投票者ですが、自分を削除する依頼を受け入れました。`,
@@ -144,46 +145,50 @@ export const ja: Translation<typeof en> = {
     'votes-too-early': ({ node, member, stored, committed }) => ({
       found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
       expected: `${member} は、追いつくまで学習者としてログを受け取ります。そうしないと、書き込みがこのノードを待つことになります。`,
-      hint: '新しいノードは、以前メンバーだった場合も、ログが空の学習者として始まります。投票できるようになるには、`matchIndex` がどのインデックスに達する必要がありますか。',
+      hint:
+        stored === 0
+          ? '`onChangeMembers` は、新しいノードをどのリストに入れていますか。'
+          : '`onLearnerProgress` が受け取る `matchIndex` を、どのインデックスと比べていますか。そのノードの以前の進み具合は数えません。',
     }),
     'never-votes': ({ node, member }) => ({
       found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,
       expected: `${member} を投票者にした新しい構成を追加します。`,
-      hint: '`onLearnerProgress` は、学習者の返信のたびに呼ばれます。まだ成り立たない条件はどれですか。',
+      hint: '`onLearnerProgress` が `propose` を呼ばないのは、どの条件のためですか。呼んでいるなら、どのリストを渡していますか。',
     }),
     'not-sent': ({ node, member }) => ({
       found: `学習者の ${member} に、${node} はハートビートのときに何も送りませんでした。`,
       expected: '学習者も、ほかのノードと同じようにログを受け取ります。',
       hint: '`logReceivers` は、すべての学習者を返していますか。`membersAt` は、スナップショットにある学習者も見つけます。',
     }),
-    'wrong-majority': ({ length, voters, learners, stored, found, expected }) => ({
-      found: `リーダーの n1 は ${length} 個のエントリを保存しています。投票者：${list(voters)}。学習者：${list(learners)}。ほかのノードが保存している数：${list(Object.entries(stored).map(([name, index]) => `${name} は ${index}`))}。\`majorityIndex\` は ${found} を返しました。`,
-      expected: `${expected} です。投票者の半数より多くが保存している最後のエントリです。`,
+    'wrong-majority': ({ voters, stored, found, expected, length }) => ({
+      found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
+      expected: `${expected} を返します。投票者 ${voters.length} 台の過半数は ${Math.floor(voters.length / 2) + 1} 台で、それだけの投票者が保存している最後のエントリだからです。`,
+      hint: 'リストには、投票者ごとにちょうど 1 つの数があり、ほかのノードの数は入っていませんか。どう並べ替え、何番目を読んでいますか。',
     }),
     'steps-down-too-early': ({ node }) => ({
       found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退きました。`,
       expected: `それまでは ${node} がリーダーを続けます。ほかのノードには、まだエントリが届いていないかもしれません。`,
-      hint: '`state.role` を変えているのはどの行ですか。残る投票者の過半数がエントリを保存するまで、リーダーを続ける必要があります。',
+      hint: '`state.role` を変えているのはどの行ですか。削除がコミットされる前に実行されていませんか。',
     }),
     'stays-leader': ({ node, role }) => ({
       found: `${node} の削除はコミットされましたが、${node} は${role === 'follower' ? '自分をリーダーとして記録しています' : role === 'leader' ? 'まだリーダーです' : '候補者です'}。`,
       expected: 'リーダーを知らないフォロワーになります。投票者が次のリーダーを選びます。',
-      hint: '`onMembersCommitted` で、このリーダーは投票者に含まれますか。その後の役割は何ですか。',
+      hint: '`onMembersCommitted` は、いつ、どの値に `state.role` を変えますか。',
     }),
-    'step-down-changes-vote': ({ node }) => ({
-      found: `${node} は、退くときに \`currentTerm\` か \`votedFor\` を変えました。`,
+    'step-down-changes-field': ({ node, field, found, expected }) => ({
+      found: `リーダーの ${node} は、自分の削除の後に退きました。そのとき、\`${field}\` も ${expected} から ${found} に変わりました。`,
       expected: 'タームも投票先も変えません。新しい選挙はまだ始まっていません。',
       hint: '`onMembersCommitted` で、`role` のほかにどのフィールドを変えていますか。',
     }),
     'voter-steps-down': ({ node, member }) => ({
       found: `${member} の削除がコミットされると、リーダーの ${node} が退きました。`,
       expected: `${node} はまだ投票者なので、リーダーを続けます。`,
-      hint: '`onMembersCommitted` で、このリーダーは投票者に含まれますか。その後の役割は何ですか。',
+      hint: '`onMembersCommitted` は、このリーダーがまだ投票者かどうかを確認していますか。',
     }),
     'non-voter-stands': ({ node, kind }) => ({
       found: `${node} は${kind === 'removed' ? 'メンバーではない' : '学習者な'}のに、タイマーが切れると選挙を始めました。`,
       expected: '選挙を始めるのは、投票者と、削除がまだコミットされていない元の投票者だけです。',
-      hint: '学習者や削除されたノードにも選挙タイマーがあります。タイマーが切れたとき、何が起こってもよいですか。',
+      hint: '`canStartElection` は、このノードが投票者かどうかを確認していますか。例外は、削除がコミットされていない元の投票者だけです。',
     }),
     'voter-does-not-stand': ({ node }) => ({
       found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
@@ -199,12 +204,13 @@ export const ja: Translation<typeof en> = {
     disturbed: ({ node, role, term }) => ({
       found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
       expected: 'タームも含めて、依頼をすべて無視します。クラスターにはリーダーがいるからです。',
-      hint: 'リーダーと、最近ハートビートを受け取ったフォロワーは、どの候補者も無視します。それぞれで `ignoresVoteRequest` は何を返しますか。',
+      hint: '`ignoresVoteRequest` は、リーダーと、最近ハートビートを受け取ったフォロワーで何を返しますか。結果はメンバーに左右されません。',
     }),
     'ignores-every-request': ({ node, silence }) => ({
       found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
-      expected: '投票します。クラスターには新しいリーダーが必要です。',
-      hint: 'ここで `ignoresVoteRequest` が true を返すのはなぜですか。リーダーでないノードが無視するのは、`electionTimeout.min` 以内にハートビートが届いた場合だけです。',
+      expected:
+        '投票します。新しいリーダーが必要かもしれません。フォロワーが依頼を無視するのは、ハートビートの後の `electionTimeout.min` の間だけです。',
+      hint: 'ここで `ignoresVoteRequest` が true を返すのは、どの条件のためですか。結果はメンバーに左右されません。',
     }),
     'removal-not-sent': ({ node, member }) => ({
       found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,

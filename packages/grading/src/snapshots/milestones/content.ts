@@ -1,28 +1,18 @@
 /**
  * §7: tests that a snapshot contains all key-value data, including the client sessions, and the members of the cluster.
  */
-import type { Snapshots } from '@weekend/raft';
-import type { MilestoneTest } from '../../suite.ts';
 import { checkContent } from '../check-node.ts';
 import { history } from '../history.ts';
-import {
-  append,
-  commitAsLeader,
-  commitUntilSnapshot,
-  makeLeader,
-  runSnapshotScenarios,
-  type SnapshotScenario,
-} from '../test-nodes.ts';
+import { append, commitAsLeader, commitUntilSnapshot, makeLeader, type TestCase, testOf } from '../test-nodes.ts';
 
-export const content: MilestoneTest<Snapshots> = (stage) =>
-  runSnapshotScenarios(stage, ['take'], [...[0, 1, 4, 8, 13, 15, 16, 17].map(afterEntries), whileLeading]);
+export const content = testOf(['take'], () => [...[0, 1, 4, 8, 13, 15, 16, 17].map(afterEntries), whileLeading]);
 
 /**
  * `applied`: the number of entries that are applied in one step, before the others follow one by one. Entry 17 changes
  * the members, and is not always committed.
  */
 const afterEntries =
-  (applied: number): SnapshotScenario =>
+  (applied: number): TestCase =>
   (start) => {
     const node = start(history.slice(0, 18));
     if (applied > 0) append(node, applied, applied, applied);
@@ -31,7 +21,7 @@ const afterEntries =
   };
 
 /** Every node takes its own snapshots, so the leader takes them too. */
-const whileLeading: SnapshotScenario = (start) => {
+const whileLeading: TestCase = (start) => {
   const node = start(history);
   makeLeader(node);
   const request = commitAsLeader(node);

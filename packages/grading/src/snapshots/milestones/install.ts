@@ -1,10 +1,8 @@
 /** §7, Figure 13: tests that a leader sends its snapshot to a follower that needs compacted entries. */
-import type { Entry, Index, InstallSnapshot, Snapshots } from '@weekend/raft';
+import type { Entry, Index, InstallSnapshot } from '@weekend/raft';
 import { createRequest } from '../../log-replication/recording-client.ts';
-import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
-import { findWrongState } from '../check-node.ts';
-import { checkRestored } from '../check-restored.ts';
+import { checkRestored, checkState, type Node } from '../check-node.ts';
 import { chunkSize, history, onePart, partsOfSnapshot, term } from '../history.ts';
 import { catchesUp, sendsSnapshotTo } from '../snapshot-receiver.ts';
 import {
@@ -14,44 +12,38 @@ import {
   finishSnapshot,
   installs,
   makeLeader,
-  type Node,
   receive,
-  runSnapshotScenarios,
-  type SnapshotScenario,
   type StartNode,
+  type TestCase,
+  testOf,
 } from '../test-nodes.ts';
 
 const lastIndex = 8;
 
-export const install: MilestoneTest<Snapshots> = (stage) =>
-  runSnapshotScenarios(
-    stage,
-    ['onRestored', 'sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'],
-    [
-      replaces([]),
-      replaces(history.slice(0, 5), 4),
-      replaces([...history.slice(0, 3), ...uncommitted(6)]),
-      // The follower's log conflicts with the snapshot from index 8 on, so its entries after the snapshot must be
-      // deleted too.
-      replaces([...history.slice(0, 7), ...uncommitted(4)], 7),
-      // The deleted entries are of a later term than the last entry of the snapshot.
-      replaces([...history.slice(0, 4), ...uncommitted(6)], 3, partsOfSnapshot(7)),
-      replaces(history.slice(0, 5), 5, partsOfSnapshot(lastIndex, term, onePart)),
-      // More than ten parts.
-      replaces([], 0, partsOfSnapshot(15, term, 1)),
-      keepsAcknowledged(0),
-      keepsAcknowledged(3),
-      keepsAcknowledged(3, 14),
-      keepsAcknowledged(10, 14, onePart),
-      ...[0, 2].map(severalSnapshots),
-      acknowledgesTheSnapshotOnly,
-      (start) => catchesUp(start(history.slice(0, 14))),
-      (start) => catchesUp(start(history.slice(0, 18), onePart), [], 2),
-      severalFollowers,
-      sendsWhatItInstalled,
-      compactsWhileLeading,
-    ],
-  );
+export const install = testOf(['onRestored', 'sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'], () => [
+  replaces([]),
+  replaces(history.slice(0, 5), 4),
+  replaces([...history.slice(0, 3), ...uncommitted(6)]),
+  // The follower's log conflicts with the snapshot from index 8 on, so its entries after the snapshot must be
+  // deleted too.
+  replaces([...history.slice(0, 7), ...uncommitted(4)], 7),
+  // The deleted entries are of a later term than the last entry of the snapshot.
+  replaces([...history.slice(0, 4), ...uncommitted(6)], 3, partsOfSnapshot(7)),
+  replaces(history.slice(0, 5), 5, partsOfSnapshot(lastIndex, term, onePart)),
+  // More than ten parts.
+  replaces([], 0, partsOfSnapshot(15, term, 1)),
+  keepsAcknowledged(0),
+  keepsAcknowledged(3),
+  keepsAcknowledged(3, 14),
+  keepsAcknowledged(10, 14, onePart),
+  ...[0, 2].map(severalSnapshots),
+  acknowledgesTheSnapshotOnly,
+  (start) => catchesUp(start(history.slice(0, 14))),
+  (start) => catchesUp(start(history.slice(0, 18), onePart), [], 2),
+  severalFollowers,
+  sendsWhatItInstalled,
+  compactsWhileLeading,
+]);
 
 /** Figure 13, rules 7 and 8: the follower's log ends before the snapshot, or conflicts with it. */
 const replaces =
@@ -59,7 +51,7 @@ const replaces =
     log: readonly Entry[],
     committed: Index = 0,
     parts: readonly InstallSnapshot[] = partsOfSnapshot(lastIndex),
-  ): SnapshotScenario =>
+  ): TestCase =>
   (start) => {
     const lastIndex = parts[0]?.snapshot.lastIndex ?? 0;
     const node = start(log);
@@ -75,7 +67,7 @@ const replaces =
 
 /** Figure 13, rule 6: the follower has already acknowledged later entries, and the leader may have committed them. */
 const keepsAcknowledged =
-  (committed: Index, stored: Index = 12, partSize = chunkSize): SnapshotScenario =>
+  (committed: Index, stored: Index = 12, partSize = chunkSize): TestCase =>
   (start) => {
     const node = start(history.slice(0, stored));
     commit(node, committed);
@@ -87,8 +79,7 @@ function keepsLaterEntries(node: Node, stored: Index, partSize = chunkSize, firs
   const { me, state } = node;
   const found = state.log.length;
   check(found === stored, 'acknowledged-lost', { node: me, lastIndex, found, expected: stored });
-  const wrong = findWrongState(state, stored);
-  if (wrong) throw wrong;
+  checkState(node, stored);
   commit(node, stored);
 }
 
@@ -102,7 +93,7 @@ const severalSnapshots = (early: number) => (start: StartNode) => {
 };
 
 /** The follower's log agrees with the snapshot, and its later entries conflict with the leader's log. */
-const acknowledgesTheSnapshotOnly: SnapshotScenario = (start) => {
+const acknowledgesTheSnapshotOnly: TestCase = (start) => {
   const node = start([...history.slice(0, 6), ...uncommitted(4)]);
   installs(node, partsOfSnapshot(5));
   append(node, 5, 12, 12);
@@ -112,7 +103,7 @@ const acknowledgesTheSnapshotOnly: SnapshotScenario = (start) => {
  * The second follower needs the snapshot after the first one has received it.
  * Then the leader compacts its log again, and the first follower needs the second snapshot.
  */
-const severalFollowers: SnapshotScenario = (start) => {
+const severalFollowers: TestCase = (start) => {
   const node = start(history);
   catchesUp(node);
   sendsSnapshotTo('n3', node);
@@ -120,7 +111,7 @@ const severalFollowers: SnapshotScenario = (start) => {
 };
 
 /** A follower installs a snapshot, and becomes the leader before it has taken one of its own. */
-const sendsWhatItInstalled: SnapshotScenario = (start) => {
+const sendsWhatItInstalled: TestCase = (start) => {
   const node = start();
   installs(node, partsOfSnapshot(lastIndex));
   append(node, lastIndex, 12, lastIndex);
@@ -129,7 +120,7 @@ const sendsWhatItInstalled: SnapshotScenario = (start) => {
 };
 
 /** n3 stores the leader's whole log. n2 stores nothing, which must not delay the leader's second snapshot. */
-const compactsWhileLeading: SnapshotScenario = (start) => {
+const compactsWhileLeading: TestCase = (start) => {
   const node = start();
   installs(node, partsOfSnapshot(5));
   append(node, 5, history.length, 5);

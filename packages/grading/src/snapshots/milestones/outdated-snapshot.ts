@@ -2,38 +2,25 @@
  * Figure 13, receiver 1 and 6: tests that a snapshot that is older than the log, or from an outdated leader, changes
  * nothing.
  */
-import { copyPlainData, findDifference } from '@weekend/protocol';
-import type { Index, Role, Snapshots, State, Term } from '@weekend/raft';
-import type { MilestoneTest } from '../../suite.ts';
-import { check } from '../check.ts';
+import { copyPlainData } from '@weekend/protocol';
+import type { Index, Role, State, Term } from '@weekend/raft';
+import { check, failure } from '../check.ts';
 import { history, onePart, partsOfSnapshot, term } from '../history.ts';
-import {
-  append,
-  commit,
-  install,
-  makeLeader,
-  receive,
-  runSnapshotScenarios,
-  type SnapshotScenario,
-} from '../test-nodes.ts';
+import { append, commit, install, makeLeader, receive, type TestCase, testOf } from '../test-nodes.ts';
+import { findWrongField, type WrongField } from '../wrong-field.ts';
 
-export const outdatedSnapshot: MilestoneTest<Snapshots> = (stage) =>
-  runSnapshotScenarios(
-    stage,
-    ['onRestored', 'onInstallSnapshot'],
-    [
-      olderThanLog(9),
-      olderThanLog(12),
-      olderThanSnapshot,
-      fromOutdatedLeader(2, 4),
-      fromOutdatedLeader(term - 1, 9),
-      ...(['follower', 'candidate', 'leader'] as const).map((role) => fromOutdatedLeader(term - 1, 4, role)),
-    ],
-  );
+export const outdatedSnapshot = testOf(['onRestored', 'onInstallSnapshot'], () => [
+  olderThanLog(9),
+  olderThanLog(12),
+  olderThanSnapshot,
+  fromOutdatedLeader(2, 4),
+  fromOutdatedLeader(term - 1, 9),
+  ...(['follower', 'candidate', 'leader'] as const).map((role) => fromOutdatedLeader(term - 1, 4, role)),
+]);
 
 /** The message was delayed, and the node has applied more entries since. */
 const olderThanLog =
-  (applied: Index): SnapshotScenario =>
+  (applied: Index): TestCase =>
   (start) => {
     const node = start();
     append(node, 0, 12, 0);
@@ -42,7 +29,7 @@ const olderThanLog =
     const matched = install(node, partsOfSnapshot(8));
     const isRight = matched !== null && matched >= 8 && matched <= 12;
     check(isRight, 'outdated-not-acknowledged', { node: node.me, lastIndex: 8, applied, matched });
-    checkUnchanged(node.me, before, withSameLog(node.state, before), 8);
+    checkUnchanged(before, withSameLog(node.state, before), 8);
   };
 
 /**
@@ -54,19 +41,19 @@ function withSameLog(state: State, { log, snapshot }: State): object {
   return isSame ? { ...state, log, snapshot } : state;
 }
 
-const olderThanSnapshot: SnapshotScenario = (start) => {
+const olderThanSnapshot: TestCase = (start) => {
   const node = start(history.slice(0, 2));
   install(node, partsOfSnapshot(12));
   const before = copyPlainData(node.state);
   for (const part of [...partsOfSnapshot(5), ...partsOfSnapshot(5), ...partsOfSnapshot(7, term, onePart)]) {
     receive(node, part);
-    checkUnchanged(node.me, before, node.state, part.snapshot.lastIndex);
+    checkUnchanged(before, node.state, part.snapshot.lastIndex);
   }
 };
 
 /** The node stores `stored` entries, and a part of a snapshot from n2. The outdated leader is n3. */
 const fromOutdatedLeader =
-  (oldTerm: Term, stored: Index, role: Role['kind'] = 'follower'): SnapshotScenario =>
+  (oldTerm: Term, stored: Index, role: Role['kind'] = 'follower'): TestCase =>
   (start) => {
     const node = start(history.slice(0, stored));
     commit(node, 3);
@@ -85,15 +72,20 @@ const fromOutdatedLeader =
           to === 'n3' && 'term' in message && message.term === term && !('success' in message && message.success),
       );
       check(isRefused, 'outdated-leader-unaware', { node: node.me, oldTerm, term });
-      checkUnchanged(node.me, before, observe(), 8, fields);
+      const change = findChange(before, observe(), fields);
+      if (change) throw failure('outdated-leader-obeyed', { node: node.me, oldTerm, term, ...change });
     }
   };
 
 const dataFields = ['log', 'commitIndex', 'lastApplied', 'kv', 'snapshot', 'currentTerm', 'role'];
 
-function checkUnchanged(node: string, before: object, after: object, lastIndex: Index, fields = dataFields): void {
-  for (const field of fields) {
-    const [was, is] = [before, after].map((state) => (state as Record<string, unknown>)[field]);
-    check(!findDifference(was, is, field), 'outdated-changes', { node, field, lastIndex });
-  }
+function checkUnchanged(before: State, after: object, lastIndex: Index): void {
+  const change = findChange(before, after, dataFields);
+  if (change)
+    throw failure('older-snapshot-used', { node: before.me, applied: before.lastApplied, lastIndex, ...change });
+}
+
+function findChange(before: object, after: object, fields: readonly string[]): WrongField | undefined {
+  const pick = (state: object) => Object.fromEntries(fields.map((field) => [field, Reflect.get(state, field)]));
+  return findWrongField(pick(after), pick(before));
 }

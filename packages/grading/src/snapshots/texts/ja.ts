@@ -3,9 +3,34 @@ import { clients } from '../../kv-store/texts/clients.ja.ts';
 import { store } from '../../kv-store/texts/store.ja.ts';
 import { raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
+import type { FieldValue } from '../wrong-field.ts';
 import type { en } from './en.ts';
 
-const snapshotUpTo = (index: number): string => (index ? `エントリ ${index} まで` : '「なし」');
+const faults = {
+  lost: '部分がネットワークで失われました。',
+  twice: 'フォロワーの返信が 2 回届きました。',
+  restart: 'フォロワーは再起動し、受け取った部分を失いました。',
+};
+
+const meanings: Record<string, string> = { pairs: '（キー）', graves: '（削除したキー）' };
+
+const named = (field: string): string => `\`${field}\`${meanings[field.split('.').at(-1) ?? ''] ?? ' '}`;
+
+const is = (value: FieldValue): string =>
+  value === null ? 'ありません' : `${value}` === '' ? '空です' : ` ${[value].flat().join('、')} です`;
+
+const isWrong = (found: FieldValue, expected: FieldValue): string =>
+  is(found) === is(expected) ? `${is(found)}が、中身が違います` : is(found);
+
+const changed = (field: string, from: FieldValue, to: FieldValue): string =>
+  field === 'timer'
+    ? '選挙タイマーを変えました'
+    : ` \`state.${field}\` を${/Index|Applied|Term|kind/.test(field) ? ` ${from ?? 'なし'} から ${to ?? 'なし'} に` : ''}変えました`;
+
+const confirmed = (matched: number | null): string =>
+  matched === null ? '成功の AppendEntriesReply はありません' : `返信の \`matchIndex\` は ${matched} です`;
+
+const snapshotUpTo = (index: number | null): string => (index ? `エントリ ${index} まで` : '「なし」');
 
 export const ja: Translation<typeof en> = {
   title: 'スナップショット',
@@ -88,8 +113,8 @@ export const ja: Translation<typeof en> = {
     ...clients,
     ...store,
     'no-snapshot': ({ node, applied, limit }) => ({
-      found: `${node} は、スナップショットに入っていないエントリを ${applied} 個適用しましたが、新しいスナップショットを作りませんでした。`,
-      expected: `スナップショットを作ります。適用したエントリが ${limit} 個あれば十分です（\`state.compactAfter\`）。`,
+      found: `${node} は、まだスナップショットに入っていないエントリを ${applied} 個適用しました。しかし、\`take\` はスナップショットを返しませんでした。`,
+      expected: `\`take\` はスナップショットを返します。\`state.compactAfter\` は ${limit} なので、約 ${limit} 個ごとに必要です。`,
       rule: 'Raft §7「スナップショットを作る時期」',
       hint: 'ここで `take` が `null` を返すのは、どの条件のためですか。前のスナップショットの後に適用したエントリの数だけで決めてください。',
     }),
@@ -99,32 +124,30 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §7「スナップショットを作る時期」',
       hint: '適用したエントリのうち、前のスナップショットに入っているのはどれですか。残りの数を `state.compactAfter` と比べてください。',
     }),
-    'snapshot-data': ({ node, index, field }) => ({
-      found: `${node} はエントリ ${index} を適用した後にスナップショットを作りました。その \`machine.${field}\` がないか、間違っています。`,
-      expected: '`state.kv.machine` 全体が入ります。元になったエントリは削除されるからです。',
-      hint: 'スナップショットには、`lastIndex` の時点の `state.kv.machine` のフィールドがすべて入っていますか。',
-    }),
-    'snapshot-member-field': ({ node, index, field, found, expected }) => ({
-      found: `${node} はエントリ ${index} までのスナップショットを作りました。その \`members.${field}\` は ${found} です。`,
-      expected: `\`members.${field}\` は、エントリ ${index} の時点と同じ ${expected} です。`,
-      hint: 'スナップショットの最後のエントリの時点の投票者と学習者はどれですか。`membersAt` の 2 番目の引数を見てください。',
+    'wrong-snapshot-field': ({ node, index, field, found, expected }) => ({
+      found: `${node} はエントリ ${index} までのスナップショットを作りました。その ${named(field)}は${isWrong(found, expected)}。`,
+      expected: `\`${field}\` は${is(expected)}。エントリ ${index} までは削除されるので、その時点の状態をそのまま入れます。`,
+      hint: field.startsWith('members')
+        ? 'スナップショットの最後のエントリの時点のメンバーはどれですか。`membersAt` の 2 番目の引数を見てください。'
+        : '`take` は `state.kv.machine` の全体を、そのまま返していますか。',
     }),
     'wrong-last-index': ({ node, found, expected }) => ({
-      found: `${node} はエントリ ${expected} まで適用しましたが、スナップショットの最後のインデックスは${found === null ? 'ありません' : ` ${found} です`}。`,
-      expected: `${expected} です。データに結果が入っている最後のエントリだからです。`,
+      found: `${node} はエントリ ${expected} まで適用しました。その後 \`take\` が返したスナップショットの \`lastIndex\` は${is(found)}。`,
+      expected: `\`lastIndex\` は ${expected} です。データに入っているのは、適用したエントリの結果だけだからです。`,
+      hint: 'データに反映された最後のエントリは、`state` のどのフィールドで分かりますか。',
     }),
     'wrong-last-term': ({ node, index, found, expected }) => ({
-      found: `${node} のスナップショットに含まれる最後のエントリは ${index} ですが、\`lastTerm\` は${found === null ? 'ありません' : ` ${found} です`}。`,
-      expected: `そのエントリのタームである ${expected} です。`,
-      hint: 'エントリのタームは、作られたときのまま変わりません。どこから読み取りますか。',
+      found: `${node} はエントリ ${index} までのスナップショットを作りました。エントリ ${index} のタームは ${expected} です。しかし、\`lastTerm\` は${is(found)}。`,
+      expected: `\`lastTerm\` は、スナップショットの最後のエントリのタームである ${expected} です。`,
+      hint: '`lastTerm` はどこから取った値ですか。エントリのタームは `termAt` で分かります。',
     }),
     'snapshot-not-saved': ({ node, saved, lastIndex }) => ({
-      found: `${node} はエントリ ${lastIndex} までのスナップショットを書きましたが、ディスクにある${saved === null ? 'スナップショットはありません' : `のはエントリ ${saved} までのものです`}。`,
-      expected: '`onWritten` が受け取ったスナップショットを、そのまま保存します。',
-      hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
+      found: `\`onWritten\` はエントリ ${lastIndex} までのスナップショットを受け取りました。その後、${node} のディスクのスナップショットは${snapshotUpTo(saved)}です。`,
+      expected: `エントリ ${lastIndex} までのスナップショットをディスクに保存します。クラッシュの後に必要だからです。`,
+      hint: '`onWritten` は、スナップショットを毎回そのまま `world.save` に渡していますか。',
     }),
     'log-length': ({ node, found, expected, lastIndex }) => ({
-      found: `${node} のログの末尾はエントリ ${expected} でした。エントリ ${lastIndex} までのスナップショットを書き終えると、末尾はエントリ ${found} になりました。`,
+      found: `${node} のログの末尾はエントリ ${expected} でした。\`onWritten\` がエントリ ${lastIndex} までのスナップショットを受け取ると、末尾はエントリ ${found} になりました。`,
       expected: `末尾は ${expected} のままです。後のエントリは残り、どのエントリのインデックスも変わりません。`,
       hint: '`logAfter` にどのエントリを渡していますか。必要なのは、`snapshot.lastIndex` より後のエントリすべてです。',
     }),
@@ -133,33 +156,28 @@ export const ja: Translation<typeof en> = {
       expected: `元のエントリのままです。スナップショットは ${lastIndex} で終わるからです。`,
     }),
     'not-compacted': ({ node, index, lastIndex }) => ({
-      found: `${node} にはエントリ ${lastIndex} までのスナップショットがありますが、ログにエントリ ${index} のコマンドが残っています。`,
+      found: `\`onWritten\` はエントリ ${lastIndex} までのスナップショットを受け取りました。その後も、${node} のログにエントリ ${index} のコマンドが残っています。`,
       expected: 'スナップショットに入っているエントリはログから削除します。そうすれば、ログは大きくなり続けません。',
     }),
-    'disk-differs': ({ node, onDisk, inMemory }) => ({
-      found: `${node} のログの末尾は、メモリーでは ${inMemory}、ディスクでは ${onDisk} です。`,
+    'log-not-saved': ({ node, index }) => ({
+      found: `${node} のディスクのログは、\`state.log\` と違います。最初に違うのはエントリ ${index} です。`,
       expected: 'どちらも同じログです。ノードはこの直後にクラッシュするかもしれません。',
       hint: 'クラッシュの後に残るのは、保存したものだけです。ログを変えるたびに保存していますか。',
     }),
     'snapshot-differs': ({ node, onDisk, inMemory }) => ({
       found: `${node} のスナップショットは、\`state.snapshot\` では${snapshotUpTo(inMemory)}、ディスクでは${snapshotUpTo(onDisk)}です。`,
-      expected: 'どちらも同じスナップショットです。ログはその続きから始まるからです。',
+      expected: 'どちらも同じスナップショットです。リーダーは `state.snapshot` を送り、再起動ではディスクを使います。',
       hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
     }),
-    'entry-on-disk-differs': ({ node, index }) => ({
-      found: `${node} のエントリ ${index} のタームが、メモリーとディスクで違います。`,
-      expected: 'どちらも同じログです。ノードはこの直後にクラッシュするかもしれません。',
-      hint: 'クラッシュの後に残るのは、保存したものだけです。ログを変えるたびに保存していますか。',
-    }),
     'not-restored': ({ node, field, found, expected }) => ({
-      found: `${node} はエントリ ${expected} までのスナップショットから起動しましたが、\`${field}\` は${found === null ? 'ありません' : ` ${found} です`}。`,
+      found: `${node} はエントリ ${expected} までのスナップショットから再起動しました。\`onRestored\` の後、\`${field}\` は${is(found)}。`,
       expected: `スナップショットの最後のエントリである ${expected} です。`,
       hint: '再起動の後、`lastApplied` と `commitIndex` にどの値を入れていますか。',
     }),
-    'wrong-data': ({ node, field, lastApplied }) => ({
-      found: `${node} の \`lastApplied\` は ${lastApplied} ですが、\`state.kv.machine.${field}\` はそこまでのエントリの結果と違います。`,
-      expected: '`lastApplied` までの各エントリを 1 回ずつ適用した結果です。ほかのエントリの結果は入りません。',
-      hint: '`state.kv.machine` の全体と `lastApplied` を一緒に設定していますか。データは、1 つのスナップショットの全部分を 1 回ずつ順に並べたものですか。',
+    'wrong-machine': ({ node, lastApplied, field, found, expected }) => ({
+      found: `${node} のデータが間違っています。\`lastApplied\` は ${lastApplied} ですが、${named(field)}は${isWrong(found, expected)}。`,
+      expected: `\`${field}\` は${is(expected)}。エントリ 1 から ${lastApplied} を 1 回ずつ適用した結果です。`,
+      hint: '`state.kv.machine` と `lastApplied` をどこで設定していますか。どちらも、全部分を順に並べた 1 つのスナップショットから取ります。',
     }),
     'applied-uncommitted': ({ node, lastApplied, commitIndex }) => ({
       found: `${node} の \`lastApplied\` は ${lastApplied}、\`commitIndex\` は ${commitIndex} です。`,
@@ -167,14 +185,17 @@ export const ja: Translation<typeof en> = {
       hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
     }),
     'wrong-entry': ({ node, index, found, expected }) => ({
-      found: `リーダーのログでは、エントリ ${index} のタームは ${expected} です。${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
+      found: `リーダーのエントリ ${index} のタームは ${expected} です。${node} はこのエントリを保存済みと返信しました。しかし今、${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
       expected: `ターム ${expected} のエントリ ${index} を保存しています。リーダーに保存済みと返信したエントリは、残す必要があります。`,
-      hint: '`logAfter` にどのエントリを渡していますか。元のログを残すのはどんなときですか。',
+      hint: '新しいログを `logAfter` で作っていますか。その時点でスナップショットより後にあるエントリを、すべて渡していますか。',
     }),
     'not-installed': ({ node, lastIndex, matched, lastApplied }) => ({
-      found: `リーダーは、エントリ ${lastIndex} までのスナップショットのうち、求められた部分を ${node} に送りました。\`lastApplied\` は ${lastApplied} で、${matched === null ? '成功の AppendEntriesReply はありません' : `返信の \`matchIndex\` は ${matched} です`}。`,
-      expected: `データはエントリ ${lastIndex} までになります。リーダーがその続きを送れるように、このインデックスで成功の AppendEntriesReply を返します。`,
-      hint: '`onInstallSnapshot` が、このスナップショットを誤って無視していませんか。どの返信も足りない最初の部分を要求していますか。最後の部分の後で、何を取り込み、何を返信しますか。',
+      found: `リーダーは、エントリ ${lastIndex} までのスナップショットのうち、求められた部分を ${node} に送りました。${confirmed(matched)}。\`lastApplied\` は ${lastApplied} です。`,
+      expected: `スナップショットを取り込み、\`matchIndex\` が ${lastIndex} の成功の AppendEntriesReply を返します。`,
+      hint:
+        lastApplied >= lastIndex
+          ? '最後の部分の後、`onInstallSnapshot` は何を返信しますか。'
+          : '`onInstallSnapshot` がこの部分やスナップショットを無視するのは、どの条件のためですか。重複した部分にも返信が必要です。',
     }),
     'conflict-kept': ({ node, lastIndex, found }) => ({
       found: `${node} はエントリ ${lastIndex} までのスナップショットを取り込みました。リーダーのこのエントリはログになかったのに、ログは ${found} で終わっています。`,
@@ -184,11 +205,15 @@ export const ja: Translation<typeof en> = {
       found: `${node} はエントリ ${expected} まで保存していました。ログと一致するエントリ ${lastIndex} までのスナップショットが届くと、ログの末尾は ${found} になりました。`,
       expected:
         '後のエントリはすべて残します（規則 6）。保存済みと返信したので、リーダーがコミットしたかもしれません。',
+      hint: 'スナップショットの最後のエントリが、同じタームでログにあるかどうかを確認していますか。',
     }),
-    'parts-missing': ({ node, peer, lastIndex, received, count, rounds }) => ({
-      found: `${peer} には ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。ハートビート ${rounds} 回の後も、${count} 個の部分のうち ${received} 個しかありません。`,
-      expected: 'フォロワーが次に必要とする部分を、全部そろうまで送ります。',
-      hint: '`sendSnapshot` は、どのフォロワーにも最後に要求された部分を送っていますか。フォロワーは、再起動することも、2 つ目のスナップショットを必要とすることもあります。',
+    'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }) => ({
+      found: `フォロワーの ${peer} には、リーダー ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。${fault ? faults[fault] : ''}${peer} は部分 ${received + 1} を待ち続けています。最後のハートビートで、${node} は${sent === null ? '部分を送りませんでした' : `部分 ${sent + 1} を送りました`}。`,
+      expected: `${node} は部分 ${received + 1} を ${peer} に送ります。別の部分を求められるまで、必要な部分を送り続けます。`,
+      hint:
+        sent === null
+          ? '`sendSnapshot` が送らないのは、どの条件のためですか。呼ばれていないなら、`matchIndex` や `nextIndex` を変えていませんか。'
+          : '`sendSnapshot` は送る部分をどう選んでいますか。このフォロワーの最新の要求だけで決めてください。',
     }),
     'needless-parts': ({ node, peer, receivers }) => ({
       found: `${node} は 1 回の処理で、スナップショットの部分を ${receivers.join('、次に ')} に送りました。`,
@@ -200,30 +225,19 @@ export const ja: Translation<typeof en> = {
       expected: '`chunk` 0 から送ります。このフォロワーには、このスナップショットの部分がまだありません。',
       hint: '`nextChunk` から読んだ番号は、このフォロワーの、このスナップショットについてのものですか。',
     }),
-    'wrong-message-field': ({ node, field, part }) => ({
-      found: `${node} が送ったスナップショットの ${part} 番目の部分で、メッセージの \`${field}\` が間違っています。`,
-      expected: '図 13 の引数を、`state` とディスクのスナップショットから設定します。',
-      hint: '送った InstallSnapshot を、`@weekend/raft` の型とフィールドごとに比べてください。部分の番号は 0 から始まります。',
-    }),
-    'wrong-reply-field': ({ node, field, part }) => ({
-      found: `${node} はスナップショットの ${part} 番目の部分を受け取りましたが、返信の \`${field}\` が間違っています。`,
-      expected: '自分のタームと、この部分が属するスナップショットの `lastIndex` を返します。',
-      hint: '返信の各フィールドは、どこから取った値ですか。保存してある部分は、別のスナップショットやタームのものかもしれません。',
+    'wrong-sent-field': ({ node, kind, field, found, expected }) => ({
+      found: `${node} は ${kind} を送りました。その \`${field}\` は${isWrong(found, expected)}。`,
+      expected: `\`${field}\` は${is(expected)}。${field === 'term' || field === 'leaderId' ? `${node} の現在の状態` : '送信中のスナップショット'}と同じ値です。`,
+      hint: `\`${field}\` は、どこから取った値ですか。`,
     }),
     'does-not-continue': ({ node, lastIndex, sent }) => ({
       found: `フォロワーは ${node} のスナップショットをエントリ ${lastIndex} まで取り込んだと返信しましたが、${node} が次に送ったのは${sent === null ? '何もありません' : ` ${sent} です`}。`,
       expected: `エントリ ${lastIndex} より後を、AppendEntries で送ります。`,
     }),
     'part-skipped': ({ node, requested, missing }) => ({
-      found: `${node} はスナップショットの ${requested + 1} 番目の部分（\`nextChunk\` ${requested}）を要求しましたが、${missing + 1} 番目の部分をまだ受け取っていません。`,
-      expected: '`nextChunk` で、足りない最初の部分を要求します。リーダーは、フォロワーが要求した部分だけを送ります。',
+      found: `${node} は、スナップショットの部分 ${requested + 1} を要求しました。しかし、このスナップショットの部分 ${missing + 1} をまだ受け取っていません。`,
+      expected: `足りない最初の部分 ${missing + 1} を要求します。リーダーは、\`nextChunk\` の部分だけを送ります。`,
       hint: '`nextChunk` をどう計算していますか。部分は、2 回届くことも、早く届くことも、別のスナップショットのものであることもあります。',
-    }),
-    'data-went-back': ({ node, lastIndex, before, found }) => ({
-      found: `${node} はエントリ ${before} まで適用していました。エントリ ${lastIndex} までのスナップショットを処理すると、\`lastApplied\` は ${found} になりました。`,
-      expected: `${before} 以上です。そうでないと、クライアントは前より古いデータを読みます。`,
-      rule: 'Raft 図 2「lastApplied」（単調に増加）',
-      hint: 'ノードは、スナップショットより先まで適用しているかもしれません。それでもデータを置き換えているのはどの行ですか。',
     }),
     'vote-lost': ({ node, term, voted }) => ({
       found: `${node} はターム ${term} で ${voted} に投票しました。スナップショットを処理すると、この投票がディスクからなくなりました。`,
@@ -233,24 +247,29 @@ export const ja: Translation<typeof en> = {
       hint: '`votedFor` や `currentTerm` を変更、保存しているのはどの行ですか。',
     }),
     'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }) => ({
-      found: `${node} が ${applied} 個のエントリを適用した後に、エントリ ${lastIndex} までのスナップショットが届きました。${matched === null ? '成功の AppendEntriesReply は返ってきません' : `返信の \`matchIndex\` は ${matched} です`}。`,
+      found: `${node} はエントリ ${applied} まで適用していました。そこに、エントリ ${lastIndex} までの古いスナップショットが届きました。${confirmed(matched)}。`,
       expected: `\`matchIndex\` が ${lastIndex} の、成功の AppendEntriesReply を返します。そうしないと、リーダーは同じスナップショットを送り続けます。`,
-      hint: 'リーダーは、フォロワーが確認するまでスナップショットを送り続けます。すでに全部持っているノードは何と返信しますか。',
+      hint: 'スナップショットのエントリをすでに全部持っているとき、`onInstallSnapshot` は何を返信しますか。',
     }),
-    'outdated-changes': ({ node, field, lastIndex }) => ({
-      found: `${node} がエントリ ${lastIndex} までの古いスナップショットを受け取ると、${field === 'timer' ? '選挙タイマー' : `\`state.${field}\` `}が変わりました。`,
-      expected: '送信元のタームが古い場合と、そのエントリを適用済みの場合は、何も変えません。',
-      hint: '何かを変える前に、メッセージのタームと `lastIndex` の両方を確認していますか。',
+    'older-snapshot-used': ({ node, applied, lastIndex, field, found, expected }) => ({
+      found: `${node} はエントリ ${applied} まで適用していました。あなたのコードは、エントリ ${lastIndex} までの古いスナップショットを受け取ると、${changed(field, expected, found)}。`,
+      expected: `何も変えません。${node} のデータのほうが新しいからです。`,
+      hint: 'ここで状態を変えているのはどの行ですか。スナップショットの `lastIndex` を、ノードがすでに持っているものと比べてください。',
+    }),
+    'outdated-leader-obeyed': ({ node, oldTerm, term, field, found, expected }) => ({
+      found: `${node} のタームは ${term} でした。ターム ${oldTerm} の古いリーダーから、スナップショットの一部分が届きました。あなたのコードは${changed(field, expected, found)}。`,
+      expected: `何も変えず、自分のターム ${term} を返信するだけです。送信元はもうリーダーではありません。`,
+      hint: '何かを変える前に、メッセージのタームを確認していますか。',
     }),
     'outdated-leader-unaware': ({ node, oldTerm, term }) => ({
       found: `ターム ${oldTerm} のリーダーが ${node} にスナップショットの一部分を送りました。${node} は、自分のターム ${term} を入れた InstallSnapshotReply を返しませんでした。`,
       expected: `ターム ${term} を返信します。古いリーダーはそれを受け取るとフォロワーになります。`,
       hint: 'メッセージのタームを最初に確認していますか（図 13 の受信側 1）。古いリーダーには何を返信しますか。',
     }),
-    'acknowledged-missing': ({ node, index }) => ({
-      found: `${node} は、エントリ ${index} までリーダーのログと一致すると返信しましたが、そこに別のエントリがあるか、何もありません。`,
+    'wrong-match-index': ({ node, index, found, expected }) => ({
+      found: `${node} は、\`matchIndex\` が ${index} の成功の返信を送りました。しかし、エントリ ${index} ${found === null ? `は ${node} のログにありません` : `のタームは、${node} では ${found}、リーダーでは ${expected} です`}。`,
       expected: '両方のログが一致するところまでのインデックスです。リーダーはこの返信を数えてコミットします。',
-      hint: '`matchIndex` にどのインデックスを送っていますか。そのエントリを取り込むか、タームを比べるかしましたか。',
+      hint: '`matchIndex` にどのインデックスを送っていますか。一致するのは、リーダーのエントリとタームが同じ場合だけです。',
     }),
   },
 };
