@@ -1,5 +1,4 @@
 /** The nodes of a scenario: n1 runs the student's stage, with a correct election, replication and key-value store. */
-
 import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
 import {
   type Entry,
@@ -15,17 +14,18 @@ import {
   type Term,
 } from '@weekend/raft';
 import { put } from '../kv-store/client-requests.ts';
-import { formatRun } from '../raft/format-run.ts';
 import { heartbeat, vote } from '../raft/messages.ts';
 import { plainElection } from '../raft/plain-election.ts';
 import { plainKeyValue } from '../raft/plain-key-value.ts';
 import { plainReplication } from '../raft/plain-replication.ts';
 import { wellFormed } from '../raft/well-formed.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
+import { formatSteps } from '../snapshots/format-steps.ts';
 import { isNotWritten } from '../stage-errors.ts';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check } from './check.ts';
+import { describeStep } from './describe-step.ts';
 
 export type Node = TestNode<Raft>;
 
@@ -66,11 +66,13 @@ export function testOf(
   needed: readonly (keyof Membership)[],
   cases: Cases,
   ours: Partial<Membership> = {},
+  describe = describeStep,
 ): MilestoneTest<Membership> {
+  const format = formatSteps(describe);
   return (stage, options) => {
     const written = { ...withDefaults(stage, needed), ...ours };
     const acts = cases(options).map((act) => (typeof act === 'function' ? (on: StartNode) => act(on, written) : act));
-    return runScenarios<Raft, StartNode>(formatRun, acts, (scenario) => (log = [], me = 'n1', compacted = 0) => {
+    return runScenarios<Raft, StartNode>(format, acts, (scenario) => (log = [], me = 'n1', compacted = 0) => {
       const disk = { currentTerm: 4, votedFor: null, log: [...log] };
       const protocol = checkHandlers(membershipNode(written, compacted > 0 ? { snapshots } : {}));
       const node = scenario.actor(protocol, { me, peers: firstVoters.filter((name) => name !== me), disk });

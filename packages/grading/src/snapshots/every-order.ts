@@ -1,10 +1,10 @@
 /** Explores a follower and a leader's messages to it: the snapshot and the entries after it, in every order. */
-
 import type { Entry, Index, Message, Raft, Snapshots } from '@weekend/raft';
 import { type ExploredRule, everyOrder } from '../exhaustive.ts';
-import { formatRun } from '../raft/format-run.ts';
 import type { RuleViolation } from '../suite.ts';
 import { findWrongReply, findWrongState } from './check-node.ts';
+import { describeStep } from './describe-step.ts';
+import { formatSteps } from './format-steps.ts';
 import { appendEntries, history, partsOfSnapshot, term } from './history.ts';
 import { snapshotNode } from './test-nodes.ts';
 
@@ -41,7 +41,7 @@ function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undef
       within: ({ me, currentTerm }) => me === 'n1' && currentTerm === term,
       invariants: [isRight],
     },
-    formatRun,
+    formatSteps(describeStep),
   );
 }
 

@@ -1,5 +1,4 @@
 /** The nodes of a scenario: n1 runs the student's stage, with a correct election, replication and key-value store. */
-
 import { checkHandlers, type Protocol } from '@weekend/protocol';
 import {
   type Entry,
@@ -14,7 +13,6 @@ import {
   termAt,
 } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
-import { formatRun } from '../raft/format-run.ts';
 import { ofKind, vote } from '../raft/messages.ts';
 import { plainElection } from '../raft/plain-election.ts';
 import { plainKeyValue } from '../raft/plain-key-value.ts';
@@ -24,6 +22,8 @@ import { type RandomScenario, runScenarios } from '../scenario.ts';
 import type { MilestoneTest, RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { checkDisk, checkFields, checkState, findWrongReply, type Node } from './check-node.ts';
+import { describeStep } from './describe-step.ts';
+import { formatSteps } from './format-steps.ts';
 import { appendEntries, chunkSize, noteTombstone, term } from './history.ts';
 
 /** The number of applied entries after which a test node should take a snapshot. */
@@ -54,9 +54,10 @@ type Cases = (options: RandomOptions) => readonly (TestCase | RandomScenario<Sta
 
 /** Returns a test that runs scenarios until one fails. Only the handlers in `needed` must be written. */
 export function testOf(needed: readonly (keyof Snapshots)[], cases: Cases): MilestoneTest<Snapshots> {
+  const format = formatSteps(describeStep);
   return (stage, options) => {
     const handlers = ignoreUnwrittenHandlers(stage, needed, ['take']);
-    return runScenarios<Raft, StartNode>(formatRun, cases(options), (scenario) => (log = [], partSize = chunkSize) => {
+    return runScenarios<Raft, StartNode>(format, cases(options), (scenario) => (log = [], partSize = chunkSize) => {
       const disk = { currentTerm: term, votedFor: 'n2', log: [...log] };
       const protocol = checkHandlers(snapshotNode(handlers, {}, partSize));
       return scenario.actor(protocol, { me: 'n1', peers: ['n2', 'n3'], disk });

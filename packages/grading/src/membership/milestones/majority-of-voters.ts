@@ -7,6 +7,7 @@ import type { Index, Membership } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { StageError } from '../../stage-errors.ts';
 import { check } from '../check.ts';
+import { describeMajority } from '../describe-step.ts';
 import { acknowledge, lead, logOf, members, type Node, type TestCase, testOf, write } from '../test-nodes.ts';
 
 // n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
@@ -14,7 +15,7 @@ const ours = { onMembersCommitted: () => undefined, canStartElection: () => true
 
 const scenarios = () => [...cases, ...randomCases()].map(counts);
 
-export const majorityOfVoters = testOf(['members', 'majorityIndex'], scenarios, ours);
+export const majorityOfVoters = testOf(['members', 'majorityIndex'], scenarios, ours, describeMajority);
 
 interface Case {
   voters: readonly Address[];

@@ -7,6 +7,7 @@ import { store } from '../../kv-store/texts/store.en.ts';
 import { raftMistakes } from '../../raft/texts/en.ts';
 import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
+import { events } from './events.ts';
 
 type Nodes = readonly string[];
 
@@ -253,4 +254,5 @@ export const en = {
       suspect: 'logReceivers',
     }),
   },
+  events,
 } satisfies StageTexts;

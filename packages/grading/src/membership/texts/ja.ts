@@ -4,6 +4,7 @@ import { store } from '../../kv-store/texts/store.ja.ts';
 import { raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
+import { japaneseEvents } from './events.ts';
 
 const list = (names: readonly string[]): string => (names.length === 0 ? 'なし' : names.join('、'));
 const verbs = { add: '追加', remove: '削除' } as const;
@@ -218,4 +219,5 @@ export const ja: Translation<typeof en> = {
       hint: '学習者のほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
     }),
   },
+  events: japaneseEvents,
 };

@@ -8,6 +8,7 @@ import { raftMistakes } from '../../raft/texts/en.ts';
 import type { Values } from '../../raft/texts/values.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import type { FieldValue, WrongField } from '../wrong-field.ts';
+import { events } from './events.ts';
 
 /** The values of a mistake of one node: its name, and these numbers. */
 type Of<Names extends string> = Values<'node', Names>;
@@ -251,8 +252,8 @@ export const en = {
       hint: 'Does your code check whether the log already contains the last entry of the snapshot, with the same term?',
     }),
     'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }: Of<'lastIndex' | 'received'> & Transfer) => ({
-      found: `The follower ${peer} needs the snapshot up to entry ${lastIndex} from the leader ${node}. ${fault ? faults[fault] : ''}After many heartbeats, ${peer} still waits for part ${received + 1}. At the last heartbeat, ${node} sent ${sent === null ? 'no part' : `part ${sent + 1}`} to ${peer}.`,
-      expected: `${node} sends part ${received + 1} to ${peer} at each heartbeat, until ${peer} asks for another part.`,
+      found: `The follower ${peer} needs the snapshot up to entry ${lastIndex} from the leader ${node}. ${fault ? faults[fault] : ''}After many heartbeats, ${peer} still waits for part ${received}. At the last heartbeat, ${node} sent ${sent === null ? 'no part' : `part ${sent}`} to ${peer}.`,
+      expected: `${node} sends part ${received} to ${peer} at each heartbeat, until ${peer} asks for another part.`,
       hint:
         sent === null
           ? 'Which condition stops `sendSnapshot` from sending? If it is never called, does your code change `matchIndex` or `nextIndex`?'
@@ -281,8 +282,8 @@ export const en = {
       expected: `${node} sends AppendEntries with the entries after ${lastIndex}.`,
     }),
     'part-skipped': ({ node, requested, missing }: Of<'requested' | 'missing'>) => ({
-      found: `${node} asked the leader for part ${requested + 1} of a snapshot. But ${node} has never received part ${missing + 1} of this snapshot.`,
-      expected: `${node} asks for part ${missing + 1}, the first missing part. The leader sends only the part that \`nextChunk\` names.`,
+      found: `${node} asked the leader for part ${requested} of a snapshot. But ${node} has never received part ${missing} of this snapshot.`,
+      expected: `${node} asks for part ${missing}, the first missing part. The leader sends only the part that \`nextChunk\` names.`,
       hint: 'How do you calculate `nextChunk`? A part can arrive twice, arrive too early, or belong to another snapshot.',
     }),
     'vote-lost': ({ node, term, voted }: Values<'node' | 'voted', 'term'>) => ({
@@ -317,4 +318,5 @@ export const en = {
       hint: 'Which index do you send as `matchIndex`? An entry of your log matches only if it has the same term as the leader’s entry.',
     }),
   },
+  events,
 } satisfies StageTexts;

@@ -5,6 +5,7 @@ import { raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { FieldValue } from '../wrong-field.ts';
 import type { en } from './en.ts';
+import { japaneseEvents } from './events.ts';
 
 const faults = {
   lost: '部分がネットワークで失われました。',
@@ -208,8 +209,8 @@ export const ja: Translation<typeof en> = {
       hint: 'スナップショットの最後のエントリが、同じタームでログにあるかどうかを確認していますか。',
     }),
     'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }) => ({
-      found: `フォロワーの ${peer} には、リーダー ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。${fault ? faults[fault] : ''}${peer} は部分 ${received + 1} を待ち続けています。最後のハートビートで、${node} は${sent === null ? '部分を送りませんでした' : `部分 ${sent + 1} を送りました`}。`,
-      expected: `${node} は部分 ${received + 1} を ${peer} に送ります。別の部分を求められるまで、必要な部分を送り続けます。`,
+      found: `フォロワーの ${peer} には、リーダー ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。${fault ? faults[fault] : ''}${peer} は部分 ${received} を待ち続けています。最後のハートビートで、${node} は${sent === null ? '部分を送りませんでした' : `部分 ${sent} を送りました`}。`,
+      expected: `${node} は部分 ${received} を ${peer} に送ります。別の部分を求められるまで、必要な部分を送り続けます。`,
       hint:
         sent === null
           ? '`sendSnapshot` が送らないのは、どの条件のためですか。呼ばれていないなら、`matchIndex` や `nextIndex` を変えていませんか。'
@@ -235,8 +236,8 @@ export const ja: Translation<typeof en> = {
       expected: `エントリ ${lastIndex} より後を、AppendEntries で送ります。`,
     }),
     'part-skipped': ({ node, requested, missing }) => ({
-      found: `${node} は、スナップショットの部分 ${requested + 1} を要求しました。しかし、このスナップショットの部分 ${missing + 1} をまだ受け取っていません。`,
-      expected: `足りない最初の部分 ${missing + 1} を要求します。リーダーは、\`nextChunk\` の部分だけを送ります。`,
+      found: `${node} は、スナップショットの部分 ${requested} を要求しました。しかし、このスナップショットの部分 ${missing} をまだ受け取っていません。`,
+      expected: `足りない最初の部分 ${missing} を要求します。リーダーは、\`nextChunk\` の部分だけを送ります。`,
       hint: '`nextChunk` をどう計算していますか。部分は、2 回届くことも、早く届くことも、別のスナップショットのものであることもあります。',
     }),
     'vote-lost': ({ node, term, voted }) => ({
@@ -272,4 +273,5 @@ export const ja: Translation<typeof en> = {
       hint: '`matchIndex` にどのインデックスを送っていますか。一致するのは、リーダーのエントリとタームが同じ場合だけです。',
     }),
   },
+  events: japaneseEvents,
 };

@@ -1,0 +1,60 @@
+/** Describes what a handler call has done with the members of the cluster. */
+import { findDifference } from '@weekend/protocol';
+import { membersAt, type State } from '@weekend/raft';
+import { type DescribeStep, describeNode, listNodes, type Step } from '../snapshots/format-steps.ts';
+import { event } from './texts/events.ts';
+
+export const describeStep: DescribeStep = (step, i, steps) => {
+  const { cause, before, after, isLast } = step;
+  const { me: node, commitIndex: index } = after;
+  const hasChanged = findDifference(membersAt(before), membersAt(after), '') !== undefined && cause.kind !== 'restart';
+  const wasLeader = before.role.kind === 'leader';
+  const isCommitted = index > before.commitIndex && steps[i + 1]?.cause.kind !== 'snapshot';
+  const committed = isCommitted && event('progress-committed', { index });
+  return [
+    describeCause(step, isLast || hasChanged, steps.at(-1)?.cause.kind === 'RequestVote'),
+    wasLeader && committed,
+    ...describeNode(step, i, steps),
+    !wasLeader && committed,
+    (hasChanged || i === 0) && describeMembers(after, wasLeader && cause.kind !== 'AppendEntries'),
+    wasLeader && after.role.kind === 'follower' && event('leader-steps-down', { node }),
+  ];
+};
+
+/** The text of a wrong `majorityIndex` contains all its input. */
+export const describeMajority: DescribeStep = ({ after, isLast }) =>
+  isLast ? [describeMembers(after, false), event('majority-needed', { node: after.me })] : [];
+
+/** `matters`: whether the step has changed the members or has failed. `isAboutVotes`: whether heartbeats matter. */
+function describeCause({ cause, from, before, after }: Step, matters: boolean, isAboutVotes: boolean): string | false {
+  const { me: node, commitIndex } = after;
+  switch (cause.kind) {
+    case 'ChangeMembers': {
+      const { change, node: member, version } = cause;
+      return matters && event(change === 'add' ? 'add-requested' : 'remove-requested', { node, member, version });
+    }
+    case 'AppendEntries':
+      if (cause.entries.length === 0) return isAboutVotes && event('leader-heard', { node, from });
+      return cause.prevLogIndex < before.log.length
+        ? event('log-overwritten', { node, from, index: cause.prevLogIndex + 1 })
+        : event('entries-received', { node, from });
+    case 'AppendEntriesReply':
+      // The replies of the voters show in what is committed.
+      return !before.peers.includes(from) && event('entries-confirmed', { from, index: cause.matchIndex });
+    case 'RequestVote':
+      return matters && event('vote-requested', { node, from, term: cause.term });
+    case 'election':
+      return matters && event('election-due', { node });
+    default:
+      return cause.kind === 'snapshot' && event('members-compacted', { node, index: commitIndex });
+  }
+}
+
+function describeMembers(state: State, isAppended: boolean): string {
+  const [{ me: node }, { index, members: latest }] = [state, membersAt(state)];
+  const [voters, learners] = [listNodes(latest.voters), listNodes(latest.learners)];
+  if (index === 0) return event('members-initial', { node, voters });
+  let members = event('members-listed', { version: `${latest.version}`, voters });
+  if (latest.learners.length > 0) members = event('learners-listed', { members, learners });
+  return event(isAppended ? 'members-appended' : 'members-latest', { node, index, members });
+}
