@@ -89,6 +89,7 @@ export const phrases = {
   'is-leader': 'is the leader of term {term}',
   'has-vote': 'has voted for {node}',
   'has-no-vote': 'has not voted',
+  'has-lost-vote': 'has forgotten its vote',
   'has-snapshot': 'has a snapshot up to entry {index}',
   'has-empty-log': 'has an empty log',
   'has-no-later-entries': 'has no entries after the snapshot',

@@ -92,6 +92,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   'is-leader': 'ターム {term} のリーダー',
   'has-vote': '{node} に投票済み',
   'has-no-vote': '未投票',
+  'has-lost-vote': '投票先を忘れている',
   'has-snapshot': 'スナップショットはエントリ {index} まで',
   'has-empty-log': 'ログは空',
   'has-no-later-entries': 'スナップショットの後のエントリはなし',

@@ -26,7 +26,8 @@ export function changedPredicates(earlier: object | undefined, later: object): P
     if (hasNewRole && topic === 'vote') return votedFor === null || votedFor === me || role?.kind !== 'follower';
     return after[topic] === before[topic];
   };
-  return Object.fromEntries(Object.entries(after).filter(([topic]) => !isExpected(topic)));
+  const changes = Object.fromEntries(Object.entries(after).filter(([topic]) => !isExpected(topic)));
+  return changes.vote === phrase('has-no-vote') ? { ...changes, vote: phrase('has-lost-vote') } : changes;
 }
 
 /** Returns, for example, `is a follower in term 5, has voted for n2 and has an empty log`. */
