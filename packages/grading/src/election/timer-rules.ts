@@ -19,7 +19,7 @@ import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 export type TimerRule = (node: Node) => void;
 
 /** The end of a log that is at least as up to date as the logs of these tests. */
-export const upToDate = { lastLogIndex: 4, lastLogTerm: 3 };
+const upToDate = { lastLogIndex: 4, lastLogTerm: 3 };
 
 export interface Restart {
   event: RestartEvent;
