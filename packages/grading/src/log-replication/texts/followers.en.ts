@@ -51,7 +51,7 @@ export const followers = {
     instead: `the reply has \`matchIndex\` ${expected}`,
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
-    found: `${node} accepted the entries up to entry ${index}, and now has ${terms(log)} up to there. But its disk has ${saved === log ? 'other commands in these entries' : terms(saved)}.`,
+    found: `${node} replied that it stores the log up to entry ${index}, with ${terms(log)}. But its disk has ${saved === log ? 'other commands in these entries' : terms(saved)}.`,
     expected: `${node} saves the entries in the same handler that replies. Otherwise, a crash loses entries that the leader counts on.`,
     hint: 'After a crash, a node has only the log that it saved. Do you pass the result of `replaceAfter` to `world.save`?',
   }),
@@ -164,7 +164,7 @@ function differs({ index, expected }: Difference, { prevLogIndex, count }: Appen
 }
 
 function whyCommitIndex({ prevLogIndex, count, leaderCommit }: Append, expected: number): string {
-  if (leaderCommit <= expected) return 'the leader has committed the entries up to this index';
+  if (leaderCommit <= expected) return 'a follower commits new entries exactly up to `leaderCommit`';
   if (prevLogIndex + count > expected) return 'a message that the follower must refuse commits nothing';
   return `this message confirms the log only up to index ${prevLogIndex + count}. Later entries may differ from the leader’s`;
 }
