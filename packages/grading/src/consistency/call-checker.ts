@@ -12,16 +12,13 @@ import { failure } from './check.ts';
 export function callChecker<Given, Answer>(name: string, given: Given, call: (given: Given) => Answer): Answer {
   startRun();
   const own = copyPlainData(given);
-  const answer = orThrew(() => call(own));
-  const path = findDifference(given, own, '');
-  if (path !== undefined) throw failure('argument-changed', { name, path: path.slice(1) });
-  return answer;
-}
-
-function orThrew<Answer>(call: () => Answer): Answer {
+  let answer: Answer;
   try {
-    return call();
+    answer = call(own);
   } catch (error) {
     throw new StageError(error);
   }
+  const path = findDifference(given, own, '');
+  if (path !== undefined) throw failure('argument-changed', { name, path: path.slice(1) });
+  return answer;
 }

@@ -11,21 +11,13 @@ export const model = kvModel;
 
 /** `verdict`: the result of a consistency checker for this history. */
 export function checkConsistency(history: KvHistory, verdict: Verdict): void {
-  switch (verdict.kind) {
-    case 'ok':
-      return;
-    case 'illegal': {
-      const { rule, operations } = verdict.evidence;
-      throw failure('inconsistent-history', {
-        violation: rule as Violation,
-        operations: operations.map((index) => formatOperation(history[index] as Operation<KvInput, KvOutput>)),
-      });
-    }
-    case 'unknown':
-      throw new Error(`Cannot check this run: ${verdict.words}`);
-    default:
-      verdict satisfies never;
-  }
+  if (verdict.kind === 'unknown') throw new Error(`Cannot check this run: ${verdict.words}`);
+  if (verdict.kind === 'ok') return;
+  const { rule, operations } = verdict.evidence;
+  throw failure('inconsistent-history', {
+    violation: rule as Violation,
+    operations: operations.map((index) => formatOperation(history[index] as Operation<KvInput, KvOutput>)),
+  });
 }
 
 /** Returns, for example, `c1 [3, 4] get x → "a"`. */

@@ -172,7 +172,7 @@ function stateAt({ trace, node }: Run, index: number, isBefore = false): State |
 }
 
 const entryAt = (run: Run, index: number, isBefore = false): string =>
-  stated(stateAt(run, index, isBefore)?.members[run.member] ?? { status: 'unknown', incarnation: 0 });
+  stated(stateAt(run, index, isBefore)?.members[run.member]);
 
 /** Returns whether the state still contains the update, the request or the probe that the mistake is about. */
 function isKept(run: Run, index: number): boolean {

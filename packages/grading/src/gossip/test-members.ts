@@ -20,6 +20,7 @@ import type { RuleViolation } from '../suite.ts';
 import { earliestTimers, type RandomChoices, type TestNode } from '../test-node.ts';
 import { check } from './check.ts';
 import { withPlainEvents } from './plain-events.ts';
+import { stated } from './texts/values.ts';
 import { wellFormed } from './well-formed.ts';
 
 export type Node = TestNode<Gossip>;
@@ -74,13 +75,8 @@ export function seededChoices(seed: number, name: string): RandomChoices {
 
 /** Sets what a member knows about another one. */
 export function knows(node: Node, member: Address, status: Status, incarnation: number): void {
-  const accusers = status === 'suspect' ? ['accuser'] : [];
-  node.state.members[member] = {
-    status,
-    incarnation,
-    accusers,
-    ...(status === 'suspect' && { suspectedAt: node.now }),
-  };
+  const suspicion = status === 'suspect' ? { accusers: ['accuser'], suspectedAt: node.now } : { accusers: [] };
+  node.state.members[member] = { status, incarnation, ...suspicion };
 }
 
 export const view = (node: Node, member: Address): Member | undefined => node.state.members[member];
@@ -91,10 +87,7 @@ export const statusOf = (node: Node, member: Address): Status | 'unknown' => vie
 export const listing = (node: Node, target: Address) => ({ node: node.me, target, status: statusOf(node, target) });
 
 /** Returns the status and the incarnation that a node lists for a member, as in `alive (incarnation 3)`. */
-export function entryOf(node: Node, member: Address): string {
-  const known = view(node, member);
-  return known ? `${known.status} (incarnation ${known.incarnation})` : 'unknown';
-}
+export const entryOf = (node: Node, member: Address): string => stated(view(node, member));
 
 type Kind = Message['kind'];
 type OfKind<K extends Kind> = Extract<Message, { kind: K }>;

@@ -12,7 +12,6 @@ import {
   type Handler,
   laterWriteWins,
   olderWriteArrivesLast,
-  type ReplicaScenario,
   runRandomWalks,
   runScenarios,
   three,
@@ -27,7 +26,7 @@ export const causalDelivery: MilestoneTest<Consistency> = (stage, { seed, seeds 
   runScenarios(stage, causal, needed, [
     appliedEverywhere,
     laterWriteWins((cluster) => cluster.flows()),
-    causeFirstOnAnotherKey,
+    conversation('x', 'y'),
     ownOrder,
     ownOrderBackwards,
     repeatedLater,
@@ -35,7 +34,7 @@ export const causalDelivery: MilestoneTest<Consistency> = (stage, { seed, seeds 
     concurrent({}),
     concurrent({ n1: 1000 }),
     concurrent({ n2: 1000 }),
-    causeFirst,
+    conversation('x', 'x'),
     deletedConcurrently,
     unknownKeyDeleted,
     deletedBeforeItArrives((cluster) => cluster.flows()),
@@ -63,9 +62,8 @@ const keys = ['x', 'y', 'z', 'u', 'v', 'w'];
  * A client writes a post at n1. Another client reads the post at n2 and writes a reply to it. n3 receives the reply before the
  * post.
  */
-const conversation =
-  (post: string, reply: string): ReplicaScenario<Causal>['act'] =>
-  (cluster) => {
+const conversation = (post: string, reply: string) =>
+  withReplicas<Causal>(three, (cluster) => {
     cluster.put('n1', post, 'post');
     cluster.flows(updatesWith('post', 'n2'));
     cluster.reads('n2', post, 'post', 'update-arrived');
@@ -76,11 +74,7 @@ const conversation =
     cluster.reads('n3', reply, 'reply', 'cause-arrived');
     cluster.flows();
     checkReplicasAgree(cluster, [post, reply]);
-  };
-
-const causeFirst: ReplicaScenario<Causal> = { nodes: three, act: conversation('x', 'x') };
-
-const causeFirstOnAnotherKey: ReplicaScenario<Causal> = { nodes: three, act: conversation('x', 'y') };
+  });
 
 const ownOrder = withReplicas<Causal>(two, (cluster) => {
   const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
@@ -138,10 +132,8 @@ const appliedEverywhere = withReplicas<Causal>(three, (cluster) => {
 });
 
 /** Concurrent writes can arrive in any order. All replicas must keep the same one. */
-const concurrent = (ahead: Record<Address, number>): ReplicaScenario<Causal> => ({
-  ahead,
-  nodes: ['n1', 'n2', 'n3', 'n4'],
-  act(cluster) {
+const concurrent = (ahead: Record<Address, number>) =>
+  withReplicas<Causal>({ ahead, nodes: ['n1', 'n2', 'n3', 'n4'] }, (cluster) => {
     cluster.put('n1', 'x', 'a');
     cluster.put('n2', 'x', 'b');
     const versions = cluster.onTheirWay.flatMap(({ message }) => (message.kind === 'Update' ? [message.version] : []));
@@ -153,14 +145,12 @@ const concurrent = (ahead: Record<Address, number>): ReplicaScenario<Causal> => 
     cluster.flows();
     checkReplicasAgree(cluster, ['x']);
     if (newer) cluster.reads('n3', 'x', newer.value, 'higher-time');
-  },
-});
+  });
 
 /** A key is deleted at n2 and written at n1 at the same time. All replicas must keep the same one of the two changes. */
-const deletedConcurrently: ReplicaScenario<Causal> = {
-  nodes: ['n1', 'n2', 'n3', 'n4'],
-  ahead: { n2: 1000 },
-  act(cluster) {
+const deletedConcurrently = withReplicas<Causal>(
+  { nodes: ['n1', 'n2', 'n3', 'n4'], ahead: { n2: 1000 } },
+  (cluster) => {
     cluster.put('n1', 'x', 'a');
     cluster.flows();
     const deletion = cluster.sentIn(() => cluster.put('n2', 'x', null));
@@ -170,26 +160,22 @@ const deletedConcurrently: ReplicaScenario<Causal> = {
     cluster.flows();
     checkReplicasAgree(cluster, ['x']);
   },
-};
+);
 
 /**
  * n3 receives the deletion of a key that it never had, and an older write of this key a month later. A read in between changes
  * nothing.
  */
-const unknownKeyDeleted: ReplicaScenario<Causal> = {
-  nodes: three,
-  ahead: { n2: 1000 },
-  act(cluster) {
-    const deletion = cluster.sentIn(() => cluster.put('n2', 'x', null));
-    cluster.put('n1', 'x', 'a');
-    cluster.delivers(deletion);
-    cluster.reads('n3', 'x', null, 'deleted');
-    cluster.sleeps();
-    cluster.put('n3', 'y', 'b');
-    cluster.flows();
-    checkReplicasAgree(cluster, ['x']);
-  },
-};
+const unknownKeyDeleted = withReplicas<Causal>({ nodes: three, ahead: { n2: 1000 } }, (cluster) => {
+  const deletion = cluster.sentIn(() => cluster.put('n2', 'x', null));
+  cluster.put('n1', 'x', 'a');
+  cluster.delivers(deletion);
+  cluster.reads('n3', 'x', null, 'deleted');
+  cluster.sleeps();
+  cluster.put('n3', 'y', 'b');
+  cluster.flows();
+  checkReplicasAgree(cluster, ['x']);
+});
 
 /** No message arrives, and no client waits. Neither client sees the other's write, so this is not sequentially consistent. */
 const withoutMessages = withReplicas<Causal>(two, (cluster) => {

@@ -7,15 +7,7 @@ import { checkAllAnswered, checkConsistency, checkReplicasAgree, model } from '.
 import { sequential } from '../kinds.ts';
 import { randomWalk } from '../random-walk.ts';
 import { type Cluster, client, valuesOf } from '../replica-cluster.ts';
-import {
-  type Handler,
-  type ReplicaScenario,
-  runRandomWalks,
-  runScenarios,
-  three,
-  two,
-  withReplicas,
-} from '../scenarios.ts';
+import { type Handler, runRandomWalks, runScenarios, three, two, withReplicas } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['onSequentialGet', 'onSequentialPut', 'onForward', 'onOrdered'];
 
@@ -62,9 +54,8 @@ const writes = [
   [null, 'deleted'],
 ] as const;
 
-const writesAtEachReplica = (nodes: readonly string[]): ReplicaScenario<Sequential> => ({
-  nodes,
-  act(cluster) {
+const writesAtEachReplica = (nodes: readonly string[]) =>
+  withReplicas<Sequential>(nodes, (cluster) => {
     for (const node of nodes)
       for (const [value, reason] of writes) {
         const put = cluster.put(node, 'x', value);
@@ -73,8 +64,7 @@ const writesAtEachReplica = (nodes: readonly string[]): ReplicaScenario<Sequenti
         for (const other of nodes) cluster.reads(other, 'x', value, reason);
       }
     cluster.reads('n1', 'y', null, 'never-written');
-  },
-});
+  });
 
 /** The numbered writes arrive at n3 in reverse order. */
 const reversedMessages = withReplicas<Sequential>(three, (cluster) => {

@@ -6,16 +6,7 @@ import { checkAllAnswered, checkConsistency, checkReplicasAgree, model } from '.
 import { causal } from '../kinds.ts';
 import { randomWalk } from '../random-walk.ts';
 import { client } from '../replica-cluster.ts';
-import {
-  type Handler,
-  type ReplicaScenario,
-  runRandomWalks,
-  runScenarios,
-  three,
-  two,
-  updatesWith,
-  withReplicas,
-} from '../scenarios.ts';
+import { type Handler, runRandomWalks, runScenarios, three, two, updatesWith, withReplicas } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['newest', 'mergeClocks', 'compareClocks', 'onCausalGet', 'onCausalPut', 'onUpdate'];
 
@@ -111,10 +102,8 @@ const writesFollowReads = withReplicas<Causal>(three, (cluster) => {
   cluster.reads('n3', 'y', 'reply', 'all-arrived');
 });
 
-const waitingWriteRunsOnce = (value: string | null): ReplicaScenario<Causal> => ({
-  nodes: two,
-  ahead: { n1: 1000 },
-  act(cluster) {
+const waitingWriteRunsOnce = (value: string | null) =>
+  withReplicas<Causal>({ nodes: two, ahead: { n1: 1000 } }, (cluster) => {
     const moving = client('c1');
     cluster.put('n1', 'x', 'a', moving);
     const put = cluster.put('n2', 'x', value, moving);
@@ -125,8 +114,7 @@ const waitingWriteRunsOnce = (value: string | null): ReplicaScenario<Causal> => 
     cluster.put('n1', 'x', 'c');
     cluster.flows();
     cluster.reads('n2', 'x', 'c', 'served-once');
-  },
-});
+  });
 
 const newClientDoesNotWait = withReplicas<Causal>(two, (cluster) => {
   const moving = client('c8');

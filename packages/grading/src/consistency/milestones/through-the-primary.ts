@@ -9,7 +9,7 @@ import { primary } from '../kinds.ts';
 import { primaryDies } from '../primary-dies.ts';
 import { randomWalk } from '../random-walk.ts';
 import { type Cluster, type MessageFilter, valuesOf } from '../replica-cluster.ts';
-import { type Handler, type ReplicaScenario, runRandomWalks, runScenarios, two, withReplicas } from '../scenarios.ts';
+import { type Handler, runRandomWalks, runScenarios, two, withReplicas } from '../scenarios.ts';
 
 const needed: readonly Handler[] = ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated', 'onView'];
 
@@ -84,9 +84,8 @@ const lastValues = [
 ] as const;
 type ExpectedValue = (typeof lastValues)[number];
 
-const readsAndWrites = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBackup> => ({
-  nodes: two,
-  act(cluster) {
+const readsAndWrites = ([value, reason]: ExpectedValue) =>
+  withReplicas<PrimaryBackup>(two, (cluster) => {
     cluster.reads('n1', 'x', null, 'never-written');
     for (const each of ['a', 'a', value]) {
       const put = cluster.put('n1', 'x', each);
@@ -104,8 +103,7 @@ const readsAndWrites = ([value, reason]: ExpectedValue): ReplicaScenario<Primary
     cluster.reads('n2', 'x', value, value ? 'confirmed-before-view' : reason);
     for (const each of ['c', value]) cluster.answered(cluster.put('n2', 'x', each), 'no-backup');
     cluster.reads('n2', 'x', value, reason);
-  },
-});
+  });
 
 /**
  * The backup has not received a write. The primary must not return its value to a reader, because the write is lost if the primary
@@ -127,9 +125,8 @@ const readsOnlyConfirmedWrites = withReplicas<PrimaryBackup>(two, (cluster) => {
  * Writes arrive at the backup in reverse order. The primary must not confirm any of them before the first one has
  * arrived. `between`: the values between the first and the last write.
  */
-const reversedMessages = (between: readonly (string | null)[]): ReplicaScenario<PrimaryBackup> => ({
-  nodes: two,
-  act(cluster) {
+const reversedMessages = (between: readonly (string | null)[]) =>
+  withReplicas<PrimaryBackup>(two, (cluster) => {
     const isNotFirst: MessageFilter<PrimaryBackup> = ({ message }) =>
       message.kind !== 'Replicate' || message.value !== 'a';
     const puts = ['a', ...between, 'c'].map((value) => cluster.put('n1', 'x', value));
@@ -144,8 +141,7 @@ const reversedMessages = (between: readonly (string | null)[]): ReplicaScenario<
     cluster.sim.crash('n1');
     cluster.says('n2', view(2, 'n2', null));
     cluster.reads('n2', 'x', 'c', 'written-last');
-  },
-});
+  });
 
 const repeatedReplicate = withReplicas<PrimaryBackup>(two, (cluster) => {
   const first = cluster.sentIn(() => cluster.put('n1', 'x', 'a'));
@@ -186,9 +182,8 @@ const backupRefusesClients = withReplicas<PrimaryBackup>(two, (cluster) => {
   cluster.reads('n2', 'x', null, 'refused');
 });
 
-const backupDies = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBackup> => ({
-  nodes: two,
-  act(cluster) {
+const backupDies = ([value, reason]: ExpectedValue) =>
+  withReplicas<PrimaryBackup>(two, (cluster) => {
     const waiting = [...Array.from({ length: 11 }, (_, i) => `v${i + 1}`), value].map((each) =>
       cluster.put('n1', 'x', each),
     );
@@ -199,8 +194,7 @@ const backupDies = ([value, reason]: ExpectedValue): ReplicaScenario<PrimaryBack
     cluster.reads('n1', 'x', value, reason);
     cluster.answered(cluster.put('n1', 'x', 'c'), 'no-backup');
     cluster.reads('n1', 'x', 'c', 'confirmed');
-  },
-});
+  });
 
 const lateMessagesOfDeadPrimary = withReplicas<PrimaryBackup>(two, (cluster) => {
   const lost = cluster.put('n1', 'x', 'a');

@@ -2,6 +2,8 @@
 import type { Values } from '../../raft/texts/values.ts';
 import type { Accused, Relayed } from './values.ts';
 
+type Asked = Values<'node' | 'target', 'expected'> & { helpers: string[] };
+type Forwarded = Relayed & { expected: number; sent: number | null };
 type Pinged = Values<'node' | 'from', 'sequence' | 'acks'> & { hasLeft?: boolean };
 
 export const probeMistakes = {
@@ -44,8 +46,7 @@ export const probeMistakes = {
   'silence-ignored': ({ node, target, status }: Accused) => ({
     found: `${node} pinged ${target}, and no ack arrived. Then the next period began. Now ${node} lists ${target} as ${status}.`,
     expected: `${node} lists ${target} as suspect. The probe failed, but ${target} gets time to refute.`,
-    hint: 'Is `state.probe` still set when the next period begins? Which status does `onProbe` then give the target?',
-    suspect: 'onProbe',
+    hint: 'Does any handler clear `state.probe` without an ack? Which status does `onProbe` give the target of a failed probe?',
   }),
   'wrong-accusation': ({ node, target, known, status, expected }: Accused & Values<'known' | 'expected'>) => ({
     found: `${node} listed ${target} as ${known}. Then the probe of ${target} failed. Now ${node} lists ${target} as ${status}.`,
@@ -58,7 +59,6 @@ export const probeMistakes = {
     found: `${node} pinged ${target}, and ${target} did not reply. Only an ack for another ping arrived, with the number ${sequence}. In the next period, ${node} does not list ${target} as suspect.`,
     expected: `${node} lists ${target} as suspect, because an ack confirms only the ping with the same number.`,
     hint: 'Which lines change `state.probe`? Only an ack with the number of this probe may end it early.',
-    suspect: 'onAck',
   }),
   'pings-itself': ({ node }: { node: string }) => ({
     found: `${node} is the only member and sent a message to itself.`,
@@ -77,12 +77,7 @@ export const probeMistakes = {
     hint: 'From which list does your code choose the helpers?',
     suspect: 'onProbeTimeout',
   }),
-  'wrong-number-of-helpers': ({
-    node,
-    target,
-    helpers,
-    expected,
-  }: Values<'node' | 'target', 'expected'> & { helpers: string[] }) => ({
+  'wrong-number-of-helpers': ({ node, target, helpers, expected }: Asked) => ({
     found: `${node} pinged ${target} and received no ack within half a period. Then ${node} asked ${helpers.length || 'no'} ${helpers.length > 1 ? 'members' : 'member'} to ping ${target}.`,
     expected: `${node} asks ${expected} different live ${expected > 1 ? 'members' : 'member'}. The rule is three helpers, or fewer if the cluster is too small.`,
     hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
@@ -111,17 +106,10 @@ export const probeMistakes = {
     expected: `${node} waits for the ack of ${target}, and only then forwards it to ${requester}.`,
     hint: 'A helper forwards an ack only when the ack for its own ping arrives. Where do you send the ack, and does each ping have a new number?',
   }),
-  'ack-not-passed-on': ({
-    node,
-    requester,
-    target,
-    expected,
-    sent,
-  }: Relayed & { expected: number; sent: number | null }) => ({
+  'ack-not-passed-on': ({ node, requester, target, expected, sent }: Forwarded) => ({
     found: `${requester} asked ${node} to ping ${target}, with the sequence number ${expected}. ${target} replied to the ping of ${node}. Then ${node} sent ${sent === null ? 'no ack' : `an ack with the number ${sent}`} to ${requester}.`,
     expected: `${node} sends ${requester} an ack with the number ${expected}, because ${requester} waits for this number.`,
     hint: 'Is this request still in `state.relays` when the ack arrives? Which sequence number does the requester expect?',
-    suspect: 'onAck',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
     found: `${node} pinged ${target} for ${requester}, got no ack, and lists ${target} as ${status}.`,

@@ -58,12 +58,7 @@ export const updateMistakes = {
     hint: 'Is the member still a suspect when its timer fires?',
     suspect: 'onSuspicionTimeout',
   }),
-  'incarnation-raised-by-others': ({
-    node,
-    member,
-    known,
-    ...entry
-  }: Statement & Values<'node' | 'member', 'known'>) => ({
+  'incarnation-raised-by-others': ({ node, member, known, ...entry }: Listed & Statement & { known: number }) => ({
     found: `An update said that ${member} is suspect (incarnation ${known}). ${member} sent no refutation. But now ${node} lists ${member} as ${stated(entry)}.`,
     expected: `the incarnation stays ${known}, because only ${member} itself may raise it.`,
     hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',

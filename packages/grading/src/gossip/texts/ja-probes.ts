@@ -36,7 +36,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'silence-ignored': ({ node, target, status }) => ({
     found: `${node} が ${target} に ping を送り、ack が届かないまま次の周期が始まりました。${node} の一覧では、${target} は ${status} です。`,
     expected: '`suspect` にします。確認は失敗しましたが、反論する時間を与えます。',
-    hint: '次の周期の始めに、`state.probe` は残っていますか。そのとき `onProbe` は、相手をどの状態にしますか。',
+    hint: 'ack なしで `state.probe` を消すハンドラーはありませんか。確認が失敗した相手を、`onProbe` はどの状態にしますか。',
   }),
   'wrong-accusation': ({ node, target, known, status, expected }) => ({
     found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
@@ -92,10 +92,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     hint: 'ack を転送するのは、自分の ping への ack が届いたときだけです。ack をどこで送っていますか。ping ごとに新しい番号を使っていますか。',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
-    found:
-      sent === null
-        ? `${target} は ${node} の ping に応答しましたが、${node} はそれを ${requester} に伝えませんでした。`
-        : `${target} は ${node} の ping に応答しました。${node} は、それを ack ${sent} として伝えました。`,
+    found: `${requester} が ${node} に、番号 ${expected} で ${target} への ping を頼みました。${target} は応答しました。${node} は ${requester} に${sent === null ? ' ack を送りませんでした' : `番号 ${sent} の ack を送りました`}。`,
     expected: `${requester} に ack ${expected} を送ります。頼まれたときの番号です。`,
     hint: 'ack が届いたとき、この依頼はまだ `state.relays` にありますか。2 つの番号のうち、要素を探すのに使うのはどちらで、依頼元に返すのはどちらですか。',
   }),

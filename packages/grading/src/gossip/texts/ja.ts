@@ -6,6 +6,12 @@ import { japaneseEvents } from './events.ts';
 import { probeMistakes } from './ja-probes.ts';
 import { stated } from './values.ts';
 
+const fates: Readonly<Record<string, string>> = {
+  alive: '動いていて、ネットワークも正常です',
+  dead: '停止しました',
+  left: '抜けました',
+};
+
 export const ja: Translation<typeof en> = {
   title: 'ゴシップによるメンバー管理',
   milestones: {
@@ -146,7 +152,7 @@ export const ja: Translation<typeof en> = {
       expected: '1 つのメンバーが 1 秒に送るメッセージは数個です。',
     }),
     'no-agreement': ({ node, member, status, expected, seconds }) => ({
-      found: `${seconds} 秒たっても、${node} は ${member} を ${status} としています。`,
+      found: `${member} は${fates[expected]}。${seconds} 秒後、${node} は ${member} を ${status} としています。`,
       expected: `全員が \`${expected}\` と認識します。`,
       hint: 'ほかのメンバーは、このメンバーをまだ調べていますか。最新の更新を受け入れ、転送していますか。',
     }),
@@ -183,8 +189,8 @@ export const ja: Translation<typeof en> = {
       hint: '新しいイベントを、保存したすべてのイベントと比べていますか。`time`、`name`、`payload` を別々に比べてください。',
     }),
     'update-dropped': ({ node, update, times, limit }) => ({
-      found: `${node} が更新 \`${update}\` を送ったのは ${times} 回でした。`,
-      expected: `約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
+      found: `${node} は更新 \`${update}\` を広める必要がありました。送ったのは ${times} 回です。`,
+      expected: `全員に届くように、約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
       hint: 'この更新を `sent: 0` で `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
     }),
     'leaves-silently': ({ node, incarnation }) => ({

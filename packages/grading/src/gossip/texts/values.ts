@@ -9,5 +9,5 @@ export type Transmitted = Values<'node' | 'update', 'times' | 'limit'>;
 export type Waited = Listed & { periods: number };
 
 /** Returns, for example, `suspect (incarnation 3)`. */
-export const stated = ({ status, incarnation }: Statement): string =>
+export const stated = ({ status, incarnation }: Statement = { status: 'unknown', incarnation: 0 }): string =>
   status === 'unknown' ? status : `${status} (incarnation ${incarnation})`;
