@@ -11,7 +11,7 @@ export const followers = {
     onlyIn: 'consistency-check',
   }),
   'election-data-changed': ({ node, handler, field, isWaiting }: Values<'node' | 'handler'> & ElectionChange) => ({
-    found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.`,
+    found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.${field === 'vote' ? ' The change is in `state` or in the data for `world.save`.' : ''}`,
     expected:
       'your code leaves this to the election of stage 03. Log replication changes no role, term, vote or election timer.',
     hint: 'Which of your lines changes or saves this value?',
@@ -128,7 +128,7 @@ type WrongCommitIndex = OnAppend<never, 'found' | 'expected'> & { before: Values
 
 type WrongConflictTerm = OnAppend<'log', 'term'> & { expected: number | null };
 
-const electionFields = { term: 'the term', vote: 'the vote', role: 'the role', timer: 'the election timer' };
+const electionFields = { term: 'the term', vote: '`votedFor`', role: 'the role', timer: 'the election timer' };
 
 /** `isWaiting`: the node is now a follower without a leader, so it only waits for its next timeout. */
 type ElectionChange = { field?: ElectionField; isWaiting?: boolean };
