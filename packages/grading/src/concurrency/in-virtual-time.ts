@@ -54,7 +54,7 @@ function shownStatus(status: CallStatus<unknown>): string {
 async function finish(world: VirtualWorld): Promise<void> {
   for (let waits = 0; ; waits += 1) {
     await allCoroutinesBlocked();
-    check(waits < mostWaits, 'endless-waits', { waits: mostWaits, ms: world.now });
+    check(waits < mostWaits, 'endless-waits', { waits: mostWaits });
     if (!world.wakeNext()) return;
   }
 }

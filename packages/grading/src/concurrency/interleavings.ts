@@ -76,7 +76,7 @@ const oneOrder = (scheduler: Scheduler, act: Act, choose?: () => void): Test =>
     let turns = 0;
     const finish = async () => {
       for (await allCoroutinesBlocked(); scheduler.count() > 0; await allCoroutinesBlocked()) {
-        check(turns < mostTurns, 'endless-turns', { turns: mostTurns });
+        check(turns < mostTurns, 'endless-waits', { waits: mostTurns });
         turns += 1;
         choose?.();
         await scheduler.waitNext(1);

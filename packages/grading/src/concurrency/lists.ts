@@ -2,7 +2,7 @@
 
 /** Returns a value as it would be written in code, with at most three levels and 100 items of an array. */
 export function shown(value: unknown, depth = 3): string {
-  if (typeof value === 'string') return `'${value}'`;
+  if (typeof value === 'string') return `'${JSON.stringify(value).slice(1, -1).replace(invisible, escaped)}'`;
   if (typeof value === 'function') return '[Function]';
   if (value instanceof Promise) return '[Promise]';
   if (value instanceof Error) return `Error('${value.message}')`;
@@ -10,9 +10,17 @@ export function shown(value: unknown, depth = 3): string {
   if (depth === 0) return '…';
   if (Array.isArray(value))
     return `[${Array.from(value.slice(0, 100), (item) => shown(item, depth - 1)).join(', ')}${value.length > 100 ? ', …' : ''}]`;
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${shown(field, depth - 1)}`);
+  const fields = Object.entries(value).map(
+    ([name, field]) => `${isName(name) ? name : shown(name)}: ${shown(field, depth - 1)}`,
+  );
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
+
+export const isName = (text: string): boolean => /^[a-z_]\w*$/i.test(text);
+
+/** The invisible characters that JSON does not escape. */
+const invisible = /[\p{C}\p{Zl}\p{Zp}\ufffd]/gu;
+const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /** Returns the message of an `Error` in quotes, and any other thrown value as code. */
 export const shownError = (thrown: unknown): string =>

@@ -1,24 +1,15 @@
 /** Lets the power fail at each moment of a run, and opens the log with the remaining data each time. */
 import { event } from './check.ts';
 import { checkSameData, countRestoredSaves, type ExpectedSaves } from './check-restored.ts';
-import { type Crash, crashes, formatCrash, minimumAfterCrash, type TornValues } from './crashes.ts';
+import { type Crash, formatCrash, minimumAfterCrash } from './crashes.ts';
 import type { LogStoreScenario } from './scenario.ts';
 import type { Session } from './session.ts';
 import type { StoreEvent } from './simulated-store.ts';
 
 /**
- * Checks that every crash leaves all successful saves, only complete saves, and no gap. With `continues`, the log must also work
+ * Checks that the crash leaves all successful saves, only complete saves, and no gap. With `continues`, the log must also work
  * after the crash.
  */
-export async function checkAllCrashes(
-  scenario: LogStoreScenario,
-  session: Session,
-  tears: TornValues,
-  continues: boolean,
-): Promise<void> {
-  for (const crash of crashes(session.store, tears)) await checkCrash(scenario, session, crash, continues);
-}
-
 export async function checkCrash(
   scenario: LogStoreScenario,
   session: Session,

@@ -1,8 +1,9 @@
 /** Compares the data that `open` returned after a restart with the data that was saved before. */
 import type { Saved } from '@weekend/log-store';
 import { findDifference } from '@weekend/protocol';
+import { isName } from '../concurrency/lists.ts';
 import { failure } from './check.ts';
-import { isName, shown } from './shown.ts';
+import { shown } from './shown.ts';
 import type { DataTopic, Difference } from './texts/mistakes.en.ts';
 
 /** After a crash, at least the first `least` and at most the first `most` saves exist. */

@@ -33,10 +33,8 @@ async function saveOften(session: Session): Promise<void> {
 function selectCrashes(store: SimulatedStore): Crash[] {
   const all = [...crashes(store, noTornValues)];
   const replaces = replacingOperations(store);
-  const [compacting, others] = [
-    all.filter(({ done }) => replaces[done - 1]),
-    all.filter(({ done }) => !replaces[done - 1]),
-  ];
+  const compacting = all.filter(({ done }) => replaces[done - 1]);
+  const others = all.filter(({ done }) => !replaces[done - 1]);
   return [...sample(compacting, 150), ...sample(others, 12)];
 }
 

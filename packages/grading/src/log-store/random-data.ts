@@ -18,8 +18,7 @@ async function restoresAll(scenario: LogStoreScenario, first: Session, sequence:
   for (const [step, { saves }] of sequence.entries()) {
     for (const changes of saves) session.save(reuseObjects(objects, changes));
     await session.finishSaves();
-    if (step % 2 === 0 && step < sequence.length - 1) continue;
-    session = await scenario.restart(session, 'values');
+    if (step % 2 === 1 || step === sequence.length - 1) session = await scenario.restart(session, 'values');
   }
 }
 

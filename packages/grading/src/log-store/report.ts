@@ -10,24 +10,18 @@ type Values = { save?: number; topic?: string; path?: string; found?: string | n
 export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | undefined): EventLine[] {
   const [id, values] = [mistake?.id ?? '', (mistake?.values ?? {}) as Values];
   if (withoutEvents.test(id) || values.topic === 'two-logs') return [];
-  const lines = withoutRoutine(
-    trace.filter(({ sentence }) => sentence),
-    id,
-    values,
-  );
+  const lines = withoutRoutine(trace.filter(hasSentence), id, values);
   const sentences = lines.map(({ sentence }) => sentence as string);
   const { path, found } = values;
   // The whole data can be so long that the wrong value would be cut out.
   if (path && found !== undefined && sentences.at(-1)?.includes('…'))
     sentences.splice(-1, 1, found === null ? event('open-omits', { path }) : event('open-finds', { path, found }));
   const deciding = findDeciding(lines, id, values);
-  const isAboutClose = id === 'closed-too-early' || id === 'saved-after-close';
-  return toEvents(
-    isAboutClose && deciding >= 0 ? sentences.slice(0, deciding + 1) : sentences,
-    sentences[deciding],
-    kindOf,
-  );
+  const end = /^(closed-too-early|saved-after-close)$/.test(id) && deciding >= 0 ? deciding + 1 : undefined;
+  return toEvents(sentences.slice(0, end), sentences[deciding], kindOf);
 }
+
+const hasSentence = ({ sentence }: TraceLine): boolean => sentence !== undefined;
 
 /** The statements of these mistakes contain everything that the reader needs. */
 const withoutEvents =
@@ -37,11 +31,13 @@ function withoutRoutine(lines: readonly TraceLine[], id: string, { save }: Value
   const kinds = lines.map(({ source }) => source?.kind);
   const isAboutResults = save !== undefined || /incomplete|full-disk|close|rejection/.test(id);
   const isAboutFullDisk = kinds.includes('failed') && !/close|rejection/.test(id);
+  // If each save resolves right after its write, the report need not say so.
+  const isRoutine = kinds.every((kind, i) => kind !== 'done' || `${kinds.slice(i - 2, i)}` === 'called,operation');
   return lines.filter(({ sentence }, i) => {
     // Almost every scenario begins by opening an empty store.
     if (kinds[i] === 'opened') return i > 0;
     if (kinds[i] === 'closed' || sentence === event('close-called')) return !isAboutFullDisk;
-    return isAboutResults || isAboutFullDisk || `${kinds.slice(i - 2, i + 1)}` !== 'called,operation,done';
+    return isAboutResults || isAboutFullDisk || !isRoutine || kinds[i] !== 'done';
   });
 }
 

@@ -2,6 +2,7 @@
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import type { LogStore, OpenedLog, Saved } from '@weekend/log-store';
 import { applyChanges, type Changes, copyPlainData, findNonPlainValue } from '@weekend/protocol';
+import { recordCalls } from '@weekend/protocol/execution';
 import { type CallStatus, type Settled, watchCall } from '../async-scenario.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
 import { check, event, failure } from './check.ts';
@@ -24,6 +25,11 @@ export class Session {
   readonly #stage: LogStore;
   readonly #pick: Pick;
   #log: OpenedLog | undefined;
+  /** Records each call of the log, so that a report can show the lines of `save` and `close`. */
+  readonly #calls = recordCalls({
+    save: (changes: Changes<Saved>) => this.#openLog.save(changes),
+    close: () => this.#openLog.close(),
+  });
   /** The number of saves that are known to be done. */
   #done = 0;
 
@@ -71,7 +77,7 @@ export class Session {
     this.store.tape.push({ kind: 'called', save: number, changes: copyPlainData(changes) });
     this.saves.push({ kind: 'running' });
     watchCall(
-      () => this.#openLog.save(changes),
+      () => this.#calls.save(changes),
       (status) => {
         this.saves[number] = status;
         this.store.tape.push({ kind: status.kind === 'done' ? 'done' : 'rejected', save: number });
@@ -97,14 +103,17 @@ export class Session {
     let status: CallStatus<void> = { kind: 'running' };
     this.note(event('close-called'));
     watchCall(
-      () => this.#openLog.close(),
+      () => this.#calls.close(),
       (settled) => {
         status = settled;
         if (settled.kind === 'done') this.store.tape.push({ kind: 'closed' });
       },
     );
     return () => {
-      if (status.kind === 'failed') throw closeFailed(status.error);
+      if (status.kind === 'failed')
+        throw isOwnError(status.error)
+          ? failure('close-failed', { error: status.error.message })
+          : new StageError(status.error);
       return status.kind === 'done';
     };
   }
@@ -186,13 +195,12 @@ export class Session {
   }
 
   async #settle<T>(call: () => Promise<T>): Promise<Settled<T>> {
-    let status = running<T>();
+    let status = { kind: 'running' } as CallStatus<T>;
     watchCall(call, (settled) => (status = settled));
     for (let taken = 0; ; taken += 1) {
       await allCoroutinesBlocked();
-      const now = status;
-      if (now.kind === 'failed' && isNotWritten(now.error)) throw new StageError(now.error);
-      if (now.kind !== 'running') return now;
+      if (status.kind === 'failed' && isNotWritten(status.error)) throw new StageError(status.error);
+      if (status.kind !== 'running') return status;
       check(taken < mostSteps, 'endless-writes', { steps: mostSteps });
       check(this.store.steps > 0, 'open-hangs');
       this.#step();
@@ -201,9 +209,6 @@ export class Session {
 }
 
 const mostSteps = 5_000;
-
-/** This is a function, so that TypeScript does not conclude that the status stays `running`. */
-const running = <T>(): CallStatus<T> => ({ kind: 'running' });
 
 /** Returns the data after one more save. */
 export function after(saved: Saved, changes: Changes<Saved>): Saved {
@@ -228,9 +233,6 @@ function openFailed(error: unknown): Error {
     return failure('invalid-value-used', { error: `${error}` });
   return isOwnError(error) ? failure('open-failed', { error: error.message }) : new StageError(error);
 }
-
-const closeFailed = (error: unknown): Error =>
-  isOwnError(error) ? failure('close-failed', { error: error.message }) : new StageError(error);
 
 const saveFailed = (number: number, error: unknown): Error =>
   isOwnError(error) ? failure('save-failed', { save: number + 1, error: error.message }) : new StageError(error);

@@ -3,7 +3,7 @@ import type { Saved } from '@weekend/log-store';
 import { type Changes, isTail } from '@weekend/protocol';
 import { CheckFailed } from '../check.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
-import type { Entry, SaveSequence } from './save-sequences.ts';
+import { type Entry, runSequence, type SaveSequence } from './save-sequences.ts';
 import type { LogStoreScenario, ScenarioStep } from './scenario.ts';
 import type { Pick, Session } from './session.ts';
 
@@ -28,6 +28,17 @@ export const shortestOf =
     }
     throw failed;
   };
+
+/** Like `shortestOf`, but `run` makes the saves, and then `check` tests the store. */
+export const afterSaves = (
+  sequence: SaveSequence,
+  pick: Pick | undefined,
+  check: Attempt,
+  run = runSequence,
+): ScenarioStep =>
+  shortestOf(sequence, pick, (scenario, session, saves) =>
+    run(session, saves).then(() => check(scenario, session, saves)),
+  );
 
 /** Returns a `Pick` that repeats the `choices` of earlier runs, so that a shorter sequence gets the same order of batches. */
 function repeating(pick: Pick, choices: number[]): Pick {
@@ -75,7 +86,7 @@ function simplified(save: Changes<Saved>): Changes<Saved>[] {
 }
 
 function halves(change: unknown): unknown[] {
-  if (typeof change === 'string' && change.length > 12)
+  if (typeof change === 'string' && change.length > 4)
     return [change.slice(0, change.length >> 1), change.slice(change.length >> 1)];
   return isTail(change) && change.items.length > 1
     ? [{ ...change, items: change.items.slice(0, change.items.length >> 1) }]

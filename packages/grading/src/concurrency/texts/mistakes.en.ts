@@ -23,13 +23,9 @@ const ownStateHint =
 
 export const mistakes = {
   // Calls
-  'missing-functions': ({
-    name,
-    result,
-    functions,
-  }: Strings<'name' | 'result'> & { functions: readonly string[] }) => ({
-    found: `\`${name}\` returned ${result}.`,
-    expected: `an object with the functions \`${functions.join('`, `')}\`.`,
+  'missing-functions': (values: Strings<'name' | 'result'> & { functions: readonly string[] }) => ({
+    found: `\`${values.name}\` returned ${values.result}.`,
+    expected: `the call returns an object with the functions \`${values.functions.join('`, `')}\`.`,
     hint: 'Compare the returned object with its interface in `packages/concurrency/src/stage.ts`.',
   }),
   'never-settles': ({ name }: Strings<'name'>) => ({
@@ -67,15 +63,10 @@ export const mistakes = {
     rule: 'A coroutine keeps the thread until it awaits something',
     hint: 'Which loop of your code has `world.now` in its condition, but no `await` in its body?',
   }),
-  'endless-waits': ({ waits, ms }: Numbers<'waits' | 'ms'>) => ({
-    found: `Your code waited ${waits} times, for ${ms} ms in total, and was still running.`,
+  'endless-waits': ({ waits }: Numbers<'waits'>) => ({
+    found: `Your code waited and continued ${waits} times, and was still running.`,
     expected: 'your code ends when its work is done.',
-    hint: 'Which loop calls `world.wait`? What should end it?',
-  }),
-  'endless-turns': ({ turns }: Numbers<'turns'>) => ({
-    found: `Your functions waited and continued ${turns} times, and were still running.`,
-    expected: 'the functions end when their work is done.',
-    hint: 'Do two functions wake each other again and again? What should end this?',
+    hint: 'Does a loop wait again and again, or do two functions keep waking each other? What should end this?',
   }),
   'too-many-orders': ({ orders }: Numbers<'orders'>) => ({
     found: `Your code waits so often that its functions can run in more than ${orders} different orders.`,

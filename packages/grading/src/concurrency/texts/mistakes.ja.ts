@@ -55,15 +55,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
     rule: 'コルーチンは、何かを await するまでスレッドを使い続ける',
     hint: '条件に `world.now` があり、本体に `await` がないループはどれですか。',
   }),
-  'endless-waits': ({ waits, ms }) => ({
-    found: `あなたのコードは ${waits} 回、合計 ${ms} ms 待った後も、まだ動いていました。`,
+  'endless-waits': ({ waits }) => ({
+    found: `あなたのコードは待機と再開を ${waits} 回繰り返した後も、まだ動いていました。`,
     expected: '処理が終わったら、コードは終了します。',
-    hint: '`world.wait` を呼び出しているのは、どのループですか。それはいつ終わるべきですか。',
-  }),
-  'endless-turns': ({ turns }) => ({
-    found: `あなたの関数は待機と再開を ${turns} 回繰り返した後も、まだ動いていました。`,
-    expected: '処理が終わったら、関数は終了します。',
-    hint: '互いに起こし合っている関数がありませんか。それはいつ終わるべきですか。',
+    hint: '待機を繰り返すループや、互いに起こし合う関数がありませんか。それはいつ終わるべきですか。',
   }),
   'too-many-orders': ({ orders }) => ({
     found: `コードが待つ回数が多いため、関数の実行順が ${orders} 通りを超えます。`,

@@ -3,6 +3,9 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 import { count, type Numbers, type Strings } from './mistakes.en.ts';
 
 export type Transfer = readonly [from: number, to: number, amount: number];
+type Transfers = { transfers: readonly Transfer[] };
+type Accounts = { accounts: readonly number[] };
+type Primes = { expected: number; primes: number[] };
 
 /** A transfer, and the balance of the account `from` before it. */
 export type Attempt = Numbers<'from' | 'to' | 'amount' | 'balance'>;
@@ -16,8 +19,6 @@ type Receive = Numbers<'receiver' | 'sent'> & Record<'found' | 'expected', strin
 export const closed = "`{ kind: 'closed' }`";
 const closeRule = 'After `close`, new sends fail, and receivers get the remaining values and then `closed`';
 const onPurposeHint = 'This function is wrong on purpose. How would you write it if there were only one thread?';
-const bordersHint =
-  'Does the first part begin at `from`, and the last part end at `to`? Does each part begin where the previous part ends?';
 
 const ahead = ({ capacity, ahead }: Send): string =>
   `The channel had the capacity ${capacity}, and ${ahead === 0 ? 'no earlier value was' : ahead === 1 ? '1 earlier value was' : `${ahead} earlier values were`} left in it.`;
@@ -26,8 +27,6 @@ const transfer = ([from, to, amount]: Transfer): string =>
 const attempt = ({ from, to, amount, balance }: Attempt): string =>
   `Account ${from} had a balance of ${balance}. The test started ${transfer([from, to, amount])}.`;
 const accountsOf = (ids: readonly number[]): string => `account${ids.length > 1 ? 's' : ''} ${ids.join(' and ')}`;
-const range = ({ from, to }: Numbers<'from' | 'to'>): string =>
-  `The test called \`countPrimesOn(workers, ${from}, ${to})\`, for the numbers ${from} to ${to - 1}.`;
 
 export const resources = {
   // Channels
@@ -94,9 +93,7 @@ export const resources = {
     expected: `the total is always ${expected}. \`transfer\` holds both locks until it has written both balances.`,
     hint: 'Another transfer may run between your two writes. Which locks do you hold there?',
   }),
-  'balance-differs': (
-    values: Numbers<'id' | 'before' | 'expected'> & { found: string; transfers: readonly Transfer[] },
-  ) => ({
+  'balance-differs': (values: Numbers<'id' | 'before' | 'expected'> & Strings<'found'> & Transfers) => ({
     found: `Account ${values.id} had a balance of ${values.before}. The test ran ${values.transfers.map(transfer).join(', and ')}. Then account ${values.id} had ${values.found}.`,
     expected: `account ${values.id} has ${values.expected}. ${values.transfers.some(([from, to]) => from === to) ? 'A transfer to the same account changes nothing' : 'Each transfer moves exactly its amount'}.`,
     hint: 'Compare the marked write with the read before it. Is the difference `amount`, and was the balance still up to date?',
@@ -106,13 +103,7 @@ export const resources = {
     expected: 'account 1 has 40. One transfer succeeds, and the other fails because only 40 are left.',
     hint: 'Does your code hold both locks without a break, from the check of the balance to the last write?',
   }),
-  'transfers-wait-forever': ({
-    transfers,
-    accounts,
-  }: {
-    transfers: readonly Transfer[];
-    accounts: readonly number[];
-  }) => ({
+  'transfers-wait-forever': ({ transfers, accounts }: Transfers & Accounts) => ({
     found: `The test started ${transfers.map(transfer).join(', and ')}. ${transfers.length === 1 ? 'This transfer' : 'These transfers'} waited forever.${accounts.length > 0 ? ` Your code kept ${accountsOf(accounts)} locked.` : ''}`,
     expected: 'every transfer ends. A transfer must never wait for a lock that cannot become free.',
     hint:
@@ -120,7 +111,7 @@ export const resources = {
         ? 'Each transfer holds one lock and waits for another one. How can all transfers agree on which account to lock first?'
         : 'Does your code request a lock that it already holds, for example if `from` and `to` are the same account?',
   }),
-  'account-locks-kept': ({ accounts, hasFailed }: { accounts: readonly number[]; hasFailed: boolean }) => ({
+  'account-locks-kept': ({ accounts, hasFailed }: Accounts & { hasFailed: boolean }) => ({
     found: `\`transfer\` ${hasFailed ? 'failed with an error' : 'returned'}, and left ${accountsOf(accounts)} locked.`,
     expected: `\`transfer\` releases both locks${hasFailed ? ' after an error too' : ''}. Otherwise, later transfers wait forever.`,
     hint: 'Which lines release the two locks? Do they run however your function ends?',
@@ -147,12 +138,7 @@ export const resources = {
   }),
 
   // Workers
-  'wrong-prime-count': ({
-    call,
-    found,
-    expected,
-    primes,
-  }: Strings<'call' | 'found'> & { expected: number; primes: number[] }) => ({
+  'wrong-prime-count': ({ call, found, expected, primes }: Strings<'call' | 'found'> & Primes) => ({
     found: `\`${call}\` returned ${found}.`,
     expected: `the call returns ${expected}. The range includes its start but not its end, and contains ${count(expected, 'prime')}${primes.length > 0 ? `: ${primes.join(', ')}` : ''}.`,
     rule: '`countPrimes` counts the primes p with `from` <= p < `to`',
@@ -168,30 +154,15 @@ export const resources = {
     expected: `\`countPrimesOn\` returns ${expected}, the sum of these counts.`,
     hint: 'Does your code add every count? Is there an `await` between reading the sum and writing it, as in `sum += await …`?',
   }),
-  'workers-too-slow': ({
-    numbers,
-    workers,
-    found,
-    expected,
-  }: Numbers<'numbers' | 'workers' | 'found' | 'expected'>) => ({
-    found: `\`countPrimesOn\` had ${numbers} numbers to check, and ${count(workers, 'worker')}. A worker needs 1 ms per number. Your code needed ${found} ms.`,
-    expected: `your code needs about ${expected} ms. All workers run at the same time, each with about ${count(expected, 'number')}.`,
+  'workers-too-slow': (values: Numbers<'numbers' | 'workers' | 'found' | 'expected'>) => ({
+    found: `\`countPrimesOn\` had ${values.numbers} numbers to check, and ${count(values.workers, 'worker')}. A worker needs 1 ms per number. Your code needed ${values.found} ms.`,
+    expected: `your code needs about ${values.expected} ms. All workers run at the same time, each with about ${count(values.expected, 'number')}.`,
     hint: 'Does each worker get a part of about the same length? Do you start all workers before your first `await`?',
   }),
-  'number-left-out': (values: Numbers<'number' | 'from' | 'to'>) => ({
-    found: `${range(values)} Your code gave the number ${values.number} to no worker.`,
-    expected: 'your code gives each number to one worker. `workers.run(a, b)` checks the numbers from a to b - 1.',
-    hint: bordersHint,
-  }),
-  'number-given-twice': (values: Numbers<'number' | 'from' | 'to'>) => ({
-    found: `${range(values)} Your code gave the number ${values.number} to two workers.`,
-    expected: 'your code gives each number to only one worker. `workers.run(a, b)` checks the numbers from a to b - 1.',
-    hint: bordersHint,
-  }),
-  'number-outside-range': (values: Numbers<'number' | 'from' | 'to'>) => ({
-    found: `${range(values)} Your code gave the number ${values.number} to a worker.`,
-    expected: `the workers get only the numbers ${values.from} to ${values.to - 1}.`,
-    hint: bordersHint,
+  'wrong-parts': ({ number, from, to, workers }: Numbers<'number' | 'from' | 'to' | 'workers'>) => ({
+    found: `The test called \`countPrimesOn(workers, ${from}, ${to})\`, for the numbers ${from} to ${to - 1}. Your code gave the number ${number} to ${workers === 0 ? 'no worker' : count(workers, 'worker')}.`,
+    expected: `exactly one worker gets each number from ${from} to ${to - 1}, and no worker gets another number. \`workers.run(a, b)\` checks the numbers from a to b - 1.`,
+    hint: 'Does the first part begin at `from`, and the last part end at `to`? Does each part begin where the previous part ends?',
   }),
   'wrong-speed-up': (values: Numbers<'share' | 'workers' | 'expected' | 'seconds'> & { found: string }) => ({
     found: `\`speedUp(${values.share}, ${values.workers})\` returned ${values.found}.`,

@@ -4,14 +4,10 @@ import { type Attempt, closed, type resources as en, type Transfer } from './res
 
 const closeRule = '`close` の後、新しい送信は失敗し、受信側は残りの値の後に `closed` を受け取る';
 const onPurposeHint = 'この関数はわざと間違えて書きます。スレッドが 1 つだけなら、どう書きますか。';
-const bordersHint =
-  '最初の部分は `from` から始まり、最後の部分は `to` で終わりますか。各部分は、前の部分の終わりから始まりますか。';
 
 const transfer = ([from, to, amount]: Transfer): string => `口座 ${from} から口座 ${to} への ${amount} の送金`;
 const attempt = ({ from, to, amount, balance }: Attempt): string =>
   `口座 ${from} の残高は ${balance} でした。テストは${transfer([from, to, amount])}を開始しました。`;
-const range = (from: number, to: number): string =>
-  `テストは、${from} から ${to - 1} までの数について \`countPrimesOn(workers, ${from}, ${to})\` を呼び出しました。`;
 
 export const resources: MistakesTranslation<typeof en> = {
   // Channels
@@ -144,20 +140,10 @@ export const resources: MistakesTranslation<typeof en> = {
     expected: `約 ${expected} ms で終わります。すべてのワーカーが、それぞれ約 ${expected} 個の数を同時に調べます。`,
     hint: 'どのワーカーにも、ほぼ同じ長さの部分を渡していますか。最初の `await` の前に、すべてのワーカーを開始していますか。',
   }),
-  'number-left-out': ({ number, from, to }) => ({
-    found: `${range(from, to)}あなたのコードは ${number} をどのワーカーにも渡しませんでした。`,
-    expected: 'どの数も 1 つのワーカーに渡します。`workers.run(a, b)` は a から b - 1 までの数を調べます。',
-    hint: bordersHint,
-  }),
-  'number-given-twice': ({ number, from, to }) => ({
-    found: `${range(from, to)}あなたのコードは ${number} を 2 つのワーカーに渡しました。`,
-    expected: 'どの数も 1 つのワーカーだけに渡します。`workers.run(a, b)` は a から b - 1 までの数を調べます。',
-    hint: bordersHint,
-  }),
-  'number-outside-range': ({ number, from, to }) => ({
-    found: `${range(from, to)}あなたのコードは ${number} をワーカーに渡しました。`,
-    expected: `ワーカーに渡すのは、${from} から ${to - 1} までの数だけです。`,
-    hint: bordersHint,
+  'wrong-parts': ({ number, from, to, workers }) => ({
+    found: `テストは、${from} から ${to - 1} までの数について \`countPrimesOn(workers, ${from}, ${to})\` を呼び出しました。あなたのコードは ${number} を${workers === 0 ? 'どのワーカーにも渡しませんでした' : ` ${workers} つのワーカーに渡しました`}。`,
+    expected: `${from} から ${to - 1} までの数をそれぞれ 1 つのワーカーに渡し、ほかの数は渡しません。\`workers.run(a, b)\` は a から b - 1 までの数を調べます。`,
+    hint: '最初の部分は `from` から始まり、最後の部分は `to` で終わりますか。各部分は、前の部分の終わりから始まりますか。',
   }),
   'wrong-speed-up': ({ share, workers, found, expected, seconds }) => ({
     found: `\`speedUp(${share}, ${workers})\` が ${found} を返しました。`,

@@ -1,3 +1,4 @@
+/** Tests that the data that a restart returned survives the next crash, because a node may already have acted on it. */
 import { expectedSavesAt } from '../after-crash.ts';
 import { event } from '../check.ts';
 import { checkSameData, countRestoredSaves, type ExpectedSaves } from '../check-restored.ts';
@@ -5,44 +6,40 @@ import { crashes, formatCrash, minimumAfterCrash, noTornValues, someTornValues }
 import { runSequence, type SaveSequence, shortSequences, typicalSaves } from '../save-sequences.ts';
 import { type Cause, type LogStoreScenario, type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst, type Session } from '../session.ts';
-import { shortestOf } from '../shortest.ts';
+import { afterSaves } from '../shortest.ts';
 import { contentsAfter, durableEvents, type SimulatedStore, type StoreAfterCrash } from '../simulated-store.ts';
 import { runWithFullDisk } from './disk-full.ts';
 
 export const crashAgain = scenarios(() => [
-  ...[...shortSequences, typicalSaves, ...tornGroups].map(powerFailsAfterKill),
-  ...[...shortSequences, typicalSaves].map(powerFailsDuringRestart),
-  ...[...shortSequences, ...tornGroups].map(diskFailsDuringRestart),
+  ...[...shortSequences, typicalSaves, ...tornGroups].map((saves) => afterRun(saves, powerFailsAfterKill)),
+  ...[...shortSequences, typicalSaves].map((saves) => afterRun(saves, powerFailsDuringRestart)),
+  ...[...shortSequences, ...tornGroups].map((saves) => afterRun(saves, diskFailsDuringRestart)),
 ]);
 
 /** The disk becomes full during a group of saves. This can leave a torn value after complete ones that are not durable. */
 const tornGroups = [120, 200].map((room) => [{ saves: [1, 2, 3, 4, 5].map((currentTerm) => ({ currentTerm })), room }]);
 
 /** The process is killed while the disk is busy, restarts, and then the power fails. */
-const powerFailsAfterKill = (sequence: SaveSequence): ScenarioStep =>
-  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
-    await runSaves(session, saves);
-    for (const { remains, moment } of kills(session.store)) {
-      attempt.returnTo(session, moment);
-      const expected = expectedSavesAt(session.store.tape, moment);
-      await checkRestoredTwice(attempt, session, remains, event('killed'), expected);
-    }
-  });
+async function powerFailsAfterKill(attempt: LogStoreScenario, session: Session): Promise<void> {
+  for (const { remains, moment } of kills(session.store)) {
+    attempt.returnTo(session, moment);
+    const expected = expectedSavesAt(session.store.tape, moment);
+    await checkRestoredTwice(attempt, session, remains, event('killed'), expected);
+  }
+}
 
 /** The disk fails while the log is opened. Either `open` fails too, or the data that it returns is durable anyway. */
-const diskFailsDuringRestart = (sequence: SaveSequence): ScenarioStep =>
-  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
-    await runSaves(session, saves);
-    for (const { remains, moment } of kills(session.store)) {
-      attempt.returnTo(session, moment);
-      const second = attempt.start(remains, [event('killed'), event('disk-fails')], oldestFirst);
-      second.store.broken = true;
-      const opened = await second.tryToOpen();
-      if (opened.kind === 'failed') continue;
-      const third = attempt.start(minimumAfterCrash(second.store), [event('power-fails')]);
-      checkSameData(await third.open(), opened.value, 'opened');
-    }
-  });
+async function diskFailsDuringRestart(attempt: LogStoreScenario, session: Session): Promise<void> {
+  for (const { remains, moment } of kills(session.store)) {
+    attempt.returnTo(session, moment);
+    const second = attempt.start(remains, [event('killed'), event('disk-fails')], oldestFirst);
+    second.store.broken = true;
+    const opened = await second.tryToOpen();
+    if (opened.kind === 'failed') continue;
+    const third = attempt.start(minimumAfterCrash(second.store), [event('power-fails')]);
+    checkSameData(await third.open(), opened.value, 'opened');
+  }
+}
 
 /** Yields the data that a killed process leaves, for each moment at which some of the data is not durable. */
 function* kills({ durable, tape }: SimulatedStore): Generator<{ remains: StoreAfterCrash; moment: number }> {
@@ -55,18 +52,16 @@ function* kills({ durable, tape }: SimulatedStore): Generator<{ remains: StoreAf
 }
 
 /** The power fails, and fails again while the log is opened. */
-const powerFailsDuringRestart = (sequence: SaveSequence): ScenarioStep =>
-  shortestOf(sequence, oldestFirst, async (attempt, session, saves) => {
-    await runSaves(session, saves);
-    for (const crash of crashes(session.store, someTornValues)) {
-      attempt.returnTo(session, crash.moment);
-      const expected = expectedSavesAt(session.store.tape, crash.moment);
-      await checkRestoredTwice(attempt, session, { durable: crash.remains }, () => formatCrash(crash), expected);
-    }
-  });
+async function powerFailsDuringRestart(attempt: LogStoreScenario, session: Session): Promise<void> {
+  for (const crash of crashes(session.store, someTornValues)) {
+    attempt.returnTo(session, crash.moment);
+    const expected = expectedSavesAt(session.store.tape, crash.moment);
+    await checkRestoredTwice(attempt, session, { durable: crash.remains }, () => formatCrash(crash), expected);
+  }
+}
 
-const runSaves = (session: Session, sequence: SaveSequence): Promise<void> =>
-  (sequence[0]?.room === undefined ? runSequence : runWithFullDisk)(session, sequence);
+const afterRun = (sequence: SaveSequence, check: typeof powerFailsAfterKill): ScenarioStep =>
+  afterSaves(sequence, oldestFirst, check, sequence[0]?.room === undefined ? runSequence : runWithFullDisk);
 
 /** Opens the log, lets the power fail at each moment, and opens it again. */
 async function checkRestoredTwice(

@@ -1,5 +1,4 @@
 /** Tests that the log store reports damage to durable data. A log with a gap is worse than no log. */
-
 import type { Saved } from '@weekend/log-store';
 import { expectedSavesAt } from '../after-crash.ts';
 import { check, event, failure } from '../check.ts';
@@ -8,7 +7,7 @@ import { type Crash, crashes, formatCrash, someTornValues } from '../crashes.ts'
 import { entry, largeSaves, runSequence, type SaveSequence, tail } from '../save-sequences.ts';
 import { type LogStoreScenario, type ScenarioStep, scenarios } from '../scenario.ts';
 import { isOwnError, type Session } from '../session.ts';
-import { shortestOf } from '../shortest.ts';
+import { afterSaves } from '../shortest.ts';
 import { shown } from '../shown.ts';
 import type { Contents } from '../simulated-store.ts';
 
@@ -43,13 +42,7 @@ const separateFields: SaveSequence = [
   { saves: [{ peers: ['n1', 'n2'] }] },
 ];
 
-const afterSaves = (sequence: SaveSequence, damage: typeof damageOldValues): ScenarioStep =>
-  shortestOf(sequence, undefined, async (scenario, session, saves) => {
-    await runSequence(session, saves);
-    await damage(scenario, session);
-  });
-
-const eachValueDamaged = (sequence: SaveSequence): ScenarioStep => afterSaves(sequence, damageOldValues);
+const eachValueDamaged = (sequence: SaveSequence): ScenarioStep => afterSaves(sequence, undefined, damageOldValues);
 
 /** Data that an earlier process has written is durable too, so damage to it must be reported. */
 const damagedAfterRestart: ScenarioStep = async (scenario) => {
@@ -74,7 +67,7 @@ async function damageOldValues(scenario: LogStoreScenario, session: Session): Pr
 }
 
 /** The oldest values are missing, and everything after them is complete. */
-const firstValuesMissing = afterSaves(separateFields, async (scenario, session) => {
+const firstValuesMissing = afterSaves(separateFields, undefined, async (scenario, session) => {
   const remains = new Map(session.store.contents);
   const lines: string[] = [];
   for (const key of session.store.contents.keys()) {
@@ -88,7 +81,7 @@ const firstValuesMissing = afterSaves(separateFields, async (scenario, session) 
 });
 
 /** If the disk cannot read a value, `open` must not continue without it. */
-const readingFails = afterSaves(separateFields, async (scenario, session) => {
+const readingFails = afterSaves(separateFields, undefined, async (scenario, session) => {
   for (let readable = 0; readable < session.store.contents.size; readable += 1) {
     scenario.returnTo(session);
     const next = scenario.start(session.store.contents, [
@@ -143,7 +136,7 @@ const isSentence = (message: string): boolean =>
   message.trim().split(/\s+/).length >= 3 || /\P{ASCII}{6}/u.test(message);
 
 /** The last write is torn, and an older value is missing or looks torn too. */
-const damagedBesidesTorn = afterSaves(voterSaves, async (scenario, session) => {
+const damagedBesidesTorn = afterSaves(voterSaves, undefined, async (scenario, session) => {
   const crash = [...crashes(session.store, someTornValues)].findLast(({ torn }) => torn);
   if (!crash) return;
   for (const [key, value] of crash.remains) {

@@ -1,5 +1,4 @@
 /** Tests that a save fails if the disk is full, and that the data of successful saves stays. */
-
 import type { Saved } from '@weekend/log-store';
 import { type Changes, isTail } from '@weekend/protocol';
 import { checkNextRestart } from '../after-crash.ts';
@@ -104,7 +103,7 @@ const hasFailed = ({ store }: Session): boolean => store.tape.some(({ kind }) =>
 async function checkAllSettled(session: Session): Promise<void> {
   await session.runDisk();
   const hanging = session.saves.findIndex(({ kind }) => kind === 'running');
-  check(hanging < 0, hasFailed(session) ? 'save-hangs-on-full-disk' : 'save-hangs', { save: hanging + 1 });
+  check(hanging < 0, 'save-hangs', { save: hanging + 1, hasFailed: hasFailed(session) });
 }
 
 async function checkRestart(

@@ -1,9 +1,8 @@
 /** Tests that saves that are called while the disk is busy share the next sync. */
-
 import type { Saved } from '@weekend/log-store';
 import { check } from '../check.ts';
 import { entry, randomSequence, tail, typicalSaves } from '../save-sequences.ts';
-import { type LogStoreScenario, randomRuns, type ScenarioStep, scenarios } from '../scenario.ts';
+import { randomRuns, type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst, type Session } from '../session.ts';
 import type { SavePattern } from '../texts/mistakes.en.ts';
 import { keepsSuccessfulSaves } from './durable.ts';
@@ -31,50 +30,41 @@ const append = (i: number) => tail(i, entry(1, `command ${i}`));
 /** Returns a save with a vote, a whole list and a removed field. Every second save replaces an entry. */
 const everyKindOfChange = (i: number) => ({ currentTerm: i, votedFor: 'n1', a: [i], b: undefined, ...append(i >> 1) });
 
-async function openLog(scenario: LogStoreScenario): Promise<{ session: Session; syncs: () => number }> {
-  const session = await scenario.open(oldestFirst);
-  const before = session.store.asked.syncs;
-  return { session, syncs: () => session.store.asked.syncs - before };
-}
-
-function checkSyncCount(saves: number, syncs: number, calls: SavePattern): void {
-  const most = Math.ceil(saves / savesPerSync);
-  check(syncs <= most, 'too-many-syncs', { saves, syncs, most, calls });
-}
-
-/** A single save must not wait for others. */
-const alone: ScenarioStep = async (scenario) => {
-  const { session } = await openLog(scenario);
-  await session.saveOneByOne(append(0), append(1));
-};
-
-const atOnce =
-  (saves: number, changesOf: (i: number) => Saved): ScenarioStep =>
+/** Returns a step in which `act` calls many saves. Checks the number of their syncs, and their data. */
+const sharesSyncs =
+  (calls: SavePattern, act: (session: Session) => void | Promise<void>): ScenarioStep =>
   async (scenario) => {
-    const { session, syncs } = await openLog(scenario);
-    for (let i = 0; i < saves; i += 1) session.save(changesOf(i));
+    const session = await scenario.open(oldestFirst);
+    const before = session.store.asked.syncs;
+    await act(session);
     await session.finishSaves();
-    checkSyncCount(saves, syncs(), 'at-once');
+    const [saves, syncs] = [session.saves.length, session.store.asked.syncs - before];
+    const most = Math.ceil(saves / savesPerSync);
+    check(syncs <= most, 'too-many-syncs', { saves, syncs, most, calls });
     await scenario.restart(session, 'values');
   };
 
-/** Saves arrive during a sync. Other code runs between the calls, so they cannot be collected until the caller returns. */
-const duringSyncOneByOne: ScenarioStep = async (scenario) => {
-  const { session, syncs } = await openLog(scenario);
-  session.save(append(0));
-  await session.runDisk(1);
-  for (let i = 1; i < 100; i += 1) {
-    session.save(append(i));
-    await session.runDisk(0);
-  }
-  await session.finishSaves();
-  checkSyncCount(100, syncs(), 'during-a-sync');
-  await scenario.restart(session, 'values');
+/** A single save must not wait for others. */
+const alone: ScenarioStep = async (scenario) => {
+  const session = await scenario.open(oldestFirst);
+  await session.saveOneByOne(append(0), append(1));
 };
 
+const atOnce = (saves: number, changesOf: (i: number) => Saved): ScenarioStep =>
+  sharesSyncs('at-once', (session) => {
+    for (let i = 0; i < saves; i += 1) session.save(changesOf(i));
+  });
+
+/** Saves arrive during a sync. Other code runs between the calls, so they cannot be collected until the caller returns. */
+const duringSyncOneByOne = sharesSyncs('during-a-sync', async (session) => {
+  for (let i = 0; i < 100; i += 1) {
+    session.save(append(i));
+    await session.runDisk(i === 0 ? 1 : 0);
+  }
+});
+
 /** There are 40 callers. Each saves again as soon as its last save has succeeded. */
-const manyCallers: ScenarioStep = async (scenario) => {
-  const { session, syncs } = await openLog(scenario);
+const manyCallers = sharesSyncs('many-callers', async (session) => {
   const open = new Set<number>();
   let next = 0;
   const callAll = () => {
@@ -89,14 +79,11 @@ const manyCallers: ScenarioStep = async (scenario) => {
     callAll();
     await session.runDisk(1);
   } while (session.store.steps > 0 || [...open].some((save) => session.isDone(save)));
-  await session.finishSaves();
-  checkSyncCount(400, syncs(), 'many-callers');
-  await scenario.restart(session, 'values');
-};
+});
 
 /** There is a new save at each step of the disk. Earlier saves must not wait until there are no new ones. */
 const continuousSaves: ScenarioStep = async (scenario) => {
-  const { session } = await openLog(scenario);
+  const session = await scenario.open(oldestFirst);
   for (let i = 0; i < 60; i += 1) {
     session.save(append(i));
     await session.runDisk(1);

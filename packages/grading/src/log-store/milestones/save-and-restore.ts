@@ -1,10 +1,10 @@
 /** Tests that saved data is there when the log is opened again: all kinds of plain data, and the last value of each field. */
-
 import type { Saved } from '@weekend/log-store';
 import { type Changes, findDifference } from '@weekend/protocol';
 import { event, failure } from '../check.ts';
 import { checkSameData } from '../check-restored.ts';
 import { ownTextsAsData, restoresRandomData } from '../random-data.ts';
+import type { SaveSequence } from '../save-sequences.ts';
 import { type ScenarioStep, scenarios } from '../scenario.ts';
 import { oldestFirst } from '../session.ts';
 import { shortestOf } from '../shortest.ts';
@@ -13,13 +13,13 @@ import type { DataTopic } from '../texts/mistakes.en.ts';
 
 export const saveAndRestore = scenarios(() => [
   emptyStore,
-  oneSave,
-  lastValueOfEachField,
+  saved({ currentTerm: 1, votedFor: 'n1' }),
+  saved({ currentTerm: 1, votedFor: 'n1' }, { currentTerm: 2 }, { votedFor: null }, {}),
   allPlainData,
   saved({ '': 1, a: 2, b: 3, c: 4 }, { '': undefined, a: undefined, b: undefined }),
   restoresSaves('many', ...Array.from({ length: 11 }, (_, i) => ({ currentTerm: i + 1 }))),
-  manySaves,
-  manyRestarts,
+  restoresSaves('many', ...manySaves),
+  restoresSteps('restarts', manyRestarts),
   callerReusesObject,
   restoresRandomData,
   ownTextsAsData,
@@ -29,22 +29,23 @@ export const saveAndRestore = scenarios(() => [
   twoLogsAtOnce,
 ]);
 
-/** Saves the given changes one after another, restarts the log store, and checks that it returns the same data. */
-export const restoresSaves = (topic: DataTopic, ...saves: Changes<Saved>[]): ScenarioStep =>
-  shortestOf([{ saves }], undefined, async (scenario, session, sequence) => {
-    await session.saveOneByOne(...sequence.flatMap((step) => step.saves));
-    await scenario.restart(session, topic);
+/** Saves the changes of each step one after another, and restarts the log store after each step. */
+export const restoresSteps = (topic: DataTopic, steps: SaveSequence): ScenarioStep =>
+  shortestOf(steps, undefined, async (scenario, first, sequence) => {
+    let session = first;
+    for (const { saves } of sequence) {
+      await session.saveOneByOne(...saves);
+      session = await scenario.restart(session, topic);
+    }
   });
+
+export const restoresSaves = (topic: DataTopic, ...saves: Changes<Saved>[]) => restoresSteps(topic, [{ saves }]);
 
 const saved = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('values', ...saves);
 
 const emptyStore: ScenarioStep = async (scenario) => {
   checkSameData(await scenario.start(new Map(), []).open(), {}, 'empty');
 };
-
-const oneSave = saved({ currentTerm: 1, votedFor: 'n1' });
-
-const lastValueOfEachField = saved({ currentTerm: 1, votedFor: 'n1' }, { currentTerm: 2 }, { votedFor: null }, {});
 
 const allPlainData = saved({
   text: 'a "quote", a \\, a /, a\nline, a \0 and ünï 漢 😀 \ud800',
@@ -71,18 +72,11 @@ const allPlainData = saved({
   nestedTail: { log: { from: 1, items: [1] } },
 });
 
-const manySaves = restoresSaves(
-  'many',
-  ...Array.from({ length: 25 }, (_, i) => ({ currentTerm: i, [`field ${i % 7}`]: i })),
-);
+const manySaves = Array.from({ length: 25 }, (_, i) => ({ currentTerm: i, [`field ${i % 7}`]: i }));
 
-const manyRestarts: ScenarioStep = async (scenario) => {
-  let session = await scenario.open();
-  for (let restart = 0; restart < 12; restart += 1) {
-    await session.saveOneByOne({ currentTerm: restart + 1 }, { [`field${restart + 1}`]: 'x' });
-    session = await scenario.restart(session, 'restarts');
-  }
-};
+const manyRestarts = Array.from({ length: 12 }, (_, i) => ({
+  saves: [{ currentTerm: i + 1 }, { [`field${i + 1}`]: 'x' }],
+}));
 
 /** The caller may change its object as soon as the call has returned. */
 const callerChangesObject: ScenarioStep = async (scenario) => {

@@ -4,9 +4,9 @@
  */
 import type { Saved } from '@weekend/log-store';
 import type { Changes } from '@weekend/protocol';
-import { type Entry, entry, tail } from '../save-sequences.ts';
+import { type Entry, entry, sequentialSaves, tail } from '../save-sequences.ts';
 import { type ScenarioStep, scenarios } from '../scenario.ts';
-import { restoresSaves } from './save-and-restore.ts';
+import { restoresSaves, restoresSteps } from './save-and-restore.ts';
 
 export const tails = scenarios(() => [
   oneRestart(tail(0, a), tail(1, b), tail(2, c, d)),
@@ -31,15 +31,7 @@ const [x, y, z] = [entry(2, 'x'), entry(2, 'y'), entry(2, 'z')];
 
 const oneRestart = (...saves: Changes<Saved>[]): ScenarioStep => restoresSaves('lists', ...saves);
 
-function restartAfterEach(...saves: Changes<Saved>[]): ScenarioStep {
-  return async (scenario) => {
-    let session = await scenario.open();
-    for (const changes of saves) {
-      await session.saveOneByOne(changes);
-      session = await scenario.restart(session, 'lists');
-    }
-  };
-}
+const restartAfterEach = (...saves: Changes<Saved>[]) => restoresSteps('lists', sequentialSaves([{ saves }]));
 
 /** The caller may change its list while the store is still writing. */
 const callerChangesList: ScenarioStep = async (scenario) => {

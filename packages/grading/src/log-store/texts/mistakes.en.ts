@@ -107,10 +107,10 @@ export const mistakes = {
     expected: `save ${save} resolves.`,
     hint: 'Search for this error in your code. Which save does your code refuse there, and why?',
   }),
-  'save-hangs': ({ save }: { save: number }) => ({
-    found: `The store had finished all its work. But save ${save} never resolved.`,
-    expected: `save ${save} resolves as soon as its data is durable.`,
-    hint: 'Follow the promise that `save` returned. Which line of your code resolves it?',
+  'save-hangs': ({ save, hasFailed }: { save: number; hasFailed?: boolean }) => ({
+    found: `${hasFailed ? 'A call of `store.batch` failed' : 'The store had finished all its work'}. Save ${save} never resolved and never failed.`,
+    expected: `save ${save} ${hasFailed ? 'fails if its data cannot be written' : 'resolves as soon as its data is durable'}. Otherwise, its caller waits forever.`,
+    hint: `Follow the promise that this \`save\` returned. Which line of your code ${hasFailed ? 'rejects' : 'resolves'} it?`,
   }),
   'endless-writes': ({ steps }: { steps: number }) => ({
     found: `The disk finished ${steps} writes and syncs. But your code still started new ones.`,
@@ -160,6 +160,7 @@ export const mistakes = {
       found: `${situation} \`open\` returned ${dataWith(values.path, values.found)}.`,
       expected: `${expectedData(values)}, ${reason}.`,
       hint,
+      suspect: /^(order|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',
     };
   },
   'opened-data-changed': ({ path, found, expected }: Difference) => ({
@@ -172,11 +173,13 @@ export const mistakes = {
     found: `Save ${values.save} resolved. Later, the process crashed and restarted. \`open\` returned ${dataWith(values.path, values.found)}.`,
     expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.`,
     hint: 'Is all data of a save written and synced before the save resolves? Can a later write destroy this data?',
+    suspect: 'save',
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
     found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. This data is not the result of complete saves.`,
     expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} (the data ${save === 0 ? 'before save 1' : `after save ${save}`})`).join(' or ')}. A crash may lose the newest saves, but never only a part of a save.`,
     hint: 'A crash can keep some of your writes and lose the others. How does `open` notice that a part is missing?',
+    suspect: 'save',
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
     found: `\`open\` returned the object \`log.saved\`. During a later save, your code changed \`${path}\` in this object.`,
@@ -187,6 +190,7 @@ export const mistakes = {
     found: `A call of \`store.batch\` failed. After the restart, \`open\` returned ${restored}.`,
     expected: `\`open\` returns ${expected}, the result of the saves that resolved. A save may resolve only if its data is durable.`,
     hint: 'Does a save fail if its `store.batch` fails? May a later save still resolve after that?',
+    suspect: 'save',
   }),
 
   // Damaged data and a full disk
@@ -212,11 +216,6 @@ export const mistakes = {
     found: 'The test damaged durable data, and `open` correctly failed. But `open` also changed the store.',
     expected: '`open` leaves a damaged store unchanged, so that a person can still repair it.',
     hint: 'Does your code delete or write something before it has checked all data?',
-  }),
-  'save-hangs-on-full-disk': ({ save }: { save: number }) => ({
-    found: `A call of \`store.batch\` failed. Save ${save} never resolved and never failed.`,
-    expected: `save ${save} fails if its data cannot be written. Otherwise, its caller waits forever.`,
-    hint: 'Some saves wait for a batch that fails. Which line of your code rejects their promises?',
   }),
 
   // Costs

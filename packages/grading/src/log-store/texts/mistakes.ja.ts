@@ -98,10 +98,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'save は成功します。',
     hint: 'このエラーをコードの中から探してください。どんな save を、なぜ拒否していますか。',
   }),
-  'save-hangs': ({ save }) => ({
-    found: `ストアの処理はすべて終わりましたが、save ${save} が完了しません。`,
-    expected: 'データが永続化されたら完了します。',
-    hint: '`save` が返したプロミスを追ってください。それを解決するのは、コードのどの行ですか。',
+  'save-hangs': ({ save, hasFailed }) => ({
+    found: `${hasFailed ? '`store.batch` の呼び出しが失敗しました' : 'ストアの処理はすべて終わりました'}。save ${save} は成功も失敗もしませんでした。`,
+    expected: `save ${save} は、${hasFailed ? 'データを書けなければ失敗します' : 'データが永続化されたら成功します'}。そうしないと、呼び出し元が待ち続けます。`,
+    hint: `この \`save\` が返したプロミスを追ってください。それを${hasFailed ? '失敗させる' : '解決する'}のは、コードのどの行ですか。`,
   }),
   'endless-writes': ({ steps }) => ({
     found: `ディスクは書き込みと sync を ${steps} 回終えました。しかし、あなたのコードは新しい処理を始め続けました。`,
@@ -203,11 +203,6 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: '`open` は壊れたストアを拒否しましたが、ストアのデータも変更しました。',
     expected: '後で調査や修復ができるように、ストアをそのまま残します。',
     hint: 'すべてのデータを確認する前に、削除や書き込みをしていませんか。',
-  }),
-  'save-hangs-on-full-disk': ({ save }) => ({
-    found: `\`store.batch\` の呼び出しが失敗しました。save ${save} は成功も失敗もしませんでした。`,
-    expected: `データを書けないなら、save ${save} は失敗します。そうしないと、呼び出し元が待ち続けます。`,
-    hint: '失敗するバッチを待っている save があります。それらのプロミスを失敗させるのは、コードのどの行ですか。',
   }),
 
   // Costs
