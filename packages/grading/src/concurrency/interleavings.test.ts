@@ -59,7 +59,7 @@ describe('every interleaving', () => {
       });
       await finish();
     });
-    expect(broken?.mistake?.id).toBe('endless-turns');
+    expect(broken?.mistake?.id).toBe('endless-waits');
   });
 });
 
