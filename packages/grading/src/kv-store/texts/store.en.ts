@@ -84,7 +84,7 @@ const sources = {
   prefix: (index: number) => `Entry ${index} was the last to write or delete a key with this prefix.`,
   store: (index: number) =>
     index === 0
-      ? 'No entry has changed a key yet.'
+      ? 'No entry so far was a write that changes a key.'
       : `The read finds no key, and entry ${index} was the last to change any key.`,
 };
 

@@ -21,7 +21,8 @@ export const events = {
   'key-synced': 'Your code {action} with a sync',
   'key-unsynced': 'Your code {action}. This change is not synced yet',
   'sync-ends': 'A sync ends. All writes so far are durable',
-  'old-sync-ends': 'An older sync ends. It covers only the writes up to the key "{key}"',
+  'old-sync-ends':
+    'A sync ends that began before the last write. It makes only the writes up to the key "{key}" durable',
   'batch-fails-full': 'Your call of `store.batch` fails, because the disk is full. Its data is cut off or missing',
   'batch-fails': 'Your call of `store.batch` fails with a disk error',
   'space-again': 'The disk has free space again',

@@ -114,8 +114,8 @@ export const en = {
       hint: noLeaderHint,
     }),
     'wrong-voters': ({ node, length, index, found, expected }: WrongVoters) => ({
-      found: `The log of ${node} has ${length} entries. ${index === 0 ? 'None of them is a configuration' : `The latest configuration is in entry ${index}`}. Apart from ${node}, \`members\` returned these voters: ${list(found)}.`,
-      expected: `the voters apart from ${node} are ${list(expected)}, ${index === 0 ? 'as when the cluster started' : `as in entry ${index}. A node uses its latest configuration, committed or not`}.`,
+      found: `The log of ${node} has ${length} entries. ${index === 0 ? 'None of them is a configuration' : `The latest configuration is in entry ${index}`}. ${node} treats these other nodes as voters: ${list(found)}.`,
+      expected: `the other voters are ${list(expected)}, ${index === 0 ? 'as when the cluster started' : `as in entry ${index}. A node uses its latest configuration, committed or not`}.`,
       hint: 'Does `members` look at the whole log as it is now? Does it return the lists unchanged?',
       suspect: 'members',
     }),
@@ -238,13 +238,13 @@ export const en = {
     disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
       found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
       expected: '`ignoresVoteRequest` returns true, because the cluster has a working leader.',
-      hint: 'What does `ignoresVoteRequest` return on a leader, and on a follower with a recent heartbeat? The result must not depend on the members.',
+      hint: 'What does `ignoresVoteRequest` return on a leader, and on a follower with a recent heartbeat? Who is a member must not matter.',
       suspect: 'ignoresVoteRequest',
     }),
     'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
       found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
       expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
-      hint: 'Which condition makes `ignoresVoteRequest` return true here? The result must not depend on the members.',
+      hint: 'Which condition makes `ignoresVoteRequest` return true here? Remember that `state.lastContact` can be `null`.',
       suspect: 'ignoresVoteRequest',
     }),
     'removal-not-sent': ({ node, member }: Member) => ({

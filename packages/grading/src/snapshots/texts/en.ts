@@ -26,7 +26,7 @@ type OlderLeader = Of<'oldTerm' | 'term'>;
 type Transfer = { peer: string; sent: number | null; fault: keyof typeof faults | null };
 
 const faults = {
-  lost: 'The network lost a part. ',
+  lost: 'In this test, the network can lose parts. ',
   twice: 'A reply of the follower arrived twice. ',
   restart: 'The follower restarted and lost the parts that it had. ',
 };

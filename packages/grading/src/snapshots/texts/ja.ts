@@ -8,7 +8,7 @@ import type { en } from './en.ts';
 import { japaneseEvents } from './events.ts';
 
 const faults = {
-  lost: '部分がネットワークで失われました。',
+  lost: 'このテストでは、部分がネットワークで失われることがあります。',
   twice: 'フォロワーの返信が 2 回届きました。',
   restart: 'フォロワーは再起動し、受け取った部分を失いました。',
 };
