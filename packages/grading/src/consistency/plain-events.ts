@@ -66,7 +66,7 @@ function describe(step: Step, { id, reason, client }: Focus, isFault: boolean): 
   };
   const { number = 0, primary = '', backup } = message;
   const values = { from, to, key, number, primary, backup: `${backup}`, value: formatValue(carried) };
-  let text = event(`replica-${kind}`, {
+  let text = event(kind === 'Replicated' && message.number === 0 ? 'replica-none-confirmed' : `replica-${kind}`, {
     ...values,
     pair: format(carried),
     client: `${message.write?.client}`,

@@ -21,7 +21,7 @@ export function formatCoordinate({ vector, height, error, adjustment }: Coordina
 export function formatPosition(vector: readonly number[]): string {
   const last = vector.findLastIndex((x) => x !== 0);
   const shown = vector.length === dimensions ? vector.slice(0, Math.max(last + 1, 2)) : vector;
-  return `(${shown.map((x) => round(x * 1000)).join(', ')}) ms`;
+  return `(${shown.map((x) => round(x * 1000, Math.abs(x) < 0.1 ? 4 : 5)).join(', ')}) ms`;
 }
 
 export const formatFields = ({ vector, height, error, adjustment }: Coordinate): Fields => ({
@@ -33,4 +33,4 @@ export const formatFields = ({ vector, height, error, adjustment }: Coordinate):
 
 export const dimensions = initialCoordinates().own.vector.length;
 
-export const round = (value: number): number => Number(value.toPrecision(4));
+export const round = (value: number, digits = 4): number => Number(value.toPrecision(digits));

@@ -2,7 +2,7 @@
 import type { Machine, Task } from '@weekend/scheduling';
 import type { Random } from '@weekend/simulator';
 import { check } from './check.ts';
-import type { Room, Size } from './texts/values.ts';
+import type { Ids, Plan, Room, Size } from './texts/values.ts';
 
 /** Returns a task with 1 CPU and 1 memory that is the only one of its job, unless `changes` says otherwise. */
 export const task = (id: string, changes: Partial<Task> = {}): Task => ({
@@ -86,13 +86,20 @@ export const randomAffinities = (random: Random): Task['affinities'] =>
 
 export const copyMachine = (original: Machine): Machine => ({ ...original, tasks: [...original.tasks] });
 
-/** Checks a machine after the student's function `call` has updated it. `ended`: the task for which `finish` was called. */
-export function checkMachine(call: string, before: Machine, actual: Machine, expected: Machine, ended?: string): void {
+/** Checks a machine after the student's function `call` has updated it. `input`: the plan of `commit`, or the task of `finish`. */
+export function checkMachine(
+  call: string,
+  before: Machine,
+  actual: Machine,
+  expected: Machine,
+  input?: Plan | { tasks: Ids },
+): void {
   const started = idsOf(expected.tasks.slice(before.tasks.length));
   const update = <Value>(read: (each: Machine) => Value) => ({
     call,
     machine: before.id,
-    tasks: ended ? [ended] : started,
+    tasks: started,
+    ...input,
     before: read(before),
     after: read(actual),
     expected: read(expected),

@@ -30,7 +30,7 @@ const cases: [string, string, object | undefined][] = [
   [
     'coordinates',
     'confidence/force-with-wrong-sign',
-    { points: [{ x: 100 }, { x: 118.7, role: 'expected' }, { x: 81.25, role: 'found' }] },
+    { points: [{ x: 100 }, { x: 118.75, role: 'expected' }, { x: 81.25, role: 'found' }] },
   ],
   [
     'secret-sharing',

@@ -60,7 +60,8 @@ const modelReasons: Readonly<Record<string, string>> = {
     'If the operations follow their times, no order is valid. If only each process keeps its own order, a valid order exists.',
   causal:
     'No single order of all operations explains every read. But each process on its own has a valid order in which causes come first.',
-  eventual: 'The history is not causal: if causes come first, no order explains the reads of {reader}.',
+  eventual:
+    'The history is not causal: if causes come first, no order explains the reads of {reader}. A write is a cause of each read that returns its value. An operation is a cause of the later operations of its process.',
 };
 
 export const mistakes = {

@@ -102,5 +102,5 @@ function checkFinish(calls: StageCalls, on: Machine, taskId: string): void {
   const expected = { ...machine(on.id, on.cpu, on.memory, others), labels: on.labels };
   const before = copyMachine(on);
   calls.finish(on, taskId);
-  checkMachine('finish', before, on, expected, taskId);
+  checkMachine('finish', before, on, expected, { tasks: [taskId] });
 }

@@ -46,10 +46,12 @@ const choice = ({ limit, candidates, scores }: Values.Choice): string =>
       ? 'With `limit` = 1, only the first machine on which the task fits counts.'
       : `It is the only machine with room, so it wins even with a low score. Its score is ${formatScores(scores)}.`;
 
-const update = ({ call, machine, tasks }: Values.Update<unknown>): string =>
-  call === 'finish'
-    ? `The test called \`finish\` for task ${list(tasks)}.`
-    : `The result of \`${call}\` says that ${named('task', tasks)} started on ${machine}.`;
+const update = ({ call, machine, tasks, mode, planned = [], rejected = [] }: Values.Update<unknown>): string =>
+  mode
+    ? `The test called \`commit\` in the mode \`${mode}\`. The plan puts ${named('task', planned)} on ${machine}. \`commit\` ${rejected.length > 0 ? `returned ${list(rejected)} as rejected` : `rejected no task for ${machine}`}.`
+    : call === 'finish'
+      ? `The test called \`finish\` for task ${list(tasks)}.`
+      : `The result of \`${call}\` says that ${named('task', tasks)} started on ${machine}.`;
 
 const preemption = ({ priority, needs, free, evicted }: Values.Preemption): string =>
   `The new task t1 has priority ${priority} and needs ${size(needs)}. The machine has ${size(free)} free. \`preempt\` ${evicted?.length ? `chose to evict ${named('task', evicted)}` : `returned ${evicted ? 'an empty list' : 'undefined'}`}.`;
@@ -215,7 +217,7 @@ export const en = {
     }),
     'wrong-tasks': (v: Values.Update<Values.Ids>) => ({
       found: `At first, machine ${v.machine} ran ${named('task', v.before)}. ${update(v)} Afterwards, \`${v.machine}.tasks\` contains ${list(v.after)}.`,
-      expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? 'each started task is added once, and no other task is added' : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
+      expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? `each started task is added once, and ${v.rejected?.length ? 'a rejected task must not start' : 'no other task is added'}` : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
       hint:
         v.call === 'finish'
           ? 'Do you remove the task with exactly this id, and no other task? What happens if no task has this id?'
@@ -225,7 +227,7 @@ export const en = {
     'needless-conflict': (v: Values.Start & { mode: string }) => ({
       found: `A plan in the mode \`${v.mode}\` puts task ${v.task} on machine ${v.machine}. ${room(v)} \`commit\` returned ${v.task} as rejected.`,
       expected: `${v.task} starts, because it fits. \`commit\` returns only the placements that it rejects.`,
-      hint: 'Which line adds this placement to your result? In the mode `incremental`, one rejection does not affect the other tasks.',
+      hint: `Which line adds this placement to your result? ${v.mode === 'incremental' ? 'In this mode, one rejection does not affect the other tasks.' : 'If the whole plan fits, the result is an empty array.'}`,
       suspect: 'commit',
     }),
     'gang-split': ({ started, rejected }: Record<'started' | 'rejected', Values.Ids>) => ({
@@ -234,8 +236,8 @@ export const en = {
       hint: 'In this mode, what does your code do with the other placements after a rejection?',
       suspect: 'commit',
     }),
-    'conflict-accepted': (v: Values.Start & { isMissing: boolean }) => ({
-      found: `A plan puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
+    'conflict-accepted': (v: Values.Start & { isMissing: boolean; mode?: string }) => ({
+      found: `A plan${v.mode ? ` in the mode \`${v.mode}\`` : ''} puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
       expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
       hint: 'Do you check the planned machine, after the earlier tasks of the plan have started? Do you return each placement that fails this check?',
       suspect: 'commit',

@@ -28,10 +28,12 @@ const affinities = ({ affinities: all, labels }: Values.WrongScore): string =>
 const choice = ({ limit, candidates, scores }: Values.Choice): string =>
   `\`limit\` = ${limit} なので、比べるマシンは ${list(candidates)} です。スコアは ${list(formatScores(scores))} で、最も高いものを選びます。`;
 
-const update = ({ call, machine, tasks }: Values.Update<unknown>): string =>
-  call === 'finish'
-    ? `テストはタスク ${list(tasks)} について \`finish\` を呼びました。`
-    : `\`${call}\` の結果によると、${machine} で始まったタスクは ${list(tasks)} です。`;
+const update = ({ call, machine, tasks, mode, planned = [], rejected = [] }: Values.Update<unknown>): string =>
+  mode
+    ? `テストは \`${mode}\` で \`commit\` を呼びました。計画は ${machine} に${planned.length > 0 ? `タスク ${list(planned)} を置きます` : 'タスクを置きません'}。\`commit\` は ${rejected.length > 0 ? `${list(rejected)} を、拒否した配置として返しました` : `${machine} への配置を拒否しませんでした`}。`
+    : call === 'finish'
+      ? `テストはタスク ${list(tasks)} について \`finish\` を呼びました。`
+      : `\`${call}\` の結果によると、${machine} で始まったタスクは ${list(tasks)} です。`;
 
 const preemption = ({ priority, needs, free, evicted }: Values.Preemption): string =>
   `新しいタスク t1 は優先度が ${priority} で、${size(needs)} が必要です。マシンの空きは ${size(free)} です。\`preempt\` は ${evicted ? formatArray(evicted) : 'undefined'} を返しました。`;
@@ -187,7 +189,7 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-tasks': (v) => ({
       found: `最初、マシン ${v.machine} のタスクは ${list(v.before)} でした。${update(v)}その後、\`${v.machine}.tasks\` は ${list(v.after)} です。`,
-      expected: `${v.call === 'finish' ? 'この id のタスクがあれば、それだけを取り除く' : '始まったタスクだけを加える'}ので、\`${v.machine}.tasks\` は ${list(v.expected)} です。`,
+      expected: `${v.call === 'finish' ? 'この id のタスクがあれば、それだけを取り除く' : v.rejected?.length ? '拒否したタスクは始めず、始まったタスクだけを加える' : '始まったタスクだけを加える'}ので、\`${v.machine}.tasks\` は ${list(v.expected)} です。`,
       hint:
         v.call === 'finish'
           ? 'この id のタスクだけを取り除いていますか。そのタスクがマシンにないと、どうなりますか。'
@@ -196,7 +198,7 @@ export const ja: Translation<typeof en> = {
     'needless-conflict': (v) => ({
       found: `\`${v.mode}\` の計画で、タスク ${v.task} を ${v.machine} に置きます。${room(v)}\`commit\` は ${v.task} を、拒否した配置として返しました。`,
       expected: `${v.task} は入るので、始めます。\`commit\` が返すのは、拒否した配置だけです。`,
-      hint: 'この配置を結果に入れているのはどの行ですか。`incremental` では、1 つを拒否しても、ほかのタスクには影響しません。',
+      hint: `この配置を結果に入れているのはどの行ですか。${v.mode === 'incremental' ? 'このモードでは、1 つを拒否しても、ほかのタスクには影響しません。' : '計画の全体が入るなら、結果は空の配列です。'}`,
     }),
     'gang-split': ({ started, rejected }) => ({
       found: `\`commit\` は \`all-or-nothing\` で計画を受け取りました。計画の一部は始められません。\`commit\` は拒否した配置として ${list(rejected)} を返しましたが、${list(started)} は返しませんでした。`,
@@ -204,7 +206,7 @@ export const ja: Translation<typeof en> = {
       hint: 'このモードで配置を拒否したとき、ほかの配置をどうしていますか。',
     }),
     'conflict-accepted': (v) => ({
-      found: `計画では、タスク ${v.task} を ${v.machine} に置きます。${v.isMissing ? `マシン ${v.machine} は \`cell\` にありません。` : room(v)}\`commit\` は ${v.task} を、拒否した配置として返しませんでした。`,
+      found: `${v.mode ? `\`${v.mode}\` の` : ''}計画では、タスク ${v.task} を ${v.machine} に置きます。${v.isMissing ? `マシン ${v.machine} は \`cell\` にありません。` : room(v)}\`commit\` は ${v.task} を、拒否した配置として返しませんでした。`,
       expected: `${v.task} は ${v.machine} で始められないので、拒否して、その配置を返します。`,
       hint: '同じ計画の前のタスクを始めた後で、計画したマシンを確かめていますか。そこで入らない配置をすべて返していますか。',
     }),

@@ -30,7 +30,9 @@ export type Start = Room & { task: string; machine: string; earlier: Ids };
 export type WrongStart = Choice & Start & Record<'queue' | 'waiting', Ids> & { priorities: readonly number[] };
 
 /** `tasks`: the tasks that the call has started on the machine, or the task for which `finish` was called. */
-export type Update<T> = { call: string; machine: string; tasks: Ids; before: T; after: T; expected: T };
+export type Update<T> = { call: string; machine: string; tasks: Ids; before: T; after: T; expected: T } & Partial<Plan>;
+/** The mode of a plan, its tasks for one machine, and those of them that `commit` returned. */
+export type Plan = { mode: string; planned: Ids; rejected: Ids };
 
 export type Preemption = Room & { priority: number; evicted: Ids | undefined };
 export type Workers = { call: string; tasks: number } & Record<'given' | 'returned', readonly number[]>;
