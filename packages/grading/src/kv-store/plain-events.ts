@@ -99,12 +99,15 @@ function fold(lines: readonly Line[], id: 'kv-other-requests' | 'kv-other-entrie
 }
 
 /** Adds the time between the lines, if the mistake is about time. */
-function withPauses(lines: Line[], trace: Trace<Raft>, { id = '' }: Subject): Line[] {
+function withPauses(lines: Line[], trace: Trace<Raft>, { id = '', node }: Subject): Line[] {
   if (!['lease-too-long', 'wrong-last-contact', 'wrong-known-leader'].includes(id)) return lines;
   const times = lines.map(({ at }) => trace[Math.floor(at)]?.at ?? 0);
+  const [rate = 1] = trace.flatMap((each) => (each.kind === 'skew' && each.node === node ? each.rate : []));
   return lines.flatMap((line, i) => {
     const ms = Math.round((times[i] ?? 0) - (times[i - 1] ?? 0));
-    return ms >= 40 && i > 2 ? [{ at: -1, text: event('kv-time', { ms }) }, line] : line;
+    const clock = { ms, node: String(node), percent: Math.round(100 * rate), own: Math.round(ms * rate) };
+    const text = rate === 1 ? event('kv-time', { ms }) : event('kv-time-on-clock', clock);
+    return ms >= 40 && i > 2 ? [{ at: -1, text }, line] : line;
   });
 }
 

@@ -70,7 +70,7 @@ export class LeaderChecker {
   /** The last entry that each peer has acknowledged to this leader. */
   readonly #acknowledged = new Map<Address, Index>();
   /** The last message to each peer since the last heartbeat began. */
-  readonly #lastSent = new Map<Address, AppendEntries>();
+  readonly lastSent = new Map<Address, AppendEntries>();
 
   /**
    * `node` is the leader, and the messages of its last handler call are on their way. `commitIndex`: the leader's
@@ -108,7 +108,7 @@ export class LeaderChecker {
   /** Fires the leader's heartbeat timer. */
   heartbeat(): void {
     const { node } = this;
-    this.#lastSent.clear();
+    this.lastSent.clear();
     check(node.fires('heartbeat'), 'no-heartbeat-timer', { node: node.me });
     this.lastHeartbeat = node.lastEvent;
     this.#look();
@@ -175,7 +175,7 @@ export class LeaderChecker {
     const follower = lagging();
     if (follower === undefined) return;
     const { index } = firstDifference(this.peer(follower).log, state.log);
-    const last = this.#lastSent.get(follower);
+    const last = this.lastSent.get(follower);
     const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null };
     const isRefused = last && last.prevLogIndex >= index;
     throw failure('entry-never-sent', values).at(isRefused ? this.node.lastEvent : this.lastHeartbeat);
@@ -209,7 +209,7 @@ export class LeaderChecker {
       const wrong = this.#findMistake(letter);
       if (wrong) throw wrong.at(letter.message);
       this.letters.push(letter);
-      this.#lastSent.set(letter.to, letter.message);
+      this.lastSent.set(letter.to, letter.message);
     }
     if (this.#concern === 'commit') this.#commitIsTrue();
     this.#commitIndex = state.commitIndex;

@@ -162,7 +162,7 @@ export const resources = {
   'wrong-parts': ({ number, from, to, workers }: Numbers<'number' | 'from' | 'to' | 'workers'>) => ({
     found: `The test called \`countPrimesOn(workers, ${from}, ${to})\`, for the numbers ${from} to ${to - 1}. Your code gave the number ${number} to ${workers === 0 ? 'no worker' : count(workers, 'worker')}.`,
     expected: `exactly one worker gets each number from ${from} to ${to - 1}, and no worker gets another number. \`workers.run(a, b)\` checks the numbers from a to b - 1.`,
-    hint: 'Does the first part begin at `from`, and the last part end at `to`? Does each part begin where the previous part ends?',
+    hint: 'Does every part go to a worker, from `from` up to `to`? Does each part begin where the previous part ends?',
   }),
   'wrong-speed-up': (values: Numbers<'share' | 'workers' | 'expected' | 'seconds'> & { found: string }) => ({
     found: `\`speedUp(${values.share}, ${values.workers})\` returned ${values.found}.`,

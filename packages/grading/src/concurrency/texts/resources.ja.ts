@@ -143,7 +143,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'wrong-parts': ({ number, from, to, workers }) => ({
     found: `テストは、${from} から ${to - 1} までの数について \`countPrimesOn(workers, ${from}, ${to})\` を呼び出しました。あなたのコードは ${number} を${workers === 0 ? 'どのワーカーにも渡しませんでした' : ` ${workers} つのワーカーに渡しました`}。`,
     expected: `${from} から ${to - 1} までの数をそれぞれ 1 つのワーカーに渡し、ほかの数は渡しません。\`workers.run(a, b)\` は a から b - 1 までの数を調べます。`,
-    hint: '最初の部分は `from` から始まり、最後の部分は `to` で終わりますか。各部分は、前の部分の終わりから始まりますか。',
+    hint: '`from` から `to` まで、すべての部分をワーカーに渡していますか。各部分は、前の部分の終わりから始まりますか。',
   }),
   'wrong-speed-up': ({ share, workers, found, expected, seconds }) => ({
     found: `\`speedUp(${share}, ${workers})\` が ${found} を返しました。`,

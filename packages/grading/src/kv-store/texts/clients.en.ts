@@ -179,7 +179,7 @@ const missingReplies = {
 const outdatedReaders = {
   replaced: (node: string) => ({
     expected: `${node} waits or refuses the read. ${node} is an old leader, so its data is outdated.`,
-    hint: 'Does the read wait for a no-op or a round that began after it arrived? In a round, does each node reply with its own term, and do you check `term` and `round`?',
+    hint: 'Does the read wait for a new no-op or round, and does `onDeposed` refuse it? In a round, does each node reply with its own term, and do you check `term` and `round`?',
   }),
   new: (node: string) => ({
     expected: `${node} waits until it has applied this write. ${node} is a new leader, so it does not know yet which entries are committed.`,

@@ -162,7 +162,7 @@ const missingReplies = {
 const outdatedReaders = {
   replaced: (node: string) => ({
     expected: `${node} は待つか、読み取りを断ります。${node} は古いリーダーなので、データが古くなっています。`,
-    hint: '読み取りは、届いた後に始まった no-op やラウンドを待っていますか。ラウンドでは、各ノードが自分のタームで返信し、`term` と `round` を確認していますか。',
+    hint: '読み取りは新しい no-op やラウンドを待ち、`onDeposed` はその読み取りを断っていますか。ラウンドでは、各ノードが自分のタームで返信し、`term` と `round` を確認していますか。',
   }),
   new: (node: string) => ({
     expected: `${node} はこの書き込みを適用するまで待ちます。${node} は新しいリーダーなので、どのエントリがコミット済みかをまだ知りません。`,

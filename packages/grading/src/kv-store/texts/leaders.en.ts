@@ -72,7 +72,7 @@ export const leaders = {
   }),
   'lease-too-long': ({ ms, most }: Values<never, 'ms' | 'most'>) => ({
     found: `The old leader n1 was disconnected, and a new leader wrote x=new. n1 still answered \`get x (default)\` with its outdated data.`,
-    expected: `n1 waits for a new round, because it has no lease. A lease lasts ${most} ms from the start of a confirmed round, and no such round started in the last ${ms} ms.`,
+    expected: `n1 waits for a new round, because it has no lease. A lease lasts ${most} ms from the start of a confirmed round. On the clock of n1, no such round started in the last ${ms} ms.`,
     hint: 'Where do you set the end of the lease, and where do you check it? Count from the first `ConfirmLeader` of a confirmed round, not from the replies.',
     hintsOf: 'default-reads',
   }),

@@ -60,8 +60,8 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'この読み取りは、新しい no-op かラウンドを待っていますか。ラウンドでは各ノードを 1 回だけ数え、半分より多くが必要です。',
   }),
   'lease-too-long': ({ ms, most }) => ({
-    found: `古いリーダー n1 は切り離され、新しいリーダーが x=new を書き込みました。n1 には、直近 ${ms} ms に始めて確認されたラウンドがありません。それでも n1 は \`get x (default)\` に古いデータで答えました。`,
-    expected: `リースはラウンドの開始から ${most} ms で終わるので、n1 は新しいラウンドを待ちます。`,
+    found: `古いリーダー n1 は切り離され、新しいリーダーが x=new を書き込みました。それでも n1 は \`get x (default)\` に古いデータで答えました。`,
+    expected: `n1 にはリースがないので、新しいラウンドを待ちます。リースは、確認されたラウンドの開始から ${most} ms 続きます。n1 の時計で直近 ${ms} ms の間に、そのようなラウンドは始まっていません。`,
     hint: 'リースの終了時刻をどこで設定し、どこで確認していますか。返信の時刻ではなく、確認されたラウンドの最初の `ConfirmLeader` から数えます。',
   }),
   'answered-without-majority': ({ replies }) => ({

@@ -7,12 +7,12 @@ import { quote } from '../client-requests.ts';
 
 export const store = {
   'key-missing': (about: AboutKey) => ({
-    found: `${reply(about)} The reply does not contain the key ${quote(about.key)}.`,
+    found: `${reply(about)}${allKeys(about)} The reply does not contain the key ${quote(about.key)}.`,
     expected: `the reply contains this key, because entry ${about.entry} wrote it.${ignored(about)}`,
     ...advice(about),
   }),
   'key-unexpected': (about: AboutKey & { exists: boolean }) => ({
-    found: `${reply(about)} The reply contains the key ${quote(about.key)}.`,
+    found: `${reply(about)}${allKeys(about)} The reply contains the key ${quote(about.key)}.`,
     expected: `the reply does not contain this key, because ${about.exists ? 'the request does not ask for it' : about.entry === 0 ? 'no entry has stored it' : `entry ${about.entry} deleted it`}.${ignored(about)}`,
     ...advice(about),
   }),
@@ -107,3 +107,5 @@ type WrongIndex = Values<'request' | 'field', 'found' | 'expected'> & { source: 
 
 /** `values`: the field on both nodes. Null: the node does not have the field. */
 type DataDifference = Values<'first' | 'second' | 'field', 'applied'> & { values?: (string | null)[] };
+
+const allKeys = ({ request }: AboutKey) => (request.includes('prefix ""') ? ' This prefix matches all keys.' : '');

@@ -5,12 +5,12 @@ import type { AboutKey, store as en } from './store.en.ts';
 
 export const store: MistakesTranslation<typeof en> = {
   'key-missing': (about) => ({
-    found: `n1 は \`${about.request}\` に返信しました。返信にキー ${quote(about.key)} がありません。`,
+    found: `n1 は \`${about.request}\` に返信しました。${allKeys(about.request)}返信にキー ${quote(about.key)} がありません。`,
     expected: `エントリ ${about.entry} が書き込んだので、返信にこのキーが入ります。${ignored(about)}`,
     hint: advice(about),
   }),
   'key-unexpected': (about) => ({
-    found: `n1 は \`${about.request}\` に返信しました。返信にキー ${quote(about.key)} があります。`,
+    found: `n1 は \`${about.request}\` に返信しました。${allKeys(about.request)}返信にキー ${quote(about.key)} があります。`,
     expected: `${about.exists ? '依頼の対象ではない' : about.entry === 0 ? 'どのエントリも保存していない' : `エントリ ${about.entry} が削除した`}ので、返信にこのキーは入りません。${ignored(about)}`,
     hint: advice(about),
   }),
@@ -81,3 +81,5 @@ const sources = {
       ? 'キーを変更したエントリはまだありません。'
       : `該当するキーはなく、ストアを最後に変更したのはエントリ ${index} です。`,
 };
+
+const allKeys = (request: string) => (request.includes('prefix ""') ? 'この prefix はすべてのキーに一致します。' : '');
