@@ -1,4 +1,4 @@
-/** Uses the part number of an older snapshot for a newer one. */
+/** Uses the part number of an older snapshot for a newer one, if the newer one has this part. */
 import type { Snapshots } from '@weekend/raft';
 import { snapshots as reference } from '../snapshots.ts';
 
@@ -6,7 +6,7 @@ export const snapshots: Snapshots = {
   ...reference,
   sendSnapshot(state, peer, world) {
     const next = state.role.kind === 'leader' && state.role.nextChunk?.[peer];
-    if (next && state.snapshot) next.lastIndex = state.snapshot.lastIndex;
+    if (next && state.snapshot && next.chunk < state.snapshot.chunks.length) next.lastIndex = state.snapshot.lastIndex;
     reference.sendSnapshot(state, peer, world);
   },
 };
