@@ -46,6 +46,8 @@ export function mistakeText(stage: string, { id, values }: Mistake, language: La
   const catalogues: readonly MistakeTexts[] = stages.map((name) => findStage(name)?.texts[language].mistakes ?? {});
   const describe = [...catalogues, shared[language]].find((texts) => Object.hasOwn(texts, id))?.[id];
   try {
+    // An earlier release stored an AppendEntries as one line of notation, without the fields that today's texts read.
+    if (Reflect.get(values, 'append')?.content !== undefined) return undefined;
     return describe?.(values as never);
   } catch {
     // The values were stored by another version and do not fit this text.

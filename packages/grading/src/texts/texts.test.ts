@@ -50,6 +50,11 @@ test('a stored mistake with an unknown id has no text, so its stored message is 
   expect(mistakeText('no-stage', { id: 'unknown', values: {} }, 'ja')).toBeUndefined();
 });
 
+test('a stored mistake with an AppendEntries in the old form has no text either', () => {
+  const values = { node: 'n1', append: { from: 'n2', term: 5, content: 'prev=0@0 [1@1] commit=0' } };
+  expect(mistakeText('log-replication', { id: 'no-reply', values }, 'en')).toBeUndefined();
+});
+
 test('the text of a mistake has one sentence about the code and one about the rule', () => {
   const text = { found: 'n1 is a follower.', expected: 'a leader.' };
   expect(formatMistake(text, 'en')).toBe('n1 is a follower. Expected: a leader.');
