@@ -55,6 +55,23 @@ export function withPlainEvents(report: RuleViolation): RuleViolation {
 
 const isPut = (each: object): boolean => Reflect.get(each, 'message')?.kind === 'Put';
 
+const sentences = {
+  Put: 'replica-Put',
+  Get: 'replica-Get',
+  Gossip: 'replica-Gossip',
+  Update: 'replica-Update',
+  Forward: 'replica-Forward',
+  Ordered: 'replica-Ordered',
+  Replicate: 'replica-Replicate',
+  Replicated: 'replica-Replicated',
+  View: 'replica-View',
+  timer: 'replica-timer',
+  delayed: 'replica-delayed',
+  Reply: 'replica-Reply',
+  written: 'replica-written',
+  Refused: 'replica-Refused',
+} as const;
+
 function describe(step: Step, { id, reason, client }: Focus, isFault: boolean): string {
   const hasClocks = /^(cause-|client-saw)/.test(reason);
   const { kind, from, to, key, message, carried, after } = step;
@@ -66,7 +83,7 @@ function describe(step: Step, { id, reason, client }: Focus, isFault: boolean): 
   };
   const { number = 0, primary = '', backup } = message;
   const values = { from, to, key, number, primary, backup: `${backup}`, value: formatValue(carried) };
-  let text = event(kind === 'Replicated' && message.number === 0 ? 'replica-none-confirmed' : `replica-${kind}`, {
+  let text = event(kind === 'Replicated' && message.number === 0 ? 'replica-none-confirmed' : sentences[kind], {
     ...values,
     pair: format(carried),
     client: `${message.write?.client}`,

@@ -132,7 +132,7 @@ function describe(run: Run, index: number): string {
     text = event('member-set-up', { node, member, entry: before, text });
   if (before !== entry) text = event(entry === 'unknown' ? 'member-gone' : 'member-now', { text, node, member, entry });
   if (isRemoved(run, index))
-    return event(`member-${update ? 'dequeued' : run.requester ? 'relay-removed' : 'probe-ended'}`, {
+    return event(update ? 'member-dequeued' : run.requester ? 'member-relay-removed' : 'member-probe-ended', {
       text,
       update,
       requester: `${run.requester}`,

@@ -3,7 +3,6 @@ import * as shared from '../../snapshots/texts/events.ts';
 import { createEvent, type EventsTranslation } from '../../texts/events.ts';
 
 export const events = {
-  ...shared.events,
   'members-listed': 'Version: {version}. Voters: {voters}',
   'learners-listed': '{members}. Learners: {learners}',
   'majority-needed': 'The other nodes confirm their entries, and `majorityIndex` is called on the leader {node}',
@@ -23,7 +22,6 @@ export const events = {
 } as const;
 
 export const japaneseEvents: EventsTranslation<typeof events> = {
-  ...shared.japaneseEvents,
   'members-listed': 'バージョン：{version}。投票者：{voters}',
   'learners-listed': '{members}。学習者：{learners}',
   'majority-needed': 'ほかのノードがエントリを保存済みと返信し、リーダー {node} で `majorityIndex` が呼ばれます',
@@ -42,4 +40,4 @@ export const japaneseEvents: EventsTranslation<typeof events> = {
   'leader-steps-down': '{node} がリーダーでなくなります',
 };
 
-export const event = createEvent(events);
+export const event = createEvent({ ...shared.events, ...events });
