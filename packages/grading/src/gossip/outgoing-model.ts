@@ -74,7 +74,7 @@ export class OutgoingModel {
       // A member may repeat its refutation at any time, and a suspicion in each message to the suspect.
       const isLimited = (text: string): boolean =>
         !text.startsWith(`${node} is alive`) && !text.startsWith(`${to} is suspect`);
-      for (const text of texts.filter(isLimited)) check(this.#news.has(text), 'old-news-again', { node, update: text });
+      for (const text of texts.filter(isLimited)) this.#checkNews(text);
       if (texts.length === updatesPerMessage && view(this.#node, to)?.status !== 'suspect') this.#checkOrder(texts);
       for (const due of this.#due.values()) {
         if (!texts.includes(due.update)) continue;
@@ -82,6 +82,12 @@ export class OutgoingModel {
         check(!isLimited(due.update) || due.times <= maxTimes, 'sent-too-often', { node, ...due, limit: this.#limit });
       }
     }
+  }
+
+  #checkNews(text: string): void {
+    const [member = ''] = text.split(' ');
+    const stored = view(this.#node, member) ? `${member} is ${entryOf(this.#node, member)}` : '';
+    check(this.#news.has(text), 'old-news-again', { node: this.#node.me, update: text, stored });
   }
 
   /** Checks that a full message contains the updates that were sent least often. */

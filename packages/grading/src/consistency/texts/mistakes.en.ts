@@ -2,6 +2,7 @@
 
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
+import type { NotCausal } from '../not-causal.ts';
 import { because, type Reason } from './reasons.en.ts';
 import { hintFor, type TopicHints } from './topics.ts';
 import { type Violation, violations } from './violations.en.ts';
@@ -60,9 +61,21 @@ const modelReasons: Readonly<Record<string, string>> = {
     'If the operations follow their times, no order is valid. If only each process keeps its own order, a valid order exists.',
   causal:
     'No single order of all operations explains every read. But each process on its own has a valid order in which causes come first.',
-  eventual:
-    'The history is not causal: if causes come first, no order explains the reads of {reader}. A write is a cause of each read that returns its value. An operation is a cause of the later operations of its process.',
+  eventual: 'The history is not causal: if causes come first, no order explains the reads of some process.',
 };
+
+function notCausal(v: NotCausal): string {
+  if (v.why === 'never-written') return `Read ${v.read} returns a value that no operation writes.`;
+  const rule = 'An operation causes the later operations of its process. A write causes each read of its value.';
+  if (v.why === 'reads')
+    return `${rule} If causes come first, then reads ${v.reads.join(' and ')} need different orders of the writes.`;
+  const steps = v.chain.slice(1).map((next, i) => `${v.chain[i]} causes ${next}`);
+  const causes = `${rule} Here, operation ${steps.join(', ')}.`;
+  if (v.why === 'circle') return `${causes} This is a circle, so no order can put all causes first.`;
+  return v.why === 'null'
+    ? `${causes} So write ${v.write} comes before read ${v.read}, and this read must not return null.`
+    : `${causes} So write ${v.write} replaces the value of write ${v.source} before read ${v.read}. But read ${v.read} returns the replaced value.`;
+}
 
 export const mistakes = {
   // Functions that return a result
@@ -107,9 +120,9 @@ export const mistakes = {
     hint: 'Which `return` gives back `a` or `b` without a copy?',
     isNote: true,
   }),
-  'wrong-model': ({ found, expected, reader = 'some process' }: Compared & { reader?: string }) => ({
+  'wrong-model': ({ found, expected, reason }: Compared & { reason?: NotCausal }) => ({
     found: `The test called \`strongestModel\` with the history below. \`strongestModel\` returned ${found}.`,
-    expected: `"${expected}". ${modelReasons[expected]?.replace('{reader}', reader)}`,
+    expected: `"${expected}". ${reason ? `The history is not causal. ${notCausal(reason)}` : modelReasons[expected]}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'Does each process get its own order, with all writes and only its own reads? Does this order follow every chain of causes, and nothing else?',

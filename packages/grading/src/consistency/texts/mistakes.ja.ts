@@ -1,6 +1,7 @@
 /** The messages about mistakes in stage 02, in Japanese. */
 
 import type { MistakesTranslation } from '../../texts/texts.ts';
+import type { NotCausal } from '../not-causal.ts';
 import type { mistakes as en } from './mistakes.en.ts';
 import { because } from './reasons.ja.ts';
 import { hintFor, type TopicHints } from './topics.ts';
@@ -51,9 +52,21 @@ const modelReasons: Readonly<Record<string, string>> = {
   linearizable: '時刻の前後も守る、全操作の正しい順序があります。',
   sequential: '各プロセスの順番を守る正しい順序があります。しかし、時刻の前後を守る正しい順序はありません。',
   causal: 'プロセスごとには、原因が先に来る正しい順序があります。しかし、全プロセスに共通の順序はありません。',
-  eventual:
-    'causal ではありません。原因を先に置くと、{reader} の読み取りを説明できる順序がありません。書き込みは、その値を返す読み取りの原因です。各操作は、同じプロセスの後の操作の原因です。',
+  eventual: 'causal ではありません。原因を先に置くと、あるプロセスの読み取りを説明できる順序がありません。',
 };
+
+function notCausal(v: NotCausal): string {
+  if (v.why === 'never-written') return `読み取り ${v.read} は、どの操作も書いていない値を返しています。`;
+  const rule = '各操作は、同じプロセスの後の操作の原因です。書き込みは、その値を返す読み取りの原因です。';
+  if (v.why === 'reads')
+    return `${rule}原因を先に置くと、読み取り ${v.reads.join(' と ')} に必要な書き込みの順序が食い違います。`;
+  const steps = v.chain.slice(1).map((next, i) => `${v.chain[i]} は ${next} の原因`);
+  const causes = `${rule}ここでは、操作 ${steps.join('、')}です。`;
+  if (v.why === 'circle') return `${causes}原因が循環しているので、すべての原因を先に置く順序はありません。`;
+  return v.why === 'null'
+    ? `${causes}書き込み ${v.write} が読み取り ${v.read} より先なので、この読み取りは null を返せません。`
+    : `${causes}書き込み ${v.write} は、読み取り ${v.read} の前に書き込み ${v.source} の値を上書きします。しかし、読み取り ${v.read} は上書き前の値を返しています。`;
+}
 
 export const mistakes: MistakesTranslation<typeof en> = {
   // Functions that return a result
@@ -97,9 +110,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '呼び出し元が結果を変更することがあるので、新しいオブジェクトを返します。',
     hint: '`a` や `b` をコピーせずに返している `return` はどれですか。',
   }),
-  'wrong-model': ({ found, expected, reader = 'あるプロセス' }) => ({
+  'wrong-model': ({ found, expected, reason }) => ({
     found: `\`strongestModel\` が、この履歴に対して ${found} を返しました。`,
-    expected: `"${expected}" を返します。${modelReasons[expected]?.replace('{reader}', reader)}`,
+    expected: `"${expected}" を返します。${reason ? `causal ではありません。${notCausal(reason)}` : modelReasons[expected]}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
         hint: 'プロセスごとに、すべての書き込みとそのプロセスの読み取りだけを並べていますか。順序の制約は、原因と結果のつながりと過不足なく一致しますか。',

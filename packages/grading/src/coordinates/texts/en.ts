@@ -154,8 +154,9 @@ export const en = {
     }),
     'wrong-height': (v: Call & Results & Values<'gap' | 'formula'>) => ({
       found: `\`own\` and \`other\` are ${v.gap} apart. Their heights are ${both(v, 'height').join(' and ')}. The test called \`applyForce\` with a force of ${v.amount}. Your code returned the height ${v.result}.`,
-      expected:
-        `${v.expected}. ${v.formula && `The formula of the task gives ${v.formula}. `}${v.formula.endsWith(`= ${v.expected}`) ? '' : 'A height is never below `minHeight`, which is 0.01 ms.'}`.trim(),
+      expected: v.formula.endsWith(`= ${v.expected}`)
+        ? `${v.expected}. The formula of the task gives ${v.formula}.`
+        : `${v.expected}. A height is never below \`minHeight\` (0.01 ms).${v.formula && ` The formula alone gives too little: ${v.formula}.`}`,
       hint: 'Compare your code with the formula for the height. Do you apply `minHeight` afterwards?',
     }),
     'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({

@@ -145,7 +145,9 @@ export const ja: Translation<typeof en> = {
     }),
     'wrong-height': (v) => ({
       found: `\`own\` と \`other\` は ${v.gap} 離れていて、高さは ${both(v, 'height').join(' と ')} です。テストは力 ${v.amount} で \`applyForce\` を呼びました。返された高さは ${v.result} でした。`,
-      expected: `${v.expected} です。${v.formula && `課題の式では ${v.formula} です。`}高さは \`minHeight\`（0.01 ms）より低くしません。`,
+      expected: v.formula.endsWith(`= ${v.expected}`)
+        ? `${v.expected} です。課題の式では ${v.formula} です。`
+        : `${v.expected} です。高さは \`minHeight\`（0.01 ms）より低くしません。${v.formula && `式だけでは ${v.formula} となり、低すぎます。`}`,
       hint: 'コードを高さの式と比べてください。その後で `minHeight` を適用していますか。',
     }),
     'wrong-move': (v) => ({

@@ -96,9 +96,9 @@ export const updateMistakes = {
     hint: 'Is this update in `state.outgoing`, with the right number in `sent`? In which order does `selectUpdates` choose?',
     suspect: 'selectUpdates',
   }),
-  'old-news-again': ({ node, update }: { node: string; update: string }) => ({
-    found: `${node} sent the update \`${update}\`. This update is not a new event, and it does not match a new change in the list of ${node}.`,
-    expected: `${node} sends only new events and the changes of its own list.`,
+  'old-news-again': ({ node, update, stored }: { node: string; update: string; stored?: string }) => ({
+    found: `${node} sent the update \`${update}\`. ${!stored ? 'This update is neither a new event nor a new change in its member list.' : stored === update ? `${node} had already stored this, so its member list did not change.` : `But its own member list says \`${stored}\`.`}`,
+    expected: `${node} sends only new events and the changes of its own list, exactly as it stored them.`,
     hint: 'Does your code forward an update that has changed nothing, or send a different update than it stored?',
   }),
 

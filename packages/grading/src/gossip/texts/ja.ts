@@ -177,9 +177,9 @@ export const ja: Translation<typeof en> = {
       expected: '送った回数の少ない更新を先に送ります。',
       hint: 'この更新は、正しい `sent` の値で `state.outgoing` に入っていますか。`selectUpdates` はどの順に選んでいますか。',
     }),
-    'old-news-again': ({ node, update }) => ({
-      found: `${node} は \`${update}\` を送りました。これは、メンバーの一覧の新しい変更でも、新しいイベントでもありません。`,
-      expected: '送るのは、新しいイベントと、自分の一覧の変更だけです。',
+    'old-news-again': ({ node, update, stored }) => ({
+      found: `${node} は \`${update}\` を送りました。${!stored ? 'これは、メンバーの一覧の新しい変更でも、新しいイベントでもありません。' : stored === update ? 'この内容は保存済みで、メンバーの一覧は変わっていません。' : `しかし、自分のメンバーの一覧では \`${stored}\` です。`}`,
+      expected: '新しいイベントと、自分の一覧の変更だけを、保存したとおりに送ります。',
       hint: '何も変えなかった更新を転送していませんか。保存したものとは違う更新を送っていませんか。',
     }),
 
