@@ -5,7 +5,7 @@ import type { MistakeTexts } from './texts.ts';
 export const contract = {
   /** `field`: the first part of the result that differed. `places`: suspicious lines, such as ``election.ts:12 (`Math.random`)``. */
   'not-deterministic': ({ field, places }: { field: string; places: readonly string[] }) => ({
-    found: `The test ran your handler twice, with the same state and the same event. The two results differed${field && ` in \`${field}\``}.${places.length === 0 ? '' : ` Look at ${list(places)}.`}`,
+    found: `${field ? `The test ran your handler twice, with the same state and the same event. The two results differed in \`${field}\`.` : 'The test ran your code twice with the same events. The two runs gave different results. The test cannot tell which handler caused the difference.'}${places.length === 0 ? '' : ` Look at ${list(places)}.`}`,
     expected: 'both runs give the same result, because a handler uses only `state`, its arguments and `world`.',
     rule: 'A handler uses only `state`, its arguments and `world`',
     hint: 'Look for `Date`, `Math.random`, a variable outside the handlers, or one object stored in two places. Use `world` and fields of `state` instead.',

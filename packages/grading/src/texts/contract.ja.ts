@@ -5,8 +5,8 @@ import type { MistakesTranslation } from './texts.ts';
 
 export const contract: MistakesTranslation<typeof en> = {
   'not-deterministic': ({ field, places }) => ({
-    found: `同じ出来事に対して、ハンドラーの結果が 2 回で違いました${field === '' ? '' : `（\`${field}\`）`}。${places.length === 0 ? '' : `${list(places)} を確認してください。`}`,
-    expected: 'テストは各ハンドラーを 2 回実行して比べるので、毎回同じ結果になります。',
+    found: `${field ? `テストは、同じ状態と同じ出来事でハンドラーを 2 回実行しました。2 回の結果は \`${field}\` が違いました。` : 'テストは、同じ出来事でコードを 2 回実行しました。2 回の結果は違いました。どのハンドラーが原因かは、テストでは特定できません。'}${places.length === 0 ? '' : `${list(places)} を確認してください。`}`,
+    expected: 'ハンドラーは `state`、引数、`world` だけを使うので、2 回とも同じ結果になります。',
     rule: 'ハンドラーが使うのは `state`、引数、`world` だけ',
     hint: '`Date`、`Math.random`、ハンドラーの外の変数、2 か所に入れた同じオブジェクトを探してください。代わりに `world.now`、`world.setTimer`、`state` のフィールドを使います。',
   }),

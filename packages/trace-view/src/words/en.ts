@@ -120,6 +120,8 @@ export const phrases = {
   'election-timer': 'The election timer of {node} fires',
   'heartbeat-timer': 'The heartbeat timer of {node} fires',
   throws: '{node} throws {error}',
+  'results-differ': 'The test runs a handler of {node} twice. The two results differ in `{field}`',
+  'breaks-contract': 'The test stops at a handler of {node}: {error}',
   crash: '{node} crashes',
   'crash-unsaved': '{node} crashes before it has saved its changes',
   'crash-unsent': '{node} crashes before it has sent all its messages',
@@ -139,7 +141,7 @@ export const phrases = {
   'on-its-way': '{event}. The message has not arrived yet',
   // How the parts are joined
   comma: ', ',
-  'so-on': 'so on',
+  'so-on': 'has {count} more values that are not shown',
   and: '{first} and {last}',
   'with-details': '{sentence} ({details})',
   'with-news': '{sentence}. The message says: {details}',

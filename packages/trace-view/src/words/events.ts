@@ -18,7 +18,7 @@ export function encodeEvent<S extends Shape>(event: UntimedEvent<S>): string | u
     case 'timer':
       return timer(event.node, event.timer);
     case 'throw':
-      return phrase('throws', { node: event.node, error: event.error });
+      return describeError(event.node, event.error);
     case 'crash':
       return phrase(event.unsaved ? 'crash-unsaved' : event.unsent ? 'crash-unsent' : 'crash', { node: event.node });
     case 'pause':
@@ -59,4 +59,12 @@ const day = 86_400_000;
 function clock({ node, rate, ahead }: { node: string; rate: number; ahead: number }): string {
   if (ahead >= day) return phrase('clock-days', { node, days: Math.round(ahead / day) });
   return rate === 1 ? phrase('clock-ahead', { node, ms: ahead }) : phrase('clock-rate', { node, rate });
+}
+
+/** The framework reports a broken handler contract as an error, which the student's code did not throw. */
+function describeError(node: string, error: string): string {
+  const [, field] = /not deterministic: .*, (\S+) differed$/.exec(error) ?? [];
+  if (field) return phrase('results-differ', { node, field });
+  const isContract = /^your (handler|state) |returned a promise|a handler returns nothing/.test(error);
+  return isContract ? phrase('breaks-contract', { node, error }) : phrase('throws', { node, error });
 }

@@ -27,12 +27,21 @@ export function changedPredicates(earlier: object | undefined, later: object): P
     return after[topic] === before[topic];
   };
   const changes = Object.fromEntries(Object.entries(after).filter(([topic]) => !isExpected(topic)));
-  return changes.vote === phrase('has-no-vote') ? { ...changes, vote: phrase('has-lost-vote') } : changes;
+  if (changes.vote === undefined) return changes;
+  // Wrong code can set `votedFor` and still refuse the vote.
+  const { votedFor: value } = later as RaftFields;
+  return {
+    ...changes,
+    vote: value === null ? phrase('has-lost-vote') : phrase('has-value', { name: 'votedFor', value }),
+  };
 }
 
 /** Returns, for example, `is a follower in term 5, has voted for n2 and has an empty log`. */
 export function joinPredicates(predicates: readonly string[]): string {
-  const parts = predicates.length > 5 ? [...predicates.slice(0, 3), phrase('so-on')] : [...predicates];
+  const parts =
+    predicates.length > 5
+      ? [...predicates.slice(0, 3), phrase('so-on', { count: predicates.length - 3 })]
+      : [...predicates];
   const last = parts.pop() ?? '';
   return parts.length === 0 ? last : phrase('and', { first: parts.join(phrase('comma')), last });
 }

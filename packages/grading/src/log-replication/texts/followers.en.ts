@@ -99,8 +99,8 @@ export const followers = {
     instead: `the reply has term ${current}`,
   }),
   'conflict-not-before': ({ node, append, index, most }: OnAppend<never, 'index' | 'most'>) => ({
-    found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused and replied with \`conflict.index\` ${index}.`,
-    expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}. The leader sends entries from this index next, so it must be at least 1 and at most \`prevLogIndex\`.`,
+    found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused. In a refusal, \`conflict.index\` is the index from which the leader should send entries next. ${node} replied with \`conflict.index\` ${index}.`,
+    expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}. After this refusal, the leader must go back to entry ${most} or an earlier entry. The first entry has index 1.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
     onlyIn: 'consistency-check',
