@@ -61,12 +61,12 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
 };
 
 export const phrases: Record<keyof typeof en.phrases, string> = {
-  'last-entry': 'lastLogIndex {index}、lastLogTerm {term}',
+  'last-entry': '最後のエントリはターム {term} の {index}',
   'empty-log': 'ログは空',
   'sender-has-no-log': '候補者のログは空',
   'entry-term': 'エントリのターム {terms}',
   'entry-terms': '各エントリのターム [{terms}]',
-  'after-entry': 'prevLogIndex {index}、prevLogTerm {term}',
+  'after-entry': '直前はターム {term} のエントリ {index}',
   'snapshot-end': 'ターム {term} のエントリ {index} まで',
   session: 'セッション {session}、リクエスト {seq}',
   round: 'ラウンド {round}',
