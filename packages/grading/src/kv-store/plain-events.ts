@@ -35,7 +35,7 @@ export function withLines(broken: RuleViolation, trace: Trace<Raft>, tell: (abou
   return { ...broken, story: separateForms(broken).short, events, ...deciding };
 }
 
-/** Tells the entries that a follower applied, and its last reply. Of a long log, tells only the entries that matter. */
+/** Lists the entries that a follower applied, and its last reply. Of a long log, lists only the entries that matter. */
 export function followerLines(trace: Trace<Raft>, about: Subject): Line[] {
   const reply = messages(trace, 'send', 'Reply').at(-1);
   if (!about.request || !reply || about.id === 'no-reply') return [];
@@ -51,7 +51,7 @@ export function followerLines(trace: Trace<Raft>, about: Subject): Line[] {
   return fold([...entries, ...nodeLines(trace), { at: reply.at, text, isWrong: true }], 'kv-other-entries');
 }
 
-/** Tells the faults, the changes of leader and the requests, up to the wrong reply. `notes`: the changes of the network. */
+/** Lists the faults, the changes of leader and the requests, up to the wrong reply. `notes`: the changes of the network. */
 export function clusterLines(trace: Trace<Raft>, notes: readonly Line[], about: Subject): Line[] {
   const sent = messages(trace, 'deliver', 'Request');
   const named = sent.find(({ from, ask }) => from === about.client && formatRequest(ask) === about.request);
@@ -126,7 +126,7 @@ function nodeLines(trace: Trace<Raft>): Line[] {
   });
 }
 
-/** Tells the replies to the request that the mistake names, and marks the wrong or missing one. */
+/** Lists the replies to the request that the mistake names, and marks the wrong or missing one. */
 function ownReplies(trace: Trace<Raft>, { from: client, to: node, id }: Traced<'Request'>, about: Subject): Line[] {
   const replies = messages(trace, 'send', 'Reply').filter(
     (each) => each.to === client && (each.id?.seq === id.seq || about.id === 'wrong-request-id'),
@@ -142,7 +142,7 @@ function ownReplies(trace: Trace<Raft>, { from: client, to: node, id }: Traced<'
 }
 
 /**
- * Tells each other request in one line, with its result if that follows directly. Only the last three earlier writes to the
+ * Lists each other request in one line, with its result if that follows directly. Only the last three earlier writes to the
  * same key, and repeated reads, are important.
  */
 function otherRequests(trace: Trace<Raft>, own: readonly Traced<'Request'>[], notes: readonly Line[]): Line[] {
@@ -168,7 +168,7 @@ function otherRequests(trace: Trace<Raft>, own: readonly Traced<'Request'>[], no
   });
 }
 
-/** Tells the last two rounds of confirmation that matter for a read. For a lease, that is the last confirmed round. */
+/** Lists the last two rounds of confirmation that matter for a read. For a lease, that is the last confirmed round. */
 function roundLines(trace: Trace<Raft>, { to: node, at: start }: Traced<'Request'>, { id }: Subject): Line[] {
   const isLease = id === 'lease-too-long';
   const nameOf = ({ term, round }: { term: number; round: number }) => `${term} ${round}`;
