@@ -18,6 +18,7 @@ import type {
 } from '@weekend/concurrency';
 
 export const concurrency: Concurrency = {
+  // step 1
   /**
    * Runs the tasks one after another: starts each when the previous one has finished. Returns their results in order. If a task
    * fails, fails with the same error and does not start the rest.
@@ -29,6 +30,7 @@ export const concurrency: Concurrency = {
     return results;
   },
 
+  // step 1
   /**
    * Starts all tasks before it waits for any of them. Returns their results in the order of the tasks. If tasks fail, fails with
    * the error that occurred first. Here, tasks fail only by rejecting.
@@ -107,6 +109,7 @@ export const concurrency: Concurrency = {
     };
   },
 
+  // step 2
   /** Reads the cell and writes the value plus 1, without any protection. Finishes after the write. */
   async incrementUnsafely(cell: Cell): Promise<void> {
     // stub: increment the cell without a lock
@@ -114,6 +117,7 @@ export const concurrency: Concurrency = {
     await cell.write(value + 1);
   },
 
+  // step 2
   /** Like `incrementUnsafely`, but no update is lost: every function that changes the cell holds `lock`. */
   async incrementSafely(cell: Cell, lock: Mutex): Promise<void> {
     // stub: increment the cell while you hold the lock

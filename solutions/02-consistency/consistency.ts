@@ -24,6 +24,7 @@ import * as judges from './checkers.ts';
 export const consistency: Consistency = {
   // —— eventual: each replica replies at once and regularly sends its data to the others ——
 
+  // step 1
   /**
    * Returns the version that wins: the one with the higher `time`. If the times are equal, all replicas must choose
    * the same version: compare `writer`, for example.
@@ -34,6 +35,7 @@ export const consistency: Consistency = {
     return a.writer > b.writer ? a : b;
   },
 
+  // step 1
   /** A client reads. Reply from this replica's own copy, or with null if there is no value. */
   onEventualGet(state, client, get, world) {
     // stub: reply to a read without waiting for another replica
@@ -41,6 +43,7 @@ export const consistency: Consistency = {
     world.send(client, { kind: 'Reply', id, value: state.entries[key]?.value ?? null });
   },
 
+  // step 1
   /** A client writes. The new version is newer than the one of this replica, whatever the clock shows. Reply at once. */
   onEventualPut(state, client, put, world) {
     // stub: store a value, and reply without waiting for another replica
@@ -49,12 +52,14 @@ export const consistency: Consistency = {
     world.send(client, { kind: 'Reply', id, value: null });
   },
 
+  // step 2
   /** Called every 100 ms. Send this replica's data to the others. */
   onGossipTimer(state, world) {
     // stub: send the data of this replica to the other replicas
     for (const peer of state.peers) world.send(peer, { kind: 'Gossip', entries: state.entries });
   },
 
+  // step 2
   /** Another replica has sent its data, which may be old. */
   onGossip(state, _from, gossip, _world) {
     // stub: merge the data that another replica sent

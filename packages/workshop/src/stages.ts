@@ -1,4 +1,5 @@
 /** Finds a stage by its name or number, and its files. The list of stages is in `packages/grading/src/stages.ts`. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
@@ -18,6 +19,17 @@ export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercis
 
 /** Returns the file of the reference solution. */
 export const referenceFile = ({ folder, name }: Stage): string => join(root, 'solutions', folder, `${name}.ts`);
+
+/** Returns a correct file as it is after a step of the task, from 1. `npm run stubs` generates it. */
+export const checkpointFile = ({ folder }: Stage, step: number): string =>
+  join(root, 'solutions', folder, 'checkpoints', `step-${step}.ts`);
+
+/** Returns the checkpoints that a stage has, in the order of their steps. */
+export function checkpointFiles(stage: Stage): string[] {
+  const files: string[] = [];
+  while (existsSync(checkpointFile(stage, files.length + 1))) files.push(checkpointFile(stage, files.length + 1));
+  return files;
+}
 
 /** Returns the stage whose folder in `exercises` is or contains this folder. */
 export const stageOfFolder = (path: string): Stage | undefined =>

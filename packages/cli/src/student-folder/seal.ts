@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/workshop/paths';
-import { referenceFile, stages } from '@weekend/workshop/stages';
+import { checkpointFiles, referenceFile, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
 import { readableReferences } from '../unlock/command.ts';
 import { fieldFile, hideField } from './hide-field.ts';
@@ -23,9 +23,9 @@ export async function sealSuites(targetFolder: string): Promise<void> {
     await sealFile(join(folder, file), join(folder, file));
 }
 
-/** Encrypts the reference solution of each stage and the modules that it imports. */
+/** Encrypts the reference solution and the checkpoints of each stage, and the modules that they import. */
 export async function sealReferences(targetFolder: string): Promise<void> {
-  for (const file of withImports(stages.map(referenceFile)))
+  for (const file of withImports([...stages.map(referenceFile), ...stages.flatMap(checkpointFiles)]))
     await sealFile(file, join(targetFolder, relative(root, file)));
 }
 

@@ -32,7 +32,7 @@ export class CodeCache {
     return stampOf(this.#fence) !== this.stamp;
   }
 
-  /** Returns the names of the files in `mutants` or `variants`. */
+  /** Returns the names of the files in `mutants`, `variants` or `checkpoints`. */
   names(part: string): string[] {
     const home = `${this.#fence.home}/${part}/`;
     return [...this.#sources.keys()]
@@ -58,7 +58,13 @@ export class CodeCache {
 /** Returns the paths of all files. Each milestone has its own folder of mutants. */
 function filesOf({ root, home }: ImportRules): string[] {
   const milestones = entriesOf(join(root, home, 'mutants')).filter((entry) => entry.isDirectory());
-  const folders = ['', '/mutants', ...milestones.map(({ name }) => `/mutants/${name}`).sort(), '/variants'];
+  const folders = [
+    '',
+    '/mutants',
+    ...milestones.map(({ name }) => `/mutants/${name}`).sort(),
+    '/variants',
+    '/checkpoints',
+  ];
   return folders.flatMap((folder) =>
     // Skips symbolic links, because they could lead out of the repository.
     entriesOf(join(root, `${home}${folder}`))

@@ -14,6 +14,8 @@ interface Choice {
   reference: string;
   mutants: string[];
   variants: string[];
+  /** The correct file after each step. Step 1 has index 0. */
+  checkpoints: string[];
 }
 
 interface Trouble extends CodeProblem {
@@ -23,9 +25,16 @@ interface Trouble extends CodeProblem {
 export function findCodeVersions(modules: readonly Module[]): CodeVersions {
   const list: Record<string, Choice> = {};
   const troubles: Trouble[] = [];
-  for (const { stage, who, url = '', problem, isWritten } of modules) {
+  for (const { stage, who, name, url = '', problem, isWritten } of modules) {
     if (problem) troubles.push({ stage, ...problem });
-    const choice = (list[stage] ??= { mine: '', isWritten: false, reference: '', mutants: [], variants: [] });
+    const choice = (list[stage] ??= {
+      mine: '',
+      isWritten: false,
+      reference: '',
+      mutants: [],
+      variants: [],
+      checkpoints: [],
+    });
     if (isWritten) choice.isWritten = true;
     switch (who) {
       case 'mine':
@@ -37,6 +46,9 @@ export function findCodeVersions(modules: readonly Module[]): CodeVersions {
         break;
       case 'variant':
         if (url) choice.variants.push(url);
+        break;
+      case 'checkpoint':
+        choice.checkpoints[Number(name.slice('step-'.length)) - 1] = url;
         break;
       default:
         who satisfies never;

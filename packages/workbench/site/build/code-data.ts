@@ -34,7 +34,9 @@ export function collectSolutions(): SiteData['solutions'] {
   );
   const modules = loader
     .modules()
-    .filter(({ who, stage }) => who === 'reference' || (who === 'mutant' && stageNames.some((name) => name === stage)))
+    .filter(({ who, stage }) =>
+      who === 'mutant' ? stageNames.some((name) => name === stage) : who !== 'mine' && who !== 'variant',
+    )
     .map(({ url: _, ...module }) => module);
   const files: Record<string, CompiledFile> = {};
   const paths = new Set(modules.map(({ file }) => file));

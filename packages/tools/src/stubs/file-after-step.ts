@@ -1,0 +1,66 @@
+/**
+ * Reads the step comments of a solution, and removes the code of later steps:
+ *
+ * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
+ * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
+ */
+import { type Node, parseSync, type Span, type Statement, visitorKeys } from 'oxc-parser';
+
+const stepComment = /^ *\/\/ step (\d+)(?:(?: to (\d+))? only: (.*))?\n/gm;
+
+/** Returns the highest step that the comments name, or 0. */
+export const countSteps = (source: string): number =>
+  Math.max(0, ...[...source.matchAll(stepComment)].map(([, first]) => Number(first)));
+
+/** Returns the source without the code of later steps, and without step comments. */
+export function removeLaterSteps(source: string, step: number): string {
+  const nodes = descendants(parseSync('stage.ts', source).program);
+  let code = '';
+  let from = 0;
+  for (const { 0: comment, 1: first, 2: last = first, 3: line, index } of source.matchAll(stepComment)) {
+    if (index < from) continue;
+    code += source.slice(from, index);
+    from = index + comment.length;
+    const hasBegun = Number(first) <= step;
+    if (line === undefined && !hasBegun) from = source.indexOf('\n', nextNode(nodes, from, comment).end) + 1;
+    else if (line !== undefined && hasBegun && step <= Number(last)) code += `${/^ */.exec(comment)?.[0]}${line}\n`;
+  }
+  return code + source.slice(from);
+}
+
+/** Returns whether a step comment stands above a function, or above its documentation. */
+export const hasStepComment = (source: string, { start }: Span): boolean =>
+  /\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(source.slice(0, start));
+
+/** Removes the imports and top-level declarations that no other code uses. `code` must have no comments. */
+export function removeUnused(code: string): string {
+  for (const statement of parseSync('stage.ts', code).program.body) {
+    const rest = code.slice(0, statement.start) + code.slice(statement.end);
+    const names = declaredNames(statement);
+    const isUsed = names.some((name) => new RegExp(`\\b${name}\\b`).test(rest.replaceAll(/'.*?'/g, '')));
+    if (names.length > 0 && !isUsed) return removeUnused(rest);
+  }
+  return code;
+}
+
+function declaredNames(statement: Statement): string[] {
+  if (statement.type === 'ImportDeclaration') return statement.specifiers.map(({ local }) => local.name);
+  if (statement.type === 'VariableDeclaration')
+    return statement.declarations.flatMap(({ id }) => (id.type === 'Identifier' ? [id.name] : []));
+  return 'id' in statement && statement.id?.type === 'Identifier' ? [statement.id.name] : [];
+}
+
+/** Returns the largest node that begins first after a position. */
+function nextNode(nodes: readonly Node[], position: number, comment: string): Node {
+  const [node] = nodes.filter(({ start }) => start >= position).sort((a, b) => a.start - b.start || b.end - a.end);
+  if (!node) throw new Error(`Cannot derive a checkpoint: no code follows the comment "${comment.trim()}"`);
+  return node;
+}
+
+const descendants = (node: Node): Node[] => [
+  node,
+  ...(visitorKeys[node.type] ?? [])
+    .flatMap((key) => node[key as keyof Node] as unknown as Node | Node[])
+    .filter(Boolean)
+    .flatMap(descendants),
+];

@@ -1,0 +1,18 @@
+/** A correct file after step 1. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+
+import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+
+export const election: Election = {
+  onNewerTerm(state, term, world) {
+    state.currentTerm = term;
+    state.votedFor = null;
+    state.role = { kind: 'follower', leader: null };
+    world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
+  },
+
+  onElectionTimeout: () => notWritten('onElectionTimeout – start an election'),
+  onRequestVote: () => notWritten('onRequestVote – decide whether the candidate gets the vote of this node, and reply'),
+  onRequestVoteReply: () => notWritten('onRequestVoteReply – count the votes, and become the leader with a majority'),
+  onLeaderHeard: () => notWritten('onLeaderHeard – follow the leader that sent the message, unless it is outdated'),
+};

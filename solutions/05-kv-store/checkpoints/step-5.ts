@@ -1,0 +1,86 @@
+/** A correct file after step 5. `npm run stubs` generates it. */
+import { notWritten, type World } from '@weekend/protocol';
+import { type Answer, type KeyValue, type Raft, type State, sorted } from '@weekend/raft';
+
+export const kvStore: KeyValue = {
+  onRequest(state, from, request, world, propose) {
+    const { id, ask } = request;
+    if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
+    if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
+    if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
+    if (ask.kind === 'get') {
+      if (ask.mode !== 'stale') {
+        const readIndex = propose({ kind: 'no-op' });
+        const answer: Answer = { kind: 'not-leader', leader: null };
+        if (readIndex === null) world.send(from, { kind: 'Reply', id, answer });
+        else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
+        return;
+      }
+
+      world.send(from, { kind: 'Reply', id, answer: readKey(state, world, ask.key) });
+      return;
+    }
+    const index = propose({ kind: 'write', id, write: ask });
+    const answer: Answer = { kind: 'not-leader', leader: null };
+    if (index === null) world.send(from, { kind: 'Reply', id, answer });
+    else state.kv.writes.push({ from, id, index, term: state.currentTerm });
+  },
+
+  apply(state, entry, index, world) {
+    if (entry.command.kind === 'no-op') {
+      const reader = state.kv.reads.find((item) => item.readIndex === index);
+      state.kv.reads = state.kv.reads.filter((item) => item !== reader);
+      if (reader?.read.kind === 'get')
+        world.send(reader.from, { kind: 'Reply', id: reader.id, answer: readKey(state, world, reader.read.key) });
+
+      return;
+    }
+    const { id, write } = entry.command;
+    const { pairs, sessions } = state.kv.machine;
+    const latest = id.session === null ? null : sorted.find(sessions, id.session);
+    if (latest && id.seq <= latest.seq) {
+      replyToWriter(state, world, index, latest.answer);
+      return;
+    }
+
+    if (write.kind === 'put')
+      sorted.put(pairs, { key: write.key, value: write.value, flags: 0, createIndex: index, modifyIndex: index });
+    if (write.kind === 'delete') sorted.remove(pairs, write.key);
+    const answer: Answer = { kind: 'written', done: true, index };
+    replyToWriter(state, world, index, answer);
+
+    if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
+  },
+
+  onElected(_state, _world, propose) {
+    propose({ kind: 'no-op' });
+  },
+
+  onDeposed(state, world) {
+    for (const { from, id } of state.kv.writes) world.send(from, { kind: 'Reply', id, answer: { kind: 'unknown' } });
+    for (const { from, id } of state.kv.reads)
+      world.send(from, { kind: 'Reply', id, answer: { kind: 'not-leader', leader: null } });
+    state.kv.writes = [];
+    state.kv.reads = [];
+  },
+
+  onConfirmLeader: () => notWritten('onConfirmLeader – reply to a leader that asks for a confirmation'),
+  onConfirmLeaderReply: () =>
+    notWritten('onConfirmLeaderReply – count the confirmations, and reply to the waiting reads'),
+  onConfirmTimeout: () => notWritten('onConfirmTimeout – ask the other nodes whether this node is still the leader'),
+};
+
+function readKey(state: State, world: World<Raft>, key: string): Answer {
+  const pair = sorted.find(state.kv.machine.pairs, key);
+  const isLeader = state.role.kind === 'leader';
+  const knownLeader = isLeader || (state.role.kind === 'follower' && state.role.leader !== null);
+  const sinceContact = state.lastContact === null ? null : world.now - state.lastContact;
+  const lastContact = isLeader ? 0 : sinceContact;
+  return { kind: 'read', pairs: pair ? [pair] : [], index: state.lastApplied, knownLeader, lastContact };
+}
+
+function replyToWriter(state: State, world: World<Raft>, index: number, answer: Answer): void {
+  const writer = state.kv.writes.find((item) => item.index === index);
+  if (writer) world.send(writer.from, { kind: 'Reply', id: writer.id, answer });
+  state.kv.writes = state.kv.writes.filter((item) => item !== writer);
+}
