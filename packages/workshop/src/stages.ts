@@ -5,6 +5,7 @@ import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
+import { stagesIn } from './main-path.ts';
 import { displayPath, root } from './paths.ts';
 
 export { type Stage, stages } from '@weekend/grading/stages';
@@ -12,7 +13,11 @@ export { type Stage, stages } from '@weekend/grading/stages';
 /** Returns whether the stage belongs to the first weekend. Stages from 07 on are optional. */
 export const isCore = ({ number }: Stage): boolean => Number(number) <= 6;
 
-export const mainPathStages: readonly Stage[] = stages.filter(({ mainPath }) => mainPath);
+/** The stages that lead to a working cluster in the first weekend. */
+export const mainPathStages: readonly Stage[] = stagesIn('first-weekend', stages);
+
+/** The stages that lead to Vault in the second weekend, in their order. */
+export const storyStages: readonly Stage[] = stagesIn('story', stages);
 
 /** Returns the file that the student edits. */
 export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercises', folder, `${name}.ts`);

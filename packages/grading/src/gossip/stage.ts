@@ -32,6 +32,7 @@ export const gossip = {
     'random-faults': 5,
     lifeguard: 0,
   },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Membership, typeof en>;

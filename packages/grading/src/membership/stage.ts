@@ -30,6 +30,7 @@ export const membership = {
     'disruptive-servers': 15,
     'random-faults': 5,
   },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Membership, typeof en>;

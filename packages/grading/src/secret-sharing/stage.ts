@@ -28,6 +28,10 @@ export const secretSharing = {
     refresh: 10,
     slip39: 10,
   },
+  mainPath: {
+    milestones: ['bytes', 'polynomials', 'split-and-combine', 'limits', 'perfect-secrecy', 'slip39'],
+    handlers: ['multiply', 'divide', 'evaluate', 'interpolate', 'split', 'combine'],
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<SecretSharing, typeof en>;

@@ -21,6 +21,7 @@ export const snapshots = {
     chunks: 15,
     'random-faults': 5,
   },
+  mainPath: 'whole-stage',
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Snapshots, typeof en>;

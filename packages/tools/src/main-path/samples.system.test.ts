@@ -50,7 +50,7 @@ test.for(stages)('the samples of $name compile, in both languages', async (stage
       .flatMap(({ markdown }) => samplesIn(stage, markdown, true)),
   ]);
   const samples = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
-  if (stage.mainPath) expect(samples.length).toBeGreaterThan(2);
+  if (readTask(stage, 'en').steps.length > 0) expect(samples.length).toBeGreaterThan(2);
   const text = insert(stage, samples);
   const result = await typeCheck(submission(text, `${stage.name}.ts`), stage.imports);
   const warnings = result.kind === 'compiles' ? (result.warnings ?? []) : [];
