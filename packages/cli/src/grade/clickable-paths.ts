@@ -3,7 +3,7 @@
  * with a click.
  */
 import { basename, relative, sep } from 'node:path';
-import type { Grade } from '@weekend/workshop/grade';
+import type { Explanation, Grade } from '@weekend/workshop/grade';
 
 /** Replaces `election.ts:22:28` in a sentence by the path from the current folder. `file`: the submission's absolute path. */
 export function withFilePath(text: string, file: string): string {
@@ -27,6 +27,18 @@ export function withFilePaths(grade: Grade, file: string): Grade {
     }),
   };
 }
+
+/** Returns the line of the first place in `file` that these texts name, such as `election.ts:22:28`. */
+export function findNamedLine(texts: readonly string[], file: string): number | undefined {
+  return texts
+    .flatMap((text) => text.split(`${basename(file)}:`).slice(1))
+    .map((rest) => Number.parseInt(rest, 10))
+    .find((number) => number > 0);
+}
+
+/** Returns the line of `file` at which the student should look first. */
+export const findFailingLine = ({ found, code }: Explanation, file: string): number | undefined =>
+  findNamedLine([found], file) ?? code?.lines.find((each) => basename(each.file) === basename(file))?.line;
 
 export function pathFromHere(file: string): string {
   const path = relative(process.cwd(), file);

@@ -6,7 +6,8 @@ export type Key = 'again' | 'hint' | 'all' | 'step' | 'quit';
 export function onKeys(onKey: (key: Key) => void, stdin: NodeJS.ReadStream = process.stdin): () => void {
   if (!stdin.isTTY) return () => {};
   const onData = (text: string): void => {
-    for (const character of text) {
+    // A Japanese input method can send full-width letters.
+    for (const character of text.normalize('NFKC')) {
       const key = keyOf(character);
       if (key) onKey(key);
     }

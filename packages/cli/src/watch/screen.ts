@@ -1,27 +1,27 @@
-/** Redraws lines at the same place of a terminal. The last lines remain after the program has ended. */
+/** Replaces the text of a terminal. Lines that do not fit go to its scrollback. The last text remains after the program has ended. */
 
 export interface Screen {
   draw(lines: (rows: number, columns: number) => readonly string[]): void;
   close(): void;
 }
 
-/** Clears the window first. Earlier output can still be reached by scrolling. */
 export function openScreen(out: NodeJS.WriteStream = process.stdout): Screen {
-  let last: Parameters<Screen['draw']>[0] | undefined;
+  let render: Parameters<Screen['draw']>[0] | undefined;
+  let shown: string | undefined;
   const redraw = (): void => {
-    if (!last) return;
     // Some terminals report 0 rows.
-    const lines = last(out.rows || 24, Math.min(out.columns || 80, 100));
-    out.write(`${home}${lines.map((line) => line + clearToEnd).join('\n')}${clearBelow}`);
+    const text = render?.(out.rows || 24, out.columns || 80).join('\n');
+    if (text !== shown) out.write(`${clearAll}${text}`);
+    shown = text;
   };
-  out.write('\n'.repeat((out.rows || 24) - 1) + hideCursor);
+  out.write(hideCursor);
   out.on('resize', redraw);
   // Always shows the cursor again, however the program ends.
   const giveBack = (): void => void out.write(showCursor);
   process.on('exit', giveBack);
   return {
     draw(lines) {
-      last = lines;
+      render = lines;
       redraw();
     },
     close() {
@@ -32,8 +32,7 @@ export function openScreen(out: NodeJS.WriteStream = process.stdout): Screen {
   };
 }
 
-const home = '\u001b[H';
-const clearToEnd = '\u001b[K';
-const clearBelow = '\u001b[J';
+/** Also clears the scrollback. Otherwise, a student who has scrolled up would still see the failure of an earlier save. */
+const clearAll = '\u001b[H\u001b[2J\u001b[3J';
 const hideCursor = '\u001b[?25l';
 const showCursor = '\u001b[?25h';

@@ -5,7 +5,8 @@ import { stripVTControlCharacters, styleText } from 'node:util';
 const require = createRequire(import.meta.url);
 let stringWidth: typeof import('string-width') | undefined;
 
-export const width = 80;
+/** The width of texts: 80 columns, or that of a narrower terminal. */
+export const width: number = Math.min(80, Math.max(40, process.stdout?.columns || 80));
 
 /** Returns true with `--plain`, and if stdout is not a terminal. Then there are no colours, links or redrawn lines. */
 export const isPlain = (): boolean => process.env.WEEKEND_PLAIN === '1' || process.stdout.isTTY !== true;
@@ -94,7 +95,7 @@ export function alignRight(text: string, first: string, right: string): string[]
 export function displayWidth(text: string): number {
   // Removes links first, because string-width does not.
   const visible = stripVTControlCharacters(text);
-  if (/^[\x20-\x7e✔✘·§…→│○—’–]*$/.test(visible)) return visible.length;
+  if (/^[\x20-\x7e✔✘·§…→│○—’–↑─]*$/.test(visible)) return visible.length;
   // Loading string-width takes longer than formatting a grade, and English text rarely needs it.
   stringWidth ??= require('string-width') as typeof import('string-width');
   return stringWidth.default(visible);

@@ -1,0 +1,29 @@
+/** The parts of a report. */
+
+/** The most important kind comes first. A small window of `watch` shows only as many of them as fit. */
+export const sectionKinds = [
+  'problem',
+  'summary',
+  'printed',
+  'next',
+  'step',
+  'warnings',
+  'code',
+  'hint',
+  'events',
+  'actions',
+  'milestones',
+] as const;
+
+export type SectionKind = (typeof sectionKinds)[number];
+
+export interface Section {
+  kind: SectionKind;
+  lines: readonly string[];
+  /** Whether the student has just asked for this section. It is then more important than all others. */
+  isRequested?: boolean;
+}
+
+/** Returns the lines of the sections, with an empty line between two sections. */
+export const joinSections = (sections: readonly Section[]): string[] =>
+  sections.filter(({ lines }) => lines.length > 0).flatMap(({ lines }, i) => (i === 0 ? lines : ['', ...lines]));

@@ -1,0 +1,43 @@
+/** Tests `weekend watch` in real terminals of the sizes that students have. */
+import { replaceInReference, submission, unwritten } from '@weekend/workshop/testing/submissions';
+import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
+import { expect, test } from 'vitest';
+import { openTerminal } from '../../testing/terminal.ts';
+
+const mistake = "console.log('my print'); throw new Error('oh');";
+const text = replaceInReference('const wasLeader', `${mistake}\n    const wasLeader`);
+const line = text.split('\n').findIndex((each) => each.includes(mistake)) + 1;
+
+const words = {
+  en: { finished: 'finished after', hint: /Hint 1 +\S/ },
+  ja: { finished: 'すべて終わるまで', hint: /ヒント ?1 +\S/ },
+};
+
+test.for([
+  { columns: 80, rows: 24, lang: 'en' },
+  { columns: 80, rows: 24, lang: 'ja' },
+  { columns: 120, rows: 14, lang: 'en' },
+  { columns: 120, rows: 14, lang: 'ja' },
+] as const)(
+  '$columns×$rows in $lang reaches the line, the print and a hint, and keeps nothing of an earlier save',
+  { tags: ['tmux'] },
+  async ({ lang, ...size }) => {
+    const file = submission(text);
+    const terminal = openTerminal(['watch', 'election', '--submission', file, '--lang', lang], size);
+    await expect.poll(terminal.window).toContain(words[lang].finished);
+    expect(terminal.window().split('\n')[1]).toContain(`election.ts:${line}`);
+    expect(terminal.window()).toContain('│ my print');
+
+    terminal.press('h');
+    await expect.poll(terminal.window).toMatch(words[lang].hint);
+    expect(terminal.window()).toContain('Error: oh');
+    expect(terminal.scrollback()).toMatch(new RegExp(`${line} .*console.log.*│ my print.*weekend replay`, 's'));
+
+    terminal.resize({ columns: 60, rows: 12 });
+    await expect.poll(() => terminal.window().split('\n')[0]).toMatch(/^03 /);
+
+    replaceFile(file, `console.log('later print');\n${unwritten}`);
+    await expect.poll(terminal.window).toContain('│ later print');
+    expect(terminal.scrollback()).not.toContain('my print');
+  },
+);
