@@ -10,7 +10,7 @@ import type { Random } from '@weekend/simulator';
 import { shortenTrace } from '../failures/shorten-trace.ts';
 import { findMistake } from '../find-mistake.ts';
 import type { RuleViolation } from '../suite.ts';
-import { event } from './texts/events.ts';
+import { event } from './check.ts';
 
 export const write = (process: string, value: string | number, call: number, at: number): Operation => ({
   process,

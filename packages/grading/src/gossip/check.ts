@@ -1,6 +1,9 @@
-/** Reports the mistakes of stage 09. */
+/** Reports the mistakes and events of stage 09. */
 import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
+import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
 export const failure: CreateFailure<typeof en> = createFailure(en);
+
+export const event = createEvent(en.events);

@@ -1,5 +1,9 @@
-/** Reports the mistakes of stage 08. */
+/** Reports the mistakes and events of stage 08. */
 import { type Check, createCheck } from '../check.ts';
+import { events as snapshotEvents } from '../snapshots/texts/events.en.ts';
+import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
+
+export const event = createEvent({ ...snapshotEvents, ...en.events });

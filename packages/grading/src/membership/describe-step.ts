@@ -2,7 +2,7 @@
 import { findDifference } from '@weekend/protocol';
 import { membersAt, type State } from '@weekend/raft';
 import { type DescribeStep, describeNode, listNodes, type Step } from '../snapshots/format-steps.ts';
-import { event } from './texts/events.ts';
+import { event } from './check.ts';
 
 export const describeStep: DescribeStep = (step, i, steps) => {
   const { cause, before, after, isLast } = step;

@@ -1,7 +1,10 @@
-/** Reports the mistakes of stage 07. */
+/** Reports the mistakes and events of stage 07. */
 import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
+import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
 
 export const failure: CreateFailure<typeof en> = createFailure(en);
+
+export const event = createEvent(en.events);

@@ -1,7 +1,7 @@
 /** Describes what a handler call has done with snapshots and their parts. */
 import { ofKind } from '../raft/messages.ts';
+import { event } from './check.ts';
 import { type DescribeStep, describeNode, type Step } from './format-steps.ts';
-import { event } from './texts/events.ts';
 
 export const describeStep: DescribeStep = (step, i, steps) => {
   const { cause, from, before, after, sent, isLast } = step;

@@ -1,6 +1,6 @@
 /** All texts of stage 02 in English. `mistakes.en.ts` defines the ids of its mistakes and the values in their texts. */
 import type { StageTexts } from '../../texts/texts.ts';
-import { events } from './events.ts';
+import { events } from './events.en.ts';
 import { mistakes } from './mistakes.en.ts';
 
 export const en = {

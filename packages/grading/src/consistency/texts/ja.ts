@@ -1,7 +1,7 @@
 /** All texts of stage 02 in Japanese. */
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import { japaneseEvents } from './events.ts';
+import { events } from './events.ja.ts';
 import { mistakes } from './mistakes.ja.ts';
 
 export const ja: Translation<typeof en> = {
@@ -99,5 +99,5 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes,
-  events: japaneseEvents,
+  events,
 };

@@ -3,9 +3,9 @@
  * each mistake.
  */
 import type { StageTexts } from '../../texts/texts.ts';
-import { probeMistakes } from './en-probes.ts';
-import { updateMistakes } from './en-updates.ts';
-import { events } from './events.ts';
+import { events } from './events.en.ts';
+import { probeMistakes } from './probes.en.ts';
+import { updateMistakes } from './updates.en.ts';
 
 export const en = {
   title: 'Gossip membership',

@@ -4,7 +4,7 @@
  */
 import type { StageTexts } from '../../texts/texts.ts';
 import { clients } from './clients.en.ts';
-import { events } from './events.ts';
+import { events } from './events.en.ts';
 import { leaders } from './leaders.en.ts';
 import { store } from './store.en.ts';
 

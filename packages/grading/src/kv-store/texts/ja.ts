@@ -2,7 +2,7 @@
 import type { Translation } from '../../texts/texts.ts';
 import { clients } from './clients.ja.ts';
 import type { en } from './en.ts';
-import { japaneseEvents } from './events.ts';
+import { events } from './events.ja.ts';
 import { leaders } from './leaders.ja.ts';
 import { store } from './store.ja.ts';
 
@@ -146,5 +146,5 @@ export const ja: Translation<typeof en> = {
     },
   },
   mistakes: { ...store, ...clients, ...leaders },
-  events: japaneseEvents,
+  events,
 };

@@ -4,10 +4,8 @@ import { store } from '../../kv-store/texts/store.ja.ts';
 import { raftMistakes } from '../../raft/texts/ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
-import { japaneseEvents } from './events.ts';
-
-const list = (names: readonly string[]): string => (names.length === 0 ? 'なし' : names.join('、'));
-const verbs = { add: '追加', remove: '削除' } as const;
+import { events } from './events.ja.ts';
+import { mistakes } from './mistakes.ja.ts';
 
 export const ja: Translation<typeof en> = {
   title: 'メンバー変更',
@@ -85,139 +83,6 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: {
-    ...raftMistakes,
-    ...clients,
-    ...store,
-    'client-without-reply': (values) => ({
-      ...clients['client-without-reply'](values),
-      hint: '最後にリーダーはいますか。いなければ `canStartElection` と `ignoresVoteRequest` を、いれば `majorityIndex` を確認してください。',
-    }),
-    'wrong-voters': ({ node, length, index, found, expected }) => ({
-      found: `${node} のログのエントリは ${length} 個です。${index === 0 ? '構成のエントリはありません' : `最新の構成はエントリ ${index} にあります`}。\`members\` が返した ${node} 以外の投票者は ${list(found)} でした。`,
-      expected: `${index === 0 ? 'クラスター開始時' : `コミット前でも、エントリ ${index} `}の構成を返します。${node} 以外の投票者は ${list(expected)} です。`,
-      hint: '`members` は、現在のログ全体を見ていますか。リストをそのまま返していますか。',
-    }),
-    'not-changed': ({ node, change, member }) => ({
-      found: `リーダーの ${node} は、${member} を${verbs[change]}する正しい依頼を受け取りました。その後も、${member} はメンバー${change === 'add' ? 'ではありません' : 'のままです'}。`,
-      expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。`,
-      hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
-    }),
-    'others-changed': ({ node, member, others }) => ({
-      found: `${node} が変更するのは ${member} だけのはずですが、${list(others)} も変更しました。`,
-      expected: '変えるノードは 1 つです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
-      hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
-    }),
-    'wrong-version': ({ node, found, expected }) => ({
-      found: `${node} の構成のバージョンは ${expected - 1} でした。${node} が追加した新しい構成の${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
-      expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
-      hint: '学習者を投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
-    }),
-    'second-change': ({ node, member }) => ({
-      found: `リーダー ${node} の最新の構成は、まだコミットされていませんでした。しかし、${node} は ${member} を変更する次の構成を追加しました。`,
-      expected:
-        '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、リーダーが 2 つ生まれることがあります。',
-      hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
-    }),
-    'outdated-change': ({ node, change, member, read, version }) => ({
-      found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
-      expected: '何も変わりません。クライアントが読んだ後に、メンバーが変わっているからです。',
-      hint: 'どの依頼でも、`version` を現在のバージョンと比べていますか。',
-    }),
-    'needless-change': ({ node, change, member }) => ({
-      found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
-      expected: 'エントリを追加しません。この依頼は何も変えないからです。',
-      hint: 'そのノードがすでに投票者か学習者かどうかを確認していますか。',
-    }),
-    'last-voter-removed': ({ node }) => ({
-      found: `${node} はただ 1 つの投票者ですが、自分を削除する依頼を受け入れました。`,
-      expected: '最後の投票者は残ります。投票者がいなければ、もう何もコミットできません。',
-      hint: 'この変更の後、投票者はいくつ残りますか。学習者は数えません。',
-    }),
-    'follower-changes': ({ node }) => ({
-      found: `フォロワーの ${node} が、メンバー追加の依頼を受け取ってログを変えました。`,
-      expected: '何も変わりません。エントリを追加するのはリーダーだけです。',
-    }),
-    'own-term-missing': ({ node, term }) => ({
-      found: `ターム ${term} で当選した ${node} は、このタームのエントリがコミットされる前にメンバーを変更しました。`,
-      expected: `ターム ${term} のエントリがコミットされるまで待ちます。前のリーダーが別の変更を残しているかもしれないからです。`,
-      hint: '学習者の場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
-    }),
-    'votes-too-early': ({ node, member, stored, committed }) => ({
-      found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
-      expected: `${member} は、追いつくまで学習者としてログを受け取ります。そうしないと、書き込みがこのノードを待つことになります。`,
-      hint:
-        stored === 0
-          ? '`onChangeMembers` は、新しいノードをどのリストに入れていますか。'
-          : '`onLearnerProgress` が受け取る `matchIndex` を、どのインデックスと比べていますか。そのノードの以前の進み具合は数えません。',
-    }),
-    'never-votes': ({ node, member }) => ({
-      found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,
-      expected: `${member} を投票者にした新しい構成を追加します。`,
-      hint: '`onLearnerProgress` が `propose` を呼ばないのは、どの条件のためですか。呼んでいるなら、どのリストを渡していますか。',
-    }),
-    'not-sent': ({ node, member }) => ({
-      found: `学習者の ${member} に、${node} はハートビートのときに何も送りませんでした。`,
-      expected: '学習者も、ほかのノードと同じようにログを受け取ります。',
-      hint: '`logReceivers` は、すべての学習者を返していますか。`membersAt` は、スナップショットにある学習者も見つけます。',
-    }),
-    'wrong-majority': ({ voters, stored, found, expected, length }) => ({
-      found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
-      expected: `${expected} を返します。投票者 ${voters.length} 台の過半数は ${Math.floor(voters.length / 2) + 1} 台で、それだけの投票者が保存している最後のエントリだからです。`,
-      hint: 'リストには、投票者ごとにちょうど 1 つの数があり、ほかのノードの数は入っていませんか。どう並べ替え、何番目を読んでいますか。',
-    }),
-    'steps-down-too-early': ({ node }) => ({
-      found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退きました。`,
-      expected: `それまでは ${node} がリーダーを続けます。ほかのノードには、まだエントリが届いていないかもしれません。`,
-      hint: '`state.role` を変えているのはどの行ですか。削除がコミットされる前に実行されていませんか。',
-    }),
-    'stays-leader': ({ node, role }) => ({
-      found: `${node} の削除はコミットされましたが、${node} は${role === 'follower' ? '自分をリーダーとして記録しています' : role === 'leader' ? 'まだリーダーです' : '候補者です'}。`,
-      expected: 'リーダーを知らないフォロワーになります。投票者が次のリーダーを選びます。',
-      hint: '`onMembersCommitted` は、いつ、どの値に `state.role` を変えますか。',
-    }),
-    'step-down-changes-field': ({ node, field, found, expected }) => ({
-      found: `リーダーの ${node} は、自分の削除の後に退きました。そのとき、\`${field}\` も ${expected} から ${found} に変わりました。`,
-      expected: 'タームも投票先も変えません。新しい選挙はまだ始まっていません。',
-      hint: '`onMembersCommitted` で、`role` のほかにどのフィールドを変えていますか。',
-    }),
-    'voter-steps-down': ({ node, member }) => ({
-      found: `${member} の削除がコミットされると、リーダーの ${node} が退きました。`,
-      expected: `${node} はまだ投票者なので、リーダーを続けます。`,
-      hint: '`onMembersCommitted` は、このリーダーがまだ投票者かどうかを確認していますか。',
-    }),
-    'non-voter-stands': ({ node, kind }) => ({
-      found: `${node} は${kind === 'removed' ? 'メンバーではない' : '学習者な'}のに、タイマーが切れると選挙を始めました。`,
-      expected: '選挙を始めるのは、投票者と、削除がまだコミットされていない元の投票者だけです。',
-      hint: '`canStartElection` は、このノードが投票者かどうかを確認していますか。例外は、削除がコミットされていない元の投票者だけです。',
-    }),
-    'voter-does-not-stand': ({ node }) => ({
-      found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
-      expected: 'どの投票者も選挙を始められます。そうしないと、リーダーがいないままになります。',
-      hint: 'ここで `canStartElection` が false を返すのはなぜですか。最新の構成の投票者は、その構成のコミット前でも選挙を始められます。',
-    }),
-    'removal-stops-elections': ({ node }) => ({
-      found: `投票者 ${node} を削除するエントリはログにありますが、\`commitIndex\` より後です。タイマーが切れても、選挙を始めませんでした。`,
-      expected:
-        '選挙を始めます。ほかの投票者はこのエントリを持っておらず、このノードなしでは当選できないかもしれません。',
-      hint: '最新の構成はコミット済みですか。まだなら、そのエントリの直前に、このノードは投票者でしたか。',
-    }),
-    disturbed: ({ node, role, term }) => ({
-      found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
-      expected: 'タームも含めて、依頼をすべて無視します。クラスターにはリーダーがいるからです。',
-      hint: '`ignoresVoteRequest` は、リーダーと、最近ハートビートを受け取ったフォロワーで何を返しますか。結果はメンバーに左右されません。',
-    }),
-    'ignores-every-request': ({ node, silence }) => ({
-      found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
-      expected:
-        '投票します。新しいリーダーが必要かもしれません。フォロワーが依頼を無視するのは、ハートビートの後の `electionTimeout.min` の間だけです。',
-      hint: 'ここで `ignoresVoteRequest` が true を返すのは、どの条件のためですか。結果はメンバーに左右されません。',
-    }),
-    'removal-not-sent': ({ node, member }) => ({
-      found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,
-      expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことが分かりません。`,
-      hint: '学習者のほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
-    }),
-  },
-  events: japaneseEvents,
+  mistakes: { ...raftMistakes, ...clients, ...store, ...mistakes },
+  events,
 };

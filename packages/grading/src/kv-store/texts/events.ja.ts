@@ -1,50 +1,8 @@
-/** The events of a failed scenario, in English and Japanese. */
+/** The events of a failed scenario, in Japanese. */
 import type { EventsTranslation } from '../../texts/events.ts';
+import type { events as en } from './events.en.ts';
 
-export const events = {
-  'kv-one-node': 'The cluster has only one node',
-  'kv-nodes': 'The cluster has {size} nodes',
-  'kv-elected': '{node} becomes the leader of term {term}',
-  'kv-steps-down': '{node} learns of term {term} and steps down',
-  'kv-crashes': '{node} crashes',
-  'kv-restarts': '{node} restarts',
-  'kv-sleeps': '30 days pass on the clock of {node}',
-  'kv-time': '{ms} ms pass',
-  'kv-time-on-clock': '{ms} ms pass. The clock of {node} runs at {percent}% speed, so it counts {own} ms',
-  'kv-disconnects': 'The network disconnects {nodes} from the other nodes',
-  'kv-delays': 'The network starts to delay each {kind} message',
-  'kv-delays-from': 'The network starts to delay the {kind} messages from {node}',
-  'kv-delays-to': 'The network starts to delay the {kind} messages to {node}',
-  'kv-delays-entries': 'The network starts to delay new entries, so they are not committed yet',
-  'kv-only-rounds': 'The network delivers only `ConfirmLeader` and its reply between n1 and {nodes}',
-  'kv-only-heartbeats': 'For 60 ms, the network loses all messages except heartbeats',
-  'kv-duplicates': 'The network starts to deliver each message twice',
-  'kv-network-works': 'The network works normally again',
-  'kv-sends': 'Client {client} sends {node} the request {request}',
-  'kv-repeats': 'Client {client} repeats its request {request} at {node}',
-  'kv-with-flags': '{request} with flags {flags}',
-  'kv-in-session': '{request} (session {session}, seq {seq})',
-  'kv-confirmed': '{text}. {node} confirms it with index {index}',
-  'kv-refused': '{text}. {node} refuses it with index {index}',
-  'kv-replies': '{node} replies to {client} with {reply}',
-  'kv-no-reply': '{node} sends no reply to this request of {client}',
-  'kv-other-requests': 'Clients send {count} other requests',
-  'kv-earlier-events': '… earlier events, which the replay command shows',
-  'kv-starts-round': '{node} sends `ConfirmLeader` with term {term} and round {round}',
-  'kv-round-confirmed': '{node} receives `ConfirmLeaderReply` with term {term} and round {round} from {from}',
-  'kv-applies': 'n1 applies entry {index}: {command}',
-  'kv-other-entries': 'n1 applies {count} other entries',
-  'kv-answers': 'n1 replies to `{request}` with {reply}',
-  'kv-operation': 'At {ms} ms, client {client} sends `{request}`. {reply}',
-  'kv-reply-at': 'At {ms} ms, it receives {reply}',
-  'kv-never': 'It never receives a reply',
-  'kv-no-value': 'no value',
-  'kv-value': 'the value {value}',
-  'kv-keys': 'these keys: {keys}',
-  'kv-many-keys': '{count} keys',
-} as const;
-
-export const japaneseEvents: EventsTranslation<typeof events> = {
+export const events: EventsTranslation<typeof en> = {
   'kv-one-node': 'クラスターのノードは 1 つだけです',
   'kv-nodes': 'クラスターのノードは {size} 個です',
   'kv-elected': '{node} がターム {term} のリーダーになります',

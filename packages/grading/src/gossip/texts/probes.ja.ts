@@ -1,6 +1,6 @@
 /** Mistakes with pings and acks, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import type { probeMistakes as en } from './en-probes.ts';
+import type { probeMistakes as en } from './probes.en.ts';
 
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({

@@ -1,38 +1,8 @@
-/** The operations of a history and the events of replicas as sentences, in English and Japanese. */
-import { createEvent, type EventsTranslation } from '../../texts/events.ts';
+/** The operations of a history and the events of replicas as sentences, in Japanese. */
+import type { EventsTranslation } from '../../texts/events.ts';
+import type { events as en } from './events.en.ts';
 
-export const events = {
-  'history-write': 'From time {call} to {at}, process {process} writes {value}.',
-  'history-read': 'From time {call} to {at}, process {process} reads and receives {output}.',
-  'history-cas': 'From time {call} to {at}, process {process} calls {operation} and receives {output}.',
-  'history-fail': 'At time {call}, process {process} calls {operation}. The operation fails.',
-  'history-info': 'At time {call}, process {process} calls {operation}. The operation times out (`info`).',
-  'replica-Put': '{from} writes {pair} at {to}',
-  'replica-Get': '{from} reads {key} at {to}',
-  'replica-Gossip': '{to} receives gossip from {from} with {pair}',
-  'replica-Update': '{to} receives an `Update` from {from} for {pair}',
-  'replica-Forward': '{to} receives a `Forward` from {from} for {pair} (client {client}, id {id})',
-  'replica-Ordered': '{to} receives write number {number} from {from}: {pair}',
-  'replica-Replicate': '{to} receives write number {number} from {from}: {pair}',
-  'replica-Replicated': '{to} receives `Replicated` from {from}, which confirms write number {number}',
-  'replica-none-confirmed': '{to} receives `Replicated` from {from} with the number 0: {from} confirms no write yet',
-  'replica-View': '{to} receives view {number}: the primary is {primary}, and `backup` is {backup}',
-  'replica-timer': '`onGossipTimer` runs on {to}',
-  'replica-delayed': '{from} sends {pair} to {to}, but the network delays this message',
-  'replica-Reply': '{from} replies {value} to {to}',
-  'replica-written': '{from} replies to the write of {to}',
-  'replica-Refused': '{from} replies `Refused` to {to}',
-  'replica-unreached': 'No message brings {pair} to {node}',
-  'replica-silent': '{node} sends no reply to {client}',
-  'replica-clock': '{text}, with `{name}` = {clock}',
-  'replica-now': '{text}. Now {to} has {pair}',
-  'replica-still': '{text}. {to} still has {pair}',
-  'replica-no-entry': 'no entry for {key}',
-  'replica-version': '{pair} (time {time})',
-  'replica-version-by': '{pair} (time {time}, writer {writer})',
-} as const;
-
-export const japaneseEvents: EventsTranslation<typeof events> = {
+export const events: EventsTranslation<typeof en> = {
   'history-write': '時刻 {call} から {at} に、プロセス {process} が {value} を書き込みます。',
   'history-read': '時刻 {call} から {at} に、プロセス {process} が読み取り、{output} を受け取ります。',
   'history-cas': '時刻 {call} から {at} に、プロセス {process} が {operation} を呼び、{output} を受け取ります。',
@@ -64,5 +34,3 @@ export const japaneseEvents: EventsTranslation<typeof events> = {
   'replica-version': '{pair}、時刻 {time}',
   'replica-version-by': '{pair}、時刻 {time}、writer {writer}',
 };
-
-export const event = createEvent(events);

@@ -1,0 +1,150 @@
+/** Mistakes with updates, suspicions, events and leaving, in Japanese. */
+import type { MistakesTranslation } from '../../texts/texts.ts';
+import type { updateMistakes as en } from './updates.en.ts';
+import { stated } from './values.ts';
+
+const fates: Readonly<Record<string, string>> = {
+  alive: '動いていて、ネットワークも正常です',
+  dead: '停止しました',
+  left: '抜けました',
+};
+
+export const updateMistakes: MistakesTranslation<typeof en> = {
+  'wrong-precedence': ({ node, known, heard, result, expected }) => ({
+    found: `${node} は n2 を ${stated(known)} と認識していて、${stated(heard)} という知らせを受け取りました。今は ${stated(result)} としています。`,
+    expected: `${stated(expected)} です。${known.incarnation === heard.incarnation ? 'インカーネーションが同じなら、上位の状態' : '大きいインカーネーション'}が勝ちます。`,
+    hint: '先にインカーネーションを数値として比べ、次に状態を比べていますか。更新が勝ったとき、両方を保存していますか。',
+  }),
+  'new-member-ignored': ({ node, member, status }) => ({
+    found: `${node} は ${member} が加わったという知らせを受け取りましたが、${status} としています。`,
+    expected: '更新のとおり、alive (incarnation 4) です。',
+    hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
+  }),
+  'wrong-member': ({ node, member, accused, status }) => ({
+    found: `${node} は ${accused} が停止したという知らせを受け取り、${member} を ${status} としました。`,
+    expected: `更新は ${accused} についてのものなので、${member} は alive のままです。`,
+    hint: '更新が変えるのは `state.members` のどの要素ですか。その要素がまだないときはどうしますか。',
+  }),
+
+  'not-refuted': ({ node, kind, accused, status, incarnation }) => ({
+    found: `${node} は、自分が ${kind} (incarnation ${accused}) だという知らせを受け取りました。今、自分を ${status} (incarnation ${incarnation}) としています。`,
+    expected: `${accused} より大きいインカーネーションの \`alive\` にします。そうしないと、疑いに勝てません。`,
+    hint: '自分についての `suspect`、`dead`、`left` には反論します。`alive` のままですか。新しいインカーネーションは、更新のものより大きいですか。',
+  }),
+  'refuted-again': ({ node, accused, before, after }) => ({
+    found: `${node} はインカーネーション ${accused} に反論済みです。自分についての古い更新だけが届きましたが、インカーネーションを ${before} から ${after} に変えました。`,
+    expected: `${before} のままです。その番号で、もう疑いに勝っています。`,
+    hint: '更新を自分のインカーネーションと比べてください。反論しなくてよいのはどの更新ですか。',
+  }),
+  'no-time-to-refute': ({ node, member, status, periods }) => ({
+    found: `${member} が 2 回目の疑いを受けました。その ${periods} 周期後に、${node} は ${status} としています。`,
+    expected: '`suspect` のままです。疑われるたびに、反論の時間は最初から数えます。',
+    hint: '`suspectedAt` とタイマーを設定するのはいつですか。タイマーが切れたら何をしますか。',
+  }),
+  'never-dead': ({ node, member, status, periods }) => ({
+    found: `${member} は反論しませんでした。${periods} 周期後も、${node} は ${status} としています。`,
+    expected: '`dead` です。反論できる時間は最初の疑いから始まり、同じ疑いが繰り返されても延びません。',
+    hint: '新しく疑われたメンバーのタイマーを開始するのはどの行ですか。ほかの行が再設定や停止をしていませんか。タイマーが切れたら何をしますか。',
+  }),
+  'dead-despite-refutation': ({ node, member, status }) => ({
+    found: `${member} は時間内に反論しましたが、その後、${node} は ${status} としました。`,
+    expected: '`alive` のままです。反論が届いたら、疑いは終わりです。',
+    hint: 'タイマーが切れたとき、そのメンバーはまだ疑われていますか。',
+  }),
+  'incarnation-raised-by-others': ({ node, member, known, status, incarnation }) => ({
+    found: `${node} は、${member} が suspect (incarnation ${known}) だという更新を受け取りました。反論は届いていませんが、今は ${status} (incarnation ${incarnation}) としています。`,
+    expected: `インカーネーションは ${known} のままです。上げてよいのは ${member} だけです。`,
+    hint: 'メンバーを `suspect` や `dead` にするとき、どのインカーネーションを保存していますか。',
+  }),
+  'handler-threw': () => ({ found: 'ハンドラーがエラーを投げました。', expected: 'エラーは起きません。' }),
+  'endless-messages': ({ steps, seconds }) => ({
+    found: `メンバーは ${seconds} 秒の間に ${steps} 回の処理をしました。`,
+    expected: '1 つのメンバーが 1 秒に送るメッセージは数個です。',
+  }),
+  'no-agreement': ({ node, member, status, expected, seconds }) => ({
+    found: `${member} は${fates[expected]}。${seconds} 秒後、${node} は ${member} を ${status} としています。`,
+    expected: `全員が \`${expected}\` と認識します。`,
+    hint: 'ほかのメンバーは、このメンバーをまだ調べていますか。最新の更新を受け入れ、転送していますか。',
+  }),
+
+  'too-many-updates': ({ node, updates, limit }) => ({
+    found: `${node} は、1 つのメッセージに ${updates} 個の更新を載せました。`,
+    expected: `パケットに収まるように、${limit} 個までにします。`,
+    hint: '後から加えた場合も、結果は `limit` 個以下ですか。',
+  }),
+  'sent-too-often': ({ node, update, times, limit }) => ({
+    found: `${node} は更新 \`${update}\` を ${times} 回送りました。`,
+    expected: `約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
+    hint: '`sent` を増やしたり 0 に戻したりするのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
+  }),
+  'never-silent': ({ node }) => ({
+    found: `長い間何も変わっていませんが、${node} はまだ更新を送っています。`,
+    expected: '更新を載せずにメッセージを送ります。',
+    hint: '`sent` を増やすのはいつですか。更新を `state.outgoing` から取り除くのはいつですか。',
+  }),
+  'update-waits': ({ node, update }) => ({
+    found: `${node} は、上限まで更新を載せたメッセージに \`${update}\` を入れず、送った回数がもっと多い更新を入れました。`,
+    expected: '送った回数の少ない更新を先に送ります。',
+    hint: 'この更新は、正しい `sent` の値で `state.outgoing` に入っていますか。`selectUpdates` はどの順に選んでいますか。',
+  }),
+  'old-news-again': ({ node, update, stored }) => ({
+    found: `${node} は \`${update}\` を送りました。${!stored ? 'これは、メンバーの一覧の新しい変更でも、新しいイベントでもありません。' : stored === update ? 'この内容は保存済みで、メンバーの一覧は変わっていません。' : `しかし、自分のメンバーの一覧では \`${stored}\` です。`}`,
+    expected: '新しいイベントと、自分の一覧の変更だけを、保存したとおりに送ります。',
+    hint: '何も変えなかった更新を転送していませんか。保存したものとは違う更新を送っていませんか。',
+  }),
+
+  'event-count': ({ node, name, payload, time, times }) => ({
+    found: `${node} の \`state.events\` には、時刻 ${time}、内容「${payload}」のイベント「${name}」が ${times} 個あります。`,
+    expected: '1 個です。時刻、名前、内容がすべて同じなら、同じイベントです。',
+    hint: '新しいイベントを、保存したすべてのイベントと比べていますか。`time`、`name`、`payload` を別々に比べてください。',
+  }),
+  'update-dropped': ({ node, update, times, limit }) => ({
+    found: `${node} は更新 \`${update}\` を広める必要がありました。送ったのは ${times} 回です。`,
+    expected: `全員に届くように、約 ${limit} 回送ります。\`retransmitLimit\` がこの回数を返します。`,
+    hint: 'この更新を `sent: 0` で `state.outgoing` に入れるのはどの行ですか。要素を取り除く行が、この更新を早く取り除いていませんか。',
+  }),
+  'leaves-silently': ({ node, incarnation }) => ({
+    found: `${node} は抜けるように頼まれましたが、自分のインカーネーション ${incarnation} の \`left\` を送りませんでした。`,
+    expected: '停止したと思われないように、この更新を送ります。',
+    hint: '自分についてのどの更新を、どのインカーネーションで `state.outgoing` に入れていますか。',
+  }),
+  'comes-back': ({ node, heard, status }) => ({
+    found: `${node} は抜けました。自分が ${heard} だという知らせが届くと、自分を ${status} としました。`,
+    expected: '`left` のままです。抜けるメンバーは反論しません。',
+    hint: '`onLeave` は自分の状態を変えていますか。反論の前にそれを確かめていますか。',
+  }),
+
+  'no-doubt': ({ node, reason, periods }) => ({
+    found:
+      reason === 'accused'
+        ? `${node} は疑われましたが、次の確認までの間隔は ${periods} 周期です。`
+        : `${node} の確認は 3 回続けて失敗しましたが、次の確認までの間隔は ${periods} 周期です。`,
+    expected: '1 周期より長くします。自分が遅いかもしれないときは、相手を長く待ちます。',
+    hint: '確認が失敗したときと反論したときの両方で、`changeHealthScore` を呼んでいますか。',
+  }),
+  'doubts-for-ever': ({ node, periods }) => ({
+    found: `${node} の確認は、すべて成功するようになりました。それでも、次の確認まで ${periods} 周期待ちます。`,
+    expected: '1 周期です。',
+    hint: '`onAck` は `changeHealthScore` を呼んでいますか。',
+  }),
+  'suspect-not-told': ({ node, member }) => ({
+    found: `${node} は ${member} を疑っています。${member} に送ったメッセージで、それを伝えていません。`,
+    expected: `${member} が間に合うように反論できるよう、${member} へのメッセージには必ず疑いを載せます。`,
+    hint: '`selectUpdates` には宛先が渡されます。宛先が疑われているメンバーなら、どうしますか。',
+  }),
+  'more-accusers-change-nothing': ({ node, member, first, last }) => ({
+    found: `${node} が ${member} に与える時間は、疑うメンバーが 1 つのとき ${first} 秒、3 つのとき ${last} 秒です。`,
+    expected: '疑うメンバーが多いほど、時間を短くします。',
+    hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
+  }),
+  'accuser-counts-twice': ({ node, member, once, repeated }) => ({
+    found: `${node} が ${member} に与える時間は ${once} 秒です。同じメンバーが疑いを繰り返すと、${repeated} 秒になりました。`,
+    expected: '同じ時間です。疑いが強まるのは、別のメンバーも疑ったときだけです。',
+    hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
+  }),
+  'accuser-not-forwarded': ({ node, member, accuser }) => ({
+    found: `${accuser} も ${member} を疑っているという知らせが届きましたが、${node} はそれを伝えませんでした。`,
+    expected: '2 番目と 3 番目に疑ったメンバーも伝えます。ほかのメンバーが、その知らせを待っています。',
+    hint: '同じメンバーがまた疑われました。送り主はすでに `accusers` にいますか。いなければ何をしますか。',
+  }),
+};

@@ -1,0 +1,171 @@
+/** The mistakes of stage 08, in English. */
+import { clients } from '../../kv-store/texts/clients.en.ts';
+import type { Values } from '../../raft/texts/values.ts';
+import type { MistakeTexts } from '../../texts/texts.ts';
+
+type Nodes = readonly string[];
+
+type Member = Values<'node' | 'member'>;
+
+type Change = Member & { change: 'add' | 'remove' };
+
+type WrongVoters = Values<'node', 'length' | 'index'> & Record<'found' | 'expected', Nodes>;
+
+/** `stored`: the number of entries of each other node. `length`: that of the leader n1. */
+type WrongMajority = Values<'node', 'length' | 'expected'> & {
+  voters: Nodes;
+  stored: Record<string, number>;
+  found: number | null;
+};
+
+const list = (names: Nodes): string => (names.length === 0 ? 'none' : names.join(', '));
+
+export const noLeaderHint =
+  'Does the cluster have a leader at the end? If not, check `canStartElection` and `ignoresVoteRequest`. If it has one, check `majorityIndex`.';
+
+export const mistakes = {
+  'client-without-reply': (values: Values<'client' | 'request', 'ms'>) => ({
+    ...clients['client-without-reply'](values),
+    hint: noLeaderHint,
+  }),
+  'wrong-voters': ({ node, length, index, found, expected }: WrongVoters) => ({
+    found: `The log of ${node} has ${length} entries. ${index === 0 ? 'None of them is a configuration' : `The latest configuration is in entry ${index}`}. ${node} treats these other nodes as voters: ${list(found)}.`,
+    expected: `the other voters are ${list(expected)}, ${index === 0 ? 'as when the cluster started' : `as in entry ${index}. A node uses its latest configuration, committed or not`}.`,
+    hint: 'Does `members` look at the whole log as it is now? Does it return the lists unchanged?',
+    suspect: 'members',
+  }),
+  'not-changed': ({ node, change, member }: Change) => ({
+    found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not a member' : 'still a member'}.`,
+    expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed.`,
+    hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
+    suspect: 'onChangeMembers',
+  }),
+  'others-changed': ({ node, member, others }: Member & { others: Nodes }) => ({
+    found: `The leader ${node} appended a configuration to change ${member}. But this configuration also changes ${list(others)}.`,
+    expected: `the new configuration changes only ${member}. Otherwise, an old and a new majority may have no node in common.`,
+    hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
+  }),
+  'wrong-version': ({ node, found, expected }: Values<'node', 'expected'> & { found: number | null }) => ({
+    found: `The configuration of ${node} had version ${expected - 1}. Then ${node} appended a new configuration ${found === null ? 'without a version' : `with version ${found}`}.`,
+    expected: `the new configuration has version ${expected}. Each change adds 1, so that the leader can recognize outdated requests.`,
+    hint: 'How do you calculate the `version` that you pass to `propose`? Making a learner a voter is a change too.',
+  }),
+  'second-change': ({ node, member }: Member) => ({
+    found: `The latest configuration of the leader ${node} was not committed yet. But ${node} already appended another configuration, to change ${member}.`,
+    expected: `${node} changes nothing until the previous configuration is committed. Two changes at once can give two leaders.`,
+    hint: 'Before each `propose`, do you compare the index of the latest configuration with `commitIndex`? A change of a learner counts too.',
+  }),
+  'outdated-change': ({ node, change, member, read, version }: Change & Values<never, 'read' | 'version'>) => ({
+    found: `The configuration of the leader ${node} had version ${version}. A request to ${change} ${member} arrived with the older version ${read}. ${node} accepted this request.`,
+    expected: `${node} ignores the request, because the members have changed since the operator read them.`,
+    hint: 'Do you compare the `version` of every request with the current version?',
+    suspect: 'onChangeMembers',
+  }),
+  'needless-change': ({ node, change, member }: Change) => ({
+    found: `${member} was ${change === 'add' ? 'already' : 'not'} a member. The leader ${node} received a request to ${change} ${member}, and appended an entry.`,
+    expected: `${node} ignores the request, because it would change nothing.`,
+    hint: 'Do you check whether the node is already a voter or a learner?',
+    suspect: 'onChangeMembers',
+  }),
+  'last-voter-removed': ({ node }: Values<'node'>) => ({
+    found: `${node} was the only voter. ${node} accepted a request to remove itself, so no voter is left.`,
+    expected: `${node} ignores the request. Without voters, the cluster can never commit an entry again.`,
+    hint: 'How many voters remain after this change? Learners do not count.',
+    suspect: 'onChangeMembers',
+  }),
+  'follower-changes': ({ node }: Values<'node'>) => ({
+    found: `The follower ${node} received a request to add a member, and changed its log.`,
+    expected: `${node} ignores the request, because only a leader appends entries.`,
+  }),
+  'own-term-missing': ({ node, term }: Values<'node', 'term'>) => ({
+    found: `${node} became the leader of term ${term}. No entry of term ${term} was committed yet. But ${node} already appended a new configuration.`,
+    expected: `${node} changes nothing until an entry of term ${term} is committed. Until then, another node may have a change from an earlier leader.`,
+    hint: 'Before each `propose`, do you check the term of the entry at `commitIndex`? This also applies when you promote a learner.',
+    hintsOf: 'own-term-first',
+  }),
+  'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
+    found: `The leader ${node} had committed ${committed} entries. The new node ${member} had confirmed ${stored === 0 ? 'none' : `only ${stored}`} of them. But ${node} made ${member} a voter.`,
+    expected: `${member} is a learner until it stores the committed entries. Otherwise, writes may have to wait for ${member}.`,
+    hint:
+      stored === 0
+        ? 'Into which list does `onChangeMembers` put a new node?'
+        : 'With which index do you compare the `matchIndex` that `onLearnerProgress` receives? Earlier progress of this node does not count.',
+  }),
+  'never-votes': ({ node, member }: Member) => ({
+    found: `The learner ${member} confirmed the whole log of the leader ${node}. But ${node} did not move ${member} from \`learners\` to \`voters\`.`,
+    expected: `${node} appends a configuration in which ${member} is a voter, because ${member} has caught up.`,
+    hint: 'Which condition stops `onLearnerProgress` from calling `propose`? If none does, which lists do you pass?',
+    suspect: 'onLearnerProgress',
+  }),
+  'not-sent': ({ node, member }: Member) => ({
+    found: `${member} is a learner. At a heartbeat, the leader ${node} sent no AppendEntries to ${member}.`,
+    expected: `\`logReceivers\` returns every learner, so that ${member} receives the log and the heartbeats.`,
+    hint: 'Where does `logReceivers` get the learners, and does it leave one out? `membersAt` also finds the learners in a snapshot.',
+    suspect: 'logReceivers',
+  }),
+  'wrong-majority': ({ voters, stored, found, expected, length }: WrongMajority) => ({
+    found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
+    expected: `\`majorityIndex\` returns ${expected}. This is the last entry that a majority stores: at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters.`,
+    suspect: 'majorityIndex',
+    hint: 'Does your list have exactly one number for each voter, and none for other nodes? How do you sort it, and which position do you read?',
+  }),
+  'steps-down-too-early': ({ node }: Values<'node'>) => ({
+    found: `The leader ${node} appended a configuration that removes ${node}. Then ${node} stepped down before a majority of the remaining voters stored this entry.`,
+    expected: `${node} stays the leader until its removal is committed, because the other nodes still need this entry from ${node}.`,
+    hint: 'Which line changes `state.role`? Does it run before the removal is committed?',
+  }),
+  'stays-leader': ({ node, role }: Values<'node' | 'role'>) => ({
+    found: `The leader ${node} removed itself from the voters, and the remaining voters confirmed this change. Now ${node} ${role === 'follower' ? 'is a follower that names itself as the leader' : role === 'leader' ? 'is still the leader' : 'is a candidate'}.`,
+    expected: `${node} becomes a follower with \`leader: null\`, so that the voters elect a new leader.`,
+    hint: 'When does `onMembersCommitted` change `state.role`, and to which value?',
+    suspect: 'onMembersCommitted',
+  }),
+  'step-down-changes-field': ({ node, field, found, expected }: Values<'node' | 'field' | 'found' | 'expected'>) => ({
+    found: `The leader ${node} stepped down after its own removal. Your code also changed \`${field}\` from ${expected} to ${found}.`,
+    expected: `\`${field}\` stays ${expected}, because no new election has begun. A node votes only once in each term.`,
+    hint: 'Which fields besides `role` does your `onMembersCommitted` change?',
+    suspect: 'onMembersCommitted',
+  }),
+  'voter-steps-down': ({ node, member }: Member) => ({
+    found: `The leader ${node} removed ${member} from the voters. Then ${node} stepped down.`,
+    expected: `${node} stays the leader, because it is still a voter.`,
+    hint: 'Does `onMembersCommitted` check whether this leader is still a voter?',
+    suspect: 'onMembersCommitted',
+  }),
+  'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
+    found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
+    expected: `\`canStartElection\` returns false, because ${node} is not a voter and would only disturb the cluster.`,
+    hint: 'Does `canStartElection` check whether this node is a voter? The only exception is a former voter whose removal is not committed.',
+    suspect: 'canStartElection',
+  }),
+  'voter-does-not-stand': ({ node }: Values<'node'>) => ({
+    found: `${node} is a voter in its latest configuration. Its election timer fired, but ${node} started no election.`,
+    expected: '`canStartElection` returns true for every voter. Otherwise, the cluster may stay without a leader.',
+    hint: 'Which condition makes `canStartElection` return false here? The configuration does not have to be committed.',
+    suspect: 'canStartElection',
+  }),
+  'removal-stops-elections': ({ node }: Values<'node'>) => ({
+    found: `${node} was a voter. Its latest configuration removes ${node}, but is not committed yet. The election timer fired, and ${node} started no election.`,
+    expected: `${node} starts an election. Until its removal is committed, ${node} may be the only node that can win.`,
+    hint: 'Is the latest configuration committed? If not, was this node a voter just before that entry?',
+    suspect: 'canStartElection',
+  }),
+  disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
+    found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
+    expected: '`ignoresVoteRequest` returns true, because the cluster has a working leader.',
+    hint: 'What does `ignoresVoteRequest` return on a leader, and on a follower with a recent heartbeat? Who is a member must not matter.',
+    suspect: 'ignoresVoteRequest',
+  }),
+  'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
+    found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
+    expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
+    hint: 'Which condition makes `ignoresVoteRequest` return true here? Remember that `state.lastContact` can be `null`.',
+    suspect: 'ignoresVoteRequest',
+  }),
+  'removal-not-sent': ({ node, member }: Member) => ({
+    found: `The leader ${node} removed ${member}, and ${member} has not confirmed this entry yet. At a heartbeat, ${node} sent nothing to ${member}.`,
+    expected: `\`logReceivers\` returns ${member} too. Otherwise, ${member} never learns that it was removed, and starts elections.`,
+    hint: 'Does `logReceivers` return all removed nodes that still need the log? Look at `formerMembers`.',
+    suspect: 'logReceivers',
+  }),
+} satisfies MistakeTexts;

@@ -1,0 +1,22 @@
+/** The events of the scenarios of stages 07 and 08 as sentences, in English. */
+export const events = {
+  'follower-starts': '{node} is a follower in term {term}. Its log has {count} entries',
+  'node-restarts': '{node} crashes and restarts',
+  'node-leads': '{node} becomes the leader of term {term} and appends entry {index}',
+  'node-stands': '{node} becomes a candidate in term {term}',
+  'heartbeat-sent': 'At a heartbeat, {node} sends AppendEntries to these nodes: {nodes}',
+  'no-nodes': 'none',
+  'progress-log': 'The log of {node} now ends at entry {index}',
+  'progress-applied': '{node} applies the entries up to {index}',
+  'snapshot-taken': '`take` returns a snapshot up to entry {index}',
+  'snapshot-written': 'The snapshot up to entry {index} is written, and `onWritten` is called',
+  'snapshot-offered':
+    '{from}, the leader of term {term}, sends a snapshot up to entry {index} (number of parts: {count})',
+  'snapshot-installed': '{node} installs the snapshot',
+  'part-received': '{node} receives part {list}',
+  'parts-received': '{node} receives these parts: {list}',
+  'part-ignored': '{node} sends no reply',
+  'part-sent': '{node} sends part {part} of its snapshot to {to}',
+  'part-requested': '{from} asks {to} for part {part}',
+  'entries-confirmed': '{from} confirms the entries up to {index}',
+} as const;

@@ -1,0 +1,233 @@
+import type { Values } from '../../raft/texts/values.ts';
+import type { MistakeTexts } from '../../texts/texts.ts';
+import type { FieldValue, WrongField } from '../wrong-field.ts';
+
+/** The values of a mistake of one node: its name, and these numbers. */
+type Of<Names extends string> = Values<'node', Names>;
+
+/** `matched` is null if the node sent no successful reply. */
+type Confirmed = Of<'lastIndex'> & { matched: number | null };
+
+/** `found` is null if the value is missing. */
+type Numbers = { found: number | null; expected: number };
+
+type OlderSnapshot = Of<'applied' | 'lastIndex'> & WrongField;
+
+type OlderLeader = Of<'oldTerm' | 'term'>;
+
+type Transfer = { peer: string; sent: number | null; fault: keyof typeof faults | null };
+
+const faults = {
+  lost: 'In this test, the network can lose parts. ',
+  twice: 'A reply of the follower arrived twice. ',
+  restart: 'The follower restarted and lost the parts that it had. ',
+};
+
+const meanings: Record<string, string> = { pairs: ' (the keys)', graves: ' (the deleted keys)' };
+
+const named = (field: string): string => `\`${field}\`${meanings[field.split('.').at(-1) ?? ''] ?? ''}`;
+
+const is = (value: FieldValue): string =>
+  Array.isArray(value)
+    ? value.length
+      ? `contains exactly ${value.join(', ')}`
+      : 'is empty'
+    : `is ${value ?? 'missing'}`;
+
+function isWrong(found: FieldValue, expected: FieldValue): string {
+  if (!Array.isArray(found) || !Array.isArray(expected) || found.length === 0) return is(found);
+  const missing = expected.find((name) => !found.includes(name));
+  const extra = found.find((name) => !expected.includes(name));
+  if (missing || extra) return missing ? `does not contain ${missing}` : `wrongly contains ${extra}`;
+  return `${is(found)}, ${found.join() === expected.join() ? 'but with wrong values' : 'in this order'}`;
+}
+
+function changed(field: string, from: FieldValue, to: FieldValue): string {
+  const values = /Index|Applied|Term|kind/.test(field) ? ` from ${from ?? 'nothing'} to ${to ?? 'nothing'}` : '';
+  return field === 'timer' ? 'changed the election timer' : `changed \`state.${field}\`${values}`;
+}
+
+const confirmed = (node: string, matched: number | null): string =>
+  `${node} ${matched === null ? 'never sent a successful AppendEntriesReply' : `replied with \`matchIndex\` ${matched}`}`;
+
+const snapshotUpTo = (index: number | null): string => (index ? `a snapshot up to entry ${index}` : 'no snapshot');
+
+export const mistakes = {
+  'no-snapshot': ({ node, applied, limit }: Of<'applied' | 'limit'>) => ({
+    found: `${node} applied ${applied} entries that are not in a snapshot yet. But \`take\` returned no snapshot.`,
+    expected: `\`take\` returns a snapshot. \`state.compactAfter\` is ${limit}, so a snapshot is needed after about ${limit} entries.`,
+    rule: 'Raft §7: when to take a snapshot',
+    hint: 'Which condition makes `take` return `null` here? Only the number of applied entries since the last snapshot should decide.',
+    suspect: 'take',
+  }),
+  'too-early': ({ node, applied, limit }: Of<'applied' | 'limit'>) => ({
+    found: `${node} took a snapshot after only ${applied} new ${applied === 1 ? 'entry' : 'entries'}.`,
+    expected: `\`take\` waits for about ${limit} new entries (\`state.compactAfter\`), because each snapshot writes all data again.`,
+    rule: 'Raft §7: when to take a snapshot',
+    hint: 'Which of the applied entries does the last snapshot already contain? Compare the number of the other entries with `state.compactAfter`.',
+    suspect: 'take',
+  }),
+  'wrong-snapshot-field': ({ node, index, field, found, expected }: Of<'index'> & WrongField) => ({
+    found: `${node} took a snapshot up to entry ${index}. In this snapshot, ${named(field)} ${isWrong(found, expected)}.`,
+    expected: `\`${field}\` ${is(expected)}. The snapshot must hold the exact state at entry ${index}, because the node removes the entries up to ${index}.`,
+    hint: field.startsWith('members')
+      ? 'Which members were valid at the last entry of the snapshot? Look at the second argument of `membersAt`.'
+      : 'Does `take` return all of `state.kv.machine`, unchanged?',
+    hintsOf: 'content',
+    suspect: 'take',
+  }),
+  'wrong-last-index': ({ node, found, expected }: Values<'node'> & Numbers) => ({
+    found: `${node} applied the entries up to ${expected}. Then \`take\` returned a snapshot. Its \`lastIndex\` ${is(found)}.`,
+    expected: `\`lastIndex\` is ${expected}, because the data contains exactly the applied entries.`,
+    suspect: 'take',
+    hint: 'Which field of `state` names the last entry that has changed the data?',
+  }),
+  'wrong-last-term': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
+    found: `${node} took a snapshot up to entry ${index}. Entry ${index} has term ${expected}. But the \`lastTerm\` of the snapshot ${is(found)}.`,
+    expected: `\`lastTerm\` is ${expected}, the term of the last entry in the snapshot.`,
+    hint: 'Where does your `lastTerm` come from? `termAt` returns the term of an entry.',
+    hintsOf: 'last-included',
+    suspect: 'take',
+  }),
+  'snapshot-not-saved': ({ node, saved, lastIndex }: Of<'lastIndex'> & { saved: number | null }) => ({
+    found: `\`onWritten\` received a snapshot up to entry ${lastIndex}. Afterwards, the disk of ${node} contains ${snapshotUpTo(saved)}.`,
+    expected: `the disk contains the snapshot up to entry ${lastIndex}, because ${node} needs this snapshot after a crash.`,
+    hint: 'Does `onWritten` always pass the snapshot to `world.save`, unchanged?',
+    suspect: 'onWritten',
+  }),
+  'log-length': ({ node, found, expected, lastIndex }: Of<'lastIndex' | 'found' | 'expected'>) => ({
+    found: `The log of ${node} ended at entry ${expected}. Then \`onWritten\` received a snapshot up to entry ${lastIndex}. Now the log ends at entry ${found}.`,
+    expected: `the log still ends at entry ${expected}. The entries after the snapshot stay, and each entry keeps its index.`,
+    hint: 'Which entries do you pass to `logAfter`? The log needs exactly those after `snapshot.lastIndex`.',
+    hintsOf: 'compaction',
+    suspect: 'onWritten',
+  }),
+  'later-entry-changed': ({ node, index, lastIndex }: Of<'index' | 'lastIndex'>) => ({
+    found: `\`onWritten\` received a snapshot up to entry ${lastIndex}. Afterwards, the log of ${node} has a different entry at index ${index}.`,
+    expected: `entry ${index} stays the same, because the snapshot replaces only the entries up to ${lastIndex}.`,
+    suspect: 'onWritten',
+  }),
+  'not-compacted': ({ node, index, lastIndex }: Of<'index' | 'lastIndex'>) => ({
+    found: `\`onWritten\` received a snapshot up to entry ${lastIndex}. Afterwards, the log of ${node} still contains the command of entry ${index}.`,
+    expected: `\`onWritten\` removes the entries up to ${lastIndex} from the log. Otherwise, the log grows without limit.`,
+    suspect: 'onWritten',
+  }),
+  'log-not-saved': ({ node, index }: Of<'index'>) => ({
+    found: `The log on the disk of ${node} differs from \`state.log\`. The first difference is at entry ${index}.`,
+    expected: `the disk contains the same log as \`state.log\`, because ${node} may crash now.`,
+    hint: 'After a crash, a node has only what it saved. Do you save the log whenever you change it?',
+  }),
+  'snapshot-differs': ({ node, onDisk, inMemory }: Of<'onDisk' | 'inMemory'>) => ({
+    found: `${node} has ${snapshotUpTo(inMemory)} in \`state.snapshot\`. But its disk contains ${snapshotUpTo(onDisk)}.`,
+    expected:
+      '`state.snapshot` and the disk contain the same snapshot. The leader sends `state.snapshot`, and a restart uses the disk.',
+    hint: 'Do you put the same, unchanged snapshot into `state.snapshot` and into `world.save`?',
+  }),
+  'not-restored': ({ node, field, found, expected }: Values<'node' | 'field'> & Numbers) => ({
+    found: `${node} restarted with a snapshot up to entry ${expected}. After \`onRestored\`, \`${field}\` ${is(found)}.`,
+    expected: `\`${field}\` is ${expected}, because the snapshot contains exactly the entries up to ${expected}.`,
+    hint: 'Which values does your code give to `lastApplied` and `commitIndex` after a restart?',
+    hintsOf: 'restart',
+    suspect: 'onRestored',
+  }),
+  'wrong-machine': ({ node, lastApplied, field, found, expected }: Of<'lastApplied'> & WrongField) => ({
+    found: `The data of ${node} is wrong. Its \`lastApplied\` is ${lastApplied}, but ${named(field)} ${isWrong(found, expected)}.`,
+    expected: `\`${field}\` ${is(expected)}. This is the result of applying each of the entries 1 to ${lastApplied} once.`,
+    hint: 'Where do you set `state.kv.machine` and `lastApplied`? Both must come from one complete snapshot, with its parts in order.',
+  }),
+  'applied-uncommitted': ({ node, lastApplied, commitIndex }: Of<'lastApplied' | 'commitIndex'>) => ({
+    found: `The \`lastApplied\` of ${node} is ${lastApplied}, but its \`commitIndex\` is only ${commitIndex}.`,
+    expected: `\`commitIndex\` is at least ${lastApplied}, because a node applies only committed entries.`,
+    hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
+    hintsOf: 'restart',
+  }),
+  'wrong-entry': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
+    found: `The leader’s entry ${index} has term ${expected}. ${node} has confirmed this entry. But now, ${found === null ? `the log of ${node} ends before entry ${index}` : `entry ${index} has term ${found} in the log of ${node}`}.`,
+    expected: `${node} keeps entry ${index} with term ${expected}, because the leader relies on each confirmed entry.`,
+    hint: 'Do you build the new log with `logAfter`? Do you pass all entries that the log has after the snapshot at this moment?',
+  }),
+  'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & Of<'lastApplied'>) => ({
+    found: `The leader offered ${node} a snapshot up to entry ${lastIndex}, and sent each part that ${node} asked for. ${confirmed(node, matched)}. Its \`lastApplied\` is ${lastApplied}.`,
+    expected: `${node} installs the snapshot. Then it sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}.`,
+    hint:
+      lastApplied >= lastIndex
+        ? 'What does `onInstallSnapshot` reply after the last part?'
+        : 'Which condition makes `onInstallSnapshot` skip this part or this snapshot? Each part needs a reply, also a repeated one.',
+    suspect: 'onInstallSnapshot',
+  }),
+  'conflict-kept': ({ node, lastIndex, found }: Of<'lastIndex' | 'found'>) => ({
+    found: `The old log of ${node} did not have entry ${lastIndex} with the leader’s term. ${node} installed a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,
+    expected: `the log ends at entry ${lastIndex}. A log that does not match the snapshot is discarded completely (Figure 13, rule 7).`,
+  }),
+  'acknowledged-lost': ({ node, lastIndex, found, expected }: Of<'lastIndex' | 'found' | 'expected'>) => ({
+    found: `${node} stored the leader’s entries up to ${expected}. Then ${node} received a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,
+    expected: `the log still ends at entry ${expected}, because the leader may have committed these entries (Figure 13, rule 6).`,
+    hint: 'Does your code check whether the log already contains the last entry of the snapshot, with the same term?',
+  }),
+  'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }: Of<'lastIndex' | 'received'> & Transfer) => ({
+    found: `The follower ${peer} needs the snapshot up to entry ${lastIndex} from the leader ${node}. ${fault ? faults[fault] : ''}After many heartbeats, ${peer} still waits for part ${received}. At the last heartbeat, ${node} sent ${sent === null ? 'no part' : `part ${sent}`} to ${peer}.`,
+    expected: `${node} sends part ${received} to ${peer} at each heartbeat, until ${peer} asks for another part.`,
+    hint:
+      sent === null
+        ? 'Which condition stops `sendSnapshot` from sending? If it is never called, does your code change `matchIndex` or `nextIndex`?'
+        : 'How does `sendSnapshot` choose the part? Only the latest request of this follower for this snapshot should decide.',
+    suspect: 'sendSnapshot',
+  }),
+  'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({
+    found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
+    expected: `at most one part, and only to ${peer}, because each part is large.`,
+    hint: 'Which lines send a part, how often, and to which node? `sendSnapshot` is called again for each part.',
+    isNote: true,
+  }),
+  'wrong-first-part': ({ node, peer, chunk }: Values<'node' | 'peer', 'chunk'>) => ({
+    found: `${node} began to send a snapshot to ${peer} with \`chunk\` ${chunk}.`,
+    expected: '`chunk` 0, because this follower has no part of this snapshot.',
+    hint: 'Does the number that you read from `nextChunk` belong to this follower and to this snapshot?',
+    isNote: true,
+  }),
+  'wrong-sent-field': ({ node, kind, field, found, expected }: Values<'node' | 'kind'> & WrongField) => ({
+    found: `${node} sent an ${kind} message. In this message, \`${field}\` ${isWrong(found, expected)}.`,
+    expected: `\`${field}\` ${is(expected)}, ${field === 'term' || field === 'leaderId' ? `as in the current state of ${node}` : 'as in the snapshot that is being sent'}.`,
+    hint: `Where does your code get the value of \`${field}\`?`,
+  }),
+  'does-not-continue': ({ node, lastIndex, sent }: Of<'lastIndex'> & { sent: string | null }) => ({
+    found: `A follower confirmed the snapshot up to entry ${lastIndex}. At the next heartbeat, the leader ${node} sent this follower ${sent ? `an ${sent} message without the next entries` : 'nothing'}.`,
+    expected: `${node} sends AppendEntries with the entries after ${lastIndex}.`,
+  }),
+  'part-skipped': ({ node, requested, missing }: Of<'requested' | 'missing'>) => ({
+    found: `${node} asked the leader for part ${requested} of a snapshot. But ${node} has never received part ${missing} of this snapshot.`,
+    expected: `${node} asks for part ${missing}, the first missing part. The leader sends only the part that \`nextChunk\` names.`,
+    hint: 'How do you calculate `nextChunk`? A part can arrive twice, arrive too early, or belong to another snapshot.',
+  }),
+  'vote-lost': ({ node, term, voted }: Values<'node' | 'voted', 'term'>) => ({
+    found: `${node} voted for ${voted} in term ${term}. Then your code handled a snapshot. Now the disk of ${node} no longer contains this vote.`,
+    expected: `\`votedFor\` stays ${voted} during term ${term}. Otherwise, ${node} can vote twice in this term.`,
+    rule: 'Raft Figure 2: persistent state on all servers',
+    hint: 'Which of your lines changes or saves `votedFor` or `currentTerm`?',
+  }),
+  'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }: Confirmed & Of<'applied'>) => ({
+    found: `${node} had applied the entries up to ${applied}. Then an older snapshot up to entry ${lastIndex} arrived. ${confirmed(node, matched)}.`,
+    expected: `${node} sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}. Otherwise, the leader sends the snapshot again and again.`,
+    hint: 'What does `onInstallSnapshot` reply if the node already has all entries of the snapshot?',
+  }),
+  'older-snapshot-used': ({ node, applied, lastIndex, field, found, expected }: OlderSnapshot) => ({
+    found: `${node} had applied the entries up to ${applied}. Then your code received an older snapshot up to entry ${lastIndex}, and ${changed(field, expected, found)}.`,
+    expected: `${node} keeps its state, because ${node} already has newer data than this snapshot.`,
+    hint: 'Which line changes the state here? Compare the `lastIndex` of the snapshot with what the node already has.',
+  }),
+  'outdated-leader-obeyed': ({ node, oldTerm, term, field, found, expected }: OlderLeader & WrongField) => ({
+    found: `${node} was in term ${term}. An outdated leader of term ${oldTerm} sent ${node} a part of a snapshot. Your code ${changed(field, expected, found)}.`,
+    expected: `${node} changes nothing and only replies with its term ${term}, because the sender is no longer the leader.`,
+    hint: 'Do you check the term of the message before you change anything?',
+  }),
+  'outdated-leader-unaware': ({ node, oldTerm, term }: OlderLeader) => ({
+    found: `${node} is in term ${term}. An outdated leader of term ${oldTerm} sent ${node} a part of a snapshot. ${node} did not refuse this part with a reply of term ${term}.`,
+    expected: `${node} sends an InstallSnapshotReply with term ${term}, so that the outdated leader steps down.`,
+    hint: 'Do you check the term of the message first (Figure 13, receiver 1)? What do you reply to an outdated leader?',
+  }),
+  'wrong-match-index': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
+    found: `${node} sent the leader a successful reply with \`matchIndex\` ${index}. But the log of ${node} ${found === null ? `has no entry ${index}` : `differs there: entry ${index} has term ${found} on ${node}, and term ${expected} on the leader`}.`,
+    expected: `${node} confirms only entries that match the leader’s log. The leader counts these replies when it commits entries.`,
+    hint: 'Which index do you send as `matchIndex`? An entry of your log matches only if it has the same term as the leader’s entry.',
+  }),
+} satisfies MistakeTexts;

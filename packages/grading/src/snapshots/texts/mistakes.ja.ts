@@ -1,0 +1,190 @@
+import type { MistakesTranslation } from '../../texts/texts.ts';
+import type { FieldValue } from '../wrong-field.ts';
+import type { mistakes as en } from './mistakes.en.ts';
+
+const faults = {
+  lost: 'このテストでは、部分がネットワークで失われることがあります。',
+  twice: 'フォロワーの返信が 2 回届きました。',
+  restart: 'フォロワーは再起動し、受け取った部分を失いました。',
+};
+
+const meanings: Record<string, string> = { pairs: '（キー）', graves: '（削除したキー）' };
+
+const named = (field: string): string => `\`${field}\`${meanings[field.split('.').at(-1) ?? ''] ?? ' '}`;
+
+const is = (value: FieldValue): string =>
+  value === null ? 'ありません' : `${value}` === '' ? '空です' : ` ${[value].flat().join('、')} です`;
+
+const isWrong = (found: FieldValue, expected: FieldValue): string =>
+  is(found) === is(expected) ? `${is(found)}が、中身が違います` : is(found);
+
+const changed = (field: string, from: FieldValue, to: FieldValue): string =>
+  field === 'timer'
+    ? '選挙タイマーを変えました'
+    : ` \`state.${field}\` を${/Index|Applied|Term|kind/.test(field) ? ` ${from ?? 'なし'} から ${to ?? 'なし'} に` : ''}変えました`;
+
+const confirmed = (matched: number | null): string =>
+  matched === null ? '成功の AppendEntriesReply はありません' : `返信の \`matchIndex\` は ${matched} です`;
+
+const snapshotUpTo = (index: number | null): string => (index ? `エントリ ${index} まで` : '「なし」');
+
+export const mistakes: MistakesTranslation<typeof en> = {
+  'no-snapshot': ({ node, applied, limit }) => ({
+    found: `${node} は、まだスナップショットに入っていないエントリを ${applied} 個適用しました。しかし、\`take\` はスナップショットを返しませんでした。`,
+    expected: `\`take\` はスナップショットを返します。\`state.compactAfter\` は ${limit} なので、約 ${limit} 個ごとに必要です。`,
+    rule: 'Raft §7「スナップショットを作る時期」',
+    hint: 'ここで `take` が `null` を返すのは、どの条件のためですか。前のスナップショットの後に適用したエントリの数だけで決めてください。',
+  }),
+  'too-early': ({ node, applied, limit }) => ({
+    found: `${node} は、新しいエントリを ${applied} 個適用しただけでスナップショットを作りました。`,
+    expected: `前のスナップショットの後に、約 ${limit} 個適用してから作ります（\`state.compactAfter\`）。毎回すべてのデータを書くからです。`,
+    rule: 'Raft §7「スナップショットを作る時期」',
+    hint: '適用したエントリのうち、前のスナップショットに入っているのはどれですか。残りの数を `state.compactAfter` と比べてください。',
+  }),
+  'wrong-snapshot-field': ({ node, index, field, found, expected }) => ({
+    found: `${node} はエントリ ${index} までのスナップショットを作りました。その ${named(field)}は${isWrong(found, expected)}。`,
+    expected: `\`${field}\` は${is(expected)}。エントリ ${index} までは削除されるので、その時点の状態をそのまま入れます。`,
+    hint: field.startsWith('members')
+      ? 'スナップショットの最後のエントリの時点のメンバーはどれですか。`membersAt` の 2 番目の引数を見てください。'
+      : '`take` は `state.kv.machine` の全体を、そのまま返していますか。',
+  }),
+  'wrong-last-index': ({ node, found, expected }) => ({
+    found: `${node} はエントリ ${expected} まで適用しました。その後 \`take\` が返したスナップショットの \`lastIndex\` は${is(found)}。`,
+    expected: `\`lastIndex\` は ${expected} です。データに入っているのは、適用したエントリの結果だけだからです。`,
+    hint: 'データに反映された最後のエントリは、`state` のどのフィールドで分かりますか。',
+  }),
+  'wrong-last-term': ({ node, index, found, expected }) => ({
+    found: `${node} はエントリ ${index} までのスナップショットを作りました。エントリ ${index} のタームは ${expected} です。しかし、\`lastTerm\` は${is(found)}。`,
+    expected: `\`lastTerm\` は、スナップショットの最後のエントリのタームである ${expected} です。`,
+    hint: '`lastTerm` はどこから取った値ですか。エントリのタームは `termAt` で分かります。',
+  }),
+  'snapshot-not-saved': ({ node, saved, lastIndex }) => ({
+    found: `\`onWritten\` はエントリ ${lastIndex} までのスナップショットを受け取りました。その後、${node} のディスクのスナップショットは${snapshotUpTo(saved)}です。`,
+    expected: `エントリ ${lastIndex} までのスナップショットをディスクに保存します。クラッシュの後に必要だからです。`,
+    hint: '`onWritten` は、スナップショットを毎回そのまま `world.save` に渡していますか。',
+  }),
+  'log-length': ({ node, found, expected, lastIndex }) => ({
+    found: `${node} のログの末尾はエントリ ${expected} でした。\`onWritten\` がエントリ ${lastIndex} までのスナップショットを受け取ると、末尾はエントリ ${found} になりました。`,
+    expected: `末尾は ${expected} のままです。後のエントリは残り、どのエントリのインデックスも変わりません。`,
+    hint: '`logAfter` にどのエントリを渡していますか。必要なのは、`snapshot.lastIndex` より後のエントリすべてです。',
+  }),
+  'later-entry-changed': ({ node, index, lastIndex }) => ({
+    found: `${node} がログをエントリ ${lastIndex} まで圧縮すると、エントリ ${index} が別のものに変わりました。`,
+    expected: `元のエントリのままです。スナップショットは ${lastIndex} で終わるからです。`,
+  }),
+  'not-compacted': ({ node, index, lastIndex }) => ({
+    found: `\`onWritten\` はエントリ ${lastIndex} までのスナップショットを受け取りました。その後も、${node} のログにエントリ ${index} のコマンドが残っています。`,
+    expected: 'スナップショットに入っているエントリはログから削除します。そうすれば、ログは大きくなり続けません。',
+  }),
+  'log-not-saved': ({ node, index }) => ({
+    found: `${node} のディスクのログは、\`state.log\` と違います。最初に違うのはエントリ ${index} です。`,
+    expected: 'どちらも同じログです。ノードはこの直後にクラッシュするかもしれません。',
+    hint: 'クラッシュの後に残るのは、保存したものだけです。ログを変えるたびに保存していますか。',
+  }),
+  'snapshot-differs': ({ node, onDisk, inMemory }) => ({
+    found: `${node} のスナップショットは、\`state.snapshot\` では${snapshotUpTo(inMemory)}、ディスクでは${snapshotUpTo(onDisk)}です。`,
+    expected: 'どちらも同じスナップショットです。リーダーは `state.snapshot` を送り、再起動ではディスクを使います。',
+    hint: '同じスナップショットを、変更せずに `state.snapshot` と `world.save` の両方に渡していますか。',
+  }),
+  'not-restored': ({ node, field, found, expected }) => ({
+    found: `${node} はエントリ ${expected} までのスナップショットから再起動しました。\`onRestored\` の後、\`${field}\` は${is(found)}。`,
+    expected: `スナップショットの最後のエントリである ${expected} です。`,
+    hint: '再起動の後、`lastApplied` と `commitIndex` にどの値を入れていますか。',
+  }),
+  'wrong-machine': ({ node, lastApplied, field, found, expected }) => ({
+    found: `${node} のデータが間違っています。\`lastApplied\` は ${lastApplied} ですが、${named(field)}は${isWrong(found, expected)}。`,
+    expected: `\`${field}\` は${is(expected)}。エントリ 1 から ${lastApplied} を 1 回ずつ適用した結果です。`,
+    hint: '`state.kv.machine` と `lastApplied` をどこで設定していますか。どちらも、全部分を順に並べた 1 つのスナップショットから取ります。',
+  }),
+  'applied-uncommitted': ({ node, lastApplied, commitIndex }) => ({
+    found: `${node} の \`lastApplied\` は ${lastApplied}、\`commitIndex\` は ${commitIndex} です。`,
+    expected: '`commitIndex` は `lastApplied` 以上です。適用するのはコミット済みのエントリだけだからです。',
+    hint: 'スナップショットの中身は、コミットされ、適用されたエントリです。それを表す 2 つのインデックスはどれですか。',
+  }),
+  'wrong-entry': ({ node, index, found, expected }) => ({
+    found: `リーダーのエントリ ${index} のタームは ${expected} です。${node} はこのエントリを保存済みと返信しました。しかし今、${node} のログでは${found === null ? '見つかりません' : `ターム ${found} になっています`}。`,
+    expected: `ターム ${expected} のエントリ ${index} を保存しています。リーダーに保存済みと返信したエントリは、残す必要があります。`,
+    hint: '新しいログを `logAfter` で作っていますか。その時点でスナップショットより後にあるエントリを、すべて渡していますか。',
+  }),
+  'not-installed': ({ node, lastIndex, matched, lastApplied }) => ({
+    found: `リーダーは、エントリ ${lastIndex} までのスナップショットのうち、求められた部分を ${node} に送りました。${confirmed(matched)}。\`lastApplied\` は ${lastApplied} です。`,
+    expected: `スナップショットを取り込み、\`matchIndex\` が ${lastIndex} の成功の AppendEntriesReply を返します。`,
+    hint:
+      lastApplied >= lastIndex
+        ? '最後の部分の後、`onInstallSnapshot` は何を返信しますか。'
+        : '`onInstallSnapshot` がこの部分やスナップショットを無視するのは、どの条件のためですか。重複した部分にも返信が必要です。',
+  }),
+  'conflict-kept': ({ node, lastIndex, found }) => ({
+    found: `${node} はエントリ ${lastIndex} までのスナップショットを取り込みました。リーダーのこのエントリはログになかったのに、ログは ${found} で終わっています。`,
+    expected: `末尾は ${lastIndex} です。その後のエントリは別の履歴のものなので、削除します（規則 7）。`,
+  }),
+  'acknowledged-lost': ({ node, lastIndex, found, expected }) => ({
+    found: `${node} はエントリ ${expected} まで保存していました。ログと一致するエントリ ${lastIndex} までのスナップショットが届くと、ログの末尾は ${found} になりました。`,
+    expected: '後のエントリはすべて残します（規則 6）。保存済みと返信したので、リーダーがコミットしたかもしれません。',
+    hint: 'スナップショットの最後のエントリが、同じタームでログにあるかどうかを確認していますか。',
+  }),
+  'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }) => ({
+    found: `フォロワーの ${peer} には、リーダー ${node} のスナップショット（エントリ ${lastIndex} まで）が必要です。${fault ? faults[fault] : ''}${peer} は部分 ${received} を待ち続けています。最後のハートビートで、${node} は${sent === null ? '部分を送りませんでした' : `部分 ${sent} を送りました`}。`,
+    expected: `${node} は部分 ${received} を ${peer} に送ります。別の部分を求められるまで、必要な部分を送り続けます。`,
+    hint:
+      sent === null
+        ? '`sendSnapshot` が送らないのは、どの条件のためですか。呼ばれていないなら、`matchIndex` や `nextIndex` を変えていませんか。'
+        : '`sendSnapshot` は送る部分をどう選んでいますか。このフォロワーの最新の要求だけで決めてください。',
+  }),
+  'needless-parts': ({ node, peer, receivers }) => ({
+    found: `${node} は 1 回の処理で、スナップショットの部分を ${receivers.join('、次に ')} に送りました。`,
+    expected: `各部分は大きいので、${peer} だけに、多くても 1 つ送ります。`,
+    hint: 'どの行が、何回、どのノードに部分を送っていますか。`sendSnapshot` は部分ごとに呼ばれます。',
+  }),
+  'wrong-first-part': ({ node, peer, chunk }) => ({
+    found: `${node} は、${peer} へのスナップショットを \`chunk\` ${chunk} から送り始めました。`,
+    expected: '`chunk` 0 から送ります。このフォロワーには、このスナップショットの部分がまだありません。',
+    hint: '`nextChunk` から読んだ番号は、このフォロワーの、このスナップショットについてのものですか。',
+  }),
+  'wrong-sent-field': ({ node, kind, field, found, expected }) => ({
+    found: `${node} は ${kind} を送りました。その \`${field}\` は${isWrong(found, expected)}。`,
+    expected: `\`${field}\` は${is(expected)}。${field === 'term' || field === 'leaderId' ? `${node} の現在の状態` : '送信中のスナップショット'}と同じ値です。`,
+    hint: `\`${field}\` は、どこから取った値ですか。`,
+  }),
+  'does-not-continue': ({ node, lastIndex, sent }) => ({
+    found: `フォロワーは ${node} のスナップショットをエントリ ${lastIndex} まで取り込んだと返信しましたが、${node} が次に送ったのは${sent === null ? '何もありません' : ` ${sent} です`}。`,
+    expected: `エントリ ${lastIndex} より後を、AppendEntries で送ります。`,
+  }),
+  'part-skipped': ({ node, requested, missing }) => ({
+    found: `${node} は、スナップショットの部分 ${requested} を要求しました。しかし、このスナップショットの部分 ${missing} をまだ受け取っていません。`,
+    expected: `足りない最初の部分 ${missing} を要求します。リーダーは、\`nextChunk\` の部分だけを送ります。`,
+    hint: '`nextChunk` をどう計算していますか。部分は、2 回届くことも、早く届くことも、別のスナップショットのものであることもあります。',
+  }),
+  'vote-lost': ({ node, term, voted }) => ({
+    found: `${node} はターム ${term} で ${voted} に投票しました。スナップショットを処理すると、この投票がディスクからなくなりました。`,
+    expected:
+      'タームが終わるまで、同じ `votedFor` です。そうでないと、ノードが 2 回投票し、1 つのタームに 2 つのリーダーが生まれます。',
+    rule: 'Raft 図 2「Persistent state on all servers」',
+    hint: '`votedFor` や `currentTerm` を変更、保存しているのはどの行ですか。',
+  }),
+  'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }) => ({
+    found: `${node} はエントリ ${applied} まで適用していました。そこに、エントリ ${lastIndex} までの古いスナップショットが届きました。${confirmed(matched)}。`,
+    expected: `\`matchIndex\` が ${lastIndex} の、成功の AppendEntriesReply を返します。そうしないと、リーダーは同じスナップショットを送り続けます。`,
+    hint: 'スナップショットのエントリをすでに全部持っているとき、`onInstallSnapshot` は何を返信しますか。',
+  }),
+  'older-snapshot-used': ({ node, applied, lastIndex, field, found, expected }) => ({
+    found: `${node} はエントリ ${applied} まで適用していました。あなたのコードは、エントリ ${lastIndex} までの古いスナップショットを受け取ると、${changed(field, expected, found)}。`,
+    expected: `何も変えません。${node} のデータのほうが新しいからです。`,
+    hint: 'ここで状態を変えているのはどの行ですか。スナップショットの `lastIndex` を、ノードがすでに持っているものと比べてください。',
+  }),
+  'outdated-leader-obeyed': ({ node, oldTerm, term, field, found, expected }) => ({
+    found: `${node} のタームは ${term} でした。ターム ${oldTerm} の古いリーダーから、スナップショットの一部分が届きました。あなたのコードは${changed(field, expected, found)}。`,
+    expected: `何も変えず、自分のターム ${term} を返信するだけです。送信元はもうリーダーではありません。`,
+    hint: '何かを変える前に、メッセージのタームを確認していますか。',
+  }),
+  'outdated-leader-unaware': ({ node, oldTerm, term }) => ({
+    found: `ターム ${oldTerm} のリーダーが ${node} にスナップショットの一部分を送りました。${node} は、自分のターム ${term} を入れた InstallSnapshotReply を返しませんでした。`,
+    expected: `ターム ${term} を返信します。古いリーダーはそれを受け取るとフォロワーになります。`,
+    hint: 'メッセージのタームを最初に確認していますか（図 13 の受信側 1）。古いリーダーには何を返信しますか。',
+  }),
+  'wrong-match-index': ({ node, index, found, expected }) => ({
+    found: `${node} は、\`matchIndex\` が ${index} の成功の返信を送りました。しかし、エントリ ${index} ${found === null ? `は ${node} のログにありません` : `のタームは、${node} では ${found}、リーダーでは ${expected} です`}。`,
+    expected: '両方のログが一致するところまでのインデックスです。リーダーはこの返信を数えてコミットします。',
+    hint: '`matchIndex` にどのインデックスを送っていますか。一致するのは、リーダーのエントリとタームが同じ場合だけです。',
+  }),
+};
