@@ -3,6 +3,7 @@
  * that the previous handler call left behind. If the results differ, the handler uses a clock, its own random numbers, a
  * variable outside the state, or the order of keys.
  */
+
 import {
   type Address,
   type Call,
@@ -16,6 +17,7 @@ import {
   type TimerChange,
   Turn,
 } from '@weekend/protocol';
+import { nonDeterministicError } from '@weekend/protocol/contract-violation';
 import { canonical, isEqual, reverseKeys } from './canonical.ts';
 import { now } from './options.ts';
 
@@ -58,7 +60,7 @@ export function callHandler<S extends Shape>(request: HandlerRequest<S>, live: S
   const state = firstAttempt.error === undefined ? canonical(firstAttempt.state, 'state') : '';
   const secondAttempt = callHandlerAgain(request);
   if (!isSame(firstAttempt, secondAttempt))
-    throw new ContractViolation(findDifference(request, firstAttempt, secondAttempt, live !== undefined));
+    throw nonDeterministicError(findDifference(request, firstAttempt, secondAttempt, live !== undefined));
   if (firstAttempt.error !== undefined) throw firstAttempt.error;
   return { ...firstAttempt, texts: { state, messages: turn.messageTexts }, stateCopy: secondAttempt.state };
 }

@@ -2,7 +2,7 @@
  * Converts plain data to a text that does not depend on the order of keys, and back. Also copies data with its keys in reverse
  * order.
  */
-import { ContractViolation, findNonPlainValue } from '@weekend/protocol';
+import { checkPlain, nonPlainError } from '@weekend/protocol/contract-violation';
 
 type Fields = Record<string, unknown>;
 
@@ -13,9 +13,8 @@ const maxDepth = 100;
 export function canonical(value: unknown, label: string): string {
   const text = textOf(value, 0);
   if (text !== undefined) return text;
-  throw new ContractViolation(
-    `your state and messages must be plain data: ${findNonPlainValue(value, label) ?? label}`,
-  );
+  checkPlain(value, label);
+  throw nonPlainError(label, 'is nested too deeply');
 }
 
 /** Returns the canonical text of a value, or undefined if the value is not plain data. */

@@ -10,7 +10,7 @@ export type Found<S extends Shape> =
   /** A handler threw `error`, or requested something impossible. */
   | { kind: 'threw'; node: Address; message: string; error: unknown; run: Run<S> }
   /** A handler breaks a rule that a search depends on, for example because it is not deterministic. */
-  | { kind: 'broken-contract'; node: Address; message: string; run: Run<S> };
+  | { kind: 'broken-contract'; node: Address; message: string; error: unknown; run: Run<S> };
 
 export interface Run<S extends Shape> {
   /** The number of events, including losses and duplications. */

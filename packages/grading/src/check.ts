@@ -1,10 +1,27 @@
 /** Reports a mistake in the student's code. A scenario or a random run throws `CheckFailed` and ends there. */
+
 import type { RecordedCall } from '@weekend/protocol';
 import { callsOfRun } from '@weekend/protocol/execution';
-import { formatMistake, type Mistake, type MistakeText, type MistakeTexts } from './texts/texts.ts';
+import type { FailingInput } from './failures/failing-input.ts';
+import { formatMistake, type Mistake, type MistakeTexts } from './texts/texts.ts';
+
+/** Limits which milestones fail for a mistake. By default, each milestone that finds it fails. */
+interface Scope<Milestone = string> {
+  /** The only milestone that fails. For a rule that a safe design can break. */
+  onlyIn?: Milestone;
+  /** Whether the mistake does no harm. It then gives a note and costs no points. */
+  isNote?: boolean;
+}
+
+/** What a stage's `mistake-rules.ts` exports: the scope of a mistake, which can depend on its values. */
+export type MistakeRules<Texts extends { mistakes: MistakeTexts; milestones?: object }> = {
+  readonly [Id in keyof Texts['mistakes']]?: (
+    ...values: Parameters<Texts['mistakes'][Id]>
+  ) => Scope<keyof Texts['milestones']>;
+};
 
 /** Replaces the milestone's rule or hint in a report if they do not fit the mistake. */
-interface Overrides extends Pick<MistakeText, 'onlyIn' | 'isNote'> {
+interface Overrides extends Scope {
   rule?: string | undefined;
   hint?: string | undefined;
 }
@@ -15,12 +32,14 @@ export class CheckFailed extends Error {
   /** The mistake as data, for texts in other languages. */
   readonly mistake: Mistake | undefined;
   readonly hint: string | undefined;
-  readonly scope: Pick<MistakeText, 'onlyIn' | 'isNote'>;
+  readonly scope: Scope;
   readonly calls: readonly RecordedCall[] | undefined = callsOfRun();
   /** The event of the scenario that broke the rule, if it is not the node's last one. */
   event: object | undefined;
   /** An encoded sentence about an unusual input, without which the test passes. */
   remark: string | undefined;
+  /** What a picture of the failure shows. */
+  input: FailingInput | undefined;
 
   constructor(message: string, { rule, hint, ...scope }: Overrides = {}, mistake?: Mistake) {
     super(message);
@@ -33,6 +52,12 @@ export class CheckFailed extends Error {
   /** Names the event that broke the rule, or a message of the last handler call: `throw failure(…).at(event)`. */
   at(event: object): this {
     this.event = event;
+    return this;
+  }
+
+  /** Adds the data of a picture: `throw failure(…).withInput(input)`. */
+  withInput(input: FailingInput | undefined): this {
+    this.input = input;
     return this;
   }
 }
@@ -55,17 +80,28 @@ export type CreateFailure<Texts extends { mistakes: MistakeTexts }> = <Id extend
 ) => CheckFailed;
 
 /** `english`: the catalogue that defines the stage's mistakes. */
-export function createFailure<Texts extends { mistakes: MistakeTexts }>(english: Texts): CreateFailure<Texts> {
+export function createFailure<Texts extends { mistakes: MistakeTexts }>(
+  english: Texts,
+  rules: MistakeRules<Texts> = {},
+): CreateFailure<Texts> {
   const mistakes: MistakeTexts = english.mistakes;
   return (id, ...[values = {}]) => {
     const text = mistakes[id as string]?.(values as never);
     if (!text) throw new Error(`Cannot report the mistake ${String(id)}: the English catalogue does not have it`);
-    return new CheckFailed(formatMistake(text, 'en'), text, { id: id as string, values });
+    const scope = (rules[id] as ((values: object) => Scope) | undefined)?.(values);
+    return new CheckFailed(
+      formatMistake(text, 'en'),
+      { rule: text.rule, hint: text.hint, ...scope },
+      { id: id as string, values },
+    );
   };
 }
 
-export function createCheck<Texts extends { mistakes: MistakeTexts }>(english: Texts): Check<Texts> {
-  const failure = createFailure(english);
+export function createCheck<Texts extends { mistakes: MistakeTexts }>(
+  english: Texts,
+  rules: MistakeRules<Texts> = {},
+): Check<Texts> {
+  const failure = createFailure(english, rules);
   return (holds, id, ...values) => {
     if (holds) return;
     const failed = failure(id, ...values);

@@ -4,10 +4,10 @@
  * checked call takes about five times as long, so graders use it and clusters do not.
  */
 import type { Address, Changes, Protocol, Shape, World } from './contract.ts';
-import { ContractViolation } from './contract-violation.ts';
+import { ContractViolation, checkPlain, nonDeterministicError } from './contract-violation.ts';
 import { discardCalls, nextCallNumber } from './execution.ts';
 import { isEqual, isPlain } from './fast-checks.ts';
-import { copyPlainData, findDifference, findNonPlainValue, findSharedObject } from './plain-data.ts';
+import { copyPlainData, findDifference, findSharedObject } from './plain-data.ts';
 import { type Call, runHandler, Turn } from './turn.ts';
 
 export function checkHandlers<S extends Shape>(protocol: Protocol<S>): Protocol<S> {
@@ -60,12 +60,12 @@ function inspect<S extends Shape>(
 /** Checks saved and sent values before they are copied, because a copy could hide that they are not plain data. */
 class Rehearsal<S extends Shape> extends Turn<S> {
   override save(changes: Changes<S['Durable']>): void {
-    if (!isPlain(changes)) refuse(findNonPlainValue(changes, 'save'));
+    if (!isPlain(changes)) checkPlain(changes, 'save');
     super.save(changes);
   }
 
   override send(to: Address, message: S['Message']): void {
-    if (!isPlain(message)) refuse(findNonPlainValue(message, 'message'));
+    if (!isPlain(message)) checkPlain(message, 'message');
     super.send(to, message);
   }
 }
@@ -74,18 +74,20 @@ type Taken<S extends Shape> = [state: S['State'], effects: Turn<S>];
 
 /** Throws an error that describes the difference. Does nothing if the two results are equal. */
 function explain<S extends Shape>(kind: string, [rehearsed, rehearsal]: Taken<S>, [result, turn]: Taken<S>): void {
-  refuse(findNonPlainValue(result, 'state'));
+  checkPlain(result, 'state');
   const differed =
     findDifference(rehearsed, result, 'state') ?? findDifference(effects(rehearsal), effects(turn), 'world');
   if (!differed) return;
-  refuse(findSharedObject(result, 'state'));
-  throw new ContractViolation(
+  const shared = findSharedObject(result, 'state');
+  if (shared)
+    throw new ContractViolation(
+      `your state and messages must be plain data: ${shared.first} and ${shared.second} are one and the same object`,
+      { mistake: { id: 'stored-twice', values: shared } },
+    );
+  throw nonDeterministicError(
     `your handler is not deterministic: called twice with the same ${kind}, ${differed} differed`,
+    differed,
   );
-}
-
-function refuse(offender: string | undefined): void {
-  if (offender) throw new ContractViolation(`your state and messages must be plain data: ${offender}`);
 }
 
 function effects<S extends Shape>({ saves, sends, timers }: Turn<S>) {

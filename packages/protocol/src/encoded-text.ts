@@ -11,6 +11,16 @@ const maxDepth = 5;
 export const encodeText = (id: string, values: Values = {}): string =>
   `⟦${JSON.stringify([id, values]).replaceAll('⟦', '\\u27e6').replaceAll('⟧', '\\u27e7')}⟧`;
 
+/** Returns the id and the values of a text that is one encoded text, or undefined for any other text. */
+export function parseText(text: string): { id: string; values: Values } | undefined {
+  try {
+    const [id, values] = JSON.parse(/^⟦(.*)⟧$/s.exec(text)?.[1] ?? '') as [string, Values];
+    return { id, values };
+  } catch {
+    return undefined;
+  }
+}
+
 /** Replaces each encoded text by its template, in which `{name}` stands for a value. Leaves unknown ids unchanged. */
 export function decodeText(text: string, templates: Readonly<Record<string, string>>, depth = maxDepth): string {
   if (depth === 0) return text;

@@ -2,11 +2,11 @@
 
 export { checkHandlers } from './check-handlers.ts';
 export type { Address, Changes, Millis, Protocol, Shape, Tail, World } from './contract.ts';
-export { ContractViolation } from './contract-violation.ts';
+export { type ContractMistake, ContractViolation } from './contract-violation.ts';
 export * from './deprecated.ts';
 export { applyChanges, applySaves, isTail } from './disk.ts';
 export { NotWritten, notWritten } from './not-written.ts';
-export { copyPlainData, findDifference, findNonPlainValue } from './plain-data.ts';
+export { copyPlainData, findDifference, findNonPlainPart, findNonPlainValue } from './plain-data.ts';
 export { stageExportName } from './stage-export-name.ts';
 export type {
   EffectEvent,

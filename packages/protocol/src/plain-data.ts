@@ -5,38 +5,46 @@
 
 /** Returns the first value that is not plain data, for example `votes is a Set`, or undefined. */
 export function findNonPlainValue(value: unknown, path: string): string | undefined {
-  return offender(value, path, new Set());
+  const found = findNonPlainPart(value, path);
+  return found && `${found.path} ${found.problem}`;
 }
 
+/** A value that is not plain data. `problem` continues the path: `is a Set`. */
+type NonPlainPart = { path: string; problem: string };
+
+/** Like `findNonPlainValue`, but returns the path and the problem separately. */
+export const findNonPlainPart = (value: unknown, path: string): NonPlainPart | undefined =>
+  offender(value, path, new Set());
+
 /** `undefined` is allowed as the value of a field, because a copy keeps it, but not in an array. */
-function offender(value: unknown, path: string, inside: Set<object>): string | undefined {
+function offender(value: unknown, path: string, inside: Set<object>): NonPlainPart | undefined {
   switch (typeof value) {
     case 'string':
     case 'boolean':
       return undefined;
     case 'number':
-      return Number.isFinite(value) ? undefined : `${path} is ${value}`;
+      return Number.isFinite(value) ? undefined : { path, problem: `is ${value}` };
     case 'object':
       break;
     case 'undefined':
-      return `${path} is undefined`;
+      return { path, problem: `is undefined` };
     default:
-      return `${path} is a ${typeof value}`;
+      return { path, problem: `is a ${typeof value}` };
   }
   if (value === null) return undefined;
-  if (inside.has(value)) return `${path} contains itself`;
+  if (inside.has(value)) return { path, problem: `contains itself` };
   const prototype = Object.getPrototypeOf(value);
   inside.add(value);
   const found = Array.isArray(value)
     ? inArray(value, path, inside)
     : prototype === Object.prototype || prototype === null
       ? inObject(value, path, inside)
-      : `${path} is a ${prototype.constructor?.name || 'class instance'}`;
+      : { path, problem: `is a ${prototype.constructor?.name || 'class instance'}` };
   inside.delete(value);
   return found;
 }
 
-function inArray(value: readonly unknown[], path: string, inside: Set<object>): string | undefined {
+function inArray(value: readonly unknown[], path: string, inside: Set<object>): NonPlainPart | undefined {
   for (let i = 0; i < value.length; i++) {
     const found = offender(value[i], `${path}[${i}]`, inside);
     if (found) return found;
@@ -44,11 +52,11 @@ function inArray(value: readonly unknown[], path: string, inside: Set<object>): 
   return undefined;
 }
 
-function inObject(value: object, path: string, inside: Set<object>): string | undefined {
+function inObject(value: object, path: string, inside: Set<object>): NonPlainPart | undefined {
   for (const key of Reflect.ownKeys(value)) {
-    if (typeof key === 'symbol') return `${path} has a symbol as a key`;
+    if (typeof key === 'symbol') return { path, problem: `has a symbol as a key` };
     const described = Object.getOwnPropertyDescriptor(value, key);
-    if (described?.get || described?.set) return `${path}.${key} is a getter or a setter`;
+    if (described?.get || described?.set) return { path: `${path}.${key}`, problem: 'is a getter or a setter' };
     if (described?.value === undefined) continue;
     const found = offender(described.value, `${path}.${key}`, inside);
     if (found) return found;
@@ -120,15 +128,17 @@ function areIdenticalLists(a: readonly unknown[], b: readonly unknown[]): boolea
   return true;
 }
 
-/** Returns the path of an object that a value contains twice, or undefined. A copy would contain two separate objects. */
-export function findSharedObject(value: unknown, path: string): string | undefined {
+type SharedObject = { first: string; second: string };
+
+/** Returns both paths of an object that a value contains twice, or undefined. A copy would contain two separate objects. */
+export function findSharedObject(value: unknown, path: string): SharedObject | undefined {
   const places = new Map<object, string>();
   return visit(value, path);
 
-  function visit(part: unknown, here: string): string | undefined {
+  function visit(part: unknown, here: string): SharedObject | undefined {
     if (typeof part !== 'object' || part === null) return undefined;
     const there = places.get(part);
-    if (there !== undefined) return `${there} and ${here} are one and the same object`;
+    if (there !== undefined) return { first: there, second: here };
     places.set(part, here);
     for (const [key, inner] of Object.entries(part)) {
       const found = visit(inner, Array.isArray(part) ? `${here}[${key}]` : `${here}.${key}`);

@@ -3,7 +3,7 @@
  * rule is implemented once.
  */
 import type { Address, Changes, Millis, Protocol, Shape, World } from './contract.ts';
-import { ContractViolation } from './contract-violation.ts';
+import { asyncHandlerError, ContractViolation } from './contract-violation.ts';
 import { copyPlainData } from './plain-data.ts';
 
 /** The handler call that a runtime requests. */
@@ -77,13 +77,15 @@ export function runHandler<S extends Shape>(
     call.kind === 'message'
       ? protocol.onMessage(state, call.from, call.message, world)
       : protocol.onTimer(state, call.timer, world);
-  if (returned !== undefined) throw new ContractViolation(describeReturned(call.kind, returned));
+  if (returned !== undefined) throw returnedValueError(call.kind, returned);
   return state;
 }
 
-function describeReturned(kind: 'message' | 'timer', returned: unknown): string {
+function returnedValueError(kind: 'message' | 'timer', returned: unknown): ContractViolation {
   const handler = kind === 'message' ? 'onMessage' : 'onTimer';
-  return returned instanceof Promise
-    ? `${handler} returned a promise, but a handler must not be async`
-    : `${handler} returned ${typeof returned === 'object' ? 'an object' : String(returned)}: a handler returns nothing, it changes the state`;
+  if (returned instanceof Promise) return asyncHandlerError(handler);
+  const value = typeof returned === 'object' ? 'an object' : String(returned);
+  return new ContractViolation(`${handler} returned ${value}: a handler returns nothing, it changes the state`, {
+    mistake: { id: 'returned-value', values: { handler, value } },
+  });
 }

@@ -81,7 +81,7 @@ test('errors keep their type, with the stack of the student’s file', () => {
   expect(() =>
     stageOf(['threw', { name: 'NotWritten', message: 'later', frames: [] }, [], noEffects]).onTimer({}),
   ).toThrow(NotWritten);
-  expect(() => stageOf(['broken', 'state.votes is a Set']).onTimer({})).toThrow(ContractViolation);
+  expect(() => stageOf(['broken', 'state.votes is a Set', null]).onTimer({})).toThrow(ContractViolation);
 });
 
 test.for<[string, unknown]>([

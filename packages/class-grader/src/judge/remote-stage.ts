@@ -2,7 +2,7 @@
  * Makes a stage in the sandbox callable from a suite. Validates all data from the sandbox, and ends the grading if the sandbox
  * sends something that an honest one cannot send.
  */
-import { ContractViolation, type World } from '@weekend/protocol';
+import type { World } from '@weekend/protocol';
 import { type EncodedValue, encodeNumber } from '../wire/encoded-value.ts';
 import type { JsonChannel } from '../wire/json-channel.ts';
 import { type ObjectChange, ProtocolViolation, SharedData } from '../wire/shared-data.ts';
@@ -14,7 +14,7 @@ import {
   resetAfterObjects,
 } from '../wire/wire-messages.ts';
 import { applyEffects, randomChoice } from './apply-effects.ts';
-import { type Folders, restoreError } from './restore-error.ts';
+import { type Folders, restoreError, restoreViolation } from './restore-error.ts';
 import { validateAnswer } from './validate-answer.ts';
 
 type AnyWorld = World<never>;
@@ -107,7 +107,7 @@ class Caller {
           throw restoreError(handlerResult[1], this.#sandbox.folders);
         case 'broken':
           this.#keepOnly([]);
-          throw new ContractViolation(handlerResult[1]);
+          throw restoreViolation(handlerResult[1], handlerResult[2]);
         default:
           throw new ProtocolViolation(`it sent "${handlerResult[0]}" during a call`);
       }

@@ -1,5 +1,5 @@
 /** Creates the judge's copy of an error that a handler threw, with its message and the stack frames of the student's file. */
-import { ContractViolation, NotWritten } from '@weekend/protocol';
+import { type ContractMistake, ContractViolation, NotWritten } from '@weekend/protocol';
 import type { ThrownError } from '../wire/wire-messages.ts';
 
 /** Returns the copy. The paths in its stack are those that the judge uses. */
@@ -12,6 +12,15 @@ export function restoreError({ name, message, frames }: ThrownError, folders: Fo
   return Object.defineProperties(new Error(output), {
     name: { value: removeControlCharacters(name) },
     stack: { value: stack },
+  });
+}
+
+/** Returns the copy of a violation that the sandbox found. */
+export function restoreViolation(message: string, mistake: ContractMistake | null): ContractViolation {
+  const clean = (_key: string, value: unknown): unknown =>
+    typeof value === 'string' ? removeControlCharacters(value) : value;
+  return new ContractViolation(removeControlCharacters(message), {
+    mistake: JSON.parse(JSON.stringify(mistake), clean) ?? undefined,
   });
 }
 

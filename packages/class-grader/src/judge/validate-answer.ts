@@ -23,13 +23,25 @@ const isError: Check = (part) =>
   isObject(part) && isText(part.name, 2_000) && isText(part.message, 2_000) && areFrames(part.frames);
 const areEffects: Check = (part) => isObject(part) && isList(part.saves) && isList(part.sends) && isList(part.timers);
 
+/** The mistakes that the sandbox can find, with a check of their values. */
+const mistakes: Readonly<Record<string, (values: Record<string, unknown>) => boolean>> = {
+  'not-plain-data': ({ path, ...rest }) => isSentence(path) && isEmpty(rest),
+  'too-many-effects': ({ most, ...rest }) => isCount(most) && isEmpty(rest),
+  'too-much-data': (values) => isEmpty(values),
+};
+const isEmpty = (fields: object): boolean => Object.keys(fields).length === 0;
+const isMistake: Check = (part) =>
+  part === null ||
+  (isObject(part) &&
+    Object.entries(mistakes).some(([id, check]) => id === part.id && isObject(part.values) && check(part.values)));
+
 const shapes: Record<HandlerResult[0], readonly Check[]> = {
   ready: [],
   loaded: [areNames],
   refused: [isSentence, areFrames],
   done: [isList, isAnything, areEffects],
   threw: [isError, isList, areEffects],
-  broken: [isSentence],
+  broken: [isSentence, isMistake],
   draw: [isCount],
   ask: [isCount, isList, isList, areEffects],
 };

@@ -1,4 +1,5 @@
 /** The messages between judge and sandbox. */
+import type { ContractMistake } from '@weekend/protocol';
 import type { EncodedValue } from './encoded-value.ts';
 import type { ObjectChange } from './shared-data.ts';
 
@@ -35,7 +36,7 @@ export type HandlerResult =
   /** The handler threw an error. Its earlier changes and effects count, as in a single process. */
   | readonly [kind: 'threw', error: ThrownError, writes: readonly ObjectChange[], wishes: Effects]
   /** The result of the handler cannot be sent. Judge and sandbox forget all shared objects. */
-  | readonly [kind: 'broken', why: string]
+  | readonly [kind: 'broken', why: string, mistake: ContractMistake | null]
   /** Sent during a call: requests a random number below `options`. */
   | readonly [kind: 'draw', options: number]
   /** Sent during a call: calls a function that was passed as an argument. */

@@ -11,7 +11,7 @@ import type { WatchOptions } from '../watch/command.ts';
 import { stageArgument } from './stage-argument.ts';
 
 /** Registers the commands. `end` receives the exit code. Each command is loaded when it is used. */
-export function registerLoopCommands(program: Command, end: (code: ExitCode) => void): void {
+export function registerEditingCommands(program: Command, end: (code: ExitCode) => void): void {
   program
     .command('watch')
     .description(t('help-watch'))

@@ -10,7 +10,7 @@ import { stageArgument } from './stage-argument.ts';
 
 type End = (code: ExitCode) => void;
 
-export function registerBoardCommands(program: Command, end: End): void {
+export function registerFolderCommands(program: Command, end: End): void {
   program
     .command('join')
     .description(t('help-join'))

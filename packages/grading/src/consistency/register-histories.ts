@@ -1,4 +1,5 @@
 /** Histories of one register: functions to write, create and format them. */
+
 import {
   type History as Judged,
   type RegisterInput as JudgedInput,
@@ -7,7 +8,8 @@ import {
 } from '@weekend/checkers';
 import type { History, Operation, RegisterInput } from '@weekend/consistency';
 import type { Random } from '@weekend/simulator';
-import { shortenTrace } from '../failures/shorten-trace.ts';
+import type { Bar } from '../failures/failing-input.ts';
+import { maxEventLines, shortenTrace } from '../failures/shorten-trace.ts';
 import { findMistake } from '../find-mistake.ts';
 import type { RuleViolation } from '../suite.ts';
 import { event } from './check.ts';
@@ -87,6 +89,8 @@ export function findHistoryMistake(run: (shown: Operation[]) => void): RuleViola
       ...broken,
       story: shown.map(formatOperation),
       events: shortenTrace(shown.map(describeOperation), 14).map((text) => ({ text })),
+      ...(shown.length > 0 &&
+        shown.length <= maxEventLines && { input: { kind: 'timeline', subject: 'operation', bars: shown.map(barOf) } }),
     }
   );
 }
@@ -104,10 +108,20 @@ function describeOperation({ process, input, call, completion }: Operation): str
 }
 
 /** Returns the short notation, for example `p1 [0, 3] write "a"`. */
-function formatOperation({ process, input, call, completion }: Operation): string {
-  if (completion.kind !== 'ok') return `${process} [${call}, …] ${formatInput(input)} (${completion.kind})`;
-  const result = input.kind === 'write' ? '' : ` → ${JSON.stringify(completion.output)}`;
-  return `${process} [${call}, ${completion.at}] ${formatInput(input)}${result}`;
+function formatOperation(operation: Operation): string {
+  const { process, call, completion } = operation;
+  return `${process} [${call}, ${completion.kind === 'ok' ? completion.at : '…'}] ${formatCall(operation)}`;
+}
+
+const barOf = (operation: Operation): Bar => ({
+  label: `${operation.process} ${formatCall(operation)}`,
+  from: operation.call,
+  ...(operation.completion.kind === 'ok' && { to: operation.completion.at }),
+});
+
+function formatCall({ input, completion }: Operation): string {
+  if (completion.kind !== 'ok') return `${formatInput(input)} (${completion.kind})`;
+  return `${formatInput(input)}${input.kind === 'write' ? '' : ` → ${JSON.stringify(completion.output)}`}`;
 }
 
 function formatInput(input: RegisterInput): string {

@@ -1,5 +1,7 @@
 /** Shows coordinates and times in the reports of this stage. */
+
 import { type Coordinate, initialCoordinates, maxError } from '@weekend/gossip';
+import type { FailingInput, Point } from '../failures/failing-input.ts';
 import type { Fields } from './texts/values.ts';
 
 /** Returns, for example, `12.5 ms`. Times are seconds in the code, and milliseconds in the reports. */
@@ -22,6 +24,26 @@ export function formatPosition(vector: readonly number[]): string {
   const last = vector.findLastIndex((x) => x !== 0);
   const shown = vector.length === dimensions ? vector.slice(0, Math.max(last + 1, 2)) : vector;
   return `(${shown.map((x) => round(x * 1000, Math.abs(x) < 0.1 ? 4 : 5)).join(', ')}) ms`;
+}
+
+/** Returns the map of a wrong move, in milliseconds. A flat map cannot show a third dimension or a wrong height. */
+export function mapOf(places: {
+  start: Coordinate;
+  other?: Coordinate;
+  expected: Coordinate;
+  found: Coordinate;
+}): FailingInput | undefined {
+  const points = Object.entries(places).map(
+    ([
+      role,
+      {
+        vector: [x = 0, y = 0],
+      },
+    ]) => ({ x: round(x * 1000, 5), y: round(y * 1000, 5), role: role as Point['role'] }),
+  );
+  const [expected, found] = ['expected', 'found'].map((role) => points.find((point) => point.role === role));
+  const isFlat = Object.values(places).every(({ vector }) => vector.slice(2).every((x) => x === 0));
+  return isFlat && (found?.x !== expected?.x || found?.y !== expected?.y) ? { kind: 'points', points } : undefined;
 }
 
 export const formatFields = ({ vector, height, error, adjustment }: Coordinate): Fields => ({

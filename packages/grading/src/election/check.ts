@@ -1,7 +1,9 @@
 /** Reports the mistakes of stage 03. */
+
 import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
+import { mistakeRules } from './mistake-rules.ts';
 import { en } from './texts/en.ts';
 
-export const check: Check<typeof en> = createCheck(en);
+export const check: Check<typeof en> = createCheck(en, mistakeRules);
 
-export const failure: CreateFailure<typeof en> = createFailure(en);
+export const failure: CreateFailure<typeof en> = createFailure(en, mistakeRules);

@@ -1,7 +1,7 @@
 /** One process that uses the student's log store on a simulated store. It knows which data a restart may find. */
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import type { LogStore, OpenedLog, Saved } from '@weekend/log-store';
-import { applyChanges, type Changes, copyPlainData, findNonPlainValue } from '@weekend/protocol';
+import { applyChanges, type Changes, copyPlainData, findNonPlainPart } from '@weekend/protocol';
 import { recordCalls } from '@weekend/protocol/execution';
 import { type CallStatus, type Settled, watchCall } from '../async-scenario.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
@@ -61,9 +61,8 @@ export class Session {
       return opened;
     }
     this.#log = checkLog(opened.value);
-    // `findNonPlainValue` returns a sentence that begins with the path of the value.
-    const [path] = findNonPlainValue(this.#log.saved, 'saved')?.split(' ') ?? [];
-    if (path !== undefined) throw failure('no-plain-data', { path });
+    const nonPlain = findNonPlainPart(this.#log.saved, 'saved');
+    if (nonPlain) throw failure('no-plain-data', { path: nonPlain.path });
     const saved = copyPlainData(this.#log.saved);
     result.saved = saved;
     this.states.push(saved);

@@ -4,12 +4,13 @@ import { copyPlainData, findDifference } from '@weekend/protocol';
 import { startRun } from '@weekend/protocol/execution';
 import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 import { Random } from '@weekend/simulator';
+import type { FailingInput } from '../failures/failing-input.ts';
 import { findMistake } from '../find-mistake.ts';
 import { StageError } from '../stage-errors.ts';
 import type { EventLine, RandomOptions, RuleViolation } from '../suite.ts';
 import { check, event } from './check.ts';
 import { describeMachine, describeTask } from './describe-input.ts';
-import { formatMachine, formatTask, formatValue, isPlacement } from './format-values.ts';
+import { formatMachine, formatTask, formatValue, isPlacement, rowOf } from './format-values.ts';
 import { formatArray, quote, type ResultType } from './texts/values.ts';
 
 const hasResultType: Record<ResultType, (value: unknown) => boolean> = {
@@ -22,11 +23,16 @@ const hasResultType: Record<ResultType, (value: unknown) => boolean> = {
   task: (value) => value === undefined || typeof value === 'string',
 };
 
+const maxRows = 10;
+
 export class StageCalls {
   readonly story: string[] = [];
   /** The last call in sentences. The calls of `nextTask` are all kept, because a mistake can span several. */
   #events: string[] = [];
   #lastCall = '';
+  /** The machines and tasks of the last call by their ids, as they were before it. */
+  readonly #rows = new Map<string, ReturnType<typeof rowOf>>();
+  #lastLine = '';
   /** The event in which the student's code went wrong, if it is not the last one. */
   deciding: string | undefined;
   readonly #stage: Scheduling;
@@ -81,6 +87,12 @@ export class StageCalls {
     return this.#events.map((text, i) => ({ text, ...(i === marked && { role: 'deciding' }) }));
   }
 
+  /** Returns the picture of the last call, unless it has too many machines and tasks. */
+  picture({ machine, task }: { machine?: unknown; task?: unknown } = {}): { input?: FailingInput } {
+    const rows = [...this.#rows.values()].map((row) => ({ ...row, isMarked: row.id === machine || row.id === task }));
+    return rows.length > 0 && rows.length <= maxRows ? { input: { kind: 'machines', rows, call: this.#lastLine } } : {};
+  }
+
   /** The function may change the arguments in `updated`, which come first. Those in `given` follow in their order. */
   #ask<Name extends keyof Scheduling>(name: Name, type: ResultType, given: Record<string, unknown>, updated = {}) {
     const own = copyPlainData(given);
@@ -96,6 +108,7 @@ export class StageCalls {
   #call<Result>(name: string, args: object, call: () => Result): Result {
     this.#lastCall = name;
     this.deciding = undefined;
+    this.#rows.clear();
     if (name !== 'nextTask') this.#events = [];
     for (const arg of Object.values(args)) this.#show(name, arg);
     const named = Object.entries(args).flatMap(([key, value]) =>
@@ -105,11 +118,17 @@ export class StageCalls {
     const line = `${name}(${Object.entries(args).map(formatArgument).join(', ')})`;
     try {
       const result = call();
-      this.story.push(name === 'finish' ? line : `${line} → ${formatValue(result)}`);
+      this.#lastLine = name === 'finish' ? line : `${line} → ${formatValue(result)}`;
+      this.story.push(this.#lastLine);
       if (name !== 'nextTask') this.addEvent(event('scheduler-returns', { call: name, result: inWords(result, name) }));
       return result;
     } catch (error) {
-      throw new StageError(error, { story: [...this.story, line], events: this.#events.map((text) => ({ text })) });
+      this.#lastLine = line;
+      throw new StageError(error, {
+        story: [...this.story, line],
+        events: this.#events.map((text) => ({ text })),
+        ...this.picture(),
+      });
     }
   }
 
@@ -123,10 +142,12 @@ export class StageCalls {
     if (Array.isArray(value)) for (const item of value) this.#show(call, item);
     else if (isPlacement(value)) this.#show(call, value.task);
     else if (isMachine(value)) {
+      for (const item of [value, ...value.tasks]) this.#rows.set(item.id, rowOf(item));
       for (const task of value.tasks) this.#tell(task.id, formatTask(task));
       this.#tell(value.id, formatMachine(value));
       this.addEvent(...describeMachine(call, value));
     } else if (isTask(value)) {
+      this.#rows.set(value.id, rowOf(value));
       this.#tell(value.id, formatTask(value));
       this.addEvent(describeTask(call, value));
     } else if (typeof value === 'object' && value !== null)
@@ -158,7 +179,8 @@ export function runExamples(stage: Scheduling, examples: readonly Example[]): Ru
     startRun();
     const calls = new StageCalls(stage);
     const violation = findMistake(() => example(calls), calls.story);
-    if (violation) return { ...violation, events: calls.events(violation.mistake?.id) };
+    if (violation)
+      return { ...violation, events: calls.events(violation.mistake?.id), ...calls.picture(violation.mistake?.values) };
   }
   return undefined;
 }

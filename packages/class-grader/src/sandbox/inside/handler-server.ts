@@ -1,5 +1,7 @@
 /** Serves the judge's requests inside the sandbox: calls the requested handler and returns its result and effects. */
-import { findNonPlainValue } from '@weekend/protocol';
+
+import { ContractViolation, findNonPlainPart } from '@weekend/protocol';
+import { nonPlainError, tooMuchDataError } from '@weekend/protocol/contract-violation';
 import type { EncodedValue } from '../../wire/encoded-value.ts';
 import { type JsonChannel, MessageTooLong } from '../../wire/json-channel.ts';
 import { NotPlain, type ObjectChange, SharedData } from '../../wire/shared-data.ts';
@@ -22,7 +24,7 @@ export class HandlerServer {
   readonly #stage: Stage;
   readonly #handlers: readonly string[];
   /** The reason why the effects of the running handler cannot be sent to the judge. */
-  #violation: string | undefined;
+  #violation: ContractViolation | undefined;
   readonly #sharedData = new SharedData(1, maxStateObjects);
 
   constructor(line: JsonChannel, stage: Stage, handlers: readonly string[]) {
@@ -55,16 +57,16 @@ export class HandlerServer {
     try {
       value = act();
     } catch (error) {
-      thrown = serializeError(error);
       // The milestone fails in any case, so the state is not sent. It may be huge.
-      if (thrown.name === 'ContractViolation') return ['broken', thrown.message];
+      if (error instanceof ContractViolation) return brokenResult(error);
+      thrown = serializeError(error);
     }
     try {
       const [writes, [encodedValues], effects] = this.#encode(roots, [value], world);
       return thrown ? ['threw', thrown, writes, effects] : ['done', writes, encodedValues as EncodedValue, effects];
     } catch (error) {
-      if (!(error instanceof NotSerializable)) throw error;
-      return ['broken', error.message];
+      if (!(error instanceof ContractViolation)) throw error;
+      return brokenResult(error);
     }
   }
 
@@ -102,15 +104,15 @@ export class HandlerServer {
     values: readonly unknown[],
     world: World,
   ): [writes: ObjectChange[], values: EncodedValue[], wishes: Effects] {
-    if (this.#violation !== undefined) throw new NotSerializable(this.#violation);
+    if (this.#violation !== undefined) throw this.#violation;
     const writes: ObjectChange[] = [];
     try {
       const encodedValues = this.#sharedData.encode([...roots, ...values], writes);
       return [writes, encodedValues.slice(roots.length), world.takeEffects()];
     } catch (error) {
       if (!(error instanceof NotPlain)) throw error;
-      this.#violation = describeNonPlainValue(roots, values, writes.length);
-      throw new NotSerializable(this.#violation);
+      this.#violation = findViolation(roots, values, writes.length);
+      throw this.#violation;
     }
   }
 
@@ -119,7 +121,7 @@ export class HandlerServer {
       this.#line.send(answer);
     } catch (error) {
       if (!(error instanceof MessageTooLong)) throw error;
-      this.#line.send(['broken', 'a handler must not leave too much data in its state and messages']);
+      this.#line.send(brokenResult(tooMuchDataError()));
     }
   }
 
@@ -128,14 +130,18 @@ export class HandlerServer {
   }
 }
 
-/** The effects of a handler cannot be sent. The message says why. */
-class NotSerializable extends Error {}
+const brokenResult = (error: ContractViolation): HandlerResult => [
+  'broken',
+  serializeError(error).message,
+  error.mistake ?? null,
+];
 
-function describeNonPlainValue(roots: readonly unknown[], values: readonly unknown[], writes: number): string {
-  if (writes > maxStateObjects) return 'a handler must not leave too much data in its state';
-  const found =
-    roots.map((root, i) => findNonPlainValue(root, i === 0 ? 'state' : 'message')).find((each) => each !== undefined) ??
-    values.map((value) => findNonPlainValue(value, 'answer')).find((each) => each !== undefined) ??
-    'state (nested too deeply)';
-  return `your state and messages must be plain data: ${found}`;
+/** Returns the reason why the effects of a handler cannot be sent. */
+function findViolation(roots: readonly unknown[], values: readonly unknown[], writes: number): ContractViolation {
+  if (writes > maxStateObjects) return tooMuchDataError();
+  const found = [
+    ...roots.map((root, i) => findNonPlainPart(root, i === 0 ? 'state' : 'message')),
+    ...values.map((value) => findNonPlainPart(value, 'answer')),
+  ].find((part) => part !== undefined);
+  return nonPlainError(found?.path ?? 'state', found?.problem ?? 'is nested too deeply');
 }

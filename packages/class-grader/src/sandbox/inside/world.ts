@@ -1,5 +1,7 @@
 /** The `World` that handlers in the sandbox use. Records their effects, and gets random choices from the judge. */
-import { type Address, type Changes, ContractViolation, findNonPlainValue, type Shape, Turn } from '@weekend/protocol';
+
+import { type Address, type Changes, type Shape, Turn } from '@weekend/protocol';
+import { checkPlain, tooManyEffectsError } from '@weekend/protocol/contract-violation';
 import { type Effects, maxEffects } from '../../wire/wire-messages.ts';
 
 export class SandboxWorld<S extends Shape> extends Turn<S> {
@@ -7,13 +9,13 @@ export class SandboxWorld<S extends Shape> extends Turn<S> {
 
   override save(changes: Changes<S['Durable']>): void {
     this.#countEffect();
-    rejectInvalid(findNonPlainValue(changes, 'save'));
+    checkPlain(changes, 'save');
     super.save(changes);
   }
 
   override send(to: Address, message: S['Message']): void {
     this.#countEffect();
-    rejectInvalid(findNonPlainValue(message, 'message'));
+    checkPlain(message, 'message');
     super.send(to, message);
   }
 
@@ -46,11 +48,6 @@ export class SandboxWorld<S extends Shape> extends Turn<S> {
 
   #countEffect(): void {
     this.#effectCount += 1;
-    if (this.#effectCount > maxEffects)
-      throw new ContractViolation(`a handler must not have more than ${maxEffects} effects`);
+    if (this.#effectCount > maxEffects) throw tooManyEffectsError(maxEffects);
   }
-}
-
-function rejectInvalid(invalidValue: string | undefined): void {
-  if (invalidValue) throw new ContractViolation(`your state and messages must be plain data: ${invalidValue}`);
 }

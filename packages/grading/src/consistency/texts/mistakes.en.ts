@@ -118,7 +118,6 @@ export const mistakes = {
     found: `\`mergeClocks\` returned one of its arguments for the clocks ${a} and ${b}.`,
     expected: 'a new object, because the caller may change the result.',
     hint: 'Which `return` gives back `a` or `b` without a copy?',
-    isNote: true,
   }),
   'wrong-model': ({ found, expected, reason }: Compared & { reason?: NotCausal }) => ({
     found: `The test called \`strongestModel\` with the history below. \`strongestModel\` returned ${found}.`,
@@ -186,7 +185,6 @@ export const mistakes = {
     found: `${node} replied to \`${request}\` with the value ${value}.`,
     expected: '`null`, because a write has no result.',
     hint: 'Which `value` does your reply to a Put contain?',
-    isNote: true,
   }),
   'backup-answered': ({ request }: Sent) => ({
     found: `n2 is the backup. A client sent \`${request}\` to n2. n2 did not refuse the request.`,

@@ -5,7 +5,7 @@ import { copyPlainData, findDifference } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import type { MilestoneTest } from '../../suite.ts';
 import { check, failure } from '../check.ts';
-import { formatCoordinate, formatFields, formatTime, round } from '../format.ts';
+import { formatCoordinate, formatFields, formatTime, mapOf, round } from '../format.ts';
 import { callApplyForce, coordinate, findMistakeWithoutEvents, gap, Member } from '../stage-calls.ts';
 import { drawCoordinate } from './distance.ts';
 
@@ -43,7 +43,10 @@ function compare(stage: Coordinates, n1: Member, other: Coordinate, time: number
   const place = ({ vector, height }: Coordinate): string => formatCoordinate(coordinate(vector, { height }));
   const isInPlace = gap(n1.own, moved) + Math.abs(n1.own.height - moved.height) < 0.0001;
   const places = { own: place(own), result: place(n1.own), expected: place(moved), force: formatTime(force) };
-  check(isInPlace, 'wrong-move', { ...describeStep(own, other, estimate, time), ...places });
+  if (!isInPlace)
+    throw failure('wrong-move', { ...describeStep(own, other, estimate, time), ...places }).withInput(
+      mapOf({ start: own, expected: moved, found: n1.own }),
+    );
   checkError(n1, own, other, estimate, time);
 }
 

@@ -4,7 +4,7 @@ import { Random } from '@weekend/simulator';
 import { findMistake } from '../../find-mistake.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { failure } from '../check.ts';
-import { formatPosition, formatTime, round } from '../format.ts';
+import { formatPosition, formatTime, mapOf, round } from '../format.ts';
 import { callApplyForce, coordinate, describeCall, gap, type Push, rawDistance } from '../stage-calls.ts';
 import { drawCoordinate } from './distance.ts';
 
@@ -44,7 +44,7 @@ export const spring: MilestoneTest<Coordinates> = testPushes(([own, force, other
     result: formatPosition(moved.vector),
     expected: formatPosition(after(gap(own, other)).vector),
     cause: isAt(-gap(own, other)) ? 'opposite' : isAt(1) ? 'not-a-unit' : 'unknown',
-  });
+  }).withInput(mapOf({ start: own, other, expected: after(gap(own, other)), found: moved }));
 });
 
 export const height: MilestoneTest<Coordinates> = testPushes(([own, force, other], moved) => {

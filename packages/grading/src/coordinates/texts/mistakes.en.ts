@@ -96,7 +96,6 @@ export const mistakes = {
     found: `A round trip of ${time} did not change the coordinate.`,
     expected: 'a move, because every time from 0 to 10 s is possible.',
     hint: 'Does your check accept both limits themselves?',
-    isNote: true,
   }),
   'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
     found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. \`onRoundTrip\` then calculated its move with a time of ${result}.`,
@@ -108,7 +107,6 @@ export const mistakes = {
     found: `\`state.latencies\` has ${count} times for ${name}.`,
     expected: 'only the last three or five times.',
     hint: 'Which line removes the oldest time from the stored list?',
-    isNote: true,
   }),
   'wrong-adjustment': ({ count, sum, result, expected, padded }: Results & Values<'sum' | 'padded', 'count'>) => ({
     found: `Each ping gives one sample: the measured time minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,

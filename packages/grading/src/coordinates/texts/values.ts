@@ -3,7 +3,7 @@ import type { Values } from '../../raft/texts/values.ts';
 
 export type Fields = Values<'position' | 'height' | 'error' | 'adjustment'>;
 
-/** A call of the student's code. `amount` is the force or the measured time. The workbench draws `call`, its short notation. */
+/** A call of the student's code. `amount` is the force or the measured time. `call` is its short notation. */
 export type Call = Values<'name' | 'amount' | 'call'> & { coordinates: readonly [own: Fields, other: Fields] };
 
 export type Results = Values<'result' | 'expected'>;

@@ -18,7 +18,6 @@ export const runs = {
     found: `${leader} was the leader of term ${term} in a healthy cluster. This changed within ${heartbeats} heartbeats: ${standings(nodes)}.`,
     expected: `${leader} stays the leader, because its heartbeats reach the other nodes.`,
     rule: liveness,
-    onlyIn: 'elects-and-stays',
   }),
   'too-many-steps': ({ steps, ms }: { steps: number; ms: number }) => ({
     found: `The cluster took ${steps} steps within ${ms} ms.`,

@@ -7,11 +7,10 @@ type Forwarded = Relayed & { expected: number; sent: number | null };
 type Pinged = Values<'node' | 'from', 'sequence' | 'acks'> & { hasLeft?: boolean };
 
 export const probeMistakes = {
-  'ping-without-ack': ({ node, from, sequence, acks, hasLeft }: Pinged) => ({
+  'ping-without-ack': ({ node, from, sequence, acks }: Pinged) => ({
     found: `${from} sent a ping with the sequence number ${sequence}. ${node} sent ${acks === 0 ? 'no ack' : `${acks} acks`} with this number.`,
     expected: `${node} sends exactly one ack with the number ${sequence}. Every ping gets an ack, even a repeated ping.`,
     hint: 'Does `onPing` reply to every ping from every sender? Which number does it put into the ack?',
-    isNote: hasLeft === true,
     suspect: 'onPing',
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({

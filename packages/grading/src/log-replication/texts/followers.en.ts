@@ -8,15 +8,12 @@ export const followers = {
     found: `${received(node, append)}. The message does not match the log of ${node}, and ${node} sent no reply.`,
     expected: `${node} replies with \`success: false\`, so that the leader learns that the logs differ.`,
     hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
-    onlyIn: 'consistency-check',
   }),
-  'election-data-changed': ({ node, handler, field, isWaiting }: Values<'node' | 'handler'> & ElectionChange) => ({
+  'election-data-changed': ({ node, handler, field }: Values<'node' | 'handler'> & ElectionChange) => ({
     found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.${field === 'vote' ? ' The change is in `state` or in the data for `world.save`.' : ''}`,
     expected:
       'your code leaves this to the election of stage 03. Log replication changes no role, term, vote or election timer.',
     hint: 'Which of your lines changes or saves this value?',
-    ...(handler === 'onAppendEntries' && { onlyIn: 'consistency-check' }),
-    isNote: handler === 'onAppendEntriesReply' && field === 'role' && isWaiting === true,
   }),
   'wrong-success': ({ node, log, append, reason }: OnAppend<'log'> & { reason: WhyNotMatching }) => ({
     found: `${had(node, log)} ${received(node, append)}, with ${position(append, reason)}. ${node} accepted the message.`,
@@ -60,7 +57,6 @@ export const followers = {
     expected: `\`commitIndex\` is ${expected}, because ${whyCommitIndex(append, expected)}.`,
     hint: 'Read step 5 of the receiver in Figure 2. For which messages does it run, and which two numbers does it compare?',
     hintsOf: 'follower-commits',
-    ...(found < expected && { onlyIn: 'follower-commits' }),
   }),
   'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
@@ -95,7 +91,6 @@ export const followers = {
     found: `${node} is in term ${current}. But its reply to ${to} has \`term\` ${term}.`,
     expected: `\`term\` is ${current}, because a reply always has the current term of its sender.`,
     hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
-    onlyIn: 'consistency-check',
     instead: `the reply has term ${current}`,
   }),
   'conflict-not-before': ({ node, append, index, most }: OnAppend<never, 'index' | 'most'>) => ({
@@ -103,14 +98,12 @@ export const followers = {
     expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}. After this refusal, the leader must go back to entry ${most} or an earlier entry. The first entry has index 1.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
-    onlyIn: 'consistency-check',
   }),
   'conflict-with-wrong-term': ({ node, log, append, term, expected }: WrongConflictTerm) => ({
     found: `${had(node, log)} ${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex}. ${node} refused and replied with \`conflict.term\` ${term}.`,
     expected: `\`conflict.term\` is ${expected}, because ${node} has ${expected === null ? 'no entry' : 'this term'} at index ${append.prevLogIndex}.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
-    onlyIn: 'consistency-check',
   }),
 } satisfies MistakeTexts;
 

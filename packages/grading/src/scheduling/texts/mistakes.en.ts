@@ -67,11 +67,10 @@ export const mistakes = {
     expected: `${resultTypes[type]}.`,
     hint: 'Compare your result with its type in `packages/scheduling/src/stage.ts`. Does every path return one?',
   }),
-  'changed-argument': ({ call, argument, isOnlySorted }: Values.ChangedArgument) => ({
+  'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
     expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
     hint: 'Look for an assignment, or for `sort`, `shift` or `splice`. Also look in the functions that you call.',
-    isNote: isOnlySorted === true,
   }),
   'wrong-fit': ({ free, needs, fits }: Values.Room & { fits: boolean }) => ({
     found: `A machine has ${size(free)} free. A task needs ${size(needs)}. \`fits\` returned ${fits}.`,

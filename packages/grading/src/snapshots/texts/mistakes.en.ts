@@ -177,13 +177,11 @@ export const mistakes = {
     found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
     expected: `at most one part, and only to ${peer}, because each part is large.`,
     hint: 'Which lines send a part, how often, and to which node? `sendSnapshot` is called again for each part.',
-    isNote: true,
   }),
   'wrong-first-part': ({ node, peer, chunk }: Values<'node' | 'peer', 'chunk'>) => ({
     found: `${node} began to send a snapshot to ${peer} with \`chunk\` ${chunk}.`,
     expected: '`chunk` 0, because this follower has no part of this snapshot.',
     hint: 'Does the number that you read from `nextChunk` belong to this follower and to this snapshot?',
-    isNote: true,
   }),
   'wrong-sent-field': ({ node, kind, field, found, expected }: Values<'node' | 'kind'> & WrongField) => ({
     found: `${node} sent an ${kind} message. In this message, \`${field}\` ${isWrong(found, expected)}.`,

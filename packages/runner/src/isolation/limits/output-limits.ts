@@ -1,5 +1,6 @@
 /** Limits what a handler can produce, for example a state of a hundred megabytes or a million messages in one call. */
-import { ContractViolation } from '@weekend/protocol';
+
+import { tooManyEffectsError, tooMuchDataError } from '@weekend/protocol/contract-violation';
 
 const { keys } = Object;
 const maxEffects = 10_000;
@@ -17,10 +18,8 @@ export function checkOutputSize(args: readonly unknown[]): void {
     if (typeof arg !== 'object' || arg === null) continue;
     const { saves, sends, timers } = arg as Partial<Record<'saves' | 'sends' | 'timers', unknown>>;
     if (Array.isArray(saves) && Array.isArray(sends) && Array.isArray(timers)) {
-      if (saves.length + sends.length + timers.length > maxEffects)
-        throw new ContractViolation(`a handler must not have more than ${maxEffects} effects`);
-    } else if (bytesOf(arg, maxBytes) > maxBytes)
-      throw new ContractViolation('a handler must not leave too much data in its state');
+      if (saves.length + sends.length + timers.length > maxEffects) throw tooManyEffectsError(maxEffects);
+    } else if (bytesOf(arg, maxBytes) > maxBytes) throw tooMuchDataError();
   }
 }
 

@@ -122,13 +122,13 @@ function ofBroken(): Notice | undefined {
 function ofThrown(): Notice | undefined {
   const thrown = scene.value?.thrown;
   if (!thrown) return undefined;
-  const { node, message, notWritten } = thrown;
+  const { node, message, encoded, notWritten } = thrown;
   const w = words.value.beside;
   return {
     key: 'thrown',
     tone: 'bad',
     title: notWritten === undefined ? w.threw(node) : w.needsUnwritten(node),
-    lines: [{ code: formatEvent(message) }, w.othersGoOn],
+    lines: [{ code: formatEvent(message, encoded) }, w.othersGoOn],
     ...(notWritten === undefined ? {} : { button: toReference(notWritten, 'mine') }),
   };
 }

@@ -73,7 +73,7 @@ export interface Scene {
   /** The message of the broken invariant. */
   broken?: string;
   /** The error of a handler. `notWritten`: the stage, if its function is not written yet. */
-  thrown?: { node: string; message: string; notWritten?: string };
+  thrown?: { node: string; message: string; encoded?: string; notWritten?: string };
   /** The state of the selected node. */
   selected?: { node: string; state: unknown };
   /** The next event. */

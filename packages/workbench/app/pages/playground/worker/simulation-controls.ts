@@ -1,7 +1,8 @@
 /**
  * Runs the playground's simulation in a web worker: executes the commands of the page, and returns what the page shows.
  */
-import { copyPlainData, stageExportName } from '@weekend/protocol';
+import { ContractViolation, copyPlainData, stageExportName } from '@weekend/protocol';
+import { encodeText } from '@weekend/protocol/encoded-text';
 import type { State } from '@weekend/raft';
 import {
   encode,
@@ -194,6 +195,8 @@ function upcoming(sim: Frame['sim']): Upcoming {
 const failureOf = ({ node, error }: { node: string; error: unknown }): Scene['thrown'] => ({
   node,
   message: error instanceof Error ? error.message : String(error),
+  ...(error instanceof ContractViolation &&
+    error.mistake && { encoded: encodeText(error.mistake.id, error.mistake.values) }),
   ...(error instanceof Error && error.name === 'NotWritten' && { notWritten: stageIn(error.stack) }),
 });
 
