@@ -15,8 +15,6 @@ afterAll(() => apart.end());
 const suite = await loadSuite('concurrency');
 const mutants = findMutants(import.meta.dirname);
 
-const neverReturn = ['asks-again-and-again'];
-
 test('the milestones are worth a hundred points', () => {
   expect(suite.milestones.reduce((sum, { points }) => sum + points, 0)).toBe(100);
 });
@@ -43,7 +41,7 @@ describe('mutants', () => {
   const rows = mutants.map(({ name, milestone }) => [name, milestone] as const);
 
   // Tests every eighth mutant, because all milestones report failures in the same way.
-  test.each(rows.filter((_, i) => i % 8 === 0))(
+  test.each(rows.filter((_, i) => i % 8 === 0 && !mutants[i]?.neverReturns))(
     '%s has a short trace in every milestone that finds it',
     async (name, milestone) => {
       for (const { id } of suite.milestones) hasShortStory(await prove(`mutants/${milestone}/${name}.ts`, id));
@@ -63,14 +61,16 @@ describe('unusual but correct solutions', () => {
 });
 
 test('a solution that blocks the thread forever is stopped', { timeout: 2 * patience }, async () => {
-  for (const name of neverReturn)
-    expect(await new IsolatedGrader(2000).prove(proofOf(`mutants/mutex/${name}.ts`, 'mutex', 1))).toEqual({
+  for (const { name, milestone } of mutants.filter(({ neverReturns }) => neverReturns))
+    expect(await new IsolatedGrader(2000).prove(proofOf(`mutants/${milestone}/${name}.ts`, milestone, 1))).toEqual({
       kind: 'never returned',
     });
 });
 
 function hasShortStory(outcome: IsolatedOutcome): void {
-  if (outcome.kind !== 'never returned') expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
+  if (outcome.kind === 'never returned')
+    throw new Error('The milestone timed out, so this computer is too busy for the test');
+  expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
 }
 
 async function failures(file: string, seed: number): Promise<Record<string, IsolatedOutcome>> {

@@ -7,7 +7,11 @@ export interface Mutant {
   name: string;
   milestone: string;
   file: string;
+  /** Whether the mutant blocks its thread forever in its milestone. For any other file, a timeout is an error of the run. */
+  neverReturns: boolean;
 }
+
+const neverReturning: readonly string[] = ['mutex/asks-again-and-again.ts'];
 
 /** `solution`: the stage's folder in `solutions`, with files such as `mutants/majority/counts-refusals.ts`. */
 export const findMutants = (solution: string): Mutant[] =>
@@ -20,5 +24,6 @@ export const findMutants = (solution: string): Mutant[] =>
           name: file.replace('.ts', ''),
           milestone,
           file: join(solution, 'mutants', milestone, file),
+          neverReturns: neverReturning.includes(`${milestone}/${file}`),
         })),
     );

@@ -39,16 +39,19 @@ export async function handWritten(
 ) {
   const all = stage.milestones;
   const found = findMutants(stage.folder);
-  const prove = (file: string, milestones: readonly string[]) =>
+  const prove = (file: string, milestones: readonly string[], neverReturnsIn?: string) =>
     pool.run({
       stage: stage.name,
       submission: urlOf(file),
       milestones,
       randomOptions: { seed, seeds },
+      neverReturnsIn,
     });
 
-  const mutants = found.map(async ({ name, milestone, file }): Promise<MutantRun> => {
-    const verdicts = all.includes(milestone) ? await prove(file, whole ? all : [milestone]) : [];
+  const mutants = found.map(async ({ name, milestone, file, neverReturns }): Promise<MutantRun> => {
+    const verdicts = all.includes(milestone)
+      ? await prove(file, whole ? all : [milestone], neverReturns ? milestone : undefined)
+      : [];
     return { name, milestone, verdicts };
   });
   const variants = variantNames(stage);

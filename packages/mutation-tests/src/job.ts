@@ -10,6 +10,8 @@ export interface Job {
   randomOptions: RandomOptions;
   /** Whether to stop after the first milestone that fails. */
   once?: boolean;
+  /** The milestone in which the submission is known to block its thread forever. Any other timeout is an error of the run. */
+  neverReturnsIn?: string | undefined;
 }
 
 /** A part of a job: one milestone and one submission. */
@@ -24,7 +26,7 @@ export type Verdict = Proved & { milestone: string };
 
 export type ProofOutcome =
   | Outcome
-  /** The submission ended or blocked the thread. */
+  /** The submission ended the thread, or blocked it in the milestone `neverReturnsIn`. */
   | { kind: 'ended'; message: string }
   /** The suite itself threw an error. This is always a bug in the suite. */
   | { kind: 'suite-threw'; message: string };

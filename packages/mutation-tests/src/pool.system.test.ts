@@ -39,6 +39,15 @@ test('a submission that ends its thread fails each milestone, and the next miles
   expect(await kinds(pathToFileURL(throws).href)).toEqual(['threw', 'threw']);
 });
 
+test('a timeout is an error of the run, unless the submission is known to block its thread', async () => {
+  const blocks = { ...job(pathToFileURL(file('blocks.ts', 'for (;;);')).href), milestones: ['majority'] };
+  const impatient = new Pool(1, 100);
+  await expect(impatient.run(blocks)).rejects.toThrow('majority timed out after 100 ms');
+  expect(await impatient.run({ ...blocks, neverReturnsIn: 'majority' })).toMatchObject([
+    { outcome: { kind: 'ended' } },
+  ]);
+});
+
 test('with `once`, a job stops after its first failure', async () => {
   const throws = file('throws-once.ts', 'throw new Error("at load");');
   expect(await kinds(pathToFileURL(throws).href, true)).toEqual(['threw']);

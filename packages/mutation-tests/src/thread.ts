@@ -4,9 +4,6 @@
 import { Worker } from 'node:worker_threads';
 import type { Proof, Proved } from './job.ts';
 
-/** The timeout of one milestone in milliseconds. Normally it takes a fraction of this. */
-const timeoutMs = 30_000;
-
 /** The memory limit of a submission. */
 const resourceLimits = { maxOldGenerationSizeMb: 700 };
 
@@ -15,7 +12,7 @@ export class Thread {
     execArgv: ['--no-warnings'],
     resourceLimits,
   });
-  #done = (_proved: Proved): void => {};
+  #done = (_proved: Proved | undefined): void => {};
 
   constructor() {
     this.#worker.on('message', (proved: Proved) => this.#done(proved));
@@ -23,12 +20,12 @@ export class Thread {
     this.#worker.on('exit', () => this.#giveUp('the thread ended'));
   }
 
-  /** Runs one milestone. Call this only after the previous call has finished. */
-  async prove(proof: Proof): Promise<Proved> {
-    const proved = new Promise<Proved>((done) => {
+  /** Runs one milestone. Returns undefined after a timeout. Call this only after the previous call has finished. */
+  async prove(proof: Proof, timeoutMs: number): Promise<Proved | undefined> {
+    const proved = new Promise<Proved | undefined>((done) => {
       this.#done = done;
     });
-    const timer = setTimeout(() => this.#giveUp(`no answer after ${timeoutMs} ms`), timeoutMs);
+    const timer = setTimeout(() => this.#done(undefined), timeoutMs);
     this.#worker.postMessage(proof);
     return await proved.finally(() => clearTimeout(timer));
   }
@@ -38,6 +35,6 @@ export class Thread {
   }
 
   #giveUp(message: string): void {
-    this.#done({ outcome: { kind: 'ended', message }, ms: timeoutMs });
+    this.#done({ outcome: { kind: 'ended', message }, ms: 0 });
   }
 }

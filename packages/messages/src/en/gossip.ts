@@ -57,7 +57,7 @@ export const gossipWords = {
 
   'gossip-scenario-join': 'your member joins the others, exchanges events with them, and leaves',
   'gossip-scenario-crash': 'another member is killed, and your member detects the failure',
-  'gossip-scenario-pause': 'your member is paused for 3 s, another member suspects it, and it refutes the suspicion',
+  'gossip-scenario-pause': 'your member is paused until another member suspects it, and then it refutes the suspicion',
   'gossip-no-scenario': 'Cannot run the scenario: there is none called "{name}"{meant}. Expected {names}.',
   'gossip-with-agents': 'Three agents of Serf are running.',
   'gossip-without-agents':
