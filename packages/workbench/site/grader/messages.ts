@@ -7,6 +7,8 @@ export interface GraderRequest {
   job: Job;
   sources: SourceFiles;
   files: CompiledFiles;
+  /** The addresses of the stage's last checkpoint and of its reference solution, for blame. */
+  references: readonly string[];
   /** Whether the learner's code regularly reports the line that it runs. */
   reportsPosition: boolean;
 }

@@ -1,0 +1,43 @@
+/** Turns recorded calls into the lines of the student's files. Reports of a failure and of its harm both use this file. */
+import type { RecordedCall } from '@weekend/protocol';
+
+export interface CodeLine {
+  file: string;
+  line: number;
+  text: string;
+}
+
+/** The lines of each of the student's files, by the name under which they are recorded. */
+export type Sources = Readonly<Record<string, readonly string[]>>;
+
+/** Returns the lines that ran in any of the calls, in the order of their files. */
+export const linesThatRan = (calls: readonly RecordedCall[], sources: Sources): CodeLine[] =>
+  Object.entries(sources).flatMap(([file, texts]) =>
+    [...new Set(calls.flatMap(({ lines }) => lines[file] ?? []))]
+      .sort((a, b) => a - b)
+      .map((line) => ({ file, line, text: texts[line - 1] ?? '' })),
+  );
+
+/**
+ * Returns the lines that ran, for a person to read. The called function comes first, also if its helpers are above it. Adds the
+ * `else` of a branch that ran, and the file's constants that the lines use.
+ */
+export function excerptOf(calls: readonly RecordedCall[], sources: Sources): CodeLine[] {
+  return Object.entries(sources).flatMap(([file, texts]) => {
+    const ran = new Set(calls.flatMap(({ lines }) => lines[file] ?? []));
+    const names = new Set([...ran].flatMap((line) => texts[line - 1]?.match(/(?<![\w$.])[\w$]+/g) ?? []));
+    const shown = texts
+      .map((text, i) => ({ file, line: i + 1, text }))
+      .filter(
+        ({ line, text }) =>
+          ran.has(line) || (ran.has(line + 1) && elseLine.test(text)) || names.has(constant.exec(text)?.[1] ?? ''),
+      );
+    const start = Math.min(...calls.map(({ lines }) => lines[file]?.[0] ?? texts.length));
+    return [...shown.filter(({ line }) => line >= start), ...shown.filter(({ line }) => line < start)];
+  });
+}
+
+const elseLine = /^[\s}]*else[\s{]*$/;
+
+/** Matches a declaration at the top level that has one line and is not a function. */
+const constant = /^(?:const|let) ([\w$]+)\b(?!.*=>).*=.*[^\s{[(]\s*$/;

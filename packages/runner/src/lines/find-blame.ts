@@ -1,0 +1,64 @@
+/** Finds the functions that a failure depends on, by running its milestone with functions of a correct solution in their place. */
+import type { Blame } from '@weekend/grading/executed-lines';
+import type { Outcome } from '@weekend/grading/milestones';
+import type { Handlers } from '@weekend/grading/stages';
+
+export interface BlameRequest {
+  /** The outcome of the student's functions. */
+  failure: Outcome;
+  /** The functions that ran in the failing run, the most likely one first. */
+  suspects: readonly string[];
+  /** Correct solutions. Functions of different designs may not work together, so there can be several. */
+  references: readonly Handlers[];
+  /** Runs the milestone with these functions in place of the student's. */
+  runWith(replacements: Handlers): Promise<Outcome>;
+}
+
+/** Returns undefined if no replacement makes a difference. */
+export async function findBlame(request: BlameRequest): Promise<Blame | undefined> {
+  const isReplaceable = (name: string): boolean => request.references.some((reference) => name in reference);
+  const blame = await findReplacement({ ...request, suspects: request.suspects.filter(isReplaceable) });
+  // No replacement can clear an optional handler, or a method of an object that the student's function returned.
+  const others = request.suspects.filter((name) => !isReplaceable(name));
+  return blame && others.length > 0 ? { functions: [...blame.functions, ...others], passes: false } : blame;
+}
+
+async function findReplacement(request: BlameRequest): Promise<Blame | undefined> {
+  const { failure, suspects, references, runWith } = request;
+  if (suspects.length < 2) return suspects.length === 0 ? undefined : { functions: [...suspects], passes: false };
+  let changing: string | undefined;
+  for (const reference of references)
+    for (const name of suspects) {
+      const outcome = await runWith(pick(reference, [name]));
+      if (outcome.kind === 'passed') return { functions: [name], passes: true };
+      if (outcome.kind === 'broken' && kindOf(outcome) !== kindOf(failure)) changing ??= name;
+    }
+  const functions = await findSeveral(request);
+  if (functions) return { functions, passes: true };
+  // If the file has several mistakes, the function that caused this one reveals the next.
+  return changing === undefined ? undefined : { functions: [changing], passes: false };
+}
+
+/** Returns the suspects that must be replaced together, for example because they call the same wrong helper. */
+async function findSeveral({ suspects, references, runWith }: BlameRequest): Promise<string[] | undefined> {
+  for (const reference of references) {
+    const passesWith = async (names: readonly string[]): Promise<boolean> =>
+      (await runWith(pick(reference, names))).kind === 'passed';
+    if (!(await passesWith(suspects))) continue;
+    let needed = [...suspects];
+    for (const name of suspects.toReversed()) {
+      const others = needed.filter((each) => each !== name);
+      if (others.length > 1 && (await passesWith(others))) needed = others;
+    }
+    return needed;
+  }
+  return undefined;
+}
+
+const pick = (stage: Handlers, names: readonly string[]): Handlers =>
+  Object.fromEntries(names.flatMap((name) => (stage[name] ? [[name, stage[name]]] : [])));
+
+function kindOf(outcome: Outcome): string {
+  if (outcome.kind !== 'broken') return outcome.kind;
+  return outcome.broken.mistake?.id ?? outcome.broken.message.replaceAll(/\d+/g, '#');
+}
