@@ -8,11 +8,13 @@ export const sectionKinds = [
   'next',
   'step',
   'warnings',
+  'scene',
   'code',
   'hint',
   'events',
   'actions',
   'milestones',
+  'picture',
 ] as const;
 
 export type SectionKind = (typeof sectionKinds)[number];

@@ -65,6 +65,7 @@ function prepareGrader(stage: Stage, file: string): Ready {
     grade: gradeSubmission({
       stage,
       file,
+      scenes: true,
       go: start,
       signal: calling.signal,
       onEvent: (progress) => ready.onProgress(progress),

@@ -10,10 +10,15 @@ import { filesOf } from '../work/files.ts';
 let solutions: Module[] | undefined;
 
 export async function listCode(): Promise<CodeVersions> {
+  const [stages, others] = await Promise.all([loadData('stages'), linkSolutions()]);
+  return findCodeVersions([...(await Promise.all(stages.map(learnerModule))), ...others]);
+}
+
+export async function linkSolutions(): Promise<Module[]> {
   const [stages, { modules, files }] = await Promise.all([loadData('stages'), loadData('solutions')]);
   const imports = stages.flatMap((stage) => stage.imports);
   solutions ??= modules.map((module) => ({ ...module, url: linkModules(module.file, files, imports) }));
-  return findCodeVersions([...(await Promise.all(stages.map(learnerModule))), ...solutions]);
+  return solutions;
 }
 
 export async function instrumentCode(name: string): Promise<InstrumentedCode> {

@@ -1,14 +1,14 @@
 /** The messages between the page and the grading worker. */
 import type { ChildEvent, Job } from '@weekend/runner/isolation/events';
-import type { SourceFiles } from '../../server/http-types.ts';
+import type { Module, SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFiles } from '../data.ts';
 
 export interface GraderRequest {
   job: Job;
   sources: SourceFiles;
   files: CompiledFiles;
-  /** The addresses of the stage's last checkpoint and of its reference solution, for blame. */
-  references: readonly string[];
+  /** The reference solutions and checkpoints, for blame and scenes. */
+  solutions: readonly Module[];
   /** Whether the learner's code regularly reports the line that it runs. */
   reportsPosition: boolean;
 }

@@ -1,0 +1,48 @@
+/** Chooses the scene that a step shows, and puts it into words. The terminal and the browser both use this file. */
+import { fillTemplate } from '@weekend/grading/placeholders';
+import type { Language } from '@weekend/grading/texts';
+import { sceneTextsEn } from '../texts/scenes.en.ts';
+import { sceneTextsJa } from '../texts/scenes.ja.ts';
+import type { Picture, PlayedScene } from './scene.ts';
+
+export type { Picture, PlayedScene, TimeBar } from './scene.ts';
+
+export interface ShownScene {
+  works: boolean;
+  title: string;
+  text: string;
+  /** Says where the reference solution ran. Empty if only the student's code ran. */
+  note: string;
+  picture: Picture | undefined;
+}
+
+interface GradeWithScenes {
+  stage: string;
+  milestones: readonly { id: string; passed: boolean }[];
+  scenes?: readonly PlayedScene[];
+}
+
+type TextsByStage = Record<string, Record<string, Record<string, string>>>;
+
+/**
+ * Returns the scene of the step with these milestones, unless it contradicts their verdicts. Another correct design can play a
+ * stored run differently, and a wrong file can survive one run.
+ */
+export function sceneOfStep(
+  { stage, milestones, scenes = [] }: GradeWithScenes,
+  ids: readonly string[],
+  language: Language,
+): ShownScene | undefined {
+  const scene = scenes.find(({ milestone }) => ids.includes(milestone));
+  if (!scene) return undefined;
+  const { milestone, outcome, values = {}, picture, standIns, usesOtherStages } = scene;
+  const words = { en: sceneTextsEn, ja: sceneTextsJa }[language];
+  const template = (words.stages as TextsByStage)[stage]?.[milestone]?.[outcome];
+  const works = outcome === 'after';
+  const isPassed = ids.every((id) => milestones.some((result) => result.id === id && result.passed));
+  if (!template || works !== isPassed) return undefined;
+  const parts = [...standIns.map((name) => `\`${name}\``), ...(usesOtherStages ? [words.otherStages] : [])];
+  const note =
+    parts.length > 0 ? fillTemplate(words.standIn, { list: new Intl.ListFormat(language).format(parts) }) : '';
+  return { works, title: works ? words.now : words.soFar, text: fillTemplate(template, values), note, picture };
+}

@@ -1,0 +1,47 @@
+/**
+ * A scene is one stored run of a step, played with the student's file. Before the step, it shows what the file cannot do yet.
+ * After the step, the same run shows the file doing it. A scene never decides a grade.
+ */
+import type { Stages } from '@weekend/raft';
+import type { Layout } from '@weekend/trace-view/diagram';
+
+/** The scenes of a stage, by the first milestone of their step. */
+export type Scenes<Stage> = Readonly<Record<string, Scene<Stage>>>;
+
+export interface Scene<Stage> {
+  /** The functions that this step begins. They do nothing until they are written. The reference stands in for the others. */
+  begins?: readonly (keyof Stage & string)[];
+  /** Returns undefined if the run has none of the scene's outcomes. `loadRaft` returns the references of stages 03 to 05. */
+  play(stage: Stage, loadRaft: () => Promise<Stages>): SceneRun | undefined | Promise<SceneRun | undefined>;
+}
+
+export interface SceneRun {
+  /** The id of the text that describes the run. `after` means that the file does what the step promises. */
+  outcome: string;
+  /** The values of the text's placeholders. */
+  values?: Readonly<Record<string, string | number>>;
+  picture?: Picture;
+}
+
+/** Plain data without words, so that it needs no translation. */
+export type Picture =
+  | { kind: 'lanes'; layout: Layout }
+  /** Times are in milliseconds. */
+  | { kind: 'timeline'; groups: readonly { title: string; bars: readonly TimeBar[] }[] }
+  /** The first row and the first column are headings. */
+  | { kind: 'table'; rows: readonly (readonly string[])[] };
+
+export interface TimeBar {
+  label: string;
+  from: number;
+  to: number;
+}
+
+/** A scene after its run, as plain data. */
+export interface PlayedScene extends SceneRun {
+  milestone: string;
+  /** The unwritten functions for which the reference solution ran. */
+  standIns: string[];
+  /** Whether the reference solution of another stage ran. */
+  usesOtherStages: boolean;
+}

@@ -1,0 +1,14 @@
+/** Plays the scenes of a stage after its verdicts, with the restrictions and limits of the grade. */
+import { playScenes } from '@weekend/harm/play-scenes';
+import { startRecording } from '@weekend/protocol/execution';
+import type { Session } from '../isolation/session.ts';
+
+/** Reports each scene at once, so that an endless loop loses only the later ones. */
+export async function reportScenes(
+  { job, stage, report }: Pick<Session, 'job' | 'stage' | 'report'>,
+  importReference: (stage: string) => Promise<object>,
+): Promise<void> {
+  // A recording keeps the student's prints out of the grade's output.
+  startRecording();
+  for await (const scene of playScenes(job.stage, stage, importReference)) report({ kind: 'scene', scene });
+}

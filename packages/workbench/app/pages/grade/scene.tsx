@@ -1,0 +1,78 @@
+/** Shows the scene of a step: a stored run that was played with the student's file. */
+import { type Picture, sceneOfStep } from '@weekend/harm/scenes';
+import type { FunctionComponent, JSX } from 'preact';
+import type { TaskStep } from '../../../server/http-types.ts';
+import { language, words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { DrawnLanes } from '../parts/lanes.tsx';
+import { Timeline } from '../pictures/timeline/timeline.tsx';
+import { shown } from './grades.ts';
+import './scene.css';
+
+/** With `isFolded`, the picture appears only on request, because a failure has its own picture. */
+export const Scene: FunctionComponent<{ stage: string; step: TaskStep; isFolded: boolean }> = (props) => {
+  const grade = shown.value[props.stage]?.grade;
+  const scene = grade && sceneOfStep(grade, props.step.milestones, language.value);
+  if (!scene) return null;
+  const { works, title, text, note, picture } = scene;
+  return (
+    <figure class={works ? 'scene works' : 'scene'}>
+      <figcaption>
+        <strong>{title}</strong>
+        <InlineCode text={text} />
+      </figcaption>
+      {picture && !props.isFolded && draw(picture)}
+      {picture && props.isFolded && (
+        <details>
+          <summary>{words.value.grade.showScene}</summary>
+          {draw(picture)}
+        </details>
+      )}
+      {note && (
+        <p class="quiet">
+          <InlineCode text={note} />
+        </p>
+      )}
+    </figure>
+  );
+};
+
+function draw(picture: Picture): JSX.Element {
+  switch (picture.kind) {
+    case 'lanes':
+      return <DrawnLanes layout={picture.layout} />;
+    case 'timeline':
+      return <Timelines {...picture} />;
+    case 'table':
+      return <Table {...picture} />;
+    default:
+      return picture satisfies never;
+  }
+}
+
+/** All timelines have the same axis, so that the reader can compare them. */
+const Timelines: FunctionComponent<Picture & { kind: 'timeline' }> = ({ groups }) => {
+  const end = Math.max(...groups.flatMap(({ bars }) => bars.map(({ to }) => to)));
+  return (
+    <>
+      {groups.map(({ title, bars }) => (
+        <div key={title}>
+          <code>{title}</code>
+          <Timeline bars={bars} unit="ms" end={end} />
+        </div>
+      ))}
+    </>
+  );
+};
+
+const Table: FunctionComponent<Picture & { kind: 'table' }> = ({ rows }) => (
+  <table class="bar-table">
+    <tbody>
+      {rows.map((row, y) => (
+        <tr key={y}>
+          {row.map((cell, x) => (x === 0 || y === 0 ? <th key={x}>{cell}</th> : <td key={x}>{cell}</td>))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);
