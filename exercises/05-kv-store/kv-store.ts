@@ -19,8 +19,15 @@ export const kvStore: KeyValue = {
     if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
-    // Main path.
-    notWritten('onRequest – handle a read or a write of a client');
+    if (ask.kind === 'get') {
+      // Step 4: make the read wait.
+
+      world.send(from, { kind: 'Reply', id, answer: readKey(state, world, ask.key) });
+      return;
+    }
+    // Step 1: propose the write.
+    notWritten('onRequest – propose the write of a client');
+    // Step 2: remember the client.
   },
 
   /**
@@ -28,8 +35,20 @@ export const kvStore: KeyValue = {
    * `index`.
    */
   apply(state, entry, index, world) {
-    // Main path.
+    if (entry.command.kind === 'no-op') {
+      // Step 4: reply to the read.
+
+      return;
+    }
+    const { id, write } = entry.command;
+    const { pairs, sessions } = state.kv.machine;
+    // Step 3: skip a repeated write.
+
+    // Step 1: change the store.
     notWritten('apply – apply a committed entry to the key-value store, and reply to its client');
+    // Step 2: delete a key, and reply.
+
+    // Step 3: remember the write.
   },
 
   /** §8. This node won an election. */
@@ -62,3 +81,13 @@ export const kvStore: KeyValue = {
     notWritten('onConfirmTimeout – ask the other nodes whether this node is still the leader');
   },
 };
+
+/** Returns the answer to a get, from this node's copy of the store. */
+function readKey(state: State, world: World<Raft>, key: string): Answer {
+  const pair = sorted.find(state.kv.machine.pairs, key);
+  const isLeader = state.role.kind === 'leader';
+  const knownLeader = isLeader || (state.role.kind === 'follower' && state.role.leader !== null);
+  const sinceContact = state.lastContact === null ? null : world.now - state.lastContact;
+  const lastContact = isLeader ? 0 : sinceContact;
+  return { kind: 'read', pairs: pair ? [pair] : [], index: state.lastApplied, knownLeader, lastContact };
+}

@@ -33,12 +33,7 @@ const cleaningInterval = 1_000;
 export const kvStore: KeyValue = {
   /** §8. A client sent a read or a write. This node can have any role. On a leader, `propose` appends a command to the log. */
   onRequest(state, from, request, world, propose) {
-    // stub: handle a read or a write of a client
-    // stub keeps: const { id, ask } = request;
-    // stub keeps: // Going further: keep each of these three lines until you reach its step.
-    // stub keeps: if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
-    // stub keeps: if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
-    // stub keeps: if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
+    // stub: propose the write of a client
     const { id, ask } = request;
     switch (ask.kind) {
       case 'get':

@@ -3,14 +3,32 @@ import { stageExportName } from '@weekend/protocol';
 import type { AnyNode } from 'acorn';
 import { parseSource } from './parse-source.ts';
 import type { Stage } from './stages.ts';
+import { workspacePaths } from './workspace/workspace-paths.ts';
 
 /**
- * Returns whether the text is a stub of any release: it exports the stage's object, and each method only calls `notWritten`.
- * Imports, types, names of parameters, comments and layout do not count, because editors and releases change them.
+ * Returns whether the text is a stub of any release: it has the code of today's stub, or each method of the stage's object only
+ * calls `notWritten`. Imports, types, names of parameters, comments and layout do not count, because editors and releases change them.
  */
 export function isUntouched(stage: Stage, text: string): boolean {
-  const body = text.includes('notWritten') ? parseSource(text)?.body : undefined;
-  const statement = single(body?.filter(({ type }) => type !== 'ImportDeclaration'));
+  const body = text.includes('notWritten') ? statementsOf(text) : undefined;
+  if (!body) return false;
+  return (
+    hasOnlyUnwrittenMethods(stage, body) || codeOf(body) === codeOf(statementsOf(workspacePaths.originalStub(stage)))
+  );
+}
+
+const statementsOf = (text: string): AnyNode[] | undefined =>
+  parseSource(text)?.body.filter(({ type }) => type !== 'ImportDeclaration' && type !== 'EmptyStatement');
+
+/** Returns the syntax tree as a text, without its layout. */
+const codeOf = (body: readonly AnyNode[] | undefined): string =>
+  JSON.stringify(body, (key, value: unknown) => {
+    if (['start', 'end', 'loc', 'raw'].includes(key)) return undefined;
+    return typeof value === 'bigint' ? `${value}n` : value;
+  });
+
+function hasOnlyUnwrittenMethods(stage: Stage, body: readonly AnyNode[]): boolean {
+  const statement = single(body);
   if (statement?.type !== 'ExportNamedDeclaration' || statement.declaration?.type !== 'VariableDeclaration')
     return false;
   const { id, init } = single(statement.declaration.declarations) ?? {};

@@ -1,6 +1,5 @@
 /** A correct file after step 1. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-
 import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
 
 export const election: Election = {

@@ -8,6 +8,7 @@ import { dirname } from 'node:path';
 import { parseSource } from '@weekend/workshop/parse-source';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { isUnwrittenMethod } from '@weekend/workshop/untouched-stub';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import type { AnyNode } from 'acorn';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import type { ClassReport, SimilarPair, Source } from './document.ts';
@@ -36,8 +37,11 @@ export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, '
 function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
   const referenceText = readFileSync(referenceFile(stage), 'utf8');
   const knownNames = new Set(referenceText.split(/\W+/));
+  // The skeleton of a stub is in every file.
+  const given = new Set(fingerprints(workspacePaths.originalStub(stage), knownNames));
+  const ownPrints = (text: string): string[] => fingerprints(text, knownNames).filter((print) => !given.has(print));
   const all = [...new Map(sources.map(({ student, file }) => [student, file]))].flatMap(([student, file]) => {
-    const prints = readFilesBelow(dirname(file)).flatMap(({ text }) => fingerprints(text, knownNames));
+    const prints = readFilesBelow(dirname(file)).flatMap(({ text }) => ownPrints(text));
     return prints.length > 0 ? [{ student, prints: new Set(prints.sort()) }] : [];
   });
   const groups = [...Map.groupBy(all, ({ prints }) => [...prints].join()).values()].map(
@@ -63,7 +67,7 @@ function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassRepor
       .map((b) => compare(a, b))
       .filter(isSimilar),
   );
-  const reference = { students: [], prints: new Set(fingerprints(referenceText, knownNames)) };
+  const reference = { students: [], prints: new Set(ownPrints(referenceText)) };
   return {
     similar: [
       ...groups.filter(({ students }) => students.length > 1).map((group) => compare(group, group)),

@@ -10,7 +10,8 @@ import { findStage, mainPathStages, type Stage } from '@weekend/workshop/stages'
 import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
-import { solveMainPath, withoutComments } from './solve.ts';
+import { withoutComments } from '../stubs/file-after-step.ts';
+import { solveMainPath } from './solve.ts';
 
 const addedLines = (stage: Stage): number =>
   countLines(solveMainPath(stage)) - countLines(workspacePaths.originalStub(stage));

@@ -10,7 +10,8 @@ import { readTask, taskFile } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { type Node, parseSync, visitorKeys } from 'oxc-parser';
 import { describe, expect, test } from 'vitest';
-import { solveMainPath, withoutComments } from './solve.ts';
+import { withoutComments } from '../stubs/file-after-step.ts';
+import { solveMainPath } from './solve.ts';
 
 describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
   const textOf = (stage: Stage): string => readFileSync(join(root, taskFile(stage, language)), 'utf8');

@@ -33,7 +33,7 @@ function samplesIn(stage: Stage, text: string, withSpans: boolean): Sample[] {
 /** Returns the stub with a copy of its object for each sample, in which the sample replaces the function's `notWritten`. */
 function insert(stage: Stage, samples: readonly Sample[]): string {
   const stub = workspacePaths.originalStub(stage);
-  const object = stub.slice(stub.search(/^export const/m)).replace(/^export const \w+/, '');
+  const object = stub.slice(stub.search(/^export const/m), stub.search(/(?<=^\};)/m)).replace(/^export const \w+/, '');
   const copies = samples.map(({ code, handler }, index) => {
     if (!handler) return code;
     const call = new RegExp(`notWritten\\(\\s*'${handler} `);
@@ -41,6 +41,32 @@ function insert(stage: Stage, samples: readonly Sample[]): string {
   });
   return [stub, ...copies].join('\n');
 }
+
+/** Returns the stub with each code block of a step below that step's comment, such as `// Step 2:`, and without merging. */
+function fillSkeleton(stage: Stage, language: 'en' | 'ja'): string {
+  let text = workspacePaths.originalStub(stage).replaceAll(/^ *notWritten\('\w+ – .*$/gm, '');
+  for (const { number, markdown } of readTask(stage, language).steps)
+    for (const { code, handler } of samplesIn(stage, markdown, false)) {
+      const slot = new RegExp(`^  ${handler}\\((?:(?!^  \\},)[^])*// Step ${number}:.*\\n`, 'm');
+      if (handler) expect(text).toMatch(slot);
+      text = handler ? text.replace(slot, (found) => found + code) : text + code;
+    }
+  return text;
+}
+
+async function expectToCompile(stage: Stage, text: string): Promise<void> {
+  const result = await typeCheck(submission(text, `${stage.name}.ts`), stage.imports);
+  const warnings = result.kind === 'compiles' ? (result.warnings ?? []) : [];
+  expect(warnings.map(({ line, message }) => `${text.split('\n')[line - 1]}: ${message}`)).toEqual([]);
+  expect(result).toEqual({ kind: 'compiles' });
+}
+
+const hasSkeleton = (stage: Stage): boolean => workspacePaths.originalStub(stage).includes('// Step 1:');
+
+test.for(stages.filter(hasSkeleton))('the samples of $name fit into its skeleton together', async (stage) => {
+  for (const text of new Set([fillSkeleton(stage, 'en'), fillSkeleton(stage, 'ja')]))
+    await expectToCompile(stage, text);
+});
 
 test.for(stages)('the samples of $name compile, in both languages', async (stage) => {
   const found = (['en', 'ja'] as const).flatMap((language) => [
@@ -51,9 +77,12 @@ test.for(stages)('the samples of $name compile, in both languages', async (stage
   ]);
   const samples = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
   if (readTask(stage, 'en').steps.length > 0) expect(samples.length).toBeGreaterThan(2);
-  const text = insert(stage, samples);
-  const result = await typeCheck(submission(text, `${stage.name}.ts`), stage.imports);
-  const warnings = result.kind === 'compiles' ? (result.warnings ?? []) : [];
-  expect(warnings.map(({ line, message }) => `${text.split('\n')[line - 1]}: ${message}`)).toEqual([]);
-  expect(result).toEqual({ kind: 'compiles' });
+  // The blocks for a skeleton use the names of earlier blocks, so the test above compiles them.
+  await expectToCompile(
+    stage,
+    insert(
+      stage,
+      samples.filter(({ code }) => !hasSkeleton(stage) || !code.endsWith('\n')),
+    ),
+  );
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { furtherHandlers } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { replaceWithStubs } from '../stubs/derive.ts';
-import { removeUnused } from '../stubs/file-after-step.ts';
+import { removeUnused, withoutComments } from '../stubs/file-after-step.ts';
 
 /**
  * Returns the stage's `main-path.ts`. Without such a file, returns the reference solution with `notWritten` in the
@@ -18,5 +18,3 @@ export function solveMainPath(stage: Stage): string {
   const unwritten = replaceWithStubs(reference, file, furtherHandlers(stage));
   return removeUnused(withoutComments(unwritten));
 }
-
-export const withoutComments = (code: string): string => code.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');

@@ -1,14 +1,14 @@
 /** Creates the checkpoints of a stage: a correct file after each step, in which the later functions are not written yet. */
 import { parseSync } from 'oxc-parser';
-import { exported, instructionsOf } from './derive.ts';
-import { countSteps, hasStepComment, removeLaterSteps, removeUnused } from './file-after-step.ts';
+import { instructionsOf } from './derive.ts';
+import { countSteps, exported, fileAfterStep, removeUnused } from './file-after-step.ts';
 
 /** Returns the text of each checkpoint, not yet formatted. `model` is the solution with the step comments. */
 export const deriveCheckpoints = (model: string, reference: string): string[] =>
   Array.from({ length: countSteps(model) }, (_, index) => deriveCheckpoint(model, reference, index + 1));
 
 function deriveCheckpoint(model: string, reference: string, step: number): string {
-  const code = removeComments(removeLaterSteps(removeUnmarked(model), step));
+  const code = removeComments(fileAfterStep(model, step));
   const { object } = exported(parseSync('stage.ts', code).program, 'a checkpoint');
   const written = object.properties.map((each) => code.slice(each.start).match(/^(?:async )?(\w+)/)?.[1]);
   const unwritten = [...instructionsOf(reference)]
@@ -21,12 +21,6 @@ function deriveCheckpoint(model: string, reference: string, step: number): strin
   const header = `/** A correct file after step ${step}. \`npm run stubs\` generates it. */`;
   return `${header}\n${removeUnused(missingImport + filled.replaceAll("from './", "from '../").trim()).trim()}\n`;
 }
-
-/** Removes the functions of the exported object that no step adds. */
-const removeUnmarked = (model: string): string =>
-  exported(parseSync('stage.ts', model).program, 'a solution')
-    .object.properties.filter((property) => !hasStepComment(model, property))
-    .reduceRight((code, { start, end }) => code.slice(0, start) + code.slice(end).replace(/^,/, ''), model);
 
 const removeComments = (source: string): string =>
   parseSync('stage.ts', source).comments.reduceRight(

@@ -4,7 +4,15 @@
  * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
  */
-import { type Node, parseSync, type Span, type Statement, visitorKeys } from 'oxc-parser';
+import {
+  type ExportNamedDeclaration,
+  type Node,
+  type ObjectExpression,
+  type Program,
+  parseSync,
+  type Statement,
+  visitorKeys,
+} from 'oxc-parser';
 
 const stepComment = /^ *\/\/ step (\d+)(?:(?: to (\d+))? only: (.*))?\n/gm;
 
@@ -12,8 +20,21 @@ const stepComment = /^ *\/\/ step (\d+)(?:(?: to (\d+))? only: (.*))?\n/gm;
 export const countSteps = (source: string): number =>
   Math.max(0, ...[...source.matchAll(stepComment)].map(([, first]) => Number(first)));
 
-/** Returns the source without the code of later steps, and without step comments. */
-export function removeLaterSteps(source: string, step: number): string {
+/** Returns the code that exists after a step, without step comments. The functions of later steps are missing. */
+export const fileAfterStep = (source: string, step: number): string =>
+  removeUnused(removeLaterSteps(removeUnmarked(source), step));
+
+/** Returns the object that a reference solution exports. */
+export function exported({ body }: Program, file: string): { whole: ExportNamedDeclaration; object: ObjectExpression } {
+  for (const whole of body) {
+    if (whole.type !== 'ExportNamedDeclaration' || whole.declaration?.type !== 'VariableDeclaration') continue;
+    const init = whole.declaration.declarations[0]?.init;
+    if (init?.type === 'ObjectExpression') return { whole, object: init };
+  }
+  throw new Error(`Cannot derive a stub: ${file} exports no object. Expected "export const stage: Stage = { … }"`);
+}
+
+function removeLaterSteps(source: string, step: number): string {
   const nodes = descendants(parseSync('stage.ts', source).program);
   let code = '';
   let from = 0;
@@ -28,16 +49,24 @@ export function removeLaterSteps(source: string, step: number): string {
   return code + source.slice(from);
 }
 
-/** Returns whether a step comment stands above a function, or above its documentation. */
-export const hasStepComment = (source: string, { start }: Span): boolean =>
-  /\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(source.slice(0, start));
+/** Removes the functions of the exported object that have no step comment above them or above their documentation. */
+const removeUnmarked = (source: string): string =>
+  exported(parseSync('stage.ts', source).program, 'a solution')
+    .object.properties.filter(
+      ({ start }) => !/\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(source.slice(0, start)),
+    )
+    .reduceRight((code, { start, end }) => code.slice(0, start) + code.slice(end).replace(/^,/, ''), source);
 
-/** Removes the imports and top-level declarations that no other code uses. `code` must have no comments. */
+export const withoutComments = (code: string): string => code.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
+
+/** Removes the imports and top-level declarations that no other code uses. */
 export function removeUnused(code: string): string {
   for (const statement of parseSync('stage.ts', code).program.body) {
     const rest = code.slice(0, statement.start) + code.slice(statement.end);
     const names = declaredNames(statement);
-    const isUsed = names.some((name) => new RegExp(`\\b${name}\\b`).test(rest.replaceAll(/'.*?'/g, '')));
+    const isUsed = names.some((name) =>
+      new RegExp(`\\b${name}\\b`).test(withoutComments(rest).replaceAll(/'.*?'/g, '')),
+    );
     if (names.length > 0 && !isUsed) return removeUnused(rest);
   }
   return code;

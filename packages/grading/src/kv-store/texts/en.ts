@@ -78,9 +78,9 @@ export const en = {
       title: 'Any node answers a stale read immediately',
       rule: 'Consul: consistency mode `stale`',
       hints: [
-        'A stale read may return old data. Does this node need another node for its reply?',
-        '`lastContact` shows the client how old the data can be. Which field of `state` contains the time of the last message from the leader?',
-        'Compare `lastContact` in your reply with `world.now`. What does a leader report? What does a node report that has never heard from a leader?',
+        'A stale read returns the node’s own copy. A key arrives there in two parts: `onRequest` proposes the write, and `apply` stores it.',
+        '`apply` runs on every node, and `readKey` looks for the key in `state.kv.machine.pairs`. Does your code store the key there?',
+        'In `onRequest`, call `propose` with `write: ask`. In `apply`, pass `pairs` and a pair with `write.key` and `write.value` to `sorted.put`. Leave `readKey` unchanged.',
       ],
     },
     'confirmed-reads': {

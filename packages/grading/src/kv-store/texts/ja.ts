@@ -76,9 +76,9 @@ export const ja: Translation<typeof en> = {
       title: 'どのノードも stale の読み取りにすぐ答える',
       rule: 'Consul：一貫性モード `stale`',
       hints: [
-        'stale の読み取りは古いデータを返してもかまいません。返信の前に、どのノードに尋ねる必要がありますか。',
-        '`lastContact` は、データがどれだけ古い可能性があるかをクライアントに伝えます。リーダーから最後にメッセージが届いた時刻は、`state` のどのフィールドにありますか。',
-        '返信の `lastContact` を `world.now` と比べてください。リーダー自身は何を報告しますか。まだリーダーを知らないノードはどうですか。',
+        'stale の読み取りは、そのノードのコピーを返します。キーは 2 段階でコピーに入ります。`onRequest` が書き込みをログに追加し、`apply` がそれを保存します。',
+        '`apply` はすべてのノードで実行されます。`readKey` は `state.kv.machine.pairs` からキーを探します。キーをそこに保存していますか。',
+        '`onRequest` では、`write: ask` を付けて `propose` を呼び出してください。`apply` では、`pairs` と、`write.key` と `write.value` を持つペアを `sorted.put` に渡します。`readKey` は変更しないでください。',
       ],
     },
     'confirmed-reads': {
