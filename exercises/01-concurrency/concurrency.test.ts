@@ -46,14 +46,14 @@ example('a lock is released after an error', async () => {
   expect(log).toEqual(['A is in at 0', 'B is in at 10']);
 });
 
-/** Runs an example. If it needs a function that is not written yet, the test passes and names this function. */
+/** Runs an example. If it needs a function that is not written yet, the test is skipped and names this function. */
 function example(name: string, body: () => Promise<void>): void {
-  test(name, async () => {
+  test(name, async ({ skip }) => {
     try {
       await body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

@@ -34,14 +34,14 @@ example('a stale read is not linearizable', () => {
   expect(stale).toBe(false);
 });
 
-/** Runs an example. If it needs a function that is not written yet, the test passes and names this function. */
+/** Runs an example. If it needs a function that is not written yet, the test is skipped and names this function. */
 function example(name: string, body: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

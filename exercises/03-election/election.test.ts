@@ -48,14 +48,14 @@ example('three nodes elect a leader, and a new one when it crashes', () => {
   expect(leaders()).not.toContain(first);
 });
 
-/** Runs an example. If it needs a handler that is not written yet, the test passes and names this handler. */
+/** Runs an example. If it needs a handler that is not written yet, the test is skipped and names this handler. */
 function example(name: string, body: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

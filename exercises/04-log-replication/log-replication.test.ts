@@ -73,14 +73,14 @@ example('a client’s command is committed on three nodes', () => {
   for (const name of sim.nodes) expect(sim.state(name)).toMatchObject({ commitIndex: 1, lastApplied: 1 });
 });
 
-/** Runs an example. If it needs a handler that is not written yet, the test passes and names this handler. */
+/** Runs an example. If it needs a handler that is not written yet, the test is skipped and names this handler. */
 function example(name: string, body: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

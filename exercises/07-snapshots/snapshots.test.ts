@@ -60,7 +60,7 @@ const node = raftNode(
   { compactAfter: 3 },
 );
 
-test('a node compacts its log and restarts from the snapshot', () => {
+test('a node compacts its log and restarts from the snapshot', ({ skip }) => {
   try {
     const sim = simulate<Raft>({ seed: 1, nodes: { n1: node } });
     sim.fire('n1', 'election');
@@ -78,6 +78,6 @@ test('a node compacts its log and restarts from the snapshot', () => {
     expect(sim.state('n1')?.kv.machine.pairs).toMatchObject([{ key: 'k', value: 'c' }]);
   } catch (error) {
     if (!(error instanceof NotWritten)) throw error;
-    console.info(`Nothing was tested. ${error.message}`);
+    skip(error.message);
   }
 });

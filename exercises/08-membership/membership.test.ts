@@ -52,7 +52,7 @@ const node = raftNode(
   { voters: ['n1'] },
 );
 
-test('a new node is a learner at first', () => {
+test('a new node is a learner at first', ({ skip }) => {
   try {
     const sim = simulate<Raft>({ seed: 1, nodes: { n1: node, n2: node } });
     sim.fire('n1', 'election');
@@ -63,6 +63,6 @@ test('a new node is a learner at first', () => {
     expect(state && membersAt(state).members).toEqual({ version: 1, voters: ['n1'], learners: ['n2'] });
   } catch (error) {
     if (!(error instanceof NotWritten)) throw error;
-    console.info(`Nothing was tested. ${error.message}`);
+    skip(error.message);
   }
 });

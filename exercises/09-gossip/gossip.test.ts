@@ -30,14 +30,14 @@ example('five members notice that one has crashed', () => {
   expect(sim.state('n1')?.members.n3?.status).toBe('dead');
 });
 
-/** Runs an example. If it needs a handler that is not written yet, the test passes and names this handler. */
+/** Runs an example. If it needs a handler that is not written yet, the test is skipped and names this handler. */
 function example(name: string, body: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

@@ -35,6 +35,7 @@ export const gossip: Membership = {
     notWritten('onProbeTimeout – ask other members to ping a target that has not replied');
   },
 
+  /** §3.1. `from` probes this member. */
   onPing(state, from, sequence, world) {
     notWritten('onPing – reply with an ack');
   },

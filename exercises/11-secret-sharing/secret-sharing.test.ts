@@ -27,14 +27,14 @@ example('any three of five shares give the secret', () => {
   expect(secretSharing.combine([fifth, first, third])).toEqual(secret);
 });
 
-/** Runs an example. If it needs a function that is not written yet, the test passes and names this function. */
+/** Runs an example. If it needs a function that is not written yet, the test is skipped and names this function. */
 function example(name: string, run: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       run();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

@@ -47,14 +47,14 @@ example('the second of two plans for the same room is rejected', () => {
   expect(second).toHaveLength(1);
 });
 
-/** Runs an example. If it needs a function that is not written yet, the test passes and names this function. */
+/** Runs an example. If it needs a function that is not written yet, the test is skipped and names this function. */
 function example(name: string, body: () => void): void {
-  test(name, () => {
+  test(name, ({ skip }) => {
     try {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
-      console.info(`Nothing was tested. ${error.message}`);
+      skip(error.message);
     }
   });
 }

@@ -42,6 +42,7 @@ export const gossip: Membership = {
       world.send(helper, { kind: 'indirect-ping', sequence, target });
   },
 
+  /** §3.1. `from` probes this member. */
   onPing(_state, from, sequence, world) {
     // stub: reply with an ack
     world.send(from, { kind: 'ack', sequence });

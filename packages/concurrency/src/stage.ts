@@ -37,7 +37,9 @@ export interface Future<T> {
 
 /** A number that takes time to read and to write, like one in a database. */
 export interface Cell {
+  /** Resolves with the current number. */
   read(): Promise<number>;
+  /** Replaces the number. Resolves when it is written. */
   write(value: number): Promise<void>;
 }
 
@@ -62,14 +64,23 @@ export interface Channel<T> {
   close(): void;
 }
 
-export type Received<T> = { kind: 'value'; value: T } | { kind: 'closed' };
+export type Received<T> =
+  | {
+      kind: 'value';
+      /** The value that was sent. */
+      value: T;
+    }
+  | { kind: 'closed' };
 
 /** A bank account. Hold its lock while you read or write the balance. */
 export interface Account {
   /** Unique for each account. */
   readonly id: number;
+  /** Protects the balance of this account. */
   readonly lock: Mutex;
+  /** Resolves with the balance. */
   read(): Promise<number>;
+  /** Replaces the balance. Resolves when it is written. */
   write(balance: number): Promise<void>;
 }
 

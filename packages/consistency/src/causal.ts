@@ -8,21 +8,30 @@ import type { Key, SessionGet, SessionPut, SessionReply } from './requests.ts';
 import type { Version } from './version.ts';
 
 export interface CausalState {
+  /** The address of this replica. */
   me: Address;
+  /** The other replicas, without this one. */
   peers: readonly Address[];
+  /** The newest version of each key that this replica has applied. */
   entries: Record<Key, Version>;
   /** The number of writes by each replica that this replica has applied, including its own. */
   applied: VectorClock;
   /** Updates that arrived before one of their dependencies. */
   early: Update[];
   /** Requests of clients that have already seen a write which this replica has not applied yet. They must wait. */
-  waiting: { client: Address; request: SessionGet | SessionPut }[];
+  waiting: {
+    /** The client that receives the reply. */
+    client: Address;
+    request: SessionGet | SessionPut;
+  }[];
 }
 
 /** A write that the replica `version.writer` sends to all others. */
 export interface Update {
   kind: 'Update';
+  /** The key that was written. */
   key: Key;
+  /** The new version of the key. */
   version: Version;
   /** The number of writes by each replica that the writer had applied, including this write. */
   clock: VectorClock;

@@ -4,7 +4,9 @@ import type { Get, Key, Put, Reply } from './requests.ts';
 import type { Version } from './version.ts';
 
 export interface EventualState {
+  /** The address of this replica. */
   me: Address;
+  /** The other replicas, without this one. */
   peers: readonly Address[];
   /** The newest known version of each key, including tombstones (value null). */
   entries: Record<Key, Version>;
@@ -13,6 +15,7 @@ export interface EventualState {
 /** All versions that the sender knows. */
 export interface Gossip {
   kind: 'Gossip';
+  /** The newest version of each key that the sender knows. */
   entries: Record<Key, Version>;
 }
 

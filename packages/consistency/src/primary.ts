@@ -13,6 +13,7 @@ export interface View {
 }
 
 export interface PrimaryState {
+  /** The address of this replica. */
   me: Address;
   view: View;
   values: Record<Key, Value>;
@@ -35,7 +36,9 @@ export interface Replicate {
   kind: 'Replicate';
   view: number;
   number: number;
+  /** The key that was written. */
   key: Key;
+  /** The new value. Null deletes the key. */
   value: Value;
 }
 

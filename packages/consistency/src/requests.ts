@@ -10,21 +10,27 @@ export interface Get {
   kind: 'Get';
   /** Chosen by the client. The reply contains the same id. */
   id: number;
+  /** The key to read. */
   key: Key;
 }
 
 /** Writing `null` deletes the key. */
 export interface Put {
   kind: 'Put';
+  /** Chosen by the client. The reply contains the same id. */
   id: number;
+  /** The key to write. */
   key: Key;
+  /** The new value. Null deletes the key. */
   value: Value;
 }
 
 /** The reply to Get and Put. For a Put, `value` is null. */
 export interface Reply {
   kind: 'Reply';
+  /** The id of the request. */
   id: number;
+  /** The value that was read. Null if the key has no value, and for a Put. */
   value: Value;
 }
 
@@ -41,6 +47,7 @@ export interface SessionGet extends Get {
 }
 
 export interface SessionPut extends Put {
+  /** The client has seen all writes up to this clock. */
   after: VectorClock;
 }
 

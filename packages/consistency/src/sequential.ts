@@ -16,7 +16,9 @@ export interface Write {
 }
 
 export interface SequentialState {
+  /** The address of this replica. */
   me: Address;
+  /** The other replicas, without this one. */
   peers: readonly Address[];
   /** The replica that numbers the writes. It is the same for all replicas. */
   sequencer: Address;

@@ -3,6 +3,7 @@ import type { Address, Millis } from '@weekend/protocol';
 import type { Value } from './requests.ts';
 
 export interface Version {
+  /** The value that was written. Null if the key was deleted. */
   value: Value;
   /** The time of the write, by the clock of the writing replica. Clocks of replicas differ. */
   time: Millis;

@@ -5,6 +5,7 @@
 import type { Address } from '@weekend/protocol';
 
 export interface Coordinate {
+  /** The position, in seconds along each dimension. */
   vector: number[];
   /** The part of every round trip that is spent on this member's own access link. */
   height: number;
@@ -15,6 +16,7 @@ export interface Coordinate {
 }
 
 export interface CoordinateState {
+  /** The coordinate of this member. */
   own: Coordinate;
   /** The latest round-trip times that this node has measured to each member, the oldest first. */
   latencies: Record<Address, number[]>;
@@ -36,7 +38,9 @@ export interface Coordinates {
 }
 
 const dimensions = 8;
+/** The smallest `height` of a coordinate, in seconds. */
 export const minHeight = 10e-6;
+/** The largest `error` of a coordinate. A new member starts with it. */
 export const maxError = 1.5;
 
 /** Returns the state of a member that has measured nothing yet: at the origin, and uncertain. */

@@ -12,6 +12,7 @@ import { measureRoundTrip, notePing } from './round-trips.ts';
 import { type Gossip, initialState, type State } from './state.ts';
 import { indirectProbes, liveMembers, probeInterval, probeTimeout, updatesPerMessage } from './timing.ts';
 
+/** Returns the protocol of one member, with the functions of stage 09 and, optionally, of stage 10. */
 export const gossipNode = (membership: Membership, coordinates?: Coordinates): Protocol<Gossip> => ({
   dynamicMembers: true,
 

@@ -5,6 +5,7 @@ import type { EventUpdate, Message, Update } from './messages.ts';
 import type { Status } from './status.ts';
 
 export interface Member {
+  /** What this node believes about the member. */
   status: Status;
   /** How many times the member has refuted a suspicion. Only the member itself increases this number. */
   incarnation: number;
@@ -18,12 +19,14 @@ export interface Member {
 export interface Relay {
   /** The sequence number of this node's ping. */
   sequence: number;
+  /** The member that asked for the ping, and that receives the forwarded ack. */
   requester: Address;
   /** The sequence number in the requester's indirect ping. */
   requesterSequence: number;
 }
 
 export interface State {
+  /** The address of this member. */
   me: Address;
   /** The addresses of the members that this node contacts to join the cluster. */
   seeds: Address[];
@@ -32,12 +35,23 @@ export interface State {
   /** The last sequence number that this node used. */
   sequence: number;
   /** The probe of this period, until its ack arrives. */
-  probe: { target: Address; sequence: number } | null;
+  probe: {
+    /** The member that is probed. */
+    target: Address;
+    /** The sequence number of the ping. */
+    sequence: number;
+  } | null;
   /** The members that are not probed yet in this round, the next one first. */
   probeOrder: Address[];
+  /** The pings that this node sent for other members, until their acks arrive. */
   relays: Relay[];
   /** Updates to send with other messages, and how often each was sent. */
-  outgoing: { update: Update; sent: number }[];
+  outgoing: {
+    /** The update to send. */
+    update: Update;
+    /** The number of messages that have carried it. */
+    sent: number;
+  }[];
   /**
    * Lifeguard's health score of this node. 0 is healthy. With a score of `n`, the node waits `n + 1` times as long for
    * acks.
@@ -55,6 +69,7 @@ export interface State {
 
 /** The types of the protocol: its state, messages, timers and saved data. */
 export interface Gossip {
+  /** What a member keeps in memory. */
   State: State;
   Message: Message;
   Timer: 'probe' | 'probe-timeout' | 'push-pull' | `suspicion ${Address}`;

@@ -24,15 +24,31 @@ export interface OrderedStore {
 }
 
 /** A key is not empty, and contains only ASCII characters. A value is any text. */
-export type Operation = { type: 'put'; key: string; value: string } | { type: 'del'; key: string };
+export type Operation =
+  | {
+      /** `put` writes a key, and `del` deletes it. */
+      type: 'put';
+      /** The key to change. */
+      key: string;
+      /** The new value. */
+      value: string;
+    }
+  | {
+      /** `put` writes a key, and `del` deletes it. */
+      type: 'del';
+      /** The key to change. */
+      key: string;
+    };
 
 export interface WriteOptions {
+  /** Whether the write must be on disk before its promise resolves. */
   sync?: boolean;
 }
 
-/** `lt`: keys below this one. `gte`: this key and the ones above it. */
 export interface Range {
+  /** Includes only this key and the keys above it. */
   gte?: string;
+  /** Includes only the keys below this one. */
   lt?: string;
   /** Whether to start with the last key. */
   reverse?: boolean;

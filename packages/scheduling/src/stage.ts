@@ -3,6 +3,7 @@
  */
 
 export interface Task {
+  /** Unique for each task. */
   id: string;
   /** The job that the task belongs to. */
   job: string;
@@ -18,13 +19,15 @@ export interface Task {
 }
 
 export interface Machine {
+  /** Unique for each machine. */
   id: string;
   labels: readonly string[];
   /** The machine's total CPU and memory. */
   cpu: number;
   memory: number;
-  /** The CPU and memory that no task uses. */
+  /** The CPU that no task uses. */
   freeCpu: number;
+  /** The memory that no task uses. */
   freeMemory: number;
   /** The tasks that run on the machine. */
   tasks: Task[];
@@ -32,7 +35,9 @@ export interface Machine {
 
 /** A task and the id of the machine that it runs on, or should run on. */
 export interface Placement {
+  /** The task that is placed. */
   task: Task;
+  /** The id of the machine. */
   machine: string;
 }
 

@@ -7,7 +7,9 @@
 export type Byte = number;
 
 export interface Point {
+  /** The argument of the polynomial. */
   x: number;
+  /** The value of the polynomial at `x`. */
   y: number;
 }
 

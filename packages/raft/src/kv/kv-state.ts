@@ -7,6 +7,7 @@ import type { Index, Term } from '../term-and-index.ts';
 import type { Answer, Pair, Read, RequestId } from './client-messages.ts';
 
 export interface KvState {
+  /** The replicated data. It is equal on all nodes that have applied the same entries. */
   machine: StateMachine;
   /** Leader only: clients that wait for an entry to be applied, in the order of the log. */
   writes: WaitingWrite[];
@@ -39,14 +40,18 @@ export interface StateMachine {
 }
 
 export interface Tombstone {
+  /** The key that was deleted. */
   key: string;
+  /** The index of the entry that deleted it. */
   index: Index;
 }
 
 export interface Session {
   /** The session's name. */
   key: string;
+  /** The number of the session's last applied write. */
   seq: number;
+  /** The result of that write, for a client that repeats it. */
   answer: Answer;
   /**
    * The index of the last entry that used the session. If there are too many sessions, those with the lowest index are
@@ -56,15 +61,22 @@ export interface Session {
 }
 
 export interface WaitingWrite {
+  /** The index of the write's entry in the log. */
   index: Index;
+  /** The term in which the leader appended the entry. */
   term: Term;
+  /** The client that waits for the reply. */
   from: Address;
+  /** The id of the client's request. */
   id: RequestId;
 }
 
 export interface WaitingRead {
+  /** The client that waits for the reply. */
   from: Address;
+  /** The id of the client's request. */
   id: RequestId;
+  /** What the client wants to read. */
   read: Read;
   /** The round of ConfirmLeader that a majority must confirm before the node replies. */
   round: number;

@@ -6,6 +6,7 @@ import type { Index } from '../term-and-index.ts';
 export interface Members {
   /** How many times the members have changed. The initial members have version 0. */
   version: number;
+  /** The nodes that vote, and that count for a majority. */
   voters: readonly Address[];
   /** Nodes that receive the log and do not vote. */
   learners: readonly Address[];

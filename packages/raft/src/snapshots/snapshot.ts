@@ -20,8 +20,11 @@ export interface SnapshotRequest {
 
 /** A snapshot without its data. */
 export interface SnapshotHeader {
+  /** The index of the last entry that the snapshot replaces. */
   lastIndex: Index;
+  /** The term of that entry. */
   lastTerm: Term;
+  /** The members of the cluster at that entry. */
   members: Members;
   /** The terms of the compacted entries, in order. */
   terms: readonly TermRange[];

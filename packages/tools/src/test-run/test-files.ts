@@ -9,11 +9,10 @@ export type TestKind = 'quick' | 'system' | 'waiting' | 'solutions' | 'docker' |
 const waiting =
   /^packages\/(serf\/|cli\/src\/gossip\/|cluster\/src\/(scenarios\/|process\/gossip)|api\/src\/.*(blocking|sessions))/;
 
+/** Leaves out the example tests of `exercises`, which belong to the student. `examples.system.test.ts` runs them. */
 export function findTestFiles(): string[] {
   const exclude = (path: string): boolean => basename(path) === 'node_modules';
-  return globSync('{packages,exercises,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) =>
-    file.replaceAll(sep, '/'),
-  );
+  return globSync('{packages,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) => file.replaceAll(sep, '/'));
 }
 
 export function kindOfTest(file: string): TestKind {

@@ -2,7 +2,7 @@
 import { parse } from 'yaml';
 import type { File, Rule } from '../rule.ts';
 
-const exact = /^\d+[.]\d+[.]\d+$/;
+const exact = /^(npm:[\w-]+@)?\d+[.]\d+[.]\d+$/;
 
 const inCatalog = ({ path, text }: File): string[] =>
   Object.entries<string>(parse(text).catalog ?? {})

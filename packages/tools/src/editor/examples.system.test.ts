@@ -1,0 +1,56 @@
+/** Tests the commands with which a student tests an exercise, in a copy of the repository. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Stage, stages } from '@weekend/workshop/stages';
+import { afterAll, expect, test } from 'vitest';
+import { prepareFolder } from '../pages/reader-folder.ts';
+import type { FileReport } from '../test-run/results.ts';
+
+const temp = mkdtempSync(join(tmpdir(), 'weekend-examples-'));
+const folder = join(temp, 'repository');
+afterAll(() => rmSync(temp, { recursive: true, force: true }));
+
+const solve = (solved: readonly Stage[]): Promise<void> =>
+  prepareFolder(folder, { kind: 'repository', solved, text: '' });
+
+function runNode(args: string[], cwd: string, more: NodeJS.ProcessEnv = {}): { status: number | null; stdout: string } {
+  const env = { ...process.env, WEEKEND_LANG: 'en', TURBO_HASH: undefined, INIT_CWD: undefined, ...more };
+  return spawnSync(process.execPath, args, { cwd: join(folder, cwd), env, encoding: 'utf8' });
+}
+
+/** Returns the different results of all example tests. */
+function runExamples(): string[] {
+  const options = [
+    '--reporter=json',
+    '--outputFile=examples.json',
+    '--no-isolate',
+    '--maxWorkers=1',
+    '--experimental.viteModuleRunner=false',
+  ];
+  runNode(['node_modules/vitest/vitest.mjs', 'run', '--dir', 'exercises', ...options], '.');
+  const files: FileReport[] = JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8')).testResults;
+  expect(files).toHaveLength(stages.length);
+  return [
+    ...new Set(
+      files.flatMap(({ message, assertionResults }) => message || assertionResults.map(({ status }) => status)),
+    ),
+  ];
+}
+
+test('the example tests are skipped with the stubs, and pass with the reference solutions', async () => {
+  await solve([]);
+  expect(runExamples()).toEqual(['skipped']);
+  await solve(stages);
+  expect(runExamples()).toEqual(['passed']);
+});
+
+test('the test script of an untouched exercise fails, but not as a part of `turbo run test`', async () => {
+  await solve([]);
+  expect(runNode(['--run', 'test'], 'exercises/03-election', { TURBO_HASH: '1' }).status).toBe(0);
+  expect(runNode(['--run', 'test'], 'exercises/03-election')).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('0 of 100 points'),
+  });
+});
