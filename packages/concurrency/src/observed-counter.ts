@@ -6,8 +6,11 @@
 export interface CounterObserver {
   /** Called before an access. `seen` is the number in memory. Returns the number that the access reads. */
   before(seen: number): number;
-  /** Called after an access. `left` is the number in memory after the access. Returns the number to store. */
-  after(access: Access, key: string, left: number): number;
+  /**
+   * Called after an access. `left` is the number in memory after the access. `expected` is the number that
+   * `Atomics.compareExchange` compared. Returns the number to store.
+   */
+  after(access: Access, key: string, left: number, expected?: number): number;
 }
 
 export type Access = 'reads' | 'writes' | 'calls' | 'Atomics';
@@ -44,8 +47,8 @@ export class ObservedCounter {
     return view === this.counter || (view instanceof Int32Array && view.buffer === this.#memory.buffer);
   }
 
-  atomic(name: string, act: (view: Int32Array) => unknown): unknown {
-    return this.#access('Atomics', name, () => act(this.#memory));
+  atomic(name: string, act: (view: Int32Array) => unknown, expected?: number): unknown {
+    return this.#access('Atomics', name, () => act(this.#memory), expected);
   }
 
   /**
@@ -55,10 +58,10 @@ export class ObservedCounter {
     return atomics.load(this.#memory, 0);
   }
 
-  #access<T>(access: Access, key: string, act: () => T): T {
+  #access<T>(access: Access, key: string, act: () => T, expected?: number): T {
     atomics.store(this.#memory, 0, this.#keeper.before(this.seen));
     const result = act();
-    atomics.store(this.#memory, 0, this.#keeper.after(access, key, this.seen));
+    atomics.store(this.#memory, 0, this.#keeper.after(access, key, this.seen, expected));
     return result;
   }
 
@@ -81,7 +84,9 @@ const watched =
   (name: string, real: AtomicsFunction, current: () => ObservedCounter | undefined): AtomicsFunction =>
   (view, ...rest) => {
     const counter = current();
-    return counter?.isOver(view) ? counter.atomic(name, (memory) => real(memory, ...rest)) : real(view, ...rest);
+    if (!counter?.isOver(view)) return real(view, ...rest);
+    const expected = name === 'compareExchange' ? Number(rest[1]) : undefined;
+    return counter.atomic(name, (memory) => real(memory, ...rest), expected);
   };
 
 export {

@@ -35,14 +35,14 @@ export class CounterInterleaving implements CounterObserver {
     return this.#value;
   }
 
-  after(access: Access, key: string, left: number): number {
+  after(access: Access, key: string, left: number, expected?: number): number {
     if (access === 'Atomics') this.#atomics += 1;
     const [name, before] = [key.slice(0, longestKey), this.#value];
     this.#value = left | 0;
     const isRead = access === 'reads' || name === 'load';
     if (this.#isStale && !isRead && name !== 'add') this.#deciding = this.#story.length;
     this.#isStale = false;
-    this.#record(describeAccess(access, name, before, this.#value));
+    this.#record(describeAccess(access, name, before, this.#value, expected));
     this.#interrupt();
     return this.#value;
   }
@@ -73,10 +73,11 @@ export class CounterInterleaving implements CounterObserver {
   }
 }
 
-function describeAccess(access: Access, key: string, before: number, value: number): string {
+function describeAccess(access: Access, key: string, before: number, value: number, expected?: number): string {
   if (key === '0') return event(access === 'reads' ? 'counter-read' : 'counter-written', { value });
   const name = access === 'Atomics' ? `Atomics.${key}` : `counter.${key}`;
   if (name === 'Atomics.load') return event('counter-loaded', { value });
   if (value !== before) return event('counter-changed', { name, before, value });
-  return key === 'compareExchange' ? event('exchange-fails', { value }) : event('counter-unchanged', { name, value });
+  if (key !== 'compareExchange') return event('counter-unchanged', { name, value });
+  return event(expected === before ? 'exchange-stores-same' : 'exchange-fails', { value });
 }

@@ -91,6 +91,7 @@ async function checkRun(timed: Timed, runner: TaskRunner, plans: readonly Plan[]
     return;
   }
   const value = call.value();
+  if (unfinished >= 0 && tasks.started.size === 0) throw failure('task-never-called', { way }).at(call.end);
   if (unfinished >= 0) throw failure('returned-before-task', { way, task: unfinished + 1 }).at(call.end);
   const expected = plans.map(outcomeOf);
   if (!isList(value, expected))
@@ -131,7 +132,8 @@ class Tasks {
   readonly failures: { task: number; at: number; error: unknown }[] = [];
   /** The indexes of the tasks that have ended. */
   readonly ended = new Set<number>();
-  readonly #started = new Set<number>();
+  /** The numbers of the tasks that were called, from 1. */
+  readonly started = new Set<number>();
   readonly #timed: Timed;
 
   constructor(timed: Timed, runner: TaskRunner, plans: readonly Plan[]) {
@@ -146,11 +148,11 @@ class Tasks {
 
   #start({ way, limit }: TaskRunner, task: number, expected: number): void {
     const { scenario, world, record } = this.#timed;
-    const next = this.#started.size + 1;
+    const next = this.started.size + 1;
     const running = next - this.ended.size;
     const failed = this.failures[0]?.task ?? 0;
     record(event('task-starts', { task }));
-    scenario.expect(!this.#started.has(task), 'task-started-twice', { task });
+    scenario.expect(!this.started.has(task), 'task-started-twice', { task });
     scenario.expect(way === 'allAtOnce' || task === next, 'task-skipped', { way, task, next });
     scenario.expect(way !== 'oneAfterAnother' || !failed, 'continued-after-error', { task, failed });
     if (way === 'oneAfterAnother') scenario.expect(running === 1, 'previous-task-running', { task });
@@ -158,7 +160,7 @@ class Tasks {
     const times = { task, found: world.now, expected };
     if (way === 'allAtOnce') scenario.expect(world.now === 0, 'not-started-at-once', times);
     else scenario.expect(world.now === expected, 'task-started-late', { ...times, limit, isAfterError: failed > 0 });
-    this.#started.add(task);
+    this.started.add(task);
   }
 
   /** Returns the result of the task, or throws its error. */

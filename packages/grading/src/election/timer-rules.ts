@@ -8,7 +8,7 @@ import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check, failure } from './check.ts';
 import { startsElectionWithin, timeout } from './election-timeouts.ts';
-import { makeCandidate, makeLeader, type Node, stillLeads, type TestNodes } from './test-nodes.ts';
+import { isLeader, makeCandidate, makeLeader, type Node, stillLeads, type TestNodes } from './test-nodes.ts';
 import type { IrrelevantEvent, RestartEvent } from './texts/timer.en.ts';
 import { checkVoteGranted, checkVoteRefused } from './vote-checks.ts';
 
@@ -130,7 +130,8 @@ export const timerRules: readonly TimerRule[] = [
 export function keepsWaitingOn(node: Node, only: IrrelevantEvent, happens: () => void): void {
   const longest = timeout(node);
   const hasStarted = startsElectionWithin(node, 3 * longest, longest / 10, happens);
-  check(hasStarted, 'timer-restarted', { node: node.me, ms: Math.round(3 * longest), only });
+  // A candidate that counts one vote several times becomes the leader. The milestone `majority` reports this.
+  check(hasStarted || isLeader(node), 'timer-restarted', { node: node.me, ms: Math.round(3 * longest), only });
 }
 
 /** Fails if the node waits forever when it receives no messages. */

@@ -69,6 +69,8 @@ export class LeaderChecker {
   #commitIndex: Index;
   /** The last entry that each peer has acknowledged to this leader. */
   readonly #acknowledged = new Map<Address, Index>();
+  /** The first reply after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
+  readonly #overcounted = new Map<Address, { event: object; matchIndex: Index; acknowledged: Index }>();
   /** The last message to each peer since the last heartbeat began. */
   readonly lastSent = new Map<Address, AppendEntries>();
 
@@ -142,7 +144,12 @@ export class LeaderChecker {
     const isNew = counts && message.matchIndex > (this.#acknowledged.get(from) ?? 0);
     if (isNew) this.#acknowledged.set(from, message.matchIndex);
     this.node.hears(from, message);
-    if (isNew) this.lastSuccess = this.node.lastEvent;
+    const { lastEvent: event, state } = this.node;
+    if (isNew) this.lastSuccess = event;
+    const matchIndex = state.role.kind === 'leader' ? (state.role.matchIndex[from] ?? 0) : 0;
+    const acknowledged = this.#acknowledged.get(from) ?? 0;
+    if (counts && matchIndex > acknowledged && !this.#overcounted.has(from))
+      this.#overcounted.set(from, { event, matchIndex, acknowledged });
     this.#look();
   }
 
@@ -177,6 +184,11 @@ export class LeaderChecker {
     const { index } = firstDifference(this.peer(follower).log, state.log);
     const last = this.lastSent.get(follower);
     const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null };
+    const overcounted = this.#overcounted.get(follower);
+    if (overcounted && overcounted.matchIndex >= index) {
+      const { event, ...counts } = overcounted;
+      throw failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
+    }
     const isRefused = last && last.prevLogIndex >= index;
     throw failure('entry-never-sent', values).at(isRefused ? this.node.lastEvent : this.lastHeartbeat);
   }

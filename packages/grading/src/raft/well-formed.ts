@@ -18,12 +18,16 @@ export const wellFormed = (protocol: Protocol<Raft>): Protocol<Raft> => ({
   ...protocol,
   start: (me, peers, saved, world) => protocol.start(me, peers, saved, world),
   onMessage: (state, from, message, world) =>
-    checkCall(state, new Checked(world), (checked) => protocol.onMessage(state, from, message, checked)),
+    checkCall(state, message.kind, new Checked(world), (checked) => protocol.onMessage(state, from, message, checked)),
   onTimer: (state, timer, world) =>
-    checkCall(state, new Checked(world), (checked) => protocol.onTimer(state, timer, checked)),
+    checkCall(state, timer, new Checked(world), (checked) => protocol.onTimer(state, timer, checked)),
 });
 
-function checkCall(state: State, world: Checked, handle: (world: Checked) => void): undefined {
+/** The messages and timers for which no election handler runs on a leader, unless the term changes. */
+const leaderEvents: readonly string[] = ['AppendEntriesReply', 'Request', 'ConfirmLeaderReply', 'heartbeat', 'confirm'];
+
+function checkCall(state: State, event: string, world: Checked, handle: (world: Checked) => void): undefined {
+  const { role, currentTerm: term } = state;
   try {
     handle(world);
   } catch (error) {
@@ -32,6 +36,10 @@ function checkCall(state: State, world: Checked, handle: (world: Checked) => voi
     throw failure('commit-beyond-log', { node: state.me, index: state.commitIndex, last: state.log.length });
   }
   checkState(state, world.appendedAfter);
+  // The node takes a new object for a new leadership: it resets `nextIndex`, and gives up the requests of its clients.
+  const stillLeads = role.kind === 'leader' && state.role.kind === 'leader' && state.currentTerm === term;
+  if (stillLeads && state.role !== role && leaderEvents.includes(event))
+    throw failure('role-replaced', { node: state.me, term });
 }
 
 class Checked implements World<Raft> {

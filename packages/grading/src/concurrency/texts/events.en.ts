@@ -71,5 +71,7 @@ export const events = {
   'counter-unchanged': 'Your code uses `{name}`. The counter was {value} before, and is {value} afterwards.',
   'exchange-fails':
     'Your code calls `Atomics.compareExchange`. The call changes nothing, so the counter stays {value}.',
+  'exchange-stores-same':
+    'Your code calls `Atomics.compareExchange`. The call stores {value}, which the counter already contains.',
   'other-thread-adds': 'Another thread adds 1. Now the counter is {value}.',
 } as const;

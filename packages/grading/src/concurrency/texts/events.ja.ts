@@ -73,5 +73,7 @@ export const events: EventsTranslation<typeof en> = {
   'counter-unchanged': 'あなたのコードが `{name}` を使います。カウンターはその前も {value}、その後も {value} です。',
   'exchange-fails':
     'あなたのコードが `Atomics.compareExchange` を呼び出します。何も変更されず、カウンターは {value} のままです。',
+  'exchange-stores-same':
+    'あなたのコードが `Atomics.compareExchange` を呼び出します。書き込む値は、カウンターの現在の値と同じ {value} です。',
   'other-thread-adds': '別のスレッドが 1 を足します。カウンターは {value} になります。',
 };

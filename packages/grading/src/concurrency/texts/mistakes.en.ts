@@ -114,6 +114,11 @@ export const mistakes = {
     expected: `\`${way}\` waits until all tasks have finished, and then returns their results.`,
     hint: 'Does your function start every task, and await each of them before it returns?',
   }),
+  'task-never-called': ({ way }: Strings<'way'>) => ({
+    found: `\`${way}\` returned, but it never called a task.`,
+    expected: 'your code calls each task. A task is a function: `task()` starts it, and `task` alone does not.',
+    hint: 'Does your code have `()` after the task? `await task` does not call the function.',
+  }),
   'task-list-changed': ({ way }: Strings<'way'>) => ({
     found: `\`${way}\` tried to change the array \`tasks\`.`,
     expected: 'the array stays unchanged, because the caller may still need it.',

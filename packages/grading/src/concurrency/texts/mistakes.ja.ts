@@ -105,6 +105,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'すべてのタスクが終わるまで待ってから、その結果を返します。',
     hint: 'すべてのタスクを開始し、戻る前にそのすべてを await していますか。',
   }),
+  'task-never-called': ({ way }) => ({
+    found: `\`${way}\` は、タスクを 1 つも呼び出さずに戻りました。`,
+    expected: '各タスクを呼び出します。タスクは関数です。`task()` で開始し、`task` だけでは開始しません。',
+    hint: 'タスクの後に `()` がありますか。`await task` では関数は呼び出されません。',
+  }),
   'task-list-changed': ({ way }) => ({
     found: `\`${way}\` が配列 \`tasks\` を変更しようとしました。`,
     expected: '呼び出し元がまだ使うことがあるので、配列は変更しません。',
