@@ -13,15 +13,21 @@ export type TypeCheckResult =
   | { kind: 'unknown'; why: string };
 
 /**
- * The codes of the common errors with which Node.js cannot load a file. After a syntax error with another code, the
+ * The codes of the common errors with which Node.js cannot parse a file. After a syntax error with another code, the
  * student gets a warning and the message of Node.js.
  */
-const syntaxCodes = new Set([
+const parseCodes = new Set([
   1002, 1003, 1005, 1010, 1011, 1012, 1068, 1109, 1110, 1127, 1128, 1129, 1130, 1131, 1134, 1135, 1136, 1137, 1138,
-  1160, 1161, 1294, 1308, 1434, 1435, 1472, 1484,
+  1160, 1161, 1434, 1435, 1472,
 ]);
 
-export const isSyntaxError = ({ code }: Diagnostic): boolean => syntaxCodes.has(code);
+/** The codes of syntax that Node.js cannot run, such as an enum. Each of these errors has its own cause. */
+const unsupportedCodes = new Set([1294, 1308, 1484]);
+
+/** Returns whether the compiler lost its place in the file. The errors after such an error are not reliable. */
+export const isParseError = ({ code }: Diagnostic): boolean => parseCodes.has(code);
+
+export const isSyntaxError = (error: Diagnostic): boolean => isParseError(error) || unsupportedCodes.has(error.code);
 
 /** Each `path` is relative to the folder of the submission. */
 export function toCheckResult(diagnostics: readonly (Diagnostic & { explanation: string })[]): TypeCheckResult {

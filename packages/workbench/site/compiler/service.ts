@@ -2,9 +2,10 @@
 
 import ts from '@typescript/typescript6';
 import { findAssignments } from '@weekend/runner/grade/assignments';
-import { isSyntaxError } from '@weekend/runner/grade/check-result';
+import { isParseError, isSyntaxError } from '@weekend/runner/grade/check-result';
 import { explainDiagnostic } from '@weekend/runner/grade/compiler-advice';
 import { type Diagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostics';
+import { findSyntaxCause } from '@weekend/runner/grade/syntax-error';
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFile, CompiledFiles, SiteData } from '../data.ts';
@@ -66,6 +67,8 @@ export function createCompiler(types: SiteData['types']): Compiler {
       const syntax = used.flatMap((path) => service.getSyntacticDiagnostics(path));
       const all = syntax.length > 0 ? syntax : used.flatMap((path) => service.getSemanticDiagnostics(path));
       const errors = helpfulErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
+      const first = errors.find(isParseError);
+      if (first) return [withCause(first, request.files[first.path] ?? '')];
       return syntax.length > 0 ? errors : [...assignmentsIn(request), ...errors];
     },
     complete(request) {
@@ -107,6 +110,11 @@ function toError({ file, start = 0, length = 0, code, messageText }: ts.Diagnost
   return [
     { ...diagnostic, from: start, to: start + length, severity, explanation: explainDiagnostic(diagnostic, file.text) },
   ];
+}
+
+function withCause(error: CompilerError, source: string): CompilerError {
+  const cause = findSyntaxCause(source, error.line);
+  return cause ? { ...error, ...cause, from: cause.start, to: cause.start + 1 } : error;
 }
 
 function assignmentsIn({ files, file }: CompilerRequest): CompilerError[] {

@@ -1,0 +1,99 @@
+/**
+ * Finds the place that probably caused a file's syntax errors. After one missing or extra bracket, the compiler reports dozens of
+ * errors, and often none at the bracket. Uses no API of Node.js.
+ */
+import { getLineInfo, tokenizer } from 'acorn';
+import { problemText } from '../isolation/problem-text.ts';
+
+export interface SyntaxCause {
+  /** The offset in the source. */
+  start: number;
+  line: number;
+  column: number;
+  /** An encoded text. */
+  explanation: string;
+}
+
+interface Bracket {
+  sign: string;
+  start: number;
+  line: number;
+  /** The indentation of its line. */
+  indent: number;
+  /** Whether only closing brackets are before it in its line. */
+  beginsLine: boolean;
+}
+
+const closerOf: Readonly<Record<string, string>> = { '{': '}', '(': ')', '[': ']' };
+
+/** The time of the search grows with the square of this number. */
+const maxBrackets = 3000;
+
+/** `firstLine`: the line of the compiler's first error. Returns undefined if that error is the better place. */
+export function findSyntaxCause(source: string, firstLine: number): SyntaxCause | undefined {
+  const found = findUnmatched(source);
+  if (!found) return undefined;
+  const { line, column } = getLineInfo(source, found.start);
+  return line <= firstLine ? { ...found, line, column: column + 1 } : undefined;
+}
+
+function findUnmatched(source: string): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
+  try {
+    return findUnmatchedBracket(bracketsOf(source));
+  } catch (error) {
+    const { message, pos: start } = error as SyntaxError & { pos: number };
+    if (message.startsWith('Unterminated string'))
+      return { start, explanation: problemText('compile-open-string', { quote: source.charAt(start) }) };
+    return message.startsWith('Unterminated comment')
+      ? { start, explanation: problemText('compile-open-comment') }
+      : undefined;
+  }
+}
+
+/** Throws if a string or a comment does not end. */
+function bracketsOf(source: string): Bracket[] {
+  return [...tokenizer(source, { ecmaVersion: 'latest', locations: true })].flatMap(({ type, start, loc }) => {
+    const sign = type.label.replace('${', '{');
+    if (!loc || !/^[[\](){}]$/.test(sign)) return [];
+    const before = source.slice(start - loc.start.column, start).replaceAll('\t', '  ');
+    const indent = before.length - before.trimStart().length;
+    return [{ sign, start, line: loc.start.line, indent, beginsLine: /^[\s)\]}]*$/.test(before) }];
+  });
+}
+
+/** Returns the bracket without which the others fit together best. */
+function findUnmatchedBracket(brackets: readonly Bracket[]): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
+  if (brackets.length > maxBrackets) return undefined;
+  const ofSign = (sign: string): Bracket[] => brackets.filter((each) => each.sign === sign);
+  // If two places fit equally well, the earlier opening bracket or the later closing bracket is the more likely one.
+  const [best] = Object.entries(closerOf)
+    .flatMap(([open, close]) => {
+      const [opening, closing] = [ofSign(open), ofSign(close)];
+      if (opening.length === closing.length) return [];
+      const isOpen = opening.length > closing.length;
+      const explanation = problemText(isOpen ? 'compile-open-bracket' : 'compile-extra-bracket', { open, close });
+      return (isOpen ? opening : closing.toReversed()).map((bracket) => ({
+        start: bracket.start,
+        explanation,
+        cost: misfitOf(brackets.filter((each) => each !== bracket)),
+      }));
+    })
+    .sort((a, b) => a.cost - b.cost);
+  return best && { start: best.start, explanation: best.explanation };
+}
+
+/** Counts the pairs whose indentation disagrees. A pair of different kinds counts more than all of these together. */
+function misfitOf(brackets: readonly Bracket[]): number {
+  const open: Bracket[] = [];
+  let cost = 0;
+  for (const bracket of brackets) {
+    if (bracket.sign in closerOf) {
+      open.push(bracket);
+      continue;
+    }
+    const partner = open.pop();
+    if (!partner || closerOf[partner.sign] !== bracket.sign) cost += maxBrackets;
+    else if (partner.line !== bracket.line && !(bracket.beginsLine && bracket.indent === partner.indent)) cost += 1;
+  }
+  return cost;
+}
