@@ -1,5 +1,6 @@
 /** Implements Consul's blocking queries: `?index=N&wait=10s`. */
 import type { ServerResponse } from 'node:http';
+import { onClientDone } from '@weekend/process';
 
 interface Query<T> {
   read(): T | Promise<T>;
@@ -9,11 +10,11 @@ interface Query<T> {
   change(signal: AbortSignal): Promise<void>;
 }
 
-/** Reads until the result is new, `wait` milliseconds have passed, or the client has disconnected. Returns the last result. */
+/** Reads until the result is new, `wait` milliseconds have passed, or the client has closed its side of the connection. Returns the last result. */
 export async function blockingQuery<T>(outgoing: ServerResponse, wait: number, query: Query<T>): Promise<T> {
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), wait);
-  outgoing.once('close', () => abort.abort());
+  onClientDone(outgoing, () => abort.abort());
   // A function of its own, so that a waiting query does not keep its last result in memory.
   async function readIfDone(): Promise<[T] | undefined> {
     const result = await query.read();

@@ -32,7 +32,6 @@ async function run(data: string, files: Record<string, string>, writes: readonly
         waiting.get(reply.id.seq)?.(reply);
       }
     },
-    mount() {},
     onUpgrade() {},
     onTurns() {},
     pause() {},

@@ -22,7 +22,6 @@ function createTestGateway() {
   const open = (handle: NodeHandle<Probe>): Gateway<Probe> => {
     nodeHandle = handle;
     return {
-      mount: () => {},
       onUpgrade: () => {},
       deliver(replies) {
         for (const { to, text } of replies) messages.push(`${to} ${text}`);

@@ -4,7 +4,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Address, Shape } from '@weekend/protocol';
-import type { Hono } from 'hono';
 import type { HostPort } from '../network/addresses.ts';
 import type { StateSummary } from '../status.ts';
 import type { EncodedSend } from '../turns/encoding-turn.ts';
@@ -12,8 +11,6 @@ import type { EncodedSend } from '../turns/encoding-turn.ts';
 export interface Gateway<S extends Shape> {
   /** Receives each HTTP request first. Returns true if the gateway responds, and false to pass it on to the node's pages. */
   onRequest?(request: IncomingMessage, response: ServerResponse): boolean;
-  /** Adds the gateway's pages to those of the node. */
-  mount(pages: Hono): void;
   /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
   onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */

@@ -104,6 +104,9 @@ function keyPaths(value: unknown): string[] {
 function routes(folder: string): string[] {
   const files = globSync('src/**/*.ts', { cwd: folder }).filter((file) => !file.endsWith('.test.ts'));
   return files.flatMap(
-    (file) => read(folder, file).match(/(?<=\.(?:get|put|post|delete)\(')\/[\w/.-]*|(?<=')\/v1(?:\/[\w-]+)+/g) ?? [],
+    (file) =>
+      read(folder, file).match(
+        /(?<=\.(?:get|put|post|delete)\('|case '(?:[A-Z]+ )?)\/[\w/.-]*|(?<=')\/v1(?:\/[\w-]+)+/g,
+      ) ?? [],
   );
 }
