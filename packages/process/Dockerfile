@@ -5,13 +5,14 @@ FROM ${BASE}
 ENV NODE_ENV=production
 WORKDIR /app
 
-# Uses no shell, because the base image may have none. A new volume gets the same owner as this folder.
-RUN ["node", "-e", "fs.mkdirSync('/data'); fs.chownSync('/data', 1000, 1000)"]
+# Uses no shell, because the base image may have none. A new volume gets the same owner as /data.
+RUN ["node", "-e", "for (const folder of ['/data', '/compiled']) { fs.mkdirSync(folder); fs.chownSync(folder, 1000, 1000) }"]
 
 COPY node_modules node_modules
 COPY packages packages
-# The references in a student's folder are encrypted. This module decrypts them.
-ENV NODE_OPTIONS=--import=/app/packages/sealed/src/register.ts
+# The references in a student's folder are encrypted. This module decrypts them. The other options are those of
+# a process (packages/cluster/src/process/node-options.ts).
+ENV NODE_OPTIONS="--import=/app/packages/sealed/src/register.ts --max-semi-space-size=32 --expose-gc"
 
 # Links our own packages, so that they can import each other by name. Not every system copies links, so they are created here.
 RUN ["node", "-e", "fs.mkdirSync('node_modules/@weekend'); for (const name of fs.readdirSync('packages')) fs.symlinkSync('../../packages/' + name, 'node_modules/@weekend/' + name)"]
@@ -22,6 +23,10 @@ COPY solutions solutions
 
 # Uses the user's number, because the base image may have no user names. In node:24-slim, it is the user `node`.
 USER 1000:1000
+
+# Compiles the node and all stages now, instead of in each container and each health check.
+ENV NODE_COMPILE_CACHE=/compiled
+RUN ["node", "-e", "child_process.spawnSync('node', ['packages/process/src/fill-cache.ts', ...fs.globSync('{exercises,solutions}/*/*.ts')], { stdio: 'ignore' })"]
+
 EXPOSE 7000 8080
-# Messages are short-lived: with a larger young generation, the garbage collector copies fewer of them.
-ENTRYPOINT ["node", "--max-semi-space-size=32", "packages/process/src/main.ts"]
+ENTRYPOINT ["node", "packages/process/src/main.ts"]

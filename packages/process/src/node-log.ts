@@ -33,7 +33,7 @@ export class NodeLog {
     switch (nodeEvent.kind) {
       case 'changed':
         // The log shows only changes of texts, such as the role or the leader, because numbers change all the time.
-        if (wordsOf(nodeEvent.before) !== wordsOf(nodeEvent.after)) this.log('state', scalarFields(nodeEvent.after));
+        if (!hasSameWords(nodeEvent.before, nodeEvent.after)) this.log('state', scalarFields(nodeEvent.after));
         return;
       case 'connected':
       case 'disconnected':
@@ -69,8 +69,11 @@ export class NodeLog {
   }
 }
 
-function wordsOf(description: StateSummary): string {
-  return JSON.stringify(Object.entries(scalarFields(description)).filter(([, value]) => typeof value !== 'number'));
+/** Returns whether two descriptions differ at most in numbers and lists. */
+function hasSameWords(a: StateSummary, b: StateSummary): boolean {
+  const isWord = (value: unknown): boolean => value !== undefined && typeof value !== 'number' && !Array.isArray(value);
+  const isSame = (field: string): boolean => a[field] === b[field] || !(isWord(a[field]) || isWord(b[field]));
+  return Object.keys(a).every(isSame) && Object.keys(b).every(isSame);
 }
 
 /** Quotes a value that contains spaces, quotes or line breaks. */

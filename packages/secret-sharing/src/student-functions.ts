@@ -11,7 +11,8 @@ export type StudentFunctions = Partial<Pick<SecretSharing, 'split' | 'combine'>>
 
 /** Loads the student's file. To load it again after a change, pass a new `version`. */
 export async function loadStudentFunctions(file: string, version = 0): Promise<StudentFunctions> {
-  const { secretSharing }: { secretSharing?: StudentFunctions } = await import(`${pathToFileURL(file)}?v=${version}`);
+  const url = `${pathToFileURL(file)}${version > 0 ? `?v=${version}` : ''}`;
+  const { secretSharing }: { secretSharing?: StudentFunctions } = await import(url);
   return secretSharing ?? {};
 }
 

@@ -7,6 +7,7 @@
 import type { SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { getCompileCacheDir } from 'node:module';
 import { join } from 'node:path';
 import { sendSignal, startProgram } from '@weekend/workshop/programs';
 import { isLocked } from '@weekend/workshop/workspace/file-lock';
@@ -14,7 +15,13 @@ import type { NodeState } from '../running-cluster.ts';
 import { neverAborted, waitUntil } from '../wait-until.ts';
 import type { ControlFile } from './control-hook.ts';
 
-const hook = new URL('./control-hook.ts', import.meta.url).href;
+export const controlHook = new URL('./control-hook.ts', import.meta.url).href;
+
+/** Returns this process's environment, with which a child process uses its compile cache too. */
+export const environmentWithCache = (): NodeJS.ProcessEnv => ({
+  NODE_COMPILE_CACHE: getCompileCacheDir(),
+  ...process.env,
+});
 
 export class ControlledProcess {
   readonly #folder: string;
@@ -28,8 +35,8 @@ export class ControlledProcess {
   async start(args: readonly string[], options: SpawnOptions): Promise<number> {
     mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
     for (const name of this.#files()) rmSync(join(this.#folder, name), { force: true });
-    const env = { ...process.env, CONTROL_FOLDER: this.#folder };
-    const child = startProgram(process.execPath, ['--import', hook, ...args], { ...options, env });
+    const env = { ...environmentWithCache(), CONTROL_FOLDER: this.#folder };
+    const child = startProgram(process.execPath, ['--import', controlHook, ...args], { ...options, env });
     await once(child, 'spawn');
     const hasEnded = (): boolean => (child.exitCode ?? child.signalCode) !== null;
     await waitFor(() => this.#pid() !== undefined || hasEnded(), Number.POSITIVE_INFINITY);

@@ -17,9 +17,4 @@ export const scenarios: readonly Scenario[] = [
   rollingReplacement,
 ];
 
-type ScenarioSummary = Pick<Scenario, 'name' | 'summary'>;
-
-export const vaultSummary: ScenarioSummary = { name: 'vault', summary: 'scenario-vault' };
-
-/** The scenarios that the command line offers. */
-export const scenarioSummaries: readonly ScenarioSummary[] = [...scenarios, vaultSummary];
+export const vaultSummary: Pick<Scenario, 'name' | 'summary'> = { name: 'vault', summary: 'scenario-vault' };

@@ -59,7 +59,7 @@ export class ShareCollector {
   async #combine(shares: readonly Share[]): Promise<readonly number[] | undefined> {
     try {
       // Loads the file again, because the student may have corrected it since the last attempt.
-      return combineShares(await loadStudentFunctions(this.#seal.file, ++this.#attempts), shares);
+      return combineShares(await loadStudentFunctions(this.#seal.file, this.#attempts++), shares);
     } catch {
       // Drops the error, because it could contain a part of the key.
       return undefined;

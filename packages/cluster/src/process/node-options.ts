@@ -1,0 +1,47 @@
+/** The options of Node.js for a node process, and the compile cache that belongs to them. */
+import { hash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { totalmem } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { root } from '@weekend/workshop/paths';
+import { startProgram } from '@weekend/workshop/programs';
+import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import type { ClusterConfig } from '../config/cluster-config.ts';
+import { referenceLogStore } from '../config/node-settings.ts';
+import { controlHook, environmentWithCache } from './controlled-process.ts';
+
+/** The Dockerfile has the same options for the garbage collector. */
+export const nodeOptions: readonly string[] = [
+  // The young generation. Messages and entries are needed only for a short time, and with this size the garbage collector copies
+  // few of them.
+  '--max-semi-space-size=32',
+  // Lets the node release the memory that loading its code has needed.
+  '--expose-gc',
+  // A node keeps its data and up to two snapshots of it in memory, so it may use half of the machine's memory.
+  `--max-old-space-size=${Math.floor(totalmem() / 2 ** 21)}`,
+  '--import',
+  new URL('./resolve-framework.ts', import.meta.url).href,
+];
+
+/** Compiles the code of the nodes once, instead of in each node, if a file has changed since the last time. */
+export async function fillCompileCache({ lineup, seal }: Pick<ClusterConfig, 'lineup' | 'seal'>): Promise<void> {
+  const env = environmentWithCache();
+  if (!env.NODE_COMPILE_CACHE) return;
+  const files = [fileURLToPath(controlHook), referenceLogStore, ...Object.values(lineup), ...(seal ? [seal.file] : [])];
+  const args = [...nodeOptions, 'packages/process/src/fill-cache.ts', ...files];
+  const listFile = join(env.NODE_COMPILE_CACHE, `node-files-${hash('sha1', `${process.version} ${args}`)}`);
+  try {
+    const known = readTextIfExists(listFile);
+    if (known && known === withTimes(known.replaceAll(/^\S+ /gm, ''))) return;
+    const { stdout } = startProgram(process.execPath, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'ignore'] });
+    if (stdout) writeFileAtomic(listFile, withTimes((await text(stdout)).trim()));
+  } catch {
+    // The nodes also start without the cache.
+  }
+}
+
+/** Puts the time of its last change before each path. `paths` has one in each line. */
+const withTimes = (paths: string): string =>
+  paths.replaceAll(/^.+$/gm, (path) => `${statSync(path, { throwIfNoEntry: false })?.mtimeMs} ${path}`);
