@@ -53,6 +53,13 @@ const create = (folder, given) => {
   console.log(
     choose(`Created ${given}. Continue with:${next}`, `${given} を作りました。次のコマンドで始めます：${next}`),
   );
+  if (process.platform === 'win32')
+    console.log(
+      choose(
+        'If PowerShell refuses to run npm or npx, type npm.cmd or npx.cmd instead.',
+        'PowerShell が npm や npx の実行を拒否する場合は、代わりに npm.cmd や npx.cmd と入力してください。',
+      ),
+    );
 };
 
 const updateAndInstall = (folder) => {

@@ -3,6 +3,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { type Protocol, runHandler, Turn } from '@weekend/protocol';
 import {
   heartbeatOnlyReplication,
@@ -22,7 +23,10 @@ const folder = join(import.meta.dirname, 'variants');
 const variants = readdirSync(folder).filter((name) => name.endsWith('.ts'));
 const files: [name: string, load: () => Promise<{ kvStore: KeyValue }>][] = [
   ['the reference', () => Promise.resolve({ kvStore: reference })],
-  ...variants.map((name): [string, () => Promise<{ kvStore: KeyValue }>] => [name, () => import(join(folder, name))]),
+  ...variants.map((name): [string, () => Promise<{ kvStore: KeyValue }>] => [
+    name,
+    () => import(pathToFileURL(join(folder, name)).href),
+  ]),
 ];
 
 /** A cluster of one node, which commits each entry at once. Time passes only when the test says so. */

@@ -89,5 +89,12 @@ const readSettings = async (file: string): Promise<Settings> => JSON.parse(await
 
 async function saveSettings(file: string, settings: Settings): Promise<void> {
   await writeFile(`${file}.new`, JSON.stringify(settings), { flush: true });
-  await rename(`${file}.new`, file);
+  for (let attempt = 1; ; attempt++)
+    try {
+      return await rename(`${file}.new`, file);
+    } catch (error) {
+      // On Windows, a virus scanner can have the file open for a moment.
+      if (process.platform !== 'win32' || attempt === 100) throw error;
+      await pause(20);
+    }
 }

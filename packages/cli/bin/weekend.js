@@ -9,6 +9,9 @@ import { nodeAlong, thisNodeWillDo } from '../bootstrap/node-along.js';
 import { modules } from '../bootstrap/places.js';
 import { readsJapanese } from '../bootstrap/reads-japanese.js';
 
+// On Windows, the language is in no variable, so the packages and the child processes get one.
+if (readsJapanese && process.platform === 'win32') process.env.WEEKEND_LANG ||= 'ja';
+
 const refuse = (sentence) => {
   process.stderr.write(`${sentence}\n`);
   process.exit(2);
@@ -58,7 +61,7 @@ if (!existsSync(modules)) {
 } else {
   refuse(
     readsJapanese
-      ? `weekend を起動できません：Node 24 以降が必要ですが、この Node は ${process.versions.node} です。\`npm start\` でこのフォルダーにインストールするか、https://nodejs.org からインストールしてください。`
-      : `Cannot start weekend: it needs Node 24 or newer, and this is Node ${process.versions.node}. Run \`npm start\`, which installs it in this folder, or get it from https://nodejs.org.`,
+      ? `weekend を起動できません：Node 24.15 以降が必要ですが、この Node は ${process.versions.node} です。\`npm start\` でこのフォルダーにインストールするか、https://nodejs.org からインストールしてください。`
+      : `Cannot start weekend: it needs Node 24.15 or newer, and this is Node ${process.versions.node}. Run \`npm start\`, which installs it in this folder, or get it from https://nodejs.org.`,
   );
 }

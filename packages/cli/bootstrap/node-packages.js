@@ -40,3 +40,13 @@ const usesMusl = () => existsSync('/proc/self/maps') && readFileSync('/proc/self
 
 /** Returns the package that runs on this computer, or undefined if there is none. */
 export const findNodePackage = () => (usesMusl() ? undefined : nodePackages[`${process.platform}-${process.arch}`]);
+
+/**
+ * Returns whether a version of Node can run the packages. Before 24.15 and 25.9, `rmSync` or `cpSync` fail on Windows in a
+ * folder whose path is not ASCII, and `rmSync` does so silently.
+ */
+export const canRunPackages = (version, platform) => {
+  const [major, minor] = version.split('.').map(Number);
+  const hasPathBugs = platform === 'win32' && ((major === 24 && minor < 15) || (major === 25 && minor < 9));
+  return major >= 24 && !hasPathBugs;
+};

@@ -19,7 +19,7 @@ const env = Object.fromEntries(
 );
 
 const runOrExit = async (command, args) => {
-  const code = await run(command, args, { cwd: root, env, shell: process.platform === 'win32' });
+  const code = await run(command, args, { cwd: root, env, shell: process.platform === 'win32' && command === 'npx' });
   if (code !== 0) process.exit(code);
 };
 

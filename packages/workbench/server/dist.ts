@@ -1,19 +1,12 @@
 /** Builds the pages if they are missing or older than their sources. Needs no network. */
+
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { renameWhenFree } from '@weekend/workshop/workspace/atomic-file';
 import { wordsOf } from './words.ts';
 
 /** Thrown if the pages cannot be built. The message says why. */
@@ -64,7 +57,7 @@ function swapIn(fresh: string, folder: string): void {
   for (let tries = 1; ; tries++) {
     rmSync(folder, { recursive: true, force: true });
     try {
-      renameSync(fresh, folder);
+      renameWhenFree(fresh, folder);
       return;
     } catch (error) {
       const { code = '' } = error as NodeJS.ErrnoException;

@@ -74,8 +74,7 @@ test('another host name gets 403 (DNS rebinding)', async () => {
   const [, port] = host.split(':');
   for (const name of [
     `evil.example:${port}`,
-    '127.0.0.1',
-    '127.0.0.1:1',
+    'localhost.evil.example',
     `0.0.0.0:${port}`,
     `127.0.0.1.evil.example:${port}`,
     '',
@@ -87,6 +86,13 @@ test('another host name gets 403 (DNS rebinding)', async () => {
     (await askInside('/api/code', { headers: { host: `localhost:${port}`, origin: `http://localhost:${port}` } }))
       .status,
   ).toBe(200);
+});
+
+test('the pages work through a forwarded port with another number, but not for the pages of a third port', async () => {
+  const { askInside } = await openDesk();
+  const statusFor = async (origin: string) =>
+    (await askInside('/api/code', { headers: { host: 'localhost:9', origin } })).status;
+  expect([await statusFor('http://localhost:9'), await statusFor('http://localhost:10')]).toEqual([200, 403]);
 });
 
 test('the pages work if an editor forwards the port to https://localhost', async () => {

@@ -18,6 +18,8 @@ const en = {
   graderBroke: (why: string) => `the grader failed. This is not caused by your code: ${why}`,
   tooLong: 'the request is too long',
   noOrder: 'the cluster does not support this request',
+  onlyLocalhost: (port: number) =>
+    `The workbench runs code, so it accepts only the names localhost and 127.0.0.1. From another computer, forward its port (ssh -L ${port}:localhost:${port} HOST), and open the link that "weekend workbench" printed.`,
   openTheLink: 'Open the link from the terminal',
   notKnown:
     'Only the link in the terminal gives access to the workbench. Open the link that <code>weekend workbench</code> printed.',
@@ -42,6 +44,8 @@ const ja: ServerWords = {
   graderBroke: (why) => `採点プログラムが失敗しました。あなたのコードが原因ではありません：${why}`,
   tooLong: '要求が長すぎます',
   noOrder: 'クラスターはこの要求に対応していません',
+  onlyLocalhost: (port) =>
+    `ワークベンチはコードを実行するため、localhost と 127.0.0.1 の名前だけを受け付けます。別のコンピューターからは、ポートを転送して（ssh -L ${port}:localhost:${port} HOST）、"weekend workbench" が表示したリンクを開いてください。`,
   openTheLink: 'ターミナルのリンクを開いてください',
   notKnown:
     'ワークベンチは、ターミナルのリンクからだけ開けます。<code>weekend workbench</code> が表示したリンクを開いてください。',

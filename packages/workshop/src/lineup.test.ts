@@ -1,4 +1,5 @@
 /** Tests valid and invalid values of `--lineup`, which selects a file for each stage. */
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { election, submission, temporaryFolder } from '../testing/submissions.ts';
 import { findSubmission, parseLineup } from './lineup.ts';
@@ -41,8 +42,9 @@ test.for([
   ['election=mine,', '"" in --lineup is invalid'],
   ['elektion=mine', 'stage "elektion" does not exist (did you mean "election"?)'],
   ['election=mine,03=reference', '--lineup names the stage election twice'],
-  ['election=/nowhere/election.ts', '/nowhere/election.ts does not exist. Expected: a file that ends in'],
-  ['election=/dev/null', 'is not a regular file'],
+  ['election=/nowhere/election.ts', `${resolve('/nowhere/election.ts')} does not exist. Expected: a file that ends in`],
+  // Windows has no devices in its file system.
+  ...(process.platform === 'win32' ? [] : [['election=/dev/null', 'is not a regular file']]),
 ])('%s is refused: %s', ([text, why]) => {
   expect(() => lineup(text)).toThrow(`Cannot start the cluster: `);
   expect(() => lineup(text)).toThrow(why);

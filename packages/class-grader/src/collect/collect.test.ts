@@ -115,12 +115,17 @@ test.for(['../election.ts', '/etc/passwd', 'a/../../election.ts', 'C:\\election.
 
 test('links are refused, in folders and in archives', async () => {
   const folder = classWith({ 'ada/README.md': '' });
-  symlinkSync('/etc/passwd', join(folder, 'ada', 'election.ts'));
+  // On Windows, only a junction needs no administrator. Other systems ignore this type.
+  symlinkSync(
+    process.platform === 'win32' ? temporaryFolder() : '/etc/passwd',
+    join(folder, 'ada', 'election.ts'),
+    'junction',
+  );
   await expect(collect(folder)).rejects.toThrow('election.ts is a symbolic link');
   const archive = zip([{ name: 'election.ts', data: '/etc/passwd', isLink: true }]);
   await expect(collect(classWith({ 'ada.zip': archive }))).rejects.toThrow('election.ts is a symbolic link');
   const links = temporaryFolder();
-  symlinkSync('/etc', join(links, 'ada'));
+  symlinkSync(temporaryFolder(), join(links, 'ada'), 'junction');
   expect(await collect(links)).toEqual({ problems: [expect.stringContaining('ada is a symbolic link')] });
 });
 

@@ -41,7 +41,12 @@ async function opened(port: number, lan: boolean): Promise<Board> {
       language: language(),
     });
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') throw new UserError(t('board-port-taken', { port }));
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'EADDRINUSE') throw new UserError(t('board-port-taken', { port }));
+    if (code === 'EACCES')
+      throw new UserError(
+        t('cluster-port-reserved', { attempt: t('do-run', { command: 'class board' }), port, option: '--port' }),
+      );
     throw error;
   }
 }

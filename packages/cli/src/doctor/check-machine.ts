@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import type { Check } from './check.ts';
 import { clock, diskSpace, fileEvents, mayWrite, ports } from './machine.ts';
-import { browser, compiler, compose, docker, git, node, pnpm } from './tools.ts';
+import { browser, compiler, compose, docker, git, levelDb, node, pnpm, powerShell } from './tools.ts';
 
 export async function checkMachine(): Promise<Check[]> {
-  return await Promise.all([
+  const checks = await Promise.all([
     node(),
     compiler(),
+    levelDb(),
+    process.platform === 'win32' ? powerShell() : [],
     git(),
     pnpm(),
     docker(),
@@ -22,4 +24,5 @@ export async function checkMachine(): Promise<Check[]> {
     mayWrite('repository', join(root, '.weekend')),
     mayWrite('temporary files', tmpdir()),
   ]);
+  return checks.flat();
 }

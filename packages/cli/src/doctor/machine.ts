@@ -5,15 +5,23 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { checkPort } from '@weekend/process/free-ports';
 import { displayPath, root } from '@weekend/workshop/paths';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { pollEvery } from '../watch/poll.ts';
 import { type Check, failed, installCommand, passed } from './check.ts';
 
 /** The default ports of a cluster with five nodes. */
 const clusterPorts = [8080, 8081, 8082, 8083, 8084];
 
-export async function ports(): Promise<Check> {
-  const problems = await Promise.all(clusterPorts.map(checkPort));
+export async function ports(check: typeof checkPort = checkPort): Promise<Check> {
+  const problems = await Promise.all(clusterPorts.map(check));
+  const reserved = clusterPorts.filter((_, i) => problems[i] === 'EACCES');
+  if (reserved.length > 0)
+    return failed(
+      'ports',
+      false,
+      t('doctor-ports-reserved', { ports: reserved.join(', ') }),
+      t('doctor-mend-reserved'),
+    );
   const usedPorts = clusterPorts.filter((_, i) => problems[i]);
   const [first, last] = [clusterPorts[0] as number, clusterPorts.at(-1) as number];
   if (usedPorts.length === 0) return passed('ports', false, t('doctor-ports-free', { first, last }));
@@ -49,9 +57,9 @@ export function mayWrite(name: string, folder: string): Check {
       return failed(name, true, t('doctor-full', { folder: displayPath(folder) }), t('doctor-mend-full'));
     }
     const mend = installCommand({
-      linux: `sudo chown -R "$(id -un)" ${displayPath(folder)}`,
-      darwin: `sudo chown -R "$(id -un)" ${displayPath(folder)}`,
-      win32: `icacls ${displayPath(folder)} /grant %USERNAME%:F /T`,
+      linux: `sudo chown -R "$(id -un)" ${formatPath(folder)}`,
+      darwin: `sudo chown -R "$(id -un)" ${formatPath(folder)}`,
+      win32: `icacls ${formatPath(folder)} /grant "${process.env.USERNAME}:F" /T`,
     });
     return failed(name, true, t('doctor-may-not-write', { folder: displayPath(folder), code }), mend);
   }

@@ -1,5 +1,6 @@
 /** Checks the programs that the workshop runs. */
 
+import { findLevelDbProblem } from '@weekend/cluster/process/level-db';
 import { t } from '@weekend/messages/t';
 import { findCompiler } from '@weekend/runner/grade/type-check';
 import { type Check, failed, firstLine, installCommand, passed } from './check.ts';
@@ -18,6 +19,24 @@ export async function compiler(): Promise<Check> {
   return version === undefined
     ? failed('TypeScript', true, t('doctor-no-compiler'), 'npm start')
     : passed('TypeScript', true, version);
+}
+
+/** Only a cluster of processes needs LevelDB. */
+export async function levelDb(): Promise<Check> {
+  const problem = await findLevelDbProblem();
+  return problem
+    ? failed('LevelDB', false, problem, t('level-db-way-out'))
+    : passed('LevelDB', false, t('doctor-loads'));
+}
+
+/** In PowerShell, `npm` and `npx` are scripts, which the default policy of Windows refuses. Returns nothing without PowerShell. */
+export async function powerShell(read: typeof firstLine = firstLine): Promise<Check[]> {
+  const policy = await read('powershell', ['-NoProfile', '-Command', 'Get-ExecutionPolicy']);
+  if (policy === undefined) return [];
+  const mend = 'Set-ExecutionPolicy -Scope CurrentUser RemoteSigned';
+  return /^(Restricted|AllSigned)$/.test(policy)
+    ? [failed('PowerShell', false, t('doctor-policy-refuses', { policy }), mend)]
+    : [passed('PowerShell', false, t('doctor-policy', { policy }))];
 }
 
 export async function git(): Promise<Check> {
@@ -55,7 +74,7 @@ export async function docker(): Promise<Check> {
   const start = installCommand({
     linux: 'sudo systemctl start docker',
     darwin: 'open -a Docker',
-    win32: 'start "" "C:\\Program Files\\Docker\\Docker\\Docker Desktop.exe"',
+    win32: 'docker desktop start',
   });
   return failed('Docker', false, t('doctor-no-engine'), start);
 }

@@ -1,3 +1,5 @@
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -16,4 +18,9 @@ test('an event of 512 encoded bytes is sent, and a larger one is refused', async
   await expect(event('deploy', `${payload}x`, { name: 'student' })).rejects.toThrow('513 bytes, and Serf allows 512');
   await event('deploy', payload, { name: 'student' });
   expect(onRequest).toHaveBeenCalledExactlyOnceWith({ kind: 'event', name: 'deploy', payload });
+
+  // A named pipe of Windows cannot be closed in one direction, so a member must reply while the connection is open.
+  const socket = connect(member.address() as string);
+  socket.write('{"kind":"members"}\n');
+  expect(await text(socket)).toBe('null');
 });

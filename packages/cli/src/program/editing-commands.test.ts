@@ -1,6 +1,6 @@
 /** Tests the output and exit codes of `diff`, `reset`, `catch-up` and `undo` with temporary files. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { election } from '@weekend/workshop/testing/submissions';
+import { election, unwritten } from '@weekend/workshop/testing/submissions';
 import { createTestWorkspace, freshText } from '@weekend/workshop/testing/test-workspace';
 import { saveBestVersion } from '@weekend/workshop/workspace/best-version';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -67,6 +67,13 @@ test('explains why a comparison is not possible', () => {
   rmSync(desk.reference(election));
   expect(() => diff('election', { against: 'reference' }, desk)).toThrow(/unlock election KEY/);
   expect(() => catchUp(['election'], {}, desk)).toThrow(/unlock election KEY/);
+});
+
+test('catch-up does not say that a cluster runs an unfinished file', () => {
+  const desk = createTestWorkspace();
+  writeFileSync(desk.studentFile(election), unwritten);
+  catchUp(['kv-store'], {}, desk);
+  expect(printed).toMatch(/election +reference solution \(yours is not finished\)\n.*log-replication +your file/);
 });
 
 test('catch-up changes only the named stages to the reference', () => {

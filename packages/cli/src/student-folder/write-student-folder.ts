@@ -17,7 +17,15 @@ import { copyPackages } from './copy-packages.ts';
 import { writeManifests } from './manifests.ts';
 import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
 
-const rootFiles = ['.devcontainer', '.dockerignore', '.vscode', 'LICENSE', 'generate-compose.ts', 'tsconfig.base.json'];
+const rootFiles = [
+  '.devcontainer',
+  '.dockerignore',
+  '.gitattributes',
+  '.vscode',
+  'LICENSE',
+  'generate-compose.ts',
+  'tsconfig.base.json',
+];
 
 /** Files that exist only in a student's folder: its README, and the settings of editors and Git. */
 const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));

@@ -2,13 +2,15 @@
  * Reads and writes backup files. The first line names the format and its version. JSON lines follow: `{ index, count }`, then one
  * line for each key. The last line is the SHA-256 checksum of all bytes before it.
  */
+
 import { createHash, randomUUID } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
-import { rename, rm, stat, writeFile } from 'node:fs/promises';
+import { rm, stat, writeFile } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import { t } from '@weekend/messages/t';
 import type { Backup } from '@weekend/raft';
 import { UserError } from '@weekend/workshop/errors';
+import { renameWhenFree } from '@weekend/workshop/workspace/atomic-file';
 
 const version = 1;
 const firstLine = `raft-weekend backup ${version}\n`;
@@ -30,7 +32,7 @@ export async function writeBackupFile(
     if (existsSync(file) && !(await isReplaceable(file)))
       throw new UserError(t('backup-file-exists', { attempt, file }));
     await writeFile(draft, encode(backup), { mode: 0o600, flag: 'wx', flush: true, signal });
-    await rename(draft, file);
+    renameWhenFree(draft, file);
   } catch (error) {
     await rm(draft, { force: true }).catch(() => {});
     throw toFileError(error, file, attempt);

@@ -1,6 +1,7 @@
 /** Runs `weekend bench watch`: measures the time from saving a file to the first result that `watch` prints. */
+
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -11,6 +12,7 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { print, printJson } from '@weekend/workshop/terminal/output';
+import { renameWhenFree } from '@weekend/workshop/workspace/atomic-file';
 import { parseNumber } from '../parse-arguments.ts';
 
 export interface WatchBenchOptions {
@@ -75,7 +77,7 @@ function save(file: string, text: string, round: number): void {
     return;
   }
   writeFileSync(`${file}~`, text);
-  renameSync(`${file}~`, file);
+  renameWhenFree(`${file}~`, file);
 }
 
 /** Returns the milliseconds for each save. Each save waits until the previous grade is complete, as a student does. */

@@ -1,8 +1,9 @@
 /** Stores changes of the members of a cluster, in files beside its `cluster.json`. */
-import { existsSync, renameSync } from 'node:fs';
+
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { nextGeneration } from '@weekend/process/status';
-import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists, renameWhenFree, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { clusterFolder } from '../config/cluster-config.ts';
 import type { NodeSettings } from '../config/node-settings.ts';
 import type { RunningCluster } from '../running-cluster.ts';
@@ -37,6 +38,6 @@ export function moveDataAside(cluster: string, id: string): string | undefined {
   let count = 1;
   while (existsSync(`${data}.replaced-${count}`)) count += 1;
   const backupFolder = `${data}.replaced-${count}`;
-  renameSync(data, backupFolder);
+  renameWhenFree(data, backupFolder);
   return backupFolder;
 }

@@ -23,6 +23,12 @@ export const clusterWords = {
     'Cannot {attempt}: a cluster with {count} nodes is already running. Show it with "{cluster} status". To start a new one, first delete this one and its data with "{cluster} down".',
   'cluster-port-taken':
     'Cannot {attempt}: port {port} is in use by {holder}. Stop that program, or choose other ports with --base-port.',
+  'cluster-port-reserved':
+    'Cannot {attempt}: port {port} is reserved. Choose other ports with {option}. On Windows, Hyper-V, WSL and Docker reserve ports, which this command lists: netsh interface ipv4 show excludedportrange protocol=tcp',
+  'level-db-missing': 'LevelDB, in which the nodes store their logs, does not load on this system ({system}).',
+  'level-db-way-out':
+    'On Windows on ARM, install the x64 version of Node.js, delete node_modules and run npm start. Or use WSL, or --runtime docker.',
+  'cluster-no-level-db': 'Cannot {attempt}: {why} {fix}',
   'cluster-port-forbidden':
     'Cannot {attempt}: port {port} cannot be used here ({problem}). Choose other ports with --base-port.',
   'cluster-no-ports':

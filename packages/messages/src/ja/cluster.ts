@@ -24,6 +24,12 @@ export const clusterWords = {
     '{attempt}できません：{count} ノードのクラスターがすでに動いています。"{cluster} status" で表示できます。新しく作るには、先に "{cluster} down" でこのクラスターとそのデータを削除してください。',
   'cluster-port-taken':
     '{attempt}できません：ポート {port} は{holder}が使っています。空けるか、--base-port を指定してください。',
+  'cluster-port-reserved':
+    '{attempt}できません：ポート {port} は予約されています。{option} で別のポートを選んでください。Windows では Hyper-V、WSL、Docker がポートを予約します。次のコマンドで一覧を表示できます：netsh interface ipv4 show excludedportrange protocol=tcp',
+  'level-db-missing': 'ノードがログを保存する LevelDB を、このシステム（{system}）では読み込めません。',
+  'level-db-way-out':
+    'ARM 版 Windows では、x64 版の Node.js をインストールし、node_modules を削除して npm start を実行してください。または、WSL か --runtime docker を使ってください。',
+  'cluster-no-level-db': '{attempt}できません：{why}{fix}',
   'cluster-port-forbidden':
     '{attempt}できません：ポート {port} はここでは使えません（{problem}）。別の --base-port を指定してください。',
   'cluster-no-ports':

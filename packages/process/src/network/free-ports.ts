@@ -17,7 +17,7 @@ export async function freePort(count = 1): Promise<number> {
   for (let attempts = 0; attempts < 200; attempts++) {
     const block = lowest + blockSize * Math.floor((Math.random() * (highest - lowest - count)) / blockSize);
     const reservation = await bindUdp(block);
-    if (!reservation) continue;
+    if (typeof reservation === 'string') continue;
     const ports = Array.from({ length: count }, (_, i) => block + 1 + i);
     if ((await areFree(ports)) && (await Promise.all(ports.map(isFreeForUdp))).every(Boolean)) return block + 1;
     reservation.close();
@@ -36,16 +36,20 @@ export const checkPort = (port: number): Promise<string | undefined> =>
     server.listen({ port, host: '127.0.0.1', exclusive: true }, () => server.close(() => resolve(undefined)));
   });
 
-export async function isFreeForUdp(port: number): Promise<boolean> {
+export const isFreeForUdp = async (port: number): Promise<boolean> => (await checkUdpPort(port)) === undefined;
+
+/** Returns the system's error code if the UDP port cannot be opened, otherwise `undefined`. */
+export async function checkUdpPort(port: number): Promise<string | undefined> {
   const socket = await bindUdp(port);
-  await socket?.[Symbol.asyncDispose]();
-  return socket !== undefined;
+  if (typeof socket === 'string') return socket;
+  await socket[Symbol.asyncDispose]();
+  return undefined;
 }
 
-/** Returns a socket that does not keep the process alive, or `undefined` if the port is in use. */
-const bindUdp = (port: number): Promise<Socket | undefined> =>
+/** Returns a socket that does not keep the process alive, or the system's error code. */
+const bindUdp = (port: number): Promise<Socket | string> =>
   new Promise((resolve) => {
     const socket = createSocket('udp4');
-    socket.once('error', () => socket.close(() => resolve(undefined)));
+    socket.once('error', (error: NodeJS.ErrnoException) => socket.close(() => resolve(error.code ?? error.message)));
     socket.bind(port, '127.0.0.1', () => resolve(socket.unref()));
   });

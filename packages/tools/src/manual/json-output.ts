@@ -9,7 +9,8 @@ export const jsonOutput: Readonly<Record<string, string>> = {
   hint: '`{ stage, milestone, step, of, hints, reference }`',
   diff: '`{ stage, against, name, same, patch }`',
   reset: '`{ stage, file, changed }`',
-  'catch-up': '`{ lineup }`',
+  'catch-up':
+    '`{ lineup, unfinished }`. `unfinished` names the stages of `mine` that a cluster replaces by the reference solution',
   undo: '`{ undone, kept }`, or `{ steps }` with `--list`',
   doctor: '`{ healthy, checks: [{ name, ok, needed, is }] }`',
   kit: '`{ folder, archive, keys }`',

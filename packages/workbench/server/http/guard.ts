@@ -22,10 +22,10 @@ export const newSecrets = (): Secrets => ({
 });
 
 /**
- * Returns the allowed Host headers: all names of this machine's loopback address. Other names can be part of a DNS rebinding
- * attack.
+ * Matches the allowed Host headers: the names of a loopback address. Other names can be part of a DNS rebinding attack. The port
+ * can be any, because SSH, an editor or a virtual machine may forward another one.
  */
-const hostsAt = (port: number): string[] => ['127.0.0.1', '[::1]', 'localhost'].map((name) => `${name}:${port}`);
+const loopbackHost = /^(127\.0\.0\.1|\[::1\]|localhost)(:\d+)?$/;
 
 /** Returns the name of the cookie. It contains the port, because browsers send cookies to all ports of a host. */
 const cookieAt = (port: number): string => `weekend-${port}`;
@@ -38,7 +38,7 @@ export function guard(
   words: () => ServerWords,
 ): MiddlewareHandler<{ Bindings: HttpBindings }> {
   return async (c, next) => {
-    const why = refusal(c, port());
+    const why = refusal(c, port(), words());
     if (why !== undefined) return c.text(why, 403);
     const shown = c.req.query('token');
     if (shown !== undefined && isReading(c))
@@ -49,9 +49,9 @@ export function guard(
 }
 
 /** Returns the reason for refusing a request that is invalid even with the right cookie. */
-function refusal(c: Inner, port: number): string | undefined {
+function refusal(c: Inner, port: number, words: ServerWords): string | undefined {
   const host = c.req.header('host') ?? '';
-  if (!hostsAt(port).includes(host)) return 'This is no name of the workbench.\n';
+  if (!loopbackHost.test(host)) return `${words.onlyLocalhost(port)}\n`;
   if (climbs(c.env.incoming.url ?? '')) return 'This path leads out of the workbench.\n';
   // Browsers send an Origin header with all requests except simple reads.
   const origin = c.req.header('origin');

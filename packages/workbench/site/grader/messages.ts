@@ -13,6 +13,9 @@ export interface GraderRequest {
   reportsPosition: boolean;
 }
 
+/** The shortest time between two reports of the position. */
+export const positionIntervalMs = 100;
+
 /** The worker sends each event as JSON, like the child process. */
 export type GraderEvent =
   | ChildEvent

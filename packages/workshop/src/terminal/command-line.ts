@@ -12,8 +12,9 @@ export function formatPath(file: string): string {
   return quoteArgument(isSameFile(process.cwd(), root) ? displayPath(file) : file);
 }
 
-/** Quotes an argument for a shell. */
+/** Quotes an argument for a shell. PowerShell reads `a,b` as a list, and `@a` as a variable. */
 export function quoteArgument(argument: string): string {
-  if (/^[\w@%+=:,./-]+$/.test(argument)) return argument;
+  const plain = process.platform === 'win32' ? /^[\w+=:./-]+$/ : /^[\w@%+=:,./-]+$/;
+  if (plain.test(argument)) return argument;
   return process.platform === 'win32' ? `"${argument}"` : `'${argument.replaceAll("'", "'\\''")}'`;
 }

@@ -35,7 +35,7 @@ export function replaceFile(
 }
 
 /** Renames a file. On Windows, retries for a moment, because a virus scanner or an editor can have the file open. */
-function renameWhenFree(from: string, to: string): void {
+export function renameWhenFree(from: string, to: string): void {
   const giveUpAt = Date.now() + longestRenameMs;
   for (;;)
     try {

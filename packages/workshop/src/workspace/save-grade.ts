@@ -3,7 +3,7 @@
 import { t } from '@weekend/messages/t';
 import type { Grade } from '../grade.ts';
 import { saveBestVersion } from './best-version.ts';
-import { recordGrade } from './progress.ts';
+import { progressFile, recordGrade } from './progress.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 /** Saves a grade. `text` is the graded text. Returns the problem if saving fails, because the grade must be shown anyway. */
@@ -12,7 +12,7 @@ export function saveGrade(
   text: string | undefined,
   at: WorkspacePaths = workspacePaths,
 ): string | undefined {
-  const note = recordGrade(grade);
+  const note = recordGrade(grade, progressFile(at.home), text);
   try {
     if (text !== undefined) saveBestVersion(at, grade, text);
   } catch (error) {

@@ -35,7 +35,7 @@ export type ExceededLimit = 'call' | 'total' | 'busy';
 const asleepMs = 2000;
 
 /** The maximum ratio of wall-clock time to CPU time for a running process. */
-const busyComputer = 20;
+export const busyComputer = 20;
 
 /**
  * Returns the exceeded limit, if any. `began`: when the student's code was loaded. `progressed`: its last progress. `computed`:

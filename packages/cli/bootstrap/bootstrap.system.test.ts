@@ -1,0 +1,51 @@
+/** Tests the code that runs before the packages, in the situations of other computers. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { withWritableCache } from './cache.js';
+
+/** Returns the output of `weekend` in a Node that reports Windows on ARM with these regional settings. */
+function runOnWindows(args: string[], locale: string, env: NodeJS.ProcessEnv = {}): string {
+  const pretend = `
+    Object.defineProperties(process, { platform: { value: 'win32' }, arch: { value: 'arm64' } });
+    Intl.DateTimeFormat = () => ({ resolvedOptions: () => ({ locale: '${locale}' }) });
+    await import('./packages/cli/bin/weekend.js');`;
+  const command = ['--input-type=module', '-e', pretend, '--', 'weekend', ...args];
+  const { stdout, stderr } = spawnSync(process.execPath, command, {
+    cwd: root,
+    env: { ...env, TEMP: temporaryFolder() },
+    encoding: 'utf8',
+  });
+  return stdout + stderr;
+}
+
+test('Japanese Windows gets Japanese, unless a variable chooses a language', () => {
+  expect(runOnWindows(['--help'], 'ja-JP')).toMatch(/catch-up .*\p{Script=Hiragana}/u);
+  expect(runOnWindows(['--help'], 'ja-JP', { LANG: 'en_US.UTF-8' })).toMatch(/catch-up .*Continues/);
+});
+
+test('a cluster is refused with the way out if LevelDB has no build', () => {
+  const args = ['cluster', 'scenario', 'leader-down', '--lineup', 'reference'];
+  expect(runOnWindows(args, 'en-US')).toMatch(/Cannot start the cluster: LevelDB.*win32 arm64.*x64/s);
+});
+
+test('npm gets another cache only if it cannot write its own', () => {
+  const fallback = temporaryFolder();
+  const writable = { npm_config_cache: join(temporaryFolder(), '.npm') };
+  expect(withWritableCache(writable, fallback)).toEqual(writable);
+  // Even root cannot create a folder in a file.
+  const blocked = { npm_config_cache: join(submission(''), '.npm') };
+  expect(withWritableCache(blocked, fallback).npm_config_cache).toBe(join(fallback, 'npm'));
+});
+
+test('a program in a shell gets arguments with spaces and parentheses, without a warning', () => {
+  const script = `
+    const { run } = await import('./packages/cli/bootstrap/run.js');
+    process.throwDeprecation = true;
+    await run(process.execPath, ['-p', 'process.argv[1]', 'kit (1)'], { shell: true });`;
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd: root, encoding: 'utf8' })).toBe(
+    'kit (1)\n',
+  );
+});
