@@ -3,10 +3,10 @@ import { type Picture, type ShownScene, sceneOfStep, type TimeBar } from '@weeke
 import { language } from '@weekend/messages/language';
 import type { Grade } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
+import type { StepPosition } from '@weekend/workshop/step-position';
 import type { Step } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 import { colorize, displayWidth, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
-import type { StepPosition } from '../status/step-position.ts';
 import type { Section } from './sections.ts';
 
 interface SceneSections {
@@ -19,7 +19,7 @@ interface SceneSections {
 export function sceneSections(
   stage: Stage,
   grade: Grade | undefined,
-  position: StepPosition | undefined,
+  position: StepPosition<Step> | undefined,
 ): SceneSections {
   if (!grade || (position ? !position.isNew : !grade.passed)) return { passed: [], open: [] };
   const sceneOf = ({ milestones }: Step): ShownScene | undefined => sceneOfStep(grade, milestones, language());

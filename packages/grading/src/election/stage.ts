@@ -25,6 +25,7 @@ export const election = {
   },
   oldIds: { storms: 'random-faults' },
   mainPath: 'whole-stage',
+  beforeStep: { 'up-to-date-log': 'vote-granted' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Election, typeof en>;

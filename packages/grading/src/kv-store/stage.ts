@@ -51,6 +51,7 @@ export const kvStore = {
     ],
     handlers: ['onRequest', 'apply', 'onElected', 'onDeposed'],
   },
+  beforeStep: { 'answered-when-applied': 'no-reply', 'exactly-once': 'repetition-executed' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<KeyValue, typeof en>;

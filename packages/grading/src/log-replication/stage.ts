@@ -28,6 +28,7 @@ export const logReplication = {
   },
   oldIds: { storms: 'random-faults', thrift: 'message-overhead', 'any-conversation': 'unordered-messages' },
   mainPath: 'whole-stage',
+  beforeStep: { 'appends-what-is-new': 'wrong-log', 'commits-by-majority': 'majority-not-committed' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Replication, typeof en>;

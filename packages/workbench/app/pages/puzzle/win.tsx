@@ -46,7 +46,10 @@ export const Win: FunctionComponent<WinProps> = ({ puzzle, game, restored, shows
             {w.next}
           </a>
         )}
-        <a class={next ? 'button' : 'button primary'} href={`${linkTo('grade')}/${puzzle.stage}/${puzzle.milestone}`}>
+        <a
+          class={next ? 'button' : 'button primary'}
+          href={`${linkTo('grade')}/${puzzle.stage}?rule=${puzzle.milestone}`}
+        >
           {w.implement}
         </a>
       </div>

@@ -1,0 +1,42 @@
+/** Formats a student's progress in a stage, for `grade`, `watch` and `status`. */
+import { t } from '@weekend/messages/t';
+import { failureMessage } from '@weekend/runner/grade/translate-grade';
+import type { Grade, Result } from '@weekend/workshop/grade';
+import { stateOf } from '@weekend/workshop/next-step';
+import type { Stage } from '@weekend/workshop/stages';
+import { countMainSteps, splitFunctions } from '@weekend/workshop/step-position';
+import { functionsOf, type Step, stepOf } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+import { colorize, wrapText } from '@weekend/workshop/terminal/text';
+
+/** Returns the passed steps of the main path, or else the points. */
+export function formatScore(stage: Stage, results: readonly Result[], points: Grade['points']): string {
+  const steps = countMainSteps(
+    stage,
+    readTask(stage).steps,
+    results.map((each) => ({ id: each.id, state: stateOf(each) })),
+  );
+  const isFull = steps ? steps.passed === steps.all : points.earned === points.possible;
+  return colorize(isFull ? 'green' : 'yellow', steps ? t('main-path-steps', steps) : t('points', points));
+}
+
+/** Names the functions of a step that are written, and the next one. */
+export function functionLines(
+  stage: Stage,
+  step: Step | undefined,
+  unwritten: readonly string[] | undefined,
+): string[] {
+  const split = step && splitFunctions(functionsOf(readTask(stage), step, stage.handlers), unwritten);
+  if (!split) return [];
+  const values = { written: split.written.map((name) => `\`${name}\``).join(', '), next: split.next };
+  return wrapText(t('step-functions', values), `${colorize('green', '✔')} `);
+}
+
+export const noteLines = (stage: Stage, results: readonly Result[]): string[] =>
+  results.flatMap(({ id, notes = [] }) =>
+    notes.flatMap((note) => {
+      const number = stepOf(readTask(stage), id)?.number;
+      const title = number ? t('report-step-note', { number }) : t('report-note');
+      return [colorize('yellow', title), ...wrapText(failureMessage(stage.name, note), '  ')];
+    }),
+  );

@@ -1,0 +1,36 @@
+/** The sentence above an open step: which step comes first, or which of its functions are written. */
+import { isGoingFurther } from '@weekend/workshop/main-path';
+import { splitFunctions } from '@weekend/workshop/step-position';
+import type { FunctionComponent } from 'preact';
+import type { StageCard } from '../../../server/http-types.ts';
+import { words } from '../../messages/words.ts';
+import { route } from '../../router.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { linkToStep, stateOfStep } from '../progress.ts';
+import { shown } from './grades.ts';
+import type { CurrentStep } from './use-step.ts';
+
+export const StepNotice: FunctionComponent<{ card: StageCard } & CurrentStep> = (props) => {
+  const { card, steps, step, position, result } = props;
+  const w = words.value.grade;
+  const [first = ''] = step.milestones;
+  if (stateOfStep(card, step) === 'passed') return null;
+  if (position?.ahead.includes(first) && !isGoingFurther(card, first))
+    return (
+      <p class="notice">
+        {w.notReached}{' '}
+        <a href={linkToStep(card, position.step.milestones[0] ?? '')}>{w.toStep(steps.indexOf(position.step) + 1)}</a>
+      </p>
+    );
+  const split = splitFunctions(step.functions, shown.value[card.stage]?.grade?.unwritten);
+  if (split && result?.failure?.kind === 'not-written')
+    return (
+      <p class="notice good">
+        <span>
+          ✔ <InlineCode text={w.written(split.written.map((name) => `\`${name}\``).join(', '), split.next)} />
+        </span>
+      </p>
+    );
+  const rule = steps.findIndex(({ milestones }) => milestones.includes(route.value.query.get('rule') ?? ''));
+  return rule > steps.indexOf(step) ? <p class="notice">{w.ruleComesLater(rule + 1)}</p> : null;
+};

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import type { MilestoneState } from './next-step.ts';
+import { findStage } from './stages.ts';
+import { countMainSteps, findPosition, splitFunctions } from './step-position.ts';
+import { functionsOf } from './steps.ts';
+import { readTask } from './task.ts';
+
+const election = findStage('election', 'test');
+const { steps } = readTask(election, 'en');
+
+/** Returns results in which the first `passed` milestones pass. The next one finds `mistake`, and the others are `rest`. */
+const results = (passed: number, mistake: string, rest: 'broken' | 'not-written' | 'passed') =>
+  election.milestones.map(({ id, points }, i) => {
+    const kind = i < passed ? 'passed' : i === passed ? 'broken' : rest;
+    return kind === 'passed'
+      ? { id, points, passed: true }
+      : { id, points, passed: false, failure: { kind, mistake: { id: mistake } } };
+  });
+
+test.for([
+  ['the student has just passed step 3', results(3, 'vote-granted', 'not-written'), 'one-vote-a-term', false],
+  ['the earlier grade is unknown', results(3, 'vote-granted', 'not-written'), undefined, false],
+  ['the student has worked on it', results(3, 'vote-granted', 'not-written'), 'up-to-date-log', true],
+  ['it has another mistake', results(3, 'vote-refused', 'not-written'), undefined, true],
+  ['a later step passes', results(3, 'vote-granted', 'passed'), undefined, true],
+] as const)('whether step 4 is begun if %s', ([, given, before, isBegun]) => {
+  expect(findPosition(election, steps, given, before)).toMatchObject({ step: { number: 4 }, isBegun, isNew: !isBegun });
+});
+
+test('the steps after the first failure are not reached, also if all functions are written', () => {
+  const { ahead } = findPosition(election, steps, results(4, 'leader-too-early', 'broken')) ?? {};
+  expect(ahead).toEqual(election.milestones.slice(5).map(({ id }) => id));
+});
+
+test('steps replace the points until the student goes further', () => {
+  const stage = findStage('concurrency', 'test');
+  const count = (first: MilestoneState, second: MilestoneState, further: MilestoneState) =>
+    countMainSteps(stage, readTask(stage, 'en').steps, [
+      { id: 'one-after-another', state: first },
+      { id: 'lost-update', state: second },
+      { id: 'at-most', state: further },
+    ]);
+  expect(count('failed', 'failed', 'failed')).toEqual({ passed: 0, all: 2 });
+  expect(count('passed', 'passed', 'not-written')).toEqual({ passed: 2, all: 2 });
+  expect(count('passed', 'passed', 'failed')).toBeUndefined();
+  expect(countMainSteps(election, steps, [])).toBeUndefined();
+});
+
+test.for(['en', 'ja'] as const)('a step has the functions that it names first (%s)', (language) => {
+  const stage = findStage('log-replication', 'test');
+  const task = readTask(stage, language);
+  expect(task.steps.slice(0, 4).map((step) => functionsOf(task, step, stage.handlers))).toEqual([
+    ['onCommand', 'onElected'],
+    ['onAppendEntries'],
+    [],
+    ['sendEntries'],
+  ]);
+});
+
+test('a written function is named while another function of the step is missing', () => {
+  expect(splitFunctions(['a', 'b', 'c'], ['b', 'z'])).toEqual({ written: ['a', 'c'], next: 'b' });
+  expect([splitFunctions(['a', 'b'], ['a', 'b']), splitFunctions(['a', 'b'], ['z'])]).toEqual([undefined, undefined]);
+});

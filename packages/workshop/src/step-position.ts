@@ -1,0 +1,87 @@
+/** Places the results of a grade among the steps of a task. The terminal and the browser both use this file. */
+import { chooseFailure, isWritten, type Result } from './grade.ts';
+import { isGoingFurther, type StageOutline } from './main-path.ts';
+import type { MilestoneState, Standing } from './next-step.ts';
+
+interface StepOutline {
+  milestones: readonly string[];
+}
+
+type ResultOutline = Pick<Result, 'id' | 'points' | 'passed'> & {
+  failure?: { kind: NonNullable<Result['failure']>['kind']; mistake?: { id: string } | undefined };
+};
+
+export interface StepPosition<Step> {
+  /** The step of the first failure. */
+  step: Step;
+  /** False if the file fails only as a correct file of the step before does. This is no mistake. */
+  isBegun: boolean;
+  /** Whether the student needs the step's text: the code is not written yet, or the student has just reached this step. */
+  isNew: boolean;
+  /** The milestones of the steps that the student has not reached. They are expected to fail. */
+  ahead: readonly string[];
+}
+
+/** `before` is the milestone on which the student worked before this grade, if it is known. */
+export function findPosition<Step extends StepOutline>(
+  stage: StageOutline,
+  steps: readonly Step[],
+  results: readonly ResultOutline[],
+  before?: string,
+): StepPosition<Step> | undefined {
+  const failed = chooseFailure(stage, results);
+  const indexOf = (id = ''): number => steps.findIndex(({ milestones }) => milestones.includes(id));
+  const index = indexOf(failed?.id);
+  const step = steps[index];
+  if (!failed || !step || failed.failure?.kind === 'problem') return undefined;
+  const isJustReached = indexOf(before) >= 0 && indexOf(before) < index;
+  const isLikeStepBefore =
+    isMistakeBeforeStep(stage, failed.id, failed.failure?.mistake) &&
+    steps.every((each, i) => isPassed(each, results) === i < index || isGoingFurther(stage, each.milestones[0] ?? ''));
+  const isBegun = isWritten(failed) && (!isLikeStepBefore || indexOf(before) >= index);
+  // The steps that go further do not build on each other.
+  const later = isGoingFurther(stage, failed.id) ? [] : steps.slice(index + 1);
+  return { step, isBegun, isNew: !isBegun || isJustReached, ahead: later.flatMap(({ milestones }) => milestones) };
+}
+
+/** Returns whether a correct file of the step before fails the milestone with this mistake too. */
+export const isMistakeBeforeStep = (stage: StageOutline, id: string, mistake: { id: string } | undefined): boolean =>
+  mistake !== undefined && stage.beforeStep?.[id] === mistake.id;
+
+const isPassed = ({ milestones }: StepOutline, results: readonly ResultOutline[]): boolean =>
+  milestones.length > 0 && milestones.every((id) => results.some((each) => each.id === id && each.passed));
+
+/** Returns the steps that lead through the main path, or all steps if the stage has no main path. */
+export const mainSteps = <Step extends StepOutline>(stage: StageOutline, steps: readonly Step[]): Step[] =>
+  steps.filter(({ milestones: [first] }) => first !== undefined && !isGoingFurther(stage, first));
+
+/**
+ * Counts the steps of the main path. Returns undefined if points describe the progress better: the path has all points of the
+ * stage, or the student has begun the first step that goes further.
+ */
+export function countMainSteps(
+  stage: StageOutline,
+  steps: readonly StepOutline[],
+  milestones: Standing['milestones'],
+): { passed: number; all: number } | undefined {
+  const stateOf = (id: string | undefined): MilestoneState | undefined =>
+    milestones.find((each) => each.id === id)?.state;
+  const main = mainSteps(stage, steps);
+  const passed = main.filter((step) => step.milestones.every((id) => stateOf(id) === 'passed')).length;
+  const further = stateOf(steps.flatMap((step) => step.milestones).find((id) => isGoingFurther(stage, id)));
+  // A file that does not load fails every milestone.
+  const goesFurther = further === 'passed' || (further === 'failed' && passed > 0);
+  return typeof stage.mainPath !== 'object' || main.length === 0 || goesFurther
+    ? undefined
+    : { passed, all: main.length };
+}
+
+/** Divides the functions of a step. Returns undefined unless the student has written some of them, but not all. */
+export function splitFunctions(
+  functions: readonly string[],
+  unwritten: readonly string[] = [],
+): { written: string[]; next: string } | undefined {
+  const written = functions.filter((name) => !unwritten.includes(name));
+  const next = functions.find((name) => unwritten.includes(name));
+  return next && written.length > 0 ? { written, next } : undefined;
+}
