@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { formatHostPort, type HostPort, type RunningNode, runNode, type StateSummary } from '@weekend/process';
 import { freePort } from '@weekend/process/free-ports';
 import { electionTimeout, type State } from '@weekend/raft';
-import { deploy, describe } from '@weekend/raft/deploy';
+import { deploy, describe, whyNotReady } from '@weekend/raft/deploy';
 import { onTestFinished } from 'vitest';
 import { type ApiOptions, openGateway } from '../src/index.ts';
 
@@ -84,6 +84,7 @@ export async function startTestCluster(options: ClusterOptions = {}): Promise<Cl
       id,
       protocol: preventUnplannedElections(await deploy({ ...stages, ...stageOverrides }), raftStates),
       describe,
+      whyNotReady,
       peers: peers as Record<string, HostPort>,
       data: join(folder, id),
       logStore,

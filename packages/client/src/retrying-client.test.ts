@@ -159,3 +159,19 @@ test('a late response to an earlier write of the session is ignored', async () =
   await Promise.resolve();
   expect(isSettled).toBe(false);
 });
+
+test('a stale read follows the redirection of a node that has not caught up, and then asks any node again', () => {
+  const { asker: client, answer, tos: receivers } = createClient();
+  void client.read({ kind: 'get', key: 'a', mode: 'stale' }, 10_000).catch(() => {});
+  answer({ kind: 'not-leader', leader: 'n2' });
+  answer(noLeader);
+  vi.advanceTimersByTime(25);
+  expect(receivers()).toEqual([null, 'n2', null]);
+});
+
+test('a closed client rejects further requests at once, and starts no timer', async () => {
+  const { asker: client, sent } = createClient();
+  client.close();
+  await expect(client.write(write, 10_000)).rejects.toThrow(RequestFailed);
+  expect([sent, vi.getTimerCount()]).toEqual([[], 0]);
+});

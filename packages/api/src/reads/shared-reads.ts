@@ -62,7 +62,7 @@ export class SharedReads {
       const deadline = performance.now() + timeout;
       // The result of a transaction that only reads has the index of the leader's last applied entry.
       const { index } = await this.#store.readLocks({ kind: 'transaction', operations: [] }, timeout);
-      while (!this.state || this.state.lastApplied < index) {
+      while (!this.state?.hasCaughtUp || this.state.lastApplied < index) {
         if (performance.now() > deadline) throw new RequestFailed('this node is behind the leader');
         await pause(catchUpInterval);
       }

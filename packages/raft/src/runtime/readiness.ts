@@ -1,0 +1,50 @@
+/**
+ * Decides whether a node can serve clients. A node that has just started does not know which of its entries are committed, so its
+ * keys are missing or older than before. It refuses stale reads until it has caught up with a leader once.
+ */
+import { lastIndex, termAt } from '../log.ts';
+import { membersAt } from '../membership/members.ts';
+import type { Extension } from '../rules.ts';
+import { leaderOf, type State } from '../state.ts';
+import type { Index } from '../term-and-index.ts';
+import { isMember, isRemoved } from './removed-nodes.ts';
+
+export const readinessRules: Extension = (inner) => ({
+  receive(node, from, message) {
+    const { state, runtime } = node;
+    if (state.hasCaughtUp) return inner.receive(node, from, message);
+    if (message.kind === 'Request' && 'mode' in message.ask && message.ask.mode === 'stale')
+      return runtime.send(from, {
+        kind: 'Reply',
+        id: message.id,
+        answer: { kind: 'not-leader', leader: leaderOf(state) },
+      });
+    inner.receive(node, from, message);
+    if (
+      message.kind === 'AppendEntries' &&
+      message.term === state.currentTerm &&
+      state.lastApplied >= message.leaderCommit
+    )
+      noteProgress(state, message.prevLogIndex);
+  },
+
+  applyCommitted(node) {
+    inner.applyCommitted(node);
+    if (!node.state.hasCaughtUp && node.state.role.kind === 'leader') noteProgress(node.state, 0);
+  },
+});
+
+/** §8: a leader knows what is committed when it has committed an entry of its own term, or its whole log. */
+function noteProgress(state: State, leaderIndex: Index): void {
+  const { log, lastApplied, currentTerm } = state;
+  if (termAt(log, lastApplied) === currentTerm || lastApplied >= Math.max(lastIndex(log), leaderIndex))
+    state.hasCaughtUp = true;
+}
+
+/** Returns the reason that `/readyz` shows, or undefined if the node is ready. */
+export function whyNotReady(state: State): string | undefined {
+  if (isRemoved(state) || !isMember(membersAt(state).members, state.me))
+    return 'This node is not a member of the cluster.';
+  if (leaderOf(state) === null) return 'This node has no leader.';
+  return state.hasCaughtUp ? undefined : 'This node has not caught up with the leader yet.';
+}
