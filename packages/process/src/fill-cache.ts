@@ -28,6 +28,6 @@ registerHooks({
   },
 });
 // Node.js compiles the CommonJS modules of LevelDB only when it runs them.
-await import('./index.ts');
+await import('classic-level');
 for (const file of ownFiles) await compile(new URL(file, import.meta.url));
 for (const file of process.argv.slice(2)) await compile(pathToFileURL(file));

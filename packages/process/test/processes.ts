@@ -17,7 +17,7 @@ export const referenceStages = {
   'kv-store': inRepository('solutions/05-kv-store/kv-store.ts'),
   snapshots: inRepository('solutions/07-snapshots/snapshots.ts'),
 };
-const main = inRepository('packages/process/src/main.ts');
+export const main = inRepository('packages/process/src/main.ts');
 const noTimeLimits = new URL('./no-time-limits.ts', import.meta.url).href;
 
 interface ProcessResult {
@@ -34,9 +34,16 @@ export interface Started {
   waitForOutput(text: string): Promise<void>;
 }
 
-/** Runs a script of this repository, by default a node. Kills it at the end of the test if it still runs. */
-export function start(args: readonly string[], env: NodeJS.ProcessEnv = {}, script = main): Started {
-  const child = spawn(process.execPath, ['--import', noTimeLimits, script, ...args], {
+/** Runs a script of this repository, by default a node, and kills it at the end of the test. `openFiles`: its `ulimit -n`. */
+export function start(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+  script = main,
+  openFiles?: number,
+): Started {
+  const limit = openFiles ? ['sh', '-c', `ulimit -n ${openFiles} && exec "$@"`, 'sh'] : [];
+  const [program = '', ...rest] = [...limit, process.execPath, '--import', noTimeLimits, script, ...args];
+  const child = spawn(program, rest, {
     env: { ...cleanEnvironment(), WEEKEND_CLUSTER_KEY: clusterKey, WEEKEND_STORE: referenceLogStore, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

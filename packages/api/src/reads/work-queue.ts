@@ -1,4 +1,5 @@
 /** Limits the work that clients cause at one time, so that a node keeps the time for its heartbeats and for writes. */
+import { RequestFailed } from '@weekend/client/gateway';
 import { tooBusy } from '../http-error.ts';
 import { largeSize, maxBytesInProgress, maxJobsInProgress } from '../limits.ts';
 
@@ -16,6 +17,7 @@ export class WorkQueue {
   readonly #timeout: number;
   #bytesInProgress = 0;
   #isScheduled = false;
+  #lastSuccessAt = Number.NEGATIVE_INFINITY;
 
   /** `timeout`: the time in milliseconds after which a waiting job is refused. */
   constructor(timeout: number) {
@@ -33,11 +35,17 @@ export class WorkQueue {
     const deadline = performance.now() + this.#timeout;
     const timer = setTimeout(() => {
       this.#waiting.delete(key);
-      reject(tooBusy());
+      // If no job succeeds, the queue is not full because of too much work: its jobs wait for a leader.
+      const isStalled = performance.now() - this.#lastSuccessAt > this.#timeout / 2;
+      reject(isStalled ? new RequestFailed('no leader has answered the earlier reads') : tooBusy());
     }, this.#timeout);
+    const succeed = (result: T): void => {
+      this.#lastSuccessAt = performance.now();
+      resolve(result);
+    };
     const start = (): void => {
       clearTimeout(timer);
-      this.#occupy(size, () => work(Math.ceil(deadline - performance.now())).then(resolve, reject));
+      this.#occupy(size, () => work(Math.ceil(deadline - performance.now())).then(succeed, reject));
     };
     this.#waiting.set(key, { result: promise, start });
     this.#schedule();
