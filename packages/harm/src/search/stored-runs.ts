@@ -6,12 +6,9 @@ import type { RaftStage } from '../game/stages.ts';
 import { changing, type RemoveRule, withEffects } from '../puzzles/missing-rules.ts';
 import { setupOf } from '../puzzles/play.ts';
 import { type PuzzleId, puzzles } from '../puzzles/puzzles.ts';
-import type { en } from '../texts/en.ts';
-
-export type RuleId = PuzzleId | keyof typeof en.missingRules;
 
 export interface StoredRun {
-  id: RuleId;
+  id: string;
   stage: RaftStage;
   milestones: readonly string[];
   removeRule: RemoveRule;

@@ -5,12 +5,9 @@ import { replay, type Setup } from '../game/game.ts';
 import type { Harm } from '../game/harm.ts';
 import { formatMoves } from '../game/moves.ts';
 import type { Found } from '../search/shorten.ts';
-import type { RuleId } from '../search/stored-runs.ts';
 import type { Decision } from './decision.ts';
 
 export interface Run {
-  /** Only in a stored run: the rule that its nodes break. */
-  rule?: RuleId;
   setup: Setup;
   moves: string;
   /** For each move, the index of its first event in `trace`. */

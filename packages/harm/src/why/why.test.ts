@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { findStage } from '@weekend/grading/stages';
+import type { Mistake } from '@weekend/grading/texts';
 import { notWritten } from '@weekend/protocol';
 import type { Replication } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
@@ -9,6 +10,7 @@ import { boundHandlers, raftStages, slots, withHandlers } from '../game/stages.t
 import { ignoresLogs, votesAgain } from '../puzzles/missing-rules.ts';
 import { findHarm } from '../search/search.ts';
 import { storedRuns } from '../search/stored-runs.ts';
+import { en } from '../texts/en.ts';
 import { milestonePurposes, mistakePurposes, purposeOf } from './purpose.ts';
 import { recordRun } from './run.ts';
 import { type Run, tellWhy, type Why, why } from './why.ts';
@@ -91,29 +93,25 @@ test('an error in a handler is a crash', () => {
   expect(found?.harm).toMatchObject({ kind: 'crash', values: { error: expect.stringContaining('JSON') } });
 });
 
-test('without harm, the result says so and shows the run of another file, but only for a rule with the same purpose', async () => {
-  const handlers = { ...references.election, onElectionTimeout: () => notWritten('start an election') };
-  const request = { stage: 'election', handlers, references, calls, milestone: 'election-timer' } as const;
-  const result = await why(request);
-  expect(result).toMatchObject({ source: 'stored', purpose: 'progress', run: { rule: 'timer-runs-on' } });
-  expect(tellWhy(result, 'en').notes.join(' ')).toMatch(/not written yet.*for progress.*ANOTHER file/);
-  const forSpeed = await why({ ...request, mistake: { id: 'timer-restarted', values: {} } });
-  expect(forSpeed).toMatchObject({ source: 'none', purpose: 'speed' });
+test('without a run, the result says what the rule prevents', async () => {
+  const request = { stage: 'election', handlers: references.election, references, calls: 1000 } as const;
+  const textOf = async (mistake?: Mistake) => tellWhy(await why({ ...request, milestone: 'majority', mistake }), 'en');
+  expect(await textOf()).toMatchObject({ heading: 'What this rule prevents', story: [] });
+  expect((await textOf()).notes[0]).toContain('two leaders');
+  expect((await textOf({ id: 'majority-ignored', values: {} })).notes[0]).toContain('for progress');
 });
 
 test.each(storedRuns)('the stored run $id does harm only without its rule, and has a story', (stored) => {
-  const run = recordRun(stored.removeRule(references), stored);
+  const run = recordRun(stored.removeRule(references), stored) as Run;
   expect(run?.harm).toBeDefined();
   expect(replay(references, stored.setup, stored.moves).isOver).toBe(false);
-  const result: Why = {
-    stage: stored.stage,
-    source: 'stored',
-    runs: 1,
-    unwrittenRuns: 0,
-    run: { ...(run as Run), rule: stored.id },
-  };
+  const result: Why = { stage: stored.stage, source: 'own', runs: 1, unwrittenRuns: 0, run };
   for (const language of ['en', 'ja'] as const)
     expect(JSON.stringify(tellWhy(result, language))).not.toMatch(/undefined|\{\w+\}/);
+  const { notes, story } = tellWhy(result, 'en');
+  if (JSON.stringify(story).includes('no-op')) expect(notes.join()).toContain('A no-op is');
+  if (stored.stage === 'election' && /commit|applies/.test(JSON.stringify(story)))
+    expect(notes.join()).toContain('commits a log entry when');
 });
 
 describe.each(raftStages)('%s', (stage) => {
@@ -138,6 +136,11 @@ describe.each(raftStages)('%s', (stage) => {
     expect(idsOf(milestonePurposes[stage]).sort()).toEqual(milestones.map(({ id }) => id).sort());
     expect(idsOf(mistakePurposes[stage]).filter((id) => !texts?.en.mistakes[id])).toEqual([]);
   });
+});
+
+test('each sentence about what a rule prevents belongs to a milestone', () => {
+  const ids = raftStages.flatMap((stage) => findStage(stage)?.milestones.map(({ id }) => id) ?? []);
+  expect(ids).toEqual(expect.arrayContaining(Object.keys(en.prevents)));
 });
 
 test('a mistake can have another purpose than its milestone', () => {

@@ -1,6 +1,13 @@
 /** Imports the correct files of a stage in the child process. In a student's folder, the loader decrypts them. */
 import { pathToFileURL } from 'node:url';
-import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { stageExportName } from '@weekend/protocol';
+import { checkpointFiles, findStage, referenceFile } from '@weekend/workshop/stages';
 
 export const importReference = (stage: string): Promise<object> =>
   import(pathToFileURL(referenceFile(findStage(stage, stage))).href);
+
+/** Returns the export of the checkpoint after a step. Only the steps of the main path have one. */
+export async function loadCheckpoint(stage: string, step: number): Promise<object | undefined> {
+  const file = checkpointFiles(findStage(stage, stage))[step - 1];
+  return file && (await import(pathToFileURL(file).href))[stageExportName(stage)];
+}

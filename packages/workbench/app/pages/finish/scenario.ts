@@ -1,11 +1,17 @@
-/** The ending's scenario on the playground's simulation: start five nodes, put a key, kill the leader, get the key. */
+/** The endings of stages 03 and 05 on the playground's simulation: start five nodes, and kill the leader. */
 import { effect, type Signal, signal } from '@preact/signals';
 import type { Answer } from '@weekend/raft';
 import type { UserAction } from '../../../run/index.ts';
 import { act, close, open, play, scene, select, speed, told } from '../playground/model.ts';
 
-const phases = ['start', 'put', 'kill', 'get', 'done'] as const;
-type Phase = (typeof phases)[number];
+const endings = {
+  /** Only the election is the student's code. */
+  election: { phases: ['start', 'kill', 'done'], query: { who: 'mrr' } },
+  store: { phases: ['start', 'put', 'kill', 'get', 'done'], query: {} },
+} as const;
+
+export type Ending = keyof typeof endings;
+type Phase = (typeof endings)[Ending]['phases'][number];
 
 export interface Progress {
   /** The action that the student can take next, or that is under way. */
@@ -28,12 +34,12 @@ export const currentLeader = (): string | undefined =>
   scene.value?.view.nodes.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term)[0]?.address;
 
 /** Opens a new cluster. Returns a function that closes it. */
-export function openScenario(): () => void {
+export function openScenario(ending: Ending): () => void {
   progress.value = { phase: 'start' };
   const speedBefore = speed.peek();
   speed.value = 0.2;
-  void open(new URLSearchParams({ nodes: '5', seed: '1' }));
-  const stop = effect(checkProgress);
+  void open(new URLSearchParams({ nodes: '5', seed: '1', ...endings[ending].query }));
+  const stop = effect(() => checkProgress(endings[ending].phases));
   return () => {
     stop();
     close();
@@ -56,7 +62,7 @@ export async function takeAction(): Promise<void> {
   play(true);
 }
 
-function checkProgress(): void {
+function checkProgress(phases: readonly Phase[]): void {
   const { waitsSince, ...rest } = progress.value;
   const result = waitsSince && resultOf(rest, waitsSince);
   if (!result) return;

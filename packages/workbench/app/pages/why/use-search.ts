@@ -9,7 +9,7 @@ export type Search = 'searching' | 'timed-out' | { error: string } | WhyAnswer;
 /** In milliseconds. The search needs a few seconds. */
 const timeout = 60_000;
 
-export function useSearch(stage: string, milestone: string, mistake: WhyJob['mistake']): Search {
+export function useSearch(stage: string, step: number, milestone: string, mistake: WhyJob['mistake']): Search {
   const search = useSignal<Search>('searching');
   useEffect(() => {
     search.value = 'searching';
@@ -28,7 +28,7 @@ export function useSearch(stage: string, milestone: string, mistake: WhyJob['mis
       getJson<WhyJob['code']>('/api/code'),
       getJson<WhyJob['instrumented']>(`/api/instrumented/${stage}`),
     ]).then(
-      ([code, instrumented]) => worker.postMessage({ stage, milestone, mistake, code, instrumented }),
+      ([code, instrumented]) => worker.postMessage({ stage, step, milestone, mistake, code, instrumented }),
       (error: unknown) => end({ error: String(error) }),
     );
     return () => end('searching');

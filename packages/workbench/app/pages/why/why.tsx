@@ -11,14 +11,16 @@ import './why.css';
 
 interface WhyProps {
   stage: string;
+  /** The number of the step. */
+  step: number;
   milestone: string;
   mistake?: WhyJob['mistake'];
   /** Receives the lines that made the wrong decision. */
   onLines(lines: { file: string; line: number }[]): void;
 }
 
-export const Why: FunctionComponent<WhyProps> = ({ stage, milestone, mistake, onLines }) => {
-  const search = useSearch(stage, milestone, mistake);
+export const Why: FunctionComponent<WhyProps> = ({ stage, step, milestone, mistake, onLines }) => {
+  const search = useSearch(stage, step, milestone, mistake);
   const section = useRef<HTMLElement>(null);
   const answer = typeof search === 'object' && 'texts' in search ? search : undefined;
   // The button that started the search has disappeared.

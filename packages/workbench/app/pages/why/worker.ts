@@ -11,6 +11,8 @@ import { loadReferences, loadStage } from '../parts/load-references.ts';
 
 export interface WhyJob {
   stage: RaftStage;
+  /** The number of the step that the milestone tests. */
+  step: number;
   milestone: string;
   mistake: Mistake | undefined;
   code: CodeVersions;
@@ -30,13 +32,15 @@ addEventListener('message', ({ data }: MessageEvent<WhyJob>) => {
   search(data).then(postMessage, (error: unknown) => postMessage({ error: String(error) }));
 });
 
-async function search({ stage, milestone, mistake, code, instrumented }: WhyJob): Promise<WhyAnswer> {
+async function search({ stage, step, milestone, mistake, code, instrumented }: WhyJob): Promise<WhyAnswer> {
+  const checkpoint = code.list[stage]?.checkpoints[step - 1];
   const result = await why({
     stage,
     milestone,
     mistake,
     handlers: await loadStage(stage, code.list[stage]?.mine),
     references: await loadReferences(code),
+    checkpoint: checkpoint ? await loadStage(stage, checkpoint) : undefined,
     async loadInstrumented() {
       startRecording();
       const sources = Object.entries(instrumented.sources).map(([file, text]) => [file, text.split(/\r\n?|\n/)]);
