@@ -37,7 +37,7 @@ function structureOf(page: Page) {
   return {
     headings: [...prose.matchAll(/^(#+) /gm)].map(([, level]) => level),
     commands: blocks
-      .filter(({ language }) => language === 'sh')
+      .filter(({ language }) => language === 'sh' || language === 'bash')
       .map(({ code, notRun }) => [code, notRun !== undefined]),
     blocks: blocks.map(({ language }) => language),
     skeletons: blocks.filter(({ language }) => language === 'ts').map(({ code }) => skeleton(code)),

@@ -1,5 +1,5 @@
 /** Removes the mentor's paths from a grade, so that students with equal files can share it, and can read it. */
-import { dirname, resolve } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Grade } from '@weekend/workshop/grade';
 import { displayPath, root } from '@weekend/workshop/paths';
@@ -13,7 +13,7 @@ export function relocateGrade(grade: Grade, file: string): Grade {
     if (typeof value !== 'string') return value;
     if (key === 'submission') return displayPath(file);
     if (key === 'replay') return `${replayAtHome(value)} --submission ${formatPath(file)}`;
-    return prefixes.reduce((text, prefix) => text.replaceAll(`${prefix}/`, ''), value);
+    return prefixes.reduce((text, prefix) => text.replaceAll(`${prefix}/`, '').replaceAll(prefix + sep, ''), value);
   });
 }
 

@@ -13,7 +13,7 @@ export interface Document {
 
 export interface PageCommand {
   line: string;
-  /** The code of the `sh` block that contains the command. Missing for a command in a sentence. */
+  /** The code of the block that contains the command. Missing for a command in a sentence. */
   block?: string;
   /** The page's reason why tests do not run the command. */
   notRun?: string | undefined;
@@ -39,13 +39,13 @@ function stringsIn(value: unknown): string[] {
   return typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 }
 
-/** Returns the commands of `sh` blocks and of sentences in reading order, without comments. */
+/** Returns the commands of `sh` and `bash` blocks and of sentences in reading order, without comments. */
 export function commandsIn(text: string): PageCommand[] {
   const blockOrInline = /^( *)```.*?^\1```$|[`"]((?:npx|npm|pnpm|\.\/weekend)\s[^`"]+)[`"]/gms;
   return [...text.matchAll(blockOrInline)].flatMap(([whole, , inline]): PageCommand[] => {
     if (inline) return [{ line: inline.replaceAll(/\s+/g, ' ') }];
     const [block] = findCodeBlocks(whole);
-    if (block?.language !== 'sh') return [];
+    if (block?.language !== 'sh' && block?.language !== 'bash') return [];
     const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/\S.*/g) ?? [];
     return lines.map((line) => ({ line: line.trim(), block: block.code, notRun: block.notRun }));
   });
