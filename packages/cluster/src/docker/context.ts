@@ -1,4 +1,5 @@
 /** Lists the files for the image according to .dockerignore. `docker build` includes the same files. */
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, matchesGlob } from 'node:path';
 import { root } from '@weekend/workshop/paths';
@@ -29,6 +30,13 @@ export function contextItems(): Item[] {
   const { included, excluded } = readIgnore(readFileSync(join(root, '.dockerignore'), 'utf8'));
   const files = included.flatMap((path) => filesBelow(path, excluded));
   return [...new Set([dockerfile, ...files])].map((name) => ({ kind: 'file', name, from: join(root, name) }));
+}
+
+/** Returns a hash that changes with each file of the image. */
+export function hashContext(): string {
+  const hash = createHash('sha256');
+  for (const { name } of contextItems()) hash.update(`${name}\0`).update(readFileSync(join(root, name)));
+  return hash.digest('hex');
 }
 
 /**

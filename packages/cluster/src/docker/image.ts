@@ -27,7 +27,7 @@ export async function buildImage(
   await waitForDocker(docker, await docker.buildImage(archive(contextItems()), options));
   const builtId = await findImageId(docker);
   if (!builtId) throw new Error(`Cannot ${attempt}: Docker built the image ${image}, but cannot find it`);
-  if (before && before !== builtId) await removeImage(docker, before);
+  if (before && before !== builtId) await removeOldImage(docker, before);
   return builtId;
 }
 
@@ -36,10 +36,11 @@ async function findImageId(docker: Docker): Promise<string | undefined> {
   return found?.Id;
 }
 
-/** Removes the previous image, which has no name any more. Docker keeps it if a container still uses it. */
-async function removeImage(docker: Docker, id: string): Promise<void> {
-  await docker
-    .getImage(id)
-    .remove()
+/** Removes an earlier image if it has no name any more. Docker keeps it if a container still uses it. */
+export async function removeOldImage(docker: Docker, id: string): Promise<void> {
+  const old = docker.getImage(id);
+  await old
+    .inspect()
+    .then(({ RepoTags }) => RepoTags?.length || old.remove())
     .catch(() => {});
 }

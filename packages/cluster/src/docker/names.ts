@@ -2,6 +2,8 @@
 import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 
 export const clusterLabel = 'raft-weekend.cluster';
+/** The hash of the files from which a container's image was built. */
+export const codeLabel = 'raft-weekend.code';
 const homeLabel = 'raft-weekend.home';
 const nodeLabel = 'raft-weekend.node';
 

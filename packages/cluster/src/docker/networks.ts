@@ -9,8 +9,8 @@ import { removeCompletely } from './remove.ts';
 export interface Networks {
   /** Creates the networks that are missing. */
   create(): Promise<void>;
-  /** Connects a node's container to the common network. */
-  join(id: string): Promise<void>;
+  /** Connects a node's container to the common network, or to its side of a partition. */
+  join(id: string, side?: string): Promise<void>;
   partition(groups: readonly (readonly string[])[]): Promise<void>;
   heal(): Promise<void>;
   remove(): Promise<void>;
@@ -76,7 +76,7 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
       if (!existing.includes(names.network)) await makeInternal(names.network);
     },
 
-    join: (id) => connect(names.network, id),
+    join: (id, side = names.network) => connect(side, id),
 
     async partition(groups) {
       await heal();
