@@ -57,6 +57,12 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
     'Cannot {attempt}: two machines of the swarm have the hostname {name}. Give each machine its own hostname.',
   'compose-wrote': 'wrote {file}: {nodes}',
   'compose-wrote-key': 'wrote a new cluster key to {file}',
+  'compose-env-was-missing':
+    '{file} had no cluster key. If you have the earlier file, put it back. The project is {project}: if the volumes in "docker volume ls" begin with another name, set COMPOSE_PROJECT_NAME in {file} to that name.',
+  'compose-other-project':
+    'The earlier file belonged to the project {earlier}. Compose now uses {project}, which has other volumes. To keep the data, set COMPOSE_PROJECT_NAME={earlier} in {file}.',
+  'compose-several-projects':
+    'Cannot {attempt}: "{folder}" has containers of several Compose projects: {projects}. Set the environment variable COMPOSE_PROJECT_NAME to one of them.',
   'compose-wrote-base': 'wrote to {file}: the image is built from {base}',
   'compose-bound': 'assigned {places}',
   'compose-bound-to': '{node} to {machine}',

@@ -59,6 +59,12 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
     '{attempt}できません：Swarm の二つのマシンが同じ {name} という名前です。ノードはどちらか一つに固定されます。それぞれに別のホスト名を付けてください。',
   'compose-wrote': '{file} を書きました：{nodes}',
   'compose-wrote-key': 'クラスターの新しい鍵を {file} に書きました',
+  'compose-env-was-missing':
+    '{file} にクラスターの鍵がありませんでした。以前のファイルが残っている場合は元に戻してください。プロジェクト名は {project} です。"docker volume ls" のボリューム名が別の名前で始まる場合は、{file} の COMPOSE_PROJECT_NAME をその名前にしてください。',
+  'compose-other-project':
+    '以前のファイルのプロジェクトは {earlier} でした。Compose は今後 {project} を使うため、ボリュームも別になります。データを引き継ぐには、{file} に COMPOSE_PROJECT_NAME={earlier} を設定してください。',
+  'compose-several-projects':
+    '{attempt}できません："{folder}" には複数の Compose プロジェクトのコンテナがあります：{projects}。環境変数 COMPOSE_PROJECT_NAME にそのうちの 1 つを設定してください。',
   'compose-wrote-base': 'イメージを {base} から作ることを {file} に書きました',
   'compose-bound': '固定しました：{places}',
   'compose-bound-to': '{node} → {machine}',

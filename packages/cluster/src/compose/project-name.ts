@@ -1,0 +1,40 @@
+/** Finds the name of a Compose project. Its volumes begin with this name, so under another name the nodes would start empty. */
+import { basename, join } from 'node:path';
+import { keyVariable } from '../config/node-settings.ts';
+import { dockerNameOf } from '../container.ts';
+import { envName, projectHeading } from './compose-file.ts';
+import { readVariable } from './env-file.ts';
+
+export const projectVariable = 'COMPOSE_PROJECT_NAME';
+
+/** Returns the names that Compose can use in a folder now. Version 2 also removes `_` and `-` at the beginning. */
+export function projectNames(folder: string): [string, ...string[]] {
+  const projectName = process.env[projectVariable] || readVariable(join(folder, envName), projectVariable);
+  if (projectName) return [projectName];
+  const name = basename(folder)
+    .toLowerCase()
+    .replaceAll(/[^-_a-z0-9]/g, '');
+  return [name, name.replace(/^[-_]+/, '')];
+}
+
+export interface Project {
+  name: string;
+  /** Whether Compose needs the name in the environment file. */
+  needsVariable: boolean;
+  /** The project of the earlier compose file, if that file names it. */
+  recorded: string | undefined;
+}
+
+/** Chooses the project of a new compose file. `earlier`: the text of the folder's earlier compose file. */
+export function chooseProject(folder: string, earlier: string | undefined): Project {
+  const env = join(folder, envName);
+  const current = projectNames(folder);
+  const recorded = new RegExp(`^# ${projectHeading}(\\S+)`, 'm').exec(earlier ?? '')?.[1];
+  const isSet = Boolean(process.env[projectVariable] || readVariable(env, projectVariable));
+  // Releases whose image had no hash in its name let Compose use the folder's name. Other folders can have it too, and "日本" has none.
+  const isOldProject = recorded ? recorded === current[0] : /^\s+image: raft-weekend\r?$/m.test(earlier ?? '');
+  const hasKey = readVariable(env, keyVariable) !== undefined;
+  const usesFolderName = !isSet && (hasKey || isOldProject) && !current.includes('');
+  const name = isSet || usesFolderName ? current[0] : (recorded ?? dockerNameOf(folder));
+  return { name, needsVariable: !usesFolderName, recorded };
+}
