@@ -19,16 +19,18 @@ export interface Contents {
   entries: readonly Entry[];
   /** One sentence for each archive that could not be opened. */
   problems: readonly string[];
+  /** The last attempt with such an archive, or 0. */
+  unreadAttempt: number;
 }
 
 /** Archives are opened up to this nesting depth. */
-const maxDepth = 3;
+export const maxDepth = 3;
 
 /** Replaces each archive by the files in it. Their paths begin with the archive's path. */
 export async function openArchives(files: readonly Entry[]): Promise<Contents> {
   let entries: Entry[] = [];
   const problems: string[] = [];
-  let bytes = 0;
+  let [bytes, unreadAttempt] = [0, 0];
   const add = async (listed: readonly Entry[], depth: number): Promise<void> => {
     const archives = new Set(ownFiles(listed).filter(({ kind, path }) => kind === 'file' && isArchiveName(path)));
     // The workshop's files stay in the list, because a stage's file can import a file in a folder of any name.
@@ -40,12 +42,13 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
         await add(await openArchive(archive, depth, bytes), depth + 1);
       } catch (error) {
         problems.push(t('hand-in-archive', { file: shorten(archive.path), why: reasonOf(error) }));
+        unreadAttempt = Math.max(unreadAttempt, archive.attempt ?? 0);
       }
     }
   };
   await add(files, 0);
   if (entries.filter(({ path }) => isCodeName(path)).length > maxSourceFiles) throw tooManyFiles(maxSourceFiles);
-  return { entries, problems };
+  return { entries, problems, unreadAttempt };
 }
 
 /** Lists an archive. `bytes`: the size of all archives in memory so far. */

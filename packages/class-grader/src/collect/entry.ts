@@ -11,7 +11,7 @@ export interface Entry {
   modified?: Date | undefined;
   /** The order of the upload in the learning system. A later upload has a higher number. */
   upload?: number | undefined;
-  /** The time of the attempt as a number, if the name states it. A later attempt replaces an earlier one. */
+  /** The order of the attempt, if the names show it. A later attempt has a higher number, and replaces an earlier one. */
   attempt?: number | undefined;
   /** The file's own path, if it is not in an archive. */
   onDisk?: string;

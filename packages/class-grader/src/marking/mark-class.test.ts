@@ -1,30 +1,16 @@
 /** Tests what a second run into the same folder keeps, changes and prints. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { markFolder } from '../../testing/mark-folder.ts';
+import { createSmallClass, solution } from '../../testing/small-class.ts';
 import { classTable } from '../report/table.ts';
-import type { MarkingOptions } from './plan.ts';
 
 /** Creates a class with one student, whose first milestone passes. */
 function createClass() {
-  const root = temporaryFolder();
-  const write = (path: string, text: string): string => {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text);
-    return join(root, path);
-  };
-  const handIn = (passes: number) => write('class/s0044/election.ts', `export const election = { passes: ${passes} };`);
-  const roster = (grade: string) => write('roster.csv', `Name,SID,Raft Weekend\nAda,s0044,${grade}`);
-  const result = (name: string) => join(root, 'class-graded', name);
-  const run = async (options: MarkingOptions = {}) => {
-    const { report, lines } = await markFolder(join(root, 'class'), options);
-    const gradebook = existsSync(result('gradebook.csv')) ? readFileSync(result('gradebook.csv'), 'utf8') : undefined;
-    return { report, text: lines.join('\n'), grade: gradebook?.trim().split(',').at(-1) };
-  };
+  const small = createSmallClass();
+  const handIn = (passes: number) => small.write('class/s0044/election.ts', solution(passes));
+  const roster = (grade: string) => small.write('roster.csv', `Name,SID,Raft Weekend\nAda,s0044,${grade}`);
   handIn(1);
-  return { write, handIn, roster, result, run };
+  return { ...small, handIn, roster };
 }
 
 test('a second run uses the settings of the first, and lists each change', async () => {
@@ -111,4 +97,89 @@ test('an override of one stage gives no mark while the student’s submission is
   write('class/Ada/election.ts', 'export const election = { passes: 1 };');
   const course = write('course.yaml', 'stages: 3-4\noverrides: { student: s0044, stage: 3, points: 50, reason: oral }');
   expect((await run({ roster: roster(''), course })).grade).toBe('');
+});
+
+test('another calculation gives no gradebook and is not remembered, until the teacher confirms it', async () => {
+  const { run, write, roster } = createClass();
+  const course = write('course.yaml', 'stages: 3-4');
+  expect((await run({ roster: roster(''), course, stage: ['3'] })).grade).toBeUndefined();
+  expect((await run({ course })).grade).toBe('5');
+  const look = await run({ stage: ['3'], seed: 9 });
+  expect(look).toMatchObject({
+    grade: undefined,
+    text: expect.stringMatching(/stages is "election" instead of "election, log-r/),
+  });
+  expect(await run()).toMatchObject({ grade: '5', text: expect.stringContaining('Seed: 1 ') });
+  write('course.yaml', 'stages: { 3: 3, 4: 1 }');
+  expect((await run()).grade).toBeUndefined();
+  expect([(await run({ newCalculation: true })).grade, (await run()).grade]).toEqual(['7.5', '7.5']);
+});
+
+test('--column chooses a column of any name, and is required if several fit', async () => {
+  const { run, write } = createClass();
+  await expect(run({ column: 'Lab' })).rejects.toThrow(/--column needs a roster/);
+  const roster = write('roster.csv', 'Name,Login,Raft Weekend 1,Raft Weekend 2,Lab\nAda,s0044,,,');
+  expect(await run({ roster })).toMatchObject({
+    grade: undefined,
+    text: expect.stringMatching(/Weekend 2"\. Choose one with --column/),
+  });
+  await expect(run({ column: 'Name' })).rejects.toThrow(/--column: "Raft Weekend 1", "Raft Weekend 2", "Lab"/);
+  expect((await run({ column: 'lab' })).grade).toBe('10');
+});
+
+test.for([
+  ['16', '32.4'],
+  ['16.2', '32.4'],
+  ['16.00', '16.00'],
+  ['17', '17'],
+])('after a run wrote 16.2, an appeal turns the exported grade %s into %s', async ([exported = '', expected]) => {
+  const { run, write, roster, handIn } = createClass();
+  await run({ roster: roster(''), course: write('course.yaml', 'stages: 3\nscale: 162') });
+  roster(exported);
+  handIn(2);
+  expect((await run()).grade).toBe(expected);
+});
+
+test('without settings, the earlier gradebook shows which grades a run wrote', async () => {
+  const { run, write, handIn, result } = createClass();
+  write('class/s0045/election.ts', solution(2));
+  const roster = (grade: string) => write('roster.csv', `Name,SID,Raft Weekend\nAda,s0044,${grade}\nBen,s0045,10`);
+  await run({ roster: roster('') });
+  rmSync(result('settings.json'));
+  // This run moves the gradebook away.
+  await run();
+  handIn(0);
+  expect((await run({ roster: roster('10') })).grades).toEqual(['0', '10']);
+});
+
+test('settings of version 1 keep their grades and their stages', async () => {
+  const { run, write, roster, handIn } = createClass();
+  await run({ roster: roster('') });
+  const old = { version: 1, roster: roster('10'), seed: 77, stages: ['3'], ownGrades: { 'list s0044': ['–', '10'] } };
+  write('class-graded/settings.json', JSON.stringify(old));
+  handIn(2);
+  expect((await run({ stage: ['3', '4'] })).grade).toBeUndefined();
+  expect(await run()).toMatchObject({ grade: '20', text: expect.stringContaining('Seed: 77') });
+});
+
+test('settings of version 1 forget a --stage that left out stages of the course', async () => {
+  const { run, write, roster } = createClass();
+  await run({ roster: roster('') });
+  const old = { version: 1, roster: roster(''), course: write('course.yaml', 'stages: 3-4'), stages: ['3'] };
+  write('class-graded/settings.json', JSON.stringify(old));
+  expect((await run()).grade).toBe('5');
+});
+
+test.for<[string, RegExp | undefined, boolean]>([
+  ['# nothing', /no key "stages".*beyond the main path.*log-store.*is empty/s, false],
+  ['stages: 1-3', /beyond the main path counts too, in: concurrency, consistency\./, true],
+  ['stages: 1-3\nmilestones: all', undefined, true],
+  ['stages: 3', undefined, true],
+])('the defaults of the rules %j are named', async ([rules, expected, hasGradebook]) => {
+  const { run, write, roster } = createClass();
+  const { report, grade } = await run({ roster: roster(''), course: write('course.yaml', rules) });
+  expect([report.warnings?.join('\n'), grade !== undefined]).toEqual([
+    expect.stringMatching(expected ?? /^$/),
+    hasGradebook,
+  ]);
 });

@@ -1,72 +1,49 @@
-/** Checks the gradebooks of generated classes against their true grades. No student code runs. */
+/** Plays generated terms, and checks the gradebook after each run. */
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { parse } from 'csv-parse/sync';
-import { stringify } from 'csv-stringify/sync';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { markFolder } from '../mark-folder.ts';
-import { rosterOf, rulesOf, submissionsOf } from './files.ts';
-import { type Class, classes, stagesOf, studentsOf, trueGrade } from './model.ts';
+import { play } from './events.ts';
+import { expectGrades, expectRefusal } from './expectations.ts';
+import { type Class, stagesOf, studentsOf, type Term, terms } from './model.ts';
+import { Teacher } from './teacher.ts';
 
-/** Throws an error with the smallest class that breaks a rule. */
-export const checkClasses = (numRuns: number, seed: number): Promise<void> =>
-  fc.assert(fc.asyncProperty(classes, checkClass), { numRuns, seed });
+/** Throws an error with a term that breaks a rule: the smallest one, or with `endOnFailure` the first. */
+export const checkTerms = (parameters: Pick<fc.Parameters, 'numRuns' | 'seed' | 'endOnFailure'>): Promise<void> =>
+  fc.assert(fc.asyncProperty(terms, checkTerm), parameters);
 
-async function checkClass(given: Class): Promise<void> {
-  fc.pre(studentsOf(given).some(({ channel }) => channel !== 'none'));
+async function checkTerm(term: Term): Promise<void> {
+  const given: Class = { ...term, percentPerDay: 10 };
+  fc.pre(studentsOf(given).some(({ channel, hasTwoSolutions }) => channel === 'system' && !hasTwoSolutions));
   const root = mkdtempSync(join(tmpdir(), 'weekend-generated-'));
   try {
-    const options = { roster: join(root, 'roster.csv'), ...(given.hasRules && { course: join(root, 'rules.yaml') }) };
-    const run = async (each: Class, out: string, roster: string[][], isRepeated = false) => {
-      const folder = mkdtempSync(join(root, 'class-'));
-      const files = { ...submissionsOf(each), '../roster.csv': stringify(roster), '../rules.yaml': rulesOf(each) };
-      for (const [path, data] of Object.entries(files)) {
-        mkdirSync(dirname(join(folder, path)), { recursive: true });
-        writeFileSync(join(folder, path), data);
-      }
-      const { lines } = await markFolder(folder, { ...(isRepeated ? {} : options), out: join(root, out) });
-      const file = join(root, out, 'gradebook.csv');
-      return { lines, table: existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined };
-    };
-    const first = await run(given, 'out', rosterOf(given));
-    checkGradebook(given, first);
-    // The teacher uploads the gradebook, adds a comment, exports it, and runs the command without options.
-    const uploaded = first.table?.map((row, i) =>
-      given.system.startsWith('moodle') && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
-    );
-    const second = await run(given, 'out', uploaded ?? rosterOf(given), true);
-    assert.deepEqual(second.table, uploaded, 'a second run changes the gradebook');
-    assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);
-    const larger = { ...given, students: [...given.students, given.classmate] };
-    checkGradebook(larger, await run(larger, 'larger', rosterOf(larger)));
+    // The true grade of a student does not depend on a classmate.
+    await gradeFirst(new Teacher(join(root, 'larger'), { ...given, students: [...given.students, given.classmate] }));
+    const teacher = new Teacher(join(root, 'term'), given);
+    const stages = await gradeFirst(teacher);
+    if (!stages) return;
+    const progress = { teacher, stages, unclear: new Set<number>() };
+    for (const event of term.events) await play(event, progress);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-/** The true grade of a student does not depend on a classmate, so this check also covers the class with one more student. */
-function checkGradebook(given: Class, { lines, table }: { lines: string[]; table: string[][] | undefined }): void {
-  const stages = stagesOf(given);
-  if (!stages) {
-    assert.equal(table, undefined, 'unclear stages give a gradebook');
-    assert.match(lines.join('\n'), /No gradebook.*--stage election/);
-    return;
-  }
-  assert.ok(table, `no gradebook: ${lines}`);
-  const column = table[0]?.findIndex((name) => /^(Grade$|Raft Weekend)/.test(name)) ?? -1;
-  const students = studentsOf(given);
-  for (const [i, student] of students.entries()) {
-    const row: string[] = table.at(i - students.length) ?? [];
-    const grade = trueGrade(given, student, stages);
-    const isOverridden = given.hasRules && student.override !== undefined;
-    const keepsCell = grade === undefined || (student.handGrade !== '' && !isOverridden);
-    const context = `student ${student.id}: expected ${grade}, found "${row[column]}"\n${lines.join('\n')}`;
-    if (keepsCell) assert.equal(row[column], student.handGrade, context);
-    else assert.ok(row[column] !== '' && Math.abs(Number(row[column]) - grade) < 0.011, context);
-    if (given.system.startsWith('moodle')) assert.ok(row.at(-1)?.startsWith(student.comment), 'the comment is lost');
-    const isListed = lines.some((line) => student.name.split(' ').every((word) => line.includes(word)));
-    assert.ok(isListed || Number(student.handGrade) === grade, `not listed: ${context}`);
-  }
+/** Returns the stages that count, or `undefined` if they are unclear. */
+async function gradeFirst(teacher: Teacher): Promise<readonly string[] | undefined> {
+  const { given } = teacher;
+  const [first, stages] = [await teacher.grade(teacher.options()), stagesOf(given)];
+  if (!stages) return void expectRefusal(first, /--stage election/);
+  expectGrades(given, first, { stages });
+  teacher.upload(first);
+  // The teacher adds a comment, and runs the command without options.
+  const commented = first.table?.map((row, i) =>
+    given.system.startsWith('moodle') && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
+  );
+  teacher.options(commented);
+  const second = await teacher.grade({});
+  assert.deepEqual(second.table, commented, 'a second run changes the gradebook');
+  assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);
+  return stages;
 }

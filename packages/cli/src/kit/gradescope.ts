@@ -12,6 +12,7 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { type Course, courseFileName } from '@weekend/workshop/marks/course';
+import { describeDefaults } from '@weekend/workshop/marks/defaults';
 import { selectStages } from '@weekend/workshop/marks/select-stages';
 import { stages as allStages } from '@weekend/workshop/stages';
 import { print } from '@weekend/workshop/terminal/output';
@@ -56,6 +57,7 @@ export async function makeGradescopeAutograder(zip: string, options: AutograderO
   );
   const stages = (selected.length > 0 ? selected : allStages).map(({ name }) => name);
   if (course) requireMailAddresses(course);
+  for (const line of describeDefaults(course, selected)) process.stderr.write(`${line}\n`);
   const temp = mkdtempSync(join(tmpdir(), 'weekend-gradescope-'));
   try {
     const progress = (step: string) => process.stderr.write(`… ${step}\n`);

@@ -17,10 +17,13 @@ export async function selectStages(
   attempt: string,
 ): Promise<Selection> {
   const course = await loadCourse(file);
+  const selection = selectFromCourse(names, course, attempt);
+  if (course && !selection.course) process.stderr.write(`${t('course-partial', { file: course.file })}\n`);
+  return selection;
+}
+
+export function selectFromCourse(names: readonly string[], course: Course | undefined, attempt: string): Selection {
   const counted = course ? courseStages(course) : [];
   const stages = names.length > 0 ? findStages(names, attempt) : counted;
-  if (!course) return { stages };
-  if (counted.every((stage) => stages.includes(stage))) return { stages, course };
-  process.stderr.write(`${t('course-partial', { file: course.file })}\n`);
-  return { stages };
+  return course && counted.every((stage) => stages.includes(stage)) ? { stages, course } : { stages };
 }

@@ -1,0 +1,42 @@
+/** Creates a class of a few files in a temporary folder, for tests that grade it without a sandbox. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { parse } from 'csv-parse/sync';
+import type { MarkingOptions } from '../src/marking/plan.ts';
+import type { ClassReport } from '../src/report/document.ts';
+import { markFolder } from './mark-folder.ts';
+
+interface SmallClass {
+  /** Writes a file and returns its path. The submissions are in the folder `class`. */
+  write(path: string, data: string | Buffer): string;
+  /** Returns the path of a file in the results folder. */
+  result(name: string): string;
+  /** `grades`: the gradebook's last column, or Moodle's. `grade`: that of the last student. */
+  run(
+    options?: MarkingOptions,
+  ): Promise<{ report: ClassReport; text: string; grades?: string[]; grade: string | undefined }>;
+}
+
+export function createSmallClass(): SmallClass {
+  const root = temporaryFolder();
+  const result = (name: string): string => join(root, 'class-graded', name);
+  return {
+    result,
+    write(path, data) {
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), data);
+      return join(root, path);
+    },
+    async run(options = {}) {
+      const { report, lines } = await markFolder(join(root, 'class'), options);
+      const file = result('gradebook.csv');
+      const [head, ...rows] = existsSync(file) ? parse(readFileSync(file), { bom: true }) : [];
+      const grades = head && rows.map((row) => row.at(head.indexOf('Grade')) ?? '');
+      return { report, text: lines.join('\n'), ...(grades && { grades }), grade: grades?.at(-1) };
+    },
+  };
+}
+
+/** Returns a file that passes the first milestones of a stage. Each of the first two of `election` has 10 points. */
+export const solution = (passes: number, name = 'election'): string => `export const ${name} = { passes: ${passes} };`;
