@@ -1,7 +1,7 @@
-/** The scenes of stage 02. Two replicas accept different values for the key x. The picture shows what each replica returns. */
-import { type Consistency, type Eventual, eventualNode } from '@weekend/consistency';
+/** The scenes of stage 02. They show what the replicas return for the key x. */
+import { type Consistency, type Eventual, eventualNode, type PrimaryBackup, primaryNode } from '@weekend/consistency';
 import { simulate } from '@weekend/simulator';
-import type { SceneRun, Scenes } from './scene.ts';
+import type { SceneRun, Scenes, TimeBar } from './scene.ts';
 
 export const scenes: Scenes<Consistency> = {
   'newest-version': {
@@ -11,6 +11,10 @@ export const scenes: Scenes<Consistency> = {
   'gossip-converges': {
     begins: ['onGossipTimer', 'onGossip'],
     play: (stage) => readReplicas(stage, [500], { 'red blue null': 'before', 'blue blue blue': 'after' }),
+  },
+  'through-the-primary': {
+    begins: ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated'],
+    play: readDuringWrite,
   },
 };
 
@@ -55,4 +59,38 @@ function readReplicas(
   }
   const outcome = outcomes[`${rows.at(-1)?.slice(1).join(' ')}`];
   return outcome && !sim.failure ? { outcome, picture: { kind: 'table', rows } } : undefined;
+}
+
+/** Reads x from the primary during a write and after it. Each message takes 100 ms. */
+function readDuringWrite(stage: Consistency): SceneRun | undefined {
+  const replica = primaryNode(stage);
+  const sentAt = [0, 100, 400];
+  const bars: TimeBar[] = [];
+  const sim = simulate<PrimaryBackup>({
+    seed: 1,
+    nodes: { n1: replica, n2: replica },
+    network: { delay: { min: 100, max: 100 } },
+    afterTurn(_node, { now }, { sends }) {
+      for (const { message } of sends) {
+        if (message.kind !== 'Reply') continue;
+        const label = message.id === 0 ? 'put x=red' : `get x → ${message.value}`;
+        bars.push({ label, from: sentAt[message.id] ?? 0, to: now + 100 });
+      }
+      return undefined;
+    },
+  });
+  for (const [id, at] of sentAt.entries()) {
+    sim.run({ until: at });
+    sim.inject(
+      `client-${id}`,
+      'n1',
+      id === 0 ? { kind: 'Put', id, key: 'x', value: 'red' } : { kind: 'Get', id, key: 'x' },
+    );
+  }
+  sim.run({ until: 1000 });
+  if (sim.failure) return undefined;
+  if (bars.length === 0) return { outcome: 'before' };
+  const groups = [{ title: 'n1', bars: bars.toSorted((a, b) => a.from - b.from) }];
+  const works = bars.length === sentAt.length && bars.at(-1)?.label === 'get x → red';
+  return works ? { outcome: 'after', picture: { kind: 'timeline', groups } } : undefined;
 }

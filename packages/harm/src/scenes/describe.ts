@@ -24,6 +24,10 @@ interface GradeWithScenes {
 
 type TextsByStage = Record<string, Record<string, Record<string, string>>>;
 
+/** Returns whether the step with these milestones has a scene. */
+export const hasScene = (stage: string, ids: readonly string[]): boolean =>
+  ids.some((id) => (sceneTextsEn.stages as TextsByStage)[stage]?.[id]);
+
 /**
  * Returns the scene of the step with these milestones, unless it contradicts their verdicts. Another correct design can play a
  * stored run differently, and a wrong file can survive one run.

@@ -1,8 +1,12 @@
 /** The scenes of stage 03. */
-import type { Election } from '@weekend/raft';
+import { type Election, type Raft, raftNode, type Stages } from '@weekend/raft';
+import { simulate } from '@weekend/simulator';
 import type { Game } from '../game/game.ts';
 import { isConfirmed, raftScene } from './raft-scene.ts';
-import type { Scenes } from './scene.ts';
+import type { SceneRun, Scenes } from './scene.ts';
+
+/** Limits the work if each message causes several others. */
+const maxEventsPerSecond = 5000;
 
 const votesOf = ({ sent }: Game): boolean[] =>
   sent.flatMap(({ packet: { message } }) => (message.kind === 'RequestVoteReply' ? message.voteGranted : []));
@@ -41,11 +45,31 @@ export const scenes: Scenes<Election> = {
     before: (game) => votesOf(game).filter(Boolean).length === 2 && !hasLeader(game),
     after: (game) => game.isLeader('n1'),
   }),
-  'yields-to-the-leader': raftScene('election', {
+  'yields-to-the-leader': {
     begins: ['onLeaderHeard'],
-    moves: 'calm',
-    setup: { watchesLeader: true },
-    before: 'no-progress',
-    after: hasLeader,
-  }),
+    play: async (election, loadRaft) => watchTerms({ ...(await loadRaft()), election }),
+  },
 };
+
+/** Runs five nodes on a perfect network, and lists their terms. */
+function watchTerms(stages: Stages): SceneRun | undefined {
+  const node = raftNode(stages);
+  const sim = simulate<Raft>({ seed: 1, nodes: { n1: node, n2: node, n3: node, n4: node, n5: node } });
+  const moments = [1, 2, 3].map((seconds) => {
+    sim.run({ until: seconds * 1000, steps: maxEventsPerSecond });
+    const states = sim.nodes.flatMap((each) => sim.state(each) ?? []);
+    return {
+      term: Math.max(...states.map(({ currentTerm }) => currentTerm)),
+      hasLeader: states.some(({ role }) => role.kind === 'leader'),
+      row: [
+        `${seconds} s`,
+        ...states.map(({ currentTerm, role }) => `${currentTerm}${role.kind === 'leader' ? ' ★' : ''}`),
+      ],
+    };
+  });
+  const [first = 0, , term = 0] = moments.map((moment) => moment.term);
+  const works = term === first && moments.every((moment) => moment.hasLeader);
+  if (sim.failure || sim.now < 3000 || !(works || term > first)) return undefined;
+  const rows = [['currentTerm', ...sim.nodes], ...moments.map(({ row }) => row)];
+  return { outcome: works ? 'after' : 'before', values: { term }, picture: { kind: 'table', rows } };
+}

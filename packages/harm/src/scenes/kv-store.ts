@@ -6,7 +6,8 @@ import type { Scenes } from './scene.ts';
 
 /** n1 becomes the leader. */
 const start = 't1-c12';
-const setup = { hasNoOp: true, hasOneKey: true };
+/** The no-op of a new leader belongs to step 4. */
+const setup = { hasOneKey: true };
 
 const valueOn = (game: Game, node: string): string | undefined => game.state(node)?.kv.machine.pairs[0]?.value;
 
@@ -37,7 +38,7 @@ export const scenes: Scenes<KeyValue> = {
     begins: ['onElected'],
     start: `${start}-put1-c12`,
     moves: 't2-c23-put2-c23-c23-get1',
-    setup,
+    setup: { ...setup, hasNoOp: true },
     before: 'stale-read',
     after: ({ client }) => client.writes[1]?.output === true && client.operations[2]?.replies === 0,
   }),
@@ -45,7 +46,7 @@ export const scenes: Scenes<KeyValue> = {
     begins: ['onDeposed'],
     start: `${start}-t2-c23`,
     moves: 'put2-c23-put1-c21',
-    setup,
+    setup: { ...setup, hasNoOp: true },
     before: (game) => game.client.writes[1]?.output === true && valueOn(game, 'n1') === 'A',
     after: ({ client }) => client.writes[1]?.output === undefined && client.writes[1]?.replies === 1,
   }),

@@ -4,7 +4,7 @@ import { type Game, replay, type Setup } from '../game/game.ts';
 import type { HarmKind } from '../game/harm.ts';
 import { parseMoves } from '../game/moves.ts';
 import { type RaftStage, withHandlers } from '../game/stages.ts';
-import type { Scene } from './scene.ts';
+import type { Picture, Scene } from './scene.ts';
 
 interface Script<Stage> extends Pick<Scene<Stage>, 'begins'> {
   /** The moves that prepare the cluster. The picture leaves them out. */
@@ -15,9 +15,6 @@ interface Script<Stage> extends Pick<Scene<Stage>, 'begins'> {
   before: HarmKind | ((game: Game) => boolean);
   after(game: Game): boolean;
 }
-
-/** A last move `calm` has hundreds of events. */
-const maxEvents = 12;
 
 export function raftScene<Stage extends object>(stage: RaftStage, script: Script<Stage>): Scene<Stage> {
   const { start = '', moves, setup, before, after, ...rest } = script;
@@ -31,15 +28,17 @@ export function raftScene<Stage extends object>(stage: RaftStage, script: Script
       const isBefore = typeof before === 'string' ? game.harm?.kind === before : !game.isOver && before(game);
       const works = !game.isOver && after(game);
       if (!works && !isBefore) return undefined;
-      const layout = layOut(game.trace, { deciding: game.deciding, isByHand: true, maxEvents: 100 });
-      const events = layout.events.filter(({ index }) => index >= first).slice(0, maxEvents);
-      return {
-        outcome: works ? 'after' : 'before',
-        values: game.harm?.values ?? {},
-        picture: { kind: 'lanes', layout: { ...layout, events } },
-      };
+      return { outcome: works ? 'after' : 'before', picture: draw(game, first) };
     },
   };
+}
+
+/** Draws the events from the index `first` on. An election shows all nodes, because the silent ones count for its majority. */
+function draw({ trace, deciding, nodes, client }: Game, first: number): Picture {
+  const lanes = client.operations.length === 0 ? nodes : undefined;
+  const layout = layOut(trace, { deciding, lanes, isByHand: true, maxEvents: 40 });
+  const heads = lanes?.map((name) => ({ name, player: '' })) ?? layout.heads;
+  return { kind: 'lanes', layout: { ...layout, heads, events: layout.events.filter(({ index }) => index >= first) } };
 }
 
 /** Returns whether the log of each node contains a write. */

@@ -38,6 +38,11 @@ export const sceneTextsEn = {
           'n1 accepts x=red, and then n2 accepts x=blue. After 500 ms, the three replicas still return three different results.',
         after: 'n1 accepts x=red, and then n2 accepts x=blue. After 500 ms, all three replicas return blue.',
       },
+      'through-the-primary': {
+        before: 'Clients write and read x on the primary, but get no reply.',
+        after:
+          'A write takes longer, because the primary waits for its backup. A read that begins afterwards returns the new value.',
+      },
     },
     election: {
       'newer-term': {
@@ -53,16 +58,19 @@ export const sceneTextsEn = {
         after: 'n1 and n3 both ask n2 for its vote in the same term. Only n1 gets it.',
       },
       'up-to-date-log': {
-        before: 'n2 has missed a successful write, but it still wins an election. The write is lost.',
-        after: 'n2 has missed a successful write, so it cannot win an election. The write is safe.',
+        before:
+          'A majority stores a write, so it is committed. n2 has missed it, but still wins an election. The write is lost.',
+        after:
+          'A majority stores a write, so it is committed. n2 has missed it, and cannot win an election. The write is safe.',
       },
       majority: {
         before: 'n1 has three of five votes, including its own, but it does not become the leader.',
         after: 'Five nodes elect a leader: n1 wins with three votes, including its own.',
       },
       'yields-to-the-leader': {
-        before: 'No message is lost, but the nodes keep starting elections. They have already reached term {term}.',
-        after: 'The nodes elect a leader and keep it, because its heartbeats restart their election timers.',
+        before:
+          'No message is lost, but five nodes keep replacing their leader (★). After 3 seconds, they are in term {term}.',
+        after: 'Five nodes elect a leader (★) and keep it. After 3 seconds, they are still in term {term}.',
       },
     },
     'log-replication': {

@@ -8,14 +8,6 @@ export const pictures = {
   'timed-out': 'The code did not finish within 30 s, so it was stopped.',
   failed: (message: string) => `The code threw an error: ${message}`,
   captions: {
-    serial: 'Four tasks, one after another',
-    concurrent: 'All at once',
-    limited: 'At most two at a time',
-    locked: 'A, B and C need the same lock',
-    eventual:
-      'Eventual consistency: A writes to one replica, and B reads from another. A read after a finished write can return the old value.',
-    primary:
-      'Linearizability: both use the primary. A write takes longer, and every read after it must return the new value.',
     disk: 'Three saves, and their records on the disk. A save may resolve only after the sync of its record.',
     compaction: 'n3 is down during five writes. The others should replace their first four entries with a snapshot.',
     install: 'n3 restarts. The leader (★) no longer has the entries that n3 needs, so it must send its snapshot.',

@@ -1,18 +1,28 @@
 /** Shows the scene of a step: a stored run that was played with the student's file. */
-import { type Picture, sceneOfStep } from '@weekend/harm/scenes';
+import { hasScene, type Picture, sceneOfStep } from '@weekend/harm/scenes';
 import type { FunctionComponent, JSX } from 'preact';
 import type { TaskStep } from '../../../server/http-types.ts';
 import { language, words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { DrawnLanes } from '../parts/lanes.tsx';
 import { Timeline } from '../pictures/timeline/timeline.tsx';
-import { shown } from './grades.ts';
+import { gradeNow, shown } from './grades.ts';
 import './scene.css';
 
 /** With `isFolded`, the picture appears only on request, because a failure has its own picture. */
 export const Scene: FunctionComponent<{ stage: string; step: TaskStep; isFolded: boolean }> = (props) => {
-  const grade = shown.value[props.stage]?.grade;
-  const scene = grade && sceneOfStep(grade, props.step.milestones, language.value);
+  const { stage, step } = props;
+  const now = shown.value[stage];
+  // Opening a page grades nothing, because a grade is stored as progress.
+  if (!now && hasScene(stage, step.milestones))
+    return (
+      <p>
+        <button type="button" onClick={() => gradeNow(stage)}>
+          {words.value.grade.playScene}
+        </button>
+      </p>
+    );
+  const scene = now?.grade && sceneOfStep(now.grade, step.milestones, language.value);
   if (!scene) return null;
   const { works, title, text, note, picture } = scene;
   return (

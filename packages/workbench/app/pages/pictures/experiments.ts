@@ -3,19 +3,11 @@ import { placeRegions } from '@weekend/book/cloud-map';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import { recordDisk } from './disk/experiment.ts';
 import { recordCrash, recordPause } from './gossip/experiments.ts';
-import { recordEventual, recordPrimary } from './history/experiments.ts';
 import { recordCompaction, recordInstall, recordJoin, recordLeave } from './logs/experiments.ts';
 import { recordShares } from './polynomial/experiment.ts';
 import { drawCandidates, drawCellPicture, drawSparrow } from './scheduling/experiments.ts';
-import { recordConcurrent, recordLimited, recordLocked, recordSerial } from './timeline/experiments.ts';
 
 export const experiments = {
-  serial: recordSerial,
-  concurrent: recordConcurrent,
-  limited: recordLimited,
-  locked: recordLocked,
-  eventual: recordEventual,
-  primary: recordPrimary,
   disk: recordDisk,
   compaction: recordCompaction,
   install: recordInstall,

@@ -1,7 +1,6 @@
 /** Shows the code of a stage at work: the student's file, or the reference solution for comparison. */
 import { useSignal } from '@preact/signals';
 import type { FunctionComponent, JSX } from 'preact';
-import type { Bar } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { code } from '../grade/grades.ts';
 import { Records } from './disk/records.tsx';
@@ -17,12 +16,9 @@ import { CandidatesChart } from './scheduling/candidates-chart.tsx';
 import { CellView } from './scheduling/cell-view.tsx';
 import './scheduling/scheduling.css';
 import { SparrowBars } from './scheduling/sparrow-bars.tsx';
-import { Timeline } from './timeline/timeline.tsx';
 import { useExperiments } from './use-experiments.ts';
 
 const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
-  concurrency: ['serial', 'concurrent', 'limited', 'locked'],
-  consistency: ['eventual', 'primary'],
   'log-store': ['disk'],
   snapshots: ['compaction', 'install'],
   membership: ['join', 'leave'],
@@ -32,15 +28,7 @@ const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
   scheduling: ['cell', 'candidates', 'sparrow'],
 };
 
-const timeline = (bars: readonly Bar[]): JSX.Element => <Timeline bars={bars} unit="ms" end={1000} />;
-
 const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element } = {
-  serial: timeline,
-  concurrent: timeline,
-  limited: timeline,
-  locked: timeline,
-  eventual: timeline,
-  primary: timeline,
   disk: (rows) => <Records rows={rows} />,
   compaction: (nodes) => <LogRows nodes={nodes} />,
   install: (nodes) => <LogRows nodes={nodes} />,
