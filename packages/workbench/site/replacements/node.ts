@@ -7,6 +7,8 @@ export const readableFiles: Map<string, string> = new Map();
 
 export const readFileSync = (path: string): string => readableFiles.get(path) ?? '';
 
+export const existsSync = (path: string): boolean => readableFiles.has(path);
+
 export const realpathSync = (path: string): string => path;
 
 export const isBuiltin = (specifier: string): boolean => specifier.startsWith('node:');
