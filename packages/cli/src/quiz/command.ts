@@ -70,7 +70,7 @@ async function askAll(cards: readonly Card[]): Promise<void> {
     do reply = await ask(t('quiz-prompt', { last: options.length }));
     while (reply && !options[Number(reply) - 1]);
     if (reply === undefined) break;
-    const isSame = options[Number(reply) - 1]?.kind === card.run.harm.kind;
+    const isSame = card.harms.some((kind) => kind === options[Number(reply) - 1]?.kind);
     print(
       [...answerLines(card), ...(reply ? ['', ...paragraph(t(isSame ? 'quiz-same' : 'quiz-other'))] : [])].join('\n'),
     );
@@ -84,12 +84,29 @@ function questionLines(card: Card, cards: readonly Card[]): string[] {
   return [
     '',
     ...paragraph(heading, '').map((line) => colorize('bold', line)),
-    ...paragraph(card.before, '  - ').map((line) => colorize('red', line)),
-    ...(card.after === '' ? [] : paragraph(card.after, '  + ')).map((line) => colorize('green', line)),
+    ...codeLines(card),
     '',
     ...options.map(({ title }, i) => `  ${i + 1}  ${title}`),
   ];
 }
+
+/** Returns the function with the change, in the notation of a diff. */
+function codeLines({ line: changed, after, context }: Card): string[] {
+  const indent = context[0]?.text.search(/\S/) ?? 0;
+  return context.flatMap(({ line, text }, i) => {
+    const spaces = ' '.repeat(Math.min(maxIndent, Math.max(0, text.search(/\S/) - indent)));
+    const row = (sign: string, code: string): string[] =>
+      paragraph(code, `${String(line).padStart(4)} ${sign} ${spaces}`);
+    const gap = i === 1 && line > (context[0]?.line ?? 0) + 1 ? ['       …'] : [];
+    if (line !== changed) return [...gap, ...row(' ', text)];
+    return [
+      ...row('-', text).map((each) => colorize('red', each)),
+      ...(after === '' ? [] : row('+', after)).map((each) => colorize('green', each)),
+    ];
+  });
+}
+
+const maxIndent = 16;
 
 function answerLines(card: Card): string[] {
   const { answer, setup, story, harm } = tellCard(card, language());

@@ -31,6 +31,9 @@ test('each card changes another line, and only the changed file does harm in its
     const play = (election: object) =>
       replay({ ...references, election } as raft.Stages, card.run.setup, parseMoves(card.run.moves));
     expect(play(changed).harm).toEqual(card.run.harm);
+    expect(card.harms).toContain(card.run.harm.kind);
+    expect(card.context[0]?.text).toMatch(/^(function | {2})\w+\(/);
+    expect(card.context).toContainEqual({ line: card.line, text: lines[card.line - 1] });
     expect(breaksSafety(card.run.harm)).toBe(true);
     expect(play(references.election).isOver).toBe(false);
     const { options, answer } = tellCard(card, 'ja');
@@ -38,6 +41,28 @@ test('each card changes another line, and only the changed file does harm in its
   }
   expect(await cardsOf(1)).toEqual(cards);
   expect(await cardsOf(2)).not.toEqual(cards);
+});
+
+test('a card accepts each harm that its run shows', async () => {
+  // The only change to this text is `true` for `false`. The node then votes for any log.
+  const body = 'onRequestVote(state, from, message, world) {\nreference.onRequestVote(state, from, { ...message,\n';
+  const text = `export const stage = { ${body}...(false ? { lastLogTerm: Infinity } : {}) }, world); } };`;
+  const loadText = async (javaScript: string): Promise<object> => ({
+    ...references.election,
+    ...new Function('reference', `${javaScript.replace('export ', '')}\nreturn stage;`)(references.election),
+  });
+  const request = { source: text, javaScript: text, load: loadText, references, seed: 1, count: 1 };
+  const [card] = await makeCards({ stage: 'election', ...request });
+  expect(card?.harms).toEqual(['lost-write', 'different-data']);
+});
+
+test('only numbers get another comparison, and a returned value is never removed', () => {
+  const text = 'function f(pair, term) { g(pair !== undefined, term === 1); return pair; }';
+  expect(listChanges(text).map((change) => applyChange(text, change).slice(25, -2))).toEqual([
+    'g(pair !== undefined, term >= 1); return pair;',
+    'g(pair !== undefined, term <= 1); return pair;',
+    ' return pair;',
+  ]);
 });
 
 test('the changes keep parentheses and types intact', () => {

@@ -11,7 +11,7 @@ import { translate } from '../texts/translate.ts';
 import { type Run, recordRun } from '../why/run.ts';
 import { type StoryLine, tellStory } from '../why/story.ts';
 import { describeSetup } from '../why/why.ts';
-import { applyChange, type Change, limitLoops, listChanges } from './changes.ts';
+import { applyChange, type Change, functionAround, limitLoops, listChanges } from './changes.ts';
 
 export interface CardsRequest {
   stage: RaftStage;
@@ -31,12 +31,17 @@ export interface Card {
   before: string;
   /** Empty if the line is removed. */
   after: string;
+  /** The lines of the function around the changed line. Of a long function, only its first line and the nearest ones. */
+  context: { line: number; text: string }[];
   run: Run;
+  /** The kinds of harm that the run shows. A prediction of any of them is right. */
+  harms: HarmKind[];
 }
 
 const maxChanges = 250;
 const callsPerChange = 8_000;
 const maxMoves = 16;
+const linesAround = 7;
 
 /** Returns at most `count` cards, each for another line. The same file and seed give the same cards. */
 export async function makeCards(request: CardsRequest): Promise<Card[]> {
@@ -47,15 +52,27 @@ export async function makeCards(request: CardsRequest): Promise<Card[]> {
   const spare: Card[] = [];
   for (const change of shuffle(listChanges(javaScript), new Random(seed, 'cards')).slice(0, maxChanges)) {
     if (cards.length >= count || spare.length >= 2 * count) break;
-    const line = source.slice(0, change.start).split('\n').length;
+    const line = lineAt(source, change.start);
     const isNew = [...cards, ...spare].every((card) => card.line !== line);
-    const run = isNew && (await runOfChange(request, change, original));
-    if (!run) continue;
+    const result = isNew && (await runOfChange(request, change, original));
+    if (!result) continue;
     const lineOf = (text: string): string => text.split('\n')[line - 1]?.trim() ?? '';
-    const isCommon = cards.filter((card) => card.run.harm.kind === run.harm.kind).length >= count / 2;
-    (isCommon ? spare : cards).push({ line, before: lineOf(source), after: lineOf(applyChange(source, change)), run });
+    const [before, after] = [lineOf(source), lineOf(applyChange(source, change))];
+    const isCommon = cards.filter((card) => card.run.harm.kind === result.run.harm.kind).length >= count / 2;
+    (isCommon ? spare : cards).push({ line, before, after, context: contextOf(request, change), ...result });
   }
   return [...cards, ...spare].slice(0, count);
+}
+
+const lineAt = (text: string, position: number): number => text.slice(0, position).split('\n').length;
+
+function contextOf({ source, javaScript }: CardsRequest, change: Change): Card['context'] {
+  const { start, end } = functionAround(javaScript, change.start) ?? change;
+  const [first, changed, last] = [lineAt(source, start), lineAt(source, change.start), lineAt(source, end)];
+  return source
+    .split('\n')
+    .map((text, i) => ({ line: i + 1, text: text.trimEnd() }))
+    .filter(({ line }) => line === first || (line > first && line <= last && Math.abs(line - changed) <= linesAround));
 }
 
 /** Returns a short run that only the changed file fails. A crash or a stopped cluster would be too easy to predict. */
@@ -63,7 +80,7 @@ async function runOfChange(
   { stage, javaScript, load, references }: CardsRequest,
   change: Change,
   original: Stages,
-): Promise<Run | undefined> {
+): Promise<Pick<Card, 'run' | 'harms'> | undefined> {
   let stages: Stages;
   try {
     stages = withHandlers(references, stage, await load(limitLoops(applyChange(javaScript, change))));
@@ -74,8 +91,17 @@ async function runOfChange(
   const { found } = findHarm(stages, { stage, calls: callsPerChange, avoidsCalm: true, ignoresCrashes: true });
   if (!found || found.moves.length > maxMoves || replay(original, found.setup, found.moves).isOver) return undefined;
   const run = recordRun(stages, found);
-  return run && breaksSafety(run.harm) ? run : undefined;
+  if (!run || !breaksSafety(run.harm)) return undefined;
+  // The judge reports only the first harm, so the run is played again for each kind.
+  const shows = (kind: HarmKind): boolean =>
+    kind === run.harm.kind ||
+    (kind === 'wrong-answer' && wrongRead.test(run.harm.text)) ||
+    replay(stages, { ...found.setup, goal: [kind] }, found.moves).harm?.kind === kind;
+  return { run, harms: options.filter(shows) };
 }
+
+/** Matches the harms that the client sees as a wrong result of a read. */
+const wrongRead = /^(outdated-read|repeated-write)/;
 
 export interface CardText {
   question: string;

@@ -1,5 +1,5 @@
 /** Lists small changes to single lines of a file. They are mistakes that a programmer could make. */
-import { type AnyNode, parse } from 'acorn';
+import { type AnyNode, type BinaryExpression, type LogicalExpression, parse } from 'acorn';
 import { full } from 'acorn-walk';
 
 /** A passage and its replacement. The positions are the same in TypeScript and in the JavaScript without its types. */
@@ -28,7 +28,7 @@ const otherMethods: Readonly<Record<string, string>> = { min: 'max', max: 'min',
 const maxIterations = 300_000;
 
 export function listChanges(javaScript: string): Change[] {
-  const changes = nodesOf(javaScript).flatMap(changesAt);
+  const changes = nodesOf(javaScript).flatMap((node) => changesAt(node, javaScript));
   return changes.filter(({ start, end }) => !javaScript.slice(start, end).includes('\n'));
 }
 
@@ -54,26 +54,18 @@ function nodesOf(javaScript: string): AnyNode[] {
   return nodes;
 }
 
-function changesAt(node: AnyNode): Change[] {
+function changesAt(node: AnyNode, javaScript: string): Change[] {
   switch (node.type) {
     case 'BinaryExpression':
-    case 'LogicalExpression': {
-      const { left, right, operator } = node;
-      const between = { start: left.end, end: right.start };
-      const swaps = (otherOperators[operator] ?? []).map((other) => replace(between, ` ${other} `));
-      const [withoutLeft, withoutRight] = [
-        { start: left.start, end: right.start },
-        { start: left.end, end: right.end },
-      ];
-      if (operator === '&&' || operator === '||')
-        return [...swaps, replace(withoutLeft, ''), replace(withoutRight, '')];
-      return right.type === 'Literal' && '+-/'.includes(operator) ? [replace(withoutRight, '')] : swaps;
-    }
+    case 'LogicalExpression':
+      return changesOfOperation(node, javaScript);
     case 'IfStatement':
       return [replace(node.test, 'true'), replace(node.test, 'false')];
     case 'BlockStatement':
       return node.body
-        .filter(({ type }) => /^(Expression|If|Return)Statement$/.test(type))
+        .filter(
+          (each) => /^(Expression|If)Statement$/.test(each.type) || (each.type === 'ReturnStatement' && !each.argument),
+        )
         .map((each) => replace(each, ''));
     case 'Literal':
       return typeof node.value === 'boolean' ? [replace(node, String(!node.value))] : [];
@@ -85,6 +77,34 @@ function changesAt(node: AnyNode): Change[] {
       return [];
   }
 }
+
+function changesOfOperation(node: BinaryExpression | LogicalExpression, javaScript: string): Change[] {
+  const { left, right, operator } = node;
+  const between = { start: left.end, end: right.start };
+  const isEquality = /^[=!]=/.test(operator);
+  const others = isEquality && !comparesNumbers(javaScript, [left, right]) ? [] : otherOperators[operator];
+  const swaps = (others ?? []).map((other) => replace(between, ` ${other} `));
+  const [withoutLeft, withoutRight] = [
+    { start: left.start, end: right.start },
+    { start: left.end, end: right.end },
+  ];
+  if (operator === '&&' || operator === '||') return [...swaps, replace(withoutLeft, ''), replace(withoutRight, '')];
+  return right.type === 'Literal' && '+-/'.includes(operator) ? [replace(withoutRight, '')] : swaps;
+}
+
+/** Guesses from the names whether both sides are numbers. A programmer would not write `>` for other values. */
+function comparesNumbers(javaScript: string, sides: readonly AnyNode[]): boolean {
+  const texts = sides.map(({ start, end }) => javaScript.slice(start, end));
+  return !texts.some((text) => /^(null|undefined)$/.test(text)) && texts.some((text) => numberName.test(text));
+}
+
+const numberName = /(term|index|length|seq|round|\b\d+)\w*(\(.*\))?$/i;
+
+/** Returns the outermost function around a position. It can be a method, so its name can be before its start. */
+export const functionAround = (javaScript: string, position: number): Passage | undefined =>
+  nodesOf(javaScript).findLast(
+    ({ type, start, end }) => type.includes('Function') && start <= position && position < end,
+  );
 
 type Passage = Omit<Change, 'text'>;
 

@@ -8,7 +8,7 @@ export type { Game } from '../game/game.ts';
 export { describeHarm, type Harm, type HarmKind, harmTitle } from '../game/harm.ts';
 export { formatMoves, type Move, parseMoves } from '../game/moves.ts';
 export { choices, playPuzzle, readAddress } from './play.ts';
-export { findPuzzle, type Puzzle, type PuzzleId, puzzles } from './puzzles.ts';
+export { findPuzzle, numberedPuzzles, type Puzzle, type PuzzleId, puzzles } from './puzzles.ts';
 
 const catalogues = { en: puzzleTextsEn, ja: puzzleTextsJa };
 
@@ -17,6 +17,3 @@ export const puzzleTexts = (id: PuzzleId, language: Language): (typeof puzzleTex
 
 /** Returns the paragraphs that a player needs before the first puzzle. */
 export const introduction = (language: Language): readonly string[] => catalogues[language].introduction;
-
-/** Returns one caption for each move of the guided example. */
-export const guideTexts = (language: Language): readonly string[] => catalogues[language].guide;

@@ -44,6 +44,13 @@ export const ignoresPreviousTerm = changing('replication', (reference) => ({
   },
 }));
 
+export const keepsConflicts = changing('replication', (reference) => ({
+  onAppendEntries(state, from, message, world) {
+    const entries = message.entries.map((entry, i) => state.log[message.prevLogIndex + i] ?? entry);
+    reference.onAppendEntries(state, from, { ...message, entries }, world);
+  },
+}));
+
 export const alwaysTruncates = changing('replication', (reference) => ({
   onAppendEntries(state, from, message, world) {
     const send: World<Raft>['send'] = (to, reply) => {

@@ -6,16 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { references, solutionUrl } from '../../testing/solutions.ts';
 import { Game, replay } from '../game/game.ts';
 import { raftStages } from '../game/stages.ts';
-import {
-  choices,
-  describeHarm,
-  formatMoves,
-  guideTexts,
-  playPuzzle,
-  puzzles,
-  puzzleTexts,
-  readAddress,
-} from './index.ts';
+import { choices, describeHarm, formatMoves, playPuzzle, puzzles, puzzleTexts, readAddress } from './index.ts';
 import { setupOf } from './play.ts';
 
 const languages = ['en', 'ja'] as const;
@@ -67,8 +58,9 @@ test('an address ends before the first move that the puzzle does not offer', () 
     expect(formatMoves(readAddress(oneVote, references, text))).toBe('t1');
 });
 
-test.each(languages)('the guided example has a caption for each move (%s)', (language) => {
-  expect(guideTexts(language)).toHaveLength(puzzles[0].solution.length);
+test.each(languages)('only a guided example has captions, one for each move (%s)', (language) => {
+  for (const { id, isGuided, solution } of puzzles)
+    expect(puzzleTexts(id, language).guide?.length).toBe(isGuided && solution.length);
 });
 
 test('the nodes of the puzzles contain no statement of a reference solution', () => {

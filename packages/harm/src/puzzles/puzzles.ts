@@ -20,19 +20,22 @@ export interface Puzzle {
   /** The kind of message that can arrive late. */
   lateKind?: string;
   hasOneKey?: boolean;
+  /** Whether this is a guided example. It has a caption for each move of its solution, and no number. */
+  isGuided?: true;
   goal: readonly HarmKind[];
   solution: readonly Move[];
 }
 
 const elected = 't1-c12-c13';
 
-/** In the order of their difficulty. The first one is the guided example. */
+/** In the order of their difficulty. One guided example introduces elections, and another one logs. */
 export const puzzles: readonly [Puzzle, ...Puzzle[]] = [
   {
     id: 'one-vote',
     stage: 'election',
     milestone: 'one-vote-a-term',
     removeRule: missing.votesAgain,
+    isGuided: true,
     start: [],
     allows: [],
     goal: ['two-leaders'],
@@ -92,6 +95,17 @@ export const puzzles: readonly [Puzzle, ...Puzzle[]] = [
     solution: parseMoves('put1-retry1.4-c12-get1-confirm12'),
   },
   {
+    id: 'replaced-entry',
+    stage: 'log-replication',
+    milestone: 'appends-what-is-new',
+    removeRule: missing.keepsConflicts,
+    isGuided: true,
+    start: parseMoves(`${elected}-put1-c12`),
+    allows: ['put'],
+    goal: ['lost-write', 'different-data'],
+    solution: parseMoves('c12-put1-t2-c23-c23-put2-c23-c21'),
+  },
+  {
     id: 'consistency-check',
     stage: 'log-replication',
     milestone: 'consistency-check',
@@ -125,3 +139,6 @@ export const puzzles: readonly [Puzzle, ...Puzzle[]] = [
 ];
 
 export const findPuzzle = (id: string): Puzzle | undefined => puzzles.find((puzzle) => puzzle.id === id);
+
+/** The puzzles that have a number. */
+export const numberedPuzzles: readonly Puzzle[] = puzzles.filter(({ isGuided }) => !isGuided);

@@ -25,11 +25,14 @@ const laterMilestones: Partial<Record<PuzzleId, string[]>> = {
 const threeNodes = { size: 3, seed: 1 };
 
 export const storedRuns: readonly StoredRun[] = [
-  ...puzzles.map((puzzle) => {
-    const { goal: _, ...setup } = setupOf(puzzle);
-    const milestones = [puzzle.milestone, ...(laterMilestones[puzzle.id] ?? [])];
-    return { ...puzzle, milestones, setup, moves: [...puzzle.start, ...puzzle.solution] };
-  }),
+  // The guided example with logs has more moves than its harm needs.
+  ...puzzles
+    .filter(({ id }) => id !== 'replaced-entry')
+    .map((puzzle) => {
+      const { goal: _, ...setup } = setupOf(puzzle);
+      const milestones = [puzzle.milestone, ...(laterMilestones[puzzle.id] ?? [])];
+      return { ...puzzle, milestones, setup, moves: [...puzzle.start, ...puzzle.solution] };
+    }),
   {
     id: 'leader-stays',
     stage: 'election',

@@ -14,6 +14,8 @@ interface PuzzleTexts {
   withRule: string;
   /** What the player has shown. It appears after a win. */
   lesson: string;
+  /** Only in a guided example: one caption for each move. */
+  guide?: readonly string[];
 }
 
 const texts = (puzzle: PuzzleTexts): PuzzleTexts => puzzle;
@@ -21,6 +23,7 @@ const texts = (puzzle: PuzzleTexts): PuzzleTexts => puzzle;
 const allFollowers = 'All three nodes are followers in term 0.';
 const oneLeader = 'n1 is the leader of term 1. All logs are empty.';
 const twoLeaders = 'Get two leaders in the same term.';
+const differentData = 'Make two nodes apply different writes at the same place in the log.';
 const lostWrite =
   'Lose a write: the client hears that it succeeded, and then a node applies another write at the same place in the log.';
 
@@ -30,12 +33,6 @@ export const puzzleTextsEn = {
     'You are the network. A request arrives only when you deliver it, and its reply returns at once. You also decide whose election timer fires.',
     'When its timer fires, a node becomes a candidate in the next term and votes for itself. With two of the three votes (a majority), it is the leader. A node that hears of a newer term becomes a follower in that term.',
     'The leader appends each write to its log, and sends these entries to the followers. A message without entries is a heartbeat: it says "I am the leader". When two nodes have an entry, the leader applies it to its data, and the write succeeds.',
-  ],
-  guide: [
-    'The nodes elect their leader in numbered rounds, called terms. Let n1’s election timer fire. That makes n1 a candidate in term 1, with its own vote.',
-    'Let n3’s timer fire too. No message has reached n3, so it also becomes a candidate in term 1.',
-    'Deliver n1’s vote request to n2. Then n2 votes for n1, and two of three votes make n1 the leader.',
-    'Deliver n3’s vote request to n2. A correct node would refuse, because it has already voted in term 1.',
   ],
   puzzles: {
     'one-vote': texts({
@@ -52,6 +49,12 @@ export const puzzleTextsEn = {
       withRule: 'The voter refuses the second candidate.',
       lesson:
         'A leader needs two of the three votes, so two leaders need the same voter. If that node votes only once, a term cannot have two leaders.',
+      guide: [
+        'The nodes elect their leader in numbered rounds, called terms. Let n1’s election timer fire. That makes n1 a candidate in term 1, with its own vote.',
+        'Let n3’s timer fire too. No message has reached n3, so it also becomes a candidate in term 1.',
+        'Deliver n1’s vote request to n2. Then n2 votes for n1, and two of three votes make n1 the leader.',
+        'Deliver n3’s vote request to n2. A correct node would refuse, because it has already voted in term 1.',
+      ],
     }),
     'saved-vote': texts({
       title: 'The saved vote',
@@ -126,12 +129,38 @@ export const puzzleTextsEn = {
       withRule: 'The store recognizes the copy, and does not change x.',
       lesson: 'A client without a reply has to send its write again. Only the store can recognize the copy.',
     }),
+    'replaced-entry': texts({
+      title: 'How logs are repaired',
+      rule: 'If a follower has an entry that differs from the leader’s entry at the same place, the follower replaces it.',
+      missing: 'A follower keeps its own entry, and replies that it has accepted the leader’s.',
+      situation:
+        'n1 is the leader of term 1. Entry 1 is the write x=A. n1 and n2 have it, so it is committed: it may be applied to the data. The log of n3 is empty.',
+      goal: differentData,
+      hints: [
+        'Send n1 a write that no other node receives.',
+        'Elect n2, and commit another write at the same place in the log.',
+        'Send n2 a write, and deliver its messages to n3 until the write succeeds. Then deliver its entries to n1.',
+      ],
+      withRule: 'The follower replaces its entry by the leader’s entry.',
+      lesson:
+        'Two logs can have different entries at the same place. Only one of them can be committed, and the leader’s entry replaces the other.',
+      guide: [
+        'So far, only the leader knows that x=A is committed. A follower learns it from the next message. Deliver a heartbeat to n2, and n2 applies x=A too.',
+        'Send n1 another write. y=B becomes entry 2, and keeps the term in which it was appended: term 1. Only n1 has it, so it is not committed.',
+        'Now no message of n1 arrives any more. Let the election timer of n2 fire.',
+        'Deliver the vote request to n3. A node votes only for a log whose last entry is at least as new as its own. The log of n3 is empty, so n2 wins.',
+        'A new leader assumes that each follower has its whole log, so its first message has no entries. It names the leader’s last entry. Deliver it: n3 does not have entry 1, and refuses.',
+        'After a refusal, the leader goes back and also sends earlier entries. First, send n2 a write. z=C becomes its entry 2, with term 2. n1 has y=B at this place.',
+        'Deliver both entries to n3. Then two nodes have z=C, so n2 commits and applies it.',
+        'Deliver the entries of n2 to n1. The message also says that entry 2 is committed. A correct n1 would first replace y=B by z=C.',
+      ],
+    }),
     'consistency-check': texts({
       title: 'The consistency check',
       rule: 'A follower accepts entries only if the entry before them has the same index and term as in the leader’s log.',
       missing: 'A follower checks only that it has an entry at this index, whatever its term is.',
       situation: 'n1 led term 1 and appended x=A, which no other node has. n2 is the leader of term 2.',
-      goal: 'Make two nodes apply different writes at the same place in the log.',
+      goal: differentData,
       hints: [
         'n1 has x=A as entry 1. Commit another write as entry 1 without n1.',
         'n2 would send n1 its whole log, which repairs the log of n1. A newer leader first assumes that n1 already has all its entries.',
@@ -161,7 +190,7 @@ export const puzzleTextsEn = {
       missing: 'A leader commits every entry that two nodes have, also an entry from an earlier term.',
       situation:
         'As entry 1, n1 has x=A from term 1, and n3 has y=B from term 2. The log of n2 is empty. n3 is the leader of term 2.',
-      goal: 'Make two nodes apply different writes at the same place in the log.',
+      goal: differentData,
       hints: [
         'Elect n1 again, and let it copy x=A to n2. A follower refuses the first message if it does not have the entry before the new ones, so deliver another one.',
         'n1 has now applied x=A. But the last entry of n3 has a newer term than x=A, so n2 would still vote for n3.',

@@ -3,6 +3,7 @@
 export const puzzle = {
   name: 'Break Raft',
   example: 'guided example',
+  logExample: 'New to logs? Play the guided example first.',
   position: (number: number, all: number) => `puzzle ${number} of ${all}`,
   howToPlay: 'How to play',
   rule: 'In correct Raft:',

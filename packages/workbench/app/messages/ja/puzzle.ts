@@ -4,6 +4,7 @@ import type { Words } from '../en.ts';
 export const puzzle: Words['puzzle'] = {
   name: 'Raft を壊す',
   example: 'ガイド付きの例',
+  logExample: 'ログが初めてなら、先にガイド付きの例を試してください。',
   position: (number, all) => `パズル ${number} / ${all}`,
   howToPlay: '遊び方',
   rule: '正しい Raft：',

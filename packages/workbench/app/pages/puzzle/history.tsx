@@ -16,7 +16,7 @@ interface HistoryProps {
 }
 
 /** Only these puzzles depend on the details of a message, such as the entry before the new ones. */
-const detailedPuzzles: readonly string[] = ['up-to-date-log', 'consistency-check', 'figure-8'];
+const detailedPuzzles: readonly string[] = ['up-to-date-log', 'replaced-entry', 'consistency-check', 'figure-8'];
 
 export const History: FunctionComponent<HistoryProps> = ({ puzzle, game, restored, lanes }) => {
   const place = useRef<HTMLElement>(null);

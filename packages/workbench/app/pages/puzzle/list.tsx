@@ -1,5 +1,5 @@
 /** Links all puzzles, and remembers in the browser which of them the player has won. */
-import { formatMoves, type Move, type Puzzle, puzzles, puzzleTexts } from '@weekend/harm/puzzles';
+import { formatMoves, type Move, numberedPuzzles, type Puzzle, puzzles, puzzleTexts } from '@weekend/harm/puzzles';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
@@ -17,9 +17,9 @@ export const PuzzleList: FunctionComponent<{ current: Puzzle; isWon: boolean }> 
   const w = words.value.puzzle;
   return (
     <nav class="puzzle-list" aria-label={w.all}>
-      {puzzles.map((puzzle, number) => (
+      {puzzles.map((puzzle) => (
         <a key={puzzle.id} href={addressOf(puzzle)} aria-current={puzzle === current ? 'page' : undefined}>
-          {number > 0 && `${number}. `}
+          {!puzzle.isGuided && `${numberedPuzzles.indexOf(puzzle) + 1}. `}
           {puzzleTexts(puzzle.id, language.value).title}
           {(readPreference(keyOf(puzzle)) || (isWon && puzzle === current)) && (
             <span role="img" aria-label={w.solved}>

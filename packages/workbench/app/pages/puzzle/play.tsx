@@ -2,10 +2,11 @@
 import { useSignal } from '@preact/signals';
 import {
   choices,
+  findPuzzle,
   formatMoves,
-  guideTexts,
   introduction,
   type Move,
+  numberedPuzzles,
   type Puzzle,
   playPuzzle,
   puzzles,
@@ -34,7 +35,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
   const game = playPuzzle(puzzle, references, moves);
   const restored = game.harm && playPuzzle(puzzle, references, moves, { hasRule: true });
   const showsReplay = restored !== undefined && replayed.value === formatMoves(moves);
-  const isGuided = puzzle === puzzles[0] && formatMoves(puzzle.solution).startsWith(formatMoves(moves));
+  const isGuided = puzzle.isGuided === true && formatMoves(puzzle.solution).startsWith(formatMoves(moves));
   const offered = isGuided ? puzzle.solution.slice(moves.length, moves.length + 1) : choices(game, puzzle);
   const hasClient = [...puzzle.allows, ...puzzle.start.map((move) => move.do)].includes('put');
   const lanes = [...(hasClient ? ['client'] : []), ...game.nodes];
@@ -58,7 +59,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
           isGuided && (
             <p class="puzzle-guide" aria-live="polite">
               <strong>{w.step(moves.length + 1, puzzle.solution.length)}</strong>{' '}
-              {guideTexts(language.value)[moves.length]}
+              {puzzleTexts(puzzle.id, language.value).guide?.[moves.length]}
             </p>
           )
         )}
@@ -89,25 +90,27 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
 
 const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, isWon }) => {
   const { title, rule, missing, situation, goal } = puzzleTexts(puzzle.id, language.value);
-  const number = puzzles.indexOf(puzzle);
+  const isFirst = puzzle === puzzles[0];
+  const example = findPuzzle('replaced-entry');
   const [first] = introduction(language.value);
   const w = words.value.puzzle;
   return (
     <>
       <header>
         <p class="quiet">
-          {w.name} · {number === 0 ? w.example : w.position(number, puzzles.length - 1)}
+          {w.name} ·{' '}
+          {puzzle.isGuided ? w.example : w.position(numberedPuzzles.indexOf(puzzle) + 1, numberedPuzzles.length)}
         </p>
         <h1>{title}</h1>
       </header>
-      {number === 0 && !isWon && <p>{first}</p>}
+      {isFirst && !isWon && <p>{first}</p>}
       <p>
         <strong>{w.rule}</strong> {rule}
       </p>
       <p>
         <strong>{w.missing}</strong> {missing}
       </p>
-      {!isWon && number > 0 && (
+      {!isWon && !isFirst && (
         <p>
           <strong>{w.start}</strong> {situation}
         </p>
@@ -115,6 +118,11 @@ const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, i
       {!isWon && (
         <p>
           <strong>{w.goal}</strong> {goal}
+        </p>
+      )}
+      {!isWon && example && puzzle.stage === 'log-replication' && !puzzle.isGuided && (
+        <p>
+          <a href={addressOf(example)}>{w.logExample}</a>
         </p>
       )}
     </>
