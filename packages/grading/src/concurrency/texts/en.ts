@@ -16,7 +16,7 @@ export const en = {
       hints: [
         'A task starts when you call it, and `await` waits for its result. How many tasks have you called before your first `await`?',
         'Compare your code with the comments above `oneAfterAnother` and `allAtOnce`. When may the second task start in each function?',
-        'A task fails. Which other tasks are already running, which must not start any more, and which error does the caller receive?',
+        'In `oneAfterAnother`, push `await task()` into an array inside a `for … of` loop, and return the array. In `allAtOnce`, call every task without `await`, and return `Promise.all` of these promises.',
       ],
     },
     'at-most': {
@@ -25,7 +25,7 @@ export const en = {
       hints: [
         'Imagine a few workers with one common list of tasks. What does a worker do when its task has ended, and what if the task has failed?',
         'Read the comment above `atMost` again, sentence by sentence. Which sentence does your code not fulfil?',
-        'In the events, count the running tasks after each line. When are there too many or too few? Which task should have started or waited at that time?',
+        'Start `limit` workers that share one counter. Each takes the next index, awaits that task in `try`, and stores the result at this index. Keep the first error, and throw it after all workers have ended.',
       ],
     },
     'long-loop': {
@@ -34,7 +34,7 @@ export const en = {
       hints: [
         'How long has your loop kept the thread since its last pause? `world.now` shows it.',
         'If you `await` a promise that is already settled, only functions that wait for promises can run. What must you await so that timers can run too?',
-        'The next step can take 5 ms, and other coroutines may wait for at most 20 ms. After how many milliseconds must the loop pause?',
+        'Store `world.now` after each pause. When 10 ms have passed since then, call `await world.wait(0)`.',
       ],
     },
     future: {
@@ -43,7 +43,7 @@ export const en = {
       hints: [
         'The result can arrive before the first reader, after it, or between two readers. Which of these orders does your code not support?',
         'The result can be any value or an error. How does your code know that the future is settled?',
-        'An error can arrive before the first reader. Which promise is then rejected, and which code handles it?',
+        'Create one promise, and return it from every `read`. Record in a boolean whether it is settled. Call `promise.catch(() => {})` once, so that an early error has a handler.',
       ],
     },
     'lost-update': {
@@ -52,7 +52,7 @@ export const en = {
       hints: [
         'Other functions can run between `read` and `write`. Which of the two calls must happen while the lock is held?',
         'In the events, look at the last `read` before each `write`. Did another function write in between?',
-        '`read` or `write` can fail. What happens to the lock then?',
+        'Put `await` before `cell.read()`, `cell.write(…)` and `lock.run(…)`. In `incrementSafely`, move both the read and the write into the function that you pass to `lock.run`.',
       ],
     },
     mutex: {
@@ -61,7 +61,7 @@ export const en = {
       hints: [
         'A lock is released while another caller waits. Who holds the lock until this caller continues?',
         'The function in `run` can return, fail, or throw before its first `await`. Is the lock released in all three cases?',
-        'What happens in your code if `release` is called twice, and another caller already holds the lock?',
+        'Keep the waiting callers in a queue. A release wakes the first one and leaves the lock held; it frees the lock only if the queue is empty. Ignore a second release, and release in `finally`.',
       ],
     },
     channel: {
@@ -70,7 +70,7 @@ export const en = {
       hints: [
         'A function that waits is woken, but it continues only later. What can another call change in the meantime?',
         'List the waiting senders, the stored values and the waiting receivers. If a receiver is waiting, which of these lists must be empty?',
-        "After `close`, which calls fail, which still return a value, and which return `{ kind: 'closed' }`?",
+        'In `send`, give the value directly to a waiting receiver. In `receive`, move the value of the first waiting sender into the free place. In `close`, wake all waiting receivers, and keep the stored values.',
       ],
     },
     'two-locks': {
@@ -79,7 +79,7 @@ export const en = {
       hints: [
         'One transfer holds lock A and waits for B, another holds B and waits for A. How could both decide to take the same lock first?',
         'In the events, find the lock that each transfer holds and the one that it waits for. Do they form a circle?',
-        'What happens in your code if both accounts are the same account?',
+        'Always take the lock of the account with the lower `id` first. If both accounts are the same, return at once. Read and write only while you hold both locks.',
       ],
     },
     workers: {
@@ -88,7 +88,7 @@ export const en = {
       hints: [
         '`workers.run` returns a promise. How many workers have you started before you wait for the first result?',
         'How long is the range, and how long is each part? Try a range that does not begin at 0.',
-        'Write down the first and the last number of each part. Is a number missing, or is one counted twice?',
+        'Use parts of `Math.ceil((to - from) / workers.count)` numbers. Start each part where the previous one ends, and end the last one at `to`. Call `workers.run` for all parts before your first `await`.',
       ],
     },
     'shared-counter': {
@@ -97,7 +97,7 @@ export const en = {
       hints: [
         'Another thread can change `counter[0]` between your read and your write. Which function of `Atomics` does both in one step?',
         'In the events, find the moment when the other thread adds 1. Which value does your thread write after it?',
-        'How many accesses to the shared memory does one round of your loop have? Between which of them is the counter unprotected?',
+        'In `addSafely`, call `Atomics.add(counter, 0, 1)` once per addition. In `addUnsafely`, read `counter[0]` and write it back plus 1 each time, without `Atomics`.',
       ],
     },
     amdahl: {
@@ -106,7 +106,7 @@ export const en = {
       hints: [
         'A job takes one hour. How long does the part take that only one worker can do, and how long the part that all workers share?',
         'Calculate by hand for P = 0, for P = 1 and for one worker. Which of the three does your function get wrong?',
-        'With more and more workers, which value does the speed-up approach?',
+        'The new time is `1 - parallelShare` plus `parallelShare / workers`. Return 1 divided by this sum.',
       ],
     },
   },

@@ -12,7 +12,7 @@ export const en = {
       hints: [
         'Two replicas write in the same millisecond, and each later receives the version of the other. Do both keep the same one?',
         'Call `newest` with two versions, and again with the two swapped. When do the results differ?',
-        'A replica writes twice within one millisecond. What must be different in the second version?',
+        'In `newest`, compare `time` first, and `writer` only if the times are equal. In `onEventualPut`, use the larger of `world.now` and the stored `time` plus 1. Reply to each get and put once.',
       ],
     },
     'gossip-converges': {
@@ -21,7 +21,7 @@ export const en = {
       hints: [
         'Choose one version in the events. Which replica wrote it, and how does it reach the others if a message is lost?',
         'A replica receives a version that is older than its own. Which version should remain?',
-        'A key was deleted, and then an old message with its value arrives. How does the replica know that the deletion is newer?',
+        'In `onGossipTimer`, send all of `state.entries` to every peer. In `onGossip`, store the received version if the key is new, and otherwise the result of `newest`. Do this also if the `value` is `null`.',
       ],
     },
     'vector-clocks': {
@@ -30,7 +30,7 @@ export const en = {
       hints: [
         'What does a clock say about a replica that it does not contain?',
         'Compare the clocks entry by entry. Is `a` larger in some entry? Is `b` larger in some entry?',
-        '`a` can have a larger entry or not, and so can `b`. Which `ClockOrder` belongs to each of these four cases?',
+        "Loop over the replicas of both clocks, with 0 for a missing one. If only `a` has a larger entry, return `'after'`; if only `b` has one, `'before'`; if both have one, `'concurrent'`. To merge, take each maximum.",
       ],
     },
     'causal-delivery': {
@@ -39,7 +39,7 @@ export const en = {
       hints: [
         'Compare the clock of the update with `state.applied`. Which writes are missing on this replica?',
         'Look at the entry of the writer and at all other entries separately. What must be true for each of them?',
-        'When an update is applied, another one may no longer have to wait. Where does your code check this?',
+        'Apply an update only if its writer’s entry is exactly 1 above yours in `state.applied`, and no other entry is above yours. Drop an update that you have applied already. After each one, check `state.early` again.',
       ],
     },
     'session-guarantees': {
@@ -48,7 +48,7 @@ export const en = {
       hints: [
         'The client knows more than the replica that it asks now. What should happen to its request, and when does it continue?',
         'What has a client seen after a read, and after a write? Does the `after` of your reply contain all of it?',
-        'For each reply in the events, compare the `after` of the request with `state.applied` of the replica.',
+        'Keep a request in `state.waiting` while its `after` has an entry above `state.applied`. Check this list after each applied update. Reply with a copy of `state.applied` as the new `after`.',
       ],
     },
     'one-order': {
@@ -57,7 +57,7 @@ export const en = {
       hints: [
         'Write 2 arrives before write 1. What does the replica do with it, and which value does it return until then?',
         'The sequencer can receive the same Forward message twice, the second time much later. How does the sequencer recognize the repeated message?',
-        'For each replica in the events, list the numbers of the writes in the order in which it applied them. Is one missing or repeated?',
+        'Apply a write only if its number is the next one, and keep later ones until then. On the sequencer, give no new number to a `Forward` whose `client` and `id` already have one.',
       ],
     },
     'local-reads': {
@@ -66,7 +66,7 @@ export const en = {
       hints: [
         'A replica without any connection can still reply to a read. Which value does it return?',
         'Count the messages between the read and its reply. How many does the replica need?',
-        'Must a read return the last write of all replicas, or the last one that this replica has applied?',
+        'In `onSequentialGet`, reply at once with the value that this replica has applied, or with `null`. Send no other message.',
       ],
     },
     'through-the-primary': {
@@ -75,7 +75,7 @@ export const en = {
       hints: [
         'Suppose that the primary dies right after each of its steps. What has a client seen by then that the backup does not know?',
         'Messages between the two replicas can be late, repeated and reordered. What do the numbers in the messages tell you in each of these cases?',
-        'A new view begins. What happens to old messages that arrive now, and to requests that still wait for the dead replica?',
+        'Apply and confirm a write only after the backup has confirmed it, in the order of the numbers. Ignore messages of another view. When the primary is left alone, complete all waiting writes.',
       ],
     },
     'strongest-model': {
@@ -84,7 +84,7 @@ export const en = {
       hints: [
         'Draw the history with one line for each process. Is there one order of all operations that explains every read?',
         'Each of the first three models requires one order of operations. The models differ in two points: which operations this order contains, and which pairs of operations must keep their order.',
-        'Check the history in the events by hand: which read contradicts the next stronger model?',
+        'Write one search that takes a list of operations and a function "must come before". Call it for the three models, the strongest first. For `causal`, call it once per process, and include indirect causes.',
       ],
     },
     'is-linearizable': {
@@ -93,7 +93,7 @@ export const en = {
       hints: [
         'Which operations can take effect first? Only those that began before any other one had ended. Choose one, and ask the same about the rest.',
         'If a choice leads to no solution, the search goes back. Is the register then exactly as it was before this choice?',
-        'The search can reach the same situation in many ways. What describes a situation completely, so that you check it only once?',
+        'Leave out failed operations. Let an `info` operation take effect at any time after its call, or never. Remember each pair of "operations done" and "value" that led to no solution, and skip it the next time.',
       ],
     },
   },

@@ -17,18 +17,18 @@ export const en = {
       title: 'A node that sees a newer term becomes a follower',
       rule: 'Raft §5.1; Figure 2, Rules for All Servers',
       hints: [
-        'Read "Rules for All Servers" in Figure 2. What does a node do when it sees a newer term?',
+        'A newer term changes three fields of `state`. Which of them does your `onNewerTerm` set?',
         'The vote belongs to a term. What happens to `votedFor` when the term changes?',
-        'The node may crash right after it replies. Which two fields must be saved by then?',
+        'Set `state.currentTerm` to `term`, `state.votedFor` to `null`, and the role to a follower without a leader. After that, save the term and the vote.',
       ],
     },
     'stand-for-election': {
       title: 'A node starts an election when its timer fires',
       rule: 'Raft §5.2; Figure 2, Rules for Candidates',
       hints: [
-        'Figure 2, "Candidates", lists four steps for starting an election. Which of them does your handler do?',
+        'A new candidate changes its term, its vote and its role. It also saves, restarts its timer and asks for votes. Which of these does your handler do?',
         'A candidate votes for itself. Which two fields change, and must they survive a crash?',
-        'Compare your RequestVote with its four arguments in Figure 2. Is `term` the new term? Does every other node receive the request?',
+        'First add 1 to `state.currentTerm`, set `state.votedFor` to `state.me`, and save both. Then set the role and the timer, and send the request to every peer.',
       ],
     },
     'one-vote-a-term': {
@@ -36,17 +36,17 @@ export const en = {
       rule: 'Raft §5.2; Figure 2, RequestVote RPC, receiver',
       hints: [
         'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?',
-        'Read "RequestVote RPC" in Figure 2, step 2 of the receiver. Which values of `votedFor` allow a vote?',
-        'The node must remember its vote after a crash. Do you save `votedFor` whenever you grant a vote?',
+        'A vote needs the right term and a free vote. Which two values of `state.votedFor` allow a vote for `from`?',
+        'Grant the vote only if `message.term` equals `state.currentTerm`, and `state.votedFor` is `null` or `from`. Then set `state.votedFor` to `from` and save it. Clear the vote only when the term changes.',
       ],
     },
     'up-to-date-log': {
       title: 'A node refuses candidates whose log is less up to date',
       rule: 'Raft §5.4.1; Figure 2, RequestVote RPC, receiver',
       hints: [
-        'The last paragraph of §5.4.1 defines which of two logs is more up to date. Which number does it compare first?',
+        'Each log ends with an entry that has a term and an index. Which of the two numbers does your code compare first?',
         'When does the length of the log decide, and when does it not matter?',
-        'Make a table with nine cells. Rows: the last term of the candidate is smaller than yours, equal or larger. Columns: the same for the last index. Fill in the table once from §5.4.1 and once from your code. Which cells differ?',
+        'Accept the log if `message.lastLogTerm` is higher than `lastTerm(state.log)`. If the two are equal, accept it if `message.lastLogIndex` is at least `lastIndex(state.log)`. Refuse in all other cases.',
       ],
     },
     majority: {
@@ -55,34 +55,34 @@ export const en = {
       hints: [
         'How many votes are a majority in clusters of 1, 2, 3, 4 and 5 nodes? Include the candidate’s own vote.',
         'A reply can arrive late or twice. Which replies must the candidate ignore?',
-        'List the nodes that granted their vote in this term, and compare the list with `votes`. Is a node missing or counted twice?',
+        'Return unless the node is a candidate, the vote is granted, and `message.term` is the current term. Add `from` to `votes` only once. Become the leader if `votes.length` is more than half of `state.peers.length + 1`, also in `onElectionTimeout`.',
       ],
     },
     'yields-to-the-leader': {
       title: 'Nodes follow the leader of the current term',
       rule: 'Raft §5.2; Figure 2, Rules for Candidates',
       hints: [
-        'A candidate receives an AppendEntries message from a leader of its own term. Can the candidate still win this term?',
+        'A candidate receives a heartbeat from a leader of its own term. Can the candidate still win this term?',
         'Compare the term of the message with `currentTerm`. What does the node do when the message is older?',
-        '`role.leader` names the leader of the current term. When do you set it, and when is it `null`?',
+        "In `onLeaderHeard`, return only if `term` is lower than `state.currentTerm`. Otherwise, set the role to `{ kind: 'follower', leader }`, also on a candidate, and restart the election timer.",
       ],
     },
     'election-timer': {
       title: 'The election timer restarts at the right events, with a random timeout',
       rule: 'Raft §5.2; Figure 2, Rules for Followers',
       hints: [
-        'Read "Followers" in Figure 2. Which two events keep a follower from starting an election?',
-        'List every line of your code that sets or clears the election timer. Which event runs this line, and does Figure 2 name this event?',
-        'Write down the role and the timer after each event. Does every follower and candidate have a running timer with a random delay?',
+        'A follower waits as long as another node leads, or may soon lead. Which two events show this?',
+        'List every line of your code that sets or clears the election timer. Is each one among the four cases in step 6 of the task?',
+        "Call `world.setTimer('election', electionTimeout.min, electionTimeout.max)` when the node starts an election, grants a vote, hears the current leader, or was the leader in `onNewerTerm`. Remove all other calls.",
       ],
     },
     'survives-crashes': {
       title: 'Term and vote survive a crash',
       rule: 'Raft §5.1, §5.2; Figure 2, Persistent state on all servers',
       hints: [
-        'After a crash, a node has only the data that it saved. Which fields does Figure 2 list as persistent?',
+        'After a crash, a node has only the data that it saved. Which two fields must it still know?',
         'Find every line that changes `currentTerm` or `votedFor`. Does the same handler save the change?',
-        'Look at the last message before the crash. What did this message promise, and had the node saved that data?',
+        'In `onNewerTerm`, `onElectionTimeout` and `onRequestVote`, save `currentTerm` and `votedFor` with `world.save`. Put this call after the lines that change them.',
       ],
     },
     'elects-and-stays': {
@@ -91,7 +91,7 @@ export const en = {
       hints: [
         'Which nodes started the last elections, and when? Compare the range of your timeouts with the time that a message needs.',
         'If no node started an election: which timer should have fired, and when was it last set?',
-        'If every election fails: how much time is there between the elections of two nodes? §9.3 shows how much randomness is enough.',
+        'Pass both `electionTimeout.min` and `electionTimeout.max` to each `world.setTimer`, so that the delay is random. Set the timer in `onElectionTimeout` and in `onLeaderHeard`.',
       ],
     },
     'random-faults': {
@@ -100,16 +100,16 @@ export const en = {
       hints: [
         'Which votes did each leader receive in this term? Either a node voted twice, or a node became the leader without a majority.',
         'Follow this node through the events. What had it saved when the second request arrived?',
-        'Compare each reply of this node with the data that it had saved by then. Where do they differ?',
+        'Save each vote before you reply, and clear it only in a newer term. Count each voter once, and only in the current term. If no leader is elected, restart the timer of a leader that becomes a follower.',
       ],
     },
     'pre-vote': {
       title: 'Optional: Pre-Vote',
       rule: 'Raft dissertation §9.6',
       hints: [
-        'A PreVote only asks "Would you vote for me?". Which fields of Figure 2 may it change?',
+        'A PreVote only asks "Would you vote for me?". Which fields of `state` may it change?',
         'Read §9.6 of Ongaro’s dissertation, "Preventing disruptions when a server rejoins the cluster". When does a node answer no?',
-        'Compare `currentTerm`, `votedFor` and the election timer before and after each PreVote. Which of them changed?',
+        'In `onPreVote`, only reply: refuse an outdated log, and refuse while this node leads or hears a leader. Start a new count at each timeout, and raise the term only when a majority has agreed.',
       ],
     },
   },

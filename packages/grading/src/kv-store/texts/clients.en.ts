@@ -167,7 +167,7 @@ const missingReplies = {
   },
   read: {
     expected: 'the leader answers the read, because it can reach a majority of the nodes.',
-    hint: 'Does the read stay in `state.kv.reads` until it is answered? If it waits for a round: is this round started, resent, and finished by a majority?',
+    hint: 'Does the read stay in `state.kv.reads` until it is answered? Does the code that answers it also run for a no-op?',
     suspect: 'onRequest',
   },
   write: {
@@ -179,7 +179,7 @@ const missingReplies = {
 const outdatedReaders = {
   replaced: (node: string) => ({
     expected: `${node} waits or refuses the read. ${node} is an old leader, so its data is outdated.`,
-    hint: 'Does the read wait for a new no-op or round, and does `onDeposed` refuse it? In a round, does each node reply with its own term, and do you check `term` and `round`?',
+    hint: 'Does the read wait for a new no-op, and does `onDeposed` refuse it? If you use the rounds of step 11, do you check the `term` and `round` of each reply?',
   }),
   new: (node: string) => ({
     expected: `${node} waits until it has applied this write. ${node} is a new leader, so it does not know yet which entries are committed.`,
@@ -187,7 +187,7 @@ const outdatedReaders = {
   }),
   other: (node: string) => ({
     expected: `${node} replies with \`not-leader\`. ${node} is not the leader, so its data can be outdated.`,
-    hint: 'Does `onRequest` check the role for every read that is not stale, before it uses a lease?',
+    hint: 'Does `onRequest` refuse every read that is not stale if this node is not the leader?',
   }),
 };
 

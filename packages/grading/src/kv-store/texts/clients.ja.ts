@@ -151,7 +151,7 @@ const missingReplies = {
   },
   read: {
     expected: 'リーダーは過半数のノードと通信できるので、読み取りに答えます。',
-    hint: '読み取りは、答えるまで `state.kv.reads` に残っていますか。ラウンドを待つ場合、そのラウンドは開始され、再送され、過半数で完了しますか。',
+    hint: '読み取りは、答えるまで `state.kv.reads` に残っていますか。それに答えるコードは、no-op のときにも実行されますか。',
   },
   write: {
     expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',
@@ -162,7 +162,7 @@ const missingReplies = {
 const outdatedReaders = {
   replaced: (node: string) => ({
     expected: `${node} は待つか、読み取りを断ります。${node} は古いリーダーなので、データが古くなっています。`,
-    hint: '読み取りは新しい no-op やラウンドを待ち、`onDeposed` はその読み取りを断っていますか。ラウンドでは、各ノードが自分のタームで返信し、`term` と `round` を確認していますか。',
+    hint: '読み取りは新しい no-op を待っていますか。`onDeposed` はそれを拒否していますか。ステップ 11 のラウンドを使う場合は、各返信の `term` と `round` を確認していますか。',
   }),
   new: (node: string) => ({
     expected: `${node} はこの書き込みを適用するまで待ちます。${node} は新しいリーダーなので、どのエントリがコミット済みかをまだ知りません。`,
@@ -170,7 +170,7 @@ const outdatedReaders = {
   }),
   other: (node: string) => ({
     expected: `${node} は \`not-leader\` を返信します。${node} はリーダーではないので、データが古いことがあります。`,
-    hint: '`onRequest` は、stale 以外のすべての読み取りで、リースを使う前に役割を確認していますか。',
+    hint: 'このノードがリーダーでないとき、`onRequest` は stale でない読み取りをすべて拒否していますか。',
   }),
 };
 

@@ -17,7 +17,7 @@ export const en = {
       hints: [
         'Besides its key, a pair has a value, `flags`, `createIndex` and `modifyIndex`. Where does each of them come from?',
         'Which index changes when a key is written again? What if the key was deleted in between?',
-        'Compare the pair before and after `apply` with the index that `apply` received. Which of the two indexes of the pair is wrong?',
+        'In a put, set `modifyIndex` and `changedAt` to `index`, and take `flags` from the write. Keep the `createIndex` of a key that exists. Reply to a get with the pair’s `modifyIndex`, or with `changedAt` if the key is missing.',
       ],
     },
     'lists-and-deletes': {
@@ -26,7 +26,7 @@ export const en = {
       hints: [
         'A client that watches a prefix remembers the largest index it has seen. What does the client see when the newest key is deleted?',
         'Read the comments in `kv-state.ts`. Which field of the state machine remembers deletions?',
-        'Compare the index of the same list before and after the delete. From which fields did you compute it?',
+        'For each key that a write really deletes, store the key and `index` in `state.kv.machine.graves`. Reply to a list with the highest index among the pairs and the deleted keys that have the prefix.',
       ],
     },
     'compare-and-set': {
@@ -35,16 +35,16 @@ export const en = {
       hints: [
         '`cas` must equal the `modifyIndex` of the key. What does your condition compare? How does it treat a `cas` of 0, a missing key and an empty value?',
         'Other writes can be applied between the request and its entry. When do you check the condition?',
-        'Compare `state.kv.machine` before and after a refused write. What changed?',
+        'Check `cas` in `apply`, before any change, and whenever it is not `undefined`. For a put, compare it with the key’s `modifyIndex`, or with 0 if the key is missing. If they differ, only reply with `done: false`.',
       ],
     },
     'answered-when-applied': {
       title: 'The leader replies to a write after it has applied it',
       rule: 'Raft §5.3',
       hints: [
-        'Read the first two paragraphs of §5.3. When does the leader return a result to the client?',
+        'An entry that is not committed can still be lost. In which handler does your code reply to a write?',
         '`propose` returns the index of the entry. How does `apply` find the client that waits for this index?',
-        'Compare the time of your reply with the time when `apply` was called for this entry. What do nodes reply if they are not the leader?',
+        'In `onRequest`, reply only if `propose` returned `null`; otherwise, add the client to `state.kv.writes`. At the end of `apply`, call `replyToWriter` for puts and deletes, and send the `Reply` there with `writer.id`.',
       ],
     },
     'exactly-once': {
@@ -53,7 +53,7 @@ export const en = {
       hints: [
         'Find the write that was executed twice, or never. What had the state machine stored for its `session` and `seq`, and which handler stored it?',
         'The next leader must recognise the repeated write too. In which part of `state.kv` do all nodes have the same data?',
-        'Find both copies of the write in the events, with session and number. What did the state machine know about this session when it applied the second copy?',
+        'In `apply`, look up the session before you change the store. If `id.seq` is at most `latest.seq`, reply with `latest.answer` and return. After each other write with a session, store its `seq` and `answer` in `sessions`.',
       ],
     },
     'same-state-machine': {
@@ -62,7 +62,7 @@ export const en = {
       hints: [
         'The state machine may depend only on the log. What else does your `apply` read?',
         'Clocks, random numbers and roles differ between nodes. Does one of them decide what is in `state.kv.machine`?',
-        'Compare `state.kv.machine` of the two nodes field by field. How did you compute the first value that differs?',
+        'Change `state.kv.machine` only in `apply`, and only with values of `entry` and `index`. Change it on every node, also if no client waits there.',
       ],
     },
     'leadership-lost': {
@@ -71,7 +71,7 @@ export const en = {
       hints: [
         'Which clients still wait when `onDeposed` is called? What do you know about their requests?',
         'After an election, another entry can be at the same index. What identifies an entry besides its index?',
-        'Compare the entry that you proposed with the one that was applied at this index. Do their terms match?',
+        'In `onDeposed`, reply `unknown` to each item of `state.kv.writes`, and `not-leader` to each item of `state.kv.reads`. Then set both lists to `[]`.',
       ],
     },
     'stale-reads': {
@@ -87,18 +87,18 @@ export const en = {
       title: 'A consistent read waits until a majority confirms the leader',
       rule: 'Raft §8; dissertation §6.4',
       hints: [
-        'Only the leader answers, after a majority has confirmed it. Does each read wait for a no-op, or a round, that began after the read arrived?',
+        'Only the leader answers, after a majority has confirmed it. Does each read wait for a no-op that was proposed after the read arrived?',
         'Follow one read: where do you store it, and which event causes its reply? Does `apply` return early for a no-op?',
-        'The leader stored an index with the read. Had it applied this index before it replied? If you use rounds, count the nodes that confirmed this round in this term, including the leader.',
+        'Answer a get that is not stale only in `apply`, at its `readIndex`. Refuse it if `propose` returns `null`, and in `onDeposed`. If you use the rounds of step 11, count each node once, and only for this `term` and `round`.',
       ],
     },
     'new-leader-reads': {
       title: 'A new leader answers reads only when it knows what is committed',
       rule: 'Raft §8',
       hints: [
-        'A new leader must commit and apply an entry of its own term before it answers a read (§8). Does every kind of read wait for this entry?',
+        'A new leader must apply an entry of its own term before it answers a read. Does each get that is not stale wait for its no-op?',
         'The `commitIndex` of a new leader can be too low. What increases it if no client writes?',
-        'When the read was answered: which term did the entry at `commitIndex` have, and which term was the leader in?',
+        'Propose a no-op in `onElected`, and for each get that is not stale. In `apply`, reply to the read whose `readIndex` is `index`, and remove it from the list. Put these lines before any `return` for a no-op.',
       ],
     },
     'default-reads': {
@@ -107,7 +107,7 @@ export const en = {
       hints: [
         'Only a leader has a lease, and only while no other leader can be elected (dissertation §6.4.1). Do you check both?',
         'The lease starts when the leader asks for confirmation, not when the replies arrive. Where do you store this time?',
-        'Draw a time line: request for confirmation sent, majority replied, lease ends, earliest next leader. Does the lease end before another leader can be elected?',
+        'Store `world.now` when you first send a round. When a majority confirms it, let the lease end `electionTimeout.min` after that time. Use the lease only on the leader, and clear it in `onDeposed`.',
       ],
     },
     'stale-read-story': {
@@ -116,7 +116,7 @@ export const en = {
       hints: [
         'An old leader may answer only default reads, and only until its lease ends. Which reads use the lease in your code?',
         'Which messages does a leader need before it answers a consistent read?',
-        'Compare both leaders at the time of the read: their terms, and what each of them has committed.',
+        "Use the lease only if `mode` is `'default'`. Let each `'consistent'` read wait for a no-op or a round that begins after the read has arrived.",
       ],
     },
     histories: {
@@ -125,7 +125,7 @@ export const en = {
       hints: [
         'The events list the requests that contradict each other. Which reply contains an old value, or one that was never written?',
         'Replay the seed and follow this key on the node that replied. Which entry changed it?',
-        'Draw each request as a line from its call to its reply. In which order could they have been executed? Which reply does not fit?',
+        'Reply to writes and to reads that are not stale only from `apply`. Check the session before you change the store. In `onDeposed`, empty both lists, and reply `unknown` to each write.',
       ],
     },
     'five-nodes': {
@@ -134,7 +134,7 @@ export const en = {
       hints: [
         'Three nodes are down. Which requests can the other two still answer?',
         'What happens to the waiting clients when the three nodes are back?',
-        'Compare the highest `commitIndex` when three nodes stop and when they restart. Which node committed entries in between?',
+        'Give each request a reply: `not-leader` if `propose` returns `null`, the result in `apply`, or a reply in `onDeposed`. Propose a no-op in `onElected`.',
       ],
     },
     transactions: {
@@ -143,7 +143,7 @@ export const en = {
       hints: [
         'A transaction is one entry with several writes. How often does the node call `apply` for this entry?',
         'Print `index` and `id` in `apply`. Which of your conditions skips the second write?',
-        'The node never applies an entry twice. So `apply` does not have to compare `index` with an earlier index.',
+        'Remove the condition in `apply` that skips a call whose `index` it has seen before. The node never applies an entry twice.',
       ],
     },
   },

@@ -68,7 +68,7 @@ export const leaders = {
   'read-without-majority': ({ request, reached, size }: { request: string; reached: number; size: number }) => ({
     found: `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
     expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
-    hint: 'Does this read wait for a new no-op or a new round? In a round, each node counts once, and more than half are needed.',
+    hint: 'Does this read wait for a new no-op? If you use the rounds of step 11, each node counts once, and more than half are needed.',
   }),
   'lease-too-long': ({ ms, most }: Values<never, 'ms' | 'most'>) => ({
     found: `The old leader n1 was disconnected, and a new leader wrote x=new. n1 still answered \`get x (default)\` with its outdated data.`,

@@ -57,7 +57,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'read-without-majority': ({ request, reached, size }) => ({
     found: `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
     expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
-    hint: 'この読み取りは、新しい no-op かラウンドを待っていますか。ラウンドでは各ノードを 1 回だけ数え、半分より多くが必要です。',
+    hint: 'この読み取りは新しい no-op を待っていますか。ステップ 11 のラウンドを使う場合は、各ノードを 1 回だけ数え、半分より多くが必要です。',
   }),
   'lease-too-long': ({ ms, most }) => ({
     found: `古いリーダー n1 は切り離され、新しいリーダーが x=new を書き込みました。それでも n1 は \`get x (default)\` に古いデータで答えました。`,

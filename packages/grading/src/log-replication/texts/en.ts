@@ -15,81 +15,81 @@ export const en = {
       title: 'Only the leader appends client commands to the log',
       rule: 'Raft §5.3; Figure 2, Rules for Leaders',
       hints: [
-        'Read "Leaders" in Figure 2. What does a leader do with a command from a client?',
+        'Only the leader accepts a command. What does your `onCommand` return on a leader, and what on another node?',
         'An entry has a term and a command. Which term does a new entry get?',
-        'Look at three things after a command: `state.log`, the log that you saved, and the index that you returned. Is the new entry the last one in both logs, and is the index its position?',
+        'Return `null` unless the node is the leader. Otherwise, save the result of `replaceAfter(state.log, lastIndex(state.log), [entry])`, where the entry has `state.currentTerm`. After that, return `lastIndex(state.log)`.',
       ],
     },
     'consistency-check': {
       title: 'A follower accepts entries only where its log matches the leader’s',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, steps 1 and 2',
       hints: [
-        'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
+        'A follower refuses for two reasons: the leader is outdated, or the entries do not fit its log. Does your code check both?',
         '`prevLogIndex` and `prevLogTerm` describe the entry before the new ones. What if your log has no entry there, or one with another term?',
-        'Try your condition with `prevLogIndex` 0, with an index after the end of your log, and with a heartbeat. Does it agree with Figure 2 each time?',
+        'Refuse and return if `message.term` is lower than `state.currentTerm`, or if `termAt(state.log, message.prevLogIndex)` is not `message.prevLogTerm`. Otherwise, save the entries, and reply with `prevLogIndex + entries.length` as `matchIndex`.',
       ],
     },
     'appends-what-is-new': {
       title: 'A follower deletes only conflicting entries and appends the new ones',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, steps 3 and 4',
       hints: [
-        'Read steps 3 and 4 of the receiver under "AppendEntries RPC" in Figure 2. Which entries does a follower delete?',
+        'A follower may delete entries only where their term differs from the message. From which index on does your code replace the log?',
         'An old message can arrive late. It contains fewer entries than your log. Which entries must stay?',
-        'On paper, write your log in one row and the entries of the message below it, index by index. At which index do the terms differ first? Change your log only from there on, and save it before you reply.',
+        'Find the first `i` for which `termAt(state.log, prevLogIndex + 1 + i)` is not `entries[i].term`. Only if there is one, save the result of `replaceAfter(state.log, prevLogIndex + i, entries.slice(i))`.',
       ],
     },
     'follower-commits': {
       title: 'A follower commits what the leader has committed',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, step 5',
       hints: [
-        'Read step 5 of the receiver under "AppendEntries RPC" in Figure 2. Which two numbers does it compare?',
-        '"Last new entry" means the last entry of this message, not of your log. Why can your log be longer?',
-        'Write down `leaderCommit`, `prevLogIndex + entries.length`, and `commitIndex` before and after the message. Can `commitIndex` decrease in your code?',
+        'A follower takes its `commitIndex` from `message.leaderCommit`, with two limits. Which limits does your code apply?',
+        'A message confirms your log only up to its own last entry. Why can your log be longer?',
+        'For each accepted message, take the smaller of `leaderCommit` and `prevLogIndex + entries.length`. Assign it to `state.commitIndex` only if it is higher.',
       ],
     },
     'unordered-messages': {
       title: 'A follower handles messages that are late, repeated or out of order',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver',
       hints: [
-        'Look at the last message in the events. Which of the five receiver steps in Figure 2 applies to it?',
+        'Look at the last message in the events. Should the follower refuse it, store its entries, or only reply?',
         'The message may come from an outdated leader, or arrive for the second time. What must not change then?',
-        'Write one line for each of the five steps: what it requires for this message, and what your code did. Where is the first difference?',
+        'Change nothing after a refusal. Leave the log as it is if it already has all entries of the message. Never lower `commitIndex`, and calculate the reply’s `matchIndex` from the message, not from your log.',
       ],
     },
     'sends-what-is-missing': {
       title: 'A leader sends each follower the entries that it needs',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, arguments',
       hints: [
-        'Read "Volatile state on leaders" in Figure 2. What does `nextIndex` say about a follower?',
+        '`nextIndex[peer]` is the first entry to send to this follower. Where does your code set it, and where does it read it?',
         '`prevLogIndex` is the index before the first new entry. Where do you find the term of the entry at `prevLogIndex`?',
-        'Compare your message with the six arguments in Figure 2. Do the entries begin directly after `prevLogIndex`? Does every follower get a message, even if there is nothing new?',
+        'In `onElected`, set each `nextIndex` to `lastIndex(state.log) + 1`. In `sendEntries`, use `nextIndex[peer] - 1` for `prevLogIndex`, in `termAt` and in `entriesAfter`. Send the message also without entries.',
       ],
     },
     'repairs-logs': {
       title: 'A leader repairs the logs of followers that differ from its own log',
       rule: 'Raft §5.3, Figure 7; Figure 2, Rules for Leaders',
       hints: [
-        'Read "Leaders" in Figure 2. What does a leader change after a refusal, and what does it do next?',
-        'Figure 7 shows how logs can differ. Up to which index do the two logs agree?',
-        'Write down `nextIndex` and `matchIndex` of this follower after each reply, once from Figure 2 and once from your code. What happens if a reply is lost, or arrives twice?',
+        'A refusal means that `nextIndex` is too high. What does your leader change then, and what does it do next?',
+        'Compare the two logs in the events. Up to which index do they agree, and does `nextIndex` ever get back there?',
+        'After a success, raise `matchIndex[from]` to `message.matchIndex`, and `nextIndex[from]` to that index plus 1. After a refusal, lower `nextIndex[from]` by 1 if it then stays above `matchIndex[from]`, and send again.',
       ],
     },
     'commits-by-majority': {
       title: 'A leader commits entries that a majority has stored',
       rule: 'Raft §5.3; Figure 2, Rules for Leaders',
       hints: [
-        'Read the last rule under "Leaders" in Figure 2. What does it say about `matchIndex`?',
+        '`matchIndex` shows which followers have an entry. Which nodes does your code count, and when does it count them?',
         'How many nodes are a majority in clusters of 1, 2, 3, 4 and 5 nodes? Include the leader.',
-        'For each index after `commitIndex`, list the nodes that acknowledged it in this term. Is a node missing or counted twice?',
+        'For each index above `commitIndex`, count 1 for the leader, and 1 for each `matchIndex` that is at least this index. Commit if the count is more than half of `state.peers.length + 1`. Do this after each successful reply, and in `onCommand`.',
       ],
     },
     'only-its-own-term': {
       title: 'A leader counts replicas only for entries of its own term',
       rule: 'Raft §5.4.2, Figure 8',
       hints: [
-        'Play Figure 8 from (a) to (e) with five sheets of paper. What happens to entry 2 in (d)?',
-        'The last rule under "Leaders" in Figure 2 has three conditions. Which one is about the term?',
-        'Write down `currentTerm` and the term of the entry at the new `commitIndex`. What is the difference between (c) and (e) in Figure 8?',
+        'A later leader can still replace an entry of an older term, even if a majority has it. What is the term of the entry that your leader commits?',
+        'Step 6 of the task has two conditions for a commit. Does your code check the second one?',
+        'Raise `commitIndex` to an index only if `termAt(state.log, index)` equals `state.currentTerm`. If an older entry fails this check, still check the entries after it.',
       ],
     },
     'random-faults': {
@@ -98,7 +98,7 @@ export const en = {
       hints: [
         'Read the events from the end. Which entry is the failure about, and which nodes had it?',
         'Which node acknowledged more than it had saved, or committed too early?',
-        'Compare the log of each node when it acknowledged this entry with its log at the end. Which event changed this log?',
+        'Pass each result of `replaceAfter` to `world.save`. Ignore a reply unless `message.term` is the current term. Set `matchIndex` only to 0 in `onElected`, and to the value of a successful reply.',
       ],
     },
     'message-overhead': {
@@ -107,7 +107,7 @@ export const en = {
       hints: [
         'Which entries has the follower acknowledged? The leader does not have to send them again.',
         'How many messages does one command need in a healthy cluster of three? Count them in the events.',
-        'Compare two consecutive messages to the same follower. Why does the second one contain the same entries?',
+        'Raise `nextIndex` after each successful reply, and send only the entries from `nextIndex` on. Call `sendEntries` yourself only after a refusal that lowered `nextIndex`.',
       ],
     },
     'small-saves': {
@@ -116,7 +116,7 @@ export const en = {
       hints: [
         '`world.save({ log: state.log })` writes every entry again. Which entries are already on the disk?',
         'What does `replaceAfter` return?',
-        'Look at each `world.save` in `onCommand` and `onAppendEntries`. How many entries does it write if the log has 10,000?',
+        'In `onCommand` and `onAppendEntries`, write `world.save({ log: replaceAfter(…) })`, and pass only the new entries to `replaceAfter`. Remove each save of `state.log`.',
       ],
     },
     'fast-backtracking': {
@@ -125,7 +125,7 @@ export const en = {
       hints: [
         'Read the paragraph in §5.3 that begins "If desired, the protocol can be optimized". What does a follower add to a refusal?',
         '`AppendEntriesReply` has an optional field `conflict`. What can a leader skip when it knows the conflicting term and its first index?',
-        'Compare the number of refusals with the number of terms in which the two logs differ. Which of the two decides how many requests your leader sends?',
+        'In a refusal, set `conflict` to your term at `prevLogIndex` and the first index of that term. If the log is too short, use `null` and your last index plus 1. On the leader, lower `nextIndex` to `conflict.index`, but keep it above `matchIndex`.',
       ],
     },
   },

@@ -18,14 +18,14 @@ export const followers = {
   'wrong-success': ({ node, log, append, reason }: OnAppend<'log'> & { reason: WhyNotMatching }) => ({
     found: `${had(node, log)} ${received(node, append)}, with ${position(append, reason)}. ${node} accepted the message.`,
     expected: `${node} refuses, because ${whyNot(reason)}.`,
-    hint: 'Read steps 1 and 2 of the receiver under "AppendEntries RPC" in Figure 2. When does a follower refuse?',
+    hint: 'A follower refuses an older term, and a message whose `prevLogTerm` is not the term in its log at `prevLogIndex`. Does your code check both, and then return?',
     hintsOf: 'consistency-check',
     instead: `${node} refuses`,
   }),
   'wrong-refusal': ({ node, log, append, reply }: OnAppend<'log'> & { reply: 'refused' | 'none' }) => ({
     found: `${had(node, log)} ${received(node, append)}, with ${position(append)}. ${node} ${reply === 'refused' ? 'refused the message' : 'sent no reply'}.`,
     expected: `${node} accepts, because ${append.prevLogIndex === 0 ? '`prevLogIndex` 0 matches every log' : `its entry ${append.prevLogIndex} has term ${append.prevLogTerm}`}.`,
-    hint: 'Steps 1 and 2 of the receiver in Figure 2 name the only reasons to refuse. What does your code do before and in these checks?',
+    hint: 'The only reasons to refuse are an older term, and another term or no entry at `prevLogIndex`. Which condition of your code is true for this message?',
     hintsOf: 'consistency-check',
     instead: `${node} accepts`,
   }),
@@ -38,7 +38,7 @@ export const followers = {
   'wrong-log': ({ node, before, append, log, expected, difference }: WrongLog) => ({
     found: `${had(node, before)} ${received(node, append)}. Now ${node} has ${terms(log)}.`,
     expected: `${node} has ${terms(expected)}. ${differs(difference, append)}.`,
-    hint: 'Read steps 3 and 4 of the receiver in Figure 2. Which entries does a follower keep, delete and append?',
+    hint: 'A follower keeps its entries up to the first one whose term differs from the message. After which index does your code put which entries?',
     hintsOf: 'appends-what-is-new',
   }),
   'wrong-match-index': ({ node, append, found, expected }: OnAppend<never, 'found' | 'expected'>) => ({
@@ -55,7 +55,7 @@ export const followers = {
   'wrong-commit-index': ({ node, before, append, found, expected }: WrongCommitIndex) => ({
     found: `${node} had ${terms(before.log)} and \`commitIndex\` ${before.commit}. ${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex} and \`leaderCommit\` ${append.leaderCommit}. Now its \`commitIndex\` is ${found}.`,
     expected: `\`commitIndex\` is ${expected}, because ${whyCommitIndex(append, expected)}.`,
-    hint: 'Read step 5 of the receiver in Figure 2. For which messages does it run, and which two numbers does it compare?',
+    hint: '`commitIndex` follows `message.leaderCommit`, but only up to the last entry of an accepted message, and it never decreases. Which numbers does your code compare?',
     hintsOf: 'follower-commits',
   }),
   'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({

@@ -13,81 +13,81 @@ export const ja: Translation<typeof en> = {
       title: 'クライアントのコマンドをログに追加するのはリーダーだけ',
       rule: 'Raft §5.3、図 2「Rules for Leaders」',
       hints: [
-        '図 2 の「Leaders」を読んでください。リーダーはクライアントのコマンドをどうしますか。',
+        'コマンドを受け付けるのはリーダーだけです。`onCommand` は、リーダーでは何を返し、ほかのノードでは何を返していますか。',
         'エントリにはタームとコマンドがあります。新しいエントリのタームは何ですか。',
-        'コマンドの後の 3 つを見てください。`state.log`、保存したログ、返したインデックスです。新しいエントリはどちらのログでも最後にありますか。インデックスはその位置ですか。',
+        'リーダーでなければ `null` を返します。リーダーなら、`state.currentTerm` を持つエントリで `replaceAfter(state.log, lastIndex(state.log), [entry])` の結果を保存します。その後で `lastIndex(state.log)` を返します。',
       ],
     },
     'consistency-check': {
       title: 'リーダーとログが一致する場合だけエントリを受け入れる',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 1、2',
       hints: [
-        '図 2 の「AppendEntries RPC」で、受信側の手順 1 と 2 を読んでください。フォロワーが拒否するのはどんなときですか。',
+        'フォロワーが拒否する理由は 2 つです。リーダーが古いときと、エントリが自分のログにつながらないときです。両方を確認していますか。',
         '`prevLogIndex` と `prevLogTerm` は、新しいエントリの 1 つ前のエントリを表します。自分のログにそのエントリがない場合や、タームが違う場合はどうなりますか。',
-        '`prevLogIndex` が 0 の場合、自分のログの終わりより後の場合、ハートビートの場合で条件を試してください。毎回、図 2 と同じ結果になりますか。',
+        '`message.term` が `state.currentTerm` より小さいか、`termAt(state.log, message.prevLogIndex)` が `message.prevLogTerm` と違えば、拒否して戻ります。それ以外はエントリを保存し、`matchIndex` を `prevLogIndex + entries.length` にして返信します。',
       ],
     },
     'appends-what-is-new': {
       title: '矛盾するエントリだけを削除し、新しいエントリを追加する',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 3、4',
       hints: [
-        '図 2 の「AppendEntries RPC」で、受信側の手順 3 と 4 を読んでください。フォロワーはどのエントリを削除しますか。',
+        'フォロワーが削除してよいのは、メッセージとタームが違う位置からだけです。コードはどのインデックスからログを置き換えていますか。',
         '古いメッセージは遅れて届くことがあり、自分のログよりエントリが少ないことがあります。残しておくべきエントリはどれですか。',
-        '紙に、自分のログと、その下にメッセージのエントリを、インデックスをそろえて書いてください。最初にタームが違うのはどのインデックスですか。ログはそこから先だけを変え、返信の前に保存してください。',
+        '`termAt(state.log, prevLogIndex + 1 + i)` が `entries[i].term` と違う最初の `i` を探します。見つかったときだけ、`replaceAfter(state.log, prevLogIndex + i, entries.slice(i))` の結果を保存します。',
       ],
     },
     'follower-commits': {
       title: 'フォロワーは、リーダーがコミットしたものをコミットする',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 5',
       hints: [
-        '図 2 の「AppendEntries RPC」で、受信側の手順 5 を読んでください。どの 2 つの数を比べますか。',
-        '「last new entry」は、自分のログではなく、このメッセージの最後のエントリです。自分のログのほうが長いことがあるのはなぜですか。',
-        '`leaderCommit`、`prevLogIndex + entries.length`、メッセージの前後の `commitIndex` を書き出してください。自分のコードで `commitIndex` が減ることはありますか。',
+        'フォロワーは `message.leaderCommit` から `commitIndex` を決めますが、制限が 2 つあります。コードはどの制限を適用していますか。',
+        'メッセージで一致を確認できるのは、そのメッセージの最後のエントリまでです。自分のログのほうが長いことがあるのは、なぜですか。',
+        'メッセージを受け入れるたびに、`leaderCommit` と `prevLogIndex + entries.length` の小さいほうを求めます。それが今の値より大きいときだけ、`state.commitIndex` に代入します。',
       ],
     },
     'unordered-messages': {
       title: '遅延、重複、順序の入れ替わりがあっても正しく動く',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側',
       hints: [
-        '最後のメッセージを見てください。図 2 の受信側の 5 つの手順のうち、どれが当てはまりますか。',
+        '出来事の最後のメッセージを見てください。フォロワーがすべきことは、拒否、エントリの保存、返信だけ、のどれですか。',
         '古いリーダーからのメッセージや、2 回目に届いたメッセージかもしれません。そのとき変わってはいけないものは何ですか。',
-        '5 つの手順について 1 行ずつ、このメッセージで求められることと、自分のコードがしたことを書いてください。最初に違うのはどこですか。',
+        '拒否したときは何も変更しません。メッセージのエントリをすべて持っているなら、ログはそのままにします。`commitIndex` は下げず、返信の `matchIndex` は自分のログではなくメッセージから計算します。',
       ],
     },
     'sends-what-is-missing': {
       title: 'リーダーは、各フォロワーに足りないエントリを送る',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」引数',
       hints: [
-        '図 2 の「Volatile state on leaders」を読んでください。`nextIndex` はフォロワーの何を表しますか。',
+        '`nextIndex[peer]` は、そのフォロワーに送る最初のエントリです。コードはどこでこれを設定し、どこで読んでいますか。',
         '`prevLogIndex` は、最初の新しいエントリの 1 つ前のインデックスです。そのエントリのタームはどこにありますか。',
-        'メッセージを、図 2 の 6 つの引数と比べてください。エントリは `prevLogIndex` のすぐ後から始まっていますか。新しいエントリがなくても、すべてのフォロワーにメッセージが届きますか。',
+        '`onElected` で、各 `nextIndex` を `lastIndex(state.log) + 1` にします。`sendEntries` では、`prevLogIndex`、`termAt`、`entriesAfter` に `nextIndex[peer] - 1` を使います。エントリがなくてもメッセージを送ります。',
       ],
     },
     'repairs-logs': {
       title: 'リーダーは、食い違ったフォロワーのログを修復する',
       rule: 'Raft §5.3、図 7、図 2「Rules for Leaders」',
       hints: [
-        '図 2 の「Leaders」を読んでください。拒否されたリーダーは何を変え、次に何をしますか。',
-        '図 7 は、ログがどのように食い違うかを示しています。2 つのログはどのインデックスまで一致していますか。',
-        '返信のたびに、このフォロワーの `nextIndex` と `matchIndex` を、図 2 から、次に自分のコードから書き出してください。返信が失われたり 2 回届いたりすると、どうなりますか。',
+        '拒否は、`nextIndex` が大きすぎることを意味します。そのときリーダーは何を変更し、次に何をしていますか。',
+        '出来事にある 2 つのログを比べてください。どのインデックスまで一致していますか。`nextIndex` はそこまで戻っていますか。',
+        '成功の後は、`matchIndex[from]` を `message.matchIndex` まで、`nextIndex[from]` をその値 + 1 まで上げます。拒否の後は、`matchIndex[from]` より大きいままなら `nextIndex[from]` を 1 下げて、もう一度送ります。',
       ],
     },
     'commits-by-majority': {
       title: 'リーダーは、過半数が保存したエントリをコミットする',
       rule: 'Raft §5.3、図 2「Rules for Leaders」',
       hints: [
-        '図 2 の「Leaders」の最後の規則を読んでください。`matchIndex` について何と書かれていますか。',
+        'どのフォロワーがエントリを持っているかは、`matchIndex` で分かります。コードはどのノードを、いつ数えていますか。',
         '1、2、3、4、5 ノードのクラスターで、過半数はそれぞれ何台ですか。リーダーも数えてください。',
-        '`commitIndex` より後のインデックスごとに、このタームで確認応答を返したノードを書き出してください。抜けているノードや、2 回数えたノードはありませんか。',
+        '`commitIndex` より後の各インデックスで、リーダーを 1、そのインデックス以上の `matchIndex` をそれぞれ 1 と数えます。合計が `state.peers.length + 1` の半分より多ければコミットします。成功の返信のたびと、`onCommand` で行います。',
       ],
     },
     'only-its-own-term': {
       title: '過半数を数えてコミットするのは、自分のタームのエントリだけ',
       rule: 'Raft §5.4.2、図 8',
       hints: [
-        '5 枚の紙を使って、図 8 を (a) から (e) まで順に試してください。(d) でエントリ 2 はどうなりますか。',
-        '図 2 の「Leaders」の最後の規則には条件が 3 つあります。タームについての条件はどれですか。',
-        '`currentTerm` と、新しい `commitIndex` にあるエントリのタームを書き出してください。図 8 の (c) と (e) では何が違いますか。',
+        '古いタームのエントリは、過半数が持っていても、後のリーダーに置き換えられることがあります。リーダーがコミットしたエントリのタームはいくつですか。',
+        '課題のステップ 6 には、コミットの条件が 2 つあります。2 つ目を確認していますか。',
+        '`termAt(state.log, index)` が `state.currentTerm` と等しいときだけ、`commitIndex` をそのインデックスまで上げます。古いエントリがこの条件を満たさなくても、その後のエントリは調べます。',
       ],
     },
     'random-faults': {
@@ -96,7 +96,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '出来事を最後から逆に読んでください。どのエントリが問題になっていますか。どのノードがそれを持っていましたか。',
         '保存した内容より多くを確認応答したノードや、早すぎるコミットをしたノードはどれですか。',
-        'このエントリに確認応答を返したときの各ノードのログを、最後のログと比べてください。どの出来事で変わりましたか。',
+        '`replaceAfter` の結果は、必ず `world.save` に渡します。`message.term` が現在のタームでない返信は無視します。`matchIndex` に入れるのは、`onElected` での 0 と、成功の返信の値だけにします。',
       ],
     },
     'message-overhead': {
@@ -105,7 +105,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         'フォロワーが確認応答を返したエントリはどれですか。リーダーはそれをもう一度送る必要がありません。',
         '正常な 3 ノードのクラスターで、1 つのコマンドに何通のメッセージが必要ですか。出来事から数えてください。',
-        '同じフォロワーへの連続する 2 通のメッセージを比べてください。2 通目に同じエントリが入っているのはなぜですか。',
+        '成功の返信のたびに `nextIndex` を上げ、`nextIndex` 以降のエントリだけを送ります。自分で `sendEntries` を呼び出すのは、拒否で `nextIndex` を下げたときだけにします。',
       ],
     },
     'small-saves': {
@@ -114,7 +114,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '`world.save({ log: state.log })` は、すべてのエントリを書き直します。すでにディスクにあるのはどれですか。',
         '`replaceAfter` は何を返しますか。',
-        '`onCommand` と `onAppendEntries` の `world.save` を見てください。ログが 10,000 エントリのとき、いくつ書き込みますか。',
+        '`onCommand` と `onAppendEntries` では `world.save({ log: replaceAfter(…) })` と書き、`replaceAfter` には新しいエントリだけを渡します。`state.log` 全体の保存はすべて削除します。',
       ],
     },
     'fast-backtracking': {
@@ -123,7 +123,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '§5.3 の「If desired, the protocol can be optimized」で始まる段落を読んでください。フォロワーは拒否の返信に何を加えますか。',
         '`AppendEntriesReply` には省略可能なフィールド `conflict` があります。矛盾したタームとその最初のインデックスがわかると、リーダーは何を飛ばせますか。',
-        '拒否の回数を、2 つのログが食い違うタームの数と比べてください。リーダーが尋ねる回数を決めているのはどちらですか。',
+        '拒否するときは、`prevLogIndex` にある自分のタームと、そのタームの最初のインデックスを `conflict` に入れます。ログが短いときは、`null` と「最後のインデックス + 1」にします。リーダーは `nextIndex` を `conflict.index` まで下げますが、`matchIndex` より大きく保ちます。',
       ],
     },
   },
