@@ -67,7 +67,10 @@ const updateAndInstall = (folder) => {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
   update(folder, readRelease());
   const start = join(folder, 'packages/cli/bootstrap/start.js');
-  process.exitCode = spawnSync(process.execPath, [start], { cwd: folder, stdio: 'inherit' }).status ?? 130;
+  // Only installs. Without an argument, the command would also grade changed files, and an update must not change the progress.
+  const stdio = ['inherit', 'ignore', 'inherit'];
+  process.exitCode = spawnSync(process.execPath, [start, '--version'], { cwd: folder, stdio }).status ?? 130;
+  if (process.exitCode === 0) console.log(choose('Continue with: npm start', '次のコマンドで続けます：npm start'));
 };
 
 const given = readArguments();
