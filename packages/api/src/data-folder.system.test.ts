@@ -101,7 +101,7 @@ test('a data folder without snapshots opens completely and is compacted', async 
 
   const opened = await run(folder, { ...stages, snapshots }, []);
   expect(opened.pairs).toEqual(before.pairs);
-  expect(readFileSync(format, 'utf8')).toBe('4\n');
+  expect(readFileSync(format, 'utf8')).toBe('5\n');
 
   const written = await run(folder, { ...stages, snapshots }, [put(0)], 101);
   expect(written.snapshotIndex).toBeGreaterThan(100);

@@ -12,11 +12,9 @@ import {
   type HostPort,
   type JoinOptions,
   type JoinTask,
-  nextGeneration,
   parseHostPort,
   type RunningNode,
   StartError,
-  type Status,
 } from '@weekend/process';
 
 /** The content of the file `JOIN` in the data folder. With it, a restart does not need the seed. */
@@ -53,10 +51,7 @@ async function fetchSettings(url: string, { id, data }: JoinOptions): Promise<Se
     );
   const peers = Object.fromEntries(servers.map(({ ID, Address }) => [ID, parseHostPort(Address) as HostPort]));
   const voters = servers.filter(({ Voter }) => Voter).map(({ ID }) => ID);
-  // A removed node may have had the same name. If the seed has never seen it, the version of the members has grown since.
-  const response = await fetch(new URL('/status', url), { signal: AbortSignal.timeout(requestTimeout) });
-  const status = (await response.json()) as Status;
-  return { peers, voters, generation: nextGeneration(id, [status], Number(status.state.members)) };
+  return { peers, voters };
 }
 
 async function readServers(url: string): Promise<{ ID: string; Address: string; Voter: boolean }[]> {

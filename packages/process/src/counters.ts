@@ -8,9 +8,11 @@ export type RejectionReason =
   | 'unknown-sender'
   /** The connection was meant for another node. */
   | 'wrong-receiver'
-  /** The sender's cluster started with other voters. */
+  /** The sender's data folder belongs to another cluster. */
+  | 'other-cluster'
+  /** The sender's cluster, of an earlier release, started with other voters. */
   | 'other-voters'
-  /** The sender uses another version of this protocol. */
+  /** The sender uses another version of this protocol, or is an earlier release that cannot tell two folders of one name apart. */
   | 'other-version'
   /** The sender announced a frame above the size limit. */
   | 'oversized'
@@ -55,6 +57,7 @@ export const createCounters = (): Counters => ({
     'wrong-key': 0,
     'unknown-sender': 0,
     'wrong-receiver': 0,
+    'other-cluster': 0,
     'other-voters': 0,
     'other-version': 0,
     oversized: 0,

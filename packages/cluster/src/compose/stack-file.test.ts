@@ -45,8 +45,8 @@ test('each node is bound to its machine, and the file records which one', () => 
 
 test('without known machines no node is bound, and the file contains a warning', () => {
   expect(read({}, '3').services.node1?.deploy.placement).toBeUndefined();
-  expect(text({}, '3')).toContain('may then vote twice');
-  expect(text(assignments, '3')).not.toContain('may then vote twice');
+  expect(text({}, '3')).toContain('no longer counts as a member');
+  expect(text(assignments, '3')).not.toContain('no longer counts as a member');
 });
 
 test.each(['', 'services:', 'services: { a: {} }', 'version: "3"', 'a: [b'])(

@@ -2,12 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { nextGeneration } from '@weekend/process/status';
+import { prepareFolders } from '@weekend/process/prepared-folder';
 import { readTextIfExists, renameWhenFree, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
-import { clusterFolder } from '../config/cluster-config.ts';
+import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 import type { NodeSettings } from '../config/node-settings.ts';
-import type { RunningCluster } from '../running-cluster.ts';
-import { readStatuses } from '../status/cluster-status.ts';
 
 /** Saves the initial nodes of the cluster. Only the first call has an effect, because every log begins with these nodes. */
 export function noteFirstMembers(cluster: string, ids: readonly string[]): void {
@@ -15,20 +13,31 @@ export function noteFirstMembers(cluster: string, ids: readonly string[]): void 
   if (!existsSync(file)) writeFileAtomic(file, ids.join(','));
 }
 
-/** Returns the settings of node `id` that depend on earlier changes of the members. */
-export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 'voters' | 'generation'> {
-  const voters = readTextIfExists(join(cluster, 'voters'))?.split(',');
-  const joined = readTextIfExists(join(cluster, id, 'joined'));
-  if (joined === undefined) return { voters };
-  // The node has started with an empty disk, so it is not an initial voter. Earlier releases left the file empty.
-  return { voters: voters?.filter((voter) => voter !== id), generation: Number(joined) || undefined };
+const readFirstMembers = (cluster: string): string[] | undefined =>
+  readTextIfExists(join(cluster, 'voters'))?.split(',');
+
+/** Gives the data folders of a new cluster their ids, unless a restore has done so. No node then has to wait for the others. */
+export async function prepareCluster({ name, nodes }: ClusterConfig): Promise<void> {
+  const [cluster, ids] = [clusterFolder(name), nodes.map(({ id }) => id)];
+  const dataOf = (id: string): string => join(cluster, id, 'data');
+  if (!ids.map(dataOf).some(existsSync)) await prepareFolders(ids, readFirstMembers(cluster) ?? ids, dataOf);
 }
 
-/** Gives the next disk of a node a higher generation than its last one. Asks the running nodes, because the node's folder may be lost. */
-export async function noteNewDisk(cluster: RunningCluster, id: string): Promise<void> {
-  const folder = clusterFolder(cluster.config.name);
-  const seen = (await readStatuses(cluster)).flatMap(({ view }) => view ?? []);
-  writeFileAtomic(join(folder, id, 'joined'), String(nextGeneration(id, seen, memberSettings(folder, id).generation)));
+/**
+ * Returns the settings of node `id` that concern the members. The cluster exists already, so empty nodes must not found one. Only a data
+ * folder of an earlier release needs `voters`.
+ */
+export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 'voters' | 'firstStart'> {
+  const hasJoined = existsSync(join(cluster, id, 'joined'));
+  return { voters: readFirstMembers(cluster)?.filter((voter) => !hasJoined || voter !== id), firstStart: 'all' };
+}
+
+/** Returns the number of a node's disk: 0 for the first, and more for a node that was added or replaced. */
+export const diskNumber = (cluster: string, id: string): number =>
+  Number(readTextIfExists(join(cluster, id, 'joined'))) || 0;
+
+export function noteNewDisk(cluster: string, id: string): void {
+  writeFileAtomic(join(cluster, id, 'joined'), String(diskNumber(cluster, id) + 1));
 }
 
 /** Moves the data of a node aside, so that it starts as a new node. Returns the new path of the data. */

@@ -23,7 +23,9 @@ const maxTries = 20;
 export async function explainFailure(run: Run, lineup: Lineup, failed: FailedRun): Promise<Explanation> {
   // Each further run with an endless loop would take until its timeout.
   const isEndless = failed.result.problem?.kind === 'no-result';
-  const { plan, result } = isEndless ? failed : await removeFaults(run, lineup, failed);
+  const { plan, result } = isEndless
+    ? failed
+    : await removeFaults(run, lineup, await removeFaults(run, lineup, failed, 'faults'), 'steps');
   if ((await run(plan, referenceLineup)).problem) return { plan, result, stages: [], failsWithReferences: true };
   const suspects = new Map(Object.entries(referenceLineup).filter(([stage, file]) => lineup[stage] !== file));
   for (let i = 0; i < maxTries && suspects.size > 1; i++)
@@ -36,13 +38,13 @@ export async function explainFailure(run: Run, lineup: Lineup, failed: FailedRun
   return { plan, result, stages: [...suspects.keys()], failsWithReferences: false };
 }
 
-/** Removes groups of faults, and then single ones, until the problem needs each remaining fault. */
-async function removeFaults(run: Run, lineup: Lineup, failed: FailedRun): Promise<FailedRun> {
+/** Removes groups of faults or steps, and then single ones, until the problem needs each remaining one. */
+async function removeFaults(run: Run, lineup: Lineup, failed: FailedRun, list: 'faults' | 'steps'): Promise<FailedRun> {
   let best = failed;
-  for (let size = best.plan.faults.length; size > 0; ) {
+  for (let size = best.plan[list].length; size > 0; ) {
     const before = best;
-    for (let end = best.plan.faults.length; end > 0; end -= size) {
-      const plan = { ...best.plan, faults: best.plan.faults.filter((_, i) => i < end - size || i >= end) };
+    for (let end = best.plan[list].length; end > 0; end -= size) {
+      const plan = { ...best.plan, [list]: best.plan[list].filter((_, i) => i < end - size || i >= end) };
       const result = await run(plan, lineup);
       if (result.problem?.kind === failed.result.problem?.kind) best = { plan, result };
     }

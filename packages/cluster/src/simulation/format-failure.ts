@@ -21,7 +21,7 @@ export function formatFailure(problem: Problem, explanation: Explanation): strin
       .filter(Boolean)
       .map((line) => `  ${line}`),
     ...section(
-      t('simulate-events', { nodes: plan.nodes, faults: plan.faults.length }),
+      t('simulate-events', { nodes: plan.nodes, faults: plan.faults.length + plan.steps.length }),
       result.events.filter((event) => !hidden.includes(event)).map(formatEvent),
     ),
     ...section(

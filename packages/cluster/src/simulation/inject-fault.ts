@@ -4,7 +4,7 @@ import { Random } from '@weekend/simulator';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
 import type { Cut } from './computer/simulated-network.ts';
 import type { SimulatedNode } from './computer/simulated-node.ts';
-import type { Operator } from './operator.ts';
+import type { Operator } from './operator/operator.ts';
 import type { CutKind, Fault } from './plan.ts';
 
 /** How long a node may run with other flags: long enough to win an election. */
@@ -23,7 +23,7 @@ export function injectFault(
   let affected = [node];
 
   function later(act: () => void, delay: Millis = duration): void {
-    if (run.time.now + delay < run.plan.duration) run.time.after(delay, act);
+    if (run.time.now + delay < run.faultsEnd) run.time.after(delay, act);
   }
 
   function setForDuration<T, K extends keyof T>(object: T, field: K, faulty: T[K], normal: T[K]): void {
@@ -80,7 +80,7 @@ export function injectFault(
     case 'other-flags':
       if (!node.state.role || node.hasLostData || at + otherFlagsTime >= run.plan.duration) return;
       node.kill();
-      node.start(true);
+      node.start({ nodes: [node.id] });
       run.time.after(otherFlagsTime, () => {
         node.kill();
         node.start();

@@ -1,11 +1,13 @@
-/** The phases of a run: faults, progress with only a majority, progress with all nodes, probes, cost, and the clients' responses. */
+/** The phases of a run: the first start, the operator's steps, faults, progress with only a majority, progress with all nodes, probes, cost, and the clients' responses. */
 import { Random } from '@weekend/simulator';
 import { SimulatedClients } from './clients/simulated-clients.ts';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
 import type { SimulatedNode } from './computer/simulated-node.ts';
 import { injectFault } from './inject-fault.ts';
 import { checkResponses } from './model/check-responses.ts';
-import { Operator } from './operator.ts';
+import { startCluster } from './operator/first-start.ts';
+import { Operator } from './operator/operator.ts';
+import { OperatorSteps } from './operator/operator-steps.ts';
 import { Probes } from './probes.ts';
 import type { RunResult } from './run-context.ts';
 
@@ -27,6 +29,9 @@ export class Phases {
   }
 
   async run(): Promise<RunResult['excess']> {
+    await startCluster(this.#cluster);
+    if (this.#cluster.run.plan.steps.length > 0)
+      await new OperatorSteps(this.#cluster, this.#operator, this.clients).run();
     await this.#injectFaults();
     const withMajority = await this.#healMajority();
     await this.#healAll();
@@ -44,6 +49,7 @@ export class Phases {
 
   async #injectFaults(): Promise<void> {
     const { plan, time } = this.#cluster.run;
+    this.#cluster.run.faultsEnd = time.now + plan.duration;
     for (let i = 0; i < plan.clients; i++) void this.clients.runClient(i);
     for (const fault of plan.faults) time.after(fault.at, () => injectFault(this.#cluster, this.#operator, fault));
     await time.pass(plan.duration);

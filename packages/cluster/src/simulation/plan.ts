@@ -19,6 +19,9 @@ const machineFaults = [
 ] as const;
 /** These faults need stage 08. */
 const memberFaults = ['add', 'remove', 'replace', 'empty-disk', 'old-disk'] as const;
+/** The operator's steps. The second list needs stage 08. */
+const machineSteps = ['stop', 'restart', 'start-all', 'start-all', 'restart-some', 'swap', 'regenerate'] as const;
+const memberSteps = ['add', 'add', 'remove', 'remove', 'replace', 'replace', 'empty', 'empty'] as const;
 const requestKinds = ['write', 'delete', 'read', 'list', 'transaction', 'session', 'lock', 'other'] as const;
 
 export type CutKind = (typeof cutKinds)[number];
@@ -36,9 +39,21 @@ export interface Fault {
   target: 'leader' | number;
 }
 
+export interface OperatorStep {
+  kind: (typeof machineSteps)[number] | (typeof memberSteps)[number];
+  /** Chooses the nodes and the details. A step keeps it when other steps are left out. */
+  number: number;
+}
+
+/** `prepared`: as `cluster up` does. `majority` and `all`: empty nodes with this `--first-start`. */
+type FirstStart = 'prepared' | 'majority' | 'all' | 'earlier-release';
+
 export interface Plan {
   seed: number;
   nodes: number;
+  firstStart: FirstStart;
+  /** What an operator does before the faults begin. */
+  steps: readonly OperatorStep[];
   hasSnapshots: boolean;
   hasMembership: boolean;
   /** The number of compacted entries with which the cluster starts. */
@@ -71,7 +86,6 @@ export function planOf(seed: number): Plan {
   const duration = isLong ? 25_000 : random.pick([2_000, 3_000, 5_000]);
   const maxGap = isLong ? 5_000 : random.pick([150, 400, 1_000]);
   const faults: Fault[] = [];
-  // The first milliseconds are free of faults, because an old cluster fills its disks.
   for (let at = 20 + random.below(maxGap); at < duration && kinds.length > 0; at += random.between(1, maxGap))
     faults.push({
       kind: random.pick(kinds),
@@ -86,6 +100,7 @@ export function planOf(seed: number): Plan {
     nodes: random.pick([1, 2, 3, 3, 3, 4, 5]),
     hasSnapshots,
     hasMembership,
+    ...drawOperator(new Random(seed, 'operator'), hasMembership),
     firstIndex: hasSnapshots && random.happens(0.15) ? 100_000 : 0,
     keepsRemovedNodes: random.happens(0.5),
     probes: (['isolation', 'restart', 'expiry', 'readers'] as const).filter((probe) => random.happens(chances[probe])),
@@ -102,5 +117,14 @@ export function planOf(seed: number): Plan {
     requests: ['write', ...(isLong ? requestKinds : half(requestKinds))],
     duration,
     faults,
+  };
+}
+
+function drawOperator(random: Random, hasMembership: boolean): Pick<Plan, 'firstStart' | 'steps'> {
+  if (random.happens(0.5)) return { firstStart: random.pick(['prepared', 'prepared', 'majority', 'all']), steps: [] };
+  const kinds = [...machineSteps, ...(hasMembership ? memberSteps : [])];
+  return {
+    firstStart: random.pick(['prepared', 'majority', 'all', 'earlier-release']),
+    steps: Array.from({ length: random.between(2, 10) }, (_, number) => ({ kind: random.pick(kinds), number })),
   };
 }

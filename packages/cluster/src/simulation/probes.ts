@@ -1,6 +1,6 @@
 /** Checks of a healed cluster that need several requests in a certain order, which random clients would rarely send. */
 import { Random } from '@weekend/simulator';
-import type { ClientRequest } from './clients/http-requests.ts';
+import { type ClientRequest, toHttp } from './clients/http-requests.ts';
 import { lockRequest, randomSession } from './clients/random-requests.ts';
 import type { SimulatedClients } from './clients/simulated-clients.ts';
 import type { SimulatedCluster } from './computer/simulated-cluster.ts';
@@ -125,7 +125,7 @@ export class Probes {
     await this.#cluster.catchUp();
   }
 
-  /** Many large lists at once must cause no election. */
+  /** Many large lists at once must cause no election. The model checks every tenth response, while one of the keys changes. */
   async measureReaders(): Promise<RunResult['excess']> {
     const { run, nodes } = this.#cluster;
     for (const name of 'abc')
@@ -138,8 +138,14 @@ export class Probes {
     await this.#cluster.catchUp();
     run.record('readers', []);
     run.cost.elections = 0;
-    const path = `/v1/kv/large/?recurse&${this.#random.pick(['consistent', 'default'])}`;
-    await Promise.all(Array.from({ length: readerCount }, () => this.#random.pick(nodes).request('GET', path)));
+    const list: ClientRequest = { kind: 'list', prefix: 'large/', mode: this.#random.pick(['consistent', 'default']) };
+    const read = (_: unknown, i: number): Promise<HttpResult> => {
+      const node = this.#random.pick(nodes);
+      return i % 10 === 0 ? this.#clients.send(node, list) : node.request(...toHttp(list));
+    };
+    const readers = Array.from({ length: readerCount }, read);
+    await this.#clients.write(this.#random.pick(nodes), 'large/small');
+    await Promise.all([...readers, ...nodes.map((node) => this.#clients.send(node, list))]);
     await run.time.pass(400);
     return run.cost.elections > 0 ? { kind: 'elections', amount: run.cost.elections, limit: 0 } : undefined;
   }

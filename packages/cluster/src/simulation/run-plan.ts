@@ -14,7 +14,12 @@ import type { RunContext, RunResult, Software } from './run-context.ts';
 const maxEvents = 1_000_000;
 const maxDetailLength = 1_000;
 
-export async function runPlan(plan: Plan, software: Software): Promise<RunResult> {
+/** `script` replaces the phases of the run. Tests use it for one fixed sequence. */
+export async function runPlan(
+  plan: Plan,
+  software: Software,
+  script?: (cluster: SimulatedCluster) => Promise<undefined>,
+): Promise<RunResult> {
   const time = new VirtualTime();
   const result: RunResult = { events: [], nodes: {}, acknowledgedWrites: 0 };
   let isDone = false;
@@ -23,6 +28,7 @@ export async function runPlan(plan: Plan, software: Software): Promise<RunResult
     software,
     hasIndexes: !findMissingFeatures(software.stages.keyValue).has('flags'),
     time,
+    faultsEnd: 0,
     cost: { saved: 0, sent: 0, elections: 0 },
     record: (kind, nodes, duration = 0) => result.events.push({ at: time.now, kind, nodes, duration }),
     fail(kind, detail = '') {
@@ -36,7 +42,7 @@ export async function runPlan(plan: Plan, software: Software): Promise<RunResult
   const onError = (error: unknown) => run.fail('node-stops', String(error instanceof Error ? error.stack : error));
   const cluster = new SimulatedCluster(run);
   const phases = new Phases(cluster);
-  phases.run().then((excess) => {
+  (script?.(cluster) ?? phases.run()).then((excess) => {
     if (excess) result.excess = excess;
     isDone = true;
   }, onError);

@@ -259,8 +259,8 @@ const list: [name: string, file: string, from: string, to: string][] = [
   [
     'a removed node is not told',
     'raft/src/runtime/raft-node.ts',
-    'removedNodeRules, checkQuorumRules)',
-    'checkQuorumRules)',
+    'removedNodeRules, checkQuorumRules',
+    'checkQuorumRules',
   ],
   [
     'a repair walks the compacted entries',
@@ -268,7 +268,57 @@ const list: [name: string, file: string, from: string, to: string][] = [
     'const maxSearched = 1_000;',
     'const maxSearched = Infinity;',
   ],
-  ['the members come from the flags', 'raft/src/deploy.ts', 'export function savedVoters(', 'function savedVoters('],
+  [
+    'the members come from the flags',
+    'raft/src/deploy.ts',
+    'export const hasChangedMembers',
+    'const hasChangedMembers',
+  ],
+  [
+    'a large response loses bytes between two slices',
+    'api/src/router.ts',
+    'body.subarray(at, at + sliceSize)',
+    'body.subarray(at, at + sliceSize - 4)',
+  ],
+  // Each of these undoes one rule about the identity of a member.
+  ['identity: a removed node counts its own vote', 'raft/src/runtime/raft-node.ts', 'push(ownVoteRules, ', 'push('],
+  [
+    'identity: a reply counts by its name',
+    'raft/src/runtime/folder-rules.ts',
+    "isVoter(members, from, folder ?? '')",
+    'true',
+  ],
+  [
+    'identity: an emptied voter starts elections',
+    'raft/src/runtime/folder-rules.ts',
+    'isVoter(last, state.me, state.folder)',
+    'true',
+  ],
+  [
+    'identity: an emptied first voter leads alone',
+    'process/src/identity/first-start.ts',
+    ' && hasMajority(named, isSupporter)',
+    '',
+  ],
+  ['identity: two clusters mix', 'process/src/identity/identity.ts', 'cluster === this.founding.cluster', 'true'],
+  [
+    'identity: the strict start takes a majority',
+    'process/src/identity/identity.ts',
+    ' && !this.#options.isStrictStart',
+    '',
+  ],
+  [
+    'identity: a kept --generation removes a node from the voters',
+    'process/src/identity/identity.ts',
+    'const voters = votersOf(options);',
+    'const voters = votersOf(options).filter((voter) => !options.generation || voter !== me);',
+  ],
+  [
+    'identity: an emptied folder takes the id of a late voter again',
+    'process/src/identity/identity.ts',
+    '!this.#disk.positionOf(voter, founding.folders[voter])',
+    'true',
+  ],
 ];
 
 export const plantedMistakes: readonly PlantedMistake[] = list.map(([name, file, from, to]) => ({

@@ -19,6 +19,8 @@ export function powerFailurePlan(seed: number, failures: number): Plan {
     ...planOf(seed),
     nodes: isAlone ? 1 : 3,
     hasMembership: true,
+    firstStart: 'prepared',
+    steps: [],
     firstIndex: 0,
     probes: [],
     requests: ['write'],

@@ -1,7 +1,6 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 import { dirname, join } from 'node:path';
-import { Turn } from '@weekend/protocol';
-import { type Raft, raftNode, type Stages } from '@weekend/raft';
+import { raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
@@ -27,6 +26,8 @@ const planWith = (nodes: number, ...faults: Fault[]): Plan => ({
   ...{
     nodes,
     faults,
+    firstStart: 'prepared',
+    steps: [],
     hasMembership: true,
     hasSnapshots: false,
     firstIndex: 0,
@@ -126,18 +127,7 @@ test('a removed node stops its elections, even if the leader joined after the re
   await expectPass(planOf(29_227), references);
 });
 
-test('an empty node does not vote in the place of the removed node whose name it has', () => {
-  function repliesOf(voters: string[]) {
-    const [node, world] = [deployStages(references.stages, { voters }), new Turn<Raft>(0, () => 0)];
-    const request = { kind: 'RequestVote', term: 8, candidateId: 'n3', lastLogIndex: 7, lastLogTerm: 4 } as const;
-    node.onMessage(node.start('n1', ['n2', 'n3'], {}, world), 'n3', request, world);
-    return world.sends;
-  }
-  expect(repliesOf(['n1', 'n2', 'n3'])).toMatchObject([{ message: { voteGranted: true } }]);
-  expect(repliesOf(['n2', 'n3'])).toEqual([]);
-});
-
-test('a node with the flags of another cluster does not start', async () => {
+test('a node with the flags of another cluster keeps its voters', async () => {
   const { events } = await expectPass(planWith(3, fault(1_000, 'other-flags', 0), fault(2_000, 'other-flags', 1)));
   expect(events.map(({ kind }) => kind)).toContain('other-flags');
 });

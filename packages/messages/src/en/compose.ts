@@ -14,9 +14,11 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
   --lineup WHOSE    solutions, mine, or STAGE=mine|reference|FILE,… (solutions)
   --timeout-factor N
                     multiplies all timeouts of Raft by N (1 to 10), for a slow or busy computer
+  --first-start all a new cluster starts only when all its nodes run (majority)
   --swarm           a stack for Docker Swarm, for more than one machine (docker-stack.yml)
   --machines A,B,…  with --swarm: the hostnames of the machines (with --use-docker: the machines of the current swarm)
 `,
+  'compose-first-start': 'Cannot {attempt}: --first-start is "{text}". Expected: all or majority.',
   'compose-machines-alone': 'Cannot {attempt}: --machines needs --swarm.',
   'compose-flags': 'Cannot {attempt}: {why}',
   'compose-no-flag': 'Cannot {attempt}: unknown flag {name}{meant}. Expected: a number of nodes and any of {names}.',

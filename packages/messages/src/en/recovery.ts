@@ -2,6 +2,9 @@
 
 export const recoveryWords = {
   'table-lost-disk': 'lost data',
+  'table-empty': 'no data yet',
+  'cluster-upgrade-first':
+    'Cannot {attempt}: these nodes run an earlier release: {nodes}. Restart them one after another with "{cluster} stop NODE" and "{cluster} start NODE". Nothing was changed.',
   'diagnosis-lost-disk':
     '{node} has lost data: its folder was emptied or is an old copy. Run "{cluster} replace {node}".',
   'diagnosis-crashed': '{node} has stopped with an error: {reason}',
@@ -80,7 +83,10 @@ export const recoveryWords = {
   'compose-no-containers':
     'Cannot {attempt}: containers of the compose file in "{folder}" are missing. Create them there with "docker compose up --no-start". For a cluster without Compose, see "npx weekend cluster up --help".',
   'compose-other-size':
-    'The earlier file had {count} nodes. If that cluster has saved data, its nodes now refuse to start. docs/RECOVERY.md shows how to change the size of a cluster.',
+    'The earlier file had {count} nodes. If that cluster has saved data, it keeps its voters: add or remove each node as docs/RECOVERY.md shows.',
+  'compose-keeps-voters':
+    'The file keeps the first voters {voters}. For a new cluster in which all nodes vote, delete all data with "docker compose down -v", and generate the file again with --use-docker.',
+  'compose-starts-with-all': 'If the cluster has no data yet, it starts only when all its nodes run.',
   'backup-no-cluster':
     'Cannot {attempt}: no cluster is running. For a cluster of Docker Compose, add --compose FOLDER.',
   'backup-busy': 'Cannot {attempt}: the leader is sending other backups. Try again when they have finished.',

@@ -14,9 +14,12 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
   --lineup WHOSE    solutions、mine、または STAGE=mine|reference|FILE,…（solutions）
   --timeout-factor N
                     Raft のすべてのタイムアウトを N 倍（1〜10）にします。遅いコンピューター向けです
+  --first-start all すべてのノードが起動してから、新しいクラスターを始めます（majority）
   --swarm           複数のマシンのための Docker Swarm のスタック（docker-stack.yml）
   --machines A,B,…  --swarm と一緒に：マシンのホスト名。--use-docker を付けると、今の Swarm のマシン
 `,
+  'compose-first-start':
+    '{attempt}できません：--first-start が "{text}" です。all または majority を指定してください。',
   'compose-machines-alone':
     '{attempt}できません：--machines は Swarm のマシンを指定するものです。--swarm も付けてください。',
   'compose-flags': '{attempt}できません：{why}',

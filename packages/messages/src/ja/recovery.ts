@@ -2,6 +2,9 @@
 
 export const recoveryWords = {
   'table-lost-disk': 'データ消失',
+  'table-empty': 'データなし',
+  'cluster-upgrade-first':
+    '{attempt}できません：次のノードは以前のリリースで動いています：{nodes}。"{cluster} stop NODE" と "{cluster} start NODE" で 1 つずつ再起動してください。何も変更していません。',
   'diagnosis-lost-disk':
     '{node} はデータを失っています。フォルダーが空になったか、古いコピーです。"{cluster} replace {node}" を実行してください。',
   'diagnosis-crashed': '{node} はエラーで停止しました：{reason}',
@@ -87,7 +90,10 @@ export const recoveryWords = {
   'compose-no-containers':
     '{attempt}できません："{folder}" にある compose ファイルのコンテナが足りません。そのフォルダーで "docker compose up --no-start" を実行して作成してください。Compose を使わないクラスターについては "npx weekend cluster up --help" を参照してください。',
   'compose-other-size':
-    '以前のファイルは {count} ノードでした。そのクラスターに保存済みのデータがある場合、ノードは起動を拒否します。ノード数の変え方は docs/RECOVERY.md にあります。',
+    '以前のファイルのノード数は {count} でした。そのクラスターにデータがある場合、投票者は変わりません。docs/RECOVERY.md の手順で、ノードを 1 つずつ追加または削除してください。',
+  'compose-keeps-voters':
+    'このファイルは、最初の投票者 {voters} をそのまま使います。すべてのノードが投票する新しいクラスターを作るには、"docker compose down -v" ですべてのデータを削除してから、--use-docker を付けてファイルを生成し直してください。',
+  'compose-starts-with-all': 'クラスターにまだデータがない場合は、すべてのノードが起動してからクラスターが始まります。',
   'backup-no-cluster':
     '{attempt}できません：クラスターが起動していません。Docker Compose のクラスターでは --compose FOLDER を付けてください。',
   'backup-busy': '{attempt}できません：リーダーは他のバックアップを送信中です。終わってからもう一度実行してください。',

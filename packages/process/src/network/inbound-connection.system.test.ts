@@ -224,6 +224,8 @@ test('a malformed message from a peer is refused and counted, and the node and t
   const reference = await loadDeployment(raft, { election: referenceElection, ...referenceStages });
   const node = await startNode({
     ...(reference as unknown as Partial<NodeOptions<Probe>>),
+    // The raw connection names no data folder.
+    hasChangedMembers: undefined,
     peers: { n2: { host: '127.0.0.1', port: 0 } },
   });
   const peer = new RawConnection(node.listen);

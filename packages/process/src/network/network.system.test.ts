@@ -1,8 +1,10 @@
 /** Tests what nodes learn from their connections: lost disks, new members, and that a slow peer is alive. */
 import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RawConnection } from '../../test/raw-connection.ts';
 import { anyPort, type Probe, probe, startNode, temporaryFolder, until } from '../../test/test-nodes.ts';
+import { prepareFolders } from '../identity/prepared-folder.ts';
 import type { NodeOptions, RunningNode } from '../index.ts';
 import { framesOf } from './frames.ts';
 import { pingInterval } from './limits.ts';
@@ -37,11 +39,11 @@ test('a node replies to a member that it does not know', async () => {
 });
 
 test('a node reaches a replacement at its new address', async () => {
-  const n1 = await startNode({ ...asking, peers: { n2: anyPort } });
-  const old = await startSecond(n1);
-  await hasReceived(n1, 1);
-  await old.stop();
-  await startSecond(n1, { generation: 1 });
+  const withVoters = { hasChangedMembers: () => false, voters: ['n1', 'n2'] };
+  const data = temporaryFolder();
+  await prepareFolders(['n1', 'n2'], withVoters.voters, (id) => join(data, id));
+  const n1 = await startNode({ ...asking, ...withVoters, data: join(data, 'n1'), peers: { n2: anyPort } });
+  await startSecond(n1, withVoters);
   await until(n1, ({ peers }) => peers.n2?.connected === true);
 });
 

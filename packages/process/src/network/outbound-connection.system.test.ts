@@ -16,6 +16,7 @@ import {
   until,
 } from '../../test/test-nodes.ts';
 import { createCounters } from '../counters.ts';
+import { Identity } from '../identity/identity.ts';
 import type { RunningNode } from '../index.ts';
 import { DiskHistory } from '../storage/disk-history.ts';
 import { emptyFrame, FrameReader, framesOf } from './frames.ts';
@@ -107,12 +108,14 @@ test('messages to a disconnected peer are limited in number: the oldest ones are
 
 test('messages that wait for one peer are limited in size', async () => {
   const counters = createCounters();
+  const disk = await DiskHistory.open('n1', mapStore());
   const link = new OutboundConnection({
     me: 'n1',
     peer: 'n2',
     currentAddress: () => ({ host: '127.0.0.1', port: 0 }),
     ownAddress: { host: '127.0.0.1', port: 0 },
-    disk: await DiskHistory.open('n1', mapStore()),
+    disk,
+    identity: await Identity.open({ id: 'n1', peers: {}, clusterKey }, mapStore(), disk, {}),
     clusterKey,
     counters,
     onConnected() {},

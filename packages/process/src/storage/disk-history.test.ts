@@ -4,8 +4,7 @@ import { mapStore } from '../../test/map-store.ts';
 import { DiskHistory, type DiskPosition, LostDiskError, parseDiskPosition } from './disk-history.ts';
 
 type Disk = Map<string, string>;
-const start = (disk: Disk = new Map(), generation = 0): Promise<DiskHistory> =>
-  DiskHistory.open('n1', mapStore(disk), generation);
+const start = (disk: Disk = new Map()): Promise<DiskHistory> => DiskHistory.open('n1', mapStore(disk));
 
 test('a disk contains the positions of all its runs', async () => {
   const disk: Disk = new Map();
@@ -38,19 +37,27 @@ test.for(['running', 'stopped'])('a copy of a %s node is detected, also after it
   expect((await start(copy)).check('n2', original.position)).toBe(false);
 });
 
-test('a higher generation replaces a disk once, and the replaced disk cannot return', async () => {
-  const old: Disk = new Map();
-  const replacement = await start(new Map(), 1);
-  expect(replacement.check('n2', (await start(old)).position)).toBe(true);
-  expect((await start(new Map(), 1)).check('n2', replacement.position)).toBe(false);
-  expect((await start(old, 2)).check('n2', replacement.position)).toBe(false);
+test('a folder of an earlier release keeps its generation, and the folder that it has replaced cannot return', async () => {
+  const runs = [{ generation: 1, run: 1, runId: 'a', step: 0 }];
+  const replacement = await start(new Map([['\x7fdisk/0', JSON.stringify({ revision: 0, runs, peers: [] })]]));
+  const old = await start();
+  expect(replacement.check('n2', old.position)).toBe(true);
+  expect(old.check('n2', replacement.position)).toBe(false);
+});
+
+test('a node remembers each folder of a peer, so that an empty folder does not hide an old copy', async () => {
+  const history = await start();
+  const [first, second] = [(await start()).position, (await start()).position];
+  history.remember('n2', 'a', first);
+  history.remember('n2', 'b', second);
+  expect(['a', 'b', ''].map((folder) => history.positionOf('n2', folder))).toEqual([first, second, null]);
 });
 
 test('a torn write loses neither an announced position nor a peer', async () => {
   const disk: Disk = new Map();
   const history = await start(disk);
   const peer = (await start()).position;
-  history.remember('n2', peer);
+  history.remember('n2', 'a', peer);
   await history.checkpoint(1);
   const before = new Map(disk);
   const writing = history.checkpoint(2);
@@ -58,7 +65,7 @@ test('a torn write loses neither an announced position nor a peer', async () => 
   await writing;
   for (const [key, value] of disk) if (value !== before.get(key)) disk.set(key, value.slice(0, -3));
   const restarted = await start(disk);
-  expect([restarted.check('n2', announced), restarted.positionOf('n2')]).toEqual([true, peer]);
+  expect([restarted.check('n2', announced), restarted.positionOf('n2', 'a')]).toEqual([true, peer]);
 });
 
 test('an idle node writes nothing', async () => {

@@ -93,7 +93,7 @@ const stallTimeout: Millis = 2_000;
 export class TurnLoop<S extends Shape> {
   readonly #options: TurnLoopOptions<S>;
   readonly #timers: NodeTimers<S>;
-  readonly #cluster: readonly Address[];
+  #cluster: readonly Address[] = [];
   readonly #saves: BatchedSaves;
   #state: S['State'] | undefined;
   #waitingCalls: Call<S>[] = [];
@@ -116,7 +116,6 @@ export class TurnLoop<S extends Shape> {
 
   constructor(options: TurnLoopOptions<S>) {
     this.#options = options;
-    this.#cluster = [options.me, ...options.peers];
     this.#saves = new BatchedSaves(options.log.saved);
     const onDue = (timer: S['Timer']) => this.post({ kind: 'timer', timer });
     this.#timers = options.timers?.(onDue) ?? new Timers(options.clock, onDue);
@@ -136,11 +135,12 @@ export class TurnLoop<S extends Shape> {
     return oldest ? this.#options.clock() - oldest.closedAt : 0;
   }
 
-  /** Starts the protocol. Calls that were posted before are dropped. */
-  start(): void {
-    const { me, peers, log } = this.#options;
+  /** Starts the protocol with these peers and this saved data. Calls that were posted before are dropped. */
+  start(peers = this.#options.peers, saved = this.#options.log.saved): void {
+    const { me } = this.#options;
+    this.#cluster = [me, ...peers];
     this.#isRunning = true;
-    this.post({ kind: 'start', me, peers, saved: log.saved as Partial<S['Durable']> });
+    this.post({ kind: 'start', me, peers, saved: saved as Partial<S['Durable']> });
   }
 
   post(call: Call<S>): void {

@@ -14,6 +14,8 @@ export interface Members {
    * The addresses (HOST:PORT) of the nodes that were added. `raftNode` stores them for the runtime; stages ignore them.
    */
   addresses?: Readonly<Record<Address, string>>;
+  /** In a real cluster: the id of each voter's data folder. `raftNode` stores them too, and stages ignore them. */
+  folders?: Readonly<Record<Address, string>>;
 }
 
 /** Members, and the index of the entry that contains them. The index is 0 for the initial members. */

@@ -7,7 +7,8 @@ import { membersAt } from '../membership/members.ts';
 import type { Extension } from '../rules.ts';
 import { leaderOf, type State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
-import { isMember, isRemoved } from './removed-nodes.ts';
+import { isVoter } from './folder-rules.ts';
+import { isRemoved } from './removed-nodes.ts';
 
 export const readinessRules: Extension = (inner) => ({
   receive(node, from, message) {
@@ -41,10 +42,17 @@ function noteProgress(state: State, leaderIndex: Index): void {
     state.hasCaughtUp = true;
 }
 
+/** Returns `none` also if the voter with this node's name has another data folder. */
+export function ownMembership(state: State): 'voter' | 'learner' | 'none' {
+  const { members } = membersAt(state);
+  if (isRemoved(state)) return 'none';
+  if (members.learners.includes(state.me)) return 'learner';
+  return isVoter(members, state.me, state.folder) ? 'voter' : 'none';
+}
+
 /** Returns the reason that `/readyz` shows, or undefined if the node is ready. */
 export function whyNotReady(state: State): string | undefined {
-  if (isRemoved(state) || !isMember(membersAt(state).members, state.me))
-    return 'This node is not a member of the cluster.';
+  if (ownMembership(state) === 'none') return 'This node is not a member of the cluster.';
   if (leaderOf(state) === null) return 'This node has no leader.';
   return state.hasCaughtUp ? undefined : 'This node has not caught up with the leader yet.';
 }

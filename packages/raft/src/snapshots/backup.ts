@@ -4,6 +4,7 @@ import type { Pair } from '../kv/client-data.ts';
 import { emptyMachine } from '../kv/kv-state.ts';
 import * as sorted from '../kv/sorted-list.ts';
 import { emptyLocks, withLocks } from '../locks/lock-state.ts';
+import type { Members } from '../membership/configuration.ts';
 import type { Durable, State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
 import { encodeMachine } from './machine-text.ts';
@@ -34,8 +35,12 @@ export function backupOf({
   return { index: lastApplied, pairs };
 }
 
-/** Returns what each node of a new cluster saves: a snapshot with the keys of the backup and these voters. */
-export function restoreBackup({ index, pairs }: Backup, voters: readonly Address[]): Durable {
+/** Returns what each node of a new cluster saves: a snapshot with the keys of the backup and these voters, with the ids of their folders. */
+export function restoreBackup(
+  { index, pairs }: Backup,
+  voters: readonly Address[],
+  folders?: Members['folders'],
+): Durable {
   const lastIndex = Math.max(1, index);
   const locks = pairs.flatMap(({ key, createIndex, lock }) => (lock ? { key, createIndex, ...lock } : []));
   const machine = withLocks(locks.length > 0 ? { locks: { ...emptyLocks(), locks } } : {}, {
@@ -44,7 +49,7 @@ export function restoreBackup({ index, pairs }: Backup, voters: readonly Address
     changedAt: lastIndex,
     graveless: lastIndex,
   });
-  const members = { version: 0, voters: [...voters].sort(), learners: [] };
+  const members = { version: 0, voters: [...voters].sort(), learners: [], ...(folders && { folders }) };
   const header = { lastIndex, lastTerm: 1, terms: [{ term: 1, lastIndex }], members };
   return {
     currentTerm: 1,

@@ -35,7 +35,7 @@ export class SimulatedClients {
       indexOf: (key) => observer.modifyIndexOf(key),
       newValue: () => this.newValue(),
     };
-    while (time.now < plan.duration) {
+    while (time.now < run.faultsEnd) {
       const [kind, node] = [random.pick(plan.requests), random.pick(this.#cluster.nodes)];
       const response =
         kind === 'other'

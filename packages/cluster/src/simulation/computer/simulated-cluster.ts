@@ -4,7 +4,7 @@ import { HandlerObserver } from '../model/handler-observer.ts';
 import { LogObserver } from '../model/log-observer.ts';
 import type { ProblemKind, RunContext } from '../run-context.ts';
 import { SimulatedNetwork } from './simulated-network.ts';
-import { SimulatedNode } from './simulated-node.ts';
+import { type MemberFlags, SimulatedNode } from './simulated-node.ts';
 
 /** The time in which a cluster must make each step of progress. */
 const progressTimeout: Millis = 30_000;
@@ -14,19 +14,22 @@ export class SimulatedCluster {
   readonly network: SimulatedNetwork;
   readonly observer: LogObserver;
   readonly handlers: HandlerObserver;
+  /** The members, and the nodes that are about to become members. */
   nodes: readonly SimulatedNode[];
   /** The nodes that were removed from the cluster and keep running. */
   readonly removed: SimulatedNode[] = [];
-  readonly #founders: readonly Address[];
-  #generation = 0;
+  /** The latest node of each name that was ever used. */
+  readonly machines = new Map<Address, SimulatedNode>();
+  /** The ids of all clusters that were founded. The checks concern only the first. */
+  readonly #clusters: string[] = [];
 
   constructor(run: RunContext) {
     this.run = run;
     this.observer = new LogObserver(run);
     this.handlers = new HandlerObserver(run);
     this.network = new SimulatedNetwork(run, this);
-    this.#founders = Array.from({ length: run.plan.nodes }, (_, i) => `n${i + 1}`);
-    this.nodes = this.#founders.map((id) => this.#start(id, this.#founders, this.#founders));
+    const nodes = namesUpTo(run.plan.nodes);
+    this.nodes = nodes.map((id) => this.create(id, { nodes }));
   }
 
   /** The running leader with the highest term. */
@@ -36,20 +39,33 @@ export class SimulatedCluster {
       .sort((a, b) => Number(b.state.term) - Number(a.state.term))[0];
   }
 
-  /** Starts a node with an empty disk that is not a voter yet. It replaces an earlier node with this name. */
+  /** Starts a node with an empty disk, as `cluster add` does. It replaces an earlier node with this name. */
   startEmpty(id: Address): void {
-    this.#generation++;
     const others = this.nodes.filter((node) => node.id !== id);
     this.network.cuts.delete(id);
-    this.handlers.forget(id);
-    this.nodes = [
-      ...others,
-      this.#start(
-        id,
-        others.map((node) => node.id),
-        this.#founders.filter((founder) => founder !== id),
-      ),
-    ];
+    const node = this.create(id, { nodes: others.map((other) => other.id), isStrictStart: true });
+    this.nodes = [...others, node];
+    node.start();
+  }
+
+  /** Returns a node with an empty disk that is not running. */
+  create(id: Address, flags: MemberFlags): SimulatedNode {
+    const node = new SimulatedNode(this.run, this, id, flags);
+    this.machines.set(id, node);
+    return node;
+  }
+
+  /** Also fails the run if this node has founded a second cluster although too few of the nodes in its flags were empty. */
+  isFirstCluster({ id, ids, flags }: SimulatedNode): boolean {
+    if (ids && !this.#clusters.includes(ids.cluster)) {
+      const shares = [flags.nodes, flags.voters ?? flags.nodes].map(
+        (names) => names.filter((name) => this.machines.get(name)?.wasBlank).length / names.length,
+      );
+      const isAllowed = shares.every((share) => (flags.isStrictStart ? share === 1 : share > 0.5));
+      if (this.#clusters.push(ids.cluster) > 1) this.run.record('second-cluster', [id]);
+      if (this.#clusters.length > 1 && !isAllowed) this.run.fail('second-cluster', id);
+    }
+    return ids !== undefined && ids.cluster === this.#clusters[0];
   }
 
   isBroken({ id, process, disk }: SimulatedNode): boolean {
@@ -92,19 +108,6 @@ export class SimulatedCluster {
       );
     });
   }
-
-  #start(id: Address, peers: readonly Address[], voters: readonly Address[]): SimulatedNode {
-    const { network, observer, handlers } = this;
-    const node = new SimulatedNode(this.run, {
-      id,
-      peers,
-      voters,
-      generation: this.#generation,
-      network,
-      observer,
-      handlers,
-    });
-    node.start();
-    return node;
-  }
 }
+
+export const namesUpTo = (count: number): Address[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);

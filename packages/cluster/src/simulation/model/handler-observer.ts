@@ -1,6 +1,15 @@
 /** Watches the handlers of all nodes: what each has confirmed to others, what a leader commits, and the compacted entries that they read. */
 import type { Address, Protocol } from '@weekend/protocol';
-import { type Index, lastIndex, type Message, membersAt, type Raft, type State, type Term } from '@weekend/raft';
+import {
+  type Index,
+  lastIndex,
+  type Members,
+  type Message,
+  membersAt,
+  type Raft,
+  type State,
+  type Term,
+} from '@weekend/raft';
 import type { RunContext } from '../run-context.ts';
 
 /** The latest term in which a node has granted a vote or accepted entries, and what it has confirmed in this term. */
@@ -12,12 +21,15 @@ interface Confirmed {
 
 const nothing: Confirmed = { term: 0, hasVoted: false, index: 0 };
 
+const keyOf = (name: Address, folder = ''): string => `${name}/${folder}`;
+
 /** The number of compacted entries that one handler call may read. */
 const maxCompactedReads = 20_000;
 
 export class HandlerObserver {
   readonly #run: RunContext;
-  readonly #confirmed = new Map<Address, Confirmed>();
+  /** By the name and the folder of each node. */
+  readonly #confirmed = new Map<string, Confirmed>();
   readonly #countingPrototypes = new WeakSet<object>([Array.prototype]);
   #compactedReads = 0;
 
@@ -26,7 +38,8 @@ export class HandlerObserver {
   }
 
   /** Call this when a message leaves a node. */
-  onSent(from: Address, message: Message): void {
+  onSent(name: Address, folder: string, message: Message): void {
+    const from = keyOf(name, folder);
     const hasVoted = message.kind === 'RequestVoteReply' && message.voteGranted;
     const index = message.kind === 'AppendEntriesReply' && message.success ? message.matchIndex : 0;
     const known = this.#confirmed.get(from) ?? nothing;
@@ -37,11 +50,6 @@ export class HandlerObserver {
       hasVoted: hasVoted || before.hasVoted,
       index: Math.max(index, before.index),
     });
-  }
-
-  /** Call this when a node with an empty disk replaces an earlier one. */
-  forget(id: Address): void {
-    this.#confirmed.delete(id);
   }
 
   observe(protocol: Protocol<Raft>, hasLostData: boolean): Protocol<Raft> {
@@ -60,7 +68,7 @@ export class HandlerObserver {
 
   #call(state: State, handle: () => undefined): undefined {
     const { commitIndex } = state;
-    const { voters } = membersAt(state).members;
+    const before = membersAt(state).members;
     this.#countReadsOf(state.log);
     this.#compactedReads = 0;
     const result = handle();
@@ -69,23 +77,27 @@ export class HandlerObserver {
     const { index, members } = membersAt(state);
     const hasCommitted = state.role.kind === 'leader' && state.commitIndex > commitIndex;
     // The same call may have changed the members, before or after it committed.
-    if (hasCommitted && !this.#isConfirmed(state, voters) && !this.#isConfirmed(state, members.voters))
-      this.#run.fail('commit-without-majority', `${state.me}: commitIndex=${state.commitIndex} voters=${voters}`);
+    if (hasCommitted && !this.#isConfirmed(state, before) && !this.#isConfirmed(state, members))
+      this.#run.fail(
+        'commit-without-majority',
+        `${state.me}: commitIndex=${state.commitIndex} voters=${before.voters}`,
+      );
     const isInLog = index <= (state.snapshot?.lastIndex ?? 0) || 'members' in (state.log[index - 1]?.command ?? {});
     if (!isInLog) this.#run.fail('different-data', `${state.me}: voters=${members.voters} ≠ log[${index}]`);
     return result;
   }
 
-  #isConfirmed({ me, currentTerm, commitIndex }: State, voters: readonly Address[]): boolean {
+  #isConfirmed({ me, currentTerm, commitIndex, folder }: State, { voters, folders }: Members): boolean {
     const holders = voters.filter((voter) => {
-      const { term, index } = this.#confirmed.get(voter) ?? nothing;
-      return voter === me || term > currentTerm || (term === currentTerm && index >= commitIndex);
+      const key = keyOf(voter, folders?.[voter]);
+      const { term, index } = this.#confirmed.get(key) ?? nothing;
+      return key === keyOf(me, folder) || term > currentTerm || (term === currentTerm && index >= commitIndex);
     });
     return holders.length > voters.length / 2;
   }
 
-  #checkRestart({ me, currentTerm, votedFor, log }: State): void {
-    const { term, hasVoted, index } = this.#confirmed.get(me) ?? nothing;
+  #checkRestart({ me, currentTerm, votedFor, log, folder }: State): void {
+    const { term, hasVoted, index } = this.#confirmed.get(keyOf(me, folder)) ?? nothing;
     if (currentTerm < term || (currentTerm === term && ((hasVoted && votedFor === null) || lastIndex(log) < index)))
       this.#run.fail(
         'forgot-reply',

@@ -1,15 +1,13 @@
 /** Changes the members of a simulated cluster with the steps of `weekend cluster add`, `remove` and `replace`. */
-import type { Address } from '@weekend/protocol';
-import type { SimulatedCluster } from './computer/simulated-cluster.ts';
-import { type DiskImage, emptyImage } from './computer/simulated-disk.ts';
-import type { SimulatedNode } from './computer/simulated-node.ts';
-import type { MemberFault } from './plan.ts';
+import type { Address, Millis } from '@weekend/protocol';
+import type { SimulatedCluster } from '../computer/simulated-cluster.ts';
+import type { SimulatedNode } from '../computer/simulated-node.ts';
+import type { MemberFault } from '../plan.ts';
 
 export class Operator {
   /** The change that is in progress. */
   current: MemberFault | undefined;
   readonly #cluster: SimulatedCluster;
-  #added = 0;
   /** The latest version of the members that is known to be committed. A leader with an earlier one is outdated. */
   #version = 0;
 
@@ -19,26 +17,27 @@ export class Operator {
 
   /** Does nothing during another change, or if the cluster has too few or too many nodes for this one. */
   async change(kind: MemberFault, node: SimulatedNode): Promise<void> {
-    const { run, nodes } = this.#cluster;
+    const { machines, nodes } = this.#cluster;
     const isPossible = kind === 'add' ? nodes.length < 5 : nodes.length >= (kind === 'remove' ? 2 : 3);
     if (this.current || !isPossible) return;
     this.current = kind;
-    if (kind === 'add') await this.#add(`n${run.plan.nodes + ++this.#added}`);
+    if (kind === 'add') await this.#add(`n${machines.size + 1}`);
     else if (kind === 'remove') await this.#remove(node);
     else if (kind === 'replace') await this.#replace(node);
-    else await this.#loseDisk(kind, node, kind === 'old-disk' ? node.disk.copy() : emptyImage());
+    else if (namesIn(node.state.voters).length >= 3)
+      await (kind === 'old-disk' ? this.#useOldCopy(node) : this.#loseDisk(node));
     this.current = undefined;
   }
 
   async #add(id: Address): Promise<void> {
     this.#cluster.run.record('add', [id]);
     this.#cluster.startEmpty(id);
-    await this.#commit('PUT', id);
+    await this.commit('PUT', id);
   }
 
   async #remove(node: SimulatedNode): Promise<void> {
     this.#cluster.run.record('remove', [node.id]);
-    await this.#commit('DELETE', node.id);
+    await this.commit('DELETE', node.id);
     // As after `consul operator raft remove-peer`, the node keeps running in half of the runs.
     if (this.#cluster.run.plan.keepsRemovedNodes) this.#cluster.removed.push(node);
     else retire(node);
@@ -49,19 +48,30 @@ export class Operator {
   async #replace(node: SimulatedNode): Promise<void> {
     this.#cluster.run.record('replace', [node.id]);
     retire(node);
-    await this.#commit('DELETE', node.id);
+    await this.commit('DELETE', node.id);
     // A real process needs time to start. No message of the old one is on its way afterwards.
     await this.#cluster.run.time.pass(500);
     await this.#add(node.id);
   }
 
+  /** Restarts a node with an empty disk and its usual flags, and replaces it later. */
+  async #loseDisk(node: SimulatedNode): Promise<void> {
+    // If its flags name no other node, it would found a second cluster.
+    if (node.flags.nodes.every((id) => id === node.id)) return;
+    this.#cluster.run.record('empty-disk', [node.id]);
+    node.empty();
+    node.start();
+    await this.#cluster.run.time.pass(400);
+    await this.#replace(node);
+  }
+
   /**
-   * Starts a node from `image`, and replaces it later. A loss can be detected only if the node needs its peers and they
-   * have seen a later state. So the node first restarts, and keeps its disk unless all peers have saved this run.
+   * Starts a node from a copy of its disk, and replaces it later. This can be detected only if its peers have seen a later state. So
+   * the node first restarts, and keeps its disk unless all peers have saved this run.
    */
-  async #loseDisk(kind: MemberFault, node: SimulatedNode, image: DiskImage): Promise<void> {
+  async #useOldCopy(node: SimulatedNode): Promise<void> {
     const { run, nodes, network } = this.#cluster;
-    if (run.plan.nodes < 2 || namesIn(node.state.voters).length < 3) return;
+    const image = node.disk.copy();
     run.record('crash', [node.id], 0);
     node.kill();
     node.start();
@@ -70,7 +80,7 @@ export class Operator {
     const isSavedBy = (peer: SimulatedNode) =>
       [...peer.disk.copy().keys.values()].some((text) => text.endsWith('}') && text.includes(`"${runId}"`));
     if (![...nodes, ...this.#cluster.removed].every(isSavedBy)) return;
-    run.record(kind, [node.id]);
+    run.record('old-disk', [node.id]);
     node.kill();
     node.disk.restore(image);
     node.hasLostData = true;
@@ -79,10 +89,10 @@ export class Operator {
     await this.#replace(node);
   }
 
-  /** Repeats the request until the node is a voter (`PUT`) or no member (`DELETE`), and this is committed. */
-  async #commit(method: 'PUT' | 'DELETE', id: Address): Promise<void> {
+  /** Repeats the request until the node is a voter (`PUT`) or no member (`DELETE`), and this is committed. Returns false after the timeout. */
+  commit(method: 'PUT' | 'DELETE', id: Address, timeout: Millis = Number.POSITIVE_INFINITY): Promise<boolean> {
     const adds = method === 'PUT';
-    await this.#cluster.run.time.until(() => {
+    return this.#cluster.run.time.until(() => {
       const { leader } = this.#cluster;
       if (!leader || Number(leader.state.members) < this.#version) return false;
       const { voters, learners, members, membersIndex, commitIndex } = leader.state;
@@ -93,11 +103,11 @@ export class Operator {
       const isDone = Number(membersIndex) <= Number(commitIndex) && (adds ? isVoter : !isMember);
       if (isDone) this.#version = Number(members);
       return isDone;
-    }, Number.POSITIVE_INFINITY);
+    }, timeout);
   }
 }
 
-const namesIn = (list: unknown): string[] => String(list).split(',');
+export const namesIn = (list: unknown): string[] => String(list).split(',');
 
 function retire(node: SimulatedNode): void {
   node.kill();

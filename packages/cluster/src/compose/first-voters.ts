@@ -1,0 +1,40 @@
+/**
+ * Decides how the empty nodes of a generated file may found a cluster. The new nodes of a larger file can be a majority. They must not
+ * start a second cluster while the nodes with the data are down.
+ */
+import type Docker from 'dockerode';
+import type { NodeSettings } from '../config/node-settings.ts';
+import { nodeNames, volumeOf } from './document.ts';
+
+export type FirstVoters = Pick<NodeSettings, 'voters' | 'firstStart'>;
+
+/** Returns the number of nodes in a generated file, or undefined for another text. */
+export const nodeCountIn = (file: string): number | undefined => listIn(file, 'PEERS')?.length;
+
+/**
+ * Returns the settings for a file with `count` nodes. `earlier`: the text that it replaces, or ''. `withVolume`: the nodes that have a
+ * volume, or undefined if that is unknown. Then a larger file waits for all its nodes, which is right with and without volumes.
+ */
+export function chooseFirstVoters(count: number, earlier: string, withVolume?: readonly string[]): FirstVoters {
+  if (withVolume?.length === 0) return {};
+  const earlierCount = nodeCountIn(earlier);
+  const grows = count > (earlierCount ?? withVolume?.length ?? count);
+  const kept = listIn(earlier, 'VOTERS') ?? (grows ? withVolume : undefined);
+  const voters = nodeNames(count).filter((id) => kept?.includes(id));
+  const keepsVoters = voters.length > 0 && voters.length < count;
+  const waitsForAll = listIn(earlier, 'FIRST_START')?.[0] === 'all' || (grows && !keepsVoters);
+  return { ...(keepsVoters && { voters }), ...(waitsForAll && { firstStart: 'all' }) };
+}
+
+/** Returns the nodes that have a volume in this project of Docker Compose. */
+export async function findNodesWithVolume(docker: Docker, project: string): Promise<string[]> {
+  const { Volumes } = await docker.listVolumes();
+  return (Volumes ?? []).flatMap(({ Labels }) => {
+    const volume = Labels?.['com.docker.compose.volume'] ?? '';
+    const id = /^node\d+/.exec(volume)?.[0] ?? '';
+    return Labels?.['com.docker.compose.project'] === project && volume === volumeOf(id) ? [id] : [];
+  });
+}
+
+const listIn = (file: string, variable: string): string[] | undefined =>
+  new RegExp(`WEEKEND_${variable}: (.*)`).exec(file)?.[1]?.trim().split(',');

@@ -1,0 +1,171 @@
+/** Plays sequences of an operator's commands that could lose acknowledged writes, each in a simulated cluster. */
+import { expect, test } from 'vitest';
+import { namesUpTo, type SimulatedCluster } from '../../src/simulation/computer/simulated-cluster.ts';
+import type { MemberFlags, SimulatedNode } from '../../src/simulation/computer/simulated-node.ts';
+import { loadSoftware } from '../../src/simulation/load-software.ts';
+import { startCluster } from '../../src/simulation/operator/first-start.ts';
+import { Operator } from '../../src/simulation/operator/operator.ts';
+import { type Plan, planOf } from '../../src/simulation/plan.ts';
+import { referenceLineup } from '../../src/simulation/reference-lineup.ts';
+import { runPlan } from '../../src/simulation/run-plan.ts';
+
+const references = await loadSoftware(referenceLineup);
+
+function commandsOf(cluster: SimulatedCluster) {
+  const operator = new Operator(cluster);
+  const node = (id: string): SimulatedNode => cluster.machines.get(id) ?? cluster.create(id, { nodes: [] });
+  async function request(method: string, path: string, body?: string): Promise<string> {
+    await cluster.expect('cluster-stuck', () => cluster.leader);
+    return (await (cluster.leader as SimulatedNode).request(method, path, body)).text;
+  }
+  return {
+    node,
+    request,
+    leader: (): string | undefined => cluster.leader?.id,
+    /** Starts nodes, and gives them time to found a cluster and to elect a leader. */
+    async start(ids: readonly string[], flags?: MemberFlags, time = 3_000): Promise<void> {
+      for (const each of ids.map(node)) Object.assign(each, flags && { flags }, { isEarlierRelease: false }).start();
+      cluster.nodes = [...cluster.machines.values()];
+      await cluster.run.time.pass(time);
+    },
+    stop(ids: readonly string[]): void {
+      for (const id of ids) node(id).kill();
+    },
+    change: (method: 'PUT' | 'DELETE', id: string): Promise<boolean> => operator.commit(method, id, 3_000),
+    write: async (): Promise<void> => expect(await request('PUT', '/v1/kv/a', 'kept')).toBe('true'),
+    expectKept: async (): Promise<void> => expect(await request('GET', '/v1/kv/a?consistent&raw')).toBe('kept'),
+  };
+}
+
+async function play(
+  changes: Partial<Plan>,
+  script: (commands: ReturnType<typeof commandsOf>) => Promise<void>,
+): Promise<void> {
+  const plan: Plan = {
+    ...planOf(1),
+    nodes: 3,
+    firstStart: 'prepared',
+    firstIndex: 0,
+    hasSnapshots: false,
+    hasMembership: true,
+  };
+  const { problem } = await runPlan({ ...plan, ...changes }, references, async (cluster) => {
+    await startCluster(cluster);
+    await cluster.catchUp();
+    await script(commandsOf(cluster));
+    return undefined;
+  });
+  expect(problem).toBeUndefined();
+}
+
+const three = namesUpTo(3);
+const seven = namesUpTo(7);
+
+test('after three nodes have shrunk to one, the two removed nodes elect no leader', () =>
+  play({}, async ({ start, stop, change, write, leader, expectKept }) => {
+    const kept = String(leader());
+    const removed = three.filter((id) => id !== kept);
+    for (const id of removed) {
+      expect(await change('DELETE', id)).toBe(true);
+      stop(removed);
+    }
+    await write();
+    stop([kept]);
+    await start(removed);
+    expect(leader()).toBeUndefined();
+    await start([kept]);
+    await expectKept();
+  }));
+
+test('a replacement that has not caught up does not vote for a node that has missed two changes', () =>
+  play({}, async ({ node, start, stop, change, write, leader, expectKept }) => {
+    const flags = { nodes: namesUpTo(4) };
+    stop(['n3']);
+    await start(['n4'], flags);
+    expect(await change('PUT', 'n4')).toBe(true);
+    await write();
+    expect(await change('DELETE', 'n2')).toBe(true);
+    node('n2').empty();
+    stop(['n1', 'n4']);
+    await start(['n2', 'n3'], flags);
+    expect([leader(), node('n2').state.member]).toEqual([undefined, 'none']);
+    await start(['n1', 'n4']);
+    await expectKept();
+  }));
+
+test('an emptied first voter does not lead alone, and counts again after DELETE and PUT', () =>
+  play({ nodes: 1 }, async ({ node, start, stop, change, write, request, expectKept }) => {
+    const flags = { nodes: three, voters: ['n1'] };
+    await start(['n2', 'n3'], flags);
+    expect([await change('PUT', 'n2'), await change('PUT', 'n3')]).toEqual([true, true]);
+    await write();
+    stop(three);
+    node('n1').empty();
+    await start(['n1'], flags);
+    expect(node('n1').ids).toBeUndefined();
+    await start(['n2', 'n3']);
+    expect(await request('DELETE', '/v1/operator/raft/peer?id=n2')).toContain('Start or remove n1 first');
+    expect([await change('DELETE', 'n1'), await change('PUT', 'n1')]).toEqual([true, true]);
+    stop(['n2']);
+    await start([]);
+    await expectKept();
+  }));
+
+test.each([
+  ['the first voters', { voters: three }],
+  ['a strict start', { isStrictStart: true }],
+])('with %s, the new nodes of a larger file wait for the old ones', (_name, flags) =>
+  play({}, async ({ node, start, stop, change, write, expectKept }) => {
+    await write();
+    stop(three);
+    await start(seven.slice(3), { nodes: seven, ...flags });
+    expect(seven.slice(3).filter((id) => node(id).ids)).toEqual([]);
+    await start(three, { nodes: seven, ...flags });
+    expect(await change('PUT', 'n7')).toBe(true);
+    await expectKept();
+  }),
+);
+
+test.each([true, false])(
+  'a second cluster of four new nodes does not overwrite three old ones (stage 08: %s)',
+  (hasMembership) =>
+    play({ hasMembership }, async ({ node, start, stop, write, expectKept }) => {
+      await write();
+      stop(three);
+      await start(seven.slice(3), { nodes: seven });
+      await start(three, { nodes: seven });
+      expect(three.filter((id) => node(id).process)).toEqual([]);
+      for (const id of seven.slice(3)) node(id).empty();
+      await start(three);
+      await expectKept();
+    }),
+);
+
+test('each first voter counts, also if it arrived late or has kept the flag --generation', async () => {
+  for (const seed of [1, 2, 3, 4])
+    await play({ seed, firstStart: 'majority' }, async ({ start, stop, write }) => {
+      for (const id of three) {
+        stop([id]);
+        await start([], undefined, 1_000);
+        await write();
+        await start([id], undefined, 500);
+      }
+    });
+});
+
+test('during an upgrade, a new node becomes a voter only after all voters run the new release', () =>
+  play({ firstStart: 'earlier-release' }, async ({ node, start, stop, change, write, leader, expectKept }) => {
+    await write();
+    const last = three.find((id) => id !== leader()) as string;
+    stop(three.filter((id) => id !== last));
+    // The node of the earlier release stays a follower, because it is paused during the election.
+    Object.assign(node(last).process ?? {}, { held: [] });
+    await start(three.filter((id) => id !== last));
+    node(last).resume();
+    await start(['n4'], { nodes: namesUpTo(4) });
+    expect([await change('PUT', 'n4'), node('n4').state.member]).toEqual([false, 'learner']);
+    stop([last]);
+    await start([last]);
+    expect(await change('PUT', 'n4')).toBe(true);
+    await expectKept();
+  }));

@@ -1,0 +1,203 @@
+/**
+ * A member is a data folder, not a name. An empty folder draws a random id. It is blank, and runs no protocol, until it has founded a
+ * cluster with other blank folders or has learned its cluster from a peer. After that, the flags give only addresses.
+ */
+import { createHmac } from 'node:crypto';
+import type { OrderedStore, Saved } from '@weekend/log-store';
+import type { Address } from '@weekend/protocol';
+import { foundingDelay } from '../network/limits.ts';
+import { StartError } from '../start-error.ts';
+import type { DiskHistory } from '../storage/disk-history.ts';
+import type { Announcement } from './announcement.ts';
+import { chooseFounder, countSupport, type FirstStart, hasMajority, type Support } from './first-start.ts';
+import {
+  type FolderRecord,
+  type Founding,
+  newFounding,
+  newId,
+  readEarlierVoters,
+  readRecord,
+  saveRecord,
+} from './folder-record.ts';
+
+export interface IdentityOptions {
+  id: Address;
+  clusterKey: string;
+  peers: Readonly<Record<Address, unknown>>;
+  /** The voters of a new cluster. Default: this node and its peers. */
+  voters?: readonly Address[] | undefined;
+  /** Whether a new cluster needs all named nodes, and not only a majority. */
+  isStrictStart?: boolean | undefined;
+  /** Only for a folder of an earlier release: a node with a generation was no first voter. */
+  generation?: number | undefined;
+  /** Returns whether the saved data contains a change of the members. Without this function, the protocol has no voters and needs no ids. */
+  hasChangedMembers?: ((saved: Saved) => boolean) | undefined;
+}
+
+export class OtherClusterError extends StartError {
+  constructor(me: Address, others: readonly Address[]) {
+    super(
+      `Cannot run ${me}: most of the nodes in its flags belong to another cluster (${others.join(', ')}). Its data is unchanged. ` +
+        'Find out which cluster has your keys, and empty the data folders of the other one. See docs/RECOVERY.md.',
+    );
+  }
+}
+
+export class Identity {
+  readonly #options: IdentityOptions;
+  readonly #store: OrderedStore;
+  readonly #disk: DiskHistory;
+  readonly #flags: FirstStart;
+  /** The latest announcement on each open connection. */
+  readonly #heard = new Map<Address, Announcement>();
+  /** The peers that were refused because they belong to another cluster. */
+  readonly #foreign = new Set<Address>();
+  readonly #listeners: (() => void)[] = [];
+  readonly #failed = Promise.withResolvers<unknown>();
+  #record: FolderRecord;
+  #support: Support | undefined;
+  #foundingTimer: NodeJS.Timeout | undefined;
+  /** Whether the node has chosen its cluster, or has stopped. */
+  #isDecided: boolean;
+
+  private constructor(options: IdentityOptions, store: OrderedStore, disk: DiskHistory, record: FolderRecord) {
+    const { id: me, peers } = options;
+    const voters = votersOf(options);
+    this.#options = options;
+    this.#store = store;
+    this.#disk = disk;
+    this.#flags = { me, voters, named: [...new Set([me, ...Object.keys(peers), ...voters])] };
+    this.#record = record;
+    this.#isDecided = record.founding !== undefined;
+  }
+
+  /** Reads the record of a folder. An empty folder, and one of an earlier release, gets its record now. */
+  static async open(options: IdentityOptions, store: OrderedStore, disk: DiskHistory, saved: Saved): Promise<Identity> {
+    if (!options.hasChangedMembers) return new Identity(options, store, disk, withoutIds(votersOf(options)));
+    const known = await readRecord(store);
+    const record = known ?? (await convert(options, store, saved)) ?? { folder: newId() };
+    if (!known) await saveRecord(store, record);
+    return new Identity(options, store, disk, record);
+  }
+
+  get folder(): string {
+    return this.#record.folder;
+  }
+
+  /** Undefined while the folder is blank. */
+  get founding(): Founding | undefined {
+    return this.#record.founding;
+  }
+
+  /** A hash of the first voters. Clusters of earlier releases have no id, so only this separates two of them that have the same key. */
+  get origin(): string | undefined {
+    if (!this.#record.isOriginal) return undefined;
+    const hash = createHmac('sha256', this.#options.clusterKey).update(String(this.founding?.voters));
+    return hash.digest('hex').slice(0, 12);
+  }
+
+  /** Resolves when the node must stop: with an `OtherClusterError`, or with the error of a failed write. */
+  get failed(): Promise<unknown> {
+    return this.#failed.promise;
+  }
+
+  get announcement(): Announcement {
+    const { folder, founding } = this;
+    if (!founding) return { folder, support: this.#support };
+    // An absent voter takes its id only once. A later empty folder with this name keeps its own id.
+    const absent = founding.absent.filter((voter) => !this.#disk.positionOf(voter, founding.folders[voter]));
+    return { folder, founding: { ...founding, absent } };
+  }
+
+  /** Calls `listener` now, and after each change of the announcement. A blank node begins to look for its cluster. */
+  start(listener: () => void): void {
+    this.#listeners.push(listener);
+    listener();
+    this.#decide();
+  }
+
+  close(): void {
+    this.#isDecided = true;
+    clearTimeout(this.#foundingTimer);
+  }
+
+  /** Returns the folder that is connected under this name. Nodes of earlier releases announce none. */
+  folderOf(peer: Address): string | undefined {
+    return this.#heard.get(peer)?.folder;
+  }
+
+  /** Returns false if both nodes know their cluster, and it differs. Stops this node if that is true for most nodes of its flags. */
+  accepts(peer: Address, cluster: string | undefined): boolean {
+    this.#foreign.delete(peer);
+    if (cluster === undefined || !this.founding || cluster === this.founding.cluster) return true;
+    this.#foreign.add(peer);
+    if (hasMajority(this.#flags.named, (node) => this.#foreign.has(node)))
+      this.#failed.resolve(new OtherClusterError(this.#flags.me, [...this.#foreign].sort()));
+    return false;
+  }
+
+  /** Handles the announcement of a peer, or undefined when its connection has closed. */
+  hear(peer: Address, announcement: Announcement | undefined): void {
+    if (announcement) this.#heard.set(peer, announcement);
+    else this.#heard.delete(peer);
+    this.#decide();
+  }
+
+  #decide(hasWaited = false): void {
+    if (this.#isDecided) return;
+    // Ignores nodes that the flags do not name, such as a container that is left from an earlier cluster.
+    const existing = this.#flags.named.map((node) => this.#heard.get(node)?.founding).find(Boolean);
+    if (existing) {
+      this.#adopt(existing);
+      return;
+    }
+    const before = this.#support;
+    this.#support = chooseFounder(this.#flags, this.#heard, before);
+    if (!before || before.founder !== this.#support.founder) this.#notify();
+    const support = this.#support.founder === this.#flags.me ? countSupport(this.#flags, this.#heard) : 'minority';
+    if (support === 'all' || (support === 'majority' && hasWaited)) this.#found();
+    else if (support === 'majority' && !this.#options.isStrictStart)
+      this.#foundingTimer ??= setTimeout(() => this.#decide(true), foundingDelay);
+    else {
+      clearTimeout(this.#foundingTimer);
+      this.#foundingTimer = undefined;
+    }
+  }
+
+  #found(): void {
+    const { me, voters } = this.#flags;
+    const present = [...this.#heard].map(([node, { folder }]) => [node, folder]);
+    this.#adopt(newFounding(voters, { ...Object.fromEntries(present), [me]: this.folder }));
+  }
+
+  #adopt(founding: Founding): void {
+    this.close();
+    const { me } = this.#flags;
+    const folder = (founding.absent.includes(me) && founding.folders[me]) || this.folder;
+    const record = { folder, founding: { ...founding, absent: founding.absent.filter((voter) => voter !== me) } };
+    saveRecord(this.#store, record).then(() => {
+      this.#record = record;
+      this.#notify();
+    }, this.#failed.resolve);
+  }
+
+  #notify(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+const votersOf = ({ id, peers, voters = [id, ...Object.keys(peers)] }: IdentityOptions): Address[] => voters.toSorted();
+
+const withoutIds = (voters: readonly Address[]): FolderRecord => ({
+  folder: '',
+  founding: { cluster: '', voters, folders: {}, absent: [] },
+});
+
+/** Returns the record of a folder of formats 1 to 4, or undefined for an empty one. Without recorded voters, the flags decide for the last time. */
+async function convert(options: IdentityOptions, store: OrderedStore, saved: Saved): Promise<FolderRecord | undefined> {
+  const { id, generation, hasChangedMembers } = options;
+  const recorded = await readEarlierVoters(store);
+  if (!recorded && Object.keys(saved).length === 0) return undefined;
+  const voters = recorded ?? votersOf(options).filter((voter) => !generation || voter !== id);
+  return { ...withoutIds(voters), isOriginal: voters.includes(id) && !hasChangedMembers?.(saved) };
+}

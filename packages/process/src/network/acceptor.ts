@@ -1,0 +1,90 @@
+/**
+ * The side of the handshake that accepts a connection. Afterwards, it decides which messages of the peer reach the protocol. It has no
+ * socket, so that the simulation can run it too.
+ */
+import type { Address } from '@weekend/protocol';
+import { announcementKind, parseAnnouncement } from '../identity/announcement.ts';
+import { parseDiskPosition } from '../storage/disk-history.ts';
+import {
+  type Challenge,
+  type Conversation,
+  checkProof,
+  clusterIn,
+  type HandshakeOptions,
+  type Hello,
+  newNonce,
+  type Proof,
+  positionKind,
+  proofFor,
+  type Refusal,
+  readHandshake,
+  version,
+} from './handshake.ts';
+
+export interface AcceptorOptions extends HandshakeOptions {
+  /** Returns whether a node with this name may connect, if it knows the key. */
+  accepts(from: Address): boolean;
+}
+
+export class Acceptor {
+  /** The dialer's first frame. It is not proved before the handshake is complete. */
+  hello: Hello | undefined;
+  readonly #options: AcceptorOptions;
+  readonly #nonce = newNonce();
+  /** The dialer's cluster. Undefined while it is blank. */
+  #cluster: string | undefined;
+
+  constructor(options: AcceptorOptions) {
+    this.#options = options;
+  }
+
+  /** Handles a frame of the dialer. Returns the reply, or why the connection must be closed. A `Proof` completes the handshake. */
+  receive(frame: Buffer): Challenge | Proof | Refusal {
+    const message = readHandshake(frame);
+    if (this.hello) return message?.kind === 'proof' ? this.#prove(this.hello, message) : 'garbled';
+    if (message?.kind !== 'hello') return 'garbled';
+    const { me, accepts, identity } = this.#options;
+    this.hello = message;
+    if (message.version !== version) return 'other-version';
+    if (message.to !== me) return 'wrong-receiver';
+    if (!accepts(message.from)) return 'unknown-sender';
+    return { kind: 'challenge', nonce: this.#nonce, folder: identity.folder };
+  }
+
+  /** Handles a message after the handshake. Returns whether it is for the protocol, or why the connection must be closed. */
+  admit(message: { kind: string }): boolean | Refusal {
+    const { disk, identity } = this.#options;
+    const { from, folder } = this.hello as Hello;
+    if (message.kind === positionKind) {
+      const position = parseDiskPosition(message);
+      if (position) disk.remember(from, folder, position);
+      return position ? false : 'garbled';
+    }
+    if (message.kind === announcementKind) {
+      const announcement = parseAnnouncement(message);
+      if (!announcement) return 'garbled';
+      this.#cluster = announcement.founding?.cluster;
+      if (!identity.accepts(from, this.#cluster)) return 'other-cluster';
+      identity.hear(from, announcement);
+      return false;
+    }
+    // One of the nodes may have been blank during the handshake.
+    if (!identity.accepts(from, this.#cluster)) return 'other-cluster';
+    return this.#cluster !== undefined && identity.founding !== undefined;
+  }
+
+  #prove({ from, folder, origin, nonce }: Hello, proof: Proof): Proof | Refusal {
+    const conversation: Conversation = {
+      dialer: from,
+      acceptor: this.#options.me,
+      dialerNonce: nonce,
+      acceptorNonce: this.#nonce,
+    };
+    const peer = { name: from, folder, origin };
+    this.#cluster = clusterIn(proof, peer);
+    return (
+      checkProof(this.#options, 'dialer', conversation, peer, proof) ??
+      proofFor(this.#options, 'acceptor', conversation, peer)
+    );
+  }
+}
