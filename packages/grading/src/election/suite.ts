@@ -1,5 +1,7 @@
 /** The milestones of stage 03, one per file, in the order in which students write the code. */
+
 import type { Election } from '@weekend/raft';
+import { withStepNotes } from '../raft/step-notes.ts';
 import type { MilestoneTests } from '../suite.ts';
 import { electionTimer } from './milestones/election-timer.ts';
 import { electsAndStays } from './milestones/elects-and-stays.ts';
@@ -9,6 +11,7 @@ import { oneVoteATerm } from './milestones/one-vote-a-term.ts';
 import { preVoteFirst } from './milestones/pre-vote.ts';
 import { randomFaults } from './milestones/random-faults.ts';
 import { standForElection } from './milestones/stand-for-election.ts';
+import { startsElection } from './milestones/step-notes.ts';
 import { survivesCrashes } from './milestones/survives-crashes.ts';
 import { upToDateLog } from './milestones/up-to-date-log.ts';
 import { yieldsToTheLeader } from './milestones/yields-to-the-leader.ts';
@@ -16,7 +19,7 @@ import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Election, typeof en> = {
   'newer-term': newerTerm,
-  'stand-for-election': standForElection,
+  'stand-for-election': withStepNotes(standForElection, startsElection),
   'one-vote-a-term': oneVoteATerm,
   'up-to-date-log': upToDateLog,
   majority: majority,

@@ -12,6 +12,7 @@ const shared: Readonly<Record<Language, MistakeTexts>> = { en, ja };
 export {
   expectedLabels,
   formatMistake,
+  isStepNote,
   type Language,
   type MilestoneText,
   type Mistake,

@@ -94,6 +94,12 @@ export const mistakes = {
     expected: '`newest` returns the version with the higher time.',
     hint: 'Do you compare the two times first, as plain numbers? The writer matters only if the times are equal.',
   }),
+  'write-not-newer': ({ old, next }: Values<'old' | 'next'>) => ({
+    found: `\`onEventualPut\` replaced the version ${old} with the version ${next}. \`world.now\` was the same for both writes.`,
+    expected:
+      'the new version has a higher `time`. Otherwise, a replica that has the old version can bring it back, and the write is lost.',
+    hint: 'Which `time` does your new version get if the stored `time` equals `world.now`, or is higher?',
+  }),
   'order-of-arguments': ({ a, b, first }: Values<'a' | 'b' | 'first' | 'second'>) => ({
     found: `Version A is ${a}. Version B is ${b}. \`newest(A, B)\` returned ${first === a ? 'A' : 'B'}, but \`newest(B, A)\` returned ${first === a ? 'B' : 'A'}.`,
     expected: 'both calls return the same version, because replicas receive versions in different orders.',

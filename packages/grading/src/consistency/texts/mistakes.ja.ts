@@ -85,6 +85,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '`time` の大きいほうを返します。',
     hint: '最初に 2 つの時刻を数値のまま比べていますか。writer を使うのは、時刻が等しいときだけです。',
   }),
+  'write-not-newer': ({ old, next }) => ({
+    found: `\`onEventualPut\` は、バージョン ${old} をバージョン ${next} で置き換えました。どちらの書き込みでも \`world.now\` は同じでした。`,
+    expected:
+      '新しいバージョンの `time` を大きくします。そうしないと、古いバージョンを持つレプリカがそれを書き戻し、書き込みが失われます。',
+    hint: '保存されている `time` が `world.now` と等しいか、それより大きいとき、新しいバージョンの `time` はいくつになりますか。',
+  }),
   'order-of-arguments': ({ a, b, first }) => ({
     found: `バージョン A は ${a}、B は ${b} です。\`newest(A, B)\` は ${first === a ? 'A' : 'B'} を、\`newest(B, A)\` は ${first === a ? 'B' : 'A'} を返しました。`,
     expected: '2 つが届く順番はレプリカによって違うので、いつも同じバージョンを返します。',

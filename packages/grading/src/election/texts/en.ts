@@ -2,7 +2,9 @@
  * All texts of stage 03 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
  * each mistake.
  */
+
 import { raftEvents, raftMistakes } from '../../raft/texts/en.ts';
+import { stepNotes } from '../../raft/texts/steps.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { elections } from './elections.en.ts';
 import { preVote } from './pre-vote.en.ts';
@@ -113,6 +115,6 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  mistakes: { ...stepNotes, ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
   events: raftEvents,
 } satisfies StageTexts;

@@ -1,5 +1,7 @@
 /** All texts of stage 03 in Japanese. */
+
 import { raftEvents, raftMistakes } from '../../raft/texts/ja.ts';
+import { stepNotes } from '../../raft/texts/steps.ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import { elections } from './elections.ja.ts';
 import type { en } from './en.ts';
@@ -111,6 +113,6 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  mistakes: { ...stepNotes, ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
   events: raftEvents,
 };

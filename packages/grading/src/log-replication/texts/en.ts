@@ -2,7 +2,9 @@
  * All texts of stage 04 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
  * each mistake.
  */
+
 import { raftMistakes } from '../../raft/texts/en.ts';
+import { stepNotes } from '../../raft/texts/steps.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { followers } from './followers.en.ts';
 import { leaders } from './leaders.en.ts';
@@ -129,5 +131,5 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...raftMistakes, ...leaders, ...followers, ...runs },
+  mistakes: { ...stepNotes, ...raftMistakes, ...leaders, ...followers, ...runs },
 } satisfies StageTexts;
