@@ -1,0 +1,94 @@
+/** Finds out what a student sees after a slip. */
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { defaultRandomOptions } from '@weekend/grading';
+import { isStepNote } from '@weekend/grading/texts';
+import { type Edit, editedFileUrl } from '@weekend/mutation-tests/edited-file';
+import type { Pool } from '@weekend/mutation-tests/pool';
+import { explainFailure } from '@weekend/runner/grade/explain-failure';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { typeCheck } from '@weekend/runner/grade/type-check';
+import { searchSubmission } from '@weekend/runner/harm/search-submission';
+import { checkpointFile, checkpointFiles, referenceFile } from '@weekend/workshop/stages';
+import { stepOf } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+import type { Slip } from './list-slips.ts';
+
+export type Verdict =
+  | { kind: 'failure'; milestone: string }
+  /** `warning`: the compiler reports the slip. `harmless`: the finished file passes with it. */
+  | { kind: 'note' | 'warning' | 'harmless' | 'missed' };
+
+/** Returns how the slip is reported in its own step. */
+export async function judgeSlip(slip: Slip, pool: Pool): Promise<Verdict> {
+  const own = await runSteps(slip, slip.step, slip.edit, pool);
+  if (own) return own;
+  const lastStep = checkpointFiles(slip.stage).length;
+  if (slip.step === lastStep) return { kind: 'harmless' };
+  const final = slip.finalEdit && (await runSteps(slip, lastStep, slip.finalEdit, pool));
+  if (slip.finalEdit && final?.kind !== 'failure') return { kind: 'harmless' };
+  return { kind: (await withFile(slip, (file) => compiles(file, slip))) ? 'missed' : 'warning' };
+}
+
+/** Runs the milestones up to a step on its changed checkpoint. Returns undefined if they report nothing. */
+async function runSteps({ stage }: Slip, step: number, edit: Edit, pool: Pool): Promise<Verdict | undefined> {
+  const file = checkpointFile(stage, step);
+  const verdicts = await pool.run({
+    stage: stage.name,
+    submission: editedFileUrl(file, file, edit),
+    milestones: readTask(stage, 'en')
+      .steps.slice(0, step)
+      .flatMap(({ milestones }) => milestones),
+    randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
+    once: true,
+  });
+  const failed = verdicts.find(({ outcome }) => outcome.kind !== 'passed');
+  if (failed?.outcome.kind === 'suite-threw') throw new Error(failed.outcome.message);
+  if (failed) return { kind: 'failure', milestone: failed.milestone };
+  const hasNote = verdicts.some(({ outcome }) => outcome.kind === 'passed' && outcome.notes?.some(isStepNote));
+  return hasNote ? { kind: 'note' } : undefined;
+}
+
+export interface Report {
+  /** Whether the report shows the changed line. For a deleted line, a line beside it counts. */
+  showsLine: boolean;
+  lineCount: number;
+  /** Whether `weekend why` shows a run in which this file does harm. Missing without a search. */
+  showsHarm?: boolean;
+}
+
+/** Grades the failing milestone as `weekend grade` does. Returns undefined if the compiler reports the slip. */
+export const readReport = (slip: Slip, milestone: string, searches: boolean): Promise<Report | undefined> =>
+  withFile(slip, async (file) => {
+    const { stage, line, edit } = slip;
+    if (!(await compiles(file, slip))) return undefined;
+    const { milestones } = await gradeSubmission({ stage, file, milestone });
+    const lines = explainFailure(stage, milestones)?.code?.lines ?? [];
+    const distance = edit.text === '' ? 1 : 0;
+    const report = { showsLine: lines.some((each) => Math.abs(each.line - line) <= distance), lineCount: lines.length };
+    if (!searches) return report;
+    const [step, mistake] = [stepOf(readTask(stage, 'en'), milestone)?.number, milestones[0]?.failure?.mistake];
+    const { source } = await searchSubmission(stage, file, { kind: 'why', step, milestone, mistake });
+    return { ...report, showsHarm: source === 'own' };
+  });
+
+async function compiles(file: string, { stage }: Slip): Promise<boolean> {
+  const compiled = await typeCheck(file, stage.imports);
+  return compiled.kind === 'compiles' && !compiled.warnings;
+}
+
+/** Writes the checkpoint with the slip to a temporary folder, with the files that it may import. */
+async function withFile<Result>({ stage, step, edit }: Slip, use: (file: string) => Promise<Result>): Promise<Result> {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'weekend-slip-')));
+  const [home, file] = [dirname(referenceFile(stage)), join(folder, 'slip', `${stage.name}.ts`)];
+  const text = readFileSync(checkpointFile(stage, step), 'utf8');
+  try {
+    for (const name of globSync('!(*.test).ts', { cwd: home })) cpSync(join(home, name), join(folder, name));
+    mkdirSync(dirname(file));
+    writeFileSync(file, text.slice(0, edit.start) + edit.text + text.slice(edit.end));
+    return await use(file);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

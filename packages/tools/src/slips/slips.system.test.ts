@@ -1,0 +1,34 @@
+/** Tests a seeded sample of slips. `npm run slips` tests all of them. */
+import { stages } from '@weekend/workshop/stages';
+import { expect, test } from 'vitest';
+import { listSlips } from './list-slips.ts';
+import { checkTargets, findMisses, measureSlips, type SlipResult } from './measure-slips.ts';
+
+const slips = listSlips(stages, 1);
+
+async function measure(...options: Parameters<typeof measureSlips>): Promise<SlipResult[]> {
+  const results: SlipResult[] = [];
+  for await (const result of measureSlips(...options)) results.push(result);
+  return results;
+}
+
+test('a slip is reported in its step, with its line and its harm', { timeout: 600_000 }, async () => {
+  const results = await measure(slips.slice(0, 50), { reports: 20, searches: 7 });
+  expect(results.filter(({ report }) => report?.showsHarm !== undefined)).toHaveLength(7);
+  const unmet = checkTargets(results).filter(({ isMet }) => !isMet);
+  expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
+});
+
+test.for([
+  ['02 step-1 · successor · operator · (known?.time ?? 0) + 1 → (known?.time ?? 0) - 1', 'failure'],
+  ['03 step-2 · onElectionTimeout · empty · [state.me] → []', 'note'],
+  ["03 step-2 · onElectionTimeout · condition · state.role.kind === 'leader' → false", 'note'],
+  ['04 step-1 · onElected · off by one · 1 → 2', 'note'],
+  ['04 step-2 · onAppendEntries · left out · world.save', 'failure'],
+  ['04 step-4 · sendEntries · clause · state.role.nextIndex[peer] ?? 1 → 1', 'note'],
+  ['04 step-5 · onAppendEntriesReply · left out · state.role.matchIndex', 'note'],
+  ['05 step-4 · onElected · left out', 'note'],
+] as const)('the step reports a broken instruction: %s', { timeout: 120_000 }, async ([name, verdict]) => {
+  const slip = slips.filter((each) => each.name.startsWith(name)).slice(0, 1);
+  expect(await measure(slip, { reports: 0, searches: 0 })).toMatchObject([{ verdict }]);
+});
