@@ -60,7 +60,7 @@ test('the text of a mistake has one sentence about the code and one about the ru
   expect(formatMistake(text, 'en')).toBe('n1 is a follower. Expected: a leader.');
 });
 
-test.each(stages.filter(({ mainPath }) => mainPath))(
+test.each(stages.filter(({ number }) => Number(number) <= 5))(
   'the hints of $name end with an instruction, and need no paper',
   ({ texts }) => {
     const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
