@@ -4,20 +4,26 @@ import { type PlainKey, t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize, displayWidth, wrapText } from '@weekend/workshop/terminal/text';
+import { version } from '../program/version.ts';
 import type { Check } from './check.ts';
 import { checkMachine } from './check-machine.ts';
 
 export async function doctor({ json = false }: { json?: boolean }): Promise<ExitCode> {
   const checks = await checkMachine();
   const healthy = checks.every(({ ok, needed }) => ok || !needed);
-  if (json) printJson({ healthy, checks });
+  if (json) printJson({ version, healthy, checks });
   else print(formatChecks(checks, healthy));
   return healthy ? exitCodes.passed : exitCodes.failed;
 }
 
 function formatChecks(checks: readonly Check[], healthy: boolean): string {
   const verdict = healthy ? colorize('green', t('doctor-healthy')) : colorize('red', t('doctor-unhealthy'));
-  return [colorize('bold', t('doctor-title')), ...checks.flatMap(lines), '', verdict].join('\n');
+  return [
+    colorize('bold', `Raft Weekend ${version} · ${t('doctor-title')}`),
+    ...checks.flatMap(lines),
+    '',
+    verdict,
+  ].join('\n');
 }
 
 function lines({ name, ok, needed, is, mend }: Check): string[] {

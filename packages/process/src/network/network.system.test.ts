@@ -98,8 +98,9 @@ test('a timer waits for the rest of a message of its peer', async () => {
     describe: () => ({ received: events.length }),
     awaitedPeer() {
       setImmediate(due.resolve);
-      return { peer: 'n2', notice: { kind: 'waiting' } };
+      return 'n2';
     },
+    waitingNotice: { kind: 'waiting' },
   });
   const peer = new RawConnection(node.listen);
   await peer.shakeHands();

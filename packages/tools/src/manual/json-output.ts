@@ -12,7 +12,7 @@ export const jsonOutput: Readonly<Record<string, string>> = {
   'catch-up':
     '`{ lineup, unfinished }`. `unfinished` names the stages of `mine` that a cluster replaces by the reference solution',
   undo: '`{ undone, kept }`, or `{ steps }` with `--list`',
-  doctor: '`{ healthy, checks: [{ name, ok, needed, is }] }`',
+  doctor: '`{ version, healthy, checks: [{ name, ok, needed, is }] }`',
   kit: '`{ folder, archive, keys }`',
   'bench grade': '`{ runs, stages: [{ stage, ms, againstMs }], ms, againstMs }`',
   'cluster up': '`{ name, runtime, lineup, leader, term, nodes, crash }`',

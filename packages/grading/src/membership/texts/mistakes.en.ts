@@ -14,6 +14,7 @@ type WrongVoters = Values<'node', 'length' | 'index'> & Record<'found' | 'expect
 /** `stored`: the number of entries of each other node. `length`: that of the leader n1. */
 type WrongMajority = Values<'node', 'length' | 'expected'> & {
   voters: Nodes;
+  learners: Nodes;
   stored: Record<string, number>;
   found: number | null;
 };

@@ -38,7 +38,7 @@ function refreshed(stage: SecretSharing, old: readonly Share[], threshold: numbe
   checkShape(call, shares, old.length, (old[0]?.length ?? 0) - 1);
   const sortedXs = (list: readonly Share[]): number[] => list.map(xOf).sort((a, b) => a - b);
   const [before, after] = [sortedXs(old).join(', '), sortedXs(shares).join(', ')];
-  check(before === after, 'x-changed', { before, after });
+  check(before === after, 'x-changed', { call: call.call, before, after });
   return shares.toSorted((a, b) => xOf(a) - xOf(b));
 }
 

@@ -79,7 +79,7 @@ export const mistakes = {
     hint: resultHints[v.cause],
     suspect: v.name,
   }),
-  'no-error': (v: Call & { reason: ErrorReason; returnsError: boolean }) => ({
+  'no-error': (v: Call & { result: string; reason: ErrorReason; returnsError: boolean }) => ({
     found: `${got(v)} Your code ${v.returnsError ? 'returned an error, but did not throw it' : 'did not throw an error'}.`,
     expected: `\`${v.name}\` throws an error, because ${errorReasons[v.reason]}`,
     hint: 'Which of your checks should refuse these arguments? Does that check use `throw`?',
@@ -107,7 +107,7 @@ export const mistakes = {
     hint: 'Does each polynomial have `threshold` coefficients and the right constant term? Do you evaluate it for every share, at the x of that share?',
     suspect: v.name,
   }),
-  'x-changed': ({ before, after }: Values<'before' | 'after'>) => ({
+  'x-changed': ({ before, after }: Values<'call' | 'before' | 'after'>) => ({
     found: `\`refresh\` got shares with the x values ${before}. It returned shares with the x values ${after}.`,
     expected: 'each new share has the same x as the old share that it replaces.',
     hint: 'The last byte of a share is its x. Does your code keep it?',

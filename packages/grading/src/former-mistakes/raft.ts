@@ -1,0 +1,50 @@
+/** The released mistakes of stages 04, 05, 07 and 08 that have other ids or values today. */
+import { type FormerMistakes, from, renamed } from './former-mistake.ts';
+
+export const logReplication: FormerMistakes = { 'follower-stays-behind': renamed('entry-never-sent'),
+ 'wrong-refusal': { now: ['wrong-refusal'], values: { index: ({ append }: { append: { prevLogIndex: number } }) => append.prevLogIndex } } };
+
+const wrongPairs: readonly string[] = ['wrong-pair-field', 'key-unexpected', 'key-missing'];
+
+/** `ignored`: a write that must change nothing, if the mistake follows one. */
+const isAfterRefusal = ({ ignored }: { ignored?: object | null }): boolean => Boolean(ignored);
+
+export const kvStore: FormerMistakes = {
+  'wrong-pairs': { now: [...wrongPairs, 'keys-unsorted'], when: (values) => !isAfterRefusal(values) },
+  'refused-write-changed-data': {
+    now: wrongPairs,
+    when: isAfterRefusal,
+    values: { index: ({ ignored }: { ignored: { index: number } }) => ignored.index },
+  },
+  'index-out-of-range': renamed('wrong-index'),
+  'index-did-not-grow': renamed('wrong-index'),
+  'wrong-cas': renamed('cas-misjudged'),
+  'wrong-value': renamed('write-not-visible', 'outdated-value', 'uncommitted-value', 'repetition-executed'),
+  'writes-out-of-order': renamed('index-not-higher'),
+  'forgotten-session': { now: ['session-forgotten'], values: { request: from('write') } },
+  'deposed-leader-answered': renamed('read-without-majority'),
+};
+
+const isAboutMembers = ({ field }: { field: string }): boolean => field.startsWith('members');
+
+export const snapshots: FormerMistakes = {
+  ...kvStore,
+  'snapshot-members': { now: ['wrong-snapshot-field'], when: isAboutMembers },
+  'snapshot-data': { now: ['wrong-snapshot-field'], when: (values) => !isAboutMembers(values) },
+  'disk-differs': renamed('log-not-saved'),
+  'entry-on-disk-differs': renamed('log-not-saved'),
+  'wrong-data': renamed('wrong-machine'),
+  'parts-missing': renamed('part-not-sent'),
+  'wrong-message-field': { now: ['wrong-sent-field'], when: ({ kind }) => kind === 'InstallSnapshot' },
+  'wrong-reply-field': { now: ['wrong-sent-field'], when: ({ kind }) => kind !== 'InstallSnapshot' },
+  'data-went-back': { now: ['older-snapshot-used'], values: { before: from('applied') } },
+  'outdated-changes': renamed('outdated-leader-obeyed', 'older-snapshot-used'),
+  'acknowledged-missing': renamed('wrong-match-index'),
+};
+
+export const membership: FormerMistakes = {
+  ...kvStore,
+  'wrong-peers': renamed('wrong-voters'),
+  'repeated-change': renamed('outdated-change'),
+  'step-down-changes-vote': renamed('step-down-changes-field'),
+};

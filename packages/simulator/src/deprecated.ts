@@ -1,0 +1,29 @@
+/** Earlier names of this package's exports. They keep working. */
+export type {
+  /** @deprecated Use `CompletedTurn`. */
+  CompletedTurn as Taken,
+} from './cluster.ts';
+export type {
+  /** @deprecated Use `FaultKind`. */
+  FaultKind as Sort,
+} from './fault-plan.ts';
+export {
+  /** @deprecated Use `allFaultKinds`. */
+  allFaultKinds as allSorts,
+} from './fault-plan.ts';
+export type {
+  /** @deprecated Use `CrashPoint`. */
+  CrashPoint as Aim,
+} from './faults.ts';
+export type {
+  /** @deprecated Use `TimedFault`. */
+  TimedFault as Mishap,
+} from './faults.ts';
+export {
+  /** @deprecated Use `reliableNetwork`. */
+  reliableNetwork as calm,
+} from './network-settings.ts';
+export {
+  /** @deprecated Use `unreliableNetwork`. */
+  unreliableNetwork as rough,
+} from './network-settings.ts';
