@@ -14,16 +14,12 @@ export {
 export type {
   /** @deprecated Use `CrashPoint`. */
   CrashPoint as Aim,
-} from './faults.ts';
-export type {
   /** @deprecated Use `TimedFault`. */
   TimedFault as Mishap,
 } from './faults.ts';
 export {
   /** @deprecated Use `reliableNetwork`. */
   reliableNetwork as calm,
-} from './network-settings.ts';
-export {
   /** @deprecated Use `unreliableNetwork`. */
   unreliableNetwork as rough,
 } from './network-settings.ts';

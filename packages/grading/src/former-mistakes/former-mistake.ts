@@ -14,6 +14,10 @@ export type FormerMistakes = Readonly<Record<string, FormerMistake>>;
 
 export const renamed = (...now: string[]): FormerMistake => ({ now });
 
+/** Lists released values that today's mistake still has, although no text reads them. */
+export const kept = (...names: string[]): NonNullable<FormerMistake['values']> =>
+  Object.fromEntries(names.map((name) => [name, from(name)]));
+
 /** Returns the function that copies a value of today's mistake. */
 export const from =
   (name: string) =>

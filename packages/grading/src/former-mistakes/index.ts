@@ -3,11 +3,12 @@ import type { Mistake } from '../texts/texts.ts';
 import { concurrency } from './concurrency.ts';
 import type { FormerMistakes } from './former-mistake.ts';
 import { coordinates, gossip, logStore, scheduling, secretSharing } from './later-stages.ts';
-import { kvStore, logReplication, membership, snapshots } from './raft.ts';
+import { election, kvStore, logReplication, membership, snapshots } from './raft.ts';
 
 /** By the name of the stage. */
 export const formerMistakes: Readonly<Record<string, FormerMistakes>> = {
   concurrency,
+  election,
   'log-replication': logReplication,
   'kv-store': kvStore,
   'log-store': logStore,

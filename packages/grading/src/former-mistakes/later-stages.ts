@@ -1,7 +1,7 @@
 /** The released mistakes of stages 06 and 09 to 12 that have other ids or values today. */
 import type { Call } from '../coordinates/texts/values.ts';
 import type { Choice, Preemption, Start, WrongMachine } from '../scheduling/texts/values.ts';
-import { type FormerMistakes, from, renamed } from './former-mistake.ts';
+import { type FormerMistakes, from, kept, renamed } from './former-mistake.ts';
 
 export const logStore: FormerMistakes = {
   'repeated-close-hangs': renamed('close-hangs'),
@@ -29,6 +29,7 @@ export const coordinates: FormerMistakes = {
   'wrong-distance': { now: ['wrong-distance'], values: { a: coordinate(0), b: coordinate(1) } },
   'wrong-error': { now: ['wrong-error'], values: { own: ({ coordinates }: Call) => coordinates[0].position } },
   'not-a-time': { now: ['wrong-distance'], when: ({ result }: { result: string }) => !result.endsWith(' ms') },
+  'other-field-changed': { now: ['other-field-changed'], values: kept('call') },
   'too-few-directions': { now: ['too-few-directions'], values: { dimensions: () => 8 } },
   'random-not-from-choose': renamed('not-repeatable'),
   'invalid-used': renamed('invalid-stored'),
@@ -52,13 +53,16 @@ export const secretSharing: FormerMistakes = {
   'share-count': {
     now: ['wrong-shape'],
     when: (v: Counts) => v.count !== v.expectedCount,
-    values: { expected: from('expectedCount') },
+    values: { expected: from('expectedCount'), ...kept('call') },
   },
   'share-length': {
     now: ['wrong-shape'],
     when: (v: Counts) => v.count === v.expectedCount,
-    values: { expected: from('expectedLength') },
+    values: { expected: from('expectedLength'), ...kept('call', 'length') },
   },
+  'wrong-type': { now: ['wrong-type'], values: kept('call') },
+  'no-error': { now: ['no-error'], values: kept('result') },
+  'x-changed': { now: ['x-changed'], values: kept('call') },
   'x-zero': { now: ['wrong-x'], when: ({ x }) => x === 0 },
   'x-twice': { now: ['wrong-x'], when: ({ x }) => x !== 0 },
   'random-unused': { now: ['wrong-random-use'], when: ({ bytes }) => bytes === 0 },

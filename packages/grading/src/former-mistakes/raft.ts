@@ -1,8 +1,15 @@
-/** The released mistakes of stages 04, 05, 07 and 08 that have other ids or values today. */
-import { type FormerMistakes, from, renamed } from './former-mistake.ts';
+/** The released mistakes of stages 03 to 05, 07 and 08 that have other ids or values today. */
+import { type FormerMistakes, from, kept, renamed } from './former-mistake.ts';
 
-export const logReplication: FormerMistakes = { 'follower-stays-behind': renamed('entry-never-sent'),
- 'wrong-refusal': { now: ['wrong-refusal'], values: { index: ({ append }: { append: { prevLogIndex: number } }) => append.prevLogIndex } } };
+export const election: FormerMistakes = { 'log-changed': { now: ['log-changed'], values: kept('isHarmless') } };
+
+export const logReplication: FormerMistakes = {
+  'follower-stays-behind': renamed('entry-never-sent'),
+  'wrong-refusal': {
+    now: ['wrong-refusal'],
+    values: { index: ({ append }: { append: { prevLogIndex: number } }) => append.prevLogIndex },
+  },
+};
 
 const wrongPairs: readonly string[] = ['wrong-pair-field', 'key-unexpected', 'key-missing'];
 
@@ -44,6 +51,7 @@ export const snapshots: FormerMistakes = {
 
 export const membership: FormerMistakes = {
   ...kvStore,
+  'wrong-majority': { now: ['wrong-majority'], values: kept('learners') },
   'wrong-peers': renamed('wrong-voters'),
   'repeated-change': renamed('outdated-change'),
   'step-down-changes-vote': renamed('step-down-changes-field'),

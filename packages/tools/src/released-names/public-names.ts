@@ -80,8 +80,17 @@ function routes(folder: string): string[] {
   const files = globSync('{src,server}/**/*.ts', { cwd: folder }).filter((file) => !file.endsWith('.test.ts'));
   return files.flatMap(
     (file) =>
-      read(folder, file).match(
+      expandChoices(read(folder, file)).match(
         /(?<=\.(?:get|put|post|delete)\('|case '(?:[A-Z]+ )?)\/[\w/.:-]*|(?<=(?<!route\()')\/v1(?:\/[\w-]+)+/g,
       ) ?? [],
   );
 }
+
+/** Replaces a route such as `'/status/:what{leader|peers}'` by one route for each choice. */
+const expandChoices = (source: string): string =>
+  source.replaceAll(/'([\w/]*):\w+\{([\w|]+)\}'/g, (_, start: string, choices: string) =>
+    choices
+      .split('|')
+      .map((choice) => `'${start}${choice}'`)
+      .join(),
+  );

@@ -60,7 +60,15 @@ const counts =
     write(node);
     for (const [name, index] of Object.entries(stored)) acknowledge(node, [name], index);
     const found = majority(stage, node);
-    check(found === expected, 'wrong-majority', { node: 'n1', length, voters, learners, stored, found: found ?? null, expected });
+    check(found === expected, 'wrong-majority', {
+      node: 'n1',
+      length,
+      voters,
+      learners,
+      stored,
+      found: found ?? null,
+      expected,
+    });
   };
 
 /** Calls `majorityIndex`. The report shows its lines as those of the last event. */
