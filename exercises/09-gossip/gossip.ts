@@ -6,11 +6,11 @@
  * below.
  */
 import {
-  changeHealthScore,
   type Gossip,
   indirectProbes,
   liveMembers,
   type Membership,
+  type MemberUpdate,
   remainingSuspicion,
   retransmitLimit,
   type State,
@@ -19,6 +19,11 @@ import {
 import { notWritten, type World } from '@weekend/protocol';
 
 export const gossip: Membership = {
+  /** §3.1. `from` probes this member. */
+  onPing(state, from, sequence, world) {
+    notWritten('onPing – reply with an ack');
+  },
+
   /**
    * §3.1, §4.3. A protocol period begins: suspect the last target if no ack arrived, then ping the next
    * one.
@@ -28,24 +33,19 @@ export const gossip: Membership = {
   },
 
   /**
-   * §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the
-   * target.
-   */
-  onProbeTimeout(state, world) {
-    notWritten('onProbeTimeout – ask other members to ping a target that has not replied');
-  },
-
-  /** §3.1. `from` probes this member. */
-  onPing(state, from, sequence, world) {
-    notWritten('onPing – reply with an ack');
-  },
-
-  /**
    * §3.1. An ack arrived. It confirms one ping: this member's own probe, or a ping that it sent for
    * another member.
    */
   onAck(state, sequence, world) {
     notWritten('onAck – find the ping that this ack confirms, and the member that waits for it');
+  },
+
+  /**
+   * §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the
+   * target.
+   */
+  onProbeTimeout(state, world) {
+    notWritten('onProbeTimeout – ask other members to ping a target that has not replied');
   },
 
   /** §3.1. `from` cannot reach `target` and asks this member to try. */

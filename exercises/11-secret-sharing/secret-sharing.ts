@@ -8,17 +8,6 @@ import { notWritten } from '@weekend/protocol';
 import type { SecretSharing } from '@weekend/secret-sharing';
 
 export const secretSharing: SecretSharing = {
-  /** Returns the polynomial's value at `x`, modulo `prime`. [7, 3, 1] is 7 + 3x + x². */
-  evaluateModulo(coefficients, x, prime) {
-    // Going further: you can skip this function.
-    notWritten('evaluateModulo – calculate the value of a polynomial modulo `prime`');
-  },
-  /** Returns the value at x = 0 of the polynomial through these points, modulo `prime`. */
-  recoverModulo(points, prime) {
-    // Going further: you can skip this function.
-    notWritten('recoverModulo – recover the secret from the points of a polynomial modulo `prime`');
-  },
-
   /** Multiplies in GF(256), modulo x⁸ + x⁴ + x³ + x + 1. */
   multiply(a, b) {
     // Main path.
@@ -53,6 +42,18 @@ export const secretSharing: SecretSharing = {
     // Main path.
     notWritten('combine – recover the secret from its shares');
   },
+  /** Returns the polynomial's value at `x`, modulo `prime`. [7, 3, 1] is 7 + 3x + x². */
+  evaluateModulo(coefficients, x, prime) {
+    // Going further: you can skip this function.
+    notWritten('evaluateModulo – calculate the value of a polynomial modulo `prime`');
+  },
+
+  /** Returns the value at x = 0 of the polynomial through these points, modulo `prime`. */
+  recoverModulo(points, prime) {
+    // Going further: you can skip this function.
+    notWritten('recoverModulo – recover the secret from the points of a polynomial modulo `prime`');
+  },
+
   /**
    * Returns new shares of the same secret, each with its old x. Old and new shares cannot be combined.
    */

@@ -21,6 +21,12 @@ import {
 import type { Address, World } from '@weekend/protocol';
 
 export const gossip: Membership = {
+  /** §3.1. `from` probes this member. */
+  onPing(_state, from, sequence, world) {
+    // stub: reply with an ack
+    world.send(from, { kind: 'ack', sequence });
+  },
+
   /** §3.1, §4.3. A protocol period begins: suspect the last target if no ack arrived, then ping the next one. */
   onProbe(state, world) {
     // stub: suspect the last target if it has not replied, and ping the next member
@@ -30,22 +36,6 @@ export const gossip: Membership = {
     }
     const target = nextTarget(state, world);
     state.probe = target === undefined ? null : { target, sequence: ping(state, target, world) };
-  },
-
-  /** §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the target. */
-  onProbeTimeout(state, world) {
-    // stub: ask other members to ping a target that has not replied
-    if (!state.probe) return;
-    const { target, sequence } = state.probe;
-    const others = liveMembers(state).filter((name) => name !== target);
-    for (const helper of draw(others, indirectProbes, world))
-      world.send(helper, { kind: 'indirect-ping', sequence, target });
-  },
-
-  /** §3.1. `from` probes this member. */
-  onPing(_state, from, sequence, world) {
-    // stub: reply with an ack
-    world.send(from, { kind: 'ack', sequence });
   },
 
   /** §3.1. An ack arrived. It confirms one ping: this member's own probe, or a ping that it sent for another member. */
@@ -58,6 +48,16 @@ export const gossip: Membership = {
     for (const relay of state.relays.filter((relay) => relay.sequence === sequence))
       world.send(relay.requester, { kind: 'ack', sequence: relay.requesterSequence });
     state.relays = state.relays.filter((relay) => relay.sequence !== sequence);
+  },
+
+  /** §3.1. Half of the period is over. If the ack is still missing, ask three other members to ping the target. */
+  onProbeTimeout(state, world) {
+    // stub: ask other members to ping a target that has not replied
+    if (!state.probe) return;
+    const { target, sequence } = state.probe;
+    const others = liveMembers(state).filter((name) => name !== target);
+    for (const helper of draw(others, indirectProbes, world))
+      world.send(helper, { kind: 'indirect-ping', sequence, target });
   },
 
   /** §3.1. `from` cannot reach `target` and asks this member to try. */

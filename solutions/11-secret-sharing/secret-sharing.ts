@@ -6,23 +6,6 @@
 import type { Byte, Point, SecretSharing, Share } from '@weekend/secret-sharing';
 
 export const secretSharing: SecretSharing = {
-  /** Returns the polynomial's value at `x`, modulo `prime`. [7, 3, 1] is 7 + 3x + x². */
-  evaluateModulo(coefficients, x, prime) {
-    // stub: calculate the value of a polynomial modulo `prime`
-    return coefficients.reduceRight((value, coefficient) => (value * x + coefficient) % prime, 0);
-  },
-  /** Returns the value at x = 0 of the polynomial through these points, modulo `prime`. */
-  recoverModulo(points, prime) {
-    // stub: recover the secret from the points of a polynomial modulo `prime`
-    const terms = points.map((point) => {
-      const others = points.filter((other) => other !== point);
-      const numerator = others.reduce((product, { x }) => (product * x) % prime, point.y);
-      const denominator = others.reduce((product, { x }) => (product * (x - point.x + prime)) % prime, 1);
-      return (numerator * powerModulo(denominator, prime - 2, prime)) % prime;
-    });
-    return terms.reduce((sum, term) => (sum + term) % prime, 0);
-  },
-
   /** Multiplies in GF(256), modulo x⁸ + x⁴ + x³ + x + 1. */
   multiply(a, b) {
     // stub: multiply two bytes in GF(256)
@@ -66,6 +49,24 @@ export const secretSharing: SecretSharing = {
       return interpolate(points, 0);
     });
   },
+  /** Returns the polynomial's value at `x`, modulo `prime`. [7, 3, 1] is 7 + 3x + x². */
+  evaluateModulo(coefficients, x, prime) {
+    // stub: calculate the value of a polynomial modulo `prime`
+    return coefficients.reduceRight((value, coefficient) => (value * x + coefficient) % prime, 0);
+  },
+
+  /** Returns the value at x = 0 of the polynomial through these points, modulo `prime`. */
+  recoverModulo(points, prime) {
+    // stub: recover the secret from the points of a polynomial modulo `prime`
+    const terms = points.map((point) => {
+      const others = points.filter((other) => other !== point);
+      const numerator = others.reduce((product, { x }) => (product * x) % prime, point.y);
+      const denominator = others.reduce((product, { x }) => (product * (x - point.x + prime)) % prime, 1);
+      return (numerator * powerModulo(denominator, prime - 2, prime)) % prime;
+    });
+    return terms.reduce((sum, term) => (sum + term) % prime, 0);
+  },
+
   /** Returns new shares of the same secret, each with its old x. Old and new shares cannot be combined. */
   refresh(shares, threshold, random) {
     // stub: create new shares of the same secret

@@ -7,4 +7,5 @@ export { tryHistories } from './kv-store/milestones/histories.ts';
 export { withOperator } from './membership/operator.ts';
 export * from './milestones.ts';
 export { plainElection } from './raft/plain-election.ts';
+export { plainKeyValue } from './raft/plain-key-value.ts';
 export { plainReplication } from './raft/plain-replication.ts';

@@ -36,6 +36,15 @@ test.each<[string, Problem, unknown]>([
   ['the secret as a share', 'split-wrong', split(secret, parabolas, [0, 1, 2, 3, 4])],
   ['a share with a wrong byte', 'split-wrong', split(secret, parabolas, xs).with(4, [9, 9, 9, 9, 9, 9, 9, 9, 5])],
   ['shares of which two are enough', 'split-insecure', split(secret, lines, xs)],
+  [
+    'shares with the same random bytes for all bytes',
+    'split-insecure',
+    split(
+      secret,
+      secret.map(() => [7, 9]),
+      xs,
+    ),
+  ],
 ])('a split that returns %s is refused', (_, problem, shares) => {
   const run = () => splitSecret({ split: () => shares as number[][] }, secret, options);
   expect(run).toThrow(expect.objectContaining({ problem }));

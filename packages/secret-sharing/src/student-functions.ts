@@ -29,7 +29,7 @@ export interface SplitResult {
   isBuiltIn: boolean;
 }
 
-/** `insecure`: fewer shares than the threshold recover the secret. */
+/** `insecure`: fewer shares than the threshold reveal the secret, or a part of it. */
 export type Problem = 'split-wrong' | 'split-insecure' | 'combine-wrong';
 
 /** A function of the student returned something wrong. The error contains no part of a secret. */
@@ -61,6 +61,9 @@ export function splitSecret(
     // by chance.
     if (secret.length >= 8 && isEqual(combine(group.slice(1)), secret)) throw new WrongResult('split-insecure');
   }
+  // If all bytes use the same random numbers, one share reveals how the bytes of the secret differ.
+  const hasOneMask = (share: Share): boolean => new Set(secret.map((byte, i) => byte ^ (share[i] as Byte))).size === 1;
+  if (secret.length >= 8 && shares.every(hasOneMask)) throw new WrongResult('split-insecure');
   return { shares, isBuiltIn: false };
 }
 

@@ -52,6 +52,7 @@ export function registerGossip(program: Command, end: (code: ExitCode) => void):
         .join(t('help-between-scenarios')),
     )
     .option('--lineup <lineup>', t('opt-lineup-mine'))
+    .option('--name <name>', t('opt-gossip-name'))
     .option('--base-port <n>', t('opt-base-port'), parsePositiveNumber, 7950)
     .action(async (name, options) => end(await scenario(name, options)));
 }

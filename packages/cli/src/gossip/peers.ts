@@ -12,6 +12,8 @@ export interface Peer {
   listen: HostPort;
   /** Returns the status that this peer assigns to a member: `alive`, `failed` or `dead`, `left`. */
   statusOf(member: string): Promise<string>;
+  /** Returns the peer's member list as text. */
+  listMembers(): Promise<string>;
   hasSuspected(member: string): boolean;
   hasReceived(event: string): boolean;
   sendEvent(event: string, payload: string): Promise<unknown>;
@@ -19,17 +21,17 @@ export interface Peer {
 }
 
 const host = '127.0.0.1';
-const names = ['s1', 's2', 's3'];
+export const peerNames = ['s1', 's2', 's3'];
 
 /** Starts the peers. They use six ports, beginning with `basePort`. */
 export async function startPeers(basePort: number, isSerfInstalled: boolean): Promise<Peer[]> {
   const peers: Peer[] = [];
-  for (const [i, name] of names.entries()) {
+  for (const [i, name] of peerNames.entries()) {
     const listen = { host, port: basePort + i };
     const seed = peers[0]?.listen;
     peers.push(
       isSerfInstalled
-        ? await startAgent({ name, listen, rpc: { host, port: basePort + names.length + i }, seed })
+        ? await startAgent({ name, listen, rpc: { host, port: basePort + peerNames.length + i }, seed })
         : await startMember(name, listen, seed),
     );
   }
@@ -45,6 +47,7 @@ async function startAgent(options: Parameters<typeof SerfAgent.start>[0]): Promi
       const { members } = JSON.parse(await agent.run('members', '-format=json')) as { members: ListedMember[] };
       return members.find(({ name }) => name === member)?.status ?? 'unknown';
     },
+    listMembers: async () => `$ serf members\n${await agent.run('members')}`,
     hasSuspected: (member) => agent.log.has(`Suspect ${member} has failed`),
     hasReceived: (event) => agent.log.has(`messageUserEventType: ${event}`),
     sendEvent: (event, payload) => agent.run('event', event, payload),
@@ -73,6 +76,7 @@ async function startMember(name: string, listen: HostPort, seed: HostPort | unde
     name,
     listen,
     statusOf: async (other) => member.view.members.find((each) => each.name === other)?.status ?? 'unknown',
+    listMembers: async () => member.view.members.map((each) => `${each.name}  ${each.status}`).join('\n'),
     hasSuspected: (other) => suspected.has(other),
     hasReceived: (event) => member.view.events.some((each) => each.name === event),
     sendEvent: async (event, payload) => member.sendEvent(event, payload),

@@ -10,14 +10,18 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print } from '@weekend/workshop/terminal/output';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
-import { type Peer, startPeers } from './peers.ts';
+import { colorize, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import { parseName } from './arguments.ts';
+import { askMember } from './control.ts';
+import { type Peer, peerNames, startPeers } from './peers.ts';
 import { allList, type GossipScenario, scenarios } from './scenarios.ts';
 import { StudentProcess } from './student-process.ts';
 
 export interface ScenarioOptions {
   basePort: number;
   lineup?: string;
+  /** The name of the student's member. */
+  name?: string;
 }
 
 class ScenarioFailed extends Error {}
@@ -28,11 +32,14 @@ const portCount = 7;
 /** The maximum time for each step, in milliseconds. memberlist declares a member dead sooner than this. */
 const longestWait = 40_000;
 
-export async function scenario(name: string, { basePort, lineup }: ScenarioOptions): Promise<ExitCode> {
+export async function scenario(name: string, options: ScenarioOptions): Promise<ExitCode> {
+  const { basePort, lineup } = options;
   const scenario = findScenario(name);
+  const attempt = t('do-gossip-scenario', { scenario: name });
+  const member = await freeName(options.name ?? `student-${process.pid}`, attempt);
   await checkPortsAreFree(
     Array.from({ length: portCount }, (_, i) => basePort + i),
-    t('do-gossip-scenario', { scenario: name }),
+    attempt,
   );
   const isSerfInstalled = SerfAgent.isInstalled();
   const startTime = performance.now();
@@ -43,25 +50,27 @@ export async function scenario(name: string, { basePort, lineup }: ScenarioOptio
   return interruptible('', async (signal) => {
     let peers: Peer[] = [];
     let student: StudentProcess | undefined;
-    const expect = async (what: string, condition: () => Promise<boolean>) => {
+    const expect = async (what: string, condition: () => Promise<boolean>, within = longestWait) => {
       const isFulfilled = await waitUntil(async () => (await condition()) || undefined, {
-        within: longestWait,
+        within,
         every: 50,
         signal,
       });
-      if (!isFulfilled) throw new ScenarioFailed(t('gossip-expects', { seconds: longestWait / 1000, what }));
+      if (!isFulfilled) throw new ScenarioFailed(t('gossip-expects', { seconds: within / 1000, what }));
       report(`${colorize('green', '✔')} ${what}`);
     };
     try {
       peers = await startPeers(basePort, isSerfInstalled);
       report(t(isSerfInstalled ? 'gossip-with-agents' : 'gossip-without-agents'));
-      const [{ listen: seed }] = peers as [Peer];
+      const [first] = peers as [Peer];
+      const seed = first.listen;
       const listen = { host: seed.host, port: basePort + 2 * peers.length };
-      student = new StudentProcess(`student-${process.pid}`);
+      student = new StudentProcess(member);
       await student.join({ listen, seed, lineup });
       const joined = student;
       await expect(t('gossip-expects-joined', { name: joined.name }), () => allList(peers, joined.name, 'alive'));
       await scenario.run({ peers, student, printLine: report, expect });
+      print(`\n${stripControlCharacters(await first.listMembers()).trimEnd()}`);
       print(`\n${colorize('green', t('gossip-passed', { scenario: scenario.name }))}`);
       return exitCodes.passed;
     } catch (error) {
@@ -73,6 +82,14 @@ export async function scenario(name: string, { basePort, lineup }: ScenarioOptio
       await student?.end();
     }
   });
+}
+
+/** Returns the name. Throws a `UserError` if it is invalid, or if another member has it. */
+async function freeName(text: string, attempt: string): Promise<string> {
+  const name = parseName(text, attempt);
+  if (peerNames.includes(name) || (await askMember(name, { kind: 'members' })))
+    throw new UserError(t('gossip-name-in-use', { attempt, name }));
+  return name;
 }
 
 function findScenario(name: string): GossipScenario {

@@ -7,8 +7,8 @@ interface ScenarioContext {
   peers: readonly Peer[];
   student: StudentProcess;
   printLine(line: string): void;
-  /** Waits until the condition is true. Ends the scenario if this takes too long. */
-  expect(what: string, condition: () => Promise<boolean>): Promise<void>;
+  /** Waits until the condition is true. Ends the scenario if this takes longer than `within` milliseconds. */
+  expect(what: string, condition: () => Promise<boolean>, within?: number): Promise<void>;
 }
 
 export interface GossipScenario {
@@ -49,6 +49,9 @@ const crash: GossipScenario = {
   },
 };
 
+/** A refutation needs a few probes of one second each. */
+const refutationTimeout = 15_000;
+
 const pause: GossipScenario = {
   name: 'pause',
   summary: 'gossip-scenario-pause',
@@ -59,10 +62,11 @@ const pause: GossipScenario = {
     await expect(t('gossip-expects-suspected', { name }), async () => peers.some((peer) => peer.hasSuspected(name)));
     await student.resume();
     printLine(t('gossip-resumes', { name }));
-    await expect(t('gossip-expects-refuted', { name }), async () => {
+    const isRefuted = async (): Promise<boolean> => {
       const ownEntry = (await student.view())?.members.find((member) => member.name === name);
       return ownEntry !== undefined && ownEntry.incarnation > 1 && (await allList(peers, name, 'alive'));
-    });
+    };
+    await expect(t('gossip-expects-refuted', { name }), isRefuted, refutationTimeout);
   },
 };
 

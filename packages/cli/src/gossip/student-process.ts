@@ -15,13 +15,13 @@ export interface StudentOptions {
   lineup?: string | undefined;
 }
 
-const folderOf = (name: string): string => join(workspacePaths.home, 'gossip', name);
+const folder = join(workspacePaths.home, 'gossip', `student-${process.pid}`);
 
 export class StudentProcess extends ControlledProcess {
   readonly name: string;
 
   constructor(name: string) {
-    super(folderOf(name));
+    super(folder);
     this.name = name;
   }
 
@@ -44,6 +44,6 @@ export class StudentProcess extends ControlledProcess {
 
   async end(): Promise<void> {
     await this.kill();
-    rmSync(folderOf(this.name), { recursive: true, force: true, maxRetries: 5 });
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }

@@ -29,7 +29,7 @@ export function sceneSections(
   return { passed: sectionsOf(passed, pictureLines(open?.picture).length === 0), open: sectionsOf(open, true) };
 }
 
-function sectionsOf(scene: ShownScene | undefined, hasPicture: boolean): Section[] {
+export function sectionsOf(scene: ShownScene | undefined, hasPicture: boolean): Section[] {
   if (!scene) return [];
   const { works, title, text, note, picture } = scene;
   const sign = works ? colorize('green', '✔') : colorize('yellow', '·');

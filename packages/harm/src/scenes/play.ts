@@ -14,6 +14,10 @@ export const loaders: Readonly<Record<string, () => Promise<{ scenes: Readonly<R
   election: () => import('./election.ts'),
   'log-replication': () => import('./log-replication.ts'),
   'kv-store': () => import('./kv-store.ts'),
+  snapshots: () => import('./snapshots.ts'),
+  membership: () => import('./membership.ts'),
+  gossip: () => import('./gossip.ts'),
+  'secret-sharing': () => import('./secret-sharing.ts'),
 };
 
 /** Yields the scenes that end in one of their outcomes. `importReference` returns the module of a stage's reference solution. */
@@ -36,7 +40,7 @@ export async function* playScenes(
       return Object.fromEntries(watched);
     };
     try {
-      const run = await play(handlers as never, loadRaft);
+      const run = await play(handlers as never, loadRaft, reference as never);
       if (run) yield { milestone, ...run, standIns: [...standIns], usesOtherStages };
     } catch {
       // The student's code threw an error or left an unreadable state. The grade reports this.

@@ -12,7 +12,11 @@ export interface Scene<Stage> {
   /** The functions that this step begins. They do nothing until they are written. The reference stands in for the others. */
   begins?: readonly (keyof Stage & string)[];
   /** Returns undefined if the run has none of the scene's outcomes. `loadRaft` returns the references of stages 03 to 05. */
-  play(stage: Stage, loadRaft: () => Promise<Stages>): SceneRun | undefined | Promise<SceneRun | undefined>;
+  play(
+    stage: Stage,
+    loadRaft: () => Promise<Stages>,
+    reference: Stage,
+  ): SceneRun | undefined | Promise<SceneRun | undefined>;
 }
 
 export interface SceneRun {

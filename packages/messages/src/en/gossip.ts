@@ -32,6 +32,7 @@ export const gossipWords = {
   'gossip-bad-key':
     'Cannot {attempt}: {file} has no encryption key. Expected 16, 24 or 32 bytes in Base64. "serf keygen" makes one.',
   'gossip-open-key': 'Cannot {attempt}: other users can read {file}. Protect it with: chmod 600 {file}',
+  'gossip-name-in-use': 'Cannot {attempt}: another member is called {name}. Choose another --name.',
   'gossip-already':
     'Cannot {attempt}: a member called {name} is already running. Stop it with "{leave}", or choose another --name.',
   'gossip-none': 'Cannot {attempt}: no member called {name} is running. Start one with "{join}".',

@@ -94,7 +94,7 @@ export const scenariosWords = {
   'a-consistent-read': '一貫した読み取り',
   'scenario-event-refusal': '{nodes} だけに届くクライアントには、書き込みも一貫した読み取りも答えがありません',
   'scenario-event-replaced': '{node} を強制終了し、空のノードと交換しました。データはすべて受け取り直しました',
-  'all-replaced': '{count} ノードを順に交換しました',
+  'all-replaced': '{count} ノードを順に交換したので、最初のディスクを持つノードはありません',
   'scenario-event-restarted': '{node} を再起動する間、{leader} がリーダーでした',
   'all-restarted': '{count} ノードを順に再起動し、そのたびにリーダーがいました',
   'scenario-event-clients': '{count} 個のクライアントが読み書きしています',
@@ -112,6 +112,8 @@ export const scenariosWords = {
   'vault-started': 'Vault が {url} で起動しました。データは {node} を通して保存します',
   'vault-unsealed': '{file} が作った {count} 個のシェアのうち {threshold} 個で、Vault の封印を解除しました',
   'vault-wrote': 'Vault が新しいシークレットを {count} 個保存しました',
+  'vault-stored': 'あなたのストアには、{name} が暗号化された形でだけ入っています：{key} = {bytes}…',
+  'vault-not-stored': 'Vault は {name} を保存しましたが、{node} がそのキーを返しません。',
   'vault-gossip': '{node} のゴシップから見た状態：{members}',
   'vault-gossip-late':
     '{seconds} 秒たっても、ゴシップで {node} が {status} になりませんでした。ステージ 09 を確認してください。',

@@ -22,7 +22,7 @@ export const secretsWords = {
   'sharing-split-wrong':
     '{attempt}できません：あなたの `split` が失敗したか、そのシェアから秘密を復元できません。原因は `{command}` でわかります。',
   'sharing-split-insecure':
-    '{attempt}できません：あなたの `split` では、しきい値より少ないシェアで秘密を復元できてしまいます。原因は `{command}` でわかります。',
+    '{attempt}できません：あなたの `split` では、しきい値より少ないシェアから、秘密やその一部がわかってしまいます。原因は `{command}` でわかります。',
   'sharing-combine-wrong':
     '{attempt}できません：あなたの `combine` が失敗したか、間違った秘密を返しました。原因は `{command}` でわかります。',
   'sharing-built-in': 'あなたの `split` はまだ書かれていないので、組み込みのコードでシェアを作りました。',

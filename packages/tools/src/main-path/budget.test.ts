@@ -6,7 +6,7 @@ import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { slug } from '@weekend/book/slug';
 import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
-import { findStage, mainPathStages, type Stage } from '@weekend/workshop/stages';
+import { findStage, mainPathStages, type Stage, stages, storyStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
@@ -21,7 +21,18 @@ test('a student adds at most 230 lines to the stubs, and at most 70 in stage 05'
   expect(addedLines(findStage('kv-store', 'count lines'))).toBeLessThanOrEqual(70);
 });
 
-test.for(mainPathStages)('each step of $name is short, and its code fits into a terminal', (stage) => {
+test('a student adds at most 220 lines in the four stages that lead to Vault', () => {
+  expect(storyStages.reduce((sum, stage) => sum + addedLines(stage), 0)).toBeLessThanOrEqual(220);
+});
+
+const withSteps = stages.filter(({ mainPath }) => mainPath);
+
+test.for(withSteps)('a student reads at most 400 words before the first line of code in $name', (stage) => {
+  const { introduction, steps } = readTask(stage, 'en');
+  expect(countWords(`${introduction}\n${steps[0]?.markdown}`)).toBeLessThanOrEqual(400);
+});
+
+test.for(withSteps)('each step of $name is short, and its code fits into a terminal', (stage) => {
   for (const { heading, markdown } of readTask(stage, 'en').steps) {
     expect(countWords(markdown), heading).toBeLessThanOrEqual(190);
     for (const { code } of findCodeBlocks(markdown)) expect(code, heading).not.toMatch(/.{77}/);
@@ -29,12 +40,20 @@ test.for(mainPathStages)('each step of $name is short, and its code fits into a 
 });
 
 test('a student reads at most 8,000 words: the introduction, the tasks, the linked sections and the stubs', () => {
-  const tasks = mainPathStages.map(mainPartOfTask);
-  const links = new Set(tasks.join().match(/(?<=\/book\/en\/)(?!break-raft)[^)]+/g));
-  expect(links.size).toBeGreaterThanOrEqual(tasks.length);
-  const texts = [...['00-introduction.md', ...links].map(readBook), ...tasks, ...mainPathStages.map(mainComments)];
-  expect(countWords(texts.join('\n'))).toBeLessThanOrEqual(8_000);
+  expect(wordsToRead(mainPathStages, ['00-introduction.md'])).toBeLessThanOrEqual(8_000);
 });
+
+test('a student reads at most 7,000 words on the way to Vault: the tasks, the linked sections and the stubs', () => {
+  expect(wordsToRead(storyStages, [])).toBeLessThanOrEqual(7_000);
+});
+
+/** Counts the words of a main path. The puzzles and the chapter about Vault are activities, so they do not count. */
+function wordsToRead(path: readonly Stage[], chapters: readonly string[]): number {
+  const tasks = path.map(mainPartOfTask);
+  const links = new Set(tasks.join().match(/(?<=\/book\/en\/)(?!break-raft|13-)[^)]+/g));
+  expect(links.size).toBeGreaterThanOrEqual(tasks.length);
+  return countWords([...[...chapters, ...links].map(readBook), ...tasks, ...path.map(mainComments)].join('\n'));
+}
 
 const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
 

@@ -13,6 +13,8 @@ import { describe, expect, test } from 'vitest';
 import { withoutComments } from '../stubs/file-after-step.ts';
 import { solveMainPath } from './solve.ts';
 
+const withSteps = stages.filter(({ mainPath }) => mainPath);
+
 describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
   const textOf = (stage: Stage): string => readFileSync(join(root, taskFile(stage, language)), 'utf8');
   const mainSteps = (stage: Stage): Step[] =>
@@ -28,7 +30,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
       .map((each) => textUpTo(each, mainSteps(each)))
       .join('\n');
 
-  test.for(mainPathStages)('the steps of $name explain the names of each function by its last step', (stage) => {
+  test.for(withSteps)('the steps of $name explain the names of each function by its last step', (stage) => {
     const steps = mainSteps(stage);
     const missing = [...namesByHandler(stage)].flatMap(([handler, names]) => {
       const count = 1 + steps.findLastIndex(({ markdown }) => markdown.includes(`\`${handler}\``));
@@ -48,7 +50,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     },
   );
 
-  test.for(mainPathStages)('each milestone of $name has one step, and each step a section of the book', (stage) => {
+  test.for(withSteps)('each milestone of $name has one step, and each step a section of the book', (stage) => {
     const { steps } = readTask(stage, language);
     expect(steps.flatMap(({ milestones }) => milestones).sort()).toEqual(stage.milestones.map(({ id }) => id).sort());
     expect(steps.map(({ milestones }) => milestones)).toEqual(

@@ -1,0 +1,30 @@
+/** Tests the ending of stage 09: the student's member pauses among other members, and must refute their suspicion. */
+import { dirname, join } from 'node:path';
+import { findFreePorts } from '@weekend/cluster/ports';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { weekend } from '@weekend/workshop/testing/weekend';
+import { expect, test } from 'vitest';
+
+/** Each scenario needs seven ports. */
+const basePort = await findFreePorts(14, 'test');
+
+function pause(file: string, name: string, port = basePort): ReturnType<typeof weekend> {
+  const lineup = `gossip=${join(dirname(referenceFile(findStage('gossip', 'test'))), file)}`;
+  return weekend('gossip', 'scenario', 'pause', '--name', name, '--lineup', lineup, '--base-port', `${port}`);
+}
+
+test.concurrent('the file of the steps is listed with its name', { timeout: 120_000 }, async () => {
+  const { code, stdout } = await pause('main-path.ts', 'grace');
+  expect(stdout).toMatch(/^grace .*alive/m);
+  expect(code).toBe(0);
+});
+
+test.concurrent('a member that does not refute fails', { timeout: 120_000 }, async () => {
+  const { code, stdout } = await pause('checkpoints/step-4.ts', 'edsger', basePort + 7);
+  expect(stdout).toContain('Expected: edsger refutes the suspicion');
+  expect(code).toBe(1);
+});
+
+test('the name of another member is refused', async () => {
+  expect((await pause('main-path.ts', 's1')).stderr).toContain('another member is called s1');
+});

@@ -1,0 +1,19 @@
+/** A correct file after step 1. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
+
+export const snapshots: Snapshots = {
+  take(state) {
+    const lastIndex = state.lastApplied;
+    if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
+    const { members } = membersAt(state, lastIndex);
+    return { lastIndex, lastTerm: termAt(state.log, lastIndex) ?? 0, members, machine: state.kv.machine };
+  },
+
+  onWritten: () => notWritten('onWritten – remove the entries from the log that are in the snapshot'),
+  onRestored: () => notWritten('onRestored – restore the state of this node from its snapshot'),
+  sendSnapshot: () => notWritten('sendSnapshot – send the next part of the snapshot to a follower that is far behind'),
+  onInstallSnapshot: () =>
+    notWritten('onInstallSnapshot – store this part, and install the snapshot when all parts have arrived'),
+  onInstallSnapshotReply: () => notWritten('onInstallSnapshotReply – remember which part the follower needs next'),
+};

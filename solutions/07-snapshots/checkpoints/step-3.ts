@@ -1,0 +1,29 @@
+/** A correct file after step 3. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
+
+export const snapshots: Snapshots = {
+  take(state) {
+    const lastIndex = state.lastApplied;
+    if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
+    const { members } = membersAt(state, lastIndex);
+    return { lastIndex, lastTerm: termAt(state.log, lastIndex) ?? 0, members, machine: state.kv.machine };
+  },
+
+  onWritten(state, snapshot, world) {
+    state.log = logAfter(snapshot, entriesAfter(state.log, snapshot.lastIndex));
+    state.snapshot = snapshot;
+    world.save({ snapshot, log: state.log });
+  },
+
+  onRestored(state, snapshot) {
+    state.kv.machine = machineOf(snapshot.chunks);
+    state.lastApplied = snapshot.lastIndex;
+    state.commitIndex = snapshot.lastIndex;
+  },
+
+  sendSnapshot: () => notWritten('sendSnapshot – send the next part of the snapshot to a follower that is far behind'),
+  onInstallSnapshot: () =>
+    notWritten('onInstallSnapshot – store this part, and install the snapshot when all parts have arrived'),
+  onInstallSnapshotReply: () => notWritten('onInstallSnapshotReply – remember which part the follower needs next'),
+};

@@ -1,0 +1,27 @@
+/** A correct file after step 1. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import {
+  electionTimeout,
+  formerMembers,
+  lastIndex,
+  type Membership,
+  membersAt,
+  type State,
+  termAt,
+} from '@weekend/raft';
+
+export const membership: Membership = {
+  members(state) {
+    return membersAt(state).members;
+  },
+
+  onChangeMembers: () =>
+    notWritten('onChangeMembers – decide whether the leader accepts a change, and propose the new configuration'),
+  logReceivers: () => notWritten('logReceivers – list the nodes that need the log although they are not voters'),
+  onLearnerProgress: () => notWritten('onLearnerProgress – make a learner a voter when it has caught up'),
+  majorityIndex: () => notWritten('majorityIndex – find the last index that a majority of the voters stores'),
+  onMembersCommitted: () =>
+    notWritten('onMembersCommitted – make a leader step down when its own removal is committed'),
+  canStartElection: () => notWritten('canStartElection – decide whether this node may start an election'),
+  ignoresVoteRequest: () => notWritten('ignoresVoteRequest – decide whether to ignore a vote request'),
+};

@@ -1,0 +1,31 @@
+/** A correct file after step 1. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import type { SecretSharing } from '@weekend/secret-sharing';
+
+export const secretSharing: SecretSharing = {
+  multiply(a, b) {
+    let product = 0;
+    for (let bit = 7; bit >= 0; bit--) product = double(product) ^ ((b >> bit) & 1 ? a : 0);
+    return product;
+  },
+
+  divide(a, b) {
+    if (b === 0) throw new Error('Cannot divide by 0');
+    let quotient = 0;
+    while (secretSharing.multiply(quotient, b) !== a) quotient++;
+    return quotient;
+  },
+
+  evaluate: () => notWritten('evaluate – calculate the value of a polynomial in GF(256)'),
+  interpolate: () =>
+    notWritten('interpolate – calculate the value at `x` of the polynomial through some points in GF(256)'),
+  split: () => notWritten('split – split a secret into shares'),
+  combine: () => notWritten('combine – recover the secret from its shares'),
+  evaluateModulo: () => notWritten('evaluateModulo – calculate the value of a polynomial modulo `prime`'),
+  recoverModulo: () => notWritten('recoverModulo – recover the secret from the points of a polynomial modulo `prime`'),
+  refresh: () => notWritten('refresh – create new shares of the same secret'),
+};
+
+function double(byte: number): number {
+  return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
+}

@@ -1,0 +1,68 @@
+/** 11 · Secret sharing: the file that the steps of the task lead to. It calculates with loops instead of tables. */
+import { notWritten } from '@weekend/protocol';
+import type { SecretSharing } from '@weekend/secret-sharing';
+
+export const secretSharing: SecretSharing = {
+  // step 1
+  multiply(a, b) {
+    let product = 0;
+    for (let bit = 7; bit >= 0; bit--) product = double(product) ^ ((b >> bit) & 1 ? a : 0);
+    return product;
+  },
+
+  // step 1
+  divide(a, b) {
+    if (b === 0) throw new Error('Cannot divide by 0');
+    let quotient = 0;
+    while (secretSharing.multiply(quotient, b) !== a) quotient++;
+    return quotient;
+  },
+
+  // step 2
+  evaluate(coefficients, x) {
+    return coefficients.reduceRight((value, coefficient) => secretSharing.multiply(value, x) ^ coefficient, 0);
+  },
+
+  // step 2
+  interpolate(points, x) {
+    let sum = 0;
+    for (const point of points) {
+      let term = point.y;
+      for (const other of points.filter((each) => each !== point))
+        term = secretSharing.divide(secretSharing.multiply(term, x ^ other.x), point.x ^ other.x);
+      sum ^= term;
+    }
+    return sum;
+  },
+
+  // step 3
+  split(secret, shares, threshold, random) {
+    // step 4
+    if (secret.length === 0 || threshold < 2 || threshold > shares || shares > 255) throw new Error('Cannot split');
+    const size = threshold - 1;
+    const polynomials = secret.map((byte, i) => [byte, ...random.slice(i * size, (i + 1) * size)]);
+    const xs = Array.from({ length: shares }, (_, i) => i + 1);
+    return xs.map((x) => [...polynomials.map((each) => secretSharing.evaluate(each, x)), x]);
+  },
+
+  // step 3
+  combine(shares) {
+    const length = (shares[0]?.length ?? 0) - 1;
+    // step 4
+    if (shares.length < 2 || length < 1) throw new Error('Cannot combine: too little data');
+    // step 4
+    if (shares.some((share) => share.length !== length + 1)) throw new Error('Cannot combine: different lengths');
+    // step 4
+    if (new Set(shares.map((share) => share[length])).size < shares.length) throw new Error('Cannot combine: same x');
+    const pointsOf = (i: number) => shares.map((share) => ({ x: share[length] ?? 0, y: share[i] ?? 0 }));
+    return Array.from({ length }, (_, i) => secretSharing.interpolate(pointsOf(i), 0));
+  },
+
+  evaluateModulo: () => notWritten('evaluateModulo'),
+  recoverModulo: () => notWritten('recoverModulo'),
+  refresh: () => notWritten('refresh'),
+};
+
+function double(byte: number): number {
+  return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
+}
