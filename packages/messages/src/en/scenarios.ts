@@ -110,6 +110,8 @@ export const scenariosWords = {
   'scenario-vault': 'runs a real Vault on the cluster, unseals it with your shares, and kills the leader',
   'vault-missing':
     'Cannot {attempt}: the program "vault" was not found. Install it from https://developer.hashicorp.com/vault/install, or with "conda install -c conda-forge vault".',
+  'vault-needs-store':
+    'Vault needs flags, lists and `cas`, so the reference solution replaces your stage 05. To run your own store, write steps 8 to 10 of that stage.',
   'vault-started': 'Vault runs at {url} and stores its data through {node}',
   'vault-unsealed': 'Vault is unsealed with {threshold} of {count} shares from {file}',
   'vault-wrote': 'Vault has stored {count} new secrets',

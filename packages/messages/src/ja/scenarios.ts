@@ -109,6 +109,8 @@ export const scenariosWords = {
   'scenario-vault': '本物の Vault をクラスターの上で動かし、あなたのシェアで封印を解除して、リーダーを強制終了します',
   'vault-missing':
     '{attempt}できません：プログラム "vault" が見つかりません。https://developer.hashicorp.com/vault/install から、または "conda install -c conda-forge vault" でインストールしてください。',
+  'vault-needs-store':
+    'Vault にはフラグ、一覧、`cas` が必要なので、ステージ 05 には模範解答を使います。自分のストアで動かすには、そのステージのステップ 8 から 10 を書いてください。',
   'vault-started': 'Vault が {url} で起動しました。データは {node} を通して保存します',
   'vault-unsealed': '{file} が作った {count} 個のシェアのうち {threshold} 個で、Vault の封印を解除しました',
   'vault-wrote': 'Vault が新しいシークレットを {count} 個保存しました',
