@@ -13,11 +13,12 @@ export interface CardJob {
   file: string;
   imports: readonly string[];
   seed: number;
+  /** The number of cards to search for. */
   count: number;
   language: Language;
 }
 
-export type InterviewCard = Pick<Card, 'line' | 'before' | 'after'> & CardText;
+export type InterviewCard = Pick<Card, 'line' | 'before' | 'after' | 'decidingMove'> & CardText;
 
 const job: CardJob = JSON.parse(process.argv[2] as string);
 const stderr = 2;
@@ -35,6 +36,7 @@ await runHarmTask(
           line: card.line,
           before: card.before,
           after: card.after,
+          decidingMove: card.decidingMove,
           ...tellCard(card, job.language),
         }),
       );

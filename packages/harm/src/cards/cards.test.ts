@@ -5,9 +5,10 @@ import { expect, test } from 'vitest';
 import { references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
 import { breaksSafety } from '../game/harm.ts';
-import { parseMoves } from '../game/moves.ts';
+import { type Move, parseMoves } from '../game/moves.ts';
 import { makeCards, tellCard } from './cards.ts';
 import { applyChange, limitLoops, listChanges } from './changes.ts';
+import { findDecidingMove } from './deciding-move.ts';
 
 const source = readFileSync(solutionUrl('election'), 'utf8');
 
@@ -63,6 +64,20 @@ test('only numbers get another comparison, and a returned value is never removed
     'g(pair !== undefined, term <= 1); return pair;',
     ' return pair;',
   ]);
+});
+
+test('the second vote of a node is the deciding move, although the second leader wins later', () => {
+  const onRequestVote: raft.Election['onRequestVote'] = (state, ...rest) => {
+    if (state.role.kind === 'follower') state.votedFor = null;
+    return references.election.onRequestVote(state, ...rest);
+  };
+  const changed = { ...references, election: { ...references.election, onRequestVote } };
+  const call = (node: string, to: string): Move => ({ do: 'call', node, to });
+  const timeouts = ['n1', 'n2'].map((node): Move => ({ do: 'timeout', node }));
+  const moves = [...timeouts, call('n1', 'n3'), call('n2', 'n3'), call('n1', 'n4'), call('n2', 'n5')];
+  const setup = { size: 5, seed: 1 };
+  expect(replay(changed, setup, moves).harm?.kind).toBe('two-leaders');
+  expect(findDecidingMove('election', changed, references, { setup, moves })).toBe(3);
 });
 
 test('the changes keep parentheses and types intact', () => {

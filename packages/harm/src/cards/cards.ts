@@ -12,6 +12,7 @@ import { type Run, recordRun } from '../why/run.ts';
 import { type StoryLine, tellStory } from '../why/story.ts';
 import { describeSetup } from '../why/why.ts';
 import { applyChange, type Change, functionAround, limitLoops, listChanges } from './changes.ts';
+import { findDecidingMove } from './deciding-move.ts';
 
 export interface CardsRequest {
   stage: RaftStage;
@@ -36,6 +37,8 @@ export interface Card {
   run: Run;
   /** The kinds of harm that the run shows. A prediction of any of them is right. */
   harms: HarmKind[];
+  /** The index of the move in which the changed line matters. */
+  decidingMove: number;
 }
 
 const maxChanges = 250;
@@ -80,7 +83,7 @@ async function runOfChange(
   { stage, javaScript, load, references }: CardsRequest,
   change: Change,
   original: Stages,
-): Promise<Pick<Card, 'run' | 'harms'> | undefined> {
+): Promise<Pick<Card, 'run' | 'harms' | 'decidingMove'> | undefined> {
   let stages: Stages;
   try {
     stages = withHandlers(references, stage, await load(limitLoops(applyChange(javaScript, change))));
@@ -97,7 +100,7 @@ async function runOfChange(
     kind === run.harm.kind ||
     (kind === 'wrong-answer' && wrongRead.test(run.harm.text)) ||
     replay(stages, { ...found.setup, goal: [kind] }, found.moves).harm?.kind === kind;
-  return { run, harms: options.filter(shows) };
+  return { run, harms: options.filter(shows), decidingMove: findDecidingMove(stage, stages, original, found) };
 }
 
 /** Matches the harms that the client sees as a wrong result of a read. */
