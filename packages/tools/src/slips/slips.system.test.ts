@@ -1,10 +1,10 @@
 /** Tests a seeded sample of slips. `npm run slips` tests all of them. */
-import { stages } from '@weekend/workshop/stages';
+import { mainPathStages, stages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { listSlips } from './list-slips.ts';
 import { checkTargets, findMisses, measureSlips, type SlipResult } from './measure-slips.ts';
 
-const slips = listSlips(stages, 1);
+const slips = listSlips(mainPathStages, 1);
 
 async function measure(...options: Parameters<typeof measureSlips>): Promise<SlipResult[]> {
   const results: SlipResult[] = [];
@@ -19,7 +19,14 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
-test.for([
+test('a slip in a later stage is reported in its step', { timeout: 600_000 }, async () => {
+  const later = stages.filter((stage) => !mainPathStages.includes(stage));
+  expect((await measure(listSlips(later, 1).slice(0, 12), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual(
+    [],
+  );
+});
+
+const brokenInstructions = [
   ['02 step-1 · successor · operator · (known?.time ?? 0) + 1 → (known?.time ?? 0) - 1', 'failure'],
   ['03 step-2 · onElectionTimeout · empty · [state.me] → []', 'note'],
   ["03 step-2 · onElectionTimeout · condition · state.role.kind === 'leader' → false", 'note'],
@@ -28,7 +35,10 @@ test.for([
   ['04 step-4 · sendEntries · clause · state.role.nextIndex[peer] ?? 1 → 1', 'note'],
   ['04 step-5 · onAppendEntriesReply · left out · state.role.matchIndex', 'note'],
   ['05 step-4 · onElected · left out', 'note'],
-] as const)('the step reports a broken instruction: %s', { timeout: 120_000 }, async ([name, verdict]) => {
-  const slip = slips.filter((each) => each.name.startsWith(name)).slice(0, 1);
-  expect(await measure(slip, { reports: 0, searches: 0 })).toMatchObject([{ verdict }]);
+] as const;
+
+test('a step reports a broken instruction that its milestones do not need', { timeout: 600_000 }, async () => {
+  const chosen = brokenInstructions.flatMap(([name]) => slips.find((each) => each.name.startsWith(name)) ?? []);
+  const results = await measure(chosen, { reports: 0, searches: 0 });
+  expect(results.map(({ verdict }) => verdict)).toEqual(brokenInstructions.map(([, verdict]) => verdict));
 });

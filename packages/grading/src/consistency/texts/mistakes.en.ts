@@ -94,8 +94,8 @@ export const mistakes = {
     expected: '`newest` returns the version with the higher time.',
     hint: 'Do you compare the two times first, as plain numbers? The writer matters only if the times are equal.',
   }),
-  'write-not-newer': ({ old, next }: Values<'old' | 'next'>) => ({
-    found: `\`onEventualPut\` replaced the version ${old} with the version ${next}. \`world.now\` was the same for both writes.`,
+  'write-not-newer': ({ oldTime, newTime }: { oldTime: number; newTime: number }) => ({
+    found: `\`onEventualPut\` gave a new version the \`time\` ${newTime}, but the stored version had the \`time\` ${oldTime}. Both writes arrived in the same millisecond.`,
     expected:
       'the new version has a higher `time`. Otherwise, a replica that has the old version can bring it back, and the write is lost.',
     hint: 'Which `time` does your new version get if the stored `time` equals `world.now`, or is higher?',

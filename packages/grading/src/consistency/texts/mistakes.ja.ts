@@ -85,8 +85,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '`time` の大きいほうを返します。',
     hint: '最初に 2 つの時刻を数値のまま比べていますか。writer を使うのは、時刻が等しいときだけです。',
   }),
-  'write-not-newer': ({ old, next }) => ({
-    found: `\`onEventualPut\` は、バージョン ${old} をバージョン ${next} で置き換えました。どちらの書き込みでも \`world.now\` は同じでした。`,
+  'write-not-newer': ({ oldTime, newTime }) => ({
+    found: `\`onEventualPut\` は新しいバージョンの \`time\` を ${newTime} にしました。しかし、保存されていたバージョンの \`time\` は ${oldTime} でした。2 つの書き込みは同じミリ秒に届きました。`,
     expected:
       '新しいバージョンの `time` を大きくします。そうしないと、古いバージョンを持つレプリカがそれを書き戻し、書き込みが失われます。',
     hint: '保存されている `time` が `world.now` と等しいか、それより大きいとき、新しいバージョンの `time` はいくつになりますか。',
