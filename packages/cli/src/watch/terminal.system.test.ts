@@ -38,6 +38,7 @@ test.for([
 
     replaceFile(file, `console.log('later print');\n${unwritten}`);
     await expect.poll(terminal.window).toContain('│ later print');
+    await expect.poll(terminal.window).toMatch(/^.*\n.*election\.ts:7\n/);
     expect(terminal.scrollback()).not.toContain('my print');
   },
 );

@@ -86,9 +86,12 @@ export function truncate(line: string, columns: number): string {
 }
 
 /** Wraps a text and writes another one at the right end of its first line. */
-export function alignRight(text: string, first: string, right: string): string[] {
-  const [line = '', ...rest] = wrapText(text, first, width - displayWidth(right) - 2);
-  return [`${line}${' '.repeat(width - displayWidth(line) - displayWidth(right))}${right}`.trimEnd(), ...rest];
+export function alignRight(text: string, first: string, right: string, columns = width): string[] {
+  const [line = '', ...rest] = wrapText(text, first, columns - displayWidth(right) - 2);
+  return [
+    `${line}${' '.repeat(Math.max(1, columns - displayWidth(line) - displayWidth(right)))}${right}`.trimEnd(),
+    ...rest,
+  ];
 }
 
 /** Returns the number of columns of a text. East Asian characters need two columns, and colours need no column. */
