@@ -103,3 +103,66 @@ test('sessions and transactions wake only the queries for the keys that they cha
   await Promise.resolve();
   expect(woken).toEqual(['set', 'released']);
 });
+
+/** Starts watches with these names. The result returns those that were woken since its last call. */
+function watchAll(watches: Record<string, Promise<void>>): () => Promise<string[]> {
+  const woken: string[] = [];
+  for (const [name, change] of Object.entries(watches)) void change.then(() => woken.push(name));
+  return () => Promise.resolve().then(() => woken.splice(0).sort());
+}
+
+test('the end of one watch does not end another one of the same key, and an aborted signal starts none', async () => {
+  const [watchers, abort] = [new KeyWatchers(), new AbortController()];
+  const signals = { first: forever, second: abort.signal, aborted: AbortSignal.abort() };
+  const woken = watchAll(
+    Object.fromEntries(Object.entries(signals).map(([name, signal]) => [name, watchers.change(get('a'), signal)])),
+  );
+  abort.abort();
+  expect(await woken()).toEqual(['aborted', 'second']);
+  watchers.onTurns(written(put('a')));
+  expect(await woken()).toEqual(['first']);
+});
+
+test('a query of sessions wakes when they change, and all queries wake when the leader is lost', async () => {
+  const watchers = new KeyWatchers();
+  const start = () => watchAll({ key: watchers.change(get('a'), forever), sessions: watchers.sessionChange(forever) });
+  const state = { ...written(), locks: { sessionsChangedAt: 1 } } as State;
+  const first = start();
+  watchers.onTurns(state);
+  expect(await first()).toEqual(['sessions']);
+  const second = start();
+  watchers.onTurns(state);
+  expect(await second()).toEqual([]);
+  watchers.onLeaderLost();
+  expect([await first(), await second()]).toEqual([['key'], ['key', 'sessions']]);
+});
+
+test('only the entries and releases since the last check wake queries, unless releases are missing', async () => {
+  const watchers = new KeyWatchers();
+  const operations = [{ verb: 'delete-tree', key: 't/' }];
+  const transaction = {
+    command: { kind: 'no-op', lock: { ask: { kind: 'transaction', operations } } },
+  } as unknown as Entry;
+  const { log } = written(put('old'), put('list'), put('not applied'));
+  const entries = ['old', 'old', 'released'].map((key, index) => ({
+    index: index + Math.floor(index / 2),
+    keys: [key],
+  }));
+  const state = { ...written(), log: log.toSpliced(2, 0, transaction), releasedKeys: { since: 0, entries } };
+  watchers.onTurns({ ...state, lastApplied: 1 });
+  const reads = {
+    old: get('old'),
+    list: list('list'),
+    tree: get('t/a'),
+    later: get('not applied'),
+    released: list('rel'),
+    a: list('a'),
+  };
+  const woken = watchAll(
+    Object.fromEntries(Object.entries(reads).map(([name, read]) => [name, watchers.change(read, forever)])),
+  );
+  watchers.onTurns({ ...state, lastApplied: 3 });
+  expect(await woken()).toEqual(['list', 'released', 'tree']);
+  watchers.onTurns({ ...state, lastApplied: 4, releasedKeys: { since: 4, entries: [] } });
+  expect(await woken()).toEqual(['a', 'later', 'old']);
+});

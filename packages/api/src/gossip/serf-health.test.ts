@@ -6,13 +6,13 @@ import { watchSerfHealth } from './serf-health.ts';
 type Statuses = Record<string, 'alive' | 'suspect' | 'failed'>;
 
 /** Returns the sessions that n1 ends while gossip shows each list of members for some seconds. */
-function endedSessions(phases: [seconds: number, Statuses][], role = 'leader'): string[] {
+function endedSessions(phases: [seconds: number, Statuses][], role = 'leader', voters = 'n1,n2,n3'): string[] {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const ended = new Set<string>();
   let current: Statuses = {};
   const stop = watchSerfHealth({
-    description: () => ({ role, voters: 'n1,n2,n3' }),
+    description: () => ({ role, voters }),
     members: () =>
       Object.entries(current).map(([name, status]) => ({
         name,
@@ -32,6 +32,7 @@ function endedSessions(phases: [seconds: number, Statuses][], role = 'leader'): 
     vi.advanceTimersByTime(1000 * seconds);
   }
   stop();
+  expect(vi.getTimerCount()).toBe(0);
   return [...ended];
 }
 
@@ -40,6 +41,7 @@ const oneFailed: Statuses = { n2: 'alive', n3: 'failed' };
 
 test('only the leader ends sessions, and only those of a failed node that have the check', () => {
   expect(endedSessions([[10, oneFailed]])).toEqual(['of n3']);
+  expect(endedSessions([[10, {}]], 'leader', 'n1')).toEqual(['of n2', 'of n3']);
   expect(endedSessions([[10, oneFailed]], 'follower')).toEqual([]);
   expect(endedSessions([[10, { n2: 'alive', n3: 'suspect' }]])).toEqual([]);
 });
@@ -70,6 +72,20 @@ test('a session survives a false report that its node refutes within three secon
 test('after all nodes restart, a node that stays unknown for five seconds has failed', () => {
   expect(endedSessions([[5, { n2: 'alive' }]])).toEqual([]);
   expect(endedSessions([[6, { n2: 'alive' }]])).toEqual(['of n3']);
+});
+
+test('a leader ends sessions only after more than half of the voters were alive for more than five seconds', () => {
+  expect(endedSessions([[10, oneFailed]], 'leader', 'n1,n2,n3,n4')).toEqual([]);
+  const afterPartition = (seconds: number) =>
+    endedSessions([
+      [10, {}],
+      [seconds, oneFailed],
+    ]);
+  expect([afterPartition(5), afterPartition(5.5), endedSessions([[5.5, oneFailed]])]).toEqual([
+    [],
+    ['of n3'],
+    ['of n3'],
+  ]);
 });
 
 test.each([

@@ -77,3 +77,11 @@ test('a list that was replaced or deleted counts as empty', () => {
     expect(() => batch.add([tail(2, 'c')])).toThrow('0 items are saved');
   }
 });
+
+test('a tail needs a whole position in a list, and a list replaces the one before it', () => {
+  for (const from of [-1, 0.5]) expect(() => new BatchedSaves({ log: ['a'] }).add([tail(from)])).toThrow(RangeError);
+  expect(() => new BatchedSaves({ log: 'a text' }).add([tail(1)])).toThrow('0 items are saved');
+  const batch = new BatchedSaves({});
+  batch.add([{ log: ['a'] }, { log: ['b'] }]);
+  expect(batch.take()).toEqual({ log: ['b'] });
+});

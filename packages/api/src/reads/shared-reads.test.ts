@@ -1,0 +1,122 @@
+/** Tests that a node serves a list or a backup from its own keys only after it has caught up with the leader. */
+import { EventEmitter } from 'node:events';
+import { text } from 'node:stream/consumers';
+import type { RetryingClient } from '@weekend/client/gateway';
+import { bootedState, type LockOperation, type Read, type State } from '@weekend/raft';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { maxBytesInProgress, slowReaderTimeout, smallSize } from '../limits.ts';
+import type { ApiRequest, Handler, Router } from '../router.ts';
+import { backupRoute } from '../routes/backup-route.ts';
+import type { StreamedResponse } from '../routes/responses.ts';
+import { SharedReads } from './shared-reads.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** Returns the reads of a node that has applied 4 of the leader's 5 entries. A request for the key `stuck` gets no response. */
+function startNode() {
+  const requests: string[] = [];
+  const respond = (name: string) => async (ask: Read | LockOperation, timeout: number) => {
+    requests.push(`${name} ${'mode' in ask ? ask.mode : ask.kind}${timeout > 0 ? '' : ' without a timeout'}`);
+    if ('operations' in ask && name === 'readLocks')
+      expect(ask.operations.filter(({ verb }) => verb !== 'get')).toEqual([]);
+    return JSON.stringify(ask).includes('stuck') ? new Promise(() => {}) : { index: 5 };
+  };
+  const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock') };
+  const reads = new SharedReads(store as unknown as RetryingClient, 1_000);
+  const state: State = { ...bootedState('n1', [], {}), lastApplied: 4, hasCaughtUp: true };
+  const sizes = { large: maxBytesInProgress, medium: smallSize, small: smallSize - 1 };
+  state.kv.machine.pairs = Object.entries(sizes).map(([key, size]) => ({
+    key,
+    value: 'x'.repeat(size),
+    flags: 0,
+    createIndex: 1,
+    modifyIndex: 1,
+  }));
+  reads.state = state;
+  const sent = async (): Promise<string[]> => {
+    await vi.advanceTimersByTimeAsync(100);
+    return requests.splice(0);
+  };
+  return { reads, state, sent };
+}
+
+const get = (key: string, mode: Read['mode'] = 'consistent'): Read => ({ kind: 'get', key, mode });
+
+test('a large read waits until the node has the index of the leader, and then uses its own keys', async () => {
+  const { reads, state, sent } = startNode();
+  const result = reads.read(get('large'));
+  expect(await sent()).toEqual(['readLocks transaction']);
+  Object.assign(state, { lastApplied: 5, hasCaughtUp: false });
+  expect(await sent()).toEqual([]);
+  state.hasCaughtUp = true;
+  expect([await sent(), await result]).toEqual([['read stale'], { index: 5 }]);
+});
+
+test('a large read fails if the node stays behind the leader', async () => {
+  const { reads, sent } = startNode();
+  const failure = reads.read(get('large')).catch(String);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect([await sent(), await failure]).toEqual([
+    ['readLocks transaction'],
+    expect.stringContaining('behind the leader'),
+  ]);
+});
+
+test('other reads keep their mode, equal ones share a request, and stale ones never wait for the leader', async () => {
+  const { reads, sent } = startNode();
+  for (const read of [get('small'), get('small'), get('small', 'default')]) void reads.read(read);
+  expect(await sent()).toEqual(['read consistent', 'read default']);
+  for (let i = 0; i < 128; i++) void reads.read(get(`stuck ${i}`));
+  await sent();
+  for (const read of [get('small'), get('large', 'stale')]) void reads.read(read);
+  expect(await sent()).toEqual(['read stale']);
+  const list: Read = { kind: 'list', prefix: 'none', mode: 'stale' };
+  expect([get('small'), get('medium'), list].map((read) => reads.isSmall(read))).toEqual([true, false, false]);
+});
+
+test('equal transactions share a result only if they change nothing', async () => {
+  const { reads, sent } = startNode();
+  async function runTwice(key: string, ...verbs: string[]): Promise<string[]> {
+    const results = [1, 2].map(() =>
+      reads.runLockOperation({ kind: 'transaction', operations: verbs.map((verb) => ({ verb, key })) } as never),
+    );
+    const requests = await sent();
+    expect(await Promise.all(results)).toEqual([{ index: 5 }, { index: 5 }]);
+    return requests;
+  }
+  expect(await runTwice('small', 'get')).toEqual(['readLocks transaction']);
+  for (const key of ['small', 'medium'])
+    expect(await runTwice(key, 'get', 'set')).toEqual(['lock transaction', 'lock transaction']);
+});
+
+test('a backup has every acknowledged write, and a node sends two at a time', async () => {
+  const { reads, state, sent } = startNode();
+  let handle: Handler | undefined;
+  backupRoute(
+    {
+      add: (path: string, { GET }: { GET: Handler }) => (handle = path === '/v1/operator/backup' ? GET : undefined),
+    } as unknown as Router,
+    reads,
+  );
+  const outgoing = Object.assign(new EventEmitter(), { setTimeout: vi.fn() });
+  const request = async () => (await handle?.({ outgoing } as unknown as ApiRequest)) as StreamedResponse;
+  const [first] = [request(), request()];
+  await expect(request()).rejects.toMatchObject({ status: 429 });
+  await sent();
+  state.lastApplied = 5;
+  outgoing.emit('close');
+  void request();
+  await sent();
+  vi.useRealTimers();
+  const { headers, parts } = await first;
+  const lines = (await text(parts))
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect([headers, lines]).toEqual([
+    { 'Content-Type': 'application/x-ndjson' },
+    [{ index: 5, count: 3 }, ...state.kv.machine.pairs],
+  ]);
+  expect(outgoing.setTimeout.mock.calls).toEqual([1, 2, 3].map(() => [slowReaderTimeout]));
+});
