@@ -36,8 +36,12 @@ const isAboutMembers = ({ field }: { field: string }): boolean => field.startsWi
 
 export const snapshots: FormerMistakes = {
   ...kvStore,
-  'snapshot-members': { now: ['wrong-snapshot-field'], when: isAboutMembers },
-  'snapshot-data': { now: ['wrong-snapshot-field'], when: (values) => !isAboutMembers(values) },
+  'wrong-snapshot-field': renamed('wrong-installed-field'),
+  'snapshot-members': { now: ['wrong-snapshot-field', 'wrong-installed-field'], when: isAboutMembers },
+  'snapshot-data': {
+    now: ['wrong-snapshot-field', 'wrong-installed-field'],
+    when: (values) => !isAboutMembers(values),
+  },
   'disk-differs': renamed('log-not-saved'),
   'entry-on-disk-differs': renamed('log-not-saved'),
   'wrong-data': renamed('wrong-machine'),

@@ -33,6 +33,7 @@ export const gossip = {
     lifeguard: 0,
   },
   mainPath: 'whole-stage',
+  beforeStep: { 'round-robin': 'left-out', refutation: 'not-refuted' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Membership, typeof en>;

@@ -31,6 +31,7 @@ export const membership = {
     'random-faults': 5,
   },
   mainPath: 'whole-stage',
+  beforeStep: { 'own-term-first': 'own-term-missing' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Membership, typeof en>;

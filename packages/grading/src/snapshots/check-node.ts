@@ -9,7 +9,7 @@ import { ofKind } from '../raft/messages.ts';
 import type { TestNode } from '../test-node.ts';
 import { check, failure } from './check.ts';
 import { machineAt, membersAfter, term, termOf } from './history.ts';
-import { findWrongField } from './wrong-field.ts';
+import { findWrongField, type WrongField } from './wrong-field.ts';
 
 export type Node = TestNode<Raft>;
 
@@ -57,8 +57,8 @@ export function checkFields(node: string, message: Raft['Message'], expected: ob
   if (wrong) throw failure('wrong-sent-field', { node, kind: message.kind, ...wrong });
 }
 
-/** Checks that a node would restart with the same log, and that its snapshot is correct. */
-export function checkDisk({ me: node, state, disk }: Node): void {
+/** Checks that a node would restart with the same log, and that its snapshot is correct. `hasReceived`: a part has just arrived. */
+export function checkDisk({ me: node, state, disk }: Node, hasReceived = false): void {
   const { snapshot, log = [], currentTerm, votedFor } = disk;
   // Every scenario starts after the node has voted for n2.
   const hasVote = state.currentTerm !== term || (currentTerm === term && votedFor === 'n2');
@@ -70,15 +70,17 @@ export function checkDisk({ me: node, state, disk }: Node): void {
   for (let index = Math.min(start, state.log.length) + 1; index <= end; index++)
     check(index > start && log[index - start - 1]?.term === termAt(state.log, index), 'log-not-saved', { node, index });
   if (!snapshot) return;
-  checkLastTerm(node, snapshot);
-  checkContent(node, { ...snapshot, machine: machineOf(snapshot.chunks) }, start);
+  const wrongTerm = hasReceived && findWrongField({ lastTerm: snapshot.lastTerm }, { lastTerm: termOf(start) });
+  if (!hasReceived) checkLastTerm(node, snapshot);
+  const wrong = wrongTerm || findWrongContent({ ...snapshot, machine: machineOf(snapshot.chunks) }, start);
+  if (wrong)
+    throw failure(hasReceived ? 'wrong-installed-field' : 'wrong-snapshot-field', { node, index: start, ...wrong });
 }
 
-/** Checks that a snapshot contains the data and the members after `index` entries. */
-export function checkContent(node: string, { machine, members }: SnapshotRequest, index: Index): void {
+/** Returns the field in which a snapshot differs from the data and the members after `index` entries. */
+export function findWrongContent({ machine, members }: SnapshotRequest, index: Index): WrongField | undefined {
   const found = { machine: { ...machine }, members: { ...members } };
-  const wrong = findWrongField(found, { machine: machineAt(index), members: membersAfter(index) });
-  if (wrong) throw failure('wrong-snapshot-field', { node, index, ...wrong });
+  return findWrongField(found, { machine: machineAt(index), members: membersAfter(index) });
 }
 
 export function checkLastTerm(node: string, { lastIndex: index, lastTerm }: Omit<SnapshotRequest, 'machine'>): void {

@@ -86,6 +86,7 @@ function deliver(leader: Node, follower: Follower, message: Message): void {
   const { chunks, ...snapshot } = disk.snapshot;
   check(follower.hasBegun || chunk === 0, 'wrong-first-part', { node, peer, chunk });
   follower.hasBegun = true;
+  check(Object(message.snapshot).chunks === undefined, 'header-with-parts', { node });
   checkFields(node, message, {
     term,
     leaderId: node,

@@ -174,7 +174,7 @@ export function receive(node: Node, part: InstallSnapshot): void {
     if (message.success) checkFields(node.me, message, { term: node.state.currentTerm });
   checkState(node);
   checkProgress(node, lastApplied, part.snapshot.lastIndex);
-  checkDisk(node);
+  checkDisk(node, true);
 }
 
 /** Checks that the data of a node did not go back in time. */

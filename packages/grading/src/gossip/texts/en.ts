@@ -69,7 +69,7 @@ export const en = {
       rule: 'Serf, user events and graceful leave',
       hints: [
         'The same event arrives from several members. Which fields distinguish it from another event?',
-        'Two members can send events with the same Lamport time, and one member can send the same text again later.',
+        'Two members can send events with the same `time`, and one member can send the same text again later.',
         'Which update does a member send when it leaves? Does the member refute this update when another member repeats it?',
       ],
     },

@@ -16,7 +16,7 @@ export const en = {
       title: 'A node uses the latest configuration in its log',
       rule: 'Raft dissertation §4.1',
       hints: [
-        'Read §4.1 of the dissertation. When does a server begin to use a new configuration?',
+        'A configuration is in the log, but not committed yet. Does the node already use it?',
         'A new leader can overwrite an entry that is not committed. Which members are valid then?',
         'Look at `membersAt`. Which entries does it consider with and without its second argument?',
       ],
@@ -25,7 +25,7 @@ export const en = {
       title: 'A leader changes one member at a time',
       rule: 'Raft dissertation §4.1, Figure 4.3',
       hints: [
-        'Figure 4.3 shows why one server at a time is safe. Which two majorities must have a server in common?',
+        'Step 2 lists the requests to ignore. Which of these conditions does your code check?',
         'Two changes are in the log, and neither is committed. Which majorities are possible then?',
         'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
       ],
@@ -34,7 +34,7 @@ export const en = {
       title: 'A new leader commits an entry of its own term before it changes members',
       rule: 'Raft single-server membership changes, correction of 2015',
       hints: [
-        'Search for “bug in single-server membership changes”, Ongaro’s message of 2015. What can go wrong with two leaders in a row?',
+        'An earlier leader may have sent its own change to only a few nodes. What can go wrong if the next leader starts another one?',
         'A leader knows that all entries in its log are committed, but must not change members yet. Which entry is missing?',
         'Compare the term of the last committed entry with `currentTerm`.',
       ],

@@ -19,16 +19,16 @@ export const en = {
       hints: [
         'The bits of a byte are the coefficients of a polynomial, and addition is XOR. Multiply 3 by 7 on paper. What happens to the ninth bit when you multiply 128 by 2?',
         'To multiply by 2, shift left by one bit. If the result has nine bits, XOR it with 0x11b. How do you build every other product from this step?',
-        'Every byte except 0 is a power of 3, and the powers repeat after 255 steps. What follows for the sum and the difference of two exponents? And which exponent does 0 have?',
+        'For each bit of `b` from the highest one, double the product, and XOR it with `a` if the bit is 1. In `divide`, refuse 0, then try each byte.',
       ],
     },
     polynomials: {
       title: 'A polynomial over bytes can be calculated from its points',
       rule: 'Lagrange interpolation',
       hints: [
-        'The formula is the one that you wrote for primes. Which operation replaces each +, −, × and ÷?',
+        'The formula uses +, −, × and ÷. Which operation of step 1 replaces each of them?',
         'In GF(256), addition and subtraction are both XOR. Look for a + or − that is left.',
-        '`recoverModulo` gives the value at 0. At which places in the formula did you use this 0? What belongs there for any other x?',
+        'Begin each term with the `y` of its point. For every other point, multiply by `x ^ other.x`, and divide by `point.x ^ other.x`. XOR all terms.',
       ],
     },
     'split-and-combine': {

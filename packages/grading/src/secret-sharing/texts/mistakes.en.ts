@@ -126,8 +126,7 @@ export const mistakes = {
     bytes,
   }: RandomUse & Values<never, 'length' | 'bytes'>) => ({
     found: `The test called \`${name}\` twice for a secret of ${length} bytes, with \`threshold\` = ${threshold}. Only \`random[${position}]\` was different in the second call. ${bytes === 0 ? 'The shares stayed the same, so this random byte has no effect' : `This one random byte changed the shares for ${bytes} bytes of the secret`}.`,
-    expected:
-      'the shares change for exactly one byte of the secret. Each random byte must be used once, as a coefficient.',
+    expected: `the shares change for exactly one byte of the secret. Each random byte must be used once, as a coefficient.${bytes > 1 ? ' If two bytes have the same coefficients, one share reveals their XOR: for "test", its first and fourth bytes are equal.' : ''}`,
     hint: 'Write down which items of `random` your code reads for each byte of the secret. Is an item missing, or used twice?',
     suspect: name,
   }),

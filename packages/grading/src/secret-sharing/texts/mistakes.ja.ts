@@ -110,7 +110,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'wrong-random-use': ({ name, position, threshold, length, bytes }) => ({
     found: `テストは、${length} バイトの秘密と \`threshold\` = ${threshold} で \`${name}\` を 2 回呼びました。2 回目は \`random[${position}]\` だけを変えました。シェアは${bytes === 0 ? '変わりませんでした' : `、秘密の ${bytes} バイト分が変わりました`}。`,
-    expected: 'シェアは、秘密の 1 バイト分だけ変わります。どの乱数も、係数として 1 回だけ使うからです。',
+    expected: `シェアは、秘密の 1 バイト分だけ変わります。どの乱数も、係数として 1 回だけ使うからです。${bytes > 1 ? '2 つのバイトの係数が同じだと、1 つのシェアからその XOR がわかります。「test」なら、シェアの 1 バイト目と 4 バイト目が等しくなります。' : ''}`,
     hint: '秘密の各バイトが `random` のどの要素を使うかを書き出してください。抜けや重複はありませんか。',
   }),
   'random-not-uniform': ({ name, position, threshold, values }) => ({

@@ -1,7 +1,9 @@
 /**
  * §7: tests that a snapshot contains all key-value data, including the client sessions, and the members of the cluster.
  */
-import { checkContent } from '../check-node.ts';
+import type { SnapshotRequest } from '@weekend/raft';
+import { check, failure } from '../check.ts';
+import { findWrongContent, type Node } from '../check-node.ts';
 import { history } from '../history.ts';
 import { append, commitAsLeader, commitUntilSnapshot, makeLeader, type TestCase, testOf } from '../test-nodes.ts';
 
@@ -17,7 +19,7 @@ const afterEntries =
     const node = start(history.slice(0, 18));
     if (applied > 0) append(node, applied, applied, applied);
     const request = commitUntilSnapshot(node);
-    checkContent(node.me, request, node.state.lastApplied);
+    checkRequest(node, request);
   };
 
 /** Every node takes its own snapshots, so the leader takes them too. */
@@ -25,5 +27,14 @@ const whileLeading: TestCase = (start) => {
   const node = start(history);
   makeLeader(node);
   const request = commitAsLeader(node);
-  checkContent(node.me, request, node.state.lastApplied);
+  checkRequest(node, request);
 };
+
+/** Wrong content can follow from a wrong `lastIndex`, so the report then names that field. */
+function checkRequest({ me: node, state }: Node, request: SnapshotRequest): void {
+  const [found = null, expected] = [request.lastIndex, state.lastApplied];
+  const wrong = findWrongContent(request, expected);
+  if (!wrong) return;
+  check(found === expected, 'wrong-last-index', { node, found, expected });
+  throw failure('wrong-snapshot-field', { node, index: expected, ...wrong });
+}

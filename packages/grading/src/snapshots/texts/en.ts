@@ -25,7 +25,7 @@ export const en = {
       title: 'A snapshot names the last entry that it contains',
       rule: 'Raft §7: last included index and term',
       hints: [
-        'Figure 12 shows a snapshot with its two numbers. Which entry do they describe?',
+        'A snapshot has a `lastIndex` and a `lastTerm`. Which entry do they describe?',
         'An entry keeps the term in which it was created. Where do you read this term?',
         'Between `take` and `onWritten` the node applies more entries. Which fields of `state` are then too new to describe the snapshot?',
       ],
@@ -45,14 +45,14 @@ export const en = {
       hints: [
         'After a crash, a node has its snapshot and the entries after it. What must the node do with the snapshot, and what with the entries?',
         'The data already contains the effect of the removed entries. Which entry does the node apply next?',
-        'Figure 2 lists two indexes that every server keeps in memory. Which values do they have after a restart from a snapshot?',
+        'Set `state.kv.machine` from the chunks. Set both `state.lastApplied` and `state.commitIndex` to `snapshot.lastIndex`.',
       ],
     },
     install: {
       title: 'A follower that is too far behind installs the leader’s snapshot',
       rule: 'Raft §7; Figure 13, InstallSnapshot RPC',
       hints: [
-        'Read rules 6 to 8 of the receiver in Figure 13. Which condition decides whether the follower removes its log?',
+        'A follower either replaces its log or keeps it. Which condition decides this?',
         'A follower may have acknowledged entries after the snapshot. What happens to a committed entry if the follower removes it?',
         'Compare the entry at `lastIndex` with the snapshot. What can you conclude about everything before it if the terms are equal?',
       ],
@@ -62,7 +62,7 @@ export const en = {
       rule: 'Raft §7; Figure 13, InstallSnapshot RPC, receiver 1',
       hints: [
         'A snapshot can be delayed by the network. Which number shows that the node already has newer data?',
-        'Figure 13, receiver 1, is about the term of the message. What does an outdated leader need to know?',
+        'Compare the term of the message with your own. What does an outdated leader need to know?',
         'The leader sends the snapshot until the follower confirms it. What do you reply if the node already has everything?',
       ],
     },

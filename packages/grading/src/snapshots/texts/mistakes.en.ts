@@ -76,9 +76,21 @@ export const mistakes = {
     hintsOf: 'content',
     suspect: 'take',
   }),
+  'wrong-installed-field': ({ node, index, field, found, expected }: Of<'index'> & WrongField) => ({
+    found: `${node} installed the leader’s snapshot up to entry ${index}. In the saved snapshot, ${named(field)} ${isWrong(found, expected)}.`,
+    expected: `\`${field}\` ${is(expected)}, as in the leader’s snapshot. The follower’s own log is too old to know this.`,
+    hint: 'Do you save `message.snapshot` unchanged, together with all parts in their order?',
+    suspect: 'onInstallSnapshot',
+  }),
+  'header-with-parts': ({ node }: Values<'node'>) => ({
+    found: `${node} sent an InstallSnapshot message whose header, \`snapshot\`, contains all parts.`,
+    expected: 'the header has no `chunks`, because each message carries only one part, in `data`.',
+    hint: 'Send the header without `chunks`. The sample in step 4 separates them.',
+    suspect: 'sendSnapshot',
+  }),
   'wrong-last-index': ({ node, found, expected }: Values<'node'> & Numbers) => ({
     found: `${node} applied the entries up to ${expected}. Then \`take\` returned a snapshot. Its \`lastIndex\` ${is(found)}.`,
-    expected: `\`lastIndex\` is ${expected}, because the data contains exactly the applied entries.`,
+    expected: `\`lastIndex\` is ${expected}, because the data contains exactly the applied entries.${Number(found) > expected ? ` Otherwise, the entries up to ${found} are removed, and the last ones are never applied.` : ''}`,
     suspect: 'take',
     hint: 'Which field of `state` names the last entry that has changed the data?',
   }),

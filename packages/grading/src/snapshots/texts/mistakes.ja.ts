@@ -48,9 +48,19 @@ export const mistakes: MistakesTranslation<typeof en> = {
       ? 'スナップショットの最後のエントリの時点のメンバーはどれですか。`membersAt` の 2 番目の引数を見てください。'
       : '`take` は `state.kv.machine` の全体を、そのまま返していますか。',
   }),
+  'wrong-installed-field': ({ node, index, field, found, expected }) => ({
+    found: `${node} は、リーダーのエントリ ${index} までのスナップショットを取り込みました。保存した ${named(field)}は${isWrong(found, expected)}。`,
+    expected: `リーダーのスナップショットと同じく、\`${field}\` は${is(expected)}。フォロワー自身のログは古いので、この値は分かりません。`,
+    hint: '`message.snapshot` を変えずに、すべての部分と一緒に順番どおり保存していますか。',
+  }),
+  'header-with-parts': ({ node }) => ({
+    found: `${node} が送った InstallSnapshot のヘッダー \`snapshot\` に、すべての部分が入っています。`,
+    expected: 'ヘッダーには `chunks` を入れません。1 つのメッセージで運ぶのは、`data` の 1 つの部分だけだからです。',
+    hint: 'ヘッダーは `chunks` を除いて送ってください。ステップ 4 の例が、この 2 つを分けています。',
+  }),
   'wrong-last-index': ({ node, found, expected }) => ({
     found: `${node} はエントリ ${expected} まで適用しました。その後 \`take\` が返したスナップショットの \`lastIndex\` は${is(found)}。`,
-    expected: `\`lastIndex\` は ${expected} です。データに入っているのは、適用したエントリの結果だけだからです。`,
+    expected: `\`lastIndex\` は ${expected} です。データに入っているのは、適用したエントリの結果だけだからです。${Number(found) > expected ? `このままでは、エントリ ${found} までが削除され、最後のほうは一度も適用されません。` : ''}`,
     hint: 'データに反映された最後のエントリは、`state` のどのフィールドで分かりますか。',
   }),
   'wrong-last-term': ({ node, index, found, expected }) => ({
