@@ -9,6 +9,7 @@ import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/
 export const scheduling: Scheduling = {
   /** Returns whether the machine has enough free CPU and enough free memory for the task. */
   fits(machine: Machine, task: Task): boolean {
+    // Main path.
     notWritten('fits – check whether a task fits on a machine');
   },
 
@@ -17,6 +18,7 @@ export const scheduling: Scheduling = {
    * README.md.
    */
   score(machine: Machine, task: Task): number {
+    // Main path.
     notWritten('score – calculate how suitable a machine is for a task');
   },
 
@@ -25,6 +27,7 @@ export const scheduling: Scheduling = {
    * random order.
    */
   select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
+    // Main path.
     notWritten('select – choose the best of a few machines that have room for the task');
   },
 
@@ -33,11 +36,13 @@ export const scheduling: Scheduling = {
    * machines.
    */
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
+    // Main path.
     notWritten('schedule – start the tasks in the queue that fit on a machine');
   },
 
   /** Removes a task that has ended, and frees its resources. Is sometimes called twice for one task. */
   finish(machine: Machine, taskId: string): void {
+    // Main path.
     notWritten('finish – remove a finished task from its machine, and free its resources');
   },
 
@@ -46,6 +51,7 @@ export const scheduling: Scheduling = {
    * rejects all.
    */
   commit(cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode): Placement[] {
+    // Main path.
     notWritten('commit – start the planned tasks that still fit');
   },
 
@@ -54,6 +60,7 @@ export const scheduling: Scheduling = {
    * undefined if the new task would not fit even without all less important tasks.
    */
   preempt(machine: Machine, task: Task): string[] | undefined {
+    // Going further: you can skip this function.
     notWritten('preempt – choose the tasks to evict for a more important task');
   },
 
@@ -61,6 +68,7 @@ export const scheduling: Scheduling = {
    * Returns the workers to probe, 2 for each task. `draws` are random worker numbers; some occur twice.
    */
   probe(draws: readonly number[], tasks: number): number[] {
+    // Going further: you can skip this function.
     notWritten('probe – choose the workers that a job asks for their queue lengths');
   },
 
@@ -69,11 +77,13 @@ export const scheduling: Scheduling = {
    * `workers[i]`.
    */
   place(workers: readonly number[], queueLengths: readonly number[], tasks: number): number[] {
+    // Going further: you can skip this function.
     notWritten('place – assign the tasks to the workers with the shortest queues');
   },
 
   /** A slot is free. Takes the oldest reservation whose job still has a task, and returns the task. */
   nextTask(reservations: string[], requestTask: (job: string) => string | undefined): string | undefined {
+    // Going further: you can skip this function.
     notWritten('nextTask – find the next task for a free slot');
   },
 };

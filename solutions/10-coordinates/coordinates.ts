@@ -7,6 +7,7 @@ import { type Coordinate, type CoordinateState, type Coordinates, maxError, minH
 import type { Address } from '@weekend/protocol';
 
 export const coordinates: Coordinates = {
+  // step 1
   /** Returns the estimated round-trip time between two members. */
   distance(a, b) {
     // stub: estimate the round-trip time between two members
@@ -15,16 +16,20 @@ export const coordinates: Coordinates = {
     return corrected > 0 ? corrected : raw;
   },
 
+  // step 2
   /** Returns `own` after a spring pushed it away from `other` by `force` seconds. A negative force pulls. */
   applyForce(own, force, other, choose) {
     // stub: move a coordinate away from another one, or towards it
     const difference = own.vector.map((x, i) => x - (other.vector[i] as number));
     const length = Math.hypot(...difference);
+    // step 3
     if (length < closest) {
       const axis = choose(own.vector.map((_, i) => i));
       const direction = choose([-1, 1]);
       return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + direction * force : x)) };
     }
+    // step 2 only: const { height } = own;
+    // step 3
     const height = own.height + (force * (own.height + other.height)) / length;
     return {
       ...own,
@@ -33,10 +38,14 @@ export const coordinates: Coordinates = {
     };
   },
 
+  // step 4
   /** `from` acknowledged a ping after `seconds`, and sent its coordinate. Improve `state.own`. */
   onRoundTrip(state, from, other, seconds, choose) {
     // stub: improve the coordinate of this member with a measured round trip
+    // step 5
     if (!isValid(other, state.own) || !(seconds >= 0 && seconds <= maxSeconds)) return;
+    // step 4 to 5 only: const time = Math.max(seconds, closest);
+    // step 6
     const time = Math.max(filterLatency(state, from, seconds), closest);
     const { own } = state;
 
@@ -47,9 +56,13 @@ export const coordinates: Coordinates = {
     const moved = coordinates.applyForce(own, caution * weight * (time - estimate), other, choose);
     state.own = { ...moved, error: Math.min(error, maxError) };
 
+    // step 7
     state.adjustmentSamples.push(time - rawDistance(state.own, other));
+    // step 7
     if (state.adjustmentSamples.length > adjustmentWindow) state.adjustmentSamples.shift();
+    // step 7
     const sum = state.adjustmentSamples.reduce((total, sample) => total + sample, 0);
+    // step 7
     state.own.adjustment = sum / (2 * adjustmentWindow);
   },
 };

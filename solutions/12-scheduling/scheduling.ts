@@ -2,12 +2,14 @@
 import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 
 export const scheduling: Scheduling = {
+  // step 1
   /** Returns whether the machine has enough free CPU and enough free memory for the task. */
   fits(machine: Machine, task: Task): boolean {
     // stub: check whether a task fits on a machine
     return task.cpu <= machine.freeCpu && task.memory <= machine.freeMemory;
   },
 
+  // step 1
   /** Returns the mean of the scores that apply: bin packing, anti-affinity, affinity. The formulas are in README.md. */
   score(machine: Machine, task: Task): number {
     // stub: calculate how suitable a machine is for a task
@@ -15,9 +17,12 @@ export const scheduling: Scheduling = {
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
 
+    // step 2
     const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+    // step 2
     if (collisions > 0) scores.push(-(collisions + 1) / task.count);
 
+    // step 2
     if (task.affinities.length > 0) {
       const matching = task.affinities.filter(({ label }) => machine.labels.includes(label));
       scores.push(
@@ -27,6 +32,7 @@ export const scheduling: Scheduling = {
     return sum(scores) / scores.length;
   },
 
+  // step 3
   /** Returns the id of the best among the first `limit` machines that have room. The machines are in random order. */
   select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
     // stub: choose the best of a few machines that have room for the task
@@ -38,6 +44,7 @@ export const scheduling: Scheduling = {
     return candidates.sort((a, b) => b.score - a.score)[0]?.id;
   },
 
+  // step 4
   /** Starts the tasks that fit, the highest priority first, then in order of arrival. Updates the machines. */
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
     // stub: start the tasks in the queue that fit on a machine
@@ -51,6 +58,7 @@ export const scheduling: Scheduling = {
     });
   },
 
+  // step 4
   /** Removes a task that has ended, and frees its resources. Is sometimes called twice for one task. */
   finish(machine: Machine, taskId: string): void {
     // stub: remove a finished task from its machine, and free its resources
@@ -61,6 +69,7 @@ export const scheduling: Scheduling = {
     machine.freeMemory += task.memory;
   },
 
+  // step 5
   /** Starts the planned tasks that still fit. Returns the others. With `all-or-nothing`, one conflict rejects all. */
   commit(cell: Record<string, Machine>, plan: readonly Placement[], mode: CommitMode): Placement[] {
     // stub: start the planned tasks that still fit

@@ -42,6 +42,12 @@ const regions: readonly (Region | 'in Europe')[] = [
   { translations: { en: 'Los Angeles', ja: 'ロサンゼルス' }, colour: 3, label: [-10, 5, 'end'] },
 ];
 
+/** Returns the name of a region of `regionTimes`, or undefined if it shares the label of Europe. */
+export function regionLabel(index: number, language: Language): string | undefined {
+  const region = regions[index];
+  return typeof region === 'object' ? region.translations[language] : undefined;
+}
+
 export type Position = readonly [x: number, y: number];
 
 const dimensions = 2;

@@ -20,6 +20,13 @@ export const coordinates = {
     adjustment: 10,
     'cloud-regions': 10,
   },
+  mainPath: 'whole-stage',
+  beforeStep: {
+    'random-direction': 'not-a-coordinate',
+    'invalid-data': 'invalid-stored',
+    'latency-filter': 'wrong-median',
+    adjustment: 'wrong-adjustment',
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Coordinates, typeof en>;

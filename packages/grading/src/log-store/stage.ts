@@ -25,6 +25,15 @@ export const logStore = {
     'crash-again': 6,
   },
   oldIds: { tails: 'list-tails', order: 'save-order' },
+  mainPath: 'whole-stage',
+  beforeStep: {
+    durable: 'resolved-save-lost',
+    'group-commit': 'too-many-syncs',
+    close: 'saved-after-close',
+    'torn-tail': 'invalid-value-used',
+    'damaged-middle': 'damage-accepted',
+    'crash-again': 'opened-data-changed',
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<LogStore, typeof en>;

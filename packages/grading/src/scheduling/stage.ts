@@ -18,6 +18,11 @@ export const scheduling = {
     'batch-sampling': 15,
     'late-binding': 10,
   },
+  mainPath: {
+    milestones: ['bin-packing', 'affinity', 'few-candidates', 'one-pass', 'optimistic-commit'],
+    handlers: ['fits', 'score', 'select', 'schedule', 'finish', 'commit'],
+  },
+  beforeStep: { affinity: 'wrong-score' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Scheduling, typeof en>;

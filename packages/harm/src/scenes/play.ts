@@ -14,10 +14,13 @@ export const loaders: Readonly<Record<string, () => Promise<{ scenes: Readonly<R
   election: () => import('./election.ts'),
   'log-replication': () => import('./log-replication.ts'),
   'kv-store': () => import('./kv-store.ts'),
+  'log-store': () => import('./log-store.ts'),
   snapshots: () => import('./snapshots.ts'),
   membership: () => import('./membership.ts'),
   gossip: () => import('./gossip.ts'),
+  coordinates: () => import('./coordinates.ts'),
   'secret-sharing': () => import('./secret-sharing.ts'),
+  scheduling: () => import('./scheduling.ts'),
 };
 
 /** Yields the scenes that end in one of their outcomes. `importReference` returns the module of a stage's reference solution. */

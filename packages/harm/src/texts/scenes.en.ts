@@ -1,5 +1,5 @@
 /** The texts of the scenes in English: by stage, by the first milestone of the step, and by outcome. */
-import { storySceneTextsEn } from './story-scenes.en.ts';
+import { laterSceneTextsEn } from './later-scenes.en.ts';
 
 export const sceneTextsEn = {
   soFar: 'Your file so far: ',
@@ -7,7 +7,7 @@ export const sceneTextsEn = {
   standIn: 'The reference solution stands in for {list}.',
   otherStages: 'the other stages',
   stages: {
-    ...storySceneTextsEn,
+    ...laterSceneTextsEn,
     concurrency: {
       'one-after-another': {
         before: 'Three tasks are ready to run, but none of them starts.',

@@ -1,6 +1,6 @@
 /** The texts of the scenes in Japanese. */
 import type { sceneTextsEn } from './scenes.en.ts';
-import { storySceneTextsJa } from './story-scenes.ja.ts';
+import { laterSceneTextsJa } from './later-scenes.ja.ts';
 
 export const sceneTextsJa: typeof sceneTextsEn = {
   soFar: 'ここまでのファイルの動作：',
@@ -8,7 +8,7 @@ export const sceneTextsJa: typeof sceneTextsEn = {
   standIn: '模範解答で代用した部分：{list}。',
   otherStages: 'ほかのステージ',
   stages: {
-    ...storySceneTextsJa,
+    ...laterSceneTextsJa,
     concurrency: {
       'one-after-another': {
         before: '3 つのタスクがありますが、どれも開始されません。',

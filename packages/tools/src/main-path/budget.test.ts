@@ -25,14 +25,12 @@ test('a student adds at most 220 lines in the four stages that lead to Vault', (
   expect(storyStages.reduce((sum, stage) => sum + addedLines(stage), 0)).toBeLessThanOrEqual(220);
 });
 
-const withSteps = stages.filter(({ mainPath }) => mainPath);
-
-test.for(withSteps)('a student reads at most 400 words before the first line of code in $name', (stage) => {
+test.for(stages)('a student reads at most 400 words before the first line of code in $name', (stage) => {
   const { introduction, steps } = readTask(stage, 'en');
   expect(countWords(`${introduction}\n${steps[0]?.markdown}`)).toBeLessThanOrEqual(400);
 });
 
-test.for(withSteps)('each step of $name is short, and its code fits into a terminal', (stage) => {
+test.for(stages)('each step of $name is short, and its code fits into a terminal', (stage) => {
   for (const { heading, markdown } of readTask(stage, 'en').steps) {
     expect(countWords(markdown), heading).toBeLessThanOrEqual(190);
     for (const { code } of findCodeBlocks(markdown)) expect(code, heading).not.toMatch(/.{77}/);

@@ -13,8 +13,6 @@ import { describe, expect, test } from 'vitest';
 import { withoutComments } from '../stubs/file-after-step.ts';
 import { solveMainPath } from './solve.ts';
 
-const withSteps = stages.filter(({ mainPath }) => mainPath);
-
 describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
   const textOf = (stage: Stage): string => readFileSync(join(root, taskFile(stage, language)), 'utf8');
   const mainSteps = (stage: Stage): Step[] =>
@@ -30,7 +28,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
       .map((each) => textUpTo(each, mainSteps(each)))
       .join('\n');
 
-  test.for(withSteps)('the steps of $name explain the names of each function by its last step', (stage) => {
+  test.for(stages)('the steps of $name explain the names of each function by its last step', (stage) => {
     const steps = mainSteps(stage);
     const missing = [...namesByHandler(stage)].flatMap(([handler, names]) => {
       const count = 1 + steps.findLastIndex(({ markdown }) => markdown.includes(`\`${handler}\``));
@@ -40,17 +38,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(missing).toEqual([]);
   });
 
-  test.for(stages.filter(({ mainPath }) => !mainPath))(
-    'the task of $name explains the names of its reference',
-    (stage) => {
-      const known = codeWords(`${earlierText(stage)}\n${textOf(stage)}`);
-      const names = new Set([...namesByHandler(stage).values()].flat());
-      expect(names.size).toBeGreaterThan(0);
-      expect([...names].filter((name) => !known.has(name))).toEqual([]);
-    },
-  );
-
-  test.for(withSteps)('each milestone of $name has one step, and each step a section of the book', (stage) => {
+  test.for(stages)('each milestone of $name has one step, and each step a section of the book', (stage) => {
     const { steps } = readTask(stage, language);
     expect(steps.flatMap(({ milestones }) => milestones).sort()).toEqual(stage.milestones.map(({ id }) => id).sort());
     expect(steps.map(({ milestones }) => milestones)).toEqual(

@@ -76,7 +76,7 @@ test.for(stages)('the samples of $name compile, in both languages', async (stage
       .flatMap(({ markdown }) => samplesIn(stage, markdown, true)),
   ]);
   const samples = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
-  if (stage.mainPath) expect(samples.length).toBeGreaterThan(2);
+  expect(samples.length).toBeGreaterThan(2);
   // The blocks for a skeleton use the names of earlier blocks, so the test above compiles them.
   await expectToCompile(
     stage,

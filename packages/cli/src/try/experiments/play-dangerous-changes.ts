@@ -1,17 +1,13 @@
 /** The experiment of stage 08: plays the scenes in which a wrong file loses a committed write. */
-import { pathToFileURL } from 'node:url';
 import { playScenes } from '@weekend/harm/play-scenes';
 import { sceneOfStep } from '@weekend/harm/scenes';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import type { Membership } from '@weekend/raft';
-import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { sectionsOf } from '../../grade/scene-sections.ts';
+import { importReference } from '../import-reference.ts';
 
 const dangerous = ['one-at-a-time', 'own-term-first', 'majority-of-voters'];
-
-const importReference = (name: string): Promise<object> =>
-  import(pathToFileURL(referenceFile(findStage(name, t('do-try')))).href);
 
 export async function* playDangerousChanges(stage: Membership): AsyncGenerator<string> {
   let survived = 0;

@@ -8,7 +8,8 @@ import { regionTimes } from '../region-times.ts';
 import { coordinate, Member } from '../stage-calls.ts';
 
 const rounds = 200;
-const largestError = 0.08;
+/** The largest median error of a good map. */
+export const largestError = 0.08;
 /** The probability that a round trip takes one second longer than usual. */
 const slowShare = 0.02;
 

@@ -1,6 +1,6 @@
-/** The texts of the scenes of stages 07, 08, 09 and 11 in English. */
+/** The texts of the scenes of stages 06 to 12 in English. */
 
-export const storySceneTextsEn = {
+export const laterSceneTextsEn = {
   snapshots: {
     content: {
       before: 'After twelve writes to three keys, the log has {entries} entries, and no node takes a snapshot.',
@@ -111,6 +111,90 @@ export const storySceneTextsEn = {
     limits: {
       before: 'With a threshold of 1, each share contains the secret in plain text.',
       after: 'With a threshold of 1, each share would be the secret. Your `split` refuses this.',
+    },
+  },
+  'log-store': {
+    'save-and-restore': {
+      before: 'A node saves its vote for n2 and restarts. The vote is gone.',
+      after: 'A node saves its vote for n2 and restarts. It still knows the vote.',
+    },
+    durable: {
+      before: 'A node saves its vote for n2, and the power fails. The node forgets the vote, and can vote again.',
+      after: 'A node saves its vote for n2, and the power fails. The vote survives.',
+    },
+    'group-commit': {
+      before: '100 saves arrive at once, and need {syncs} syncs.',
+      after: '100 saves arrive at once, and share their syncs. Syncs needed: {syncs}.',
+    },
+    close: {
+      before: 'The log is closed, but still accepts a save. The process can end before it is written.',
+      after: 'The log is closed, and refuses another save.',
+    },
+    'all-or-nothing': {
+      before: 'A power failure tears the last record. The node cannot start.',
+      after: 'A power failure tears the last record. The node starts with its earlier vote.',
+    },
+    'damaged-middle': {
+      before: 'An earlier record is damaged. The node starts without the vote in it, and can vote again.',
+      after: 'An earlier record is damaged. The node refuses to start.',
+    },
+    'disk-full': {
+      before:
+        'A killed process leaves a vote in the cache. The next process reads it, and then a power failure removes it.',
+      after: 'A killed process leaves a vote in the cache. The next process reads it, and it survives a power failure.',
+    },
+  },
+  coordinates: {
+    distance: {
+      before: 'Two members are 100 ms apart on the map, each with a height of 5 ms. Your file has no estimate.',
+      after: 'Two members are 100 ms apart on the map, each with a height of 5 ms. Your estimate is 110 ms.',
+    },
+    spring: {
+      before: 'A force of 20 ms pulls at a member, but it does not move.',
+      after: 'A force of 20 ms pulls a member from 100 ms away to 80 ms away.',
+    },
+    'random-direction': {
+      before: 'Two new members are at the same point. A push makes the position `NaN`.',
+      after: 'Two new members are at the same point. A push of 20 ms separates them.',
+    },
+    confidence: {
+      before: 'Twenty cloud regions ping each other 100 times, but all stay at one point.',
+      after: 'Twenty cloud regions ping each other 100 times, and your map takes shape.',
+    },
+    'invalid-data': {
+      before: 'A broken member sends `NaN`, and your member’s position becomes `NaN` too.',
+      after: 'A broken member sends `NaN`, and your member stays where it is.',
+    },
+    'latency-filter': {
+      before: 'After three pings of 100 ms, one takes 2 s. It moves your member by {moved} ms.',
+      after: 'After three pings of 100 ms, one takes 2 s. Your member ignores it.',
+    },
+    adjustment: {
+      before: 'Twenty pings take longer than the map says, and the adjustment stays at 0.',
+      after: 'Twenty pings take longer than the map says, so your member adds {adjustment} ms to its estimates.',
+    },
+  },
+  scheduling: {
+    'bin-packing': {
+      before: 'A small task fits on both machines, and your file cannot compare them.',
+      after: 'A small task fits on both machines. Your score prefers m1, so m2 stays free for a large task.',
+    },
+    affinity: {
+      before: 'The job web has two tasks, and your score puts both on m1. One crash stops the job.',
+      after: 'The job web has two tasks, and your score puts the second one on m2.',
+    },
+    'few-candidates': {
+      before: 'Two of three machines have room for a task, but your file selects none.',
+      after: 'Your file skips the full m1, compares m2 and m3, and selects m3.',
+    },
+    'one-pass': {
+      before: 'A report and the more important shop wait for one machine. Neither starts.',
+      after: 'A report and the more important shop wait for one machine. The shop starts, although it came later.',
+    },
+    'optimistic-commit': {
+      before: 'Two schedulers each plan 6 of the 8 CPUs of m1. Neither task starts.',
+      harm: 'Two schedulers each plan 6 of the 8 CPUs of m1. Both tasks start, and overload it.',
+      after: 'Two schedulers each plan 6 of the 8 CPUs of m1. The first task starts, and the second is rejected.',
     },
   },
 };

@@ -1,7 +1,7 @@
-/** The texts of the scenes of stages 07, 08, 09 and 11 in Japanese. */
-import type { storySceneTextsEn } from './story-scenes.en.ts';
+/** The texts of the scenes of stages 06 to 12 in Japanese. */
+import type { laterSceneTextsEn } from './later-scenes.en.ts';
 
-export const storySceneTextsJa: typeof storySceneTextsEn = {
+export const laterSceneTextsJa: typeof laterSceneTextsEn = {
   snapshots: {
     content: {
       before:
@@ -113,6 +113,95 @@ export const storySceneTextsJa: typeof storySceneTextsEn = {
     limits: {
       before: 'しきい値が 1 だと、どのシェアにも秘密がそのまま入っています。',
       after: 'しきい値が 1 だと、どのシェアも秘密そのものになります。あなたの `split` はこれを断ります。',
+    },
+  },
+  'log-store': {
+    'save-and-restore': {
+      before: 'ノードが n2 への投票を保存して再起動します。投票は消えています。',
+      after: 'ノードが n2 への投票を保存して再起動します。投票は残っています。',
+    },
+    durable: {
+      before: 'ノードが n2 への投票を保存した後、停電します。ノードは投票を忘れ、もう一度投票できてしまいます。',
+      after: 'ノードが n2 への投票を保存した後、停電します。投票は残ります。',
+    },
+    'group-commit': {
+      before: '同時に届いた 100 回の保存に、sync が {syncs} 回必要です。',
+      after: '同時に届いた 100 回の保存が、sync を共有します。必要な sync は {syncs} 回です。',
+    },
+    close: {
+      before: 'ログを閉じた後も、保存を受け付けてしまいます。書き込む前にプロセスが終了するかもしれません。',
+      after: 'ログを閉じた後の保存は断られます。',
+    },
+    'all-or-nothing': {
+      before: '停電で最後のレコードが途中で切れます。ノードは起動できません。',
+      after: '停電で最後のレコードが途中で切れます。ノードは、その前の投票を持って起動します。',
+    },
+    'damaged-middle': {
+      before: '前のレコードが壊れています。ノードはその中の投票を失ったまま起動し、もう一度投票できてしまいます。',
+      after: '前のレコードが壊れています。ノードは起動を断ります。',
+    },
+    'disk-full': {
+      before: '強制終了されたプロセスが、キャッシュに投票を残します。次のプロセスがそれを読んだ後、停電で消えます。',
+      after:
+        '強制終了されたプロセスが、キャッシュに投票を残します。次のプロセスがそれを読んだ後は、停電しても残ります。',
+    },
+  },
+  coordinates: {
+    distance: {
+      before:
+        '地図上で 100 ms 離れた 2 つのメンバーの高さは、どちらも 5 ms です。あなたのファイルは、まだ推定できません。',
+      after: '地図上で 100 ms 離れた 2 つのメンバーの高さは、どちらも 5 ms です。あなたの推定は 110 ms です。',
+    },
+    spring: {
+      before: '20 ms の力がメンバーを引きますが、動きません。',
+      after: '20 ms の力が、メンバーを 100 ms の距離から 80 ms の距離へ引き寄せます。',
+    },
+    'random-direction': {
+      before: '新しい 2 つのメンバーが同じ点にいます。押すと、位置が `NaN` になります。',
+      after: '新しい 2 つのメンバーが同じ点にいます。20 ms の力で押すと離れます。',
+    },
+    confidence: {
+      before: 'クラウドの 20 リージョンが 100 回ずつ ping しますが、全員が同じ点にいるままです。',
+      after: 'クラウドの 20 リージョンが 100 回ずつ ping すると、あなたの地図が形になります。',
+    },
+    'invalid-data': {
+      before: '壊れたメンバーが `NaN` を送ると、あなたのメンバーの位置も `NaN` になります。',
+      after: '壊れたメンバーが `NaN` を送っても、あなたのメンバーは動きません。',
+    },
+    'latency-filter': {
+      before: '100 ms の ping が 3 回続いた後、1 回が 2 秒かかります。あなたのメンバーは {moved} ms 動きます。',
+      after: '100 ms の ping が 3 回続いた後、1 回が 2 秒かかります。あなたのメンバーはそれを無視します。',
+    },
+    adjustment: {
+      before: '20 回の ping が地図の値より長くかかりますが、補正値は 0 のままです。',
+      after: '20 回の ping が地図の値より長くかかるので、あなたのメンバーは推定に {adjustment} ms を足します。',
+    },
+  },
+  scheduling: {
+    'bin-packing': {
+      before: '小さなタスクはどちらのマシンにも置けますが、あなたのファイルはまだ比べられません。',
+      after:
+        '小さなタスクはどちらのマシンにも置けます。あなたのスコアは m1 を選ぶので、m2 は大きなタスクのために残ります。',
+    },
+    affinity: {
+      before:
+        'ジョブ web の 2 つのタスクを、あなたのスコアはどちらも m1 に置きます。1 回のクラッシュでジョブが止まります。',
+      after: 'ジョブ web の 2 つ目のタスクを、あなたのスコアは m2 に置きます。',
+    },
+    'few-candidates': {
+      before: '3 台のうち 2 台にタスクを置けますが、あなたのファイルはどれも選びません。',
+      after: 'あなたのファイルは満杯の m1 を飛ばし、m2 と m3 を比べて、m3 を選びます。',
+    },
+    'one-pass': {
+      before: 'report と、より重要な shop が、1 台のマシンを待っています。どちらも開始されません。',
+      after: 'report と、より重要な shop が、1 台のマシンを待っています。後から来た shop が開始されます。',
+    },
+    'optimistic-commit': {
+      before:
+        '2 つのスケジューラーが、m1 の CPU 8 個のうち 6 個ずつを使う計画を立てます。どちらのタスクも開始されません。',
+      harm: '2 つのスケジューラーが、m1 の CPU 8 個のうち 6 個ずつを使う計画を立てます。両方が開始され、過負荷になります。',
+      after:
+        '2 つのスケジューラーが、m1 の CPU 8 個のうち 6 個ずつを使う計画を立てます。1 つ目は開始され、2 つ目は拒否されます。',
     },
   },
 };

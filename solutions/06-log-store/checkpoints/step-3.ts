@@ -1,0 +1,46 @@
+/** A correct file after step 3. `npm run stubs` generates it. */
+import { checksum, type LogStore } from '@weekend/log-store';
+import { applyChanges } from '@weekend/protocol';
+
+export const logStore: LogStore = {
+  async open(store) {
+    const saved = {};
+    let next = 0;
+    for await (const [key, value] of store.iterator()) {
+      const text = value;
+      for (const line of text.split('\n')) applyChanges(saved, decode(line));
+      next += 1;
+    }
+
+    const waiting: string[] = [];
+    let durable = Promise.resolve();
+    function flush(): Promise<void> {
+      const value = waiting.splice(0).join('\n');
+      return store.batch([{ type: 'put', key: keyOf(next++), value }], { sync: true });
+    }
+
+    return {
+      saved,
+      async save(changes) {
+        waiting.push(encode(changes));
+        if (waiting.length === 1) durable = durable.then(flush);
+        await durable;
+      },
+      async close() {},
+    };
+  },
+};
+
+function keyOf(position: number): string {
+  return String(position).padStart(15, '0');
+}
+
+function encode(changes: object): string {
+  return JSON.stringify([Object.keys(changes), changes]);
+}
+
+function decode(text: string): object {
+  const [fields, changes] = JSON.parse(text);
+  for (const field of fields) if (!Object.hasOwn(changes, field)) changes[field] = undefined;
+  return changes;
+}

@@ -1,0 +1,45 @@
+/** A correct file after step 3. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
+
+export const scheduling: Scheduling = {
+  fits(machine: Machine, task: Task): boolean {
+    return task.cpu <= machine.freeCpu && task.memory <= machine.freeMemory;
+  },
+
+  score(machine: Machine, task: Task): number {
+    const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
+    const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
+    const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
+
+    const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+    if (collisions > 0) scores.push(-(collisions + 1) / task.count);
+
+    if (task.affinities.length > 0) {
+      const matching = task.affinities.filter(({ label }) => machine.labels.includes(label));
+      scores.push(
+        sum(matching.map(({ weight }) => weight)) / sum(task.affinities.map(({ weight }) => Math.abs(weight))),
+      );
+    }
+    return sum(scores) / scores.length;
+  },
+
+  select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
+    const candidates: { id: string; score: number }[] = [];
+    for (const machine of machines) {
+      if (candidates.length === limit) break;
+      if (scheduling.fits(machine, task)) candidates.push({ id: machine.id, score: scheduling.score(machine, task) });
+    }
+    return candidates.sort((a, b) => b.score - a.score)[0]?.id;
+  },
+
+  schedule: () => notWritten('schedule – start the tasks in the queue that fit on a machine'),
+  finish: () => notWritten('finish – remove a finished task from its machine, and free its resources'),
+  commit: () => notWritten('commit – start the planned tasks that still fit'),
+  preempt: () => notWritten('preempt – choose the tasks to evict for a more important task'),
+  probe: () => notWritten('probe – choose the workers that a job asks for their queue lengths'),
+  place: () => notWritten('place – assign the tasks to the workers with the shortest queues'),
+  nextTask: () => notWritten('nextTask – find the next task for a free slot'),
+};
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
