@@ -164,6 +164,7 @@ test.for<[Record<string, string | Buffer>, string[]]>([
   [{ 'submissions.zip': zipOf('lee_1_5_election.ts', 'de_la_LATE_2_6_election.ts') }, ['de_la late', 'lee']],
   [{ 'CS-Raft-9.zip': zipOf('Jo_1_assignsubmission_file/election.ts'), 'list.csv': '' }, ['Jo']],
   [{ 'submissions.zip': zipOf('submissions/ada/election.ts', 'submissions/ben/election.ts') }, ['ada', 'ben']],
+  [{ 'submissions.zip': zipOf('lee_1_5_election.ts', 'kim/election.ts'), 'jo.zip': '' }, ['jo', 'kim', 'lee']],
   [{ 'unpacked/lee_1_5_election.ts': code, 'unpacked/kim_2_6_election.ts': code }, ['kim', 'lee']],
   [{ 'eve_3_7_submissions.zip': zipOf('lee_1_9_election.ts', 'kim_2_9_election.ts') }, ['eve']],
   [
