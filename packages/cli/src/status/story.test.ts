@@ -1,0 +1,34 @@
+/** Tests that the start screen leads from the first weekend through each ending to Vault. */
+import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { findNextStep } from '@weekend/workshop/next-step';
+import { mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
+import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
+import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
+import { expect, test } from 'vitest';
+import { formatStatus } from './screen.ts';
+
+/** Returns the screen of a student who has passed the main path of these stages, in this order. */
+function screenAfter(done: readonly Stage[]): string {
+  const all = readStageStatuses(createTestWorkspace()).all.map((status): StageStatus => {
+    const passed = done.includes(status.stage) ? mainPathMilestones(status.stage) : [];
+    const milestones = status.milestones.map((each) =>
+      passed.includes(each.id) ? { ...each, state: 'passed' as const } : each,
+    );
+    return { ...status, milestones, graded: passed.length > 0 };
+  });
+  return formatStatus(all, findNextStep(all, done.toReversed()), undefined);
+}
+
+test('the first weekend ends with the task that begins the story', () => {
+  expect(screenAfter(mainPathStages)).toContain('Start with exercises/09-gossip/README.md');
+});
+
+test.for([
+  [1, /Step 8: Join real Serf agents.*gossip scenario pause.*watch secret-sharing$/s],
+  [2, /Step 5: Unseal your cluster.*try secret-sharing.*watch snapshots$/s],
+  [3, /Step 7: Catch up.*try snapshots.*watch membership$/s],
+  [4, /Step 8: Replace every node.*rolling-replacement.*13-real-programs\.md.*scenario vault --nodes 3$/s],
+] as const)('stage %i of the story shows its ending and what follows', ([count, expected]) => {
+  const screen = screenAfter([...mainPathStages, ...storyStages.slice(0, count)]);
+  expect(screen).toMatch(expected);
+});
