@@ -6,7 +6,7 @@ import { hash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { ExecutedStep } from '@weekend/grading/executed-lines';
+import type { CodeLine } from '@weekend/grading/code-lines';
 import { generateMutants } from '@weekend/mutation-tests/mutate';
 import { runSubmission } from '@weekend/runner/isolation/run';
 import { findStages, referenceFile, type Stage } from '@weekend/workshop/stages';
@@ -15,8 +15,7 @@ const [count = '10', seed = '1', ...names] = process.argv.slice(2);
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'weekend-lines-')));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
-/** `step`: the position of the shown event that contains the fault, or -1. */
-const results: { step: number; lines: number }[] = [];
+const results: { isShown: boolean; lines: number }[] = [];
 for (const stage of findStages(names, 'measure')) {
   const reference = referenceFile(stage);
   cpSync(dirname(reference), folder, {
@@ -30,28 +29,24 @@ for (const stage of findStages(names, 'measure')) {
   for (const { id, line: first, edit } of mutants.slice(0, Number(count))) {
     // An empty statement marks the place of a deleted one.
     writeFileSync(file, source.slice(0, edit.start) + (edit.text || ';') + source.slice(edit.end));
-    const executed = await linesOfFirstFailure(stage, file);
-    if (!executed) continue;
+    const lines = await linesOfFirstFailure(stage, file);
+    if (!lines) continue;
     const end = first + edit.text.split('\n').length;
-    const step = executed.findIndex(({ lines }) =>
-      lines.some((each) => each.file === file && each.line >= first && each.line < end),
-    );
-    const lines = executed.flatMap((each) => each.lines).length;
-    results.push({ step, lines });
-    console.log(`${step < 0 ? 'not shown' : `in event ${step + 1}`}, ${lines} lines: ${id}`);
+    const isShown = lines.some((each) => each.file === file && each.line >= first && each.line < end);
+    results.push({ isShown, lines: lines.length });
+    console.log(`${isShown ? 'shown' : 'not shown'}, ${lines.length} lines: ${id}`);
   }
 }
 console.log({
   failingMutants: results.length,
-  faultInShownLines: results.filter(({ step }) => step >= 0).length,
-  faultInFirstEvent: results.filter(({ step }) => step === 0).length,
+  faultInShownLines: results.filter(({ isShown }) => isShown).length,
   medianLines: results.map(({ lines }) => lines).sort((a, b) => a - b)[results.length >> 1],
 });
 
 /** Returns undefined if the mutant passes, does not load, or has an endless loop. */
-async function linesOfFirstFailure({ name, imports }: Stage, file: string): Promise<ExecutedStep[] | undefined> {
+async function linesOfFirstFailure({ name, imports }: Stage, file: string): Promise<CodeLine[] | undefined> {
   const job = { stage: name, imports, file, lines: true, stopsAtFailure: true };
   const { proofs } = await runSubmission(job, { timeMs: 3000, heapMb: 512 });
   const failed = proofs.find(({ outcome }) => outcome.kind === 'broken' || outcome.kind === 'threw');
-  return failed && (failed.details?.executed ?? []);
+  return failed && ((failed.details?.blamed ?? failed.details?.executed?.[0])?.lines ?? []);
 }

@@ -49,6 +49,7 @@ test('Figure 8 ends with different data, and the wrong decision is the first com
 
 test.each([
   ['election', 'election-timer/leader-heard-does-not-restart-its-timer', 'no-progress'],
+  ['election', 'one-vote-a-term/pre-vote-clears-the-vote', 'two-leaders'],
   ['log-replication', 'commits-by-majority/leader-commits-what-it-appends', 'lost-write'],
   ['log-replication', 'repairs-logs/never-goes-back', 'no-progress'],
   ['kv-store', 'exactly-once/applies-every-copy', 'applied-twice'],
