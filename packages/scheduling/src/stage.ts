@@ -11,19 +11,27 @@ export interface Task {
   count: number;
   /** A higher number is more important. */
   priority: number;
-  /** The CPU and memory that the task needs, in the units of the machines. */
+  /** The CPU that the task needs, in the units of the machines. */
   cpu: number;
+  /** The memory that the task needs, in the units of the machines. */
   memory: number;
-  /** Labels of machines that the task prefers (weight above 0) or avoids (below 0). */
-  affinities: readonly { label: string; weight: number }[];
+  /** Labels of machines that the task prefers or avoids. */
+  affinities: readonly {
+    /** One of the `labels` of a machine. */
+    label: string;
+    /** Above 0 if the task prefers the label, below 0 if it avoids it. */
+    weight: number;
+  }[];
 }
 
 export interface Machine {
   /** Unique for each machine. */
   id: string;
+  /** The properties that the `affinities` of a task refer to. */
   labels: readonly string[];
-  /** The machine's total CPU and memory. */
+  /** The machine's total CPU. */
   cpu: number;
+  /** The machine's total memory. */
   memory: number;
   /** The CPU that no task uses. */
   freeCpu: number;

@@ -25,7 +25,12 @@ if (isMainThread) {
 
 function followRequests(): void {
   if (existsSync(fileOf('pause'))) {
-    renameSync(fileOf('pause'), fileOf('paused'));
+    try {
+      renameSync(fileOf('pause'), fileOf('paused'));
+    } catch {
+      // On Windows, a virus scanner can have the new file open. The next poll tries again.
+      return;
+    }
     // Blocks the thread, so that no timer fires and no message is read.
     while (existsSync(fileOf('paused'))) Atomics.wait(neverNotified, 0, 0, pollMs);
   }
