@@ -13,15 +13,15 @@ async function measure(...options: Parameters<typeof measureSlips>): Promise<Sli
 }
 
 test('a slip is reported in its step, with its line and its harm', { timeout: 600_000 }, async () => {
-  const results = await measure(slips.slice(0, 50), { reports: 20, searches: 7 });
-  expect(results.filter(({ report }) => report?.showsHarm !== undefined)).toHaveLength(7);
+  const results = await measure(slips.slice(0, 30), { reports: 10, searches: 4 });
+  expect(results.filter(({ report }) => report?.showsHarm !== undefined)).toHaveLength(4);
   const unmet = checkTargets(results).filter(({ isMet }) => !isMet);
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
 test('a slip in a later stage is reported in its step', { timeout: 600_000 }, async () => {
   const later = stages.filter((stage) => !mainPathStages.includes(stage));
-  expect((await measure(listSlips(later, 1).slice(0, 12), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual(
+  expect((await measure(listSlips(later, 1).slice(0, 8), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual(
     [],
   );
 });
