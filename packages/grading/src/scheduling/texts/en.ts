@@ -1,3 +1,4 @@
+/** All texts of stage 12 in English. This file defines the ids of its milestones. */
 import type { StageTexts } from '../../texts/texts.ts';
 import { events } from './events.en.ts';
 import { mistakes } from './mistakes.en.ts';

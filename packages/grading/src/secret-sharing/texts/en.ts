@@ -1,3 +1,4 @@
+/** All texts of stage 11 in English. This file defines the ids of its milestones. */
 import type { StageTexts } from '../../texts/texts.ts';
 import { mistakes } from './mistakes.en.ts';
 

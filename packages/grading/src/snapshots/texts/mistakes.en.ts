@@ -1,3 +1,4 @@
+/** The mistakes of stage 07 in English. This file defines their ids and values. */
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 import type { FieldValue, WrongField } from '../wrong-field.ts';

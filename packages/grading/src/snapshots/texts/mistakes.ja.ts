@@ -1,3 +1,4 @@
+/** The mistakes of stage 07 in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { FieldValue } from '../wrong-field.ts';
 import type { mistakes as en } from './mistakes.en.ts';
