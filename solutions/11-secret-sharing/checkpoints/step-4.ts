@@ -34,7 +34,7 @@ export const secretSharing: SecretSharing = {
   split(secret, shares, threshold, random) {
     if (secret.length === 0 || threshold < 2 || threshold > shares || shares > 255) throw new Error('Cannot split');
     const size = threshold - 1;
-    const polynomials = secret.map((byte, i) => [byte, ...random.slice(i * size, (i + 1) * size)]);
+    const polynomials = secret.map((byte) => [byte, ...random.slice(0, size)]);
     const xs = Array.from({ length: shares }, (_, i) => i + 1);
     return xs.map((x) => [...polynomials.map((each) => secretSharing.evaluate(each, x)), x]);
   },

@@ -25,7 +25,7 @@ test('the first weekend ends with the task that begins the story', () => {
 
 test.for([
   [1, /Step 8: Join real Serf agents.*gossip scenario pause.*watch secret-sharing$/s],
-  [2, /Step 5: Unseal your cluster.*try secret-sharing.*watch snapshots$/s],
+  [2, /Step 6: Unseal your cluster.*try secret-sharing.*watch snapshots$/s],
   [3, /Step 7: Catch up.*try snapshots.*watch membership$/s],
   [4, /Step 8: Replace every node.*rolling-replacement.*13-real-programs\.md.*scenario vault --nodes 3$/s],
 ] as const)('stage %i of the story shows its ending and what follows', ([count, expected]) => {

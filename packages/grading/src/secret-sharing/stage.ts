@@ -32,7 +32,7 @@ export const secretSharing = {
     milestones: ['bytes', 'polynomials', 'split-and-combine', 'limits', 'perfect-secrecy', 'slip39'],
     handlers: ['multiply', 'divide', 'evaluate', 'interpolate', 'split', 'combine'],
   },
-  beforeStep: { limits: 'no-error' },
+  beforeStep: { limits: 'no-error', 'perfect-secrecy': 'wrong-random-use' },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<SecretSharing, typeof en>;

@@ -112,6 +112,10 @@ export const laterSceneTextsEn = {
       before: 'With a threshold of 1, each share contains the secret in plain text.',
       after: 'With a threshold of 1, each share would be the secret. Your `split` refuses this.',
     },
+    'perfect-secrecy': {
+      before: 'The first and the last letter of "test" are equal, and each single share reveals this.',
+      after: 'The first and the last letter of "test" are equal, but the shares do not show it.',
+    },
   },
   'log-store': {
     'save-and-restore': {

@@ -114,6 +114,10 @@ export const laterSceneTextsJa: typeof laterSceneTextsEn = {
       before: 'しきい値が 1 だと、どのシェアにも秘密がそのまま入っています。',
       after: 'しきい値が 1 だと、どのシェアも秘密そのものになります。あなたの `split` はこれを断ります。',
     },
+    'perfect-secrecy': {
+      before: '「test」の最初と最後の文字は同じです。どの 1 つのシェアからも、それがわかってしまいます。',
+      after: '「test」の最初と最後の文字は同じですが、シェアからはわかりません。',
+    },
   },
   'log-store': {
     'save-and-restore': {

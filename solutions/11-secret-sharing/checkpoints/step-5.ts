@@ -1,0 +1,58 @@
+/** A correct file after step 5. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
+import type { SecretSharing } from '@weekend/secret-sharing';
+
+export const secretSharing: SecretSharing = {
+  multiply(a, b) {
+    let product = 0;
+    for (let bit = 7; bit >= 0; bit--) product = double(product) ^ ((b >> bit) & 1 ? a : 0);
+    return product;
+  },
+
+  divide(a, b) {
+    if (b === 0) throw new Error('Cannot divide by 0');
+    let quotient = 0;
+    while (secretSharing.multiply(quotient, b) !== a) quotient++;
+    return quotient;
+  },
+
+  evaluate(coefficients, x) {
+    return coefficients.reduceRight((value, coefficient) => secretSharing.multiply(value, x) ^ coefficient, 0);
+  },
+
+  interpolate(points, x) {
+    let sum = 0;
+    for (const point of points) {
+      let term = point.y;
+      for (const other of points.filter((each) => each !== point))
+        term = secretSharing.divide(secretSharing.multiply(term, x ^ other.x), point.x ^ other.x);
+      sum ^= term;
+    }
+    return sum;
+  },
+
+  split(secret, shares, threshold, random) {
+    if (secret.length === 0 || threshold < 2 || threshold > shares || shares > 255) throw new Error('Cannot split');
+    const size = threshold - 1;
+    const polynomials = secret.map((byte, i) => [byte, ...random.slice(i * size, (i + 1) * size)]);
+    const xs = Array.from({ length: shares }, (_, i) => i + 1);
+    return xs.map((x) => [...polynomials.map((each) => secretSharing.evaluate(each, x)), x]);
+  },
+
+  combine(shares) {
+    const length = (shares[0]?.length ?? 0) - 1;
+    if (shares.length < 2 || length < 1) throw new Error('Cannot combine: too little data');
+    if (shares.some((share) => share.length !== length + 1)) throw new Error('Cannot combine: different lengths');
+    if (new Set(shares.map((share) => share[length])).size < shares.length) throw new Error('Cannot combine: same x');
+    const pointsOf = (i: number) => shares.map((share) => ({ x: share[length] ?? 0, y: share[i] ?? 0 }));
+    return Array.from({ length }, (_, i) => secretSharing.interpolate(pointsOf(i), 0));
+  },
+
+  evaluateModulo: () => notWritten('evaluateModulo – calculate the value of a polynomial modulo `prime`'),
+  recoverModulo: () => notWritten('recoverModulo – recover the secret from the points of a polynomial modulo `prime`'),
+  refresh: () => notWritten('refresh – create new shares of the same secret'),
+};
+
+function double(byte: number): number {
+  return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
+}
