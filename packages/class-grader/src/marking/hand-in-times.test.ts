@@ -122,6 +122,12 @@ test('the download and the worksheet of Moodle must change together', async () =
   expect([(await run({ regrade: true })).grade, (await run()).grade]).toEqual(['16', '16']);
 });
 
+test('an override of the points does not hide the lateness of an ambiguous submission', async () => {
+  const files = { [attempt(3, 'election.ts')]: solution(1), 'lee/election.ts': solution(2) };
+  const override = '3\noverrides: { student: lee, stage: 3, points: 80, reason: appeal }';
+  expect((await createClass(files, blackboard, override).grade()).grade).toBe('');
+});
+
 const list = 'Name,Number,Login\n山田 花子,2026034,alice\n鈴木 太郎,2026056,ben77';
 
 test.for<[Files, string[]]>([

@@ -45,6 +45,9 @@ export function findTimes(
   return { times: [stated], ...(isWorksheetOld && { doubt: t('time-old-worksheet'), isUnknown: true }) };
 }
 
+/** Returns the times of a person who may have a submission that could not be matched. */
+export const unmatchedTimes = (): PossibleTimes => ({ times: [{}], doubt: t('time-unmatched'), isUnknown: true });
+
 function timesOfAttempts({ system, handIns }: Student, stages: readonly StageResult[]): PossibleTimes {
   const attempts = stages.flatMap((each) => (each.kind === 'graded' ? (each.source?.attempts ?? []) : []));
   const sorted = handIns.toSorted((a, b) => (a.attempt ?? 0) - (b.attempt ?? 0));
