@@ -23,9 +23,7 @@ const maxTries = 20;
 export async function explainFailure(run: Run, lineup: Lineup, failed: FailedRun): Promise<Explanation> {
   // Each further run with an endless loop would take until its timeout.
   const isEndless = failed.result.problem?.kind === 'no-result';
-  const { plan, result } = isEndless
-    ? failed
-    : await removeFaults(run, lineup, await removeFaults(run, lineup, failed, 'faults'), 'steps');
+  const { plan, result } = isEndless ? failed : await simplify(run, lineup, failed);
   if ((await run(plan, referenceLineup)).problem) return { plan, result, stages: [], failsWithReferences: true };
   const suspects = new Map(Object.entries(referenceLineup).filter(([stage, file]) => lineup[stage] !== file));
   for (let i = 0; i < maxTries && suspects.size > 1; i++)
@@ -36,6 +34,15 @@ export async function explainFailure(run: Run, lineup: Lineup, failed: FailedRun
       )
         suspects.delete(stage);
   return { plan, result, stages: [...suspects.keys()], failsWithReferences: false };
+}
+
+/** Tries the usual first start, and then removes faults and steps. */
+async function simplify(run: Run, lineup: Lineup, failed: FailedRun): Promise<FailedRun> {
+  const plan: Plan = { ...failed.plan, firstStart: 'prepared' };
+  const result = await run(plan, lineup);
+  let best = result.problem?.kind === failed.result.problem?.kind ? { plan, result } : failed;
+  for (const list of ['steps', 'faults'] as const) best = await removeFaults(run, lineup, best, list);
+  return best;
 }
 
 /** Removes groups of faults or steps, and then single ones, until the problem needs each remaining one. */

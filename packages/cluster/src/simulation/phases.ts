@@ -30,7 +30,8 @@ export class Phases {
 
   async run(): Promise<RunResult['excess']> {
     await startCluster(this.#cluster);
-    if (this.#cluster.run.plan.steps.length > 0)
+    const { steps, firstStart } = this.#cluster.run.plan;
+    if (steps.length > 0 || firstStart === 'earlier-release')
       await new OperatorSteps(this.#cluster, this.#operator, this.clients).run();
     await this.#injectFaults();
     const withMajority = await this.#healMajority();

@@ -52,8 +52,8 @@ export class Identity {
   readonly #heard = new Map<Address, Announcement>();
   /** The peers that were refused because they belong to another cluster. */
   readonly #foreign = new Set<Address>();
-  readonly #listeners: (() => void)[] = [];
   readonly #failed = Promise.withResolvers<unknown>();
+  #notify = (): void => {};
   #record: FolderRecord;
   #support: Support | undefined;
   #foundingTimer: NodeJS.Timeout | undefined;
@@ -111,7 +111,7 @@ export class Identity {
 
   /** Calls `listener` now, and after each change of the announcement. A blank node begins to look for its cluster. */
   start(listener: () => void): void {
-    this.#listeners.push(listener);
+    this.#notify = listener;
     listener();
     this.#decide();
   }
@@ -179,10 +179,6 @@ export class Identity {
       this.#record = record;
       this.#notify();
     }, this.#failed.resolve);
-  }
-
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
   }
 }
 

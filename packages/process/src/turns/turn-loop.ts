@@ -138,7 +138,7 @@ export class TurnLoop<S extends Shape> {
   /** Starts the protocol with these peers and this saved data. Calls that were posted before are dropped. */
   start(peers = this.#options.peers, saved = this.#options.log.saved): void {
     const { me } = this.#options;
-    this.#cluster = [me, ...peers];
+    this.#cluster = [...new Set([me, ...this.#options.peers, ...peers])];
     this.#isRunning = true;
     this.post({ kind: 'start', me, peers, saved: saved as Partial<S['Durable']> });
   }

@@ -72,7 +72,7 @@ export class OperatorSteps {
       case 'replace':
         return this.#replace(node);
       case 'empty':
-        return this.#empty(node);
+        return this.#loseDisk(node);
       default:
         kind satisfies never;
     }
@@ -131,6 +131,13 @@ export class OperatorSteps {
     await this.#operator.commit('PUT', node.id, this.#random.pick([1, 100, changeTimeout, changeTimeout]));
   }
 
+  /** A cluster with fewer than three nodes grows first, so that it can lose a first voter. */
+  async #loseDisk(node: SimulatedNode): Promise<void> {
+    for (let count = this.#cluster.nodes.length; count < 3; count++) await this.#add();
+    await this.#cluster.run.time.pass(100);
+    await this.#empty(node);
+  }
+
   /** Deletes the data of a node, unless a change is pending or the voters that keep their folders would be no majority. */
   async #empty(node: SimulatedNode): Promise<void> {
     const leader = this.#settledLeader();
@@ -185,6 +192,7 @@ export class OperatorSteps {
   async #restart(stopped: readonly SimulatedNode[], started: readonly SimulatedNode[]): Promise<void> {
     await this.#stop(stopped);
     for (const node of shuffle(started, this.#random)) {
+      this.#cluster.run.record('start', [node.id]);
       this.#start(node);
       await this.#cluster.run.time.pass(this.#random.pick([0, 0, 50, 400]));
     }
@@ -197,7 +205,6 @@ export class OperatorSteps {
     const { generation } = node.flags;
     if (this.#file.nodes.includes(node.id)) node.flags = { ...this.#file, generation };
     node.isEarlierRelease = false;
-    this.#cluster.run.record('start', [node.id]);
     node.start();
   }
 
