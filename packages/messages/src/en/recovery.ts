@@ -2,7 +2,6 @@
 
 export const recoveryWords = {
   'table-lost-disk': 'lost data',
-  'table-empty': 'no data yet',
   'cluster-upgrade-first':
     'Cannot {attempt}: these nodes run an earlier release: {nodes}. Restart them one after another with "{cluster} stop NODE" and "{cluster} start NODE". Nothing was changed.',
   'diagnosis-lost-disk':

@@ -2,7 +2,6 @@
 
 export const recoveryWords = {
   'table-lost-disk': 'データ消失',
-  'table-empty': 'データなし',
   'cluster-upgrade-first':
     '{attempt}できません：次のノードは以前のリリースで動いています：{nodes}。"{cluster} stop NODE" と "{cluster} start NODE" で 1 つずつ再起動してください。何も変更していません。',
   'diagnosis-lost-disk':
