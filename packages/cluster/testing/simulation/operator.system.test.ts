@@ -111,6 +111,22 @@ test('an emptied first voter does not lead alone, and counts again after DELETE 
     await expectKept();
   }));
 
+test('an emptied first node without peers in its flags learns its cluster, or stops when the others return', () =>
+  play({ nodes: 1 }, async ({ node, start, stop, change, write, expectKept }) => {
+    await start(['n2', 'n3'], { nodes: three, voters: ['n1'] });
+    expect([await change('PUT', 'n2'), await change('PUT', 'n3')]).toEqual([true, true]);
+    await write();
+    stop(three);
+    node('n1').empty();
+    await start(['n1']);
+    await start(['n2', 'n3']);
+    expect(node('n1').process).toBeUndefined();
+    node('n1').empty();
+    await start(['n1']);
+    expect([node('n1').ids?.cluster, node('n1').state.member]).toEqual([node('n2').ids?.cluster, 'none']);
+    await expectKept();
+  }));
+
 test.each([
   ['the first voters', { voters: three }],
   ['a strict start', { isStrictStart: true }],

@@ -47,7 +47,7 @@ test('a prepared folder starts alone, and keeps its voters with other flags and 
   }
 });
 
-test('a node refuses another cluster with the same key, and stops if most nodes of its flags belong to it', async () => {
+test('a node refuses another cluster with the same key, and stops if most nodes that it knows belong to it', async () => {
   const root = temporaryFolder();
   await prepareFolders(['n2', 'n3'], ['n2', 'n3'], (id) => join(root, id));
   const data = temporaryFolder();

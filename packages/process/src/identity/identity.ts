@@ -37,7 +37,7 @@ export interface IdentityOptions {
 export class OtherClusterError extends StartError {
   constructor(me: Address, others: readonly Address[]) {
     super(
-      `Cannot run ${me}: most of the nodes in its flags belong to another cluster (${others.join(', ')}). Its data is unchanged. ` +
+      `Cannot run ${me}: most of the nodes that it knows belong to another cluster (${others.join(', ')}). Its data is unchanged. ` +
         'Find out which cluster has your keys, and empty the data folders of the other one. See docs/RECOVERY.md.',
     );
   }
@@ -126,12 +126,13 @@ export class Identity {
     return this.#heard.get(peer)?.folder;
   }
 
-  /** Returns false if both nodes know their cluster, and it differs. Stops this node if that is true for most nodes of its flags. */
+  /** Returns false if both nodes know their cluster, and it differs. Stops this node if that is true for most nodes that it knows. */
   accepts(peer: Address, cluster: string | undefined): boolean {
     this.#foreign.delete(peer);
     if (cluster === undefined || !this.founding || cluster === this.founding.cluster) return true;
     this.#foreign.add(peer);
-    if (hasMajority(this.#flags.named, (node) => this.#foreign.has(node)))
+    const known = new Set([...this.#flags.named, ...Object.keys(this.#options.peers), ...this.#foreign]);
+    if (hasMajority([...known], (node) => this.#foreign.has(node)))
       this.#failed.resolve(new OtherClusterError(this.#flags.me, [...this.#foreign].sort()));
     return false;
   }
@@ -145,8 +146,13 @@ export class Identity {
 
   #decide(hasWaited = false): void {
     if (this.#isDecided) return;
-    // Ignores nodes that the flags do not name, such as a container that is left from an earlier cluster.
-    const existing = this.#flags.named.map((node) => this.#heard.get(node)?.founding).find(Boolean);
+    const { me, named } = this.#flags;
+    // A node without peers in its flags can be the first of a cluster that others have joined. It waits for their connections.
+    const isAlone = named.length === 1;
+    // Other nodes ignore those that their flags do not name, such as a container that is left from an earlier cluster.
+    const existing = (isAlone ? [...this.#heard.keys()] : named)
+      .map((node) => this.#heard.get(node)?.founding)
+      .find(Boolean);
     if (existing) {
       this.#adopt(existing);
       return;
@@ -154,10 +160,10 @@ export class Identity {
     const before = this.#support;
     this.#support = chooseFounder(this.#flags, this.#heard, before);
     if (!before || before.founder !== this.#support.founder) this.#notify();
-    const support = this.#support.founder === this.#flags.me ? countSupport(this.#flags, this.#heard) : 'minority';
-    if (support === 'all' || (support === 'majority' && hasWaited)) this.#found();
-    else if (support === 'majority' && !this.#options.isStrictStart)
-      this.#foundingTimer ??= setTimeout(() => this.#decide(true), foundingDelay);
+    const support = this.#support.founder === me ? countSupport(this.#flags, this.#heard) : 'minority';
+    const isEnough = support === 'all' || (support === 'majority' && !this.#options.isStrictStart);
+    if (isEnough && (hasWaited || (support === 'all' && !isAlone))) this.#found();
+    else if (isEnough) this.#foundingTimer ??= setTimeout(() => this.#decide(true), foundingDelay);
     else {
       clearTimeout(this.#foundingTimer);
       this.#foundingTimer = undefined;

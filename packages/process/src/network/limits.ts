@@ -12,8 +12,11 @@ export const timerDelay = 100;
 /** The interval at which a node saves the position of its disk and those of its peers. */
 export const checkpointInterval = 1_000;
 
-/** How long a majority of blank nodes waits for the others, and for a cluster that exists already, before it founds a new one. */
-export const foundingDelay = 1_000;
+/**
+ * How long a majority of blank nodes waits for the others, and for a cluster that exists already, before it founds a new one.
+ * It is longer than `maxRetryDelay`, so that each running peer has connected.
+ */
+export const foundingDelay = 1_200;
 
 /** The time limit for the handshake, from the opening of the connection. */
 export const handshakeTimeout = 3_000;
