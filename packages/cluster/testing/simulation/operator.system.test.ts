@@ -127,6 +127,14 @@ test('an emptied first node without peers in its flags learns its cluster, or st
     await expectKept();
   }));
 
+test('a removal that would need an emptied voter is refused, also in the moment in which that node connects', () =>
+  play({ maxNetworkDelay: 15 }, async ({ node, start, request, leader }) => {
+    const [emptied, other] = three.filter((id) => id !== leader()) as [string, string];
+    node(emptied).empty();
+    await start([emptied], undefined, 5);
+    expect(await request('DELETE', `/v1/operator/raft/peer?id=${other}&version=0`)).toContain('would have no majority');
+  }));
+
 test.each([
   ['the first voters', { voters: three }],
   ['a strict start', { isStrictStart: true }],

@@ -50,6 +50,8 @@ export class Identity {
   readonly #flags: FirstStart;
   /** The latest announcement on each open connection. */
   readonly #heard = new Map<Address, Announcement>();
+  /** The folder that each peer named when this node last connected to it. Its announcement comes later, on the other connection. */
+  readonly #dialed = new Map<Address, string>();
   /** The peers that were refused because they belong to another cluster. */
   readonly #foreign = new Set<Address>();
   readonly #failed = Promise.withResolvers<unknown>();
@@ -121,9 +123,13 @@ export class Identity {
     clearTimeout(this.#foundingTimer);
   }
 
-  /** Returns the folder that is connected under this name. Nodes of earlier releases announce none. */
+  /** Returns the folder that last appeared under this name. */
   folderOf(peer: Address): string | undefined {
-    return this.#heard.get(peer)?.folder;
+    return this.#heard.get(peer)?.folder ?? this.#dialed.get(peer);
+  }
+
+  onDialed(peer: Address, folder: string): void {
+    this.#dialed.set(peer, folder);
   }
 
   /** Returns false if both nodes know their cluster, and it differs. Stops this node if that is true for most nodes that it knows. */

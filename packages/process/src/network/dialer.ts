@@ -43,7 +43,9 @@ export class Dialer {
     if (this.#conversation) {
       if (message?.kind !== 'proof') return 'garbled';
       this.#peerRecordsPositions = message.seen !== undefined;
-      return checkProof(this.#options, 'acceptor', this.#conversation, peer, message) ?? 'open';
+      const refusal = checkProof(this.#options, 'acceptor', this.#conversation, peer, message);
+      if (!refusal) this.#options.identity.onDialed(acceptor, peer.folder ?? '');
+      return refusal ?? 'open';
     }
     if (message?.kind !== 'challenge') return 'garbled';
     this.#peerFolder = message.folder;
