@@ -27,7 +27,12 @@ const identity = { voters: ['n1', 'n2', 'n3'], folders: { n1: 'a', n2: 'b', n3: 
 
 function startElection(folder: string, election = stages.election) {
   const [node, world] = [deployStages({ ...stages, election }), new Turn<Raft>(0, () => 0)];
-  const state = node.start('n1', ['n2', 'n3'], Object.assign({ log: [] }, { identity: { ...identity, folder } }), world);
+  const state = node.start(
+    'n1',
+    ['n2', 'n3'],
+    Object.assign({ log: [] }, { identity: { ...identity, folder } }),
+    world,
+  );
   node.onTimer(state, 'election', world);
   return { state, receive: (message: Message) => node.onMessage(state, 'n2', message, world) };
 }
