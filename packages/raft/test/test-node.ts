@@ -53,7 +53,7 @@ export function testNode(extension: Extension, fields: Partial<State> = {}, opti
     state,
     world,
     run(rule, ...values) {
-      const node: Node = { stages, rules, state, world, runtime: world, committedBefore: state.commitIndex };
+      const node: Node = { stages, rules: inner, state, world, runtime: world, committedBefore: state.commitIndex };
       (rules[rule] as (...all: unknown[]) => void)(node, ...values);
       return effects.splice(0);
     },
@@ -87,11 +87,17 @@ export const heartbeat = (fields: Partial<AppendEntries> = {}): AppendEntries =>
   ...fields,
 });
 
-export const voteRequest: Message = {
+export const voteRequest: Message = Object.freeze({
   kind: 'RequestVote',
   term: 3,
   candidateId: 'n3',
   lastLogIndex: 9,
   lastLogTerm: 2,
-};
-export const acknowledgement: Message = { kind: 'AppendEntriesReply', term: 2, success: true, matchIndex: 0 };
+});
+
+export const acknowledgement: Message = Object.freeze({
+  kind: 'AppendEntriesReply',
+  term: 2,
+  success: true,
+  matchIndex: 0,
+});

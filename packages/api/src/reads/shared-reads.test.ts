@@ -1,8 +1,7 @@
 /** Tests that a node serves a list or a backup from its own keys only after it has caught up with the leader. */
 import { EventEmitter } from 'node:events';
-import { text } from 'node:stream/consumers';
 import type { RetryingClient } from '@weekend/client/gateway';
-import { bootedState, type LockOperation, type Read, type State } from '@weekend/raft';
+import { bootedState, isLockRead, type LockOperation, type Read, type State } from '@weekend/raft';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { maxBytesInProgress, slowReaderTimeout, smallSize } from '../limits.ts';
 import type { ApiRequest, Handler, Router } from '../router.ts';
@@ -18,8 +17,7 @@ function startNode() {
   const requests: string[] = [];
   const respond = (name: string) => async (ask: Read | LockOperation, timeout: number) => {
     requests.push(`${name} ${'mode' in ask ? ask.mode : ask.kind}${timeout > 0 ? '' : ' without a timeout'}`);
-    if ('operations' in ask && name === 'readLocks')
-      expect(ask.operations.filter(({ verb }) => verb !== 'get')).toEqual([]);
+    if (ask.kind === 'transaction' && name === 'readLocks') expect(isLockRead(ask)).toBe(true);
     return JSON.stringify(ask).includes('stuck') ? new Promise(() => {}) : { index: 5 };
   };
   const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock') };
@@ -90,6 +88,32 @@ test('equal transactions share a result only if they change nothing', async () =
     expect(await runTwice(key, 'get', 'set')).toEqual(['lock transaction', 'lock transaction']);
 });
 
+test('different requests never share a result, and only a small write passes a full queue', async () => {
+  const { reads, sent } = startNode();
+  const run = (key: string, ...verbs: string[]) =>
+    void reads.runLockOperation({ kind: 'transaction', operations: verbs.map((verb) => ({ verb, key })) } as never);
+  for (const key of 'ab') run(key, 'get');
+  reads.catchUp().catch(() => {});
+  expect(await sent()).toHaveLength(3);
+  await vi.advanceTimersByTimeAsync(1_000);
+  for (let i = 0; i < 128; i++) void reads.read(get(`stuck ${i}`));
+  await sent();
+  run('medium', 'get', 'set');
+  expect(await sent()).toEqual([]);
+  run('small', 'get', 'set');
+  expect(await sent()).toEqual(['lock transaction']);
+});
+
+test('a node pauses after a large read, so that its heartbeats leave before the result is encoded', async () => {
+  const done: string[] = [];
+  for (const key of ['large', 'small'])
+    void startNode()
+      .reads.read(get(key, 'stale'))
+      .then(() => done.push(key));
+  await vi.advanceTimersByTimeAsync(2);
+  expect(done).toEqual(['small']);
+});
+
 test('a backup has every acknowledged write, and a node sends two at a time', async () => {
   const { reads, state, sent } = startNode();
   let handle: Handler | undefined;
@@ -110,7 +134,13 @@ test('a backup has every acknowledged write, and a node sends two at a time', as
   await sent();
   vi.useRealTimers();
   const { headers, parts } = await first;
-  const lines = (await text(parts))
+  // Other work runs between the parts.
+  const texts: string[] = [];
+  setImmediate(() => texts.push(''));
+  for await (const part of parts) texts.push(String(part));
+  expect(texts.map((part) => part.split('\n').length - 1)).toEqual([2, 0, 2]);
+  const lines = texts
+    .join('')
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line));

@@ -27,5 +27,7 @@ test('the end of a lock delay is written to the log once, so that the next leade
   const state = { ...leader(), locks: { ...emptyLocks(), delays: [{ key: 'k', until: 500 }] } };
   const propose = vi.fn(() => 1);
   for (const now of [0, 499, 500, 550]) expireSessions(state, at(now), propose);
-  expect(propose.mock.calls).toMatchObject([[{ lock: { at: 500, ask: { kind: 'session-expire' } } }]]);
+  expect(propose.mock.calls).toMatchObject([
+    [{ lock: { at: 500, id: { session: null }, ask: { kind: 'session-expire' } } }],
+  ]);
 });

@@ -1,6 +1,6 @@
 /** Tests sessions and their locks through the entries of the log, and what a leader does for them. */
 import { copyPlainData } from '@weekend/protocol';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { leader, logOf, testNode } from '../../test/test-node.ts';
 import type { Write } from '../kv/client-messages.ts';
 import * as sorted from '../kv/sorted-list.ts';
@@ -197,6 +197,19 @@ test('a transaction writes all keys with the index of its entry, or none', () =>
   });
 });
 
+test('stage 05 receives the writes of a transaction in its term, and without a session that could hide them', () => {
+  const apply = vi.fn(() => undefined);
+  const lock = { at: 0, id: { session: 'c', seq: 1 }, ask: transaction({}) };
+  testNode(lockRules, {}, { stages: { keyValue: { apply } } }).run(
+    'apply',
+    { term: 2, command: { kind: 'no-op', lock } },
+    1,
+  );
+  expect(apply.mock.calls).toMatchObject([
+    [{ me: 'n1' }, { term: 2, command: { id: { session: null, seq: 0 } } }, 1, { now: 0 }],
+  ]);
+});
+
 test('a repeated request gets its first answer, and an older or forgotten one is refused', () => {
   const { ask, passTo, sessions } = startLeader();
   const create = (session: string, seq: number, key = 's') =>
@@ -263,6 +276,14 @@ test('a client gets the result only of its own entry, and learns when that is un
   expect(commit()).toMatchObject([{ kind: 'unknown' }, { kind: 'transaction' }]);
 });
 
+test('the leader replies with the id of the request, and a follower applies the same entry silently', () => {
+  const { request, run, state } = startLeader();
+  request({ kind: 'session-expire' }, id);
+  expect(run('apply', state.log[0], 1).at(-1)).toEqual(reply({ kind: 'sessions', sessions: [], index: 1 }));
+  const follower = testNode(lockRules);
+  expect([follower.run('apply', state.log[0], 1).length, follower.run('onDeposed')]).toEqual([1, [['onDeposed']]]);
+});
+
 test('a node that does not lead, or whose stage appends nothing, refuses a request', () => {
   expect(startLeader({ role: { kind: 'follower', leader: 'n2' } }).request(transaction({}), id)).toEqual([
     reply({ kind: 'not-leader', leader: 'n2' }),
@@ -307,7 +328,7 @@ test('a read adds no entry, and gets its result only after the stage has confirm
     expect([reader, 'c', undefined].map((address) => isLockReader(address as string))).toEqual([true, false, false]);
     finishLockRead(state, String(reader), { kind: 'Reply', id: readId, answer } as never, world);
     const [[name, to, message] = []] = run('start');
-    expect([name, to, message]).toMatchObject(['send', 'c', { id: readId }]);
+    expect([name, to, message]).toMatchObject(['send', 'c', { kind: expect.stringMatching(/Reply$/), id: readId }]);
     return (message as { answer: object }).answer;
   }
   expect(read({ kind: 'session-list' })).toEqual({ kind: 'sessions', sessions: [], index: 0 });

@@ -62,6 +62,7 @@ test.each([
   ['check-session k/held s', 'k/held=/0 2-3 s:4', ''],
   ['delete a, delete new, delete-cas k/held 3, delete-cas new 5, check-not-exists a', '', 'delete a, delete k/held'],
   ['set new, delete new, delete-tree b', 'new=/1 9-9 null:0', ''],
+  ['delete-tree a, get-tree k/', 'k/held=old/0 2-3 s:4, k/plain=old/0 2-3 null:0', 'delete-tree a'],
   ['delete k/held, set k/held', 'k/held=/1 9-9 null:0', 'delete k/held, k/held=new/1'],
   ['set k/a, set b, delete-tree k/, get-tree k/', 'k/a=/1 9-9 null:0, b=/1 9-9 null:0', 'delete-tree k/, b=new/1'],
 ])('%s', (text, expected, writes) => {
@@ -89,20 +90,37 @@ test.each([
   expect([results, commit()]).toEqual([[], []]);
 });
 
+test('an error of the node itself is not reported as a failed operation', () => {
+  expect(() => run('unknown-verb a')).toThrow(TypeError);
+});
+
 test('a tree has the changes of the same transaction, in order', () => {
   const { results } = run('set k/z, set b, set k/a, delete k/held, get-tree k/');
   expect(results.slice(3).map(({ key, value }) => key + value)).toEqual(['k/anew', 'k/plainold', 'k/znew']);
 });
 
 test.each([
-  ['lock a s, set b', 'a:s k/held:s k/plain:s'],
-  ['unlock k/held s', 'k/held:null k/plain:s'],
-  ['delete k/held', 'k/plain:s'],
+  ['lock a s, set b', 'a:s:2 k/held:s:2 k/plain:s:1'],
+  ['unlock k/held s', 'k/held:null:2 k/plain:s:1'],
+  ['delete k/held', 'k/plain:s:1'],
+  ['delete-tree k/p', 'k/held:s:2'],
   ['delete-tree k/', ''],
 ])('%s leaves the locks %s', (text, expected) => {
   const { commit, locks } = run(text);
   commit();
-  expect(locks.locks.map(({ key, session }) => `${key}:${session}`).join(' ')).toBe(expected);
+  expect(locks.locks.map(({ key, session, createIndex }) => `${key}:${session}:${createIndex}`).join(' ')).toBe(
+    expected,
+  );
+});
+
+test('a tree that is too large has at least as many keys as the limit, also after deletions', () => {
+  const draft = new KeyDraft(
+    [...'abcdef'].map((key) => stored(key)),
+    emptyLocks(),
+    9,
+  );
+  draft.delete('a');
+  expect(draft.findTree('', 2).map(({ key }) => key)).toEqual(['b', 'c']);
 });
 
 test('a change of only the lock gives the key a new index, also with a stage that ignores equal values', () => {

@@ -104,7 +104,10 @@ test('stage 08 decides which vote requests are ignored, and whether an election 
 });
 
 test('a node starts no election without all entries that the leader of its term has committed', () => {
-  const { run, state } = nodeWith({ log: logOf(1) });
+  const { run, state } = nodeWith();
+  run('deliver', 'n2', heartbeat());
+  expect(run('fire', 'election')[0]?.[0]).toBe('fire');
+  state.log.push(...logOf(1));
   const messages = [
     heartbeat({ leaderCommit: 2 }),
     heartbeat(),
@@ -273,6 +276,9 @@ test('a removed node is a former member until it stores its removal', () => {
   const stores = (node: string, index: number) => ({
     [node]: { role: { ...leader(), matchIndex: { [node]: index } } },
   });
-  const { state } = nodeWith({ configurations, receivers: { ...stores('n3', 1), ...stores('n5', 0) } });
+  const { state } = nodeWith({
+    configurations,
+    receivers: { ...stores('n3', 1), ...stores('n5', 0), n6: { role: leader() } },
+  });
   expect(formerMembers(state)).toEqual(['n5', 'n7', 'n6']);
 });

@@ -45,6 +45,15 @@ test.each([
   });
 });
 
+test('the snapshot names the folders of the voters', () => {
+  expect(restoreBackup({ index: 1, pairs: [] }, ['n1'], { n1: 'a' }).snapshot?.members).toEqual({
+    version: 0,
+    voters: ['n1'],
+    learners: [],
+    folders: { n1: 'a' },
+  });
+});
+
 test('a restored cluster has the keys and the counters of their locks, and no older index', () => {
   const restore = (...pairs: Pair[]) => machineOf(restoreBackup({ index: 9, pairs }, ['n1']).snapshot?.chunks ?? []);
   const machine = { ...emptyMachine(), changedAt: 9, graveless: 9 };
