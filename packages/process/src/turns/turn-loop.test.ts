@@ -66,7 +66,7 @@ const send =
     for (const kind of kinds) world.send('n2', { kind });
   };
 const save =
-  (changes: Record<string, number>[], ...kinds: string[]): Turn =>
+  (changes: Record<string, unknown>[], ...kinds: string[]): Turn =>
   (world) => {
     for (const each of changes) world.save(each);
     send(...kinds)(world);
