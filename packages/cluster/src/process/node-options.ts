@@ -1,8 +1,10 @@
 /** The options of Node.js for a node process, and the compile cache that belongs to them. */
 import { hash } from 'node:crypto';
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { root } from '@weekend/workshop/paths';
@@ -35,8 +37,10 @@ export async function fillCompileCache({ lineup, seal }: Pick<ClusterConfig, 'li
   try {
     const known = readTextIfExists(listFile);
     if (known && known === withTimes(known.replaceAll(/^\S+ /gm, ''))) return;
-    const { stdout } = startProgram(process.execPath, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'ignore'] });
-    if (stdout) writeFileAtomic(listFile, withTimes((await text(stdout)).trim()));
+    const child = startProgram(process.execPath, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'ignore'] });
+    const [[exitCode], paths] = await Promise.all([once(child, 'exit'), text(child.stdout as Readable)]);
+    // Node.js writes the cache when the program exits.
+    if (exitCode === 0) writeFileAtomic(listFile, withTimes(paths.trim()));
   } catch {
     // The nodes also start without the cache.
   }
