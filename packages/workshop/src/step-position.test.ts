@@ -1,3 +1,4 @@
+/** Tests which step a grade belongs to, and what counts as progress. */
 import { expect, test } from 'vitest';
 import type { MilestoneState } from './next-step.ts';
 import { findStage } from './stages.ts';

@@ -21,9 +21,7 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
 
 test('a slip in a later stage is reported in its step', { timeout: 600_000 }, async () => {
   const later = stages.filter((stage) => !mainPathStages.includes(stage));
-  expect((await measure(listSlips(later, 1).slice(0, 8), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual(
-    [],
-  );
+  expect((await measure(listSlips(later, 1).slice(0, 8), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual([]);
 });
 
 const brokenInstructions = [
