@@ -88,6 +88,7 @@ export class OperatorSteps {
     const named = this.#cluster.nodes.filter(({ id }) => nodes.includes(id));
     const first = this.#random.happens(0.5) ? named.filter(({ ids }) => !ids) : this.#some(named);
     await this.#restart(this.#random.happens(0.5) ? named : this.#cluster.nodes, first);
+    if (this.#random.happens(0.7)) await this.#perform('start-all');
   }
 
   /** Adds a new node, or a removed one with its old folder. */
@@ -106,6 +107,9 @@ export class OperatorSteps {
   async #remove(): Promise<void> {
     const voters = namesIn(this.#cluster.leader?.state.voters);
     const members = shuffle(this.#cluster.nodes, this.#random).filter(({ id }) => voters.includes(id));
+    // The first node stays. It is often the leader, so that the changes need no election.
+    if (this.#random.happens(0.7))
+      members.sort((a, b) => Number(b.state.role === 'leader') - Number(a.state.role === 'leader'));
     const removed = members.slice(this.#random.pick([1, 1, members.length - 1]));
     const stopsEarly = this.#random.happens(0.6);
     for (const { id } of removed) {
