@@ -170,5 +170,6 @@ export function formatKey(
   hasIndexes: boolean,
 ): string {
   const indexes = hasIndexes ? `(flags ${Number(flags)}, index ${createIndex}/${modifyIndex})` : '';
-  return `${key}=${value.slice(0, 40)}${indexes}${lockIndex > 0 ? `(lock ${lockIndex}: ${session})` : ''}`;
+  const shown = value.length > 40 ? `${value.slice(0, 40)}…(${value.length} bytes)` : value;
+  return `${key}=${shown}${indexes}${lockIndex > 0 ? `(lock ${lockIndex}: ${session})` : ''}`;
 }
