@@ -6,7 +6,7 @@ import { blockingQuery } from './blocking-query.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Starts a query that waits for 1 s until `index` is above 1. Each read takes 10 ms. */
+/** Starts a query that waits for 1 s until `index` is above 1. */
 function startQuery() {
   const outgoing = new EventEmitter();
   const watches = new Set<() => void>();
@@ -16,7 +16,7 @@ function startQuery() {
   };
   const query = { outgoing, watches, wake, index: 1, result: 0 };
   void blockingQuery<number>(outgoing as ServerResponse, 1_000, {
-    read: () => new Promise((resolve) => setTimeout(resolve, 10, query.index)),
+    read: async () => query.index,
     isNew: (index) => index > 1,
     change: (signal) =>
       new Promise((resolve) => {

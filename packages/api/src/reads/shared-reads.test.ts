@@ -48,7 +48,8 @@ test('a large read waits until the node has the index of the leader, and then us
   Object.assign(state, { lastApplied: 5, hasCaughtUp: false });
   expect(await sent()).toEqual([]);
   state.hasCaughtUp = true;
-  expect([await sent(), await result]).toEqual([['read stale'], { index: 5 }]);
+  expect(await sent()).toEqual(['read stale']);
+  expect(await result).toEqual({ index: 5 });
 });
 
 test('a large read fails if the node stays behind the leader', async () => {

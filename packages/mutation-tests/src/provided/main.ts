@@ -33,7 +33,8 @@ for (const [file, provided] of chosen) if (!check(file, provided)) process.exitC
 
 function check(file: string, provided: ProvidedFile): boolean {
   const [path, tests] = [inPackages(file), provided.tests.map(inPackages)];
-  const mutants = generateMutants(path)
+  const text = readFileSync(path, 'utf8');
+  const mutants = generateMutants(path, text)
     .map((mutant) => ({ ...mutant, id: mutant.id.replace(/^.*? · /, '') }))
     .filter(({ id }) => provided.only?.some((name) => id.startsWith(`${name} · `)) ?? true);
   const hasSurvived: boolean[] = [];
@@ -45,6 +46,8 @@ function check(file: string, provided: ProvidedFile): boolean {
         mutants.slice(at, at + batchSize).map(({ edit }) => edit),
       ),
     );
+  if (readFileSync(path, 'utf8') !== text)
+    throw new Error(`Cannot test the mutants of ${file}: it has changed meanwhile`);
   const survivors = mutants.filter((_, i) => hasSurvived[i]);
   const { unexplained, stale } = compareSurvivors(
     survivors.map(({ id }) => id),

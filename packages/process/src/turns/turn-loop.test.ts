@@ -11,7 +11,7 @@ afterEach(() => void vi.useRealTimers());
 type Turn = (world: World<Probe>) => void;
 
 /** Starts a loop whose disk waits for `finishSave`. Messages whose kind begins with `entries` may leave while `log` is saved. */
-function startLoop(handlers: Partial<Protocol<Probe>> = {}) {
+function startLoop(handlers: Partial<Protocol<Probe>> = {}, peers?: string[]) {
   const sent: string[] = [];
   const writes: PromiseWithResolvers<void>[] = [];
   const timers = {
@@ -56,7 +56,7 @@ function startLoop(handlers: Partial<Protocol<Probe>> = {}) {
     return run();
   }
   post(send('before the start'));
-  loop.start();
+  loop.start(peers);
   return { loop, run, post, finishSave, writes, timers, seen };
 }
 
@@ -163,4 +163,16 @@ test('a protocol without signs of life can wait for its disk, and choose each of
   onTestFinished(() => random.mockRestore());
   const choose: Turn = (world) => send(world.choose(['entries1', 'entries2']))(world);
   expect(await run(choose, choose)).toBe('entries1@1 entries2@1');
+});
+
+test('a protocol that starts with other peers can send to them, to those of the options, and to itself', async () => {
+  const { run, seen } = startLoop({}, ['n3']);
+  await run(
+    ...['n1', 'n2', 'n3'].map(
+      (to): Turn =>
+        (world) =>
+          world.send(to, { kind: 'a' }),
+    ),
+  );
+  expect(seen.ended).toBe('no');
 });

@@ -1,93 +1,14 @@
 /** Tests sessions and their locks through the entries of the log, and what a leader does for them. */
 import { copyPlainData } from '@weekend/protocol';
 import { expect, test, vi } from 'vitest';
+import { newSession, startLeader, transaction } from '../../test/lock-leader.ts';
 import { leader, logOf, testNode } from '../../test/test-node.ts';
 import type { Write } from '../kv/client-messages.ts';
-import * as sorted from '../kv/sorted-list.ts';
 import type { Entry } from '../log.ts';
-import type { Node } from '../rules.ts';
-import type { State } from '../state.ts';
-import type { KeyOperation, LockOperation, NewLockSession } from './lock-messages.ts';
+import type { LockOperation } from './lock-messages.ts';
 import { finishLockRead, isLockReader } from './lock-reads.ts';
 import { lockRules } from './lock-rules.ts';
 import { emptyLocks } from './lock-state.ts';
-
-function applyEntry({ kv: { machine } }: State, { command }: Entry, index: number): undefined {
-  if (command.kind !== 'write') return;
-  const { write } = command;
-  if (write.kind === 'delete-tree') machine.pairs = machine.pairs.filter(({ key }) => !key.startsWith(write.prefix));
-  else if (write.kind === 'delete') sorted.remove(machine.pairs, write.key);
-  else {
-    const createIndex = sorted.find(machine.pairs, write.key)?.createIndex ?? index;
-    sorted.put(machine.pairs, {
-      key: write.key,
-      value: write.value,
-      flags: write.flags,
-      createIndex,
-      modifyIndex: index,
-    });
-  }
-}
-
-/** Returns a leader that appends each request. `commit` applies the entries, and returns the answers to the client. */
-function startLeader(fields: Partial<State> = {}) {
-  const onCommand = (state: State, command: Entry['command']) => state.log.push({ term: state.currentTerm, command });
-  const apply = ({ state }: Node, entry: Entry, index: number): void => {
-    applyEntry(state, entry, index);
-    state.lastApplied = index;
-  };
-  const node = testNode(
-    lockRules,
-    { role: leader(), peers: [], ...fields },
-    { stages: { replication: { onCommand }, keyValue: { apply: applyEntry } }, inner: { apply } },
-  );
-  const { state, run } = node;
-  const commit = (): unknown[] =>
-    state.log
-      .slice(state.lastApplied)
-      .flatMap((entry) => run('apply', entry, state.lastApplied + 1))
-      .flatMap(([name, , reply]) => (name === 'send' ? (reply as { answer: object }).answer : []));
-  const request = (ask: LockOperation, id = { session: `c${state.log.length}`, seq: 1 }) =>
-    run('deliver', 'c', { kind: 'LockRequest', id, ask });
-  function ask(...given: Parameters<typeof request>): unknown {
-    request(...given);
-    return commit().at(-1);
-  }
-  return {
-    ...node,
-    request,
-    commit,
-    ask,
-    create: (key: string, more: Partial<NewLockSession> = {}) =>
-      ask({ kind: 'session-create', session: { ...newSession, key, ...more } }),
-    lock: (key: string, session: string) => ask(transaction({ verb: 'lock', key, session })),
-    /** Returns the number of entries that two heartbeats at this time append. */
-    passTo(now: number): number {
-      const before = state.log.length;
-      node.world.now = now;
-      for (const _ of [1, 2]) expect(run('heartbeat').at(-1)).toEqual(['heartbeat']);
-      commit();
-      return state.log.length - before;
-    },
-    sessions: () => state.locks?.sessions.map(({ key }) => key).join(),
-    holders: () => state.locks?.locks.map(({ key, session }) => `${key}:${session}`).join(),
-  };
-}
-
-const newSession: NewLockSession = { key: 's', name: '', node: 'n1', ttl: 0, lockDelay: 0, behavior: 'release' };
-
-const transaction = (...operations: Partial<KeyOperation>[]): LockOperation => ({
-  kind: 'transaction',
-  operations: operations.map((each) => ({
-    verb: 'set',
-    key: 'a',
-    value: 'x',
-    flags: 0,
-    index: 0,
-    session: '',
-    ...each,
-  })),
-});
 
 test('a session ends twice its time to live after the last renewal, by one entry', () => {
   const { create, ask, passTo, sessions, state } = startLeader();
