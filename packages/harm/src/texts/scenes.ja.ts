@@ -1,6 +1,7 @@
 /** The texts of the scenes in Japanese. */
-import type { sceneTextsEn } from './scenes.en.ts';
+
 import { laterSceneTextsJa } from './later-scenes.ja.ts';
+import type { sceneTextsEn } from './scenes.en.ts';
 
 export const sceneTextsJa: typeof sceneTextsEn = {
   soFar: 'ここまでのファイルの動作：',
