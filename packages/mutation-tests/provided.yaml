@@ -202,10 +202,27 @@ raft/src/locks/key-draft.ts:
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "the file · clause · changed ?? undefined → (changed) || (undefined)"
       - "lockOf · clause · findLock(locks, pair) ?? { session: null, lockIndex: 0 } → (findLock(locks, pair)) || ({ session: null, lockIndex: 0 })"
+      - "the file · clause · this.find(key) ?? [] → (this.find(key)) || ([])"
+      - "the file · clause · this.find(key) ?? empty → (this.find(key)) || (empty)"
     Callers treat `null` and `undefined` alike.:
       - "the file · clause · changed ?? undefined → changed"
     Deleted trees can be removed in any order.:
       - "the file · method · push → unshift"
+    The keys differ, and a sort needs only the sign of a negative result.:
+      - "the file · operator · a < b → a <= b"
+      - "the file · off by one · 1 → 2"
+      - "the file · off by one · 1 → 2 (2)"
+      - "the file · off by one · 1 → (0) (2)"
+    Each caller that creates a key passes its value and flags.:
+      - "the file · field left out · value: '' → ...{ /* value: '' */ }"
+      - "the file · fields swapped · value: '', flags: 0 → value: 0, flags: ''"
+      - "the file · field left out · flags: 0 → ...{ /* flags: 0 */ }"
+      - "the file · off by one · 0 → 1 (2)"
+      - "the file · off by one · 0 → (-1) (2)"
+    "`commit` writes no deletion of a missing key.":
+      - "the file · condition · this.find(key) → true"
+    "The check is only a shortcut: the code after it has the same result.":
+      - "the file · swapped · if (count === 0) return; this.#pairs = this.#pairs … ition(this.#pairs, prefix), count); → this.#pairs = this.#pairs.toSpliced(sorted.findPos … ), count); if (count === 0) return;"
 
 raft/src/locks/lock-reads.ts:
   tests: [raft/src/locks/sessions.test.ts]
