@@ -77,7 +77,9 @@ describe('a checked handler', () => {
 
   test.each(undetermined)('is reported for %s', (_name, act, path) => {
     expect(() => take(act)).toThrow(
-      new ContractViolation(`your handler is not deterministic: called twice with the same timer, ${path} differed`),
+      new ContractViolation(`your handler is not deterministic: called twice with the same timer, ${path} differed`, {
+        mistake: { id: 'not-deterministic', values: { field: path } },
+      }),
     );
   });
 
@@ -94,7 +96,10 @@ describe('a checked handler', () => {
   ];
 
   test.each(notPlain)('is reported for %s, which a copy would hide', (_name, act, sentence) => {
-    expect(() => take(act)).toThrow(new ContractViolation(`your state and messages must be plain data: ${sentence}`));
+    const mistake = { id: 'not-plain-data', values: { path: sentence.replace(/ .*/, '') } } as const;
+    expect(() => take(act)).toThrow(
+      new ContractViolation(`your state and messages must be plain data: ${sentence}`, { mistake }),
+    );
   });
 
   test('is reported for a getter in the initial state', () => {

@@ -107,10 +107,11 @@ describe('the difference of two values', () => {
 describe('an object that occurs twice', () => {
   test('is reported with both paths', () => {
     const votes = ['n1'];
-    expect(findSharedObject({ role: { votes }, lastVotes: votes }, 'state')).toBe(
-      'state.role.votes and state.lastVotes are one and the same object',
-    );
-    expect(findSharedObject([votes, votes], 'log')).toBe('log[0] and log[1] are one and the same object');
+    expect(findSharedObject({ role: { votes }, lastVotes: votes }, 'state')).toEqual({
+      first: 'state.role.votes',
+      second: 'state.lastVotes',
+    });
+    expect(findSharedObject([votes, votes], 'log')).toEqual({ first: 'log[0]', second: 'log[1]' });
   });
 
   test('is not reported if there are two equal objects', () => {

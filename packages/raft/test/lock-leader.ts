@@ -1,5 +1,4 @@
 /** A leader with the rules for locks and a minimal key-value stage. */
-import { expect } from 'vitest';
 import * as sorted from '../src/kv/sorted-list.ts';
 import type { KeyOperation, LockOperation, NewLockSession } from '../src/locks/lock-messages.ts';
 import { lockRules } from '../src/locks/lock-rules.ts';
@@ -61,7 +60,9 @@ export function startLeader(fields: Partial<State> = {}) {
     passTo(now: number): number {
       const before = state.log.length;
       node.world.now = now;
-      for (const _ of [1, 2]) expect(run('heartbeat').at(-1)).toEqual(['heartbeat']);
+      for (const _ of [1, 2])
+        if (run('heartbeat').at(-1)?.join() !== 'heartbeat')
+          throw new Error('The heartbeat of the other rules did not run last');
       commit();
       return state.log.length - before;
     },

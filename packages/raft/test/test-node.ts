@@ -8,7 +8,7 @@ import type { Extension, Node, Rules } from '../src/rules.ts';
 import type { Stages } from '../src/stages.ts';
 import { bootedState, type Leader, type Raft, type State } from '../src/state.ts';
 
-export type Effect = [name: string, ...values: unknown[]];
+type Effect = [name: string, ...values: unknown[]];
 
 export interface TestNode {
   state: State;

@@ -15,7 +15,8 @@ import { tar, tarGz, zip } from '../../testing/archives.ts';
 import { maxSourceFiles } from './entry.ts';
 import { relativeImports } from './module-links.ts';
 import { findStageFiles } from './stage-files.ts';
-import { readClassFolder, readSubmission, type Student } from './students.ts';
+import type { Student } from './student.ts';
+import { readClassFolder, readSubmission } from './students.ts';
 
 const code = 'export const election = {};\n';
 

@@ -3,15 +3,8 @@ import { createHash } from 'node:crypto';
 import { t } from '@weekend/messages/t';
 import { type Entry, maxArchiveBytes } from './entry.ts';
 import { ownFiles } from './file-names.ts';
-import type { HandIn, Student } from './students.ts';
+import type { HandIn, Student } from './student.ts';
 import { clearlyNewerMs } from './versions.ts';
-
-/** Identifies the files of a student in Moodle, whose download has no time of submission. */
-export interface MoodleFiles {
-  hash: string;
-  /** Whether new files can only come from Moodle. In the only unpacked download, the teacher may have corrected a file. */
-  isFromMoodle: boolean;
-}
 
 export async function separateDownloads(student: Student): Promise<Student> {
   if (student.system === 'canvas') return { ...student, handIns: withCanvasAttempts(student.handIns) };

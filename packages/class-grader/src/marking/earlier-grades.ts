@@ -1,6 +1,6 @@
 /** Finds the grades that a release without `settings.json` has written. */
 import { readFileSync } from 'node:fs';
-import type { Student } from '../collect/students.ts';
+import type { Student } from '../collect/student.ts';
 import { finalGrade } from '../report/notes.ts';
 import { keyOf, type OwnGrades, scaleGrade } from '../roster/gradebook.ts';
 import { matchStudents, splitTeams } from '../roster/match.ts';

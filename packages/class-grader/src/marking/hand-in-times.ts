@@ -3,7 +3,7 @@ import { t } from '@weekend/messages/t';
 import type { Course } from '@weekend/workshop/marks/course';
 import { calculateMark, type HandIn, type Mark, type Work } from '@weekend/workshop/marks/mark';
 import { parseSubmissionTime } from '@weekend/workshop/marks/time';
-import type { Student } from '../collect/students.ts';
+import type { Student } from '../collect/student.ts';
 import type { StageResult } from '../report/document.ts';
 import type { Person } from '../roster/roster.ts';
 

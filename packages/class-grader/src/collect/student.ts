@@ -1,0 +1,27 @@
+/** A student and their submitted files. */
+
+import type { Item } from './class-items.ts';
+import type { HandInName, Origin } from './hand-in-name.ts';
+
+export interface Student extends Pick<Origin, 'system' | 'id' | 'late'> {
+  /** The unique name. */
+  name: string;
+  /** The texts in the file names that may be the student's name, login, number or mail address. */
+  labels: readonly string[];
+  /** Empty if the student has a mark from the teacher, but no submission. */
+  handIns: readonly HandIn[];
+  /** The name of the team, if its members share the submission. */
+  team?: string;
+  /** The reason why it is unclear which files count. */
+  refused?: string;
+  moodleFiles?: MoodleFiles;
+}
+
+export type HandIn = Pick<HandInName, 'file' | 'upload' | 'attempt' | 'late' | 'submitted'> & { item: Item };
+
+/** Identifies the files of a student in Moodle, whose download has no time of submission. */
+export interface MoodleFiles {
+  hash: string;
+  /** Whether new files can only come from Moodle. In the only unpacked download, the teacher may have corrected a file. */
+  isFromMoodle: boolean;
+}
