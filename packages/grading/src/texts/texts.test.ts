@@ -60,13 +60,10 @@ test('the text of a mistake has one sentence about the code and one about the ru
   expect(formatMistake(text, 'en')).toBe('n1 is a follower. Expected: a leader.');
 });
 
-test.each(stages.filter(({ number }) => Number(number) <= 5))(
-  'the hints of $name end with an instruction, and need no paper',
-  ({ texts }) => {
-    const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
-    for (const { hints } of required) {
-      expect(hints[2]).not.toContain('?');
-      expect(hints.join(' ')).not.toMatch(/Figure 2|§5/);
-    }
-  },
-);
+test.each(stages)('the hints of $name end with an instruction, and need no paper', ({ texts }) => {
+  const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
+  for (const { hints } of required) {
+    expect(hints[2]).not.toContain('?');
+    expect(hints.join(' ')).not.toMatch(/Figure 2|§5/);
+  }
+});

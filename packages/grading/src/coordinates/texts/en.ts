@@ -11,7 +11,7 @@ export const en = {
       hints: [
         'On a flat map, the distance between two points is the root of the sum of two squares. What changes with eight dimensions?',
         'Which parts of the round trip do the heights describe, and how often does a message use each of these parts?',
-        'The adjustments come last, and they can be negative. What do you return if the sum is not above 0?',
+        'Add both heights to the distance between the vectors, and then both adjustments. If the result is not above 0, return the sum without the adjustments.',
       ],
     },
     spring: {
@@ -38,7 +38,7 @@ export const en = {
       hints: [
         'A member at home has a slow access link. All its round trips are longer by the same time. Which number of its coordinate should grow?',
         'A push changes both the position and the height. Compare your code for the height with the formula in the task.',
-        'An access link always takes some time. Which minimum height does `@weekend/gossip` define?',
+        'Calculate the new height with the formula of the task. If the result is below `minHeight`, use `minHeight`.',
       ],
     },
     confidence: {
@@ -56,7 +56,7 @@ export const en = {
       hints: [
         'What happens to your position if one number of the other coordinate is NaN? And what do you send to the next member then?',
         'List what your code must check: the round-trip time, the number of dimensions of the vector, and each number of the coordinate.',
-        'A time of 0 is valid, because clocks count whole milliseconds. By which number does your code divide?',
+        'Check all values before you change `state`, and use `Number.isFinite` for the coordinate. Accept a time of 0, but raise it to the task’s minimum before you divide by it.',
       ],
     },
     'latency-filter': {
@@ -65,7 +65,7 @@ export const en = {
       hints: [
         'The last times are 50, 50 and 2,000 ms. What is their mean, and what is their median?',
         'Every other member has its own path. Where in `state` do the times of one member belong?',
-        'To find the median you sort the times. In which order must you store them, so that the oldest one is removed first?',
+        'Keep the last three times of each member in `state.latencies`, in the order of their arrival. Sort a copy as numbers to find the median.',
       ],
     },
     adjustment: {
@@ -83,7 +83,7 @@ export const en = {
       hints: [
         'Each step was already tested alone. Which step changes something that a later step needs?',
         'If the steps are too large, the position jumps past the correct one again and again. Which two numbers in the task keep the steps small?',
-        'Print the error of one member after each round. Does the error fall, stay the same, or jump up and down?',
+        'Multiply the force by both 0.25 and the weight. Store the new position and the new error in `state.own` after each round trip.',
       ],
     },
   },

@@ -25,7 +25,7 @@ export const en = {
       hints: [
         'Perhaps only the path between two members is broken. Which members could try another path?',
         'The helper sends its own ping. What must it store to send the ack to the right member, with the right number?',
-        'Two members can ask the same helper with the same sequence number. Which number distinguishes the two acks that the helper receives?',
+        'Give the helper’s ping a new sequence number, and store it in `state.relays` with the requester and the requester’s number. Forward the ack with the requester’s number.',
       ],
     },
     'round-robin': {
@@ -43,7 +43,7 @@ export const en = {
       hints: [
         'Two messages contradict each other. The network can deliver them in any order, so how does the receiver know which one is newer?',
         'First compare the incarnations. When does the status matter?',
-        'Make a table with the known status in the rows and the received status in the columns. In which cells does your code change something?',
+        'Accept an update with a higher incarnation. With the same incarnation, accept it only if its status comes later in `statuses`. Always accept an update about an unknown member.',
       ],
     },
     refutation: {
@@ -52,7 +52,7 @@ export const en = {
       hints: [
         'A member receives an update that it is a suspect. Which incarnation overrides this accusation everywhere?',
         'Each suspect has its own timer, `suspicion NAME`. Which update starts it, and which one stops it?',
-        'Gossip repeats every accusation. Does your timer restart each time, or does the suspect keep its first deadline?',
+        'Start the timer only for a suspicion that you accept, and clear it when you accept another status. Refute an accusation against yourself with `alive` and an incarnation above the accusation’s.',
       ],
     },
     dissemination: {
@@ -61,7 +61,7 @@ export const en = {
       hints: [
         'Each message has room for a few updates. Which updates should be sent first?',
         'Count in `state.outgoing` how often each update was sent. When has it been sent often enough?',
-        'An update that the member already knows need not be forwarded again. Does your code still send it?',
+        'Queue only the updates that you accept. Select those with the lowest `sent` first, add 1 to each, and remove an update when it reaches `retransmitLimit`.',
       ],
     },
     'events-and-leave': {
@@ -70,7 +70,7 @@ export const en = {
       hints: [
         'The same event arrives from several members. Which fields distinguish it from another event?',
         'Two members can send events with the same `time`, and one member can send the same text again later.',
-        'Which update does a member send when it leaves? Does the member refute this update when another member repeats it?',
+        'Treat an event as known only if `time`, `name` and `payload` are all equal. In `onLeave`, set your own status to `left` and queue this update. After that, refute nothing.',
       ],
     },
     'random-faults': {
@@ -79,7 +79,7 @@ export const en = {
       hints: [
         'Find a member A that lists a member B with the wrong status. What was the last update about B that A received?',
         'After a long partition, each side considers the other dead. Does a member refute this too?',
-        'A restarted member begins with incarnation 1. Which incarnation do the others remember?',
+        'Refute `dead` as well as `suspect`. Take the incarnation of the accusation and add 1, because your own can be lower after a restart.',
       ],
     },
     lifeguard: {

@@ -12,7 +12,7 @@ export const en = {
       hints: [
         'The store contains texts, sorted by their keys. Which key does each save get, so that `open` can read the saves in order?',
         'How does a save become a text? Try it with `null`, an empty list and a field that is removed.',
-        'After a restart, `open` finds the keys of earlier processes. Which key does the next save get?',
+        'Give each save its own key. In `open`, replay the values in the order of their keys, and continue with the key after the last one.',
       ],
     },
     'list-tails': {
@@ -21,7 +21,7 @@ export const en = {
       hints: [
         'The change `{ from: 2, items: [entry] }` describes the whole list from position 2 on. Which old items stay?',
         'Two functions of `@weekend/protocol` work with such changes. The task names them.',
-        'Write down the list before the save, the change, and the expected list after the save. At which position does your list differ?',
+        'Store each change as it is. In `open`, pass the changes to `applyChanges` in their order, instead of assigning the fields yourself.',
       ],
     },
     durable: {
@@ -30,7 +30,7 @@ export const en = {
       hints: [
         'A batch that has finished can be read. When is it also durable? Read the comment at `batch` in `ordered-store.ts`.',
         'A sync makes only those operations durable that were done before it. Is your data among them?',
-        'In the events, find the line where the save resolves. Was its data written and synced before this line?',
+        'Write the batch with `{ sync: true }`, and resolve the save only after this batch has resolved.',
       ],
     },
     'save-order': {
@@ -39,7 +39,7 @@ export const en = {
       hints: [
         'The store can finish two running batches in any order. How many batches does your code run at the same time?',
         'A caller can call `save` three times without waiting. When does your code decide on the order of these saves?',
-        'Compare the order of the calls in the events with the order of the writes. Where do they first differ?',
+        'Turn the changes into text and fix their place in the order before the first `await` of `save`. Start each write after the previous one has ended.',
       ],
     },
     'group-commit': {
@@ -48,7 +48,7 @@ export const en = {
       hints: [
         'More saves arrive while the disk is busy. Which event can all of them wait for?',
         'One sync is enough for any number of saves. Which part of your code starts it, and with which saves?',
-        'When a sync ends, which saves does your code resolve? Was their data written before this sync began?',
+        'Collect the saves that arrive during a sync. When it ends, write them in one batch, and resolve them only after the sync of that batch.',
       ],
     },
     close: {
@@ -57,7 +57,7 @@ export const en = {
       hints: [
         'When `close` is called, some saves are being written and others are waiting. Which promise must settle last?',
         'A save that fails reports the error to its own caller. What does `close` do then?',
-        'What should `save` do after `close` was called, and what should a second `close` do?',
+        'In `close`, set a flag that makes each later `save` reject. Then wait for the pending saves, and ignore their errors.',
       ],
     },
     'all-or-nothing': {
@@ -66,7 +66,7 @@ export const en = {
       hints: [
         'A crash can keep the first operation of a batch and lose the second. How does `open` notice that one is missing?',
         'How many operations does your code need for one save? What would be different with a single one?',
-        'Compare the store after the crash with the store after a complete save. Which difference does `open` check?',
+        'Put all fields of a save into one value, and write it with a single `put`.',
       ],
     },
     'torn-tail': {
@@ -75,7 +75,7 @@ export const en = {
       hints: [
         'After a crash, the last value can be cut off and still be valid JSON. Or it has the right length, but its end is filled with null characters (`\\0`). What can you store with each value to recognize both cases?',
         'The task lists three functions that help you. Which of them recognizes a damaged text?',
-        '`open` has ignored a torn value. Which key does the next save get, and what does the next `open` find there?',
+        'Store a checksum with each value. If the checksum of the last value is wrong, delete this value in `open`, with a sync, before the next save.',
       ],
     },
     'damaged-middle': {
@@ -84,7 +84,7 @@ export const en = {
       hints: [
         'A crash can only tear the last write. How does `open` notice that a damaged or missing value was not the last one?',
         'What could happen in an election if a node started without its saved vote?',
-        'At which point does `open` change the store? Has it checked all data by then?',
+        'Check all values before `open` changes the store. Throw an error if a key is missing, or if another value follows a damaged one.',
       ],
     },
     'disk-full': {
@@ -93,7 +93,7 @@ export const en = {
       hints: [
         'A batch that failed can leave a torn value in the store. What happens if the next save is written after it?',
         'After an error, must later saves succeed? Read rule 8 again.',
-        'List the saves that succeeded. Which of them does the next `open` not find?',
+        'When a write fails, reject its saves and all later ones. Write nothing after a value that may be torn.',
       ],
     },
     'large-log': {
@@ -102,7 +102,7 @@ export const en = {
       hints: [
         'One entry is added to a log of 10,000 entries. How much does your code write to the store?',
         'Keys are compared as texts. Which comes first, 9 or 10?',
-        'How does your code find the next free key, and how often does `open` read each value?',
+        'Pad the keys with zeros to the same length. Keep the next key in a variable, and read the store only once, in `open`.',
       ],
     },
     'crash-again': {
@@ -111,7 +111,7 @@ export const en = {
       hints: [
         'A process was killed while it saved its vote. The next process reads this vote and acts on it. Is the vote durable?',
         'Compare in `ordered-store.ts` what remains after a killed process and after a power failure.',
-        'Which operation makes everything durable that is already in the store? Can it fail?',
+        'Before `open` returns, always wait for a batch with `{ sync: true }`, even an empty one. If this batch fails, let `open` fail.',
       ],
     },
   },

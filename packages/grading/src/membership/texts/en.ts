@@ -18,7 +18,7 @@ export const en = {
       hints: [
         'A configuration is in the log, but not committed yet. Does the node already use it?',
         'A new leader can overwrite an entry that is not committed. Which members are valid then?',
-        'Look at `membersAt`. Which entries does it consider with and without its second argument?',
+        'Call `membersAt` without its second argument each time, so that it also considers entries that are not committed.',
       ],
     },
     'one-at-a-time': {
@@ -27,7 +27,7 @@ export const en = {
       hints: [
         'Step 2 lists the requests to ignore. Which of these conditions does your code check?',
         'Two changes are in the log, and neither is committed. Which majorities are possible then?',
-        'A request can arrive again much later. Which number shows that the request belongs to an older configuration?',
+        'Ignore a request while the index of the latest configuration is above `commitIndex`. Also ignore it if its `version` is not the current one.',
       ],
     },
     'own-term-first': {
@@ -45,7 +45,7 @@ export const en = {
       hints: [
         'A new node with an empty log counts for the majority. How long do clients have to wait for their writes?',
         'A learner receives the log and has no vote. Which handler decides which nodes receive the log?',
-        'Making a learner a voter is a change like any other. Which conditions apply to it?',
+        'Return the learners from `logReceivers`. Make a learner a voter only when `matchIndex` has reached `commitIndex`, and check the same conditions as for any other change.',
       ],
     },
     'majority-of-voters': {
@@ -54,7 +54,7 @@ export const en = {
       hints: [
         'List the voters, and the last entry that each of them stores. Up to which index have more than half of them stored the log?',
         'The leader stores its whole log. Does the leader always count for the majority?',
-        'Sort the last indexes that the voters store. Which position do you read with 2, 3, 4 and 5 voters?',
+        'List the last index of each voter, and include the leader only if it is a voter. Sort the numbers from high to low, and read the position `Math.floor(voters.length / 2)`.',
       ],
     },
     'removed-leader': {
@@ -63,7 +63,7 @@ export const en = {
       hints: [
         'The entry that removes the leader must reach the other nodes. Which node sends it?',
         'The removal is committed. Which role does the former leader have now?',
-        'A learner and a removed node have election timers too. What may happen when they fire?',
+        'Make the leader a follower when the committed voters do not include it. Let a node start an election only if it is a voter, or if its removal as a voter is not committed yet.',
       ],
     },
     'disruptive-servers': {
@@ -72,7 +72,7 @@ export const en = {
       hints: [
         'A removed node receives no heartbeats and starts one election after another, each in a newer term. What do the others do with its requests?',
         'A node that receives heartbeats knows that no election is needed. For how long after a heartbeat is this true?',
-        'When the leader has really failed, its successor needs votes. Does your node grant them then?',
+        'Ignore a vote request if the node is the leader, or if less than `electionTimeout.min` has passed since `state.lastContact`. In all other cases, return `false`.',
       ],
     },
     'random-faults': {

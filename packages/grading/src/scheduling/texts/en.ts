@@ -21,7 +21,7 @@ export const en = {
       hints: [
         'The final score is a mean. Which scores apply to this machine, and how many are there?',
         'Anti-affinity applies only if a task of the same job already runs on the machine. Do you count the new task too?',
-        'A weight can be negative. What does the formula do with the sign in the numerator, and what in the denominator?',
+        'Add the anti-affinity only if the job already runs on the machine, and count the new task too. Divide the sum of the matching weights by the sum of the absolute values of all weights.',
       ],
     },
     'few-candidates': {
@@ -30,7 +30,7 @@ export const en = {
       hints: [
         'The limit counts candidates. Is a machine a candidate if the task does not fit on it?',
         'When can the search stop? And what is the result if the search reaches the end of the list first?',
-        'A score can be below 0. Which value does your best score have before the first comparison?',
+        'Count only the machines that fit, and stop after `limit` of them. Start with the first one as the best, because a score can be below 0.',
       ],
     },
     'one-pass': {
@@ -48,7 +48,7 @@ export const en = {
       hints: [
         'The plan was made earlier. Which state of the machines decides now whether a task fits?',
         'Two tasks of the same plan can need the same machine. Does the check of the second task include the resources of the first?',
-        'In the mode `all-or-nothing`, a conflict can appear at the last placement. What happens to the tasks that you have already started?',
+        'Start each task that fits before you check the next one. After a conflict in the mode `all-or-nothing`, finish the tasks that you have started, and return the whole plan.',
       ],
     },
     preemption: {
@@ -57,7 +57,7 @@ export const en = {
       hints: [
         'Which tasks may the new task evict? What about a task with the same priority?',
         'First imagine the machine without any of these tasks. Does the new task fit? If so, which of them can stay after all?',
-        'For each task that you evict, check: if only this one stays, does the new task still fit? Begin with the most important one.',
+        'Calculate the room that is left with the new task and without all less important tasks. Then keep each of these that still fits, beginning with the most important one.',
       ],
     },
     'batch-sampling': {
@@ -66,7 +66,7 @@ export const en = {
       hints: [
         'A job with 3 tasks probes 6 workers. Can one of the tasks use a worker that was probed for another?',
         '`draws` can contain a worker twice. How many different workers does the job need?',
-        'On paper, list each worker with its queue length, and sort the list by length. Does your code compare the lengths as numbers, not as strings? Does each length still belong to its worker after sorting?',
+        'Remove repeated workers from `draws` before you take two per task. Pair each worker with its queue length, and sort the pairs by length, as numbers.',
       ],
     },
     'late-binding': {
@@ -75,7 +75,7 @@ export const en = {
       hints: [
         'A job reserves twice as many slots as it has tasks. What does the worker do when the job has no task left?',
         'Every call of `requestTask` can take a task from the job. When must the calls stop?',
-        'Compare `reservations` before and after the call. Which reservations were used, and which ones must stay for the next free slot?',
+        'Remove one reservation at a time from the front, and ask its job for a task. Return at the first task, and leave the other reservations in the list.',
       ],
     },
   },

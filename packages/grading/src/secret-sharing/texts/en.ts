@@ -11,7 +11,7 @@ export const en = {
       hints: [
         'Two points determine a line. Which line goes through (1, 7) and (2, 9), and what is its value at x = 0?',
         'Lagrange’s formula has one term for each point. The term is y at this point and 0 at all others. What do you multiply by, and what do you divide by?',
-        'To divide by b modulo a prime, multiply by the number that gives 1 when multiplied by b. And what does `%` return for a negative number?',
+        'To divide by b modulo a prime, multiply by the number that gives 1 when multiplied by b. If `%` returns a negative number, add the prime.',
       ],
     },
     bytes: {
@@ -56,7 +56,7 @@ export const en = {
       hints: [
         'Take threshold 2 and a single share. For each of the 256 possible secrets, how many lines go through this share? The number must be the same for all.',
         'Each coefficient after the constant must be able to take all 256 values, and none may depend on another. Can each of your coefficients be 0?',
-        'Write down which random bytes belong to the first byte of the secret and which to the second. Does a random byte occur in both lists, or in none?',
+        'For each byte of the secret, take `threshold - 1` new random bytes as its coefficients. Use each random byte once and unchanged, also if it is 0.',
       ],
     },
     refresh: {

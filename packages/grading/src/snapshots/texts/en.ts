@@ -18,7 +18,7 @@ export const en = {
       hints: [
         'A node that restarts has only its snapshot and the entries after it. What else did the node know from the removed entries?',
         'A client repeats a write because it received no reply. Which part of `state.kv.machine` prevents the write from running twice?',
-        'The log can already contain a later change of the members, which may never be committed. What does the second argument of `membersAt` do?',
+        'Put the whole `state.kv.machine` into the snapshot. Pass the snapshot’s last index to `membersAt`, so that later changes of the members are left out.',
       ],
     },
     'last-included': {
@@ -27,7 +27,7 @@ export const en = {
       hints: [
         'A snapshot has a `lastIndex` and a `lastTerm`. Which entry do they describe?',
         'An entry keeps the term in which it was created. Where do you read this term?',
-        'Between `take` and `onWritten` the node applies more entries. Which fields of `state` are then too new to describe the snapshot?',
+        'In `take`, use `state.lastApplied` and the term of that entry in the log. In `onWritten`, read both from the snapshot, not from `state`.',
       ],
     },
     compaction: {
@@ -36,7 +36,7 @@ export const en = {
       hints: [
         'The snapshot replaces the entries up to `snapshot.lastIndex`. Which entries does your new log contain?',
         'Entries arrived while the snapshot was written, and some are not committed yet. Are they still in your log?',
-        'Other stages must find each entry under its old index. Which function of `@weekend/raft` builds such a log?',
+        'Build the new log with `logAfter`, from the snapshot and all entries after its `lastIndex`. Save the snapshot and the log in one call.',
       ],
     },
     restart: {
@@ -54,7 +54,7 @@ export const en = {
       hints: [
         'A follower either replaces its log or keeps it. Which condition decides this?',
         'A follower may have acknowledged entries after the snapshot. What happens to a committed entry if the follower removes it?',
-        'Compare the entry at `lastIndex` with the snapshot. What can you conclude about everything before it if the terms are equal?',
+        'If your entry at `lastIndex` has the term `lastTerm`, keep your log. Otherwise replace the log and the data with the snapshot, and save before you reply.',
       ],
     },
     'outdated-snapshot': {
@@ -63,7 +63,7 @@ export const en = {
       hints: [
         'A snapshot can be delayed by the network. Which number shows that the node already has newer data?',
         'Compare the term of the message with your own. What does an outdated leader need to know?',
-        'The leader sends the snapshot until the follower confirms it. What do you reply if the node already has everything?',
+        'Reply to an older term with your own term, and change nothing. If you have already committed `lastIndex`, keep your data, and reply with success.',
       ],
     },
     chunks: {
@@ -72,7 +72,7 @@ export const en = {
       hints: [
         'The same part can arrive twice. How do you recognize the copy?',
         'A new snapshot begins while parts of the previous one are still on their way. How do you distinguish the parts of the two snapshots?',
-        'A follower that restarts has lost the parts in its memory. How does the leader find out which part to send?',
+        'Start a new list of parts when the term or `lastIndex` changes. Add a part only if it is the next one, and reply with the number of the part that you need.',
       ],
     },
     'random-faults': {
