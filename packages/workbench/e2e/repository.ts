@@ -7,11 +7,11 @@ import { startWorkbench } from '../server/index.ts';
 
 const repository = join(import.meta.dirname, '../../..');
 
-const stages = [
+const raftStages = [
   { name: 'election', folder: '03-election', exportName: 'election' },
   { name: 'log-replication', folder: '04-log-replication', exportName: 'logReplication' },
   { name: 'kv-store', folder: '05-kv-store', exportName: 'kvStore' },
-].map((stage) => ({ ...stage, imports: ['@weekend/protocol', '@weekend/raft'] }));
+];
 
 export interface Bench {
   link: string;
@@ -20,8 +20,16 @@ export interface Bench {
   close(): Promise<void>;
 }
 
-/** Starts a workbench for a new repository. `pages` is the folder of the built pages. */
-export async function openBench(pages: string, hands: Partial<WorkbenchBackend> = {}): Promise<Bench> {
+/** Starts a workbench for a new repository. `pages` is the folder of the built pages. It has stages 03 to 05, and `laterStages`. */
+export async function openBench(
+  pages: string,
+  hands: Partial<WorkbenchBackend> = {},
+  laterStages: typeof raftStages = [],
+): Promise<Bench> {
+  const stages = [...raftStages, ...laterStages].map((stage) => ({
+    ...stage,
+    imports: ['@weekend/protocol', '@weekend/raft'],
+  }));
   const root = mkdtempSync(join(tmpdir(), 'weekend-browser-'));
   const write = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });

@@ -3,7 +3,7 @@
  * solution.
  */
 import type { World } from '@weekend/protocol';
-import { type Raft, replaceAfter, type Stages, termAt } from '@weekend/raft';
+import { type Raft, replaceAfter, type Stages, type State, termAt } from '@weekend/raft';
 
 /** Returns the reference stages with some handlers replaced. */
 export type RemoveRule = (references: Stages) => Stages;
@@ -90,6 +90,25 @@ export const appliesEveryCopy = changing('keyValue', (reference) => ({
     state.kv.machine.sessions = [];
     reference.apply(state, entry, index, world);
   },
+}));
+
+/** Lets the reference decide about a change of the members on a state in which some fields are replaced. */
+const changingMembers =
+  (replace: (state: State) => Partial<State>): RemoveRule =>
+  ({ membership: reference, ...others }) => ({
+    ...others,
+    membership: reference && {
+      ...reference,
+      onChangeMembers: (state, ...rest) => reference.onChangeMembers({ ...state, ...replace(state) }, ...rest),
+    },
+  });
+
+export const overlapsChanges = changingMembers(({ configurations }) => ({
+  configurations: configurations.map((each) => ({ ...each, index: 0 })),
+}));
+
+export const changesTooEarly = changingMembers(({ log, commitIndex }) => ({
+  currentTerm: termAt(log, commitIndex) ?? 0,
 }));
 
 /** Returns a copy of `world` in which some functions are replaced. */

@@ -9,7 +9,13 @@ const maxWrites = 4;
 const maxReads = 8;
 const maxMoves = 100;
 
-export const setupOf = ({ goal, hasOneKey = false }: Puzzle): Setup => ({ size: 3, seed: 1, goal, hasOneKey });
+export const setupOf = ({ stage, size = 3, goal, hasOneKey = false }: Puzzle): Setup => ({
+  size,
+  seed: 1,
+  goal,
+  hasOneKey,
+  ...(stage === 'membership' && { changesMembers: true, hasNoOp: true }),
+});
 
 /** Plays the start and the player's moves. With `hasRule`, the nodes are correct, and moves that they prevent are skipped. */
 export function playPuzzle(
@@ -39,7 +45,7 @@ export function choices(game: Game, puzzle: Puzzle): Move[] {
   return game.nodes
     .flatMap((node) => [
       ...movesOfNode(game, node),
-      ...game.nodes.flatMap((to) => (to === node ? [] : movesOfLink(game, node, to, puzzle.lateKind))),
+      ...(game.state(node)?.peers ?? []).flatMap((to) => movesOfLink(game, node, to, puzzle.lateKind)),
     ])
     .filter((move) => allowed.includes(move.do));
 }
@@ -61,6 +67,7 @@ function movesOfLink(game: Game, node: Address, to: Address, lateKind: string | 
   const voteRequest = sent.findLast(({ packet }) => packet.message.kind === 'RequestVote')?.packet;
   const isAsking = game.state(node)?.role.kind === 'candidate' && !voteRequest?.done;
   if (isAsking || game.isLeader(node)) moves.push({ do: 'call', node, to });
+  if (game.isLeader(node)) moves.push({ do: 'remove', node, to });
   if (isAsking) moves.push({ do: 'tell', node, to });
   if (game.sim.timers(node).some(({ timer }) => timer === 'confirm')) moves.push({ do: 'confirm', node, to });
   const oldest = sent.find(({ packet }) => !packet.done && packet.message.kind === lateKind);

@@ -12,7 +12,7 @@ import { setupOf } from './play.ts';
 const languages = ['en', 'ja'] as const;
 
 describe.each(puzzles)('$id', (puzzle) => {
-  const anyHarm = { size: 3, seed: 1, hasOneKey: puzzle.hasOneKey === true };
+  const { goal: _, ...anyHarm } = setupOf(puzzle);
 
   test('the player can choose each move of the solution, and only the last one wins', () => {
     expect(readAddress(puzzle, references, formatMoves(puzzle.solution))).toEqual(puzzle.solution);
@@ -27,7 +27,9 @@ describe.each(puzzles)('$id', (puzzle) => {
 
   test('the reference survives the same moves, and then serves its client', () => {
     expect(playPuzzle(puzzle, references, puzzle.solution, { hasRule: true }).isOver).toBe(false);
-    const game = replay(references, anyHarm, [...puzzle.start, ...puzzle.solution, { do: 'calm', down: [] }]);
+    const game = replay(references, anyHarm, [...puzzle.start, ...puzzle.solution]);
+    // With the rule, only the removal of n4 takes effect. A removed node receives no more writes.
+    expect(game.play({ do: 'calm', down: game.nodes.filter((node) => node === 'n4') })).toBe(true);
     expect(game.harm).toBeUndefined();
   });
 
@@ -69,7 +71,7 @@ test('the nodes of the puzzles contain no statement of a reference solution', ()
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => line.length > 30 && line.endsWith(';') && !line.startsWith('import'));
-  const solved = raftStages.flatMap((stage) => statements(solutionUrl(stage)));
+  const solved = [...raftStages, 'membership' as const].flatMap((stage) => statements(solutionUrl(stage)));
   expect(statements(new URL('missing-rules.ts', import.meta.url)).filter((line) => solved.includes(line))).toEqual([]);
 });
 

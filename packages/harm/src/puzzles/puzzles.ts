@@ -10,7 +10,7 @@ export type PuzzleId = keyof typeof puzzleTextsEn.puzzles;
 export interface Puzzle {
   id: PuzzleId;
   /** The stage and the milestone in which a student implements the rule. */
-  stage: RaftStage;
+  stage: RaftStage | 'membership';
   milestone: string;
   removeRule: missing.RemoveRule;
   /** The moves before the player's first one. A start is no invented state, so a real cluster can reach it. */
@@ -20,6 +20,8 @@ export interface Puzzle {
   /** The kind of message that can arrive late. */
   lateKind?: string;
   hasOneKey?: boolean;
+  /** The number of nodes. Default: 3. */
+  size?: number;
   /** Whether this is a guided example. It has a caption for each move of its solution, and no number. */
   isGuided?: true;
   goal: readonly HarmKind[];
@@ -135,6 +137,29 @@ export const puzzles: readonly [Puzzle, ...Puzzle[]] = [
     allows: [],
     goal: ['lost-write', 'different-data'],
     solution: parseMoves('t1-c12-c12-c12-c32-t3-c32-c32-c32'),
+  },
+  {
+    id: 'two-changes',
+    stage: 'membership',
+    milestone: 'one-at-a-time',
+    removeRule: missing.overlapsChanges,
+    start: parseMoves(`${elected}-c12-c13`),
+    allows: ['put', 'remove'],
+    hasOneKey: true,
+    goal: ['lost-write', 'different-data'],
+    solution: parseMoves('remove12-remove13-put1-t2-c23-put2-c23'),
+  },
+  {
+    id: 'early-change',
+    stage: 'membership',
+    milestone: 'own-term-first',
+    removeRule: missing.changesTooEarly,
+    size: 4,
+    start: parseMoves(`${elected}-c12-c13-c14-remove14`),
+    allows: ['put', 'remove'],
+    hasOneKey: true,
+    goal: ['lost-write', 'different-data'],
+    solution: parseMoves('t2-c23-c24-remove21-put2-c24-c24-c13-t1-c13-put1-c13-c13'),
   },
 ];
 

@@ -1,33 +1,46 @@
 /** The scenes of stage 08. n1 is the first leader. */
 import type { Address } from '@weekend/protocol';
-import { type Membership, membersAt } from '@weekend/raft';
+import { type Membership, membersAt, type State } from '@weekend/raft';
+import { playPuzzle } from '../puzzles/play.ts';
+import { findPuzzle, type Puzzle, type PuzzleId } from '../puzzles/puzzles.ts';
 import type { Scene, Scenes } from './scene.ts';
-import { ScriptedCluster } from './scripted-cluster.ts';
+import { type Columns, dataOf, rowsOf, ScriptedCluster } from './scripted-cluster.ts';
 import { tableRun } from './table-run.ts';
 
 interface Script extends Pick<Scene<Membership>, 'begins'> {
-  /** The number of nodes, and how many of them are voters at first. Default: 3. */
+  /** The number of nodes. The first three are the voters. Default: 3. */
   size?: number;
-  voters?: number;
   /** Plays the run. Returns which outcomes are true. */
   act(cluster: ScriptedCluster): Record<string, boolean>;
 }
 
-const sceneOf = ({ act, size = 3, voters = 3, ...rest }: Script): Scene<Membership> => ({
+const columns: Columns = {
+  role: ({ role, currentTerm }) => `${role.kind}@${currentTerm}`,
+  peers: ({ peers }) => peers.join(' ') || '–',
+  commitIndex: ({ commitIndex }) => commitIndex,
+  kv: (state) => dataOf(state) || '–',
+};
+
+const sceneOf = ({ act, size = 3, ...rest }: Script): Scene<Membership> => ({
   ...rest,
   async play(own, loadRaft) {
     const stages = { ...(await loadRaft()), membership: withFixedMembers(own) };
-    const cluster = new ScriptedCluster(stages, size, { voters: ['n1', 'n2', 'n3', 'n4'].slice(0, voters) });
-    const outcomes = act(cluster);
-    const rows = cluster.rows({
-      role: ({ role, currentTerm }) => `${role.kind}@${currentTerm}`,
-      peers: ({ peers }) => peers.join(' ') || '–',
-      commitIndex: ({ commitIndex }) => commitIndex,
-      kv: ({ me }) => cluster.data(me) || '–',
-    });
-    return tableRun(outcomes, rows);
+    const cluster = new ScriptedCluster(stages, size, { voters: ['n1', 'n2', 'n3'] });
+    return tableRun(act(cluster), cluster.rows(columns));
   },
 });
+
+/** Plays the winning moves of a puzzle with the student's file. */
+const playingPuzzle =
+  (id: PuzzleId, outcomesOf: (n1: State, n2: State) => Record<string, boolean>): Scene<Membership>['play'] =>
+  async (own, loadRaft) => {
+    const puzzle = findPuzzle(id) as Puzzle;
+    const stages = { ...(await loadRaft()), membership: withFixedMembers(own) };
+    const { sim, nodes } = playPuzzle(puzzle, stages, puzzle.solution, { hasRule: true });
+    if (sim.failure) throw sim.failure.error;
+    const states = nodes.map((node) => sim.state(node)) as [State, State, ...State[]];
+    return tableRun(outcomesOf(states[0], states[1]), rowsOf(states, columns));
+  };
 
 /** An unwritten function returns nothing. The node then behaves as if its members never changed. */
 const withFixedMembers = (own: Membership): Membership => ({
@@ -50,36 +63,16 @@ export const scenes: Scenes<Membership> = {
       return { before: peers.length === 2, after: peers.length === 1 };
     },
   }),
-  'one-at-a-time': sceneOf({
+  'one-at-a-time': {
     begins: ['onChangeMembers'],
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n2');
-      cluster.change('n1', 'remove', 'n3');
-      cluster.put('n1', 'x', 'A');
-      cluster.elect('n2', 'n3');
-      cluster.put('n2', 'x', 'B');
-      cluster.replicate('n2', ['n3']);
-      const { length } = votersOf(cluster, 'n1');
-      return { harm: cluster.data('n1') === 'x=A', before: length === 3, after: length === 2 };
-    },
-  }),
-  'own-term-first': sceneOf({
-    size: 4,
-    voters: 4,
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n4');
-      cluster.elect('n2', 'n3', 'n4');
-      cluster.change('n2', 'remove', 'n1');
-      cluster.put('n2', 'x', 'A');
-      cluster.replicate('n2', ['n4']);
-      cluster.restart('n1');
-      // n3 has already voted in term 2, so n1 needs two elections.
-      for (const _ of [2, 3]) cluster.elect('n1', 'n3');
-      cluster.put('n1', 'x', 'B');
-      cluster.replicate('n1', ['n3']);
-      return { before: cluster.data('n2') === 'x=A', after: cluster.data('n1') === 'x=B' };
-    },
-  }),
+    play: playingPuzzle('two-changes', (n1) => {
+      const { length } = membersAt(n1).members.voters;
+      return { harm: dataOf(n1) === 'x=A', before: length === 3, after: length === 2 };
+    }),
+  },
+  'own-term-first': {
+    play: playingPuzzle('early-change', (n1, n2) => ({ before: dataOf(n2) === 'x=A', after: dataOf(n1) === 'x=B' })),
+  },
   'learners-first': sceneOf({
     begins: ['logReceivers', 'onLearnerProgress'],
     size: 4,

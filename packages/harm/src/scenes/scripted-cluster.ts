@@ -11,6 +11,17 @@ const maxDeliveries = 200;
 /** The time between two heartbeats of a script, in milliseconds. It is long enough for a leader to repeat a lost part. */
 const pause = 1_000;
 
+export type Columns = Readonly<Record<string, (state: State) => string | number>>;
+
+/** Returns the keys and values of a node, as in `a=1 b=2`. */
+export const dataOf = ({ kv }: State): string => kv.machine.pairs.map(({ key, value }) => `${key}=${value}`).join(' ');
+
+/** Returns a table with one row per node. */
+export const rowsOf = (states: readonly State[], columns: Columns): string[][] => [
+  ['', ...Object.keys(columns)],
+  ...states.map((state) => [state.me, ...Object.values(columns).map((cell) => `${cell(state)}`)]),
+];
+
 export class ScriptedCluster {
   readonly sim: Simulation<Raft>;
   /** How often each part of a snapshot arrives. */
@@ -91,17 +102,15 @@ export class ScriptedCluster {
     this.sim.restart(node);
   }
 
-  /** Returns the keys and values of a node, as in `a=1 b=2`. */
   data(node: Address): string {
-    return this.state(node)
-      .kv.machine.pairs.map(({ key, value }) => `${key}=${value}`)
-      .join(' ');
+    return dataOf(this.state(node));
   }
 
-  /** Returns a table with one row per node. */
-  rows(columns: Readonly<Record<string, (state: State) => string | number>>): string[][] {
-    const cellsOf = (node: Address): string[] => Object.values(columns).map((cell) => `${cell(this.state(node))}`);
-    return [['', ...Object.keys(columns)], ...this.sim.nodes.map((node) => [node, ...cellsOf(node)])];
+  rows(columns: Columns): string[][] {
+    return rowsOf(
+      this.sim.nodes.map((node) => this.state(node)),
+      columns,
+    );
   }
 
   #request(node: Address, message: Message): void {

@@ -26,13 +26,13 @@ const threeNodes = { size: 3, seed: 1 };
 
 export const storedRuns: readonly StoredRun[] = [
   // The guided example with logs has more moves than its harm needs.
-  ...puzzles
-    .filter(({ id }) => id !== 'replaced-entry')
-    .map((puzzle) => {
-      const { goal: _, ...setup } = setupOf(puzzle);
-      const milestones = [puzzle.milestone, ...(laterMilestones[puzzle.id] ?? [])];
-      return { ...puzzle, milestones, setup, moves: [...puzzle.start, ...puzzle.solution] };
-    }),
+  ...puzzles.flatMap((puzzle) => {
+    const { id, stage } = puzzle;
+    if (id === 'replaced-entry' || stage === 'membership') return [];
+    const { goal: _, ...setup } = setupOf(puzzle);
+    const milestones = [puzzle.milestone, ...(laterMilestones[puzzle.id] ?? [])];
+    return { ...puzzle, stage, milestones, setup, moves: [...puzzle.start, ...puzzle.solution] };
+  }),
   {
     id: 'leader-stays',
     stage: 'election',

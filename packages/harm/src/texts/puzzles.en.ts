@@ -24,6 +24,7 @@ const allFollowers = 'All three nodes are followers in term 0.';
 const oneLeader = 'n1 is the leader of term 1. All logs are empty.';
 const twoLeaders = 'Get two leaders in the same term.';
 const differentData = 'Make two nodes apply different writes at the same place in the log.';
+const differentEntries = 'Make two nodes apply different entries at the same place in the log.';
 const lostWrite =
   'Lose a write: the client hears that it succeeded, and then a node applies another write at the same place in the log.';
 
@@ -199,6 +200,38 @@ export const puzzleTextsEn = {
       withRule: 'The leader does not commit the entry from the earlier term.',
       lesson:
         'An old entry on a majority can still be overwritten. It is safe only when an entry of the leader’s own term follows it on a majority.',
+    }),
+    'two-changes': texts({
+      title: 'Two changes at once',
+      rule: 'A leader changes the members only after the previous change is committed.',
+      missing: 'A leader accepts a change while the previous one is not committed.',
+      situation:
+        'n1 is the leader of term 1. Each new leader appends a no-op, an entry that changes no data. New: you can ask a leader to remove a node. A node counts its majority among the latest voters in its own log, even before this entry is committed.',
+      goal: differentEntries,
+      hints: [
+        'You need two majorities that have no node in common.',
+        'How few voters can n1 have, while n2 and n3 still count all three?',
+        'Ask n1 to remove n2 and n3, and send it a write. Elect n2 with the vote of n3. Send n2 a write, and deliver its entries to n3.',
+      ],
+      withRule: 'The leader ignores the second change, so it cannot commit alone.',
+      lesson:
+        'After one change, each old majority shares a node with each new majority. After two changes, two separate groups can both commit.',
+    }),
+    'early-change': texts({
+      title: 'The correction of 2015',
+      rule: 'A leader changes the members only after it has committed an entry of its own term.',
+      missing: 'A new leader accepts a change at once.',
+      situation:
+        'Of four nodes, n1 is the leader of term 1. It has begun to remove n4, but no other node has this entry. A node counts its majority among the latest voters in its own log.',
+      goal: differentEntries,
+      hints: [
+        'For n1, two of n1, n2 and n3 are a majority. Let another leader remove another node.',
+        'Elect n2 with the votes of n3 and n4, and ask it to remove n1. Send it a write, and deliver its entries only to n4, until the write succeeds. Which nodes can still elect n1?',
+        'Deliver a message of n1 to n3, so that n1 learns the new term. Elect n1 with the vote of n3. Send n1 a write, and deliver its entries to n3 until n1 applies them.',
+      ],
+      withRule: 'The new leader ignores the change, so it still needs three of the four nodes to commit.',
+      lesson:
+        'Two leaders each made one change, and their majorities had no node in common. After a new leader has committed an entry of its own term, a node with an older, unfinished change cannot win. Raft’s author added this rule in 2015.',
     }),
   },
 };

@@ -38,6 +38,7 @@ export const puzzle = {
   log: 'Log',
   emptyLog: 'empty log',
   entry: (write: string, term: number) => `${write}, term ${term}`,
+  voters: (nodes: readonly string[]) => `voters ${nodes.join(' ')}`,
   committed: 'committed',
   succeeded: (write: string) => `${write} succeeded`,
   waiting: (request: string) => `${request}: waiting`,
@@ -55,6 +56,7 @@ export const puzzle = {
   late: (to: string, message: string) => `Deliver delayed message to ${to}: ${message}`,
   put: (to: string) => `Send a write to ${to}`,
   get: (to: string) => `Send a read to ${to}`,
+  remove: (to: string, node: string) => `Ask ${to} to remove ${node}`,
   retry: (to: string) => `Send the copy of x=A to ${to}`,
 
   searching: 'Searching for a run in which your file does harm. This takes a few seconds …',

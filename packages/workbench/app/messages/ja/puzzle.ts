@@ -39,6 +39,7 @@ export const puzzle: Words['puzzle'] = {
   log: 'ログ',
   emptyLog: 'ログは空',
   entry: (write, term) => `${write}、ターム ${term}`,
+  voters: (nodes) => `投票者 ${nodes.join(' ')}`,
   committed: 'コミット済み',
   succeeded: (write) => `${write} は成功`,
   waiting: (request) => `${request}：応答待ち`,
@@ -56,6 +57,7 @@ export const puzzle: Words['puzzle'] = {
   late: (to, message) => `遅れているメッセージを ${to} に届ける：${message}`,
   put: (to) => `${to} に書き込みを送る`,
   get: (to) => `${to} に読み取りを送る`,
+  remove: (to, node) => `${to} に ${node} の削除を依頼`,
   retry: (to) => `${to} に x=A のコピーを送る`,
 
   searching: 'あなたのファイルが実害を起こす実行を探しています。数秒かかります…',

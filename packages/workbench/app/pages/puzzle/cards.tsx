@@ -1,6 +1,6 @@
 /** The heads of a puzzle's lanes: the present state of the client and of each node, and the moves that start there. */
 import { formatMoves, type Game, type Move } from '@weekend/harm/puzzles';
-import type { Entry, State } from '@weekend/raft';
+import { type Entry, membersAt, type State } from '@weekend/raft';
 import { describeFacts } from '@weekend/trace-view/words';
 import type { FunctionComponent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -38,7 +38,15 @@ export const Cards: FunctionComponent<CardsProps> = ({ game, lanes, offered, isG
           <fieldset key={lane} data-lane={lane} aria-labelledby={`lane-${lane}`}>
             <div class={`puzzle-state ${state?.role.kind ?? ''}`}>
               <h2 id={`lane-${lane}`}>{state ? lane : w.client}</h2>
-              {state ? <NodeState state={state} hasLog={lanes.includes('client')} /> : <Requests game={game} />}
+              {state ? (
+                <NodeState
+                  state={state}
+                  hasLog={lanes.includes('client')}
+                  hasVoters={game.setup.changesMembers === true}
+                />
+              ) : (
+                <Requests game={game} />
+              )}
             </div>
             <div class="puzzle-moves">
               {offered
@@ -63,19 +71,24 @@ export const Cards: FunctionComponent<CardsProps> = ({ game, lanes, offered, isG
   );
 };
 
-const NodeState: FunctionComponent<{ state: State; hasLog: boolean }> = ({ state, hasLog }) => {
+const NodeState: FunctionComponent<{ state: State; hasLog: boolean; hasVoters: boolean }> = ({
+  state,
+  hasLog,
+  hasVoters,
+}) => {
   const { role, vote } = describeFacts(state, language.value);
   const w = words.value.puzzle;
   return (
     <>
       <p>{role}</p>
       <p>{vote}</p>
+      {hasVoters && <p>{w.voters(membersAt(state).members.voters)}</p>}
       {hasLog && state.log.length === 0 && <p>{w.emptyLog}</p>}
       {state.log.length > 0 && (
         <ol aria-label={w.log}>
           {state.log.map((entry, i) => (
             <li key={i}>
-              {i + 1}: {w.entry(formatWrite(entry), entry.term)} {i < state.commitIndex && <b>✓&nbsp;{w.committed}</b>}
+              {i + 1}: {w.entry(formatEntry(entry), entry.term)} {i < state.commitIndex && <b>✓&nbsp;{w.committed}</b>}
             </li>
           ))}
         </ol>
@@ -84,8 +97,12 @@ const NodeState: FunctionComponent<{ state: State; hasLog: boolean }> = ({ state
   );
 };
 
-const formatWrite = ({ command }: Entry): string =>
-  command.kind === 'write' && command.write.kind === 'put' ? `${command.write.key}=${command.write.value}` : 'no-op';
+function formatEntry({ command }: Entry): string {
+  if (command.kind === 'no-op' && command.members) return words.value.puzzle.voters(command.members.voters);
+  return command.kind === 'write' && command.write.kind === 'put'
+    ? `${command.write.key}=${command.write.value}`
+    : 'no-op';
+}
 
 const Requests: FunctionComponent<{ game: Game }> = ({ game }) => {
   const w = words.value.puzzle;

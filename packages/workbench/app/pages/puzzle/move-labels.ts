@@ -5,7 +5,7 @@ import { language, words } from '../../messages/words.ts';
 
 /** Returns the lane below which the button of a move stands: that of the sender. */
 export const laneOfMove = (move: Move): string =>
-  'node' in move && !['put', 'get', 'retry'].includes(move.do) ? move.node : 'client';
+  'node' in move && !['put', 'get', 'retry', 'remove'].includes(move.do) ? move.node : 'client';
 
 /** Returns the text of a button. It says what the player does, and never what the nodes will do. */
 export function labelOfMove(game: Game, move: Move): string {
@@ -18,6 +18,8 @@ export function labelOfMove(game: Game, move: Move): string {
     case 'get':
     case 'retry':
       return w[move.do](move.node);
+    case 'remove':
+      return w.remove(move.node, move.to);
     case 'tell':
       return w.holdReply(move.to);
     case 'confirm':

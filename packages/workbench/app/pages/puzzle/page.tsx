@@ -1,24 +1,33 @@
 /** "Break Raft": one rule is missing, and the player is the network. The address contains the puzzle and the moves. */
 import { useSignal } from '@preact/signals';
 import { findPuzzle, puzzles, readAddress } from '@weekend/harm/puzzles';
-import type { Stages } from '@weekend/raft';
+import type { Membership, Stages } from '@weekend/raft';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import { words } from '../../messages/words.ts';
 import { route } from '../../router.ts';
-import { loadReferences } from '../parts/load-references.ts';
+import { loadReferences, loadStage } from '../parts/load-references.ts';
 import { getJson } from '../server.ts';
 import { Play } from './play.tsx';
 import '../parts/parts.css';
 import './puzzle.css';
+
+async function loadPuzzleStages(code: CodeVersions): Promise<Stages> {
+  const url = code.list.membership?.reference;
+  const [references, membership] = await Promise.all([
+    loadReferences(code),
+    url ? loadStage<Membership>('membership', url) : undefined,
+  ]);
+  return { ...references, membership };
+}
 
 export const Puzzle: FunctionComponent = () => {
   const references = useSignal<Stages | undefined>(undefined);
   const error = useSignal('');
   useEffect(() => {
     getJson<CodeVersions>('/api/code')
-      .then(loadReferences)
+      .then(loadPuzzleStages)
       .then(
         (loaded) => (references.value = loaded),
         (cause: unknown) => (error.value = String(cause)),
