@@ -4,6 +4,7 @@ import type { Membership, Stages } from '@weekend/raft';
 import { loadReferences } from '../src/game/stages.ts';
 
 const folders = {
+  snapshots: '07-snapshots',
   membership: '08-membership',
   election: '03-election',
   'log-replication': '04-log-replication',

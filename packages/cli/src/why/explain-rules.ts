@@ -1,4 +1,4 @@
-/** Runs `weekend why` in a stage without a search for harm: says what a rule prevents, and plays the scene of its step. */
+/** Runs `weekend why` without a harmful run: says what a rule prevents, and plays the scene of its step. */
 import { describePrevented } from '@weekend/harm/purpose';
 import { sceneOfStep } from '@weekend/harm/scenes';
 import { language } from '@weekend/messages/language';

@@ -4,11 +4,11 @@
  */
 import type { World } from '@weekend/protocol';
 import type { KeyValue, Raft, Replication, Stages, State } from '@weekend/raft';
-import type { RaftStage } from '../game/stages.ts';
+import type { SearchedStage } from '../game/stages.ts';
 import { withEffects } from '../puzzles/missing-rules.ts';
 
 /** Returns the stages with the rule that lets a write succeed. */
-export function withLaterRule(stage: RaftStage, stages: Stages, references: Stages): Stages {
+export function withLaterRule(stage: SearchedStage, stages: Stages, references: Stages): Stages {
   if (stage === 'kv-store') return { ...stages, keyValue: withReplies(stages.keyValue) };
   return { ...stages, replication: withCommits(stages.replication, references.replication) };
 }
