@@ -43,7 +43,7 @@ const instructions = {
     'the item is removed, because the client has its reply.',
   ],
   'read-refused': (found) => [
-    `A follower received a get with the mode \`consistent\`. The answers of \`onRequest\` were \`${found}\`.`,
+    `A follower received a get with the mode \`consistent\`. ${found === '[]' ? '`onRequest` sent no reply' : `\`onRequest\` sent the replies \`${found}\``}.`,
     'one reply with `not-leader`, because `propose` returned `null`.',
   ],
   'first-no-op': (found) => [

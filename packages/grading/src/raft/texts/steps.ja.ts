@@ -44,7 +44,7 @@ const instructions: Record<StepInstruction, DescribeInstruction> = {
     'クライアントには返信済みなので、その要素を取り除きます。',
   ],
   'read-refused': (found) => [
-    `フォロワーが、モードが \`consistent\` の get を受け取りました。\`onRequest\` の返信は \`${found}\` でした。`,
+    `フォロワーが、モードが \`consistent\` の get を受け取りました。\`onRequest\` の返信は${found === '[]' ? 'ありません' : ` \`${found}\` `}でした。`,
     '`propose` が `null` を返すので、`not-leader` を 1 回返信します。',
   ],
   'first-no-op': (found) => [

@@ -11,9 +11,10 @@ import { shown } from './grades.ts';
 import type { CurrentStep } from './use-step.ts';
 
 export const StepNotice: FunctionComponent<{ card: StageCard } & CurrentStep> = (props) => {
-  const { card, steps, step, position, result } = props;
+  const { card, steps, step, position, failedStep, result } = props;
   const w = words.value.grade;
   const [first = ''] = step.milestones;
+  if (failedStep !== step) return <p class="notice">{w.earlierStepFails(steps.indexOf(failedStep) + 1)}</p>;
   if (stateOfStep(card, step) === 'passed') return null;
   if (position?.ahead.includes(first) && !isGoingFurther(card, first))
     return (
