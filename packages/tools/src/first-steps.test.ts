@@ -1,11 +1,11 @@
-/** The only quick tests that start the real commands: each reference passes its suite, and a cluster replaces its leader. */
-import { stages } from '@weekend/workshop/stages';
+/** The only quick tests that start the real commands: a reference passes its suite, and a cluster replaces its leader. */
+import { findStage } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { gradeReference, runWeekend } from '../testing/run-weekend.ts';
 
-// `references.system.test.ts` grades them with all seeds.
-test.each(stages)('the reference of $name gets 100 points with three seeds', (stage) => {
-  expect(gradeReference(stage, '--seeds', '3')).toBe(100);
+// One stage with threads and one with nodes. `references.system.test.ts` grades all stages.
+test.each(['concurrency', 'election'])('the reference of %s gets 100 points', (name) => {
+  expect(gradeReference(findStage(name, 'test'))).toBe(100);
 });
 
 test('a real cluster elects a new leader', () => {

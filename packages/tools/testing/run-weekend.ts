@@ -13,5 +13,5 @@ export function runWeekend(...args: string[]): string {
 }
 
 /** Returns the points that the reference solution gets. */
-export const gradeReference = (stage: Stage, ...flags: string[]): number =>
-  JSON.parse(runWeekend('grade', stage.name, '--submission', referenceFile(stage), '--json', ...flags)).points.earned;
+export const gradeReference = (stage: Stage): number =>
+  JSON.parse(runWeekend('grade', stage.name, '--submission', referenceFile(stage), '--json')).points.earned;

@@ -36,10 +36,11 @@ function textsOf(node: Node): string[] {
 function collectTexts(files: readonly File[]): Map<string, string[]> {
   const groups = new Map<string, string[]>([['the comments', []]]);
   for (const { path, text } of files.filter(isCode)) {
-    const { comments, program } = parseSync(path, text);
-    groups.get('the comments')?.push(...comments.map(({ value }) => value));
+    // Reading `program` converts the whole syntax tree, so only the catalogues do that.
+    const parsed = parseSync(path, text);
+    groups.get('the comments')?.push(...parsed.comments.map(({ value }) => value));
     const folder = catalogue.exec(path)?.[1];
-    if (folder) groups.set(folder, [...(groups.get(folder) ?? []), ...textsOf(program)]);
+    if (folder) groups.set(folder, [...(groups.get(folder) ?? []), ...textsOf(parsed.program)]);
   }
   return groups;
 }
