@@ -20,7 +20,7 @@ export interface Student extends Pick<Origin, 'system' | 'id' | 'late'> {
 export type HandIn = Pick<HandInName, 'file' | 'upload' | 'attempt' | 'late' | 'submitted'> & { item: Item };
 
 /** Identifies the files of a student in Moodle, whose download has no time of submission. */
-export interface MoodleFiles {
+interface MoodleFiles {
   hash: string;
   /** Whether new files can only come from Moodle. In the only unpacked download, the teacher may have corrected a file. */
   isFromMoodle: boolean;

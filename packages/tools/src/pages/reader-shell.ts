@@ -6,8 +6,8 @@ import { delimiter, dirname, join } from 'node:path';
 /** Matches the commands that continue until Ctrl-C. */
 const endless = /weekend (watch|workbench|class board)|(logs|status) .*(-f|--follow)\b/;
 
-/** Matches the output which shows that such a command works: points, an address, or a node's name. */
-const isWorking = /\d points|http:\/\/|\bn(ode)?\d/;
+/** Matches the output which shows that such a command works: points or steps, an address, or a node's name. */
+const isWorking = /\d (points|steps)|http:\/\/|\bn(ode)?\d/;
 
 export class ReaderShell {
   readonly #folder: string;
