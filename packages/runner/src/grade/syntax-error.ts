@@ -24,7 +24,8 @@ interface Bracket {
   beginsLine: boolean;
 }
 
-const closerOf: Readonly<Record<string, string>> = { '{': '}', '(': ')', '[': ']' };
+/** If two kinds are missing, the earlier one here is reported: it is usually nearer to the compiler's first error. */
+const closerOf: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 /** The time of the search grows with the square of this number. */
 const maxBrackets = 3000;
