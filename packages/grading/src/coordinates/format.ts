@@ -23,8 +23,11 @@ export function formatCoordinate({ vector, height, error, adjustment }: Coordina
 export function formatPosition(vector: readonly number[]): string {
   const last = vector.findLastIndex((x) => x !== 0);
   const shown = vector.length === dimensions ? vector.slice(0, Math.max(last + 1, 2)) : vector;
-  return `(${shown.map((x) => round(x * 1000, Math.abs(x) < 0.1 ? 4 : 5)).join(', ')}) ms`;
+  return `(${shown.map(roundAxis).join(', ')}) ms`;
 }
+
+/** Converts a position on one axis from seconds to rounded milliseconds. */
+const roundAxis = (x: number): number => round(x * 1000, Math.abs(x) < 0.1 ? 4 : 5);
 
 /** Returns the map of a wrong move, in milliseconds. A flat map cannot show a third dimension or a wrong height. */
 export function mapOf(places: {
@@ -39,7 +42,7 @@ export function mapOf(places: {
       {
         vector: [x = 0, y = 0],
       },
-    ]) => ({ x: round(x * 1000, 5), y: round(y * 1000, 5), role: role as Point['role'] }),
+    ]) => ({ x: roundAxis(x), y: roundAxis(y), role: role as Point['role'] }),
   );
   const [expected, found] = ['expected', 'found'].map((role) => points.find((point) => point.role === role));
   const isFlat = Object.values(places).every(({ vector }) => vector.slice(2).every((x) => x === 0));
