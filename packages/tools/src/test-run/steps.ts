@@ -44,11 +44,8 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
   ];
   const lists = [
     [
-      ...inPart('quick', [
-        script('style', 'lint'),
-        script('types', 'typecheck:quick'),
-        script('imports', 'boundaries'),
-      ]),
+      ...inPart('quick', [script('style', 'lint'), script('types', 'typecheck:quick')]),
+      ...inPart('other', [script('imports', 'boundaries')]),
       // One file at a time, because these tests share the engine's images, networks and swarm.
       tests('tests with Docker', inPart('docker', docker), 1),
       // Never beside Docker: when a network is added or removed, Chromium cancels its requests.

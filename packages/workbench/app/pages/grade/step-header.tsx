@@ -10,7 +10,7 @@ import type { CurrentStep } from './use-step.ts';
 
 const signs = { passed: '✔', failed: '✘', 'not-written': undefined, 'not-graded': undefined, 'not-reached': undefined };
 
-type Position = { card: StageCard } & Omit<CurrentStep, 'result'>;
+type Position = { card: StageCard } & Pick<CurrentStep, 'steps' | 'step' | 'position'>;
 
 export const StepHeader: FunctionComponent<Position> = (props) => {
   const { card, steps, step } = props;
