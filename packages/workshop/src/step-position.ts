@@ -55,25 +55,40 @@ const isPassed = ({ milestones }: StepOutline, results: readonly ResultOutline[]
 export const mainSteps = <Step extends StepOutline>(stage: StageOutline, steps: readonly Step[]): Step[] =>
   steps.filter(({ milestones: [first] }) => first !== undefined && !isGoingFurther(stage, first));
 
+export interface StepCount {
+  passed: number;
+  all: number;
+}
+
+const stateIn = (milestones: Standing['milestones'], id: string | undefined): MilestoneState | undefined =>
+  milestones.find((each) => each.id === id)?.state;
+
+/** Counts the steps of the main path. */
+export function countSteps(
+  stage: StageOutline,
+  steps: readonly StepOutline[],
+  milestones: Standing['milestones'],
+): StepCount {
+  const main = mainSteps(stage, steps);
+  const passed = main.filter((step) => step.milestones.every((id) => stateIn(milestones, id) === 'passed'));
+  return { passed: passed.length, all: main.length };
+}
+
 /**
- * Counts the steps of the main path. Returns undefined if points describe the progress better: the path has all points of the
- * stage, or the student has begun the first step that goes further.
+ * Like `countSteps`, but returns undefined if points describe the progress better: the path has all points of the stage, or
+ * the student has begun the first step that goes further.
  */
 export function countMainSteps(
   stage: StageOutline,
   steps: readonly StepOutline[],
   milestones: Standing['milestones'],
-): { passed: number; all: number } | undefined {
-  const stateOf = (id: string | undefined): MilestoneState | undefined =>
-    milestones.find((each) => each.id === id)?.state;
-  const main = mainSteps(stage, steps);
-  const passed = main.filter((step) => step.milestones.every((id) => stateOf(id) === 'passed')).length;
-  const further = stateOf(steps.flatMap((step) => step.milestones).find((id) => isGoingFurther(stage, id)));
+): StepCount | undefined {
+  const count = countSteps(stage, steps, milestones);
+  const firstFurther = steps.flatMap((step) => step.milestones).find((id) => isGoingFurther(stage, id));
+  const further = stateIn(milestones, firstFurther);
   // A file that does not load fails every milestone.
-  const goesFurther = further === 'passed' || (further === 'failed' && passed > 0);
-  return typeof stage.mainPath !== 'object' || main.length === 0 || goesFurther
-    ? undefined
-    : { passed, all: main.length };
+  const goesFurther = further === 'passed' || (further === 'failed' && count.passed > 0);
+  return typeof stage.mainPath !== 'object' || count.all === 0 || goesFurther ? undefined : count;
 }
 
 /** Divides the functions of a step. Returns undefined unless the student has written some of them, but not all. */

@@ -11,6 +11,7 @@ import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print } from '@weekend/workshop/terminal/output';
 import { colorize, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import { finishEnding } from '@weekend/workshop/workspace/finish-ending';
 import { parseName } from './arguments.ts';
 import { askMember } from './control.ts';
 import { type Peer, peerNames, startPeers } from './peers.ts';
@@ -72,6 +73,7 @@ export async function scenario(name: string, options: ScenarioOptions): Promise<
       await scenario.run({ peers, student, printLine: report, expect });
       print(`\n${stripControlCharacters(await first.listMembers()).trimEnd()}`);
       print(`\n${colorize('green', t('gossip-passed', { scenario: scenario.name }))}`);
+      for (const line of finishEnding(`gossip scenario ${scenario.name}`)) print(line);
       return exitCodes.passed;
     } catch (error) {
       if (!(error instanceof ScenarioFailed)) throw error;

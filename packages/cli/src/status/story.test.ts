@@ -5,10 +5,11 @@ import { mainPathStages, type Stage, storyStages } from '@weekend/workshop/stage
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
 import { expect, test } from 'vitest';
+import { offerLines } from './offer-lines.ts';
 import { formatStatus } from './screen.ts';
 
 /** Returns the screen of a student who has passed the main path of these stages, in this order. */
-function screenAfter(done: readonly Stage[]): string {
+function screenAfter(done: readonly Stage[], finished: readonly string[] = []): string {
   const all = readStageStatuses(createTestWorkspace()).all.map((status): StageStatus => {
     const passed = done.includes(status.stage) ? mainPathMilestones(status.stage) : [];
     const milestones = status.milestones.map((each) =>
@@ -16,7 +17,7 @@ function screenAfter(done: readonly Stage[]): string {
     );
     return { ...status, milestones, graded: passed.length > 0 };
   });
-  return formatStatus(all, findNextStep(all, done.toReversed()), undefined);
+  return formatStatus(all, findNextStep(all, done.toReversed(), finished), undefined);
 }
 
 test('the first weekend ends with the task that begins the story', () => {
@@ -31,4 +32,27 @@ test.for([
 ] as const)('stage %i of the story shows its ending and what follows', ([count, expected]) => {
   const screen = screenAfter([...mainPathStages, ...storyStages.slice(0, count)]);
   expect(screen).toMatch(expected);
+});
+
+test('the first screen names the task with which the story begins', () => {
+  expect(screenAfter([])).toContain('exercises/09-gossip/README.md');
+});
+
+test('after the last ending, only Vault is left', () => {
+  const screen = screenAfter(storyStages, ['07', '08', '09', '11']);
+  expect(screen).toMatch(/four stages are ready.*13-real-programs\.md.*scenario vault --nodes 3$/s);
+  expect(screen).not.toContain('Step 8');
+});
+
+test('the screen counts the steps that a grade counts', () => {
+  expect(screenAfter(storyStages)).toMatch(/11 · Secret sharing .* main path 5\/5/);
+});
+
+test('a grade that other grades follow offers its own ending, but no other stage', () => {
+  const [gossip, secretSharing] = storyStages as [Stage, Stage];
+  const further = { stage: secretSharing, milestone: secretSharing.milestones[0]?.id ?? '' };
+  const ending = offerLines(gossip, { kind: 'ending', stage: gossip, leadsToVault: false, further }, true).join('\n');
+  expect(ending).toContain('gossip scenario pause');
+  expect(ending).not.toContain('secret-sharing');
+  expect(offerLines(gossip, { kind: 'milestone', ...further }, true)).toEqual(['The main path of this stage is done.']);
 });
