@@ -2,6 +2,7 @@
  * Resolves imports of `@weekend/…` in a stage's file outside the repository. Each node process loads this module before its own
  * program.
  */
+import '@weekend/workshop/import-unicode';
 import { registerHooks } from 'node:module';
 
 registerHooks({
