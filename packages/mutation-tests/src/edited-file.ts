@@ -22,18 +22,18 @@ export function editedFileUrl(entry: string, file: string, { start, end, text }:
   return url.href;
 }
 
-/** A loop with more iterations than this counts as endless. */
-const mostTurns = 3e5;
-let turns = 0;
+const defaultMaxTurns = 3e5;
+let [turns, maxTurns] = [0, defaultMaxTurns];
 
-export const forgetTurns = (): void => {
-  turns = 0;
+/** Starts a new count. After more iterations than `limit`, a loop counts as endless. */
+export const limitTurns = (limit = defaultMaxTurns): void => {
+  [turns, maxTurns] = [0, limit];
 };
 
 Object.assign(globalThis, {
   countTurn: () => {
     turns += 1;
-    if (turns > mostTurns) throw new Error(`a loop without end: ${mostTurns} turns`);
+    if (turns > maxTurns) throw new Error(`a loop without end: ${maxTurns} turns`);
   },
 });
 

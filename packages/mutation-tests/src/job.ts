@@ -12,10 +12,12 @@ export interface Job {
   once?: boolean;
   /** The milestone in which the submission is known to block its thread forever. Any other timeout is an error of the run. */
   neverReturnsIn?: string | undefined;
+  /** For an edited file: the number of iterations in one milestone after which its loops count as endless. */
+  maxTurns?: number | undefined;
 }
 
 /** A part of a job: one milestone and one submission. */
-export type Proof = Pick<Job, 'stage' | 'submission' | 'randomOptions'> & { milestone: string };
+export type Proof = Pick<Job, 'stage' | 'submission' | 'randomOptions' | 'maxTurns'> & { milestone: string };
 
 export interface Proved {
   outcome: ProofOutcome;

@@ -4,7 +4,7 @@ import { describeThrown, type Outcome, runMilestone } from '@weekend/grading';
 import type { Handlers } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
 import { stageExportName } from '@weekend/protocol';
-import { forgetTurns } from './edited-file.ts';
+import { limitTurns } from './edited-file.ts';
 import type { Proof, ProofOutcome } from './job.ts';
 
 /** Rejected promises of the submission that were not handled. */
@@ -18,7 +18,7 @@ process.on('unhandledRejection', (reason) => failed.push(reason));
 const fences = [new URL('./edited-file.ts', import.meta.url).href];
 
 parentPort?.on('message', async (proof: Proof) => {
-  forgetTurns();
+  limitTurns(proof.maxTurns);
   failed.length = 0;
   const startTime = performance.now();
   const outcome = await prove(proof).catch(suiteThrew);

@@ -3,7 +3,6 @@ import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, r
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { defaultRandomOptions } from '@weekend/grading';
-import { isStepNote } from '@weekend/grading/texts';
 import { type Edit, editedFileUrl } from '@weekend/mutation-tests/edited-file';
 import type { Pool } from '@weekend/mutation-tests/pool';
 import { explainFailure } from '@weekend/runner/grade/explain-failure';
@@ -31,8 +30,17 @@ export async function judgeSlip(slip: Slip, pool: Pool): Promise<Verdict> {
   return { kind: (await withFile(slip, (file) => compiles(file, slip))) ? 'missed' : 'warning' };
 }
 
+/** Throws if the checkpoint fails without the slip, because each of its slips would then count as reported. */
+export async function checkUnchanged(slip: Slip, pool: Pool): Promise<void> {
+  const verdict = await runSteps(slip, slip.step, { start: 0, end: 0, text: '' }, pool);
+  if (verdict) throw new Error(`Cannot judge "${slip.name}": the unchanged checkpoint gets ${JSON.stringify(verdict)}`);
+}
+
+/** The checkpoints of stage 11 divide by trying all bytes, which takes many iterations. */
+const maxTurns: Readonly<Record<string, number>> = { 'secret-sharing': 3e8 };
+
 /** Runs the milestones up to a step on its changed checkpoint. Returns undefined if they report nothing. */
-async function runSteps({ stage }: Slip, step: number, edit: Edit, pool: Pool): Promise<Verdict | undefined> {
+async function runSteps({ stage, name }: Slip, step: number, edit: Edit, pool: Pool): Promise<Verdict | undefined> {
   const file = checkpointFile(stage, step);
   const verdicts = await pool.run({
     stage: stage.name,
@@ -42,11 +50,12 @@ async function runSteps({ stage }: Slip, step: number, edit: Edit, pool: Pool): 
       .flatMap(({ milestones }) => milestones),
     randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
     once: true,
+    maxTurns: maxTurns[stage.name],
   });
   const failed = verdicts.find(({ outcome }) => outcome.kind !== 'passed');
-  if (failed?.outcome.kind === 'suite-threw') throw new Error(failed.outcome.message);
+  if (failed?.outcome.kind === 'suite-threw') throw new Error(`Cannot judge "${name}": ${failed.outcome.message}`);
   if (failed) return { kind: 'failure', milestone: failed.milestone };
-  const hasNote = verdicts.some(({ outcome }) => outcome.kind === 'passed' && outcome.notes?.some(isStepNote));
+  const hasNote = verdicts.some(({ outcome }) => outcome.kind === 'passed' && outcome.notes?.length);
   return hasNote ? { kind: 'note' } : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Measures how a sample of slips is reported, and compares the figures with their targets. */
 import { isRaftStage } from '@weekend/harm/why';
 import { Pool } from '@weekend/mutation-tests/pool';
-import { judgeSlip, type Report, readReport, type Verdict } from './judge-slip.ts';
+import { checkUnchanged, judgeSlip, type Report, readReport, type Verdict } from './judge-slip.ts';
 import type { Slip } from './list-slips.ts';
 
 export interface SlipResult {
@@ -19,8 +19,12 @@ export interface Limits {
 export async function* measureSlips(slips: readonly Slip[], limits: Limits): AsyncGenerator<SlipResult> {
   const pool = new Pool(1);
   const left = { ...limits };
+  const checked = new Set<string>();
   try {
     for (const slip of slips) {
+      const checkpoint = `${slip.stage.name} ${slip.step}`;
+      if (!checked.has(checkpoint)) await checkUnchanged(slip, pool);
+      checked.add(checkpoint);
       const verdict = await judgeSlip(slip, pool);
       const searches = left.searches > 0 && isRaftStage(slip.stage.name);
       const isRead = verdict.kind === 'failure' && left.reports > 0;

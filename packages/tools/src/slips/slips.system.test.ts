@@ -19,9 +19,14 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
-test('a slip in a later stage is reported in its step', { timeout: 600_000 }, async () => {
-  const later = stages.filter((stage) => !mainPathStages.includes(stage));
-  expect((await measure(listSlips(later, 1).slice(0, 8), { reports: 0, searches: 0 })).flatMap(findMisses)).toEqual([]);
+const later = stages.filter((stage) => !mainPathStages.includes(stage));
+
+test('a slip in each later stage is reported in its step, with its line', { timeout: 600_000 }, async () => {
+  const sample = later.flatMap((stage) => listSlips([stage], 1).slice(0, 3));
+  const results = await measure(sample, { reports: sample.length, searches: 0 });
+  expect(results.filter(({ report }) => report).length).toBeGreaterThan(2 * later.length);
+  const unmet = checkTargets(results).filter(({ isMet }) => !isMet);
+  expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
 const brokenInstructions = [
@@ -33,10 +38,21 @@ const brokenInstructions = [
   ['04 step-4 · sendEntries · clause · state.role.nextIndex[peer] ?? 1 → 1', 'note'],
   ['04 step-5 · onAppendEntriesReply · left out · state.role.matchIndex', 'note'],
   ['05 step-4 · onElected · left out', 'note'],
+  ['06 step-1 · open · off by one · 1 → 2', 'note'],
+  ['06 step-1 · save · await', 'note'],
+  ['07 step-1 · take · clause · state.snapshot?.lastIndex ?? 0 → 0', 'note'],
+  ['07 step-1 · take · clause · termAt(state.log, lastIndex) ?? 0 → 0', 'note'],
+  ['07 step-4 · onInstallSnapshot · fields swapped · term, lastIndex →', 'note'],
+  ['09 step-1 · onAck · condition · state.probe?.sequence === sequence → true', 'note'],
+  ['09 step-2 · onIndirectPing · operator · state.sequence += 1', 'note'],
+  ['09 step-4 · onUpdate · empty · [from] → []', 'note'],
+  ['09 step-6 · spread · off by one · 0 → 1', 'note'],
+  ['11 step-3 · split · left out · ...random', 'note'],
 ] as const;
 
 test('a step reports a broken instruction that its milestones do not need', { timeout: 600_000 }, async () => {
-  const chosen = brokenInstructions.flatMap(([name]) => slips.find((each) => each.name.startsWith(name)) ?? []);
+  const all = [...slips, ...listSlips(later, 1)];
+  const chosen = brokenInstructions.flatMap(([name]) => all.find((each) => each.name.startsWith(name)) ?? []);
   const results = await measure(chosen, { reports: 0, searches: 0 });
   expect(results.map(({ verdict }) => verdict)).toEqual(brokenInstructions.map(([, verdict]) => verdict));
 });
