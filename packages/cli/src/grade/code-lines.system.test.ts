@@ -1,0 +1,34 @@
+/** Tests which lines a report shows after a slip in a checkpoint. */
+import { readFileSync } from 'node:fs';
+import { checkpointFile, findStage } from '@weekend/workshop/stages';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { weekend } from '@weekend/workshop/testing/weekend';
+import { expect, test } from 'vitest';
+
+async function reportOf(stage: string, step: number, milestone: string, right: string, wrong: string) {
+  const text = readFileSync(checkpointFile(findStage(stage, 'test'), step), 'utf8');
+  expect(text).toContain(right);
+  const file = submission(text.replace(right, wrong), `${stage}.ts`);
+  return (await weekend('grade', stage, '--milestone', milestone, '--submission', file)).stdout;
+}
+
+test('a report leaves out the correct functions that the wrong one calls', async () => {
+  const report = await reportOf('coordinates', 4, 'confidence', '(time - estimate)', '(estimate - time)');
+  expect(report).toContain('(estimate - time)');
+  expect(report).not.toContain('applyForce(own, force');
+});
+
+test('a report keeps a called function that contains the mistake', async () => {
+  const report = await reportOf('secret-sharing', 3, 'split-and-combine', '^ coefficient', '| coefficient');
+  expect(report.replaceAll(/\s+/g, ' ')).toContain('| coefficient');
+});
+
+test('an error in `open` shows the lines of the save that caused it', async () => {
+  const report = await reportOf('log-store', 1, 'save-and-restore', '([Object.keys(changes), changes])', '([])');
+  expect(report).toContain('JSON.stringify([])');
+});
+
+test('a message to `undefined` is reported as a mistake of the file', async () => {
+  const report = await reportOf('membership', 7, 'learners-first', '...membersAt(state).members.learners', '');
+  expect(report).toContain('These lines of logReceivers');
+});
