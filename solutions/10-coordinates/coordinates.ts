@@ -28,12 +28,12 @@ export const coordinates: Coordinates = {
       const direction = choose([-1, 1]);
       return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + direction * force : x)) };
     }
-    // step 2 only: const { height } = own;
     // step 3
     const height = own.height + (force * (own.height + other.height)) / length;
     return {
       ...own,
       vector: own.vector.map((x, i) => x + (force * (difference[i] as number)) / length),
+      // step 3
       height: Math.max(height, minHeight),
     };
   },

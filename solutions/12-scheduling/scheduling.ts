@@ -15,6 +15,8 @@ export const scheduling: Scheduling = {
     // stub: calculate how suitable a machine is for a task
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
+    // step 1 only: return (20 - 10 ** freeCpu - 10 ** freeMemory) / 18;
+    // step 2
     const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
 
     // step 2
@@ -29,6 +31,7 @@ export const scheduling: Scheduling = {
         sum(matching.map(({ weight }) => weight)) / sum(task.affinities.map(({ weight }) => Math.abs(weight))),
       );
     }
+    // step 2
     return sum(scores) / scores.length;
   },
 

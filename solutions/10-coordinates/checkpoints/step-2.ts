@@ -13,11 +13,9 @@ export const coordinates: Coordinates = {
   applyForce(own, force, other, choose) {
     const difference = own.vector.map((x, i) => x - (other.vector[i] as number));
     const length = Math.hypot(...difference);
-    const { height } = own;
     return {
       ...own,
       vector: own.vector.map((x, i) => x + (force * (difference[i] as number)) / length),
-      height: Math.max(height, minHeight),
     };
   },
 

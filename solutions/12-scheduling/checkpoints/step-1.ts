@@ -10,9 +10,7 @@ export const scheduling: Scheduling = {
   score(machine: Machine, task: Task): number {
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
-    const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
-
-    return sum(scores) / scores.length;
+    return (20 - 10 ** freeCpu - 10 ** freeMemory) / 18;
   },
 
   select: () => notWritten('select – choose the best of a few machines that have room for the task'),
@@ -24,5 +22,3 @@ export const scheduling: Scheduling = {
   place: () => notWritten('place – assign the tasks to the workers with the shortest queues'),
   nextTask: () => notWritten('nextTask – find the next task for a free slot'),
 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

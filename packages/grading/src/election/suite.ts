@@ -1,7 +1,7 @@
 /** The milestones of stage 03, one per file, in the order in which students write the code. */
 
 import type { Election } from '@weekend/raft';
-import { withStepNotes } from '../raft/step-notes.ts';
+import { withStepNotes } from '../step-notes.ts';
 import type { MilestoneTests } from '../suite.ts';
 import { electionTimer } from './milestones/election-timer.ts';
 import { electsAndStays } from './milestones/elects-and-stays.ts';

@@ -1,6 +1,7 @@
 /** Shortens a sequence of saves that fails, so that its report is easier to read. */
 import type { Saved } from '@weekend/log-store';
 import { type Changes, isTail } from '@weekend/protocol';
+import { isRecording } from '@weekend/protocol/execution';
 import { CheckFailed } from '../check.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
 import { type Entry, runSequence, type SaveSequence } from './save-sequences.ts';
@@ -19,13 +20,16 @@ export const shortestOf =
       attempt(own, await own.open(pick && repeating(pick, choices)), saves);
     let failed = await run(scenario, sequence).catch(asFailure);
     if (!failed) return;
+    let shortest = sequence;
     for (let candidates = shortened(sequence); candidates.length > 0; ) {
       const [shorter, other] = [candidates.shift() as SaveSequence, scenario.another()];
       const error = await run(other, shorter).catch(asFailure).catch(ignoreInvalid);
       if (!error || isNotWritten(error)) continue;
       scenario.replaceWith(other);
-      [failed, candidates] = [error, shortened(shorter)];
+      [failed, shortest, candidates] = [error, shorter, shortened(shorter)];
     }
+    // The report of a thrown error shows the lines and the output of the last run.
+    if (isRecording() && failed instanceof StageError) await run(scenario.another(), shortest).catch(asFailure);
     throw failed;
   };
 

@@ -1,5 +1,6 @@
 /** The milestones of stage 07, one per file, in the order in which students write the code. */
 import type { Snapshots } from '@weekend/raft';
+import { withStepNotes } from '../step-notes.ts';
 import type { MilestoneTests } from '../suite.ts';
 import { chunks } from './milestones/chunks.ts';
 import { compaction } from './milestones/compaction.ts';
@@ -9,14 +10,15 @@ import { lastIncluded } from './milestones/last-included.ts';
 import { outdatedSnapshot } from './milestones/outdated-snapshot.ts';
 import { randomFaults } from './milestones/random-faults.ts';
 import { restart } from './milestones/restart.ts';
+import { describesSnapshot, receivesSnapshot } from './milestones/step-notes.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Snapshots, typeof en> = {
-  content,
+  content: withStepNotes(content, describesSnapshot),
   'last-included': lastIncluded,
   compaction,
   restart,
-  install,
+  install: withStepNotes(install, receivesSnapshot),
   'outdated-snapshot': outdatedSnapshot,
   chunks,
   'random-faults': randomFaults,

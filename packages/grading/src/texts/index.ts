@@ -5,9 +5,11 @@ import { stages as allStages, findStage } from '../stages.ts';
 import { contract as en } from './contract.en.ts';
 import { contract as ja } from './contract.ja.ts';
 import { commonEvents, type EventTexts } from './events.ts';
+import { stepNotes as enNotes } from './steps.en.ts';
+import { stepNotes as jaNotes } from './steps.ja.ts';
 import type { Language, MilestoneText, Mistake, MistakeText, MistakeTexts } from './texts.ts';
 
-const shared: Readonly<Record<Language, MistakeTexts>> = { en, ja };
+const shared: Readonly<Record<Language, MistakeTexts>> = { en: { ...en, ...enNotes }, ja: { ...ja, ...jaNotes } };
 
 export {
   expectedLabels,

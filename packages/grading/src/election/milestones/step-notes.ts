@@ -1,6 +1,7 @@
 /** The instructions of stage 03 that only a later step would test. */
 import type { Election } from '@weekend/raft';
-import { followerWith, type Instruction, leaderWith } from '../../raft/step-notes.ts';
+import { followerWith, leaderWith } from '../../raft/step-states.ts';
+import type { Instruction } from '../../step-notes.ts';
 
 export const startsElection: readonly Instruction<Election>[] = [
   {

@@ -4,7 +4,6 @@
  */
 
 import { raftEvents, raftMistakes } from '../../raft/texts/en.ts';
-import { stepNotes } from '../../raft/texts/steps.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { elections } from './elections.en.ts';
 import { preVote } from './pre-vote.en.ts';
@@ -115,6 +114,6 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
   events: raftEvents,
 } satisfies StageTexts;

@@ -1,7 +1,6 @@
 /** All texts of stage 03 in Japanese. */
 
 import { raftEvents, raftMistakes } from '../../raft/texts/ja.ts';
-import { stepNotes } from '../../raft/texts/steps.ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import { elections } from './elections.ja.ts';
 import type { en } from './en.ts';
@@ -113,6 +112,6 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
+  mistakes: { ...raftMistakes, ...elections, ...votes, ...timer, ...runs, ...preVote },
   events: raftEvents,
 };

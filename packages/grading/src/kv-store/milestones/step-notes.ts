@@ -1,7 +1,8 @@
 /** The instructions of stage 05 that only a later step would test. */
 import type { Command, KeyValue } from '@weekend/raft';
 import { ofKind } from '../../raft/messages.ts';
-import { followerWith, type Instruction, leaderWith } from '../../raft/step-notes.ts';
+import { followerWith, leaderWith } from '../../raft/step-states.ts';
+import type { Instruction } from '../../step-notes.ts';
 import { get, put } from '../client-requests.ts';
 
 const id = { session: null, seq: 1 };

@@ -2,7 +2,6 @@
  * All texts of stage 05 in English. This file defines the ids of its milestones and mistakes, and the values in the text of
  * each mistake.
  */
-import { stepNotes } from '../../raft/texts/steps.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { clients } from './clients.en.ts';
 import { events } from './events.en.ts';
@@ -148,6 +147,6 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...store, ...clients, ...leaders },
+  mistakes: { ...store, ...clients, ...leaders },
   events,
 } satisfies StageTexts;

@@ -1,5 +1,4 @@
 /** All texts of stage 05 in Japanese. */
-import { stepNotes } from '../../raft/texts/steps.ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import { clients } from './clients.ja.ts';
 import type { en } from './en.ts';
@@ -146,6 +145,6 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...store, ...clients, ...leaders },
+  mistakes: { ...store, ...clients, ...leaders },
   events,
 };

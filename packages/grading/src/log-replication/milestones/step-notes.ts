@@ -1,7 +1,8 @@
 /** The instructions of stage 04 that only a later step would test. */
 import type { AppendEntries, Replication } from '@weekend/raft';
 import { ofKind } from '../../raft/messages.ts';
-import { entriesOf, followerWith, type Instruction, leaderWith } from '../../raft/step-notes.ts';
+import { entriesOf, followerWith, leaderWith } from '../../raft/step-states.ts';
+import type { Instruction } from '../../step-notes.ts';
 
 type Instructions = readonly Instruction<Replication>[];
 

@@ -4,7 +4,6 @@
  */
 
 import { raftMistakes } from '../../raft/texts/en.ts';
-import { stepNotes } from '../../raft/texts/steps.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { followers } from './followers.en.ts';
 import { leaders } from './leaders.en.ts';
@@ -131,5 +130,5 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...raftMistakes, ...leaders, ...followers, ...runs },
+  mistakes: { ...raftMistakes, ...leaders, ...followers, ...runs },
 } satisfies StageTexts;

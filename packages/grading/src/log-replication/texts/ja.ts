@@ -1,7 +1,6 @@
 /** All texts of stage 04 in Japanese. */
 
 import { raftMistakes } from '../../raft/texts/ja.ts';
-import { stepNotes } from '../../raft/texts/steps.ja.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
 import { followers } from './followers.ja.ts';
@@ -129,5 +128,5 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: { ...stepNotes, ...raftMistakes, ...leaders, ...followers, ...runs },
+  mistakes: { ...raftMistakes, ...leaders, ...followers, ...runs },
 };

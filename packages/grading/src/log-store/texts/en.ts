@@ -11,17 +11,17 @@ export const en = {
       rule: 'Raft Figure 2: persistent state on all servers',
       hints: [
         'The store contains texts, sorted by their keys. Which key does each save get, so that `open` can read the saves in order?',
-        'How does a save become a text? Try it with `null`, an empty list and a field that is removed.',
+        'How does a save become a text? Try it with `null` and an empty list.',
         'Give each save its own key. In `open`, replay the values in the order of their keys, and continue with the key after the last one.',
       ],
     },
     'list-tails': {
-      title: 'A save can extend a list, replace its end or remove its end',
+      title: 'Many saves, removed fields and changed lists are restored',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver 3 and 4',
       hints: [
         'The change `{ from: 2, items: [entry] }` describes the whole list from position 2 on. Which old items stay?',
-        'Two functions of `@weekend/protocol` work with such changes. The task names them.',
-        'Store each change as it is. In `open`, pass the changes to `applyChanges` in their order, instead of assigning the fields yourself.',
+        'Print the keys and values that `open` reads. Are they in the order of the saves, and is a removed field still there?',
+        'Give all keys one length, and store each change with the `encode` of step 1. In `open`, pass the changes to `applyChanges`.',
       ],
     },
     durable: {

@@ -1,6 +1,7 @@
-/** The notes about a step's instruction in stages 03 to 05, in Japanese. */
-import type { MistakesTranslation } from '../../texts/texts.ts';
+/** The notes about a step's instruction, in Japanese. */
+
 import type { DescribeInstruction, stepNotes as en, StepInstruction } from './steps.en.ts';
+import type { MistakesTranslation } from './texts.ts';
 
 const instructions: Record<StepInstruction, DescribeInstruction> = {
   'own-vote': (found) => [
@@ -50,6 +51,54 @@ const instructions: Record<StepInstruction, DescribeInstruction> = {
   'first-no-op': (found) => [
     `\`onElected\` がログに追加したコマンドは \`${found}\` です。`,
     '以前のリーダーのエントリをコミットするために、no-op を 1 つ追加します。',
+  ],
+  'save-waits': () => [
+    'ストアがバッチを終える前に、`save` が完了しました。',
+    '`save` は `await` で `store.batch` を待ちます。待たないと、ノードはデータがないまま先へ進みます。',
+  ],
+  'next-key': (found) => [
+    `テストは保存し、プロセスを再起動して、もう一度保存しました。キーの番号は ${found} 増えました。`,
+    'ステップ 6 で欠けたレコードを検出できるように、1 ずつ増やします。',
+  ],
+  'snapshot-term': (found) => [
+    `最後に適用したのは、ターム 2 のエントリ 7 でした。\`take\` が返した \`[lastIndex, lastTerm]\` は \`${found}\` です。`,
+    'そのエントリのインデックスとタームの `[7,2]` です。',
+  ],
+  'since-snapshot': () => [
+    '前のスナップショットの後に適用したエントリは 1 個だけですが、`take` がスナップショットを返しました。',
+    '`state.snapshot.lastIndex` の後に `state.compactAfter` 個を適用するまでは、`null` を返します。',
+  ],
+  'collected-parts': (found) => [
+    `エントリ 8 までのスナップショットの最初の部分が、ターム 6 で届きました。その後の \`state.receiving\` の \`[term, lastIndex]\` は \`${found}\` です。`,
+    '`[6,8]` です。ステップ 6 では、この値で別のスナップショットの部分を見分けます。',
+  ],
+  'later-entries-stay': (found) => [
+    `エントリを 12 個持つフォロワーが、自分のエントリ 7 で終わるスナップショットを受け取りました。\`onInstallSnapshot\` の後、ログは ${found} で終わっています。`,
+    '後ろのエントリはリーダーがコミット済みかもしれないので、12 のままです。',
+  ],
+  'ping-number': (found) => [
+    `\`state.sequence\` は 5 でした。次の ping の番号は \`${found}\` です。`,
+    'ping ごとに別の番号になるように、より大きい番号を使います。',
+  ],
+  'other-ack': () => [
+    '以前の ping への ack で、`onAck` が `state.probe` を消しました。',
+    '消すのは、プローブと同じ `sequence` の ack だけです。そうしないと、遅れた ack がクラッシュしたメンバーを隠します。',
+  ],
+  'first-accuser': (found) => [
+    `n3 が n2 を suspect として報告しました。\`onUpdate\` の後、n2 の \`accusers\` は \`${found}\` です。`,
+    '更新の `from` を入れた `["n3"]` です。',
+  ],
+  'equal-update': () => [
+    'ステータスもインカネーションも同じ更新で、`onUpdate` がエントリを置き換えました。',
+    'このような更新は勝ちません。そうしないと、ステップ 6 で同じ情報が広がり続けます。',
+  ],
+  'not-sent-yet': (found) => [
+    `\`onUpdate\` がキューに入れた更新の \`sent\` は \`${found}\` です。`,
+    'まだどのメッセージでも送っていないので、0 です。',
+  ],
+  'random-coefficients': (found) => [
+    `\`split\` に、1 バイトの秘密、\`threshold\` = 3、乱数 2 バイトを渡しました。シェアに影響した乱数は ${found} バイトです。`,
+    '2 バイトとも係数に使います。そうしないと、3 個より少ないシェアで秘密がわかります。',
   ],
 };
 

@@ -1,5 +1,5 @@
-/** The notes about a step's instruction in stages 03 to 05, in English. `found` is the observed value as JSON. */
-import type { MistakeTexts } from '../../texts/texts.ts';
+/** The notes about a step's instruction, in English. `found` is the observed value as JSON. */
+import type { MistakeTexts } from './texts.ts';
 
 const instructions = {
   'own-vote': (found) => [
@@ -49,6 +49,54 @@ const instructions = {
   'first-no-op': (found) => [
     `\`onElected\` proposed \`${found}\`.`,
     'one no-op, which commits the entries of earlier leaders.',
+  ],
+  'save-waits': () => [
+    '`save` resolved before the store had finished its batch.',
+    '`save` waits for `store.batch` with `await`. Otherwise, the node continues without its data.',
+  ],
+  'next-key': (found) => [
+    `The test saved, restarted the process, and saved again. The number of the key grew by ${found}.`,
+    'it grows by 1, so that step 6 can detect a missing record.',
+  ],
+  'snapshot-term': (found) => [
+    `The last applied entry was 7, of term 2. \`take\` returned \`[lastIndex, lastTerm]\` = \`${found}\`.`,
+    '`[7,2]`, the index and the term of that entry.',
+  ],
+  'since-snapshot': () => [
+    '`take` returned a snapshot, although only one entry was applied since the last one.',
+    '`null`, until `state.compactAfter` entries were applied after `state.snapshot.lastIndex`.',
+  ],
+  'collected-parts': (found) => [
+    `The first part of a snapshot up to entry 8 arrived in term 6. \`state.receiving\` then had \`[term, lastIndex]\` = \`${found}\`.`,
+    '`[6,8]`. Step 6 uses them to recognize a part of another snapshot.',
+  ],
+  'later-entries-stay': (found) => [
+    `A follower had 12 entries, and received a snapshot whose last entry is its own entry 7. After \`onInstallSnapshot\`, its log ends at ${found}.`,
+    '12, because the leader may have committed the later entries.',
+  ],
+  'ping-number': (found) => [
+    `\`state.sequence\` was 5. The next ping had the number \`${found}\`.`,
+    'a larger number, so that each ping has its own.',
+  ],
+  'other-ack': () => [
+    '`onAck` cleared `state.probe` for the ack of an earlier ping.',
+    'only an ack with the probe’s `sequence` clears it. Otherwise, a late ack hides a crashed member.',
+  ],
+  'first-accuser': (found) => [
+    `n3 reported n2 as a suspect. After \`onUpdate\`, \`accusers\` of n2 is \`${found}\`.`,
+    '`["n3"]`, the `from` of the update.',
+  ],
+  'equal-update': () => [
+    '`onUpdate` replaced its entry for an update with the same status and incarnation.',
+    'such an update does not win. Otherwise, step 6 spreads the same news forever.',
+  ],
+  'not-sent-yet': (found) => [
+    `\`onUpdate\` queued an update with \`sent\` = \`${found}\`.`,
+    '0, because no message has carried it yet.',
+  ],
+  'random-coefficients': (found) => [
+    `\`split\` got a secret of one byte, \`threshold\` = 3 and two random bytes. The shares depend on ${found} of them.`,
+    'both are coefficients. Otherwise, fewer than three shares reveal the secret.',
   ],
 } satisfies Record<string, DescribeInstruction>;
 
