@@ -17,9 +17,9 @@ const numbersPing = (act: (stage: Membership, world: Turn<Gossip>) => void): Ins
   observe(stage, world) {
     act(stage, world);
     const numbers = world.sends.flatMap(({ message }) => (message.kind === 'ping' ? message.sequence : []));
-    return numbers.find((sequence) => sequence < 5);
+    return numbers.find((sequence) => sequence < 5) ?? null;
   },
-  expected: undefined,
+  expected: null,
 });
 
 export const probes: Instructions = [
