@@ -30,10 +30,10 @@ const lostWrite =
 
 export const puzzleTextsEn = {
   introduction: [
-    'Three nodes elect a leader. A term is a numbered round of this election, and each term must have at most one leader. In each puzzle, one rule of Raft is missing.',
+    'The nodes elect a leader. A term is a numbered round of this election, and each term must have at most one leader. In each puzzle, one rule of Raft is missing.',
     'You are the network. A request arrives only when you deliver it, and its reply returns at once. You also decide whose election timer fires.',
-    'When its timer fires, a node becomes a candidate in the next term and votes for itself. With two of the three votes (a majority), it is the leader. A node that hears of a newer term becomes a follower in that term.',
-    'The leader appends each write to its log, and sends these entries to the followers. A message without entries is a heartbeat: it says "I am the leader". When two nodes have an entry, the leader applies it to its data, and the write succeeds.',
+    'When its timer fires, a node becomes a candidate in the next term and votes for itself. With a majority of the votes (two of three), it is the leader. A node that hears of a newer term becomes a follower in that term.',
+    'The leader appends each write to its log, and sends these entries to the followers. A message without entries is a heartbeat: it says "I am the leader". When a majority has an entry, the leader applies it to its data, and the write succeeds.',
   ],
   puzzles: {
     'one-vote': texts({

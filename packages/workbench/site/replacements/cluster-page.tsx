@@ -3,6 +3,7 @@ import type { FunctionComponent } from 'preact';
 import { language } from '../../app/messages/words.ts';
 import { InlineCode } from '../../app/pages/parts/inline-code.tsx';
 import { useJson } from '../../app/pages/use-json.ts';
+import { route } from '../../app/router.ts';
 import { loadData } from '../data.ts';
 import { downloadAll } from '../editor/transfer.ts';
 import { texts } from '../texts.ts';
@@ -11,10 +12,12 @@ import '../../app/pages/book/book.css';
 export const Cluster: FunctionComponent = () => {
   const ending = useJson<string>(`/api/ending/${language.value}`);
   const w = texts.value;
+  // The ending of a later stage links to `#/cluster/STAGE`.
+  const isLater = route.value.rest.length > 0;
   return (
     <article class="prose pad">
-      <h1>{w.realCluster}</h1>
-      <p>{w.sameFiles}</p>
+      <h1>{isLater ? w.onComputer : w.realCluster}</h1>
+      <p>{isLater ? w.lastStep : w.sameFiles}</p>
       <p>
         <button type="button" class="primary" onClick={async () => downloadAll(await loadData('stages'))}>
           {w.download}
@@ -25,7 +28,7 @@ export const Cluster: FunctionComponent = () => {
       </p>
       <pre>npm start</pre>
       {/* This HTML is safe: the build creates it from Markdown and escapes all HTML in it. */}
-      <div dangerouslySetInnerHTML={{ __html: ending ?? '' }} />
+      {!isLater && <div dangerouslySetInnerHTML={{ __html: ending ?? '' }} />}
     </article>
   );
 };

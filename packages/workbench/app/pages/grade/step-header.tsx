@@ -20,7 +20,7 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
     <header>
       <p class="quiet">
         {card.number} · {card.title} ·{' '}
-        {words.value.grade.stepOf(steps.indexOf(step) + 1, (isMain ? main : steps).length)}
+        {words.value.grade.stepOf(step.number, (isMain ? main : steps).at(-1)?.number ?? 0)}
       </p>
       <div class="row">
         <StepList {...props} />
@@ -39,10 +39,10 @@ function stateInList({ card, position }: Position, step: TaskStep): keyof typeof
 
 const StepList: FunctionComponent<Position> = (props) => (
   <nav class="step-list" aria-label={words.value.grade.steps}>
-    {props.steps.map((step, i) => {
+    {props.steps.map((step) => {
       const [first = ''] = step.milestones;
       const state = stateInList(props, step);
-      const label = `${i + 1}. ${step.title.replaceAll('`', '')} (${words.value.grade.states[state]})`;
+      const label = `${step.number}. ${step.title.replaceAll('`', '')} (${words.value.grade.states[state]})`;
       return (
         <a
           key={first}
@@ -52,7 +52,7 @@ const StepList: FunctionComponent<Position> = (props) => (
           aria-label={label}
           aria-current={step === props.step ? 'step' : undefined}
         >
-          {signs[state] ?? i + 1}
+          {signs[state] ?? step.number}
         </a>
       );
     })}

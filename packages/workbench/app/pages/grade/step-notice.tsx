@@ -14,13 +14,13 @@ export const StepNotice: FunctionComponent<{ card: StageCard } & CurrentStep> = 
   const { card, steps, step, position, failedStep, result } = props;
   const w = words.value.grade;
   const [first = ''] = step.milestones;
-  if (failedStep !== step) return <p class="notice">{w.earlierStepFails(steps.indexOf(failedStep) + 1)}</p>;
+  if (failedStep !== step) return <p class="notice">{w.earlierStepFails(failedStep.number)}</p>;
   if (stateOfStep(card, step) === 'passed') return null;
   if (position?.ahead.includes(first) && !isGoingFurther(card, first))
     return (
       <p class="notice">
         {w.notReached}{' '}
-        <a href={linkToStep(card, position.step.milestones[0] ?? '')}>{w.toStep(steps.indexOf(position.step) + 1)}</a>
+        <a href={linkToStep(card, position.step.milestones[0] ?? '')}>{w.toStep(position.step.number)}</a>
       </p>
     );
   const split = splitFunctions(step.functions, shown.value[card.stage]?.grade?.unwritten);
@@ -32,6 +32,6 @@ export const StepNotice: FunctionComponent<{ card: StageCard } & CurrentStep> = 
         </span>
       </p>
     );
-  const rule = steps.findIndex(({ milestones }) => milestones.includes(route.value.query.get('rule') ?? ''));
-  return rule > steps.indexOf(step) ? <p class="notice">{w.ruleComesLater(rule + 1)}</p> : null;
+  const rule = steps.find(({ milestones }) => milestones.includes(route.value.query.get('rule') ?? ''));
+  return rule && rule.number > step.number ? <p class="notice">{w.ruleComesLater(rule.number)}</p> : null;
 };

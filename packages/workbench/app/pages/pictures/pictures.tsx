@@ -44,15 +44,19 @@ const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element }
   sparrow: (times) => <SparrowBars times={times} />,
 };
 
-/** The experiments run only while the student has opened them. */
-export const Pictures: FunctionComponent<{ stage: string }> = ({ stage }) => {
-  const isOpen = useSignal(false);
+/** The experiments run only while they are open. The student's own map opens after each passed step that can draw it. */
+export const Pictures: FunctionComponent<{ stage: string; hasPassed: boolean }> = ({ stage, hasPassed }) => {
+  const chosen = useSignal<boolean | undefined>(undefined);
   const names = picturesOfStage[stage];
   if (!names) return null;
+  const isOpen = chosen.value ?? (hasPassed && names.includes('map') && code.value?.list[stage]?.isWritten === true);
+  const onToggle = (open: boolean): void => {
+    if (open !== isOpen) chosen.value = open;
+  };
   return (
-    <details class="pictures" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+    <details class="pictures" open={isOpen} onToggle={({ currentTarget }) => onToggle(currentTarget.open)}>
       <summary>{words.value.pictures.title}</summary>
-      {isOpen.value && <Experiments stage={stage} names={names} />}
+      {isOpen && <Experiments stage={stage} names={names} />}
     </details>
   );
 };
