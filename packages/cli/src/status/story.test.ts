@@ -17,7 +17,9 @@ function screenAfter(done: readonly Stage[], finished: readonly string[] = []): 
     );
     return { ...status, milestones, graded: passed.length > 0 };
   });
-  return formatStatus(all, findNextStep(all, done.toReversed(), finished), undefined);
+  return formatStatus(all, findNextStep(all, done.toReversed(), finished), undefined, {
+    hasRunVault: finished.includes('vault'),
+  });
 }
 
 test('the first weekend ends with the task that begins the story', () => {
@@ -42,6 +44,11 @@ test('after the last ending, only Vault is left', () => {
   const screen = screenAfter(storyStages, ['07', '08', '09', '11']);
   expect(screen).toMatch(/four stages are ready.*13-real-programs\.md.*scenario vault --nodes 3$/s);
   expect(screen).not.toContain('Step 8');
+});
+
+test('after Vault, the screen marks it and offers a side trip', () => {
+  const screen = screenAfter(storyStages, ['07', '08', '09', '11', 'vault']);
+  expect(screen).toMatch(/✔ Vault has run on your code.*Next: 06 · Log store/s);
 });
 
 test('the screen counts the steps that a grade counts', () => {

@@ -101,7 +101,7 @@ export const scenariosWords = {
   'awaited-clients': 'Expected clients to connect. They cannot: {why}',
   'scenario-event-rest': 'the clients have stopped; all nodes have committed the same {count} entries',
   'and-linearizable':
-    '{verdict}. The clients’ history of {count} operations is linearizable, and no acknowledged write was lost',
+    '{verdict}. The clients’ history of {count} operations, with a last read of each key, is linearizable, and no acknowledged write was lost',
   'history-not-linearizable': "the clients' history is not linearizable: {words}",
   'history-unknown':
     "the checker could not decide whether the clients' history is linearizable, so the scenario fails: {words}",

@@ -101,7 +101,7 @@ export const scenariosWords = {
   'awaited-clients': 'クライアントは接続できるはずでしたが、できません：{why}',
   'scenario-event-rest': 'クライアントは停止しました。すべてのノードが同じ {count} 件のエントリをコミットしています',
   'and-linearizable':
-    '{verdict}。クライアントの {count} 件の操作の履歴は線形化可能で、確認応答された書き込みは一つも失われていません',
+    '{verdict}。クライアントの {count} 件の操作（各キーの最後の読み取りを含む）の履歴は線形化可能で、確認応答された書き込みは一つも失われていません',
   'history-not-linearizable': 'クライアントの履歴は線形化可能ではありません：{words}',
   'history-unknown': 'クライアントの履歴が線形化可能かどうかを判定できなかったため、シナリオは失敗です：{words}',
   'history-no-answer': '最後にクライアントへの応答がなかったため、書き込みが失われた可能性があります：{why}',

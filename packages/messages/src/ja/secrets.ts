@@ -77,5 +77,6 @@ export const secretsWords = {
     'シェアはすべて正しいのですが、あなたの `combine` が返した鍵が間違っています。`{command}` で確かめてコードを直し、シェアをもう一度入力してください。',
   'unseal-no-answer': 'ノードが応答しません。',
   'unseal-open': 'クラスターが開きました。ターム {term} のリーダーは {leader} です。',
+  'unseal-still-sealed': 'クラスターはまだ封印されています。足りないシェア：{count} 個。',
   'unseal-no-leader': 'クラスターは開きましたが、まだリーダーがいません。`{command}` で様子を確認できます。',
 } as const;

@@ -1,6 +1,6 @@
 /** Marks an ending as finished after its last command has succeeded, so that `status` continues with the next step. */
 import { t } from '@weekend/messages/t';
-import { isMainPartDone, isMainPathComplete, vaultEnding } from '../next-step.ts';
+import { isMainPartDone, isMainPathComplete, standingsIn, vaultEnding } from '../next-step.ts';
 import { weekendCommand } from '../terminal/command-line.ts';
 import { wrapText } from '../terminal/text.ts';
 import { saveEnding } from './endings.ts';
@@ -26,8 +26,13 @@ export function finishEnding(command: string, at: WorkspacePaths = workspacePath
   const { all } = readStageStatuses(at);
   const isReached =
     ending === vaultEnding
-      ? isMainPathComplete(all, 'story')
+      ? isMainPathComplete(all, 'story') && standingsIn('story', all).some(({ caughtUp }) => !caughtUp)
       : all.some((each) => each.stage.number === ending && isMainPartDone({ ...each, caughtUp: false }));
   if (!isReached || !saveEnding(at, ending)) return [];
-  return ['', ...wrapText(t('ending-finished', { command: `${weekendCommand()} status` }))];
+  return [
+    '',
+    ...wrapText(
+      t(ending === vaultEnding ? 'vault-finished' : 'ending-finished', { command: `${weekendCommand()} status` }),
+    ),
+  ];
 }
