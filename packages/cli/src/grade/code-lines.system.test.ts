@@ -32,3 +32,10 @@ test('a message to `undefined` is reported as a mistake of the file', async () =
   const report = await reportOf('membership', 7, 'learners-first', '...membersAt(state).members.learners', '');
   expect(report).toContain('These lines of logReceivers');
 });
+
+test('a save that is lost during a write does not look like a variable that two logs share', async () => {
+  const right =
+    "splice(0).join('\\n');\n      return store.batch([{ type: 'put', key: keyOf(next++), value }], { sync: true })";
+  const wrong = `${right.replace('splice(0).', '')}.then(() => void waiting.splice(0))`;
+  expect(await reportOf('log-store', 3, 'save-and-restore', right, wrong)).toContain('during the `await` of a batch');
+});

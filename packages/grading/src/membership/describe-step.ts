@@ -39,8 +39,11 @@ function describeCause({ cause, from, before, after }: Step, matters: boolean, i
         ? event('log-overwritten', { node, from, index: cause.prevLogIndex + 1 })
         : event('entries-received', { node, from });
     case 'AppendEntriesReply':
-      // The replies of the voters show in what is committed.
-      return !before.peers.includes(from) && event('entries-confirmed', { from, index: cause.matchIndex });
+      // The replies of the voters show in what is committed, unless the handler has thrown and left no state.
+      return (
+        (!before.peers.includes(from) || (matters && after === before)) &&
+        event('entries-confirmed', { from, index: cause.matchIndex })
+      );
     case 'RequestVote':
       return matters && event('vote-requested', { node, from, term: cause.term });
     case 'election':

@@ -10,16 +10,16 @@ import { primeField } from './milestones/prime-field.ts';
 import { refresh } from './milestones/refresh.ts';
 import { slip39 } from './milestones/slip39.ts';
 import { splitAndCombine } from './milestones/split-and-combine.ts';
-import { usesRandomBytes } from './milestones/step-notes.ts';
+import { createsShares } from './milestones/step-notes.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<SecretSharing, typeof en> = {
-  'prime-field': primeField,
   bytes,
   polynomials,
-  'split-and-combine': withStepNotes(splitAndCombine, usesRandomBytes),
+  'split-and-combine': withStepNotes(splitAndCombine, createsShares),
   limits,
   'perfect-secrecy': perfectSecrecy,
-  refresh,
   slip39,
+  'prime-field': primeField,
+  refresh,
 };

@@ -98,6 +98,10 @@ const instructions = {
     `\`split\` got a secret of one byte, \`threshold\` = 3 and two random bytes. The shares depend on ${found} of them.`,
     'both are coefficients. Otherwise, fewer than three shares reveal the secret.',
   ],
+  'largest-x': (found) => [
+    `\`split\` made 255 shares, and their largest x is ${found}.`,
+    'x goes from 1 to 255, because it must be a byte.',
+  ],
 } satisfies Record<string, DescribeInstruction>;
 
 export type DescribeInstruction = (found: string) => [found: string, expected: string];

@@ -100,6 +100,10 @@ const instructions: Record<StepInstruction, DescribeInstruction> = {
     `\`split\` に、1 バイトの秘密、\`threshold\` = 3、乱数 2 バイトを渡しました。シェアに影響した乱数は ${found} バイトです。`,
     '2 バイトとも係数に使います。そうしないと、3 個より少ないシェアで秘密がわかります。',
   ],
+  'largest-x': (found) => [
+    `\`split\` が作った 255 個のシェアのうち、最大の x は ${found} です。`,
+    'x はバイトなので、1 から 255 までです。',
+  ],
 };
 
 export const stepNotes: MistakesTranslation<typeof en> = {

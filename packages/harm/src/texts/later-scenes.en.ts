@@ -7,7 +7,7 @@ export const laterSceneTextsEn = {
       after: 'After twelve writes to three keys, n1 has a snapshot of the entries up to {last}.',
     },
     'last-included': {
-      before: 'n1 takes snapshots, but its log keeps all {entries} entries.',
+      before: 'n1 writes snapshots, but does not store them. Its log keeps all {entries} entries.',
       after: 'A snapshot replaces the entries up to {last} in the log of n1. No write is lost.',
     },
     restart: {
@@ -34,7 +34,7 @@ export const laterSceneTextsEn = {
       after: 'The log of n1 removes n3. n1 uses the new members at once, before the entry is committed.',
     },
     'one-at-a-time': {
-      before: 'An operator asks n1 to remove n2 and n3. Nothing changes.',
+      before: 'The disconnected leader n1 is asked to remove n2 and n3, and ignores this. The others elect n2.',
       harm: 'n1 removes n2 and n3 at once, and commits x=A alone. n2 and n3 are still a majority of the old members, and commit x=B.',
       after:
         'The disconnected leader n1 is asked to remove n2 and n3, and accepts only the first change. So it cannot commit x=A alone, while the others commit x=B.',

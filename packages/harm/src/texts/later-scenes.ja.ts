@@ -9,7 +9,7 @@ export const laterSceneTextsJa: typeof laterSceneTextsEn = {
       after: '3 つのキーに 12 回書き込むと、n1 はエントリ {last} までのスナップショットを持ちます。',
     },
     'last-included': {
-      before: 'n1 はスナップショットを作りますが、ログには {entries} エントリがすべて残っています。',
+      before: 'n1 はスナップショットを書き出しますが、保存しません。ログには {entries} エントリがすべて残っています。',
       after: 'n1 のログでは、スナップショットがエントリ {last} までを置き換えます。書き込みは失われません。',
     },
     restart: {
@@ -36,7 +36,7 @@ export const laterSceneTextsJa: typeof laterSceneTextsEn = {
       after: 'n1 のログに n3 の削除が入ります。n1 は、コミットを待たずに新しい構成を使います。',
     },
     'one-at-a-time': {
-      before: '管理者が n1 に、n2 と n3 の削除を依頼します。何も変わりません。',
+      before: '切断されたリーダー n1 は、n2 と n3 の削除を依頼されますが、無視します。ほかのノードは n2 を選びます。',
       harm: 'n1 は n2 と n3 を同時に削除し、単独で x=A をコミットします。n2 と n3 は古い構成の過半数なので、x=B をコミットします。',
       after:
         '切断されたリーダー n1 は、n2 と n3 の削除のうち、最初の変更だけを受け付けます。そのため、ほかのノードが x=B をコミットする間に、単独で x=A をコミットすることはありません。',

@@ -54,6 +54,10 @@ const topics = {
     reason: 'because only `save` may change the stored data',
     hint: 'Does your code still read `log.saved` after `open` has returned?',
   },
+  busy: {
+    situation: 'The test called `save` while the store was still writing an earlier save. Then the process restarted.',
+    hint: 'What happens to a save that arrives during the `await` of a batch? Does a later batch write it?',
+  },
   'two-logs': {
     situation:
       'Two logs were open at the same time, each on its own store. The test saved data in both, and opened one of them again.',
@@ -160,7 +164,7 @@ export const mistakes = {
       found: `${situation} \`open\` returned ${dataWith(values.path, values.found)}.`,
       expected: `${expectedData(values)}, ${reason}.`,
       hint,
-      suspect: /^(order|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',
+      suspect: /^(order|busy|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',
     };
   },
   'opened-data-changed': ({ path, found, expected }: Difference) => ({

@@ -2,7 +2,7 @@
 import type { SecretSharing } from '@weekend/secret-sharing';
 import type { Instruction } from '../../step-notes.ts';
 
-export const usesRandomBytes: readonly Instruction<SecretSharing>[] = [
+export const createsShares: readonly Instruction<SecretSharing>[] = [
   {
     id: 'random-coefficients',
     observe(stage) {
@@ -11,5 +11,10 @@ export const usesRandomBytes: readonly Instruction<SecretSharing>[] = [
       return random.filter((_, i) => sharesWith(random.with(i, 9)) !== sharesWith([...random])).length;
     },
     expected: 2,
+  },
+  {
+    id: 'largest-x',
+    observe: (stage) => Math.max(...stage.split([7], 255, 2, [3]).map((share) => share.at(-1) ?? 0)),
+    expected: 255,
   },
 ];
