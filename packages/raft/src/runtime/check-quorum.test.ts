@@ -21,7 +21,7 @@ function lead(voters: string, senders: string, now = 2_000, message: object = ac
     expect(run('receive', from, message)).toEqual([['receive', from, message]]);
   world.now = now;
   expect(run('fire', 'confirm')).toEqual([['fire', 'confirm']]);
-  return { effects: run('fire', 'heartbeat'), state };
+  return { effects: run('fire', 'heartbeat'), state, run };
 }
 
 test.each([
@@ -44,6 +44,15 @@ test('a reply counts for 2 s. Then the leader sends no heartbeat, and waits long
   expect(lead('n1 n2 n3', 'n2', 2_999).effects).toEqual([['fire', 'heartbeat']]);
   const { effects, state } = lead('n1 n2 n3', 'n2', 3_000);
   expect([effects, state.role]).toEqual([[['timer', 'election', 900, 1_200]], { kind: 'follower', leader: null }]);
+});
+
+test('the leader of two voters is cut off until the other one replies, or until it is elected again', () => {
+  const [replied, elected] = [lead('n1 n2', ''), lead('n1 n2', '')];
+  expect([replied.state.isCutOff, lead('n1', '').state.isCutOff]).toEqual([true, false]);
+  replied.run('receive', 'n2', acknowledgement);
+  replied.run('fire', 'heartbeat');
+  elected.run('onElected');
+  expect([replied.state.isCutOff, elected.state.isCutOff]).toEqual([false, false]);
 });
 
 test('a notice of a slow transfer counts as a reply, and a request does not', () => {

@@ -60,6 +60,9 @@ test.each<[Partial<State>, RegExp]>([
   [{ removedInVersion: 1, role: { kind: 'follower', leader: null } }, /not a member/],
   [{ removedInVersion: 1, ...withMembers(membersOf(['n2'], ['n1'])) }, /not a member/],
   [{ role: { kind: 'candidate', votes: [] } }, /no leader/],
+  [{ role: leader() }, /^undefined$/],
+  [{ role: leader(), isCutOff: true }, /no majority/],
+  [{ isCutOff: true }, /^undefined$/],
   [{ hasCaughtUp: false }, /not caught up/],
 ])('the readiness of a node with %j', (fields, reason) => {
   expect(String(whyNotReady(testNode(readinessRules, { role, hasCaughtUp: true, ...fields }).state))).toMatch(reason);

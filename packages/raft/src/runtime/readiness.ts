@@ -54,5 +54,6 @@ export function ownMembership(state: State): 'voter' | 'learner' | 'none' {
 export function whyNotReady(state: State): string | undefined {
   if (ownMembership(state) === 'none') return 'This node is not a member of the cluster.';
   if (leaderOf(state) === null) return 'This node has no leader.';
+  if (state.role.kind === 'leader' && state.isCutOff) return 'This node leads, but no majority replies to it.';
   return state.hasCaughtUp ? undefined : 'This node has not caught up with the leader yet.';
 }
