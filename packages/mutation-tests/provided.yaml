@@ -83,6 +83,114 @@ api/src/routes/backup-route.ts:
       - "GET · swapped · running++; outgoing.once('close', () => running--); → outgoing.once('close', () => running--); running++;"
       - "GET · swapped · outgoing.once('close', () => running--); outgoing.setTimeout(slowReaderTimeout); → outgoing.setTimeout(slowReaderTimeout); outgoing.once('close', () => running--);"
 
+process/src/identity/announcement.ts:
+  tests: [process/src/identity/identity.test.ts]
+
+process/src/identity/first-start.ts:
+  tests: [process/src/identity/identity.test.ts, process/src/identity/founding.test.ts]
+  harmless:
+    At most one candidate matches.:
+      - "chooseFounder · method · find → findLast"
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "chooseFounder · clause · kept ?? candidates[0] → (kept) || (candidates[0])"
+
+process/src/identity/folder-record.ts:
+  tests:
+    [
+      process/src/identity/identity.test.ts,
+      process/src/identity/founding.test.ts,
+      process/src/identity/prepared-folder.system.test.ts,
+    ]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "newFounding · clause · present[voter] ?? newId() → (present[voter]) || (newId())"
+      - "readRecord · clause · parseObject((await store.get(foundedKey)) ?? '') ? … ((await store.get(blankKey)) ?? '') → (parseObject((await store.get(foundedKey)) ?? '')) … (await store.get(blankKey)) ?? ''))"
+      - "readRecord · clause · (await store.get(foundedKey)) ?? '' → ((await store.get(foundedKey))) || ('')"
+      - "readRecord · clause · (await store.get(blankKey)) ?? '' → ((await store.get(blankKey))) || ('')"
+      - "readEarlierVoters · clause · (await store.get('\\x7fcluster')) ?? '' → ((await store.get('\\x7fcluster'))) || ('')"
+    "`parseObject` returns undefined also for a missing text.":
+      - "readRecord · clause · (await store.get(foundedKey)) ?? '' → (await store.get(foundedKey))"
+      - "readRecord · clause · (await store.get(blankKey)) ?? '' → (await store.get(blankKey))"
+      - "readEarlierVoters · clause · (await store.get('\\x7fcluster')) ?? '' → (await store.get('\\x7fcluster'))"
+
+process/src/identity/identity.ts:
+  tests: [process/src/identity/identity.test.ts, process/src/identity/founding.test.ts]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "the file · clause · known ?? (await convert(options, store, saved)) ?? { folder: newId() } → (known ?? (await convert(options, store, saved))) || ({ folder: newId() })"
+      - "convert · clause · recorded ?? votersOf(options).filter((voter) => !generation || voter !== id) → (recorded) || (votersOf(options).filter((voter) => !generation || voter !== id))"
+    Each node in the flags can name the cluster, and the node saves only one.:
+      - "the file · method · find → findLast"
+    The timer is cleared whenever the support is not enough.:
+      - "the file · clause · isEnough && (hasWaited || (support === 'all' && !isAlone)) → (hasWaited || (support === 'all' && !isAlone))"
+
+process/src/identity/prepared-folder.ts:
+  tests: [process/src/identity/prepared-folder.system.test.ts]
+
+process/src/network/acceptor.ts:
+  tests: [process/src/network/acceptor.test.ts, process/src/identity/identity.test.ts]
+  harmless:
+    Both orders refuse the same connections. Only the reason in the log can differ.:
+      - "the file · swapped · this.hello = message; if (message.version !== version) return 'other-version'; → if (message.version !== version) return 'other-version'; this.hello = message;"
+      - "the file · swapped · if (message.version !== version) return 'other-ver … to !== me) return 'wrong-receiver'; → if (message.to !== me) return 'wrong-receiver'; if … == version) return 'other-version';"
+      - "the file · swapped · if (message.to !== me) return 'wrong-receiver'; if … age.from)) return 'unknown-sender'; → if (!accepts(message.from)) return 'unknown-sender … to !== me) return 'wrong-receiver';"
+    A message has only one kind.:
+      - "the file · swapped · if (message.kind === positionKind) { const positio … rom, announcement); return false; } → if (message.kind === announcementKind) { const ann … urn position ? false : 'garbled'; }"
+    The mutant checks the peer's cluster once more, before its announcement.:
+      - "the file · swapped · if (message.kind === announcementKind) { const ann … .#cluster)) return 'other-cluster'; → if (!identity.accepts(from, this.#cluster)) return … rom, announcement); return false; }"
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "the file · clause · checkProof(this.#options, 'dialer', conversation,  … ns, 'acceptor', conversation, peer) → (checkProof(this.#options, 'dialer', conversation, … s, 'acceptor', conversation, peer))"
+
+process/src/network/dialer.ts:
+  tests: [process/src/network/acceptor.test.ts, process/src/identity/identity.test.ts]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "the file · clause · peer.folder ?? '' → (peer.folder) || ('')"
+      - "the file · clause · refusal ?? 'open' → (refusal) || ('open')"
+
+process/src/network/handshake.ts:
+  tests:
+    [process/src/network/handshake.test.ts, process/src/network/acceptor.test.ts, process/src/identity/identity.test.ts]
+  only: [createProof, verifyProof, proofFor, checkProof, clusterIn, readHandshake]
+  harmless:
+    The mutant does the same as the original.:
+      - "verifyProof · arguments swapped · expected, received → received, expected"
+    Both orders refuse the same connections. Only the reason in the log can differ.:
+      - "checkProof · swapped · if (!verifyProof(clusterKey, role, conversation, p … der !== '') return 'other-version'; → if (peer.folder === undefined && identity.folder ! … , proof.proof)) return 'wrong-key';"
+      - "checkProof · swapped · if (!identity.accepts(peer.name, clusterIn(proof,  … tity.origin) return 'other-voters'; → if (peer.origin && identity.origin && peer.origin  … of, peer))) return 'other-cluster';"
+
+process/src/storage/data-format.ts:
+  tests: [process/src/storage/data-format.system.test.ts]
+
+process/src/storage/disk-history.ts:
+  tests: [process/src/storage/disk-history.test.ts]
+  harmless:
+    "`open` writes the history, and so sets the field before it is read.":
+      - "the file · left out · this.#durable = history.runs[0]; → "
+      - "the file · ends before · this.#durable = history.runs[0]; → return;"
+      - "the file · off by one · 0 → 1 (2)"
+      - "the file · off by one · 0 → (-1) (2)"
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "the file · clause · saved?.runs[0] ?? { generation: 0, run: 0 } → (saved?.runs[0]) || ({ generation: 0, run: 0 })"
+      - "the file · clause · saved?.runs.slice(0, maxRuns - 1) ?? [] → (saved?.runs.slice(0, maxRuns - 1)) || ([])"
+      - "the file · clause · this.#peers.get(keyOfFolder(peer, folder)) ?? null → (this.#peers.get(keyOfFolder(peer, folder))) || (null)"
+      - "parseDiskPosition · clause · value ?? {} → (value) || ({})"
+      - "readHistory · clause · (parseObject(text ?? '') as SavedHistory | undefined) ?? [] → ((parseObject(text ?? '') as SavedHistory | undefined)) || ([])"
+      - "readHistory · clause · text ?? '' → (text) || ('')"
+    The mutant only keeps more runs.:
+      - "the file · call left out · saved?.runs.slice(0, maxRuns - 1) → saved?.runs"
+      - "the file · operator · maxRuns - 1 → maxRuns + 1"
+      - "the file · off by one · 1 → (0) (2)"
+    The mutant does the same as the original.:
+      - "the file · field left out · peers: [] → ...{ /* peers: [] */ }"
+      - "contains · operator · seen.generation < current.generation → seen.generation <= current.generation"
+      - "readHistory · clause · (parseObject(text ?? '') as SavedHistory | undefined) ?? [] → (parseObject(text ?? '') as SavedHistory | undefined)"
+    An id has 36 characters.:
+      - "parseDiskPosition · operator · runId.length <= 64 → runId.length < 64"
+      - "parseDiskPosition · off by one · 64 → (63)"
+    "`parseObject` returns undefined also for a missing text.":
+      - "readHistory · clause · text ?? '' → text"
+
 process/src/turns/batched-saves.ts:
   tests: [process/src/turns/batched-saves.test.ts]
   harmless:
@@ -416,6 +524,8 @@ raft/src/runtime/readiness.ts:
       - "applyCommitted · clause · !node.state.hasCaughtUp && node.state.role.kind === 'leader' → node.state.role.kind === 'leader'"
     Every real value compares with the default in the same way.:
       - "applyCommitted · off by one · 0 → (-1)"
+    A leader always knows a leader, so only one of the two statements acts.:
+      - "whyNotReady · swapped · if (leaderOf(state) === null) return 'This node ha … s, but no majority replies to it.'; → if (state.role.kind === 'leader' && state.isCutOff …  return 'This node has no leader.';"
 
 raft/src/runtime/removed-nodes.ts:
   tests: [raft/src/runtime/removed-nodes.test.ts]

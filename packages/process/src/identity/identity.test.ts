@@ -1,10 +1,8 @@
 /** Tests the conversion of folders of formats 1 to 4, the choice of a founder, and the validation of announcements. */
 import type { Saved } from '@weekend/log-store';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { mapStore } from '../../test/map-store.ts';
-import { Acceptor } from '../network/acceptor.ts';
-import { Dialer } from '../network/dialer.ts';
-import type { HandshakeOptions } from '../network/handshake.ts';
+import { openFolder, shakeHands } from '../../test/test-identity.ts';
 import { DiskHistory } from '../storage/disk-history.ts';
 import { parseAnnouncement } from './announcement.ts';
 import { chooseFounder, countSupport } from './first-start.ts';
@@ -13,16 +11,8 @@ import { Identity, type IdentityOptions } from './identity.ts';
 const hasRun: Saved = { currentTerm: 1 };
 const format4 = (...voters: string[]) => new Map([['\x7fcluster', JSON.stringify({ cluster: 'abc', voters })]]);
 
-async function open(
-  keys: Map<string, string>,
-  saved: Saved,
-  flags: Partial<IdentityOptions> = {},
-): Promise<HandshakeOptions> {
-  const options = { id: 'n1', clusterKey: 'key', peers: { n2: 0, n3: 0 }, hasChangedMembers: () => false, ...flags };
-  const store = mapStore(keys);
-  const disk = await DiskHistory.open(options.id, store);
-  return { ...options, me: options.id, disk, identity: await Identity.open(options, store, disk, saved) };
-}
+const open = (keys: Map<string, string>, saved: Saved, flags: Partial<IdentityOptions> = {}) =>
+  openFolder(flags, mapStore(keys), saved);
 
 test.each<[string, Map<string, string>, Partial<IdentityOptions>, string[]]>([
   ['its recorded voters', format4('n1', 'n2'), {}, ['n1', 'n2']],
@@ -51,16 +41,38 @@ test('an empty folder keeps its id and stays blank, also with --generation', asy
   expect((await open(keys, {})).identity).toMatchObject({ folder, founding: undefined });
 });
 
+test('a folder of format 4 that has recorded its voters is not blank, although it has saved nothing else', async () => {
+  expect((await open(format4('n1', 'n2'), {})).identity.founding?.voters).toEqual(['n1', 'n2']);
+});
+
+test('a folder opens only after its record is saved, and does not write the record again', async () => {
+  const store = mapStore();
+  const disk = await DiskHistory.open('n1', store);
+  const options = { id: 'n1', clusterKey: 'key', peers: {}, hasChangedMembers: () => false };
+  const batch = vi.spyOn(store, 'batch').mockRejectedValueOnce(new Error('disk full'));
+  await expect(Identity.open(options, store, disk, {})).rejects.toThrow('disk full');
+  await Identity.open(options, store, disk, {});
+  await Identity.open(options, store, disk, {});
+  expect(batch).toHaveBeenCalledTimes(2);
+});
+
+test('a converted folder sends the same hash of its first voters as the earlier release', async () => {
+  expect((await open(format4('n1', 'n2'), hasRun)).identity.origin).toBe('ea5f89e9c2cf');
+});
+
 test('converted folders with other first voters do not connect, unless the members of one have changed', async () => {
-  async function shakeHands(hasChanged: boolean): Promise<unknown> {
-    const flags = { id: 'n2', hasChangedMembers: () => hasChanged };
-    const dialer = new Dialer(await open(format4('n1', 'n2', 'n3', 'n4'), hasRun, flags), 'n1', '');
-    const acceptor = new Acceptor({ ...(await open(format4('n1', 'n2'), hasRun)), accepts: () => true });
-    const frameOf = (message: unknown): Buffer => Buffer.from(JSON.stringify(message));
-    return acceptor.receive(frameOf(dialer.receive(frameOf(acceptor.receive(frameOf(dialer.hello))))));
+  async function connect(voters: string[], flags: Partial<IdentityOptions> = {}): Promise<unknown> {
+    const [n2, n1] = [
+      await open(format4(...voters), hasRun, { id: 'n2', ...flags }),
+      await open(format4('n1', 'n2'), hasRun),
+    ];
+    expect(shakeHands(n1, n2).result).toBe(shakeHands(n2, n1).result);
+    return shakeHands(n2, n1).result;
   }
-  expect(await shakeHands(false)).toBe('other-voters');
-  expect(await shakeHands(true)).toMatchObject({ kind: 'proof', cluster: '' });
+  expect(await connect(['n1', 'n2'])).toBe('open');
+  expect(await connect(['n1', 'n2', 'n3', 'n4'])).toBe('other-voters');
+  expect(await connect(['n1', 'n2', 'n3', 'n4'], { hasChangedMembers: () => true })).toBe('open');
+  expect(await connect(['n1', 'n3'])).toBe('open');
 });
 
 const three = ['n1', 'n2', 'n3'];
@@ -82,6 +94,7 @@ test('a founder needs a majority of the voters and of the named nodes, with the 
   expect(count(three, three, { n2: 'n1', n3: 'n1' })).toBe('all');
   expect(count(three, three, { n2: 'n1', n3: 'n3' })).toBe('majority');
   expect(count(three, three, { n2: 'n1' }, five)).toBe('minority');
+  expect(count(['n1', 'n2'], ['n1', 'n2'], {})).toBe('minority');
   expect(count(['n1'], three, {})).toBe('minority');
   expect(count(three, five, { n4: 'n1', n5: 'n1' })).toBe('minority');
 });
@@ -95,4 +108,18 @@ test('an announcement with any invalid field is refused', () => {
     for (const field of Object.keys(founding))
       expect(parseAnnouncement({ folder: 'a', founding: { ...founding, [field]: value } })).toBeUndefined();
   }
+});
+
+test('one invalid item makes an announcement invalid, and a blank node must name a valid folder', () => {
+  const [support, valid] = [{ voters: 'n1' }, { cluster: 'c', voters: three, folders: { n1: 'a' }, absent: [] }];
+  expect(parseAnnouncement({ folder: 'a', support })).toEqual({ folder: 'a', support });
+  expect(parseAnnouncement({ folder: 'a', founding: valid })?.founding).toEqual(valid);
+  expect(parseAnnouncement({ folder: 1, support })).toBeUndefined();
+  for (const fields of [
+    { voters: ['n1', 1] },
+    { folders: { n1: 'a', n2: 1 } },
+    { folders: 'a' },
+    { absent: ['n1', 'n2'] },
+  ])
+    expect(parseAnnouncement({ folder: 'a', founding: { ...valid, ...fields } })).toBeUndefined();
 });

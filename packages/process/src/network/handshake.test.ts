@@ -37,3 +37,11 @@ test('a text that is not a handshake frame returns undefined', () => {
     readHandshake(Buffer.from('{"kind":"hello","nonce":"x","from":"n1","to":"n2","version":"1"}')),
   ).toBeUndefined();
 });
+
+test('an optional field with an invalid value is left out', () => {
+  const hello = { kind: 'hello', nonce: 'x', version: 1, from: 'n1', to: 'n2' };
+  const invalid = { cluster: 1, folder: 1, address: 1, origin: 1 };
+  const read = (frame: object) => readHandshake(Buffer.from(JSON.stringify({ ...frame, ...invalid })));
+  for (const frame of [hello, { kind: 'proof', proof }]) expect(read(frame)).toEqual(frame);
+  expect(read({ ...hello, kind: 'other' })).toBeUndefined();
+});

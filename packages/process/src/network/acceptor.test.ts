@@ -1,0 +1,100 @@
+/** Tests the checks of both sides of the handshake, and which messages reach the protocol afterwards. */
+import { expect, test, vi } from 'vitest';
+import { founding, frameOf, openFolder, openRecord, shakeHands } from '../../test/test-identity.ts';
+import { announcementKind } from '../identity/announcement.ts';
+import type { IdentityOptions } from '../identity/identity.ts';
+import { Acceptor } from './acceptor.ts';
+import { Dialer } from './dialer.ts';
+import { positionKind, version } from './handshake.ts';
+
+const openN1 = () => openRecord({ folder: 'a', founding });
+const openN2 = (cluster = 'c1', flags: Partial<IdentityOptions> = {}) =>
+  openRecord({ folder: 'b', founding: { ...founding, cluster } }, { id: 'n2', ...flags });
+const openConverted = (id: string) => openRecord({ folder: '', founding: { ...founding, cluster: '' } }, { id });
+const vote = { kind: 'RequestVote' };
+
+test('two nodes of a cluster connect, and learn the folder and the position of each other', async () => {
+  const [n1, n2] = [await openN1(), await openN2()];
+  const { dialer, acceptor, result } = shakeHands(n2, n1);
+  expect([result, acceptor.hello?.address, n2.identity.folderOf('n1')]).toEqual(['open', 'host:1', 'a']);
+  const messages = [vote, ...dialer.announcements(), vote];
+  expect(messages.map((message) => acceptor.admit(message))).toEqual([true, false, false, true]);
+  expect([n1.identity.folderOf('n2'), n1.disk.positionOf('n2', 'b')]).toEqual(['b', n2.disk.position]);
+  expect(dialer.announcements().map(({ kind }) => kind)).toEqual([positionKind, announcementKind]);
+  for (const kind of [positionKind, announcementKind]) expect(acceptor.admit({ kind })).toBe('garbled');
+  expect(shakeHands(n2, n1).result).toBe('open');
+});
+
+test.each([
+  [{ version: version + 1 }, 'other-version'],
+  [{ to: 'n3' }, 'wrong-receiver'],
+  [{ from: 'n9' }, 'unknown-sender'],
+  [{ kind: 'challenge' }, 'garbled'],
+  [{ kind: 'other' }, 'garbled'],
+  [{ nonce: 1 }, 'garbled'],
+  [{ from: 1 }, 'garbled'],
+  [{ to: 1 }, 'garbled'],
+])('a hello with %j is refused as %s', async (fields, refusal) => {
+  const acceptor = new Acceptor({ ...(await openN1()), accepts: (from) => from === 'n2' });
+  expect(acceptor.receive(frameOf({ ...new Dialer(await openN2(), 'n1', '').hello, ...fields }))).toBe(refusal);
+});
+
+test('each side refuses a frame that is invalid or out of order', async () => {
+  const { dialer, acceptor } = shakeHands(await openN2(), await openN1());
+  for (const side of [dialer, acceptor, new Dialer(await openN2(), 'n1', '')])
+    for (const frame of [dialer.hello, null]) expect(side.receive(frameOf(frame))).toBe('garbled');
+});
+
+test('another key or cluster is refused', async () => {
+  expect(shakeHands(await openN2('other', { clusterKey: 'other' }), await openN1()).result).toBe('wrong-key');
+  expect(shakeHands(await openN2('other'), await openN1()).result).toBe('other-cluster');
+});
+
+test('a dialer does not believe an acceptor without the key', async () => {
+  const n2 = await openN2();
+  const dialer = new Dialer(n2, 'n1', '');
+  const ownProof = dialer.receive(frameOf({ kind: 'challenge', nonce: 'x', folder: 'a' }));
+  expect([dialer.receive(frameOf(ownProof)), n2.identity.folderOf('n1')]).toEqual(['wrong-key', undefined]);
+});
+
+test.each(['dialer', 'acceptor'])('an old copy stops as the %s, but only for a peer that has the key', async (role) => {
+  const [copy, witness, stranger] = [await openN1(), await openN2(), await openN2('c1', { clusterKey: 'other' })];
+  for (const { disk } of [witness, stranger]) disk.remember('n1', 'a', { ...copy.disk.position, step: 1 });
+  const connect = (peer: typeof copy) => (role === 'dialer' ? shakeHands(copy, peer) : shakeHands(peer, copy)).result;
+  expect([stranger, await openN2(), witness].map(connect)).toEqual(['wrong-key', 'open', 'lost-data']);
+  expect(String(await copy.disk.failed)).toMatch(/Cannot run n1: .* n2 has seen a later state/);
+});
+
+test('only a converted folder connects to an earlier release, and sends it only what it knows', async () => {
+  const earlier = ['folder', 'cluster', 'origin'];
+  expect(shakeHands(await openConverted('n2'), await openN1(), earlier).result).toBe('other-version');
+  const [n1, n2] = [await openConverted('n1'), await openConverted('n2')];
+  const { dialer, acceptor, result } = shakeHands(n2, n1, earlier);
+  expect([result, acceptor.admit(vote), n2.identity.folderOf('n1')]).toEqual(['open', true, '']);
+  expect(dialer.announcements()).toEqual([{ kind: positionKind, ...n2.disk.position }]);
+  expect(shakeHands(n2, n1, [...earlier, 'seen']).dialer.announcements()).toEqual([]);
+  expect(new Dialer(n2, 'n1', '').position()).toEqual([]);
+});
+
+test('the messages of a blank peer reach the protocol only after it has announced the same cluster', async () => {
+  const n1 = await openN1();
+  const blank = await openFolder({ id: 'n2' });
+  const { acceptor } = shakeHands(blank, n1);
+  const announce = (fields: object) => acceptor.admit({ kind: announcementKind, ...fields });
+  expect([announce({ folder: 'b', support: { voters: '' } }), acceptor.admit(vote)]).toEqual([false, false]);
+  expect([announce({ folder: 'b', founding }), acceptor.admit(vote)]).toEqual([false, true]);
+  expect(announce({ folder: 'x', founding: { ...founding, cluster: 'other' } })).toBe('other-cluster');
+  expect(n1.identity.folderOf('n2')).toBe('b');
+});
+
+test('a node that was blank in the handshake checks the cluster later, and connects again if it takes another id', async () => {
+  const [n1, n2] = [await openFolder(), await openN2('other')];
+  const [{ acceptor }, { dialer }] = [shakeHands(n2, n1), shakeHands(n1, n2)];
+  expect([acceptor.admit(vote), dialer.isOutdated]).toEqual([false, false]);
+  const onChange = vi.fn();
+  n1.identity.start(onChange);
+  const saved = new Promise((resolve) => onChange.mockImplementation(resolve));
+  n1.identity.hear('n3', { folder: 'c', founding: { ...founding, absent: ['n1'] } });
+  await saved;
+  expect([acceptor.admit(vote), dialer.isOutdated]).toEqual(['other-cluster', true]);
+});

@@ -1,0 +1,14 @@
+/** Lets a test observe or fail a function of `node:fs/promises`. */
+import files from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
+import { type MockInstance, onTestFinished, vi } from 'vitest';
+
+export function spyOnFiles(name: 'readFile' | 'writeFile'): MockInstance {
+  const spy = vi.spyOn(files, name);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return spy;
+}
