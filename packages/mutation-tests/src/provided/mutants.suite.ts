@@ -1,5 +1,6 @@
 /** Runs the quick tests of one file against some of its mutants, each until its first failure. `main.ts` starts it with Vitest. */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeEach, describe, test } from 'vitest';
@@ -15,6 +16,8 @@ export interface Batch {
 }
 
 const { file, tests, edits, resultFile }: Batch = JSON.parse(readFileSync(String(process.env.MUTANT_BATCH), 'utf8'));
+// A mutant can write to any relative path. Git ignores the folder of the results.
+process.chdir(dirname(resultFile));
 const importMutant = installMutants(file, edits);
 const hasSurvived = edits.map(() => true);
 
