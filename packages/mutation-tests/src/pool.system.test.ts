@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { defaultRandomOptions } from '@weekend/grading';
 import { afterAll, expect, test } from 'vitest';
 import { editedFileUrl } from './edited-file.ts';
 import { Pool } from './pool.ts';
@@ -67,4 +68,14 @@ test('an edited file can import its neighbours, and its endless loops are stoppe
   expect(await said("say('as it was')")).toContain('as it was');
   expect(await said("say('otherwise')")).toContain('otherwise');
   expect(await said('for (;;);')).toContain('a loop without end');
+});
+
+test('a run with thousands of elections gets its report', { timeout: 400_000 }, async () => {
+  const mutant = '../../../solutions/03-election/mutants/majority/one-no-starts-another-election.ts';
+  const [verdict] = await pool.run({
+    ...job(new URL(mutant, import.meta.url).href),
+    milestones: ['elects-and-stays'],
+    randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
+  });
+  expect(verdict?.outcome).toMatchObject({ kind: 'broken', broken: { mistake: { id: 'no-leader' } } });
 });

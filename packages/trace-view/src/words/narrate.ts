@@ -122,9 +122,10 @@ const isUndelivered = <S extends Shape>(trace: Trace<S>, event: TraceEvent<S>): 
 function isRepeated<S extends Shape>(trace: Trace<S>, index: number): boolean {
   const event = trace[index] as TraceEvent<S>;
   if (event.kind !== 'deliver') return false;
+  const copies = new Map(trace.flatMap((each) => (each.kind === 'duplicate' ? [[each.id, each.copyOf] as const] : [])));
   const original = (id: number): number => {
-    const copy = trace.find((each) => each.kind === 'duplicate' && each.id === id);
-    return copy?.kind === 'duplicate' ? original(copy.copyOf) : id;
+    const copyOf = copies.get(id);
+    return copyOf === undefined ? id : original(copyOf);
   };
   const id = original(event.id);
   const earlier = trace.slice(0, index).filter((each) => each.kind === 'deliver' && each.to === event.to);
