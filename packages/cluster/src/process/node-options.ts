@@ -9,6 +9,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { root } from '@weekend/workshop/paths';
 import { startProgram } from '@weekend/workshop/programs';
+import { referenceFile, stages, stubFile } from '@weekend/workshop/stages';
 import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import type { ClusterConfig } from '../config/cluster-config.ts';
 import { referenceLogStore } from '../config/node-settings.ts';
@@ -23,16 +24,28 @@ export const nodeOptions: readonly string[] = [
   '--expose-gc',
   // A node keeps its data and up to two snapshots of it in memory, so it may use half of the machine's memory.
   `--max-old-space-size=${Math.floor(totalmem() / 2 ** 21)}`,
-  '--import',
-  new URL('./resolve-framework.ts', import.meta.url).href,
 ];
+
+const hookOptions = ['--import', new URL('./resolve-framework.ts', import.meta.url).href];
+
+/** Returns the options that let a node load unusual files. They cost a tenth of its start, so usual files get none. */
+export function loaderOptions({ lineup, seal }: Pick<ClusterConfig, 'lineup' | 'seal'>): string[] {
+  const files = [...Object.values(lineup), ...(seal ? [seal.file] : [])];
+  return files.every(isUsualFile) ? [] : hookOptions;
+}
+
+/** Returns whether a file is a reference solution, or the student's file in UTF-8 and without imports of other files. */
+function isUsualFile(file: string): boolean {
+  if (stages.some((stage) => referenceFile(stage) === file)) return true;
+  return stages.some((stage) => stubFile(stage) === file) && !/\0|['"][./]/.test(readTextIfExists(file) ?? '');
+}
 
 /** Compiles the code of the nodes once, instead of in each node, if a file has changed since the last time. */
 export async function fillCompileCache({ lineup, seal }: Pick<ClusterConfig, 'lineup' | 'seal'>): Promise<void> {
   const env = environmentWithCache();
   if (!env.NODE_COMPILE_CACHE) return;
   const files = [fileURLToPath(controlHook), referenceLogStore, ...Object.values(lineup), ...(seal ? [seal.file] : [])];
-  const args = [...nodeOptions, 'packages/process/src/fill-cache.ts', ...files];
+  const args = [...nodeOptions, ...hookOptions, 'packages/process/src/fill-cache.ts', ...files];
   const listFile = join(env.NODE_COMPILE_CACHE, `node-files-${hash('sha1', `${process.version} ${args}`)}`);
   try {
     const known = readTextIfExists(listFile);

@@ -1,6 +1,6 @@
 /**
- * Resolves imports of `@weekend/…` in a stage's file outside the repository. Each node process loads this module before its own
- * program.
+ * Resolves imports of `@weekend/…` in a stage's file outside the repository, and decodes UTF-16. A node process loads this
+ * module before its own program.
  */
 import '@weekend/workshop/import-unicode';
 import { registerHooks } from 'node:module';
