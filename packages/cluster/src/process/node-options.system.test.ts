@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { clusterLineup } from '../config/cluster-lineup.ts';
 import { nodeMain, toFlags } from '../config/node-settings.ts';
-import { fillCompileCache, nodeOptions } from './node-options.ts';
+import { fillCompileCache, loaderOptions, nodeOptions } from './node-options.ts';
 
 test('a node loads neither the TypeScript parser nor fetch, also after a stage has changed', async () => {
   const folder = temporaryFolder();
@@ -33,4 +33,17 @@ test('a node loads neither the TypeScript parser nor fetch, also after a stage h
     expect([stderr, stdout]).toEqual([expect.stringContaining('data folder'), expect.stringContaining('_http_server')]);
     expect(stdout.match(/amaro|undici/g)).toBeNull();
   }
+});
+
+test('only an unusual file needs the loader, with which a node loads UTF-16 from outside the repository', () => {
+  const usual = clusterLineup('election=mine', 'reference', 'test');
+  expect(loaderOptions({ lineup: usual })).toEqual([]);
+  const reference = clusterLineup(undefined, 'reference', 'test');
+  const election = join(temporaryFolder(), 'election.ts');
+  writeFileSync(election, `\uFEFF${readFileSync(String(reference.election), 'utf8')}`, 'utf16le');
+  const lineup = { ...reference, election };
+  const flags = toFlags('n1', { data: election, listen: '127.0.0.1:0', http: '127.0.0.1:0', peers: [], lineup });
+  const env = { ...process.env, WEEKEND_CLUSTER_KEY: 'k'.repeat(32) };
+  const args = [...loaderOptions({ lineup }), nodeMain, ...flags];
+  expect(spawnSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' }).stderr).toContain('data folder');
 });
