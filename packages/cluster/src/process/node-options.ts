@@ -37,7 +37,10 @@ export function loaderOptions({ lineup, seal }: Pick<ClusterConfig, 'lineup' | '
 /** Returns whether a file is a reference solution, or the student's file in UTF-8 and without imports of other files. */
 function isUsualFile(file: string): boolean {
   if (stages.some((stage) => referenceFile(stage) === file)) return true;
-  return stages.some((stage) => stubFile(stage) === file) && !/\0|['"][./]/.test(readTextIfExists(file) ?? '');
+  return (
+    stages.some((stage) => stubFile(stage) === file) &&
+    !/\0|(from|import)[\s(]*['"][./]/.test(readTextIfExists(file) ?? '')
+  );
 }
 
 /** Compiles the code of the nodes once, instead of in each node, if a file has changed since the last time. */
