@@ -256,3 +256,7 @@ describe('one voter with a learner loses its power', () => {
     );
   });
 });
+
+test('a former leader that refuses the copy of a committed write does not make that write look refused', async () => {
+  expect((await runPlan(planOf(704_185), references)).problem).toBeUndefined();
+});
