@@ -22,9 +22,16 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
 const later = stages.filter((stage) => !mainPathStages.includes(stage));
 
 test('a slip in each later stage is reported in its step, with its line', { timeout: 600_000 }, async () => {
-  const sample = later.flatMap((stage) => listSlips([stage], 1).slice(0, 3));
-  const results = await measure(sample, { reports: sample.length, searches: 0 });
-  expect(results.filter(({ report }) => report).length).toBeGreaterThan(2 * later.length);
+  const results: SlipResult[] = [];
+  for (const stage of later) {
+    let reports = 0;
+    // A slip that is harmless, or that the compiler finds, has no report.
+    for await (const result of measureSlips(listSlips([stage], 1), { reports: 3, searches: 0 })) {
+      results.push(result);
+      if (result.report && ++reports === 3) break;
+    }
+    expect(reports, stage.name).toBe(3);
+  }
   const unmet = checkTargets(results).filter(({ isMet }) => !isMet);
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
