@@ -1,0 +1,32 @@
+/** The English texts of stage 02: what each scene shows, and what each rule prevents. */
+
+export const en = {
+  scenes: {
+    'newest-version': {
+      before: 'A client writes the key x to n1 and to n2, and reads it from all three replicas. No replica replies.',
+      after: 'n1 returns x=red and n2 returns x=blue. Each replica stores the write that it accepted.',
+    },
+    'gossip-converges': {
+      before:
+        'n1 accepts x=red, and then n2 accepts x=blue. After 500 ms, the three replicas still return three different results.',
+      after: 'n1 accepts x=red, and then n2 accepts x=blue. After 500 ms, all three replicas return blue.',
+    },
+    'through-the-primary': {
+      before: 'Clients write and read x on the primary, but get no reply.',
+      after:
+        'A write takes longer, because the primary waits for its backup. A read that begins afterwards returns the new value.',
+    },
+  },
+  prevents: {
+    'newest-version': 'If replicas choose different versions, they disagree forever.',
+    'gossip-converges': 'Without this rule, one lost or late message leaves a replica with an old value forever.',
+    'vector-clocks': 'With a wrong comparison, a replica cannot see which write depends on another.',
+    'causal-delivery': 'Without this rule, a reader sees an answer before its question.',
+    'session-guarantees': 'Without this rule, a client that changes its replica sees its own write disappear.',
+    'one-order': 'Replicas that apply writes in different orders end with different values.',
+    'local-reads': 'A read that waits for other replicas loses the speed for which this model is chosen.',
+    'through-the-primary': 'If the primary confirms a write that only it stores, its crash loses that write.',
+    'strongest-model': 'A history with the wrong label makes you rely on a guarantee that the store does not give.',
+    'is-linearizable': 'A wrong checker approves a store that returns stale values, or rejects a correct one.',
+  },
+};

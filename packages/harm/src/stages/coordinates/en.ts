@@ -1,0 +1,45 @@
+/** The English texts of stage 10: what each scene shows, and what each rule prevents. */
+
+export const en = {
+  scenes: {
+    distance: {
+      before: 'Two members are 100 ms apart on the map, each with a height of 5 ms. Your file has no estimate.',
+      after: 'Two members are 100 ms apart on the map, each with a height of 5 ms. Your estimate is 110 ms.',
+    },
+    spring: {
+      before: 'A force of 20 ms pulls at a member, but it does not move.',
+      after: 'A force of 20 ms pulls a member from 100 ms away to 80 ms away.',
+    },
+    'random-direction': {
+      before: 'Two new members are at the same point. A push makes the position `NaN`.',
+      after: 'Two new members are at the same point. A push of 20 ms separates them.',
+    },
+    confidence: {
+      before: 'Twenty cloud regions ping each other 100 times, but all stay at one point.',
+      after: 'Twenty cloud regions ping each other 100 times, and your map takes shape.',
+    },
+    'invalid-data': {
+      before: 'A broken member sends `NaN`, and your member’s position becomes `NaN` too.',
+      after: 'A broken member sends `NaN`, and your member stays where it is.',
+    },
+    'latency-filter': {
+      before: 'After three pings of 100 ms, one takes 2 s. It moves your member by {moved} ms.',
+      after: 'After three pings of 100 ms, one takes 2 s. Your member ignores it.',
+    },
+    adjustment: {
+      before: 'Twenty pings take longer than the map says, and the adjustment stays at 0.',
+      after: 'Twenty pings take longer than the map says, so your member adds {adjustment} ms to its estimates.',
+    },
+  },
+  prevents: {
+    distance: 'With wrong estimates, requests go to a distant server instead of the nearest one.',
+    spring: 'Members that move the wrong way make the map worse with every ping.',
+    'random-direction': 'All members start at one point, so they would stay there, or on one line.',
+    height: 'Without a height, a member with a slow link has no place that is far from all others.',
+    confidence: 'Without this rule, each new member pulls the others away from their correct places.',
+    'invalid-data': 'One `NaN` spreads with each ping, until no member has a coordinate.',
+    'latency-filter': 'Without this rule, one slow ping moves a member to the other side of the map.',
+    adjustment: 'Without this rule, the errors that no map can avoid stay in every estimate.',
+    'cloud-regions': 'An inaccurate map sends requests to the wrong region.',
+  },
+};

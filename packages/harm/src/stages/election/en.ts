@@ -1,0 +1,49 @@
+/** The English texts of stage 03: what each scene shows, and what each rule prevents. */
+
+export const en = {
+  scenes: {
+    'newer-term': {
+      before: 'n1 starts an election, and then n2 starts one. Neither of them wins.',
+      after: 'n1 is the leader until it sees the newer term of n2. Then it becomes a follower, and n2 leads.',
+    },
+    'stand-for-election': {
+      before: 'The election timer of n1 fires, but n1 asks no node for a vote. The cluster stays without a leader.',
+      after: 'The election timer of n1 fires. n1 becomes a candidate and asks the other nodes for their votes.',
+    },
+    'one-vote-a-term': {
+      before: 'n1 and n3 both ask n2 for its vote, but n2 does not reply.',
+      after: 'n1 and n3 both ask n2 for its vote in the same term. Only n1 gets it.',
+    },
+    'up-to-date-log': {
+      before:
+        'A majority stores a write, so it is committed. n2 has missed it, but still wins an election. The write is lost.',
+      after:
+        'A majority stores a write, so it is committed. n2 has missed it, and cannot win an election. The write is safe.',
+    },
+    majority: {
+      before: 'n1 has three of five votes, including its own, but it does not become the leader.',
+      after: 'Five nodes elect a leader: n1 wins with three votes, including its own.',
+    },
+    'yields-to-the-leader': {
+      before:
+        'No message is lost, but five nodes keep replacing their leader (★). After 3 seconds, they are in term {term}.',
+      after: 'Five nodes elect a leader (★) and keep it. After 3 seconds, they are still in term {term}.',
+    },
+  },
+  prevents: {
+    'newer-term':
+      'A node that ignores a newer term keeps acting as in the old one. An old leader can then overwrite the writes of the new leader.',
+    'stand-for-election': 'If no follower starts a proper election, the cluster stays without a leader after a crash.',
+    'one-vote-a-term':
+      'If a node votes for two candidates in one term, both can win. Two leaders can then accept different writes.',
+    'up-to-date-log':
+      'Followers copy the leader’s log. If a node with an outdated log wins, writes that had succeeded are lost.',
+    majority: 'Only one candidate per term can have a real majority. A wrong count can give a term two leaders.',
+    'yields-to-the-leader':
+      'A node that does not follow the current leader keeps starting elections. Clients have to wait during each one.',
+    'election-timer':
+      'A timer that restarts too rarely causes needless elections. A timer that restarts too often prevents a necessary one.',
+    'survives-crashes':
+      'A node that forgets its term or its vote in a crash can vote twice. The term can then have two leaders.',
+  },
+};

@@ -1,0 +1,41 @@
+/** The English texts of stage 05: what each scene shows, and what each rule prevents. */
+
+export const en = {
+  scenes: {
+    'stale-reads': {
+      before: 'A client sends `put x=A` to the leader, but no node has the key afterwards.',
+      after: 'A client sends `put x=A` to the leader. The leader and its follower n2 both store the key.',
+    },
+    'answered-when-applied': {
+      before: 'The leader applies `put x=A`, but the client gets no reply.',
+      after: 'The leader applies `put x=A`, and replies that the write succeeded.',
+    },
+    'exactly-once': {
+      before: 'A second copy of `put x=A` arrives after `put x=B`. It sets x back to A, so the newer value is lost.',
+      after: 'A second copy of `put x=A` arrives after `put x=B`. It changes nothing, so x stays B.',
+    },
+    'new-leader-reads': {
+      before: 'The new leader n2 has stored x=B. The disconnected leader n1 still answers a read with the old value.',
+      after:
+        'The new leader n2 has stored x=B. The disconnected leader n1 lets a read wait, and does not return the old value.',
+    },
+    'leadership-lost': {
+      before: 'The new leader replaces the entry of `put x=B` on n1. n1 still replies that this write succeeded.',
+      after: 'n1 loses its leadership while `put x=B` waits. It replies at once, and does not report a success.',
+    },
+  },
+  prevents: {
+    'answered-when-applied':
+      'An entry that is not committed can still be lost. An early or wrong reply reports a write that may never happen.',
+    'exactly-once':
+      'A client repeats a write when it gets no reply. If the copy takes effect too, it can overwrite a newer value.',
+    'same-state-machine':
+      'Any node can become the leader. If the same log gives the nodes different data, a new leader returns other values than the old one.',
+    'new-leader-reads':
+      'A leader’s copy can be outdated. A read that does not wait can miss a write that has already succeeded.',
+    'leadership-lost':
+      'The next leader may replace the entries that clients wait for. A client could then get the result of another client’s write.',
+    'confirmed-reads':
+      'A disconnected leader does not know about newer writes. Unless a majority confirms it, it can return an old value.',
+  },
+};

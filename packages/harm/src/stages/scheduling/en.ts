@@ -1,0 +1,39 @@
+/** The English texts of stage 12: what each scene shows, and what each rule prevents. */
+
+export const en = {
+  scenes: {
+    'bin-packing': {
+      before: 'A small task fits on both machines, and your file cannot compare them.',
+      after: 'A small task fits on both machines. Your score prefers m1, so m2 stays free for a large task.',
+    },
+    affinity: {
+      before: 'The job web has two tasks, and your score puts both on m1. One crash stops the job.',
+      after: 'The job web has two tasks, and your score puts the second one on m2.',
+    },
+    'few-candidates': {
+      before: 'Two of three machines have room for a task, but your file selects none.',
+      after: 'Your file skips the full m1, compares m2 and m3, and selects m3.',
+    },
+    'one-pass': {
+      before: 'A report and the more important shop wait for one machine. Neither starts.',
+      after: 'A report and the more important shop wait for one machine. The shop starts, although it came later.',
+    },
+    'optimistic-commit': {
+      before: 'Two schedulers each plan 6 of the 8 CPUs of m1. Neither task starts.',
+      harm: 'Two schedulers each plan 6 of the 8 CPUs of m1. Both tasks start, and overload it.',
+      after: 'Two schedulers each plan 6 of the 8 CPUs of m1. The first task starts, and the second is rejected.',
+    },
+  },
+  prevents: {
+    'bin-packing': 'Without this rule, machines are overloaded, or all are half full and a large task fits nowhere.',
+    affinity: 'Without this rule, all tasks of a job run on one machine, and its failure stops the job.',
+    'few-candidates':
+      'Scoring all machines is too slow, and counting full ones leaves tasks waiting although there is room.',
+    'one-pass': 'Without this rule, important tasks wait, or the free resources are wrong and machines are overloaded.',
+    'optimistic-commit':
+      'Without this rule, two schedulers use the same room, and the machine gets more tasks than it can run.',
+    preemption: 'A needless eviction wastes work, and two tasks with the same priority would evict each other forever.',
+    'batch-sampling': 'A job ends with its slowest task, so one long queue delays all of it.',
+    'late-binding': 'Without this rule, a worker stays idle while tasks wait, or an old job never gets its turn.',
+  },
+};
