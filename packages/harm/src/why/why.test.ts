@@ -10,7 +10,7 @@ import { boundHandlers, raftStages, slots, withHandlers } from '../game/stages.t
 import { ignoresLogs, votesAgain } from '../puzzles/missing-rules.ts';
 import { findHarm } from '../search/search.ts';
 import { storedRuns } from '../search/stored-runs.ts';
-import { en } from '../texts/en.ts';
+import { stageTexts } from '../stages/texts.ts';
 import { milestonePurposes, mistakePurposes, purposeOf } from './purpose.ts';
 import { recordRun } from './run.ts';
 import { type Run, tellWhy, type Why, why } from './why.ts';
@@ -140,8 +140,8 @@ describe.each(raftStages)('%s', (stage) => {
 });
 
 test('each sentence about what a rule prevents belongs to a milestone', () => {
-  const ids = raftStages.flatMap((stage) => findStage(stage)?.milestones.map(({ id }) => id) ?? []);
-  expect(ids).toEqual(expect.arrayContaining(Object.keys(en.prevents)));
+  for (const [stage, { en }] of Object.entries(stageTexts))
+    expect(findStage(stage)?.milestones.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(en.prevents)));
 });
 
 test('a mistake can have another purpose than its milestone', () => {

@@ -35,7 +35,7 @@ export function makeFilm(
   const now = (messages: FilmMessage[] = []): Frame => ({
     messages,
     nodes: [...actors.values()],
-    cut: [...cut].sort(),
+    cut: [...cut].flatMap((link) => [link.split(' '), link.split(' ').reverse()]).map(([from = '', to = '']) => ({ from, to })),
   });
 
   for (const [index, event] of trace.entries()) {
@@ -49,7 +49,7 @@ export function makeFilm(
     if (event.kind === 'crash' || event.kind === 'pause')
       actors.set(event.node, {
         ...(actors.get(event.node) as FilmNode),
-        role: event.kind === 'crash' ? 'down' : 'paused',
+        ...(event.kind === 'crash' ? { role: 'down' } : { isPaused: true }),
       });
     if (event.kind === 'send') sentIn.set(event.id, beat);
     if (event.kind === 'cut') cut.add(linkOf(event));
@@ -82,6 +82,7 @@ export function makeFilm(
         to: event.to,
         label: labelOf(event.message),
         fate,
+        isReply: /Reply$|^ack$/.test(event.message.kind),
         ...(term && { term }),
       };
       // The messages that one node sends at once travel together.
