@@ -35,7 +35,9 @@ export function makeFilm(
   const now = (messages: FilmMessage[] = []): Frame => ({
     messages,
     nodes: [...actors.values()],
-    cut: [...cut].flatMap((link) => [link.split(' '), link.split(' ').reverse()]).map(([from = '', to = '']) => ({ from, to })),
+    cut: [...cut]
+      .flatMap((link) => [link.split(' '), link.split(' ').reverse()])
+      .map(([from = '', to = '']) => ({ from, to })),
   });
 
   for (const [index, event] of trace.entries()) {

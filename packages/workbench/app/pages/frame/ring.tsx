@@ -1,5 +1,5 @@
 /** Draws the nodes on a ring, and the messages between them. */
-import { type Actor, type Film, type Flight, type Frame, sayLabel } from '@weekend/trace-view/film';
+import { type FilmNode, type Film, type FilmMessage, type Frame, formatLabel } from '@weekend/trace-view/film';
 import type { FunctionComponent } from 'preact';
 import { termColour } from '../../term-colour.ts';
 
@@ -41,7 +41,7 @@ export const Stage: FunctionComponent<StageProps> = ({ film, at, landed, frame, 
   const all = [...film.beats.slice(0, at).flatMap((beat) => beat.frames), ...frames].flatMap(
     ({ messages }) => messages,
   );
-  const isNewest = (flight: Flight): boolean =>
+  const isNewest = (flight: FilmMessage): boolean =>
     all.findLast(({ from, to }) => from === flight.from && to === flight.to) === flight;
   const waiting = all.filter((flight) => flight.fate === 'waits' && !flights.some((each) => each.flight === flight));
   const shown = [...waiting.map((flight) => ({ flight, moves: false })), ...flights].filter(({ flight }) =>
@@ -102,7 +102,7 @@ export const Stage: FunctionComponent<StageProps> = ({ film, at, landed, frame, 
 };
 
 /** The shapes of the playground: a circle follows, a diamond is a candidate, and a crowned hexagon leads. */
-export const Body: FunctionComponent<Pick<Actor, 'role'>> = ({ role }) =>
+export const Body: FunctionComponent<Pick<FilmNode, 'role'>> = ({ role }) =>
   role === 'leader' ? (
     <path class="body" d="M0-28 25-14v28L0 28-25 14v-28Z" />
   ) : role === 'candidate' ? (
@@ -112,10 +112,10 @@ export const Body: FunctionComponent<Pick<Actor, 'role'>> = ({ role }) =>
   );
 
 /** Returns whether a leader has been replaced, but does not know it yet. */
-export const isOutdated = ({ role, term = 0 }: Actor, { nodes }: Frame): boolean =>
+export const isOutdated = ({ role, term = 0 }: FilmNode, { nodes }: Frame): boolean =>
   role === 'leader' && nodes.some((other) => other.role === 'leader' && (other.term ?? 0) > term);
 
-const Node: FunctionComponent<{ actor: Actor; place: Point; rings: boolean; isOld: boolean }> = ({
+const Node: FunctionComponent<{ actor: FilmNode; place: Point; rings: boolean; isOld: boolean }> = ({
   actor: { name, role, term },
   place,
   rings,
@@ -157,7 +157,7 @@ const Node: FunctionComponent<{ actor: Actor; place: Point; rings: boolean; isOl
 );
 
 interface MessageProps {
-  flight: Flight;
+  flight: FilmMessage;
   moves: boolean;
   hasReply: boolean;
   from: Point;
@@ -172,7 +172,7 @@ const Message: FunctionComponent<MessageProps> = ({ flight: { label, term, fate 
     from[1] + uy * way - ux * aside,
   ];
   const stops = fate === 'lost' || fate === 'waits';
-  const text = `${{ again: 'again: ', late: 'late: ', waits: '', lost: '', arrives: '' }[fate]}${sayLabel(label)}`;
+  const text = `${{ again: 'again: ', late: 'late: ', waits: '', lost: '', arrives: '' }[fate]}${formatLabel(label, 'en')}`;
   const half = text.length * 3.3 + 10;
   const aside = hasReply ? 5 : 0;
   const [start, end] = [point(radius + 6, aside), point(stops ? length - radius - 22 : length - radius - 7, aside)];
