@@ -252,8 +252,8 @@ export class LeaderChecker {
   }
 
   /**
-   * §5.3, §5.4.2: checks that the leader commits only entries that a majority has stored, and only together with an
-   * entry of its own term.
+   * §5.3, §5.4.2: checks that the leader commits only entries that a majority has stored, and that no node can
+   * win an election without them.
    */
   #commitIsTrue(): void {
     const { me: node, state, peers } = this.node;
@@ -268,6 +268,9 @@ export class LeaderChecker {
     const size = peers.length + 1;
     check(holders.length > size / 2, 'committed-without-majority', { node, term, size, index, holders });
     const entryTerm = termAt(log, index) ?? 0;
-    check(entryTerm === term, 'committed-older-term', { node, term, index, entryTerm });
+    // A node without the entry wins only with a newer last entry, of a term that the leader's log does not have.
+    const newerTerms = new Set(log.map((entry) => entry.term).filter((each) => entryTerm < each && each < term));
+    const canBeOverwritten = holders.length < size && newerTerms.size < term - entryTerm - 1;
+    check(!canBeOverwritten, 'committed-older-term', { node, term, index, entryTerm });
   }
 }

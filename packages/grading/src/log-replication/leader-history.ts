@@ -80,6 +80,8 @@ class LeaderHistory {
   #otherLeader(random: Random): void {
     const n1 = this.#n1;
     this.#updateCommitted(n1.state.currentTerm);
+    // `LeaderChecker` also accepts the commit of an older entry that every possible leader has.
+    this.#committed = Math.max(this.#committed, n1.state.commitIndex);
     const term = n1.state.currentTerm + random.between(1, 2);
     const kept = n1.state.log.slice(0, random.between(this.#committed, n1.state.log.length));
     const added = Array.from({ length: random.between(0, 3) }, (_, i) => entry(kept.length + i + 1, term));

@@ -93,7 +93,7 @@ export const en = {
       ],
     },
     'new-leader-reads': {
-      title: 'A new leader answers reads only when it knows what is committed',
+      title: 'A leader never answers a read with outdated data',
       rule: 'Raft §8',
       hints: [
         'A new leader must apply an entry of its own term before it answers a read. Does each get that is not stale wait for its no-op?',

@@ -91,7 +91,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'new-leader-reads': {
-      title: '新しいリーダーは、コミット済みの範囲がわかってから読み取りに答える',
+      title: 'リーダーは、読み取りに古いデータを返さない',
       rule: 'Raft §8',
       hints: [
         '新しいリーダーは、読み取りに答える前に、自分のタームのエントリを適用しなければなりません。stale でない get は、どれも自分の no-op を待っていますか。',

@@ -1,6 +1,6 @@
-/** Commits an entry of an older term as soon as all nodes store it (§5.4.2). */
+/** Also commits an entry of an older term if all nodes store it. Every possible leader has this entry (§5.4.2). */
 import { lastIndex } from '@weekend/raft';
-import { changeCommits, countHolders, majority } from '../../mutant-helpers.ts';
+import { changeCommits, countHolders, majority } from '../mutant-helpers.ts';
 
 export const logReplication = changeCommits((state, leader) =>
   Math.max(
