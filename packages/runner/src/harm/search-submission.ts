@@ -14,10 +14,12 @@ export async function searchSubmission<Task extends HarmTask>(
   stage: Stage,
   file: string,
   task: Task,
+  signal?: AbortSignal,
 ): Promise<Results[Task['kind']]> {
   let result: Why | Card[] | undefined;
   const job = { stage: stage.name, imports: stage.imports, file, harm: task };
   const { ending } = await runSubmission(job, undefined, {
+    signal,
     onEvent(event) {
       if (event.kind === 'harm') result = event.result;
     },
