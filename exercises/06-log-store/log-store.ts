@@ -5,7 +5,7 @@
  * can copy from it. Replace each `notWritten(…)` with your code; helper functions of your own are
  * welcome below.
  */
-import { checksum, type LogStore } from '@weekend/log-store';
+import { checksum, crc32, type LogStore } from '@weekend/log-store';
 import { applyChanges, notWritten } from '@weekend/protocol';
 
 export const logStore: LogStore = {

@@ -6,7 +6,7 @@
  * below.
  */
 import { notWritten } from '@weekend/protocol';
-import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
+import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, type State, termAt } from '@weekend/raft';
 
 export const snapshots: Snapshots = {
   /** §7. Entries were applied. Return what to write to a snapshot, or null if it is not time yet. */

@@ -6,6 +6,7 @@
  * below.
  */
 import {
+  changeHealthScore,
   type Gossip,
   indirectProbes,
   liveMembers,

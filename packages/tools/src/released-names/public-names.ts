@@ -1,12 +1,13 @@
 /** Lists the names that other programs can depend on: exports, commands, flags, JSON keys, routes, and the ids of milestones and mistakes. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Command } from 'commander';
 import { parseSync } from 'oxc-parser';
 import { jsonKeys } from './json-keys.ts';
 import { mistakeNames } from './mistake-names.ts';
 import type { Names } from './released-names.ts';
+import { stubImports } from './stub-imports.ts';
 
 type Group = [title: string, names: readonly string[]];
 
@@ -22,6 +23,9 @@ export async function publicNames(root: string): Promise<Names> {
       'sorted of @weekend/raft',
       Object.keys((await import(pathToFileURL(join(root, 'packages/raft/src/index.ts')).href)).sorted ?? {}),
     ],
+    ...globSync('exercises/*/*.ts', { cwd: root })
+      .filter((file) => !file.endsWith('.test.ts'))
+      .flatMap((file) => Object.entries(stubImports(basename(file, '.ts'), read(root, file)))),
     ...(await commands(root)),
     ...Object.entries({ ...(await jsonKeys(root)), ...(await mistakeNames(root)) }),
     ['routes of a node', packagesOf(root, 'api process').flatMap(routes)],
