@@ -28,7 +28,10 @@ export const snapshots: Snapshots = {
   sendSnapshot(state, peer, world) {
     if (state.role.kind !== 'leader' || !state.snapshot) return;
     const { chunks, ...snapshot } = state.snapshot;
+    // step 4 to 5 only: const chunk = 0;
+    // step 6
     const next = state.role.nextChunk?.[peer];
+    // step 6
     const chunk = next?.lastIndex === snapshot.lastIndex ? next.chunk : 0;
     const part = { chunk, chunkCount: chunks.length, data: chunks[chunk] ?? '' };
     world.send(peer, { kind: 'InstallSnapshot', term: state.currentTerm, leaderId: state.me, snapshot, ...part });
@@ -46,15 +49,19 @@ export const snapshots: Snapshots = {
     if (termAt(state.log, lastIndex) !== lastTerm) {
       // step 6
       if (state.receiving?.term !== term || state.receiving.lastIndex !== lastIndex) delete state.receiving;
+      // step 6
       state.receiving ??= { term, lastIndex, chunks: [] };
+      // step 4 to 5 only: const chunks = [message.data];
+      // step 6
       const { chunks } = state.receiving;
-      // step 4 to 5 only: chunks.push(message.data);
       // step 6
       if (message.chunk === chunks.length) chunks.push(message.data);
+      // step 6
       if (chunks.length < message.chunkCount) {
         world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: chunks.length });
         return;
       }
+      // step 6
       delete state.receiving;
       state.snapshot = { ...message.snapshot, chunks };
       state.log = logAfter(state.snapshot, []);
@@ -64,7 +71,7 @@ export const snapshots: Snapshots = {
     world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
   },
 
-  // step 4
+  // step 6
   onInstallSnapshotReply(state, from, message) {
     if (state.role.kind !== 'leader') return;
     const request = { lastIndex: message.lastIndex, chunk: message.nextChunk };

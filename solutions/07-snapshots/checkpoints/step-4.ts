@@ -1,4 +1,5 @@
 /** A correct file after step 4. `npm run stubs` generates it. */
+import { notWritten } from '@weekend/protocol';
 import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
 
 export const snapshots: Snapshots = {
@@ -24,8 +25,7 @@ export const snapshots: Snapshots = {
   sendSnapshot(state, peer, world) {
     if (state.role.kind !== 'leader' || !state.snapshot) return;
     const { chunks, ...snapshot } = state.snapshot;
-    const next = state.role.nextChunk?.[peer];
-    const chunk = next?.lastIndex === snapshot.lastIndex ? next.chunk : 0;
+    const chunk = 0;
     const part = { chunk, chunkCount: chunks.length, data: chunks[chunk] ?? '' };
     world.send(peer, { kind: 'InstallSnapshot', term: state.currentTerm, leaderId: state.me, snapshot, ...part });
   },
@@ -34,14 +34,7 @@ export const snapshots: Snapshots = {
     const term = state.currentTerm;
     const { lastIndex, lastTerm } = message.snapshot;
     if (termAt(state.log, lastIndex) !== lastTerm) {
-      state.receiving ??= { term, lastIndex, chunks: [] };
-      const { chunks } = state.receiving;
-      chunks.push(message.data);
-      if (chunks.length < message.chunkCount) {
-        world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: chunks.length });
-        return;
-      }
-      delete state.receiving;
+      const chunks = [message.data];
       state.snapshot = { ...message.snapshot, chunks };
       state.log = logAfter(state.snapshot, []);
       snapshots.onRestored(state, state.snapshot);
@@ -50,9 +43,5 @@ export const snapshots: Snapshots = {
     world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
   },
 
-  onInstallSnapshotReply(state, from, message) {
-    if (state.role.kind !== 'leader') return;
-    const request = { lastIndex: message.lastIndex, chunk: message.nextChunk };
-    state.role.nextChunk = { ...state.role.nextChunk, [from]: request };
-  },
+  onInstallSnapshotReply: () => notWritten('onInstallSnapshotReply – remember which part the follower needs next'),
 };

@@ -10,7 +10,7 @@ import { lastIncluded } from './milestones/last-included.ts';
 import { outdatedSnapshot } from './milestones/outdated-snapshot.ts';
 import { randomFaults } from './milestones/random-faults.ts';
 import { restart } from './milestones/restart.ts';
-import { describesSnapshot, receivesSnapshot } from './milestones/step-notes.ts';
+import { collectsParts, describesSnapshot, receivesSnapshot } from './milestones/step-notes.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Snapshots, typeof en> = {
@@ -20,6 +20,6 @@ export const tests: MilestoneTests<Snapshots, typeof en> = {
   restart,
   install: withStepNotes(install, receivesSnapshot),
   'outdated-snapshot': outdatedSnapshot,
-  chunks,
+  chunks: withStepNotes(chunks, collectsParts),
   'random-faults': randomFaults,
 };

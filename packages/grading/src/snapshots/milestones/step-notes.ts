@@ -48,7 +48,7 @@ function afterFirstPart(
   return state;
 }
 
-export const receivesSnapshot: readonly Instruction<Snapshots>[] = [
+export const collectsParts: readonly Instruction<Snapshots>[] = [
   {
     id: 'collected-parts',
     observe(stage, world) {
@@ -58,6 +58,9 @@ export const receivesSnapshot: readonly Instruction<Snapshots>[] = [
     },
     expected: [term, 8],
   },
+];
+
+export const receivesSnapshot: readonly Instruction<Snapshots>[] = [
   {
     id: 'later-entries-stay',
     observe: (stage, world) =>

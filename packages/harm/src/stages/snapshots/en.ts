@@ -24,7 +24,7 @@ export const en = {
       after: 'n3 has voted for the new leader n2. It refuses the snapshot of the outdated leader n1, which steps down.',
     },
     chunks: {
-      before: 'Each part of the snapshot arrives twice, and n3 installs wrong data.',
+      before: 'The snapshot has several parts, and each arrives twice. n3 installs a wrong snapshot.',
       after: 'Each part of the snapshot arrives twice. n3 still installs the same data as the leader has.',
     },
   },

@@ -57,7 +57,7 @@ export const scenes: Scenes<Snapshots> = {
     },
   }),
   install: sceneOf({
-    begins: ['sendSnapshot', 'onInstallSnapshot', 'onInstallSnapshotReply'],
+    begins: ['sendSnapshot', 'onInstallSnapshot'],
     act: (cluster) => ({ after: catchUp(cluster), before: cluster.data('n3') === '' }),
   }),
   'outdated-snapshot': sceneOf({
@@ -70,10 +70,13 @@ export const scenes: Scenes<Snapshots> = {
     },
   }),
   chunks: sceneOf({
+    begins: ['onInstallSnapshotReply'],
     chunkSize: smallParts,
     act(cluster) {
       cluster.copiesOfParts = 2;
-      return { after: catchUp(cluster), before: cluster.state('n3').snapshot !== undefined };
+      const hasData = catchUp(cluster);
+      const [sent, installed] = ['n1', 'n3'].map((node) => cluster.state(node).snapshot?.chunks.length);
+      return { after: hasData && installed === sent, before: installed !== undefined };
     },
   }),
 };
