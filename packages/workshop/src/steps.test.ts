@@ -3,6 +3,15 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseTask, withoutTerminal } from './steps.ts';
 
+const formatQuestion = (text: string, choices: string[], answer: number, reason: string) =>
+  [
+    `> **Predict.** ${text}\n>`,
+    ...choices.map((choice, i) => `> ${i + 1}. ${choice}`),
+    `\n<details><summary>Answer</summary>\n\n**${answer}.** ${reason}\n\n</details>`,
+  ].join('\n');
+
+const question = formatQuestion('Who wins?', ['n1', 'n2'], 2, 'Its log is newer.');
+
 const readme = `# 99 · Title
 
 Hello.
@@ -11,6 +20,8 @@ Hello.
 <!-- milestones: a b -->
 
 Write \`f\`.
+
+${question}
 
 Book: [Terms](terms.md#terms)
 
@@ -44,8 +55,9 @@ test.for(['\n', '\r\n'])('splits a task whose lines end with %j', (end) => {
         milestones: ['a', 'b'],
         markdown: 'Write `f`.',
         book: { title: 'Terms', href: 'terms.md#terms' },
+        question: { text: 'Who wins?', choices: ['n1', 'n2'], answer: 2, reason: 'Its log is newer.', line: 10 },
       },
-      { number: 2, title: '次', heading: 'ステップ 2：次', line: 12, milestones: [], markdown: 'End.' },
+      { number: 2, title: '次', heading: 'ステップ 2：次', line: 23, milestones: [], markdown: 'End.' },
     ],
     closing: '## Questions\n\nWhy?',
     rules: { title: 'Rules', markdown: '## A rule' },
@@ -58,6 +70,26 @@ test('a task with missing or moved lines has steps that point at their headings'
       for (const { heading, line } of parseTask(lines.join('\n')).steps) expect(lines[line - 1]).toBe(`## ${heading}`);
     }),
     { seed: 1, numRuns: 500 },
+  );
+});
+
+test('returns any question as it was written, and leaves one without a right choice in the text', () => {
+  const text = fc
+    .array(fc.constantFrom('a', ' ', '**', '1. ', '> ', '`', '## ', '</details>', '$&', '予'), { minLength: 1 })
+    .map((parts) => parts.join(''));
+  const choices = fc.array(text, { minLength: 1, maxLength: 9 });
+  fc.assert(
+    fc.property(text, choices, fc.integer({ min: 1, max: 9 }), text, (text, choices, answer, reason) => {
+      const block = formatQuestion(text, choices, answer, reason);
+      const { steps, rules } = parseTask(readme.replace(question, () => block));
+      expect([steps.length, rules?.title]).toEqual([2, 'Rules']);
+      expect([steps[0]?.markdown, steps[0]?.question]).toEqual(
+        answer <= choices.length
+          ? ['Write `f`.', { text, choices, answer, reason, line: 10 }]
+          : [`Write \`f\`.\n\n${block}`, undefined],
+      );
+    }),
+    { seed: 1, numRuns: 300 },
   );
 });
 

@@ -37,8 +37,8 @@ test.for(stages)('each step of $name is short, and its code fits into a terminal
   }
 });
 
-test('a student reads at most 8,000 words: the introduction, the tasks, the linked sections and the stubs', () => {
-  expect(wordsToRead(mainPathStages, ['00-introduction.md'])).toBeLessThanOrEqual(8_000);
+test('a student reads at most 8,500 words: the introduction, the tasks with their questions, the linked sections and the stubs', () => {
+  expect(wordsToRead(mainPathStages, ['00-introduction.md'])).toBeLessThanOrEqual(8_500);
 });
 
 test('a student reads at most 7,000 words on the way to Vault: the tasks, the linked sections and the stubs', () => {
@@ -69,11 +69,16 @@ const countWords = (markdown: string): number =>
     .split(/\s+/)
     .filter((word) => /\w/.test(word)).length;
 
-/** Returns the introduction and the steps of the main path, with their links to the book. */
+/** Returns the introduction and the steps of the main path, with their questions, answers and links to the book. */
 function mainPartOfTask(stage: Stage): string {
   const { introduction, steps } = readTask(stage, 'en');
   const main = steps.filter(({ milestones: [first] }) => !first || !isGoingFurther(stage, first));
-  const texts = main.map(({ heading, markdown, book }) => `${heading}\n${markdown}\n[${book?.title}](${book?.href})`);
+  const texts = main.flatMap(({ heading, markdown, book, question }) => [
+    heading,
+    markdown,
+    ...(question ? [question.text, ...question.choices, question.reason] : []),
+    `[${book?.title}](${book?.href})`,
+  ]);
   return [introduction, ...texts].join('\n');
 }
 

@@ -33,7 +33,7 @@ export const en = {
       ],
     },
     'one-vote-a-term': {
-      title: 'A node votes once per term, first come, first served',
+      title: 'The votes of a node never give a term two leaders',
       rule: 'Raft §5.2; Figure 2, RequestVote RPC, receiver',
       hints: [
         'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?',
@@ -45,7 +45,7 @@ export const en = {
       title: 'A node refuses candidates whose log is less up to date',
       rule: 'Raft §5.4.1; Figure 2, RequestVote RPC, receiver',
       hints: [
-        'Each log ends with an entry that has a term and an index. Which of the two numbers does your code compare first?',
+        'Compare the cases A and E of step 4. The longer log loses in both. What does the other log have?',
         'When does the length of the log decide, and when does it not matter?',
         'Accept the log if `message.lastLogTerm` is higher than `lastTerm(state.log)`. If the two are equal, accept it if `message.lastLogIndex` is at least `lastIndex(state.log)`. Refuse in all other cases.',
       ],

@@ -31,7 +31,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'one-vote-a-term': {
-      title: '1 つのタームで投票は 1 回だけ（先着順）',
+      title: 'どう依頼されても、1 つのタームに 2 つのリーダーを作らない',
       rule: 'Raft §5.2、図 2「RequestVote RPC」受信側',
       hints: [
         '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。',
@@ -43,7 +43,7 @@ export const ja: Translation<typeof en> = {
       title: 'ログが自分より古い候補者には投票しない',
       rule: 'Raft §5.4.1、図 2「RequestVote RPC」受信側',
       hints: [
-        'どのログも、最後のエントリにタームとインデックスがあります。コードが先に比べているのはどちらですか。',
+        'ステップ 4 の例 A と E を比べてください。どちらも、長いログのほうが負けます。勝つほうのログには何がありますか。',
         'ログの長さで決まるのはどんなときですか。長さが関係ないのはどんなときですか。',
         '`message.lastLogTerm` が `lastTerm(state.log)` より大きければ、ログの条件を満たします。等しいときは、`message.lastLogIndex` が `lastIndex(state.log)` 以上なら満たします。それ以外は拒否します。',
       ],

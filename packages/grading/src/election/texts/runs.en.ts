@@ -28,7 +28,7 @@ export const runs = {
     found: `${node} is the leader of term ${term}, but the log is more up to date on ${list(ahead)}.`,
     expected: 'nodes refuse candidates with an older log, so this node cannot win.',
     rule: 'Raft §5.4.1: election restriction',
-    hint: 'Step 4 of the task defines which of two logs is more up to date. Which number does your code compare first?',
+    hint: 'A longer log can still be missing a committed entry. Which number of the last entries does your code compare first?',
     hintsOf: 'up-to-date-log',
   }),
   'term-decreased': ({ node, newer, term, kind }: { node: string; newer: number; term: number; kind: string }) => ({

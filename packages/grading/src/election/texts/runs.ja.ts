@@ -30,7 +30,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `${node} はターム ${term} のリーダーですが、${list(ahead)} のログのほうが新しいです。`,
     expected: 'ログが自分より古い候補者は拒否されるので、このノードは当選できません。',
     rule: 'Raft §5.4.1：選挙の制限',
-    hint: '2 つのログのどちらが新しいかは、課題のステップ 4 で定めています。コードが先に比べている数はどれですか。',
+    hint: '長いログでも、コミット済みのエントリが欠けていることがあります。最後のエントリのどの数を、先に比べていますか。',
   }),
   'term-decreased': ({ node, newer, term, kind }) => ({
     found: `${node} はすでにターム ${newer} を見ていましたが、その後でターム ${term} のメッセージ（${kind}）を送りました。`,

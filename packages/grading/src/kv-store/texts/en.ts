@@ -70,7 +70,7 @@ export const en = {
       rule: 'Raft §5.3, §8',
       hints: [
         'Which clients still wait when `onDeposed` is called? What do you know about their requests?',
-        'After an election, another entry can be at the same index. What identifies an entry besides its index?',
+        'The next leader may have the entry of a waiting write, or not. Can this node know? Does a read change the store in either case?',
         'In `onDeposed`, reply `unknown` to each item of `state.kv.writes`, and `not-leader` to each item of `state.kv.reads`. Then set both lists to `[]`.',
       ],
     },
@@ -96,9 +96,9 @@ export const en = {
       title: 'A leader never answers a read with outdated data',
       rule: 'Raft §8',
       hints: [
-        'A new leader must apply an entry of its own term before it answers a read. Does each get that is not stale wait for its no-op?',
+        'A replaced leader cannot commit any new entry. So what does a leader know when it applies an entry that it proposed after the read arrived?',
         'The `commitIndex` of a new leader can be too low. What increases it if no client writes?',
-        'Propose a no-op in `onElected`, and for each get that is not stale. In `apply`, reply to the read whose `readIndex` is `index`, and remove it from the list. Put these lines before any `return` for a no-op.',
+        'Propose a no-op in `onElected`, and for each get that is not stale. Store the read with this index as `readIndex`, or reply `not-leader` if it is `null`. In `apply`, reply to the read whose `readIndex` is `index`, and remove it.',
       ],
     },
     'default-reads': {

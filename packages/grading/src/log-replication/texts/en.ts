@@ -31,7 +31,7 @@ export const en = {
       ],
     },
     'appends-what-is-new': {
-      title: 'A follower deletes only conflicting entries and appends the new ones',
+      title: 'A follower stores new entries, and survives late messages',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, steps 3 and 4',
       hints: [
         'A follower may delete entries only where their term differs from the message. From which index on does your code replace the log?',
@@ -76,20 +76,20 @@ export const en = {
       ],
     },
     'commits-by-majority': {
-      title: 'A leader commits entries that a majority has stored',
+      title: 'A leader commits an entry when enough nodes store it',
       rule: 'Raft §5.3; Figure 2, Rules for Leaders',
       hints: [
         '`matchIndex` shows which followers have an entry. Which nodes does your code count, and when does it count them?',
         'How many nodes are a majority in clusters of 1, 2, 3, 4 and 5 nodes? Include the leader.',
-        'For each index above `commitIndex`, count 1 for the leader, and 1 for each `matchIndex` that is at least this index. Commit if the count is more than half of `state.peers.length + 1`. Do this after each successful reply, and in `onCommand`.',
+        'For each index above `commitIndex`, count 1 for the leader, and 1 for each `matchIndex` that is at least this index. Commit if the count is more than half of `state.peers.length + 1`, and the entry has the current term. Do this after each successful reply, and in `onCommand`.',
       ],
     },
     'only-its-own-term': {
-      title: 'A leader counts replicas only for entries of its own term',
+      title: 'No later leader can replace a committed entry',
       rule: 'Raft §5.4.2, Figure 8',
       hints: [
         'A later leader can still replace an entry of an older term, even if a majority has it. What is the term of the entry that your leader commits?',
-        'Step 6 of the task has two conditions for a commit. Does your code check the second one?',
+        'In the cases C and D of step 6, a majority stores entry 1. Only in D does n2 refuse n3. Which entry makes the difference?',
         'Raise `commitIndex` to an index only if `termAt(state.log, index)` equals `state.currentTerm`. If an older entry fails this check, still check the entries after it.',
       ],
     },
