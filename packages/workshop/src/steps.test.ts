@@ -73,12 +73,12 @@ test('a task with missing or moved lines has steps that point at their headings'
   );
 });
 
-test('returns any question as it was written, and leaves one without a right choice in the text', () => {
+test('returns any question as it was written, and leaves one without a right choice in the text', async () => {
   const text = fc
     .array(fc.constantFrom('a', ' ', '**', '1. ', '> ', '`', '## ', '</details>', '$&', '予'), { minLength: 1 })
     .map((parts) => parts.join(''));
   const choices = fc.array(text, { minLength: 1, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, choices, fc.integer({ min: 1, max: 9 }), text, (text, choices, answer, reason) => {
       const block = formatQuestion(text, choices, answer, reason);
       const { steps, rules } = parseTask(readme.replace(question, () => block));
