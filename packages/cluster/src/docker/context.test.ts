@@ -40,7 +40,10 @@ function productionClosure(): { thirdParty: string[]; ownPackages: string[] } {
 test('.dockerignore includes exactly the packages that a node needs at run time', () => {
   const { thirdParty, ownPackages } = productionClosure();
   expect(included.filter((path) => path.startsWith('node_modules/')).sort()).toEqual(thirdParty);
-  expect(included.filter((path) => path.startsWith('packages/')).sort()).toEqual(ownPackages);
+  expect(included.filter((path) => path.startsWith('packages/')).sort()).toEqual([
+    ...ownPackages,
+    'packages/workshop/src/loader',
+  ]);
 });
 
 test('no package has dependencies in its own node_modules folder, which the image would not include', () => {

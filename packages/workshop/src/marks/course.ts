@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { utf16Of } from '../decode-unicode.ts';
 import { UserError } from '../errors.ts';
+import { utf16Of } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
 import type { Course } from './rules.ts';

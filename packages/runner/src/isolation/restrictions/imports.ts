@@ -7,17 +7,9 @@ import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { decodeUnicode } from '@weekend/workshop/decode-unicode';
+import { loadStudentFile, moduleFormats } from '@weekend/workshop/load-student-file';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { problemText, RestrictionError } from '../problem-text.ts';
-
-/** The module format by file extension. A student's file is always an ES module, whatever the nearest package.json says. */
-const formats: Record<string, string> = {
-  '.ts': 'module-typescript',
-  '.mts': 'module-typescript',
-  '.js': 'module',
-  '.mjs': 'module',
-};
 
 /** Returns the hooks for Node's module loader. They do not affect modules that are already loaded. */
 export function restrictImports(submission: string, framework: readonly string[]): RegisterHooksOptions {
@@ -44,14 +36,7 @@ export function restrictImports(submission: string, framework: readonly string[]
       submissionFiles.add(url);
       return { url, shortCircuit: true };
     },
-    load(url, context, next) {
-      const format = submissionFiles.has(url) ? formats[extname(fileURLToPath(url))] : undefined;
-      if (format === undefined) return next(url, context);
-      // In a student's folder, another hook decrypts the references.
-      const loaded = next(url, { ...context, format });
-      const text = loaded.source instanceof Uint8Array ? decodeUnicode(loaded.source) : String(loaded.source);
-      return { ...loaded, source: text.replace(/^\uFEFF/, '') };
-    },
+    load: (url, context, next) => (submissionFiles.has(url) ? loadStudentFile(url, context, next) : next(url, context)),
   };
 }
 
@@ -80,7 +65,7 @@ export function checkImport(specifier: string, { importer, framework, find, isAl
     if (!/^\.js$|^$/.test(extname(specifier))) return refuse(problemText('import-missing'));
     return refuse(problemText('import-extension', { name: `${specifier.replace(/\.js$/, '')}.ts` }));
   }
-  if (!(extname(file) in formats)) return refuse(problemText('import-format'));
+  if (!(extname(file) in moduleFormats)) return refuse(problemText('import-format'));
   return isAllowed(file) ? { file } : refuse(problemText('import-outside'));
 }
 
