@@ -1,4 +1,5 @@
 /** The files that `weekend site` prepares for the browser. */
+import type { Picture, PlayedScene } from '@weekend/harm/scenes';
 import type { Import } from '../server/code/strip.ts';
 import type { BookIndex, Module, SourceFiles, StageCard, TaskPage } from '../server/http-types.ts';
 
@@ -26,6 +27,8 @@ export interface SiteData {
   stages: readonly SiteStage[];
   solutions: { modules: readonly Module[]; files: CompiledFiles };
   types: { options: object; files: SourceFiles };
+  welcome: Picture;
+  [name: `goals/${string}`]: readonly PlayedScene[];
   [name: `cards/${string}`]: readonly StageCard[];
   [name: `book/${string}`]: BookIndex;
   [name: `task/${string}`]: TaskPage;

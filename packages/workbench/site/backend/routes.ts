@@ -33,6 +33,8 @@ routes.get('/ending/:language', async (c) => c.json(await loadData(`ending/${c.r
 routes.get('/task/:stage/:language', async (c) =>
   c.json(await loadData(`task/${c.req.param('stage')}.${c.req.param('language')}`)),
 );
+routes.get('/welcome', async (c) => c.json(await loadData('welcome')));
+routes.get('/goals/:stage', async (c) => c.json(await loadData(`goals/${c.req.param('stage')}`)));
 routes.get('/code', async (c) => c.json(await listCode()));
 routes.get('/instrumented/:stage', async (c) =>
   c.json(await (await import('./list-code.ts')).instrumentCode(c.req.param('stage'))),

@@ -1,6 +1,8 @@
 /** Texts of the first page in English. */
 
 export const home = {
+  film: 'A leader crashes, and the data survives',
+  survived: 'The leader has crashed, but `x=A` has survived.',
   title: 'Break a distributed database.\nThen build one that survives.',
   whatThisIs:
     'Raft Weekend is a hands-on course in which you write Raft, the algorithm that lets five servers keep your data when one of them crashes.',

@@ -2,6 +2,8 @@
 import type { Words } from '../en.ts';
 
 export const home: Words['home'] = {
+  film: 'リーダーがクラッシュしても、データは残る',
+  survived: 'リーダーはクラッシュしましたが、`x=A` は失われていません。',
   title: '分散データベースを壊してみる。\n次は、壊れないものを作る。',
   whatThisIs:
     'Raft Weekend は、5 台のサーバーのうち 1 台がクラッシュしてもデータを守るアルゴリズム Raft を、自分の手で実装する講座です。',

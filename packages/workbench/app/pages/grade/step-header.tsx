@@ -1,6 +1,6 @@
-/** The top of the left column: the stage, its steps with their states, and the points. */
+/** The top of the left column: the stage, and its steps with their states. */
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { countMainSteps, mainSteps } from '@weekend/workshop/step-position';
+import { mainSteps } from '@weekend/workshop/step-position';
 import type { FunctionComponent } from 'preact';
 import type { StageCard, TaskStep } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
@@ -12,20 +12,33 @@ const signs = { passed: '✔', failed: '✘', 'not-written': undefined, 'not-gra
 
 type Position = { card: StageCard } & Pick<CurrentStep, 'steps' | 'step' | 'position'>;
 
+/** The steps that go further appear when the main path is done. */
 export const StepHeader: FunctionComponent<Position> = (props) => {
   const { card, steps, step } = props;
+  const w = words.value.grade;
   const main = mainSteps(card, steps);
   const isMain = main.includes(step);
+  const showsFurther = !isMain || main.every((each) => stateOfStep(card, each) === 'passed');
+  const further = showsFurther ? steps.filter((each) => !main.includes(each)) : [];
+  const now = shown.value[card.stage];
   return (
     <header>
-      <p class="quiet">
-        {card.number} · {card.title} ·{' '}
-        {words.value.grade.stepOf(step.number, (isMain ? main : steps).at(-1)?.number ?? 0)}
+      <p class="quiet stage-line">
+        <span>
+          {card.number} · {card.title} · {isMain ? w.stepOf(step.number, main.length) : w.furtherStep(step.number)}
+        </span>
+        {now?.running && (
+          <span class="status-line">
+            <span class="spinner" aria-hidden="true" />
+            {w.underWay(now.done, card.milestones.length)}
+          </span>
+        )}
       </p>
-      <div class="row">
-        <StepList {...props} />
-        <Status card={card} count={isMain ? countMainSteps(card, steps, card.milestones) : undefined} />
-      </div>
+      <nav class="step-list" aria-label={w.steps}>
+        <Circles {...props} steps={main} />
+        {further.length > 0 && <span class="quiet">{w.furtherSteps}</span>}
+        <Circles {...props} steps={further} />
+      </nav>
     </header>
   );
 };
@@ -37,8 +50,8 @@ function stateInList({ card, position }: Position, step: TaskStep): keyof typeof
   return state === 'failed' && position?.step === step && !position.isBegun ? 'not-written' : state;
 }
 
-const StepList: FunctionComponent<Position> = (props) => (
-  <nav class="step-list" aria-label={words.value.grade.steps}>
+const Circles: FunctionComponent<Position> = (props) => (
+  <>
     {props.steps.map((step) => {
       const [first = ''] = step.milestones;
       const state = stateInList(props, step);
@@ -56,22 +69,5 @@ const StepList: FunctionComponent<Position> = (props) => (
         </a>
       );
     })}
-  </nav>
+  </>
 );
-
-/** `count`: the steps of the main path, which replace the points. */
-const Status: FunctionComponent<{ card: StageCard; count: { passed: number; all: number } | undefined }> = ({
-  card: { stage, milestones, points },
-  count,
-}) => {
-  const now = shown.value[stage];
-  const w = words.value.grade;
-  if (!now?.running && points.earned === 0 && !now?.grade) return null;
-  const score = count ? w.mainPath(count.passed, count.all) : w.score(points.earned, points.possible);
-  return (
-    <p class="status-line quiet">
-      {now?.running && <span class="spinner" aria-hidden="true" />}
-      {now?.running ? w.underWay(now.done, milestones.length) : score}
-    </p>
-  );
-};

@@ -1,0 +1,33 @@
+/** Lets the other parts of the step page play a film in the scene's place. */
+import { type Signal, signal } from '@preact/signals';
+import type { ShownScene } from '@weekend/harm/scenes';
+import { useEffect } from 'preact/hooks';
+import { tab } from '../grade/marks.ts';
+
+/** A scene that is not the step's own, such as the harm that `why` has found. */
+export interface ExtraScene extends Pick<ShownScene, 'works' | 'title' | 'text' | 'matters' | 'picture'> {
+  /** The text of its button, beside "Your file" and "Goal". */
+  label: string;
+}
+
+export const extraScene: Signal<ExtraScene | undefined> = signal(undefined);
+
+/** A new object for each request to play the first scene of the place from its start. */
+export const playRequest: Signal<object | undefined> = signal(undefined);
+
+/** Shows `scene` in the place while the calling component exists. */
+export function useExtraScene(scene: ExtraScene | undefined): void {
+  useEffect(() => {
+    if (!scene) return undefined;
+    extraScene.value = scene;
+    return () => {
+      if (extraScene.peek() === scene) extraScene.value = undefined;
+    };
+  }, [scene?.picture, scene?.text]);
+}
+
+/** Unfolds the place, or opens its tab on a narrow screen, and plays its first scene from the start. */
+export function playScene(): void {
+  playRequest.value = {};
+  tab.value = 'film';
+}
