@@ -42,7 +42,7 @@ test('exports a run as JSON, as a picture and as a page that works without a ser
   const png = readFileSync(await saved('Save PNG'));
   expect(png.subarray(1, 4).toString()).toBe('PNG');
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
-  expect([width > 300, width === height]).toEqual([true, true]);
+  expect([width, height]).toEqual([1350, 900]);
 
   const file = await saved('Save as one HTML file');
   const html = readFileSync(file, 'utf8');

@@ -10,8 +10,8 @@ import { clientLane, isClient, laneOf, participants, type Turn } from './turns.t
 
 export type Row =
   | MessageRow
-  /** Without `node`, the note concerns the whole cluster. */
-  | { kind: 'note'; node: Address | undefined; text: string; tone: Tone }
+  /** Without `node`, the note concerns the whole cluster. A leader's note has the colour of its `term`. */
+  | { kind: 'note'; node: Address | undefined; text: string; tone: Tone; term?: number }
   | { kind: 'log'; node: Address; parts: LogPart[] };
 
 interface MessageRow {
@@ -108,8 +108,11 @@ export class RowWriter {
     const isAboutClients = this.#options.isBrief && this.#options.namesClients;
     const hasLog = parts.some((part) => !isAboutClients || (typeof part === 'object' && part.status === 'deleted'));
     const isUnused = !shown && view.term === 0;
+    const role = isUnused ? [] : changedFacts(shown, view, topics.role);
     return [
-      ...note(node, isUnused ? [] : changedFacts(shown, view, topics.role), view.isLeader ? 'leader' : 'role'),
+      ...(view.isLeader
+        ? note(node, role, 'leader').map((row) => ({ ...row, term: view.term }))
+        : note(node, role, 'role')),
       ...(hasLog ? [{ kind: 'log', node, parts } as const] : []),
       ...note(node, changedFacts(shown, view, topics.data), 'data'),
     ];

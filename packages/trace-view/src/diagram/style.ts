@@ -56,7 +56,7 @@ label.lanes-event:hover:not(.lanes-deciding) { background: #8490a61a; }
 .lanes-arrows.lanes-lost i::after { content: "✕"; width: auto; height: auto; margin-inline: .2em; background: var(--paper); clip-path: none; font-style: normal; font-weight: 700; }
 
 .lanes-note { padding: .2em .7em; border-radius: .9em; background: light-dark(#e9eefc, #24324f); }
-.lanes-leader { background: var(--blue); color: var(--paper); }
+.lanes-leader { background: var(--term, var(--blue)); color: var(--paper); }
 .lanes-leader::before { content: "♛ " / ""; }
 .lanes-data { background: light-dark(#e3f5ef, #16382f); }
 .lanes-fault, .lanes-label em { background: light-dark(#ffe2b8, #553a12); }
@@ -69,12 +69,8 @@ label.lanes-event:hover:not(.lanes-deciding) { background: #8490a61a; }
 .lanes-gap { color: var(--dim); font-size: .88em; }
 .lanes-box { border: 1.5px solid var(--term); color: var(--term); }
 .lanes-box b { display: block; font-weight: 600; }
-.lanes-term-0 { --term: light-dark(#983b75, #f19ccb); }
-.lanes-term-1 { --term: var(--blue); }
-.lanes-term-2 { --term: light-dark(#a04f00, #ffa94d); }
-.lanes-term-3 { --term: light-dark(#006f53, #3ddbb0); }
 .lanes-committed { background: var(--term); color: var(--paper); }
 .lanes-committed b::after { content: " ✓"; }
-.lanes-deleted { --term: var(--red); border-style: dashed; text-decoration: line-through; }
+.lanes-deleted { border-color: var(--red); color: var(--red); border-style: dashed; text-decoration: line-through; }
 .lanes .lanes-legend { margin: .3em 0 0; color: var(--dim); font-size: .92em; }
 `;

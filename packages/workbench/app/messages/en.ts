@@ -3,6 +3,7 @@ import { beside } from './en/beside.ts';
 import { book } from './en/book.ts';
 import { cluster } from './en/cluster.ts';
 import { finish } from './en/finish.ts';
+import { frame } from './en/frame.ts';
 import { gossip } from './en/gossip.ts';
 import { grade } from './en/grade.ts';
 import { home } from './en/home.ts';
@@ -21,6 +22,7 @@ export const en = {
   grade,
   home,
   finish,
+  frame,
   cluster,
   pictures,
   gossip,

@@ -4,6 +4,7 @@ import { beside } from './ja/beside.ts';
 import { book } from './ja/book.ts';
 import { cluster } from './ja/cluster.ts';
 import { finish } from './ja/finish.ts';
+import { frame } from './ja/frame.ts';
 import { gossip } from './ja/gossip.ts';
 import { grade } from './ja/grade.ts';
 import { home } from './ja/home.ts';
@@ -22,6 +23,7 @@ export const ja: Words = {
   grade,
   home,
   finish,
+  frame,
   cluster,
   pictures,
   gossip,

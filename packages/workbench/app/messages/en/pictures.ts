@@ -9,10 +9,6 @@ export const pictures = {
   failed: (message: string) => `The code threw an error: ${message}`,
   captions: {
     disk: 'Three saves, and their records on the disk. A save may resolve only after the sync of its record.',
-    compaction: 'n3 is down during five writes. The others should replace their first four entries with a snapshot.',
-    install: 'n3 restarts. The leader (★) no longer has the entries that n3 needs, so it must send its snapshot.',
-    join: 'n3 joins n1 and n2. It should be a learner first (in parentheses), and become a voter when it has caught up.',
-    leave: 'The leader n1 removes itself. When that entry is committed, the others should elect a new leader (★).',
     crash: 'Member 9 crashes at 0 s. Which status do the others report for it?',
     pause: 'Member 9 is paused for 3 s.',
     map: 'Twenty cloud regions find their positions from round-trip times alone.',

@@ -1,9 +1,10 @@
 /** Draws one moment of a film. */
-import type { Film } from '@weekend/trace-view/film';
+import type { Film, FilmMessage } from '@weekend/trace-view/film';
 import type { FunctionComponent } from 'preact';
-import { Ledger } from '../frame/log-table.tsx';
-import { Stage } from '../frame/ring.tsx';
-import '../frame/frame.css';
+import { ClusterPicture } from '../frame/cluster-picture.tsx';
+import type { DrawnMessage } from '../frame/drawn.ts';
+import { layOutRing } from '../frame/geometry.ts';
+import { indexesOf } from '../frame/log-table.tsx';
 
 interface FilmPictureProps {
   film: Film;
@@ -11,18 +12,45 @@ interface FilmPictureProps {
   /** The number of frames of the beat whose messages have arrived. The messages of the next frame are moving. */
   landed: number;
   /** The node to look at. */
-  focus: string | undefined;
+  focus?: string | undefined;
+  /** Whether to draw the client. Default: if it sends a message in the film. */
+  hasClient?: boolean;
 }
 
-export const FilmPicture: FunctionComponent<FilmPictureProps> = ({ film, beat, landed, focus }) => {
+export const FilmPicture: FunctionComponent<FilmPictureProps> = ({ film, beat, landed, focus, hasClient }) => {
   const frames = film.beats[beat]?.frames ?? [];
-  const previous = film.beats[beat - 1]?.frames.at(-1);
-  const frame = frames[Math.min(landed, frames.length) - 1] ?? previous ?? frames[0];
+  const before = film.beats[beat - 1]?.frames.at(-1);
+  const frame = frames[Math.min(landed, frames.length) - 1] ?? before ?? frames[0];
   if (!frame) return null;
+  // The layout and the columns are those of the whole film, so that nothing jumps.
+  const allFrames = film.beats.flatMap((each) => each.frames);
+  const layout = layOutRing(
+    frame.nodes.map(({ name }) => name),
+    hasClient ?? allFrames.some(({ messages }) => messages.some(({ from }) => from === 'client')),
+  );
   return (
-    <div class="cluster-picture">
-      <Stage film={film} at={beat} landed={landed} frame={frame} focus={focus} />
-      <Ledger film={film} frame={frame} focus={focus} previous={previous ?? frame} />
-    </div>
+    <ClusterPicture
+      {...{ layout, focus }}
+      nodes={frame.nodes}
+      cut={(frames[landed] ?? frame).cut}
+      messages={listMessages(film, beat, landed)}
+      firing={frames.slice(0, landed + 1).map(({ timer }) => timer)}
+      columns={indexesOf(allFrames.flatMap(({ nodes }) => nodes))}
+      before={(before ?? frame).nodes}
+    />
   );
 };
+
+/** Returns the newest message in each direction of each link, if it belongs to this beat or is still delayed. */
+function listMessages({ beats }: Film, beat: number, landed: number): DrawnMessage[] {
+  const earlier = beats.slice(0, beat).flatMap(({ frames }) => frames.flatMap(({ messages }) => messages));
+  const frames = beats[beat]?.frames.slice(0, landed + 1) ?? [];
+  const all = [...earlier, ...frames.flatMap(({ messages }) => messages)];
+  const isNewest = (message: FilmMessage): boolean =>
+    all.findLast(({ from, to }) => from === message.from && to === message.to) === message;
+  return all.flatMap((message, id) =>
+    isNewest(message) && (id >= earlier.length || message.fate === 'waits')
+      ? [{ ...message, id, isMoving: frames[landed]?.messages.includes(message) === true }]
+      : [],
+  );
+}

@@ -1,18 +1,12 @@
 /** The small experiments that the pictures show. Each one runs the code of a stage and returns plain data. */
 import { placeRegions } from '@weekend/book/cloud-map';
-import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import { recordDisk } from './disk/experiment.ts';
 import { recordCrash, recordPause } from './gossip/experiments.ts';
-import { recordCompaction, recordInstall, recordJoin, recordLeave } from './logs/experiments.ts';
 import { recordShares } from './polynomial/experiment.ts';
 import { drawCandidates, drawCellPicture, drawSparrow } from './scheduling/experiments.ts';
 
 export const experiments = {
   disk: recordDisk,
-  compaction: recordCompaction,
-  install: recordInstall,
-  join: recordJoin,
-  leave: recordLeave,
   crash: recordCrash,
   pause: recordPause,
   spread: recordCrash,
@@ -21,7 +15,7 @@ export const experiments = {
   cell: drawCellPicture,
   candidates: drawCandidates,
   sparrow: drawSparrow,
-} satisfies Record<string, (stage: never, loadRaft: never) => unknown>;
+} satisfies Record<string, (stage: never) => unknown>;
 
 export type PictureName = keyof typeof experiments;
 
@@ -31,8 +25,6 @@ export interface PictureRequest {
   stage: string;
   /** The address of the stage's module. */
   url: string;
-  /** The modules of all stages. Stages 07 and 08 need the reference solutions of the other Raft stages. */
-  modules: CodeVersions['list'];
   names: readonly PictureName[];
 }
 

@@ -8,7 +8,6 @@ import type { PictureData, PictureName, PictureResult } from './experiments.ts';
 import './gossip/gossip.css';
 import { Ring } from './gossip/ring.tsx';
 import { SpreadChart } from './gossip/spread-chart.tsx';
-import { LogRows } from './logs/log-rows.tsx';
 import { RegionMap } from './map.tsx';
 import './pictures.css';
 import { Polynomial } from './polynomial/polynomial.tsx';
@@ -20,8 +19,6 @@ import { useExperiments } from './use-experiments.ts';
 
 const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
   'log-store': ['disk'],
-  snapshots: ['compaction', 'install'],
-  membership: ['join', 'leave'],
   gossip: ['crash', 'pause', 'spread'],
   coordinates: ['map'],
   'secret-sharing': ['polynomial'],
@@ -30,10 +27,6 @@ const picturesOfStage: Readonly<Record<string, readonly PictureName[]>> = {
 
 const views: { [Name in PictureName]: (data: PictureData<Name>) => JSX.Element } = {
   disk: (rows) => <Records rows={rows} />,
-  compaction: (nodes) => <LogRows nodes={nodes} />,
-  install: (nodes) => <LogRows nodes={nodes} />,
-  join: (nodes) => <LogRows nodes={nodes} />,
-  leave: (nodes) => <LogRows nodes={nodes} />,
   crash: (recording) => <Ring {...recording} />,
   pause: (recording) => <Ring {...recording} />,
   spread: (recording) => <SpreadChart {...recording} />,
@@ -65,7 +58,7 @@ const Experiments: FunctionComponent<{ stage: string; names: readonly PictureNam
   const chosen = useSignal<'mine' | 'reference' | undefined>(undefined);
   const modules = code.value?.list[stage];
   const author = chosen.value ?? (modules?.isWritten ? 'mine' : 'reference');
-  const results = useExperiments({ stage, url: modules?.[author] ?? '', modules: code.value?.list ?? {}, names });
+  const results = useExperiments({ stage, url: modules?.[author] ?? '', names });
   const { shell, pictures: w } = words.value;
   return (
     <>

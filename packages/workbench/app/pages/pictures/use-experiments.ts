@@ -8,7 +8,7 @@ type Results = Partial<Record<PictureName, PictureResult>>;
 /** The maximum time for one experiment, in milliseconds. A correct file needs a few seconds. */
 const timeout = 30_000;
 
-export function useExperiments({ stage, url, modules, names }: PictureRequest): Results {
+export function useExperiments({ stage, url, names }: PictureRequest): Results {
   const results = useSignal<Results>({});
   useEffect(() => {
     results.value = {};
@@ -24,7 +24,7 @@ export function useExperiments({ stage, url, modules, names }: PictureRequest): 
       clearTimeout(timer);
       timer = setTimeout(stop, timeout);
     });
-    worker.postMessage({ stage, url, modules, names });
+    worker.postMessage({ stage, url, names });
     return () => {
       clearTimeout(timer);
       worker.terminate();

@@ -2,24 +2,17 @@
 import '../set-immediate.ts';
 import * as gossip from '@weekend/gossip';
 import * as protocol from '@weekend/protocol';
-import * as raft from '@weekend/raft';
 import { experiments, type PictureName, type PictureRequest, type PictureResult } from './experiments.ts';
 
 // The student's module uses these packages instead of loading a second copy.
 Object.assign(globalThis, {
-  [Symbol.for('weekend')]: { '@weekend/gossip': gossip, '@weekend/protocol': protocol, '@weekend/raft': raft },
+  [Symbol.for('weekend')]: { '@weekend/gossip': gossip, '@weekend/protocol': protocol },
 });
 
-addEventListener('message', async ({ data: { stage, url, modules, names } }: MessageEvent<PictureRequest>) => {
-  const loadReference = (name: string): Promise<never> => loadStage(name, modules[name]?.reference ?? '');
-  const loadRaft = async (): Promise<raft.Stages> => ({
-    election: await loadReference('election'),
-    replication: await loadReference('log-replication'),
-    keyValue: await loadReference('kv-store'),
-  });
+addEventListener('message', async ({ data: { stage, url, names } }: MessageEvent<PictureRequest>) => {
   for (const name of names) {
     try {
-      send(name, { kind: 'drawn', data: await experiments[name](await loadStage(stage, url), loadRaft) });
+      send(name, { kind: 'drawn', data: await experiments[name](await loadStage(stage, url)) });
     } catch (error) {
       send(
         name,

@@ -3,6 +3,7 @@
 import type { Trace } from '@weekend/protocol';
 import type { Raft } from '@weekend/raft';
 import { type Layout, layOut } from '@weekend/trace-view/diagram';
+import { deliverToClient } from '../../../run/run-event.ts';
 
 export interface Drawing {
   layout: Layout;
@@ -11,6 +12,6 @@ export interface Drawing {
 }
 
 export function draw(run: { readonly trace: Trace<Raft>; eventOf(index: number): number }): Drawing {
-  const layout = layOut(run.trace, { maxEvents: 60, isLive: true });
+  const layout = layOut(run.trace.map(deliverToClient), { maxEvents: 60, isLive: true });
   return { layout, steps: Object.fromEntries(layout.events.map(({ index }) => [index, run.eventOf(index)])) };
 }

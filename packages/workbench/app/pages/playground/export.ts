@@ -3,9 +3,8 @@ import { escapeHtml } from '@weekend/protocol/escape-html';
 import { drawLayout, lanesStyle } from '@weekend/trace-view/diagram';
 import { language, words } from '../../messages/words.ts';
 import { linkTo } from '../../router.ts';
+import { toCanvas } from '../frame/to-canvas.ts';
 import { request, scene } from './model.ts';
-import { drawNodes } from './ring/node-picture.ts';
-import { ringCanvas } from './ring/ring.tsx';
 
 export async function saveJson(): Promise<void> {
   const answer = await request({ kind: 'export' });
@@ -13,7 +12,7 @@ export async function saveJson(): Promise<void> {
 }
 
 export async function savePng(): Promise<void> {
-  const picture = pictureOf();
+  const picture = await pictureOf();
   const blob = picture && (await new Promise<Blob | null>((resolve) => picture.toBlob(resolve, 'image/png')));
   if (blob) save('run.png', blob);
 }
@@ -22,7 +21,7 @@ export async function savePng(): Promise<void> {
 export async function saveHtml(): Promise<void> {
   const [drawing, exported] = await Promise.all([request({ kind: 'draw' }), request({ kind: 'export' })]);
   if (drawing?.kind !== 'drawing' || exported?.kind !== 'exported') return;
-  const picture = pictureOf()?.toDataURL('image/png') ?? '';
+  const picture = (await pictureOf())?.toDataURL('image/png') ?? '';
   const html = pageOf({
     picture,
     diagram: drawLayout(drawing.layout, { language: language.peek() }),
@@ -53,15 +52,9 @@ ${diagram}
 `;
 }
 
-/** Combines the canvas, which contains only the moving parts, with the nodes. */
-function pictureOf(): HTMLCanvasElement | undefined {
-  const { current: moving } = ringCanvas;
-  const pen = moving?.ownerDocument.createElement('canvas').getContext('2d');
-  if (!moving || !pen) return undefined;
-  pen.canvas.width = moving.width;
-  pen.canvas.height = moving.height;
-  drawNodes(pen, moving);
-  return pen.canvas;
+async function pictureOf(): Promise<HTMLCanvasElement | undefined> {
+  const ring = document.querySelector<SVGSVGElement>('.live-ring svg');
+  return ring ? toCanvas(ring) : undefined;
 }
 
 function save(name: string, blob: Blob): void {

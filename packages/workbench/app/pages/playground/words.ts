@@ -25,7 +25,8 @@ export function valueText(value: unknown): string {
 function formatValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return value === '' ? '""' : String(value);
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
-  if ('command' in value) return `${'term' in value ? `T${value.term} ` : ''}${commandLabel((value as Entry).command)}`;
+  if ('command' in value)
+    return `${'term' in value ? `T${value.term} ` : ''}${commandLabel((value as Entry).command) || 'no-op'}`;
   const { kind, ...rest } = value as Record<string, unknown>;
   const fields = Object.entries(rest)
     .map(([name, each]) => `${name}: ${formatValue(each)}`)

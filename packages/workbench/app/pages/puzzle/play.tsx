@@ -1,4 +1,4 @@
-/** One puzzle: the task on the left, and the cluster with its diagram on the right. */
+/** One puzzle: the task on the left, and the cluster with its moves and its diagram on the right. */
 import { useSignal } from '@preact/signals';
 import {
   choices,
@@ -17,6 +17,7 @@ import type { FunctionComponent } from 'preact';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
 import { Cards } from './cards.tsx';
+import { GamePicture } from './game-picture.tsx';
 import { History } from './history.tsx';
 import { addressOf, PuzzleList } from './list.tsx';
 import { describeLastMove } from './move-labels.ts';
@@ -76,6 +77,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
         {!restored && <Help puzzle={puzzle} hasHints={!isGuided} />}
       </div>
       <div class="puzzle-board">
+        <GamePicture game={showsReplay ? restored : game} {...{ puzzle, hasClient }} />
         <Cards
           game={showsReplay ? restored : game}
           {...{ lanes, offered, isGuided }}

@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals';
 import type { Words } from '../../../messages/en.ts';
 import { words } from '../../../messages/words.ts';
+import { Legend } from '../../frame/legend.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
-import { Shape } from '../ring/shape.tsx';
 
 export const helpOpen = signal(false);
 
@@ -23,17 +23,8 @@ const keys: [keys: string, does: keyof Words['beside']['does']][] = [
   ['?', 'help'],
 ];
 
-const letters: [letter: string, means: keyof Words['beside']['means']][] = [
-  ['V v', 'vote'],
-  ['H', 'heartbeat'],
-  ['A a', 'append'],
-  ['C c', 'confirm'],
-  ['P p', 'preVote'],
-  ['Q R', 'request'],
-];
-
 export const Help = () => {
-  const { beside: w, playground } = words.value;
+  const { beside: w, frame } = words.value;
   return (
     <Dialog open={helpOpen} title={w.helpTitle}>
       <div class="help">
@@ -51,32 +42,8 @@ export const Help = () => {
           ))}
         </dl>
         <p class="quiet">{w.arrows}</p>
-        <h3>{w.helpNodes}</h3>
-        <ul class="signs">
-          {(['follower', 'candidate', 'leader', 'down'] as const).map((role) => (
-            <li key={role}>
-              <span class={`node sign ${role} up term-1`}>
-                <Shape role={role} paused={false} />
-              </span>
-              {playground.roles[role]}
-            </li>
-          ))}
-        </ul>
-        <p class="quiet">{w.arc}</p>
-        <h3>{w.messages}</h3>
-        <dl class="keys">
-          {letters.map(([letter, means]) => (
-            <div key={letter}>
-              <dt>
-                {letter.split(' ').map((each) => (
-                  <kbd key={each}>{each}</kbd>
-                ))}
-              </dt>
-              <dd>{w.means[means]}</dd>
-            </div>
-          ))}
-        </dl>
-        <p class="quiet">{w.signs}</p>
+        <h3>{frame.symbols}</h3>
+        <Legend />
       </div>
     </Dialog>
   );

@@ -1,5 +1,5 @@
 /** Lost messages stay on the ring for a moment, so that the loss is visible. */
-import type { LostView, RunEvent } from '../../../../run/index.ts';
+import type { LostView, RunEvent } from '../../../run/index.ts';
 
 export interface LostMessage extends LostView {
   /** The time at which the message was first shown, by the page's clock. Undefined while the run is paused. */

@@ -1,15 +1,15 @@
 /** Tests that lost messages stay visible long enough to be noticed. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { LostView, RunEvent } from '../../../../run/index.ts';
+import type { LostView, RunEvent } from '../../../run/index.ts';
 import { addLostMessage, forgetLost, strength, visibleLostMessages } from './lost-messages.ts';
 
 const loss = (id: number): LostView => ({
   id,
   from: 'n1',
   to: 'n2',
-  kind: 'RequestVote',
+  label: ['RequestVote'],
   term: 1,
-  full: true,
+  isReply: false,
   why: 'cut',
 });
 const event = (index: number, ...ids: number[]): RunEvent =>

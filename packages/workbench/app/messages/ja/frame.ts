@@ -1,0 +1,47 @@
+/** Texts of the picture of a cluster in Japanese. */
+import type { Words } from '../en.ts';
+
+export const frame: Words['frame'] = {
+  roles: { leader: 'リーダー', candidate: '候補者', follower: 'フォロワー', member: 'メンバー', down: '停止' },
+  oldLeader: '旧リーダー',
+  rivalLeader: '⚠ リーダー',
+  paused: '一時停止',
+  pausedRole: (role) => `${role}、一時停止`,
+  state: (role, term) => `、${role}${term === undefined ? '' : `、ターム ${term}`}`,
+  term: (term) => `ターム ${term}`,
+  client: 'クライアント',
+  cutBoth: (one, other) => `${one} と ${other} の間のリンクが切れています。`,
+  cutOneWay: (from, to) => `${from} から ${to} へのリンクが切れています。`,
+  withTerm: (label, term) => `${label}（ターム ${term}）`,
+  late: (label) => `遅延：${label}`,
+  again: (label) => `重複：${label}`,
+
+  table: '各ノードが保存している内容',
+  node: 'ノード',
+  index: 'ログ',
+  stored: '保存済み',
+  committed: 'コミット済み',
+  unapplied: 'コミット済み、未適用',
+  snapshot: 'スナップショット',
+  conflict: 'リーダーのエントリと不一致',
+  unsafe: '同じインデックスで、ほかのノードが別のエントリをコミット済み',
+  deleted: '削除：',
+  before: '変更前：',
+
+  symbols: '凡例',
+  colours: '色はタームを表します。タームの表示がないメッセージは、送信元と同じタームです。',
+  legend: {
+    oldLeader: '旧リーダー（より新しいタームのリーダーがいる）',
+    stored: '保存済み、未コミット',
+    changed: '直前に変化した箇所',
+    focus: '注目するノード',
+    request: 'リクエスト',
+    reply: '応答',
+    delayed: '遅延中のメッセージ',
+    lost: '失われたメッセージ',
+    cut: '切れたリンク',
+    cutOneWay: 'この向きだけ切れたリンク',
+    fires: 'タイマーの発火',
+    timer: '次の選挙まで（リーダーは次のハートビートまで）の残り時間',
+  },
+};

@@ -1,0 +1,97 @@
+/** Draws a node. Its shape shows its role, and its colour its term. */
+import { crownColour, nodeShapes, nodeViewBox } from '@weekend/trace-view/symbols';
+import type { FunctionComponent } from 'preact';
+import { words } from '../../messages/words.ts';
+import { classes, type DrawnNode, isOutdated, termStyle } from './drawn.ts';
+import { type Point, ringWidth } from './geometry.ts';
+import './symbols.css';
+
+interface NodeProps {
+  node: DrawnNode;
+  /** All nodes of the cluster. */
+  nodes: readonly DrawnNode[];
+}
+
+/** Returns the role of a node in words. */
+export function describeRole(node: DrawnNode, nodes: readonly DrawnNode[]): string {
+  const w = words.value.frame;
+  const role = isOutdated(node, nodes) ? w.oldLeader : hasRival(node, nodes) ? w.rivalLeader : w.roles[node.role];
+  return node.isPaused ? w.pausedRole(role) : role;
+}
+
+/** Returns whether a node is one of several leaders of the same term. */
+const hasRival = ({ name, role, term }: DrawnNode, nodes: readonly DrawnNode[]): boolean =>
+  role === 'leader' && nodes.some((other) => other.name !== name && other.role === 'leader' && other.term === term);
+
+const classOf = ({ node, nodes }: NodeProps): string =>
+  classes(`node-symbol is-${node.role}`, { 'is-old': isOutdated(node, nodes), 'has-rival': hasRival(node, nodes) });
+
+const Shape: FunctionComponent<{ node: DrawnNode }> = ({ node: { role, isPaused } }) => (
+  <g key={role} class="node-shape">
+    <path class="node-body" d={nodeShapes[role === 'leader' || role === 'candidate' ? role : 'follower']} />
+    {role === 'leader' && <path class="node-crown" fill={crownColour} d={nodeShapes.crown} />}
+    {(role === 'down' || isPaused) && <path class="node-fault" d={isPaused ? nodeShapes.pause : nodeShapes.cross} />}
+  </g>
+);
+
+/** The shape of a node in a line of text. */
+export const NodeIcon: FunctionComponent<NodeProps> = ({ node, nodes }) => (
+  <svg
+    class={`node-icon ${classOf({ node, nodes })}`}
+    style={termStyle(node.term ?? 1)}
+    viewBox={nodeViewBox}
+    aria-hidden="true"
+  >
+    <Shape node={node} />
+  </svg>
+);
+
+/** A node on the ring, with its name, its term, its role and its timer. */
+export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; isFiring: boolean }> = (props) => {
+  const { node, nodes, place, isFiring } = props;
+  // A large ring has no room for the role that most nodes have.
+  const isPlain = node.role === 'member' || (node.role === 'follower' && nodes.length > 5);
+  const { name, role, term, timerShare, note = isPlain && !node.isPaused ? '' : describeRole(node, nodes) } = node;
+  return (
+    <g class={classOf(props)} style={termStyle(term ?? 1)} transform={`translate(${place})`}>
+      {timerShare !== undefined && <TimerArc share={timerShare} isUrgent={timerShare < 0.2 && role !== 'leader'} />}
+      <Shape node={node} />
+      <text class="node-name" y={term === undefined ? 5 : -1}>
+        {name}
+      </text>
+      {term !== undefined && (
+        <text class="node-term" y="12">
+          {words.value.frame.term(term)}
+        </text>
+      )}
+      <text class="node-role" {...placeRole(place)}>
+        {note}
+      </text>
+      {isFiring && <Clock place={[-27, -22]} />}
+    </g>
+  );
+};
+
+/** Returns the position of the role: below the node, or above it in the top row, where arrows leave downwards. */
+function placeRole([x, y]: Point): { x: number; y: number; 'text-anchor': string } {
+  const isRight = x > ringWidth - 80;
+  if (y < 60) return { x: isRight ? -30 : 30, y: -31, 'text-anchor': isRight ? 'end' : 'start' };
+  return { x: 0, y: 48, 'text-anchor': 'middle' };
+}
+
+export const TimerArc: FunctionComponent<{ share: number; isUrgent?: boolean }> = ({ share, isUrgent }) => (
+  <circle
+    class={classes('timer-arc', { 'is-urgent': isUrgent })}
+    r="34"
+    pathLength={1}
+    stroke-dasharray={`${share} 1`}
+    transform="rotate(-90)"
+  />
+);
+
+export const Clock: FunctionComponent<{ place: Point }> = ({ place }) => (
+  <g class="timer-clock" transform={`translate(${place})`}>
+    <circle r="8" />
+    <path d="M0-4.5V0l3 2" />
+  </g>
+);
