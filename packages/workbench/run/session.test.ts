@@ -66,7 +66,7 @@ describe('a session', () => {
     session.act({ kind: 'ask', node: leaderOf(session) ?? '', ask: { kind: 'put', key: 'x', value: '1', flags: 0 } });
     session.advance(1300);
     for (const { log, commitIndex, lastApplied } of session.view().nodes) {
-      expect(log.entries.map(({ label }) => label)).toEqual(['·', 'x=1']);
+      expect(log.entries.map(({ label }) => label)).toEqual(['', 'x=1']);
       expect([commitIndex, lastApplied]).toEqual([2, 2]);
     }
   });
