@@ -1,106 +1,119 @@
 /** Turns a trace into a film. */
-import type { Address, Shape, Trace, TracedMessage } from '@weekend/protocol';
-import { isClient } from '../diagram/turns.ts';
-import { captionOf } from './captions.ts';
-import type { Beat, Film, FilmMessage, FilmNode, Frame } from './film.ts';
-import { labelOf, toFilmNode } from './read-states.ts';
+import type { Address, Shape, Trace, TraceEvent } from '@weekend/protocol';
+import { type BeatDraft, captionOf } from './captions.ts';
+import { findFates, type ShownMessage } from './fates.ts';
+import type { Film, FilmNode, Frame, Link } from './film.ts';
+import { toFilmNode } from './read-states.ts';
 
-export interface Shot {
+export interface FilmOptions {
   /** The index in the trace at which each beat begins. The events before the first one prepare the cluster. */
   starts: readonly number[];
-  /** An index in the trace. Its beat is the turn of the film. */
-  turn: number;
+  /** The index of an event of the deciding beat. Default: the last event. */
+  deciding?: number | undefined;
+  /** Default: n1. */
   focus?: Address | undefined;
+  /** The facts that each node shows beside its log. */
   facts: readonly string[];
-  /** Whether a message that never arrives counts as lost. */
-  isByHand?: boolean;
-  shows?(message: TracedMessage<Shape>): boolean;
 }
 
-const linkOf = ({ from, to }: { from: Address; to: Address }): string => [from, to].sort().join(' ');
+/** A wrong file can send messages without end. After this many frames, a beat shows only how the nodes change. */
+const maxFrames = 12;
 
-export function makeFilm(
-  trace: Trace<Shape>,
-  { starts, turn, focus = 'n1', facts, isByHand, shows = () => true }: Shot,
-): Film {
-  const beatOf = (index: number): number => starts.filter((start) => start <= index).length;
-  const originals = new Map<number, number>();
-  for (const event of trace) if (event.kind === 'duplicate') originals.set(event.id, event.copyOf);
-  const arrivals = trace.flatMap((event, index) =>
-    event.kind === 'deliver' ? { ...event, id: originals.get(event.id) ?? event.id, beat: beatOf(index) } : [],
-  );
-  const [actors, cut, seen] = [new Map<Address, FilmNode>(), new Set<string>(), new Set<string>()];
-  const sentIn = new Map<number, number>();
-  const beats: Beat[] = [{ caption: [], frames: [] }, ...starts.map(() => ({ caption: [], frames: [] }))];
-  const now = (messages: FilmMessage[] = []): Frame => ({
-    messages,
-    nodes: [...actors.values()],
-    cut: [...cut]
-      .flatMap((link) => [link.split(' '), link.split(' ').reverse()])
-      .map(([from = '', to = '']) => ({ from, to })),
-  });
-
+/** Leaves out the beats in which nothing is visible. Throws an error if a state or a message is malformed. */
+export function makeFilm(trace: Trace<Shape>, options: FilmOptions): Film {
+  const { starts, deciding = trace.length, focus = 'n1', facts } = options;
+  const beatOf = (index: number): number => starts.findLastIndex((start) => start <= index) + 1;
+  const messages = findFates(trace, beatOf);
+  const recorder = new Recorder(facts);
+  const drafts = [0, ...starts].map((): BeatDraft => ({ frames: [] }));
   for (const [index, event] of trace.entries()) {
     const beat = beatOf(index);
-    const { frames } = beats[beat] as Beat;
-    let fate: FilmMessage['fate'] | undefined;
+    recorder.apply(event);
+    if (beat === 0) drafts[0] = { frames: [recorder.still()] };
+    else recorder.record(drafts[beat] as BeatDraft, event, index, messages.get(index));
+  }
+  const isVisible = ({ frames }: BeatDraft): boolean => frames.length > 0;
+  const beats = drafts.filter(isVisible).map((draft, i, all) => ({
+    frames: draft.frames,
+    caption: captionOf(draft, all[i - 1]?.frames.at(-1)),
+  }));
+  return { beats, focus, deciding: drafts.slice(0, beatOf(deciding) + 1).filter(isVisible).length - 1 };
+}
+
+/** Follows the nodes and links through a trace, and adds frames to the beats. */
+class Recorder {
+  readonly #facts: readonly string[];
+  readonly #nodes = new Map<Address, FilmNode>();
+  #cut: Link[] = [];
+  /** The nodes and links of the last frame, as JSON. */
+  #shown = '';
+  /** The index of the event with which the last frame began. */
+  #frameStart = 0;
+  /** A timer that changes nothing is shown only if its beat has nothing else. */
+  #idleFrame: Frame | undefined;
+
+  constructor(facts: readonly string[]) {
+    this.#facts = facts;
+  }
+
+  apply(event: TraceEvent<Shape>): void {
     if ('state' in event && event.state) {
       const name = event.kind === 'deliver' ? event.to : event.node;
-      actors.set(name, toFilmNode(name, event.state, facts));
+      this.#nodes.set(name, toFilmNode(name, event.state, this.#facts));
     }
-    if (event.kind === 'crash' || event.kind === 'pause')
-      actors.set(event.node, {
-        ...(actors.get(event.node) as FilmNode),
-        ...(event.kind === 'crash' ? { role: 'down' } : { isPaused: true }),
-      });
-    if (event.kind === 'send') sentIn.set(event.id, beat);
-    if (event.kind === 'cut') cut.add(linkOf(event));
-    if (event.kind === 'drop' && !isByHand) fate = 'lost';
-    if (event.kind === 'deliver') {
-      const identity = isClient(event.from) ? JSON.stringify(event.message) : `${originals.get(event.id) ?? event.id}`;
-      fate = seen.has(identity) ? 'again' : (sentIn.get(Number(identity)) ?? beat) < beat - 2 ? 'late' : 'arrives';
-      seen.add(identity);
-      if (isByHand) cut.delete(linkOf(event));
-    }
-    if (event.kind === 'send' && isClient(event.to)) fate = 'arrives';
-    else if (event.kind === 'send' && isByHand) {
-      const own = arrivals.find(({ id }) => id === event.id);
-      // A script delivers only the newest message of a link. The older ones are left out, because their loss changes nothing.
-      const isOvertaken = arrivals.some(
-        (each) => linkOf(each) === linkOf(event) && each.beat >= beat && each.beat <= beat + 2,
-      );
-      fate = own ? (own.beat > beat ? 'waits' : undefined) : isOvertaken || beat === starts.length ? undefined : 'lost';
-      if (fate === 'waits') cut.delete(linkOf(event));
-      if (fate === 'lost' && cut.has(linkOf(event))) fate = undefined;
-      if (fate === 'lost' && beat > 0) cut.add(linkOf(event));
-    }
-    if (beat === 0) frames[0] = now();
-    else if (event.kind === 'timer' && starts.includes(index) && event.timer !== 'heartbeat')
-      frames.push({ ...now(), timer: event.node });
-    else if (fate && 'message' in event && shows(event) && !(event.kind === 'deliver' && isClient(event.to))) {
-      const { term } = event.message as { term?: number };
-      const flight: FilmMessage = {
-        from: event.from,
-        to: event.to,
-        label: labelOf(event.message),
-        fate,
-        isReply: /Reply$|^ack$/.test(event.message.kind),
-        ...(term && { term }),
-      };
-      // The messages that one node sends at once travel together.
-      const last = frames.at(-1);
-      const joins =
-        last?.messages.length && last.messages.every(({ from, to }) => from === flight.from && to !== flight.to);
-      if (last && joins) frames[frames.length - 1] = now([...last.messages, flight]);
-      else frames.push(now([flight]));
-    } else if (JSON.stringify(now().nodes) !== JSON.stringify(beats.flatMap((each) => each.frames).at(-1)?.nodes))
-      frames.push(now());
+    if (event.kind === 'crash') this.#change(event.node, { role: 'down' });
+    if (event.kind === 'pause' || event.kind === 'resume')
+      this.#change(event.node, { isPaused: event.kind === 'pause' });
+    if (event.kind === 'cut') this.#cut = [...this.#cut, { from: event.from, to: event.to }];
+    if (event.kind === 'join') this.#cut = this.#cut.filter(({ from, to }) => from !== event.from || to !== event.to);
+    if (event.kind === 'partition') this.#cut = linksBetween(event.groups);
+    if (event.kind === 'heal') this.#cut = [];
   }
-  const kept = beats.filter(({ frames }) => frames.length > 0);
-  for (const [i, beat] of kept.entries()) beat.caption = captionOf(beat.frames, kept[i - 1]?.frames.at(-1));
-  return {
-    beats: kept,
-    focus,
-    deciding: beats.slice(0, beatOf(turn) + 1).filter(({ frames }) => frames.length > 0).length - 1,
-  };
+
+  /** Returns the cluster as it is now. */
+  still(): Frame {
+    const frame = { messages: [], nodes: [...this.#nodes.values()], cut: this.#cut };
+    this.#shown = JSON.stringify(frame);
+    return frame;
+  }
+
+  record(draft: BeatDraft, event: TraceEvent<Shape>, index: number, shown: ShownMessage | undefined): void {
+    const { frames } = draft;
+    const [before, still, last] = [this.#shown, this.still(), frames.at(-1)];
+    noteDetails(draft, event);
+    if (last && frames.length >= maxFrames) Object.assign(last, { nodes: still.nodes, cut: still.cut });
+    else if (shown && last && this.#travelsWith(shown, last))
+      Object.assign(last, still, { messages: [...last.messages, shown.message] });
+    else if (shown || before !== this.#shown) {
+      this.#frameStart = index;
+      if (shown) still.messages.push(shown.message);
+      if (last === this.#idleFrame) frames.pop();
+      frames.push(event.kind === 'timer' ? { ...still, timer: event.node } : still);
+    } else if (event.kind === 'timer' && !last) {
+      this.#idleFrame = { ...still, timer: event.node };
+      frames.push(this.#idleFrame);
+    }
+  }
+
+  /** Messages on different links travel together if none of them causes another one. */
+  #travelsWith({ message: { from, to }, sentAt }: ShownMessage, { messages }: Frame): boolean {
+    const isLinkFree = messages.every((other) => other.from !== from || other.to !== to);
+    return messages.length > 0 && isLinkFree && sentAt < this.#frameStart;
+  }
+
+  #change(name: Address, change: Partial<FilmNode>): void {
+    this.#nodes.set(name, { ...(this.#nodes.get(name) as FilmNode), ...change });
+  }
 }
+
+function noteDetails(draft: BeatDraft, event: TraceEvent<Shape>): void {
+  if (event.kind === 'timer') draft.timer = event.timer;
+  if (event.kind === 'deliver') draft.hasReplied ??= false;
+  if (event.kind === 'send' && draft.hasReplied === false) draft.hasReplied = true;
+}
+
+const linksBetween = (groups: readonly (readonly Address[])[]): Link[] =>
+  groups.flatMap((group) => {
+    const others = groups.filter((other) => other !== group).flat();
+    return group.flatMap((from) => others.map((to) => ({ from, to })));
+  });

@@ -1,57 +1,96 @@
-/** Reads what a film shows from a state or a message. */
+/** Reads what a film shows of a node's state. A malformed state throws an error. */
 import type { Address } from '@weekend/protocol';
-import type { FilmEntry, FilmNode, Phrase } from './film.ts';
+import type { FilmEntry, FilmNode } from './film.ts';
 
-/** This package cannot import the stages. A malformed state throws an error, and the scene is then left out. */
-// biome-ignore lint/suspicious/noExplicitAny: see above
-export type Loose = any;
+/** This package cannot import the stages, so these types repeat the fields that it reads. */
+export interface Command {
+  write?: Write;
+  members?: { voters: readonly Address[]; learners: readonly Address[] };
+}
 
-export function toFilmNode(name: Address, state: Loose, shown: readonly string[]): FilmNode {
-  const facts = Object.fromEntries(shown.map((fact) => [fact, factOf(state, fact)]));
-  if (!state.role) return { name, role: 'member', log: [], facts };
-  const { lastIndex = 0, lastTerm = 0 } = state.snapshot ?? {};
-  const log: FilmEntry[] = lastIndex > 0 ? [{ index: lastIndex, term: lastTerm, text: '', kind: 'snapshot' }] : [];
-  let voters: Address[] = state.configurations[0].members.voters;
-  for (let index = lastIndex + 1; index <= state.log.length; index++) {
-    const { term, command } = state.log[index - 1];
-    log.push({ index, term, text: textOf(command, voters), kind: index <= state.commitIndex ? 'committed' : 'stored' });
+export interface Write {
+  kind: string;
+  key?: string;
+  prefix?: string;
+  value?: string;
+}
+
+interface RaftState {
+  role: { kind: FilmNode['role']; votes?: Iterable<Address> };
+  currentTerm: number;
+  votedFor: Address | null;
+  peers: readonly Address[];
+  log: readonly { term: number; command: Command }[];
+  commitIndex: number;
+  snapshot?: { lastIndex: number; lastTerm: number };
+  configurations: readonly Required<Pick<Command, 'members'>>[];
+  kv: { machine: { pairs: readonly { key: string; value: string }[] } };
+}
+
+interface MemberState {
+  members: Readonly<Record<Address, { status: string; incarnation: number }>>;
+  events: readonly { name: string }[];
+  /** A scene counts the pings that the member receives. */
+  pings?: number;
+}
+
+/** Keep a film small, whatever a student's code stores. */
+const [maxEntries, maxTextLength] = [12, 40];
+
+/** Returns any value as a short text. */
+export const shortText = (value: unknown): string => String(value).slice(0, maxTextLength);
+
+/** Returns a node of a Raft stage or of stage 09, with the named facts. */
+export function toFilmNode(name: Address, state: object, facts: readonly string[]): FilmNode {
+  const readFacts = (read: (fact: string) => unknown): FilmNode['facts'] =>
+    Object.fromEntries(facts.map((fact) => [fact, shortText(read(fact) ?? '')]));
+  if (!('role' in state))
+    return { name, role: 'member', log: [], facts: readFacts((fact) => memberFact(state as MemberState, fact)) };
+  const raft = state as RaftState;
+  const role = raft.role.kind;
+  if (!['follower', 'candidate', 'leader'].includes(role)) throw new TypeError(`${name} has an unknown role`);
+  const term = Number(raft.currentTerm);
+  return { name, role, term, log: logOf(raft), facts: readFacts((fact) => raftFacts[fact]?.(raft)) };
+}
+
+const raftFacts: Readonly<Record<string, (state: RaftState) => unknown>> = {
+  votedFor: ({ votedFor }) => votedFor,
+  votes: ({ role: { kind, votes }, peers }) =>
+    kind === 'leader' ? 'won' : votes && `${new Set(votes).size}/${peers.length + 1}`,
+  peers: ({ peers }) => peers.toSorted().join(' '),
+  voters: ({ configurations }) => configurations.at(-1)?.members.voters.toSorted().join(' '),
+  data: ({ kv }) => kv.machine.pairs.map(({ key, value }) => `${key}=${value}`).join(' '),
+};
+
+function memberFact({ members, events, pings = 0 }: MemberState, fact: string): unknown {
+  if (fact === 'pings') return pings;
+  if (fact === 'events') return events.map(({ name }) => name).join(' ');
+  // A script that shows incarnations watches n1.
+  return fact === 'incarnation' ? members.n1?.incarnation : members[fact]?.status;
+}
+
+function logOf({ log, snapshot, commitIndex, configurations }: RaftState): FilmEntry[] {
+  const compacted = Number(snapshot?.lastIndex ?? 0);
+  const entries: FilmEntry[] = [];
+  if (snapshot) entries.push({ index: compacted, term: Number(snapshot.lastTerm), text: '', kind: 'snapshot' });
+  let voters = configurations[0]?.members.voters ?? [];
+  for (let index = Math.max(compacted, log.length - maxEntries) + 1; index <= log.length; index++) {
+    const { term, command } = log[index - 1] as RaftState['log'][number];
+    const kind = index <= commitIndex ? 'committed' : 'stored';
+    entries.push({ index, term: Number(term), text: formatCommand(command, voters), kind });
     voters = command.members?.voters ?? voters;
   }
-  return { name, role: state.role.kind, term: state.currentTerm, log, facts };
+  return entries;
 }
 
-function factOf(state: Loose, fact: string): string {
-  if (fact === 'votedFor') return state.votedFor ?? '';
-  if (fact === 'votes')
-    return state.role.kind === 'leader'
-      ? 'won'
-      : state.role.votes
-        ? `${state.role.votes.length} of ${state.peers.length + 1}`
-        : '';
-  if (fact === 'voters') return [...state.configurations.at(-1).members.voters].sort().join(' ');
-  if (fact === 'data') return state.kv.machine.pairs.map(({ key, value }: Loose) => `${key}=${value}`).join(' ');
-  return state.members[fact]?.status ?? '';
+/** Returns `x=A` for a write, `−n3` and `+n4` for a change of the voters, `(n4)` for a learner, and nothing for a no-op. */
+function formatCommand({ write, members }: Command, votersBefore: readonly Address[]): string {
+  if (write) return formatWrite(write);
+  if (!members) return '';
+  const removed = votersBefore.find((node) => !members.voters.includes(node));
+  const promoted = members.voters.find((node) => !votersBefore.includes(node));
+  return shortText(removed ? `−${removed}` : promoted ? `+${promoted}` : `(${members.learners.join(' ')})`);
 }
 
-function textOf({ write, members }: Loose, voters: readonly Address[]): string {
-  if (write) return `${write.key}=${write.value}`;
-  const removed = voters.find((node) => members && !members.voters.includes(node));
-  return removed ? `−${removed}` : members ? `+${members.learners[0] ?? members.voters.at(-1)}` : '';
-}
-
-export function labelOf(message: Loose): Phrase {
-  const { kind, entries, ask, answer, target } = message;
-  if (kind === 'AppendEntries') {
-    const [first, last] = [message.prevLogIndex + 1, message.prevLogIndex + entries.length];
-    const text = entries.length === 1 ? textOf({ write: entries[0].command.write }, []) : '';
-    return text ? ['text', { text }] : [['heartbeat', 'entry'][entries.length] ?? 'entries', { first, last }];
-  }
-  if (kind === 'Request') return ['text', { text: `${ask.kind} ${ask.key}${ask.value ? `=${ask.value}` : ''}` }];
-  if (kind === 'ChangeMembers') return ['text', { text: `${message.change} ${message.node}` }];
-  if (kind === 'Reply')
-    return answer.pairs?.[0] ? ['text', { text: textOf({ write: answer.pairs[0] }, []) }] : [answer.kind];
-  const verdict = message.voteGranted ?? message.success;
-  return verdict === undefined
-    ? [kind, { ...(target && { target }), ...(message.term && { term: message.term }) }]
-    : [verdict ? 'yes' : 'no'];
-}
+export const formatWrite = ({ kind, key, prefix, value }: Write): string =>
+  shortText(value === undefined ? `${kind} ${key ?? prefix}` : `${key}=${value}`);

@@ -5,29 +5,34 @@ export const en = {
     'newer-term': {
       before: 'n1 starts an election, and then n2 starts one. Neither of them wins.',
       after: 'n1 is the leader until it sees the newer term of n2. Then it becomes a follower, and n2 leads.',
+      matters: 'A node that sees a newer term must follow it, or the cluster can never replace a leader.',
     },
     'stand-for-election': {
       before: 'The election timer of n1 fires, but n1 asks no node for a vote. The cluster stays without a leader.',
       after: 'The election timer of n1 fires. n1 becomes a candidate and asks the other nodes for their votes.',
+      matters: 'Silence is the only sign of a crashed leader, so a timer must start the election.',
     },
     'one-vote-a-term': {
       before: 'n1 and n3 both ask n2 for its vote, but n2 does not reply.',
       after: 'n1 and n3 both ask n2 for its vote in the same term. Only n1 gets it.',
+      matters: 'Each node has one vote per term, so two candidates cannot both get a majority.',
     },
     'up-to-date-log': {
-      before:
-        'A majority stores a write, so it is committed. n2 has missed it, but still wins an election. The write is lost.',
-      after:
-        'A majority stores a write, so it is committed. n2 has missed it, and cannot win an election. The write is safe.',
+      before: 'n1 and n3 have committed `x=A`. n2 has missed it, but n3 still votes for n2. The write is lost.',
+      after: 'n1 and n3 have committed `x=A`. n2 has missed it, so n3 refuses to vote for n2. The write is safe.',
+      matters: 'Followers copy the leader’s log, so only a node with all committed entries may win.',
     },
     majority: {
       before: 'n1 has three of five votes, including its own, but it does not become the leader.',
-      after: 'Five nodes elect a leader: n1 wins with three votes, including its own.',
+      after: 'Two of five nodes have crashed. n1 becomes the leader with three votes, including its own.',
+      matters: 'A majority is enough, so five nodes keep working when two of them crash.',
     },
     'yields-to-the-leader': {
       before:
-        'No message is lost, but five nodes keep replacing their leader (★). After 3 seconds, they are in term {term}.',
-      after: 'Five nodes elect a leader (★) and keep it. After 3 seconds, they are still in term {term}.',
+        'The leader {leader} sends heartbeats, but a follower still starts an election after {time} ms. {leader} steps down.',
+      after:
+        'The leader {leader} sends heartbeats, and each one restarts the timers of its followers. No node starts an election.',
+      matters: 'Clients must wait during each election, so a working leader should stay.',
     },
   },
   prevents: {

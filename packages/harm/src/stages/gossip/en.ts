@@ -3,34 +3,40 @@
 export const en = {
   scenes: {
     'ping-and-ack': {
-      before: 'n3 has crashed. Ten seconds later, n1 still lists it as alive.',
+      before: 'n3 has crashed. n1 pings no member, and still lists n3 as alive.',
       after: 'n3 has crashed. n1 gets no ack from n3, and suspects it.',
+      matters: 'A crashed member cannot report its crash, so a missing ack is the only sign.',
     },
     'indirect-ping': {
       before: 'Only the link from n1 to n3 is broken, but n1 suspects the healthy n3.',
       after: 'The link from n1 to n3 is broken. n2 pings n3 for n1, so n3 stays alive.',
+      matters: 'A missing ack can also mean a broken link, so n1 tries another path first.',
     },
     'round-robin': {
-      before: 'n1 knows five other members. Its first five pings leave out {missed}.',
-      after: 'n1 knows five other members. Its first five pings reach each of them once.',
+      before: 'n1 knows four other members. Its first four pings leave out {missed}.',
+      after: 'n1 knows four other members. Its first four pings reach each of them once.',
+      matters: 'Each round reaches every member, so a crash is noticed within a known time.',
     },
     precedence: {
       before: 'n1 receives the news that n3 is dead, but still lists it as alive.',
-      after: 'n1 receives the news that n3 is dead. An older update arrives later, and changes nothing.',
+      harm: 'n1 learns that n3 is dead. A delayed update then makes the crashed n3 alive again.',
+      after: 'n1 learns that n3 is dead. A delayed update says that n3 is alive, and changes nothing.',
+      matters: 'News arrives in any order, so the members agree only if the order does not matter.',
     },
     refutation: {
       before:
-        'Your member n1 pauses briefly. n2 and n3, which run the reference solution, declare the healthy n1 dead.',
-      after:
-        'Your member n1 pauses briefly. n2 and n3, which run the reference solution, suspect it. n1 raises its incarnation, and stays alive.',
+        'Your member n1 pauses briefly, and n2 suspects it. n1 does not object, so n2 declares the healthy n1 dead.',
+      after: 'Your member n1 pauses briefly, and n2 suspects it. n1 raises its incarnation, and stays alive.',
+      matters: 'A slow member looks like a crashed one, so a suspect gets time to object.',
     },
     dissemination: {
       before: 'n1 learns that n3 has left. The other four members do not get this news.',
       after: 'n1 learns that n3 has left. After {seconds} s, all five members know it.',
     },
     'events-and-leave': {
-      before: 'n1 should send an event and leave. The event is lost, and the others think that n1 has crashed.',
+      before: 'n1 should send an event and leave. The others store no event, and still list n1 as alive.',
       after: 'n1 sends an event and leaves. The others store the event once, and list n1 as left.',
+      matters: 'A member that leaves without saying so looks crashed, and causes a false alarm.',
     },
   },
   prevents: {

@@ -4,24 +4,29 @@ export const en = {
   scenes: {
     'stale-reads': {
       before: 'A client sends `put x=A` to the leader, but no node has the key afterwards.',
-      after: 'A client sends `put x=A` to the leader. The leader and its follower n2 both store the key.',
+      after: 'A client sends `put x=A` to the leader. All three nodes apply the entry, and have the same data.',
+      matters: 'All nodes apply the same log in the same order, so they end with the same data.',
     },
     'answered-when-applied': {
       before: 'The leader applies `put x=A`, but the client gets no reply.',
       after: 'The leader applies `put x=A`, and replies that the write succeeded.',
+      matters: 'The reply promises that the write is safe, so it comes when the entry is committed and applied.',
     },
     'exactly-once': {
       before: 'A second copy of `put x=A` arrives after `put x=B`. It sets x back to A, so the newer value is lost.',
       after: 'A second copy of `put x=A` arrives after `put x=B`. It changes nothing, so x stays B.',
+      matters: 'A client repeats a write when a reply is lost, so a copy must not run again.',
     },
     'new-leader-reads': {
       before: 'The new leader n2 has stored x=B. The disconnected leader n1 still answers a read with the old value.',
       after:
         'The new leader n2 has stored x=B. The disconnected leader n1 lets a read wait, and does not return the old value.',
+      matters: 'A leader cannot see that it was replaced, so it needs a majority before it answers a read.',
     },
     'leadership-lost': {
       before: 'The new leader replaces the entry of `put x=B` on n1. n1 still replies that this write succeeded.',
       after: 'n1 loses its leadership while `put x=B` waits. It replies at once, and does not report a success.',
+      matters: 'The next leader may keep or replace a waiting write, so the old leader cannot know its result.',
     },
   },
   prevents: {

@@ -3,33 +3,38 @@
 export const en = {
   scenes: {
     'leader-appends': {
-      before: 'The leader n1 receives a write, and then restarts. The write is not in its log.',
-      after: 'The leader n1 appends a write to its log. The entry survives a crash.',
+      before: 'The leader n1 receives `put x=A`, but its log stays empty.',
+      after: 'The leader n1 appends `x=A` to its log. The entry survives a crash.',
+      matters: 'The leader’s log decides the order of all writes, and is their first copy.',
     },
     'consistency-check': {
-      before: 'The leader sends an entry to n2, and then n2 restarts. The entry is not in its log.',
-      after: 'The leader sends an entry to n2, which stores it. The copy survives a crash.',
+      before: 'The leader sends `x=A` to n2, but n2 does not store it.',
+      after: 'The leader sends `x=A` to n2, which stores it. The copy survives a crash.',
+      matters: 'A write survives the loss of the leader only if other nodes store it too.',
     },
     'appends-what-is-new': {
-      before: 'n3 stores a write, and then an old heartbeat arrives. The write is lost, although it had succeeded.',
-      after: 'n3 stores a write, and then an old heartbeat arrives. n3 keeps the write.',
+      before: 'n3 stores `x=A`, and then a delayed heartbeat arrives. n3 deletes the write, although it had succeeded.',
+      after: 'n3 stores `x=A`, and then a delayed heartbeat arrives. n3 keeps the write.',
+      matters: 'The leader has already counted this copy, and told the client that the write is safe.',
     },
     'sends-what-is-missing': {
       before: 'The leader appends a write, but no follower gets a copy.',
       after: 'The leader appends a write and sends it to both followers. All three logs contain it.',
+      matters: 'Only the leader receives writes, so the followers depend on it for their copies.',
     },
     'repairs-logs': {
-      before: 'n3 has missed an entry. It refuses each message of the new leader n2, and stays behind.',
-      after: 'n3 has missed an entry. The new leader n2 sends it, and n3 catches up.',
+      before: 'n3 has missed `x=A`, and refuses a heartbeat. The new leader n2 only sends the same heartbeat again.',
+      after: 'n3 has missed `x=A`, and refuses a heartbeat. The new leader n2 goes back one entry, and n3 catches up.',
+      matters: 'n1 has crashed, so no write can reach a majority until n3 catches up.',
     },
     'commits-by-majority': {
-      before: 'All three nodes store a write, but the client still waits for its reply.',
-      after: 'A majority stores a write. The leader commits it, and the client gets its reply.',
-    },
-    'only-its-own-term': {
       before:
-        'n1 commits `x=A` of an older term, because a majority stores it. n3 then commits another entry in its place.',
-      after: 'A majority stores `x=A` of an older term, but n1 does not commit it. So n3 may replace it.',
+        'A majority stores `z=C`, an entry of the current term. The leader n3 does not commit it, so the client still waits.',
+      harm: 'n1 commits `x=A` of an older term, because a majority stores it. n3 then commits `y=B` in its place.',
+      after:
+        'Figure 8: n1 does not commit `x=A` of an older term, so n3 may replace it. n3 commits `z=C` of its own term.',
+      matters:
+        'An entry is safe when a majority stores it in the leader’s own term. All earlier entries are then safe too.',
     },
   },
   prevents: {

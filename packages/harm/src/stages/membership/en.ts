@@ -5,35 +5,42 @@ export const en = {
     'current-members': {
       before: 'The log of n1 removes n3, but n1 still counts n3 as a peer.',
       after: 'The log of n1 removes n3. n1 uses the new members at once, before the entry is committed.',
+      matters: 'A node cannot always know whether an entry is committed, so it uses the newest members in its log.',
     },
     'one-at-a-time': {
-      before: 'The disconnected leader n1 is asked to remove n2 and n3, and ignores this. The others elect n2.',
-      harm: 'n1 removes n2 and n3 at once, and commits x=A alone. n2 and n3 are still a majority of the old members, and commit x=B.',
+      before: 'The disconnected leader n1 is asked to remove n2, and then n3. It ignores both requests.',
+      harm: 'n1 removes n2 and n3 at once, and commits `x=A` alone. n2 and n3 are a majority of the old members, and commit `x=B`.',
       after:
-        'The disconnected leader n1 is asked to remove n2 and n3, and accepts only the first change. So it cannot commit x=A alone, while the others commit x=B.',
+        'The disconnected leader n1 begins to remove n2. It refuses to remove n3 too, so it cannot commit `x=A` alone.',
+      matters: 'After one change, each old majority and each new majority still share a node.',
     },
     'own-term-first': {
       before:
-        'n1 begins to remove n4. The next leader n2 removes n1, and commits x=A with n4. n1 then wins with n3, and the committed x=A is lost.',
+        'The new leader n2 removes n1 at once, and commits `x=A` with n4 alone. n1 then wins with n3, and `x=A` is lost.',
       after:
-        'n1 begins to remove n4. The next leader n2 refuses another change, so it cannot commit x=A with n4 alone. n1 returns, and no committed write is lost.',
+        'The new leader n2 has committed nothing in its term yet, so it refuses to remove n1. No committed write is lost.',
+      matters: 'n2 cannot see that n1 has begun to remove n4. Together, two changes allow two separate majorities.',
     },
     'learners-first': {
-      before: 'n4 is added as a learner, but it never receives the log.',
-      after: 'n4 is added as a learner, receives the log, and becomes a voter.',
+      before: 'n4 is added as a learner `(n4)`, but it never receives the log.',
+      after: 'n4 is added as a learner `(n4)`, receives the log, and then becomes a voter `+n4`.',
+      matters: 'A voter with an empty log would delay commits, so a new node catches up first.',
     },
     'majority-of-voters': {
       before:
-        'n1 removes itself, and still counts its own copy. It commits x=A, although only one of the two voters stores it.',
-      after: 'n1 removes itself. Only one of the two voters stores x=A, so n1 does not commit it yet.',
+        'n1 removes itself, but still counts its own copy. It commits `x=A`, which only one of the two voters stores.',
+      after: 'n1 removes itself. Only one of the two voters stores `x=A`, so n1 does not commit it yet.',
+      matters: 'Only voters elect the next leader, so only their copies protect an entry.',
     },
     'removed-leader': {
       before: 'The removal of n1 is committed, but n1 is still the leader.',
-      after: 'The removal of n1 is committed. n1 steps down, and n2 becomes the leader.',
+      after: 'The removal of n1 is committed, and n1 steps down.',
+      matters: 'The remaining nodes elect their own leader only after the heartbeats of n1 stop.',
     },
     'disruptive-servers': {
       before: 'n3 misses its own removal and starts an election. The working leader n1 steps down.',
       after: 'n3 misses its own removal and starts an election. n1 ignores the request, and stays the leader.',
+      matters: 'A removed node gets no heartbeats, so it would interrupt the cluster again and again.',
     },
   },
   prevents: {

@@ -1,52 +1,22 @@
 /** The scenes of stage 08. n1 is the first leader. */
 import type { Address } from '@weekend/protocol';
 import { type Membership, membersAt, type State } from '@weekend/raft';
-import { playPuzzle } from '../../puzzles/play.ts';
-import { findPuzzle, type Puzzle, type PuzzleId } from '../../puzzles/puzzles.ts';
-import { filmOf } from '../../scenes/raft-scene.ts';
+import type { Game } from '../../game/game.ts';
+import { dataOf, type RaftScript, raftScene } from '../../scenes/raft-scene.ts';
 import type { Scene, Scenes } from '../../scenes/scene.ts';
-import { dataOf, ScriptedCluster } from '../../scenes/scripted-cluster.ts';
-import { tableRun } from '../../scenes/table-run.ts';
 
-interface Script extends Pick<Scene<Membership>, 'begins'> {
-  /** The number of nodes. The first three are the voters. Default: 3. */
-  size?: number;
-  /** Plays the run. Returns which outcomes are true. */
-  act(cluster: ScriptedCluster): Record<string, boolean>;
+/** n1 becomes the leader, and all nodes know that its no-op is committed. */
+const start = 't1-c12-all1-all1';
+
+function sceneOf({ setup, ...script }: RaftScript<Membership>): Scene<Membership> {
+  const scene = raftScene('membership', {
+    start,
+    facts: ['voters'],
+    setup: { changesMembers: true, hasNoOp: true, hasOneKey: true, ...setup },
+    ...script,
+  });
+  return { ...scene, play: (own, ...others) => scene.play(withFixedMembers(own), ...others) };
 }
-
-const facts = ['voters'];
-
-const sceneOf = ({ act, size = 3, ...rest }: Script): Scene<Membership> => ({
-  ...rest,
-  async play(own, loadRaft) {
-    const stages = { ...(await loadRaft()), membership: withFixedMembers(own) };
-    const cluster = new ScriptedCluster(stages, size, { voters: ['n1', 'n2', 'n3'] });
-    return tableRun(act(cluster), cluster.film(facts));
-  },
-});
-
-/** Plays the winning moves of a puzzle with the student's file. */
-const playingPuzzle =
-  (
-    id: PuzzleId,
-    turn: number,
-    outcomesOf: (n1: State, n2: State) => Record<string, boolean>,
-  ): Scene<Membership>['play'] =>
-  async (own, loadRaft) => {
-    const puzzle = findPuzzle(id) as Puzzle;
-    const stages = { ...(await loadRaft()), membership: withFixedMembers(own) };
-    const game = playPuzzle(puzzle, stages, puzzle.solution, { hasRule: true });
-    const { sim, nodes, starts, moves, numbers } = game;
-    const first = starts[moves.findIndex((move) => move.do === 'remove')] ?? 0;
-    const turnAt = starts[numbers.indexOf(puzzle.start.length + turn)] ?? Infinity;
-    if (sim.failure) throw sim.failure.error;
-    const states = nodes.map((node) => sim.state(node)) as [State, State, ...State[]];
-    return tableRun(
-      outcomesOf(states[0], states[1]),
-      filmOf(game, first, turnAt, facts, id === 'early-change' ? 'n2' : 'n1'),
-    );
-  };
 
 /** An unwritten function returns nothing. The node then behaves as if its members never changed. */
 const withFixedMembers = (own: Membership): Membership => ({
@@ -57,64 +27,60 @@ const withFixedMembers = (own: Membership): Membership => ({
   canStartElection: (state) => own.canStartElection(state) ?? true,
 });
 
-const votersOf = (cluster: ScriptedCluster, node: Address): readonly Address[] =>
-  membersAt(cluster.state(node)).members.voters;
+const votersOf = (game: Game, node: Address): string => membersAt(game.state(node) as State).members.voters.join(' ');
 
 export const scenes: Scenes<Membership> = {
   'current-members': sceneOf({
     begins: ['members'],
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n3');
-      const { peers } = cluster.state('n1');
-      return { before: peers.length === 2, after: peers.length === 1 };
-    },
+    moves: 'remove13',
+    facts: ['peers'],
+    before: (game) => game.state('n1')?.peers.length === 2,
+    after: (game) => game.state('n1')?.peers.length === 1,
   }),
-  'one-at-a-time': {
+  // The winning moves of the puzzle `two-changes`.
+  'one-at-a-time': sceneOf({
     begins: ['onChangeMembers'],
-    play: playingPuzzle('two-changes', 1, (n1) => {
-      const { length } = membersAt(n1).members.voters;
-      return { harm: dataOf(n1) === 'x=A', before: length === 3, after: length === 2 };
-    }),
-  },
-  'own-term-first': {
-    play: playingPuzzle('early-change', 4, (n1, n2) => ({ before: dataOf(n2) === 'x=A', after: dataOf(n1) === 'x=B' })),
-  },
+    moves: '[1|23]-remove12-!remove13-put1-t2+c23-put2-c23',
+    before: (game) => votersOf(game, 'n1') === 'n1 n2 n3',
+    harm: 'different-data',
+    after: (game) => votersOf(game, 'n1') === 'n1 n3' && dataOf(game, 'n1') === '',
+  }),
+  // The winning moves of the puzzle `early-change`.
+  'own-term-first': sceneOf({
+    start: 't1-c12-c13-all1-all1-[1|234]',
+    moves: 'remove14-t2+c23+c24-[13|24]-!remove21-put2-c24+c24-c13-t1+c13-put1-c13+c13',
+    setup: { size: 4 },
+    focus: 'n2',
+    before: 'different-data',
+    after: (game) => dataOf(game, 'n1') === 'x=B' && dataOf(game, 'n2') === '',
+  }),
   'learners-first': sceneOf({
     begins: ['logReceivers', 'onLearnerProgress'],
-    size: 4,
-    act(cluster) {
-      cluster.put('n1', 'x', 'A');
-      cluster.replicate('n1', ['n2', 'n3']);
-      cluster.change('n1', 'add', 'n4');
-      cluster.replicate('n1', ['n2', 'n3', 'n4'], 6);
-      return { before: cluster.state('n4').log.length === 0, after: votersOf(cluster, 'n4').includes('n4') };
-    },
+    start: `${start}-put1-all1-all1`,
+    moves: 'add14-all1-c14-tell14',
+    setup: { size: 4, voters: ['n1', 'n2', 'n3'] },
+    focus: 'n4',
+    before: (game) => game.state('n1')?.log.length === 3 && game.state('n4')?.log.length === 0,
+    after: (game) => votersOf(game, 'n4').includes('n4'),
   }),
   'majority-of-voters': sceneOf({
-    begins: ['majorityIndex'],
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n1');
-      cluster.put('n1', 'x', 'A');
-      cluster.replicate('n1', ['n2']);
-      return { before: cluster.data('n1') === 'x=A', after: !votersOf(cluster, 'n2').includes('n1') };
-    },
+    begins: ['majorityIndex', 'onMembersCommitted'],
+    start: `${start}-[12|3]`,
+    moves: 'remove11-put1-c12',
+    before: (game) => dataOf(game, 'n1') === 'x=A',
+    after: (game) => votersOf(game, 'n2') === 'n2 n3' && dataOf(game, 'n1') === '',
   }),
   'removed-leader': sceneOf({
     begins: ['onMembersCommitted', 'canStartElection'],
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n1');
-      cluster.replicate('n1', ['n2', 'n3']);
-      if (!cluster.isLeader('n1')) cluster.elect('n2', 'n3');
-      return { before: cluster.isLeader('n1'), after: cluster.isLeader('n2') };
-    },
+    moves: 'remove11-all1',
+    before: (game) => game.state('n1')?.commitIndex === 2 && game.isLeader('n1'),
+    after: (game) => game.state('n1')?.commitIndex === 2 && !game.isLeader('n1'),
   }),
   'disruptive-servers': sceneOf({
     begins: ['ignoresVoteRequest'],
-    act(cluster) {
-      cluster.change('n1', 'remove', 'n3');
-      cluster.replicate('n1', ['n2']);
-      cluster.elect('n3', 'n1');
-      return { before: !cluster.isLeader('n1'), after: !votersOf(cluster, 'n1').includes('n3') };
-    },
+    moves: '[12|3]+remove13-c12-[]+t3-c31',
+    setup: { mayIgnoreVoteRequests: true },
+    before: (game) => !game.isLeader('n1'),
+    after: (game) => game.isLeader('n1') && votersOf(game, 'n1') === 'n1 n2',
   }),
 };

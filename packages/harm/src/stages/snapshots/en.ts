@@ -3,29 +3,35 @@
 export const en = {
   scenes: {
     content: {
-      before: 'After twelve writes to three keys, the log has {entries} entries, and no node takes a snapshot.',
-      after: 'After twelve writes to three keys, n1 has a snapshot of the entries up to {last}.',
+      before: 'n1 has applied three writes, but takes no snapshot. Its log keeps growing.',
+      after: 'n1 has applied three writes, and takes a snapshot of its data. The snapshot replaces these entries.',
+      matters: 'The data contains the result of all applied entries, so the node no longer needs them.',
     },
     'last-included': {
-      before: 'n1 writes snapshots, but does not store them. Its log keeps all {entries} entries.',
-      after: 'A snapshot replaces the entries up to {last} in the log of n1. No write is lost.',
+      before: 'n1 has written a snapshot of three entries, but its log still contains all four.',
+      after: 'The snapshot of n1 replaces three entries. `u=D` arrived in the meantime, and stays in the log.',
+      matters: 'A node may remove only the entries that its snapshot contains.',
     },
     restart: {
       before: 'n2 restarts with a snapshot on its disk, and has lost all keys.',
-      after:
-        'n2 restarts, and reads its keys from the snapshot. It applies the later entries after the next heartbeat.',
+      after: 'n2 restarts, and reads all three keys from the snapshot on its disk.',
+      matters: 'The old entries are gone, so the snapshot is this node’s only copy of the data.',
     },
     install: {
-      before: 'n3 returns after twelve writes. The leader has removed the entries that it needs, so n3 stays empty.',
-      after: 'n3 returns after twelve writes. It receives the snapshot, and then has the same data as the leader.',
+      before: 'n3 has missed three writes. The leader has removed these entries, so n3 stays empty.',
+      after: 'n3 has missed three writes. It receives the snapshot, and then has the same data as the leader.',
+      matters: 'A leader cannot send entries that it has removed, so it must send its snapshot.',
     },
     'outdated-snapshot': {
-      before: 'n3 has voted for the new leader n2, but lets the outdated leader n1 replace its log.',
-      after: 'n3 has voted for the new leader n2. It refuses the snapshot of the outdated leader n1, which steps down.',
+      before: 'n3 has voted for the new leader n2, but still installs a delayed snapshot of the old leader n1.',
+      after:
+        'n3 has voted for the new leader n2. It refuses a delayed snapshot of the old leader n1, which steps down.',
+      matters: 'A snapshot can replace a whole log, so only the current leader may send one.',
     },
     chunks: {
-      before: 'The snapshot has several parts, and each arrives twice. n3 installs a wrong snapshot.',
-      after: 'Each part of the snapshot arrives twice. n3 still installs the same data as the leader has.',
+      before: 'The snapshot has three parts, and the first one arrives twice. n3 ends with other data than the leader.',
+      after: 'The snapshot has three parts, and the first one arrives twice. n3 still gets the same data as the leader.',
+      matters: 'No later entry repairs a wrong snapshot, so a follower needs each part exactly once.',
     },
   },
   prevents: {

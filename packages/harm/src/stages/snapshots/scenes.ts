@@ -1,82 +1,79 @@
-/** The scenes of stage 07. n3 misses twelve writes to three keys, while n1 and n2 take snapshots. */
-import type { Snapshots, Stages } from '@weekend/raft';
-import type { Scene, Scenes } from '../../scenes/scene.ts';
-import { ScriptedCluster } from '../../scenes/scripted-cluster.ts';
-import { tableRun } from '../../scenes/table-run.ts';
+/** The scenes of stage 07. */
+import type { Snapshots } from '@weekend/raft';
+import type { Game } from '../../game/game.ts';
+import { dataOf, raftScene } from '../../scenes/raft-scene.ts';
+import type { Scenes } from '../../scenes/scene.ts';
 
-const data = 'a=10 b=11 c=12';
+/** A node applies the three writes of a scene at once, so each correct threshold gives the same snapshot. */
+const setup = { snapshots: { compactAfter: 1 } };
+const facts = ['data'];
+const data = 'x=A y=B z=C';
 
-/** With this size of the parts, in characters, a snapshot has one part per key. */
-const smallParts = 1;
+/** The leader n1 stores three writes. n3 is disconnected. */
+const threeWrites = 't1-c12-c13-[12|3]-put1-put1-put1';
+/** n1 and n2 have replaced three entries with a snapshot. */
+const compacted = `${threeWrites}-c12-compact1-c12-compact2`;
 
-interface Script extends Pick<Scene<Snapshots>, 'begins'> {
-  chunkSize?: number;
-  /** Continues the run after the writes. Returns which outcomes are true. */
-  act(cluster: ScriptedCluster): Record<string, boolean>;
-}
+/** The part of the snapshot that n1 has sent last reaches n3. */
+const lastPart = 'late13.InstallSnapshot.99';
 
-const sceneOf = ({ act, chunkSize, ...rest }: Script): Scene<Snapshots> => ({
-  ...rest,
-  async play(snapshots, loadRaft) {
-    const cluster = writeWithoutFollower({ ...(await loadRaft()), snapshots }, chunkSize);
-    cluster.starts = [];
-    const outcomes = act(cluster);
-    const { log, snapshot } = cluster.state('n1');
-    return tableRun(outcomes, cluster.film([], 'n3'), { entries: log.length, last: snapshot?.lastIndex ?? 0 });
-  },
-});
-
-function writeWithoutFollower(stages: Stages, chunkSize?: number): ScriptedCluster {
-  const cluster = new ScriptedCluster(stages, 3, { compactAfter: 5, ...(chunkSize && { chunkSize }) });
-  for (let write = 0; write < 12; write++) {
-    cluster.put('n1', 'abc'.charAt(write % 3), `${write + 1}`);
-    cluster.replicate('n1', ['n2'], 2);
-  }
-  return cluster;
-}
-
-function compacts(cluster: ScriptedCluster): Record<string, boolean> {
-  const hasSnapshot = cluster.state('n1').snapshot !== undefined;
-  return { before: !hasSnapshot, after: cluster.data('n2') === data };
-}
-
-function catchUp(cluster: ScriptedCluster): boolean {
-  cluster.replicate('n1', ['n3'], 20);
-  return cluster.data('n3') === data;
-}
+const hasSnapshot = (game: Game, node: string): boolean => game.state(node)?.snapshot !== undefined;
 
 export const scenes: Scenes<Snapshots> = {
-  content: sceneOf({ begins: ['take'], act: compacts }),
-  'last-included': sceneOf({ begins: ['onWritten'], act: compacts }),
-  restart: sceneOf({
+  content: raftScene('snapshots', {
+    begins: ['take'],
+    start: threeWrites,
+    moves: 'c12-compact1',
+    setup,
+    facts,
+    before: (game) => dataOf(game, 'n1') === data && !hasSnapshot(game, 'n1'),
+    after: (game) => dataOf(game, 'n1') === data && game.state('n1')?.snapshot?.lastIndex === 3,
+  }),
+  'last-included': raftScene('snapshots', {
+    begins: ['onWritten'],
+    start: threeWrites,
+    moves: 'c12-put1-compact1',
+    setup,
+    before: (game) => game.state('n1')?.log.length === 4 && !hasSnapshot(game, 'n1'),
+    after: (game) => game.state('n1')?.log.length === 4 && game.state('n1')?.snapshot?.lastIndex === 3,
+  }),
+  restart: raftScene('snapshots', {
     begins: ['onRestored'],
-    act(cluster) {
-      cluster.restart('n2');
-      const { lastApplied, snapshot } = cluster.state('n2');
-      return { before: cluster.data('n2') === '', after: lastApplied === snapshot?.lastIndex };
-    },
+    start: `${threeWrites}-c12-compact1-c12`,
+    moves: 'compact2-restart2',
+    setup,
+    facts,
+    focus: 'n2',
+    before: (game) => hasSnapshot(game, 'n2') && dataOf(game, 'n2') === '',
+    after: (game) => hasSnapshot(game, 'n2') && dataOf(game, 'n2') === data,
   }),
-  install: sceneOf({
+  install: raftScene('snapshots', {
     begins: ['sendSnapshot', 'onInstallSnapshot'],
-    act: (cluster) => ({ after: catchUp(cluster), before: cluster.data('n3') === '' }),
+    start: compacted,
+    moves: '[]+wait-c13',
+    setup,
+    facts,
+    focus: 'n3',
+    before: (game) => hasSnapshot(game, 'n1') && dataOf(game, 'n3') === '',
+    after: (game) => dataOf(game, 'n3') === data,
   }),
-  'outdated-snapshot': sceneOf({
-    act(cluster) {
-      cluster.copiesOfParts = 0;
-      cluster.replicate('n1', ['n3']);
-      cluster.elect('n2', 'n3');
-      cluster.deliverLastPart();
-      return { before: cluster.state('n3').snapshot !== undefined, after: !cluster.isLeader('n1') };
-    },
+  'outdated-snapshot': raftScene('snapshots', {
+    start: compacted,
+    moves: `[]+wait-c12-t2+c23-${lastPart}+late31.InstallSnapshotReply.99`,
+    setup,
+    focus: 'n3',
+    before: (game) => game.isLeader('n2') && hasSnapshot(game, 'n3'),
+    after: (game) => game.isLeader('n2') && !hasSnapshot(game, 'n3') && !game.isLeader('n1'),
   }),
-  chunks: sceneOf({
+  chunks: raftScene('snapshots', {
     begins: ['onInstallSnapshotReply'],
-    chunkSize: smallParts,
-    act(cluster) {
-      cluster.copiesOfParts = 2;
-      const hasData = catchUp(cluster);
-      const [sent, installed] = ['n1', 'n3'].map((node) => cluster.state(node).snapshot?.chunks.length);
-      return { after: hasData && installed === sent, before: installed !== undefined };
-    },
+    start: `${compacted}-[]-wait`,
+    moves: `c13-${lastPart}-c13-c13`,
+    // The snapshot has three parts.
+    setup: { snapshots: { ...setup.snapshots, chunkSize: 110 }, goal: [] },
+    facts,
+    focus: 'n3',
+    before: (game) => hasSnapshot(game, 'n3') && dataOf(game, 'n3') !== data,
+    after: (game) => dataOf(game, 'n3') === data,
   }),
 };
