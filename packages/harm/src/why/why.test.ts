@@ -3,6 +3,7 @@ import { findStage } from '@weekend/grading/stages';
 import type { Mistake } from '@weekend/grading/texts';
 import { notWritten } from '@weekend/protocol';
 import type { Replication } from '@weekend/raft';
+import { filmTable } from '@weekend/trace-view/film';
 import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
@@ -13,7 +14,7 @@ import { storedRuns } from '../search/stored-runs.ts';
 import { stageTexts } from '../stages/texts.ts';
 import { milestonePurposes, mistakePurposes, purposeOf } from './purpose.ts';
 import { recordRun } from './run.ts';
-import { type Run, tellWhy, type Why, why } from './why.ts';
+import { filmOfRun, type Run, tellWhy, type Why, why } from './why.ts';
 
 const calls = 20_000;
 
@@ -35,6 +36,9 @@ test('a vote that is not saved: the story, the deciding call, and the same resul
     decision: expect.stringContaining('`onRequestVote` in move 2'),
   });
   expect(JSON.parse(JSON.stringify(await why({ stage: 'election', handlers, references, calls })))).toEqual(result);
+  const film = filmOfRun(result.run as Run);
+  expect(film).toMatchObject({ focus: 'n3', deciding: 5 });
+  expect(film && filmTable(film, 'en').caption).toBe('n2 votes for n3. n3 becomes the leader of term 1.');
 });
 
 test('Figure 8 ends with different data, and the wrong decision is the first commit', async () => {

@@ -30,7 +30,8 @@ export const en = {
     },
     chunks: {
       before: 'The snapshot has three parts, and the first one arrives twice. n3 ends with other data than the leader.',
-      after: 'The snapshot has three parts, and the first one arrives twice. n3 still gets the same data as the leader.',
+      after:
+        'The snapshot has three parts, and the first one arrives twice. n3 still gets the same data as the leader.',
       matters: 'No later entry repairs a wrong snapshot, so a follower needs each part exactly once.',
     },
   },

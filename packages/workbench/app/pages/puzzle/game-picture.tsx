@@ -12,6 +12,6 @@ interface GamePictureProps {
 
 export const GamePicture: FunctionComponent<GamePictureProps> = ({ puzzle, game, hasClient }) => {
   const facts = ['votedFor', ...(game.setup.changesMembers ? ['voters'] : [])];
-  const film = makeFilm(game.trace, { starts: game.starts.slice(puzzle.start.length), facts, turn: 0 });
+  const film = makeFilm(game.trace, { starts: game.starts.slice(puzzle.start.length), facts });
   return <FilmPicture {...{ film, hasClient }} beat={film.beats.length - 1} landed={Number.POSITIVE_INFINITY} />;
 };
