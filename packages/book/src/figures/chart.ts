@@ -19,7 +19,7 @@ export const svg = (width: number, height: number, parts: readonly string[]): st
 
 /** The colours of a figure that is opened as a file. The pages of the book define their own colours. */
 const standaloneStyle = `<style>
-svg { --diagram-background: #fff; --diagram-text: #1f2937; --diagram-accent: #1d4ed8; --diagram-muted: #5b6472; --diagram-faint: #e2e5ea; --diagram-series-1: #1d4ed8; --diagram-series-2: #047857; --diagram-series-3: #b45309; background: var(--diagram-background); }
+svg { color-scheme: light dark; --diagram-background: #fff; --diagram-text: #1f2937; --diagram-accent: #1d4ed8; --diagram-muted: #5b6472; --diagram-faint: #e2e5ea; --diagram-series-1: #1d4ed8; --diagram-series-2: #047857; --diagram-series-3: #b45309; background: var(--diagram-background); }
 @media (prefers-color-scheme: dark) { svg { --diagram-background: #1b1b1f; --diagram-text: #e5e7eb; --diagram-accent: #93b4ff; --diagram-muted: #a3acba; --diagram-faint: #3a3f49; --diagram-series-1: #7aa2ff; --diagram-series-2: #34d399; --diagram-series-3: #fbbf24; } }
 </style>`;
 

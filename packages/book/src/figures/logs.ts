@@ -1,6 +1,7 @@
 /** Draws the logs of several servers before and after the leader has made them equal (§5.3, as in the paper's Figure 7). */
 import type { Language } from '../languages.ts';
-import { type Figure, quiet, series, svg, text } from './chart.ts';
+import { type Figure, quiet, svg, text } from './chart.ts';
+import { drawEntryBox } from './cluster-symbols.ts';
 
 const translations = {
   en: {
@@ -50,10 +51,8 @@ function drawLogs(x: number, title: string, rows: Record<string, readonly number
 
 /** Entries that the leader will remove have a dashed border, because some readers cannot distinguish the colours. */
 function drawEntry(x: number, y: number, term: number, expected: number | undefined): string[] {
-  const colour = series(term === 4 ? 1 : term === 3 ? 3 : 2);
-  const dashed = term === expected ? '' : ' stroke-dasharray="4 3"';
   return [
-    `<rect x="${x}" y="${y}" width="36" height="34" rx="4" fill="${colour}" fill-opacity="0.15" stroke="${colour}" stroke-width="1.5"${dashed}/>`,
+    drawEntryBox(x, y, { term, width: 36, conflicts: term !== expected }),
     text(x + 18, y + 22, term, 'text-anchor="middle"'),
   ];
 }

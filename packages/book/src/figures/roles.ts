@@ -1,6 +1,7 @@
 /** Draws the three roles of a server, and the transitions between them (§5.1, after the paper's Figure 4). */
 import type { Language } from '../languages.ts';
 import { type Figure, svg, text } from './chart.ts';
+import { drawRole, type Role } from './cluster-symbols.ts';
 
 const translations = {
   en: {
@@ -45,16 +46,17 @@ export const roles: Figure = {
       text(308, 224, labels.hears, 'text-anchor="middle"'),
       arrow('M600 168 C560 320 120 320 98 170'),
       text(360, 300, labels.newer, 'text-anchor="middle"'),
-      ...role(58, labels.follower),
-      ...role(292, labels.candidate),
-      ...role(526, labels.leader),
+      ...role(58, 'follower', labels.follower),
+      ...role(292, 'candidate', labels.candidate),
+      ...role(526, 'leader', labels.leader),
     ]);
   },
 };
 
-const role = (x: number, name: string): string[] => [
+const role = (x: number, kind: Role, name: string): string[] => [
   `<rect x="${x}" y="112" width="138" height="56" rx="28" fill="var(--diagram-background)" stroke="var(--diagram-accent)" stroke-width="2"/>`,
-  text(x + 69, 145, name, 'text-anchor="middle" font-weight="600"'),
+  drawRole(x + 28, 140, kind, 1, 0.45),
+  text(x + 86, 145, name, 'text-anchor="middle" font-weight="600"'),
 ];
 
 const arrow = (path: string): string =>
