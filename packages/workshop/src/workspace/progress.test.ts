@@ -27,7 +27,14 @@ test('stores a grade, and replaces it by a later one', () => {
   expect(readProgress(file)).toEqual({
     progress: {
       version: 1,
-      stages: { election: { passed: false, points: { earned: 0, possible: 10 }, milestones: { majority: 'failed' } } },
+      stages: {
+        election: {
+          passed: false,
+          points: { earned: 0, possible: 10 },
+          milestones: { majority: 'failed' },
+          shown: { id: 'majority', kind: 'broken' },
+        },
+      },
     },
   });
   expect(readdirSync(dirname(file))).toEqual(['lock', 'progress.json']);
