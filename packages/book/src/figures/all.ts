@@ -2,12 +2,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { coordinates } from '@solutions/10-coordinates/coordinates.ts';
+import { placeRegions } from '@weekend/harm/place-regions';
 import { languages } from '../languages.ts';
 import { docs } from '../paths.ts';
 import { amdahl } from './amdahl.ts';
 import { candidates } from './candidates.ts';
 import type { Figure } from './chart.ts';
-import { drawCloudMap, placeRegions } from './cloud-map.ts';
+import { drawCloudMap } from './cloud-map.ts';
 import { failOver } from './fail-over.ts';
 import { fiveNodes } from './five-nodes.ts';
 import { logs } from './logs.ts';

@@ -4,14 +4,12 @@ import { book } from './en/book.ts';
 import { cluster } from './en/cluster.ts';
 import { finish } from './en/finish.ts';
 import { frame } from './en/frame.ts';
-import { gossip } from './en/gossip.ts';
 import { grade } from './en/grade.ts';
 import { home } from './en/home.ts';
 import { pictures } from './en/pictures.ts';
 import { playground } from './en/playground.ts';
 import { puzzle } from './en/puzzle.ts';
 import { run } from './en/run.ts';
-import { scheduling } from './en/scheduling.ts';
 import { shell } from './en/shell.ts';
 
 export const en = {
@@ -25,8 +23,6 @@ export const en = {
   frame,
   cluster,
   pictures,
-  gossip,
-  scheduling,
   book,
   puzzle,
 };

@@ -5,14 +5,12 @@ import { book } from './ja/book.ts';
 import { cluster } from './ja/cluster.ts';
 import { finish } from './ja/finish.ts';
 import { frame } from './ja/frame.ts';
-import { gossip } from './ja/gossip.ts';
 import { grade } from './ja/grade.ts';
 import { home } from './ja/home.ts';
 import { pictures } from './ja/pictures.ts';
 import { playground } from './ja/playground.ts';
 import { puzzle } from './ja/puzzle.ts';
 import { run } from './ja/run.ts';
-import { scheduling } from './ja/scheduling.ts';
 import { shell } from './ja/shell.ts';
 
 export const ja: Words = {
@@ -26,8 +24,6 @@ export const ja: Words = {
   frame,
   cluster,
   pictures,
-  gossip,
-  scheduling,
   book,
   puzzle,
 };

@@ -1,7 +1,8 @@
 /** The scenes of stage 01. They run in virtual time, and draw when each task or operation runs. */
 import { type Cell, type Concurrency, type Mutex, type Task, VirtualWorld } from '@weekend/concurrency';
 import { FairLock } from '@weekend/grading/fair-lock';
-import type { SceneRun, Scenes, TimeBar } from '../../scenes/scene.ts';
+import type { TimeBar, TimeGroup } from '../../scenes/picture.ts';
+import type { SceneRun, Scenes } from '../../scenes/scene.ts';
 
 export const scenes: Scenes<Concurrency> = {
   'one-after-another': {
@@ -18,7 +19,11 @@ export const scenes: Scenes<Concurrency> = {
     async play(stage) {
       const unsafe = await incrementTwice('incrementUnsafely', (cell) => stage.incrementUnsafely(cell));
       const safe = await incrementTwice('incrementSafely', (cell, lock) => stage.incrementSafely(cell, lock));
-      return toRun({ '5 5': 'before', '6 5': 'lost', '6 6': 'still-lost', '6 7': 'after' }, [unsafe, safe]);
+      return toRun(
+        { '5 5': 'before', '6 5': 'lost', '6 6': 'still-lost', '6 7': 'after' },
+        [unsafe, safe],
+        incrementsEnd,
+      );
     },
   },
   'at-most': {
@@ -36,18 +41,24 @@ export const scenes: Scenes<Concurrency> = {
   },
 };
 
-/** The bars of one function, and the number that decides the outcome. */
+/** The picture of one function, and the number that decides the outcome. */
 interface Recording {
-  title: string;
-  bars: TimeBar[];
+  group: TimeGroup;
   result: number;
 }
 
+/** The end of the time axis, in milliseconds. */
+const [tasksEnd, incrementsEnd] = [900, 400];
+
 /** `outcomes` maps the results of the recordings to the outcome. */
-function toRun(outcomes: Readonly<Record<string, string>>, recordings: readonly Recording[]): SceneRun | undefined {
+function toRun(
+  outcomes: Readonly<Record<string, string>>,
+  recordings: readonly Recording[],
+  end = tasksEnd,
+): SceneRun | undefined {
   const outcome = outcomes[recordings.map(({ result }) => result).join(' ')];
-  const groups = recordings.filter(({ bars }) => bars.length > 0).map(({ title, bars }) => ({ title, bars }));
-  return outcome ? { outcome, ...(groups.length > 0 && { picture: { kind: 'timeline', groups } }) } : undefined;
+  const groups = recordings.map(({ group }) => group);
+  return outcome ? { outcome, picture: { kind: 'timeline', end, groups } } : undefined;
 }
 
 const durations = { A: 400, B: 200, C: 300 };
@@ -55,13 +66,14 @@ const durations = { A: 400, B: 200, C: 300 };
 /** Runs three tasks. The result is the time at which the last one ends. */
 async function runTasks(title: string, run: (tasks: Task<void>[]) => Promise<unknown>): Promise<Recording> {
   const world = new VirtualWorld();
-  const bars: TimeBar[] = [];
-  const tasks = Object.entries(durations).map(([label, duration]) => () => {
-    bars.push({ label, from: world.now, to: world.now + duration });
+  const rows = Object.entries(durations).map(([label, duration]) => ({ label, duration, bars: [] as TimeBar[] }));
+  const tasks = rows.map(({ duration, bars }, i) => () => {
+    bars.push({ from: world.now, to: world.now + duration, text: `${duration} ms`, colour: i + 1 });
     return world.wait(duration);
   });
   await world.run(async () => run(tasks));
-  return { title, bars, result: Math.max(0, ...bars.map(({ to }) => to)) };
+  const result = Math.max(0, ...rows.flatMap(({ bars }) => bars.map(({ to }) => to)));
+  return { group: { title, rows, ...(result > 0 && { result: `${result} ms` }) }, result };
 }
 
 const accessMs = 100;
@@ -72,21 +84,20 @@ async function incrementTwice(
   increment: (cell: Cell, lock: Mutex) => Promise<void>,
 ): Promise<Recording> {
   const [world, lock] = [new VirtualWorld(), new FairLock()];
-  const bars: TimeBar[] = [];
+  const rows = ['A', 'B'].map((label) => ({ label, bars: [] as TimeBar[] }));
   let stored = 5;
-  const addBar = (label: string): void => void bars.push({ label, from: world.now - accessMs, to: world.now });
-  const cellOf = (caller: string): Cell => ({
+  const cellOf = (bars: TimeBar[]): Cell => ({
     async read() {
       await world.wait(accessMs);
-      addBar(`${caller}: read ${stored}`);
+      bars.push({ from: world.now - accessMs, to: world.now, text: `read ${stored}`, colour: 1 });
       return stored;
     },
     async write(value) {
       await world.wait(accessMs);
       stored = value;
-      addBar(`${caller}: write ${value}`);
+      bars.push({ from: world.now - accessMs, to: world.now, text: `write ${value}`, colour: 2 });
     },
   });
-  await world.run(() => Promise.all(['A', 'B'].map((caller) => increment(cellOf(caller), lock))));
-  return { title, bars, result: Number(stored) };
+  await world.run(() => Promise.all(rows.map(({ bars }) => increment(cellOf(bars), lock))));
+  return { group: { title, rows, result: `cell = ${stored}` }, result: Number(stored) };
 }

@@ -1,16 +1,18 @@
 /** The scenes of stage 02. They show what the replicas return for the key x. */
 import { type Consistency, type Eventual, eventualNode, type PrimaryBackup, primaryNode } from '@weekend/consistency';
 import { simulate } from '@weekend/simulator';
-import type { SceneRun, Scenes, TimeBar } from '../../scenes/scene.ts';
+import { chooseOutcome } from '../../scenes/choose-outcome.ts';
+import type { TimeBar } from '../../scenes/picture.ts';
+import type { SceneRun, Scenes } from '../../scenes/scene.ts';
 
 export const scenes: Scenes<Consistency> = {
   'newest-version': {
     begins: ['newest', 'onEventualGet', 'onEventualPut'],
-    play: (stage) => readReplicas(stage, [], { '? ? ?': 'before', 'red blue null': 'after' }),
+    play: (stage) => readReplicas(stage, 80, { '? ? ?': 'before', 'red blue null': 'after' }),
   },
   'gossip-converges': {
     begins: ['onGossipTimer', 'onGossip'],
-    play: (stage) => readReplicas(stage, [500], { 'red blue null': 'before', 'blue blue blue': 'after' }),
+    play: (stage) => readReplicas(stage, 500, { 'red blue null': 'before', 'blue blue blue': 'after' }),
   },
   'through-the-primary': {
     begins: ['onPrimaryGet', 'onPrimaryPut', 'onReplicate', 'onReplicated'],
@@ -18,15 +20,21 @@ export const scenes: Scenes<Consistency> = {
   },
 };
 
+/** The colours of the two values. */
+const colours: Readonly<Record<string, number>> = { blue: 1, red: 2 };
+
+/** In milliseconds. */
+const readInterval = 10;
+
 const writes = [
   { at: 10, node: 'n1', value: 'red' },
   { at: 30, node: 'n2', value: 'blue' },
 ];
 
-/** Reads x from all replicas after each write, and at the `laterTimes`. `outcomes` maps the last replies to the outcome. */
+/** Reads x from all replicas every 10 ms until `end`. `outcomes` maps the last replies to the outcome. */
 function readReplicas(
   stage: Consistency,
-  laterTimes: readonly number[],
+  end: number,
   outcomes: Readonly<Record<string, string>>,
 ): SceneRun | undefined {
   const replica = eventualNode(stage);
@@ -47,25 +55,31 @@ function readReplicas(
     sim.run({ until: sim.now + 2 });
     return replies.get(request.id) ?? '?';
   };
-  const rows = [['get x', ...sim.nodes]];
-  for (const { at, node, value } of writes) {
-    sim.run({ until: at });
-    ask(node, value);
-    rows.push([`${at} ms: put x=${value} → ${node}`, ...sim.nodes.map((each) => ask(each))]);
+  const rows = sim.nodes.map((label) => ({ label, bars: [] as TimeBar[] }));
+  let values: string[] = [];
+  for (let from = 0; from < end; from += readInterval) {
+    sim.run({ until: from });
+    for (const { node, value } of writes.filter(({ at }) => at === from)) ask(node, value);
+    values = sim.nodes.map((node) => ask(node));
+    for (const [i, { bars }] of rows.entries()) extend(bars, from, values[i] ?? '?');
   }
-  for (const at of laterTimes) {
-    sim.run({ until: at });
-    rows.push([`${at} ms`, ...sim.nodes.map((each) => ask(each))]);
-  }
-  const outcome = outcomes[`${rows.at(-1)?.slice(1).join(' ')}`];
-  return outcome && !sim.failure ? { outcome, picture: { kind: 'table', rows } } : undefined;
+  const outcome = outcomes[values.join(' ')];
+  const groups = [{ title: 'get x', rows }];
+  return outcome && !sim.failure ? { outcome, picture: { kind: 'timeline', end, groups } } : undefined;
+}
+
+/** Adds a reply to the bars of a replica. The same value lengthens the last bar. */
+function extend(bars: TimeBar[], from: number, text: string): void {
+  const [last, to] = [bars.at(-1), from + readInterval];
+  if (last?.text === text) last.to = to;
+  else bars.push({ from, to, text, colour: colours[text] ?? 0 });
 }
 
 /** Reads x from the primary during a write and after it. Each message takes 100 ms. */
 function readDuringWrite(stage: Consistency): SceneRun | undefined {
   const replica = primaryNode(stage);
   const sentAt = [0, 100, 400];
-  const bars: TimeBar[] = [];
+  const rows = ['put x=red', 'get x', 'get x'].map((label) => ({ label, bars: [] as TimeBar[] }));
   const sim = simulate<PrimaryBackup>({
     seed: 1,
     nodes: { n1: replica, n2: replica },
@@ -73,8 +87,8 @@ function readDuringWrite(stage: Consistency): SceneRun | undefined {
     afterTurn(_node, { now }, { sends }) {
       for (const { message } of sends) {
         if (message.kind !== 'Reply') continue;
-        const label = message.id === 0 ? 'put x=red' : `get x → ${message.value}`;
-        bars.push({ label, from: sentAt[message.id] ?? 0, to: now + 100 });
+        const text = message.id === 0 ? '✓' : String(message.value);
+        rows[message.id]?.bars.push({ from: sentAt[message.id] ?? 0, to: now + 100, text, colour: colours[text] ?? 0 });
       }
       return undefined;
     },
@@ -89,8 +103,10 @@ function readDuringWrite(stage: Consistency): SceneRun | undefined {
   }
   sim.run({ until: 1000 });
   if (sim.failure) return undefined;
-  if (bars.length === 0) return { outcome: 'before' };
-  const groups = [{ title: 'n1', bars: bars.toSorted((a, b) => a.from - b.from) }];
-  const works = bars.length === sentAt.length && bars.at(-1)?.label === 'get x → red';
-  return works ? { outcome: 'after', picture: { kind: 'timeline', groups } } : undefined;
+  const outcomes = {
+    before: rows.every(({ bars }) => bars.length === 0),
+    after: rows.every(({ bars }) => bars.length === 1) && rows.at(-1)?.bars[0]?.text === 'red',
+  };
+  const end = Math.max(600, ...rows.flatMap(({ bars }) => bars.map(({ to }) => to)));
+  return chooseOutcome(outcomes, { kind: 'timeline', end, groups: [{ title: 'n1', rows }] });
 }

@@ -15,8 +15,8 @@ export const en = {
       after: 'Two new members are at the same point. A push of 20 ms separates them.',
     },
     confidence: {
-      before: 'Twenty cloud regions ping each other 100 times, but all stay at one point.',
-      after: 'Twenty cloud regions ping each other 100 times, and your map takes shape.',
+      before: 'Twenty cloud regions ping each other, but all stay at one point.',
+      after: 'Twenty cloud regions ping each other 1,000 times, and your map takes shape.',
     },
     'invalid-data': {
       before: 'A broken member sends `NaN`, and your member’s position becomes `NaN` too.',

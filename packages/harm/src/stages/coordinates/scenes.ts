@@ -1,9 +1,11 @@
-/** The scenes of stage 10. Their texts and tables show times in milliseconds. */
+/** The scenes of stage 10. Their texts and pictures show times in milliseconds. */
 import { type Coordinate, type CoordinateState, type Coordinates, initialCoordinates } from '@weekend/gossip';
 import { regionTimes } from '@weekend/grading/region-times';
 import { Random } from '@weekend/simulator';
+import { chooseOutcome } from '../../scenes/choose-outcome.ts';
+import type { MovePicture } from '../../scenes/picture.ts';
 import type { Scenes } from '../../scenes/scene.ts';
-import { tableRun } from '../../scenes/table-run.ts';
+import { type Position, placeRegions } from './place-regions.ts';
 
 /** Returns a coordinate on the first axis. */
 function at(seconds: number): Coordinate {
@@ -23,80 +25,97 @@ function afterPings(stage: Coordinates, times: readonly number[], other = at(0))
 
 const placeOf = ({ vector }: Coordinate): number => ms(Math.hypot(...vector));
 
-/** Pairs of `regionTimes`, by the names of the regions. */
-const pairs = [
-  ['asia-northeast1', 2, 'europe-west1', 8],
-  ['asia-northeast1', 2, 'us-west1', 18],
-  ['europe-west1', 8, 'us-west1', 18],
-] as const;
-
-/** Lets each region ping 100 random others. Returns their coordinates. */
-function mapRegions(stage: Coordinates): Coordinate[] {
-  const random = new Random(1, 'map');
-  const states = regionTimes.map(initialCoordinates);
-  for (let round = 0; round < 100; round++)
-    for (const [i, state] of states.entries()) {
-      const other = (i + random.between(1, states.length - 1)) % states.length;
-      const { own } = states[other] as CoordinateState;
-      stage.onRoundTrip(state, `n${other}`, own, Number(regionTimes[i]?.[other]) / 1000, (all) => random.pick(all));
-    }
-  return states.map(({ own }) => own);
+/** Draws a member that begins `from` milliseconds away from the other member. */
+function drawMove(
+  from: number,
+  moved: Coordinate,
+  kind: 'pings' | 'force' | 'coordinate',
+  values: string[],
+): MovePicture {
+  const to = placeOf(moved);
+  return { kind: 'move', from, to: Number.isFinite(to) ? to : null, input: { kind, values } };
 }
+
+/** Pairs of `regionTimes`: Tokyo, Belgium and Oregon. */
+const pairs = [
+  [2, 8],
+  [2, 18],
+  [8, 18],
+] as const;
 
 export const scenes: Scenes<Coordinates> = {
   distance: {
     begins: ['distance'],
     play(stage) {
-      const estimate: number | undefined = stage.distance({ ...at(0.1), height: 0.005 }, { ...at(0), height: 0.005 });
-      return estimate === undefined ? { outcome: 'before' } : ms(estimate) === 110 ? { outcome: 'after' } : undefined;
+      const seconds: number | undefined = stage.distance({ ...at(0.1), height: 0.005 }, { ...at(0), height: 0.005 });
+      const total = seconds && ms(seconds);
+      const parts = [
+        ['height', 5],
+        ['line', 100],
+        ['height', 5],
+      ] as const;
+      const picture = { kind: 'move', from: 100, to: 100, estimate: { total, parts } } as const;
+      return chooseOutcome({ before: total === undefined, after: total === 110 }, picture);
     },
   },
   spring: {
     begins: ['applyForce'],
     play(stage) {
       const moved: Coordinate | undefined = stage.applyForce(at(0.1), -0.02, at(0), first);
-      return !moved ? { outcome: 'before' } : placeOf(moved) === 80 ? { outcome: 'after' } : undefined;
+      const picture = drawMove(100, moved ?? at(0.1), 'force', ['−20 ms']);
+      return chooseOutcome({ before: !moved, after: picture.to === 80 }, picture);
     },
   },
   'random-direction': {
     play(stage) {
       const random = new Random(1, 'direction');
-      const place = placeOf(stage.applyForce(at(0), 0.02, at(0), (all) => random.pick(all)));
-      return Number.isNaN(place) ? { outcome: 'before' } : place === 20 ? { outcome: 'after' } : undefined;
+      const moved = stage.applyForce(at(0), 0.02, at(0), (all) => random.pick(all));
+      const picture = drawMove(0, moved, 'force', ['+20 ms']);
+      return chooseOutcome({ before: picture.to === null, after: picture.to === 20 }, picture);
     },
   },
   confidence: {
     begins: ['onRoundTrip'],
     play(stage) {
-      const places = mapRegions(stage);
-      const rows = pairs.map(([one, a, other, b]) => [
-        `${one} – ${other}`,
-        `${ms(stage.distance(places[a] as Coordinate, places[b] as Coordinate))} ms`,
-        `${Math.round(Number(regionTimes[a]?.[b]))} ms`,
-      ]);
-      const isClose = ([, found = '', real = '']: string[]): boolean =>
-        Math.abs(Number.parseInt(found, 10) / Number.parseInt(real, 10) - 1) < 0.3;
-      const outcomes = { before: places.every((each) => placeOf(each) === 0), after: rows.every(isClose) };
-      return tableRun(outcomes, [['', 'distance', 'ping'], ...rows]);
+      const positions = placeRegions(stage);
+      const isClose = ([a, b]: readonly [number, number]): boolean => {
+        const [[ax, ay], [bx, by]] = [positions[a] as Position, positions[b] as Position];
+        return Math.abs(Math.hypot(ax - bx, ay - by) / Number(regionTimes[a]?.[b]) - 1) < 0.5;
+      };
+      const outcomes = { before: positions.flat().every((each) => each === 0), after: pairs.every(isClose) };
+      return chooseOutcome(outcomes, { kind: 'map', positions });
     },
   },
   'invalid-data': {
     play(stage) {
-      const place = placeOf(afterPings(stage, [0.1], at(Number.NaN)));
-      return Number.isNaN(place) ? { outcome: 'before' } : place === 100 ? { outcome: 'after' } : undefined;
+      const picture = drawMove(100, afterPings(stage, [0.1], at(Number.NaN)), 'coordinate', ['NaN']);
+      return chooseOutcome({ before: picture.to === null, after: picture.to === 100 }, picture);
     },
   },
   'latency-filter': {
     play(stage) {
-      const moved = Math.abs(placeOf(afterPings(stage, [0.1, 0.1, 0.1, 2])) - 100);
-      return Number.isNaN(moved) ? undefined : { outcome: moved > 5 ? 'before' : 'after', values: { moved } };
+      const times = [0.1, 0.1, 0.1, 2];
+      const picture = drawMove(
+        100,
+        afterPings(stage, times),
+        'pings',
+        times.map((each) => `${ms(each)} ms`),
+      );
+      const moved = Math.abs((picture.to ?? Number.NaN) - 100);
+      return chooseOutcome({ before: moved > 5, after: moved <= 5 }, picture, { moved });
     },
   },
   adjustment: {
     play(stage) {
-      const { adjustment } = afterPings(stage, Array(20).fill(0.15), { ...at(0), error: 100 });
-      if (adjustment === 0) return { outcome: 'before' };
-      return adjustment > 0 ? { outcome: 'after', values: { adjustment: ms(adjustment) } } : undefined;
+      const own = afterPings(stage, Array(20).fill(0.15), { ...at(0), error: 100 });
+      const adjustment = ms(own.adjustment);
+      const parts = [
+        ['line', placeOf(own)],
+        ['adjustment', adjustment],
+      ] as const;
+      const estimate = { total: ms(stage.distance(own, at(0))), parts };
+      const picture = { ...drawMove(placeOf(own), own, 'pings', ['20 × 150 ms']), estimate };
+      return chooseOutcome({ before: own.adjustment === 0, after: own.adjustment > 0 }, picture, { adjustment });
     },
   },
 };

@@ -30,8 +30,9 @@ export const en = {
       matters: 'A slow member looks like a crashed one, so a suspect gets time to object.',
     },
     dissemination: {
-      before: 'n1 learns that n3 has left. The other four members do not get this news.',
-      after: 'n1 learns that n3 has left. After {seconds} s, all five members know it.',
+      before: 'One of 30 members learns that another one has left. The news never reaches the other 29.',
+      after: 'One of 30 members learns that another one has left. After {periods} periods, all of them know it.',
+      matters: 'News travels on the pings and acks that members send anyway, so no member sends more messages.',
     },
     'events-and-leave': {
       before: 'n1 should send an event and leave. The others store no event, and still list n1 as alive.',

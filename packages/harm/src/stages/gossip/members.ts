@@ -96,7 +96,7 @@ export class Members {
 }
 
 /** Returns a member that knows all others from the start, and counts the pings that it receives. */
-const knowingAll = (node: Protocol<Gossip>): Protocol<Gossip> => ({
+export const knowingAll = (node: Protocol<Gossip>): Protocol<Gossip> => ({
   ...node,
   start(me, peers, saved, world) {
     const state = node.start(me, [], saved, world);

@@ -3,6 +3,7 @@ import type { Membership, Message, Status } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
 import type { Scenes } from '../../scenes/scene.ts';
 import { Members } from './members.ts';
+import { rumour } from './rumour.ts';
 
 /** Returns members that add no news to their messages, because that belongs to a later step. */
 const quiet = (stage: Membership, count: number): Membership[] =>
@@ -94,18 +95,7 @@ export const scenes: Scenes<Membership> = {
       return members.finish({ before: status === 'dead', after: status === 'alive' }, ['n1', 'incarnation'], 'n2');
     },
   },
-  dissemination: {
-    begins: ['selectUpdates'],
-    play(stage) {
-      const members = new Members(Array(4).fill(stage));
-      members.sim.crash('n3');
-      members.send('n3', 'n1', newsOfN3('left', 'n3'));
-      members.probeUntil('n1', 'n2');
-      const isKnown = members.status('n2', 'n3') === 'left';
-      const run = members.finish({ before: !isKnown, after: true }, ['n3'], 'n2');
-      return run && { ...run, values: { seconds: 1 } };
-    },
-  },
+  dissemination: rumour,
   'events-and-leave': {
     begins: ['onEvent', 'onLeave'],
     play(stage) {

@@ -2,7 +2,10 @@
 import { minimumAfterCrash } from '@weekend/grading/crashes';
 import { type Contents, SimulatedStore } from '@weekend/grading/simulated-store';
 import type { LogStore, OpenedLog } from '@weekend/log-store';
+import type { DiskMoment } from '../../scenes/picture.ts';
 import type { SceneRun, Scenes } from '../../scenes/scene.ts';
+
+type Result = DiskMoment['result'];
 
 const storeWith = (durable: Contents = new Map()): SimulatedStore => new SimulatedStore({ durable }, { atOnce: true });
 
@@ -15,31 +18,67 @@ async function saveVote(stage: LogStore): Promise<SimulatedStore> {
   return store;
 }
 
-/** Returns the vote that a restart finds, or `refused` if the log cannot be opened. */
-async function voteIn(stage: LogStore, contents: Contents): Promise<unknown> {
+/** Returns the records of a store that contain the vote or the entry. A file can keep other keys too. */
+function momentOf(event: DiskMoment['event'], store: SimulatedStore): DiskMoment {
+  const synced = minimumAfterCrash(store);
+  const records = [...store.contents].flatMap(([key, value]) => {
+    const text = [value.includes('n2') && 'votedFor: n2', value.includes('x=A') && 'x=A'].filter(Boolean).join(', ');
+    return text ? ({ text, state: synced.get(key) === value ? 'synced' : 'cached' } as const) : [];
+  });
+  return { event, records };
+}
+
+/** Opens the log on this data, and returns whether the node still knows its vote. */
+async function restart(stage: LogStore, contents: Contents): Promise<DiskMoment> {
+  const moment = momentOf('restarted', storeWith(contents));
   try {
     const log: OpenedLog | undefined = await stage.open(storeWith(contents));
-    return log?.saved.votedFor;
+    return { ...moment, result: log?.saved.votedFor === 'n2' ? 'vote' : 'no-vote' };
   } catch {
-    return 'refused';
+    return { ...moment, result: 'refused' };
   }
 }
 
-/** Returns the data without the second half of the value that contains `text`. */
-const cutRecord = ({ contents }: SimulatedStore, text: string): Contents =>
-  new Map([...contents].map(([key, value]) => [key, value.includes(text) ? value.slice(0, value.length >> 1) : value]));
+/** Ends a scene by the result of its last moment. */
+function toRun(moments: readonly DiskMoment[], before: Result, after: Result): SceneRun | undefined {
+  const { result } = moments.at(-1) ?? {};
+  const outcome = result === after ? 'after' : result === before ? 'before' : undefined;
+  return outcome && { outcome, picture: { kind: 'disk', moments } };
+}
 
-/** Ends a scene by the vote that a restart has found. */
-const outcomeOf = (vote: unknown, before: unknown, after: unknown): SceneRun | undefined =>
-  vote === after ? { outcome: 'after' } : vote === before ? { outcome: 'before' } : undefined;
+async function losePower(stage: LogStore, store: SimulatedStore, earlier: DiskMoment[]): Promise<SceneRun | undefined> {
+  const left = minimumAfterCrash(store);
+  return toRun([...earlier, momentOf('power', storeWith(left)), await restart(stage, left)], 'no-vote', 'vote');
+}
+
+/** Removes the second half of the record that contains `text`, and restarts the node. */
+async function cutRecord(stage: LogStore, event: 'torn' | 'damaged', text: string): Promise<DiskMoment[]> {
+  const store = await saveVote(stage);
+  const saved = momentOf('saved', store);
+  const records = saved.records.map((each) =>
+    each.text.includes(text) ? { ...each, state: 'damaged' as const } : each,
+  );
+  const cut = (value: string): string => (value.includes(text) ? value.slice(0, value.length >> 1) : value);
+  const contents = new Map([...store.contents].map(([key, value]) => [key, cut(value)]));
+  return [saved, { event, records }, { ...(await restart(stage, contents)), records }];
+}
+
+const blocks = (count: number, state: 'synced' | 'cached'): DiskMoment['records'] =>
+  Array(count).fill({ text: '', state });
 
 export const scenes: Scenes<LogStore> = {
   'save-and-restore': {
     begins: ['open'],
-    play: async (stage) => outcomeOf(await voteIn(stage, (await saveVote(stage)).contents), undefined, 'n2'),
+    async play(stage) {
+      const { contents } = await saveVote(stage);
+      return toRun([momentOf('saved', storeWith(contents)), await restart(stage, contents)], 'no-vote', 'vote');
+    },
   },
   durable: {
-    play: async (stage) => outcomeOf(await voteIn(stage, minimumAfterCrash(await saveVote(stage))), undefined, 'n2'),
+    async play(stage) {
+      const store = await saveVote(stage);
+      return losePower(stage, store, [momentOf('saved', store)]);
+    },
   },
   'group-commit': {
     async play(stage) {
@@ -48,26 +87,35 @@ export const scenes: Scenes<LogStore> = {
       const first = store.asked.syncs;
       await Promise.all(Array.from({ length: 100 }, (_, currentTerm) => log.save({ currentTerm })));
       const syncs = store.asked.syncs - first;
-      return syncs === 0 ? undefined : { outcome: syncs > 13 ? 'before' : 'after', values: { syncs } };
+      if (syncs === 0) return undefined;
+      const moments: DiskMoment[] = [
+        { event: 'saves', records: blocks(100, 'cached') },
+        { event: 'syncs', records: blocks(Math.min(syncs, 200), 'synced') },
+      ];
+      return { outcome: syncs > 13 ? 'before' : 'after', values: { syncs }, picture: { kind: 'disk', moments } };
     },
   },
   close: {
     async play(stage) {
-      const log = await stage.open(storeWith());
+      const store = storeWith();
+      const log = await stage.open(store);
+      await log.save({ votedFor: 'n2' });
       await log.close();
+      const closed = momentOf('closed', store);
+      let result: Result = 'accepted';
       try {
-        await log.save({ currentTerm: 5 });
-        return { outcome: 'before' };
+        await log.save({ log: ['x=A'] });
       } catch {
-        return { outcome: 'after' };
+        result = 'rejected';
       }
+      return toRun([closed, { ...momentOf('saves-again', store), result }], 'accepted', 'rejected');
     },
   },
   'all-or-nothing': {
-    play: async (stage) => outcomeOf(await voteIn(stage, cutRecord(await saveVote(stage), 'x=A')), 'refused', 'n2'),
+    play: async (stage) => toRun(await cutRecord(stage, 'torn', 'x=A'), 'refused', 'vote'),
   },
   'damaged-middle': {
-    play: async (stage) => outcomeOf(await voteIn(stage, cutRecord(await saveVote(stage), 'n2')), undefined, 'refused'),
+    play: async (stage) => toRun(await cutRecord(stage, 'damaged', 'n2'), 'no-vote', 'refused'),
   },
   'disk-full': {
     async play(stage) {
@@ -75,8 +123,9 @@ export const scenes: Scenes<LogStore> = {
         ([key, value]) => ({ type: 'put', key, value }) as const,
       );
       const store = new SimulatedStore({ durable: new Map(), unsynced }, { atOnce: true });
+      const killed = momentOf('killed', store);
       await stage.open(store);
-      return outcomeOf(await voteIn(stage, minimumAfterCrash(store)), undefined, 'n2');
+      return losePower(stage, store, [killed, momentOf('restarted', store)]);
     },
   },
 };

@@ -11,8 +11,8 @@ export const en = {
       after: 'The job web has two tasks, and your score puts the second one on m2.',
     },
     'few-candidates': {
-      before: 'Two of three machines have room for a task, but your file selects none.',
-      after: 'Your file skips the full m1, compares m2 and m3, and selects m3.',
+      before: 'Many small tasks arrive, and then twelve that each need a whole machine. Your `select` places none.',
+      after: 'Your `select` packs the small tasks tightly, so whole machines stay free for the twelve large tasks.',
     },
     'one-pass': {
       before: 'A report and the more important shop wait for one machine. Neither starts.',

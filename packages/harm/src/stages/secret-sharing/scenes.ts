@@ -1,18 +1,37 @@
 /** The scenes of stage 11. */
 import { NotWritten } from '@weekend/protocol';
 import type { Byte, SecretSharing, Share } from '@weekend/secret-sharing';
+import { chooseOutcome } from '../../scenes/choose-outcome.ts';
+import type { ByteRow, Picture } from '../../scenes/picture.ts';
 import type { Scenes } from '../../scenes/scene.ts';
-import { tableRun } from '../../scenes/table-run.ts';
 
 const secret = [...'test'].map((letter) => letter.charCodeAt(0));
 const random = [3, 7, 3, 15, 201, 88, 42, 130];
 
-const cell = (value: number | undefined): string => `${value ?? '?'}`;
-const rowOf = (title: string, bytes: readonly Byte[] = []): string[] => [
-  title,
-  ...secret.map((_, i) => cell(bytes[i])),
+const rowOf = (label: ByteRow['label'], bytes: readonly Byte[] = []): ByteRow => ({
+  label,
+  bytes: secret.map((_, i) => bytes[i] ?? null),
+});
+
+/** Draws the secret above its shares. `marked` returns the positions at which a share reveals something. */
+function drawShares(
+  shares: readonly (Share | undefined)[],
+  marked = (_: Share): number[] => [],
+  last: ByteRow[] = [],
+): Picture {
+  const rows = shares.map((share, i) => ({ ...rowOf('share', share), x: i + 1, marked: share ? marked(share) : [] }));
+  return { kind: 'bytes', rows: [{ ...rowOf('secret', secret), marked: marked(secret) }, ...rows, ...last] };
+}
+
+/**
+ * Three points of 42 + 3x + 165x² in GF(256). They are chosen so that the ordinary parabola through them also has the value 42
+ * at x = 0, and the ordinary line through the first two has the value that GF(256) gives. A picture can therefore draw both.
+ */
+const points = [
+  { x: 1, y: 140 },
+  { x: 4, y: 152 },
+  { x: 5, y: 62 },
 ];
-const rowsOf = (shares: readonly Share[]): string[][] => shares.map((share) => rowOf(`x = ${share.at(-1)}`, share));
 
 export const scenes: Scenes<SecretSharing> = {
   bytes: {
@@ -20,24 +39,22 @@ export const scenes: Scenes<SecretSharing> = {
     play(stage) {
       const product: Byte | undefined = stage.multiply(200, 100);
       const quotient: Byte | undefined = stage.divide(product, 100);
-      const rows = [
-        ['', '200 · 100', '… / 100'],
-        ['number', '20000', '200'],
-        ['GF(256)', cell(product), cell(quotient)],
+      const rows: ByteRow[] = [
+        { label: 'number', bytes: [200 * 100] },
+        { label: 'product', bytes: [product ?? null] },
+        { label: 'quotient', bytes: [quotient ?? null], marked: [0] },
       ];
-      return tableRun({ before: quotient === undefined, after: quotient === 200 }, rows, { product: cell(product) });
+      const outcomes = { before: quotient === undefined, after: quotient === 200 };
+      return chooseOutcome(outcomes, { kind: 'bytes', rows }, { product: product ?? '?' });
     },
   },
   polynomials: {
     begins: ['evaluate', 'interpolate'],
     play(stage) {
-      const points = [1, 2, 3].map((x) => ({ x, y: stage.evaluate([42, 166, 94], x) }));
-      const [two, three]: (Byte | undefined)[] = [2, 3].map((count) => stage.interpolate(points.slice(0, count), 0));
-      const rows = [
-        ['x', '0', '1', '2', '3'],
-        ['y', cell(three), ...points.map(({ y }) => cell(y))],
-      ];
-      return tableRun({ before: three === undefined, after: three === 42 }, rows, { two: cell(two) });
+      const [fromTwo, fromThree] = [stage.interpolate(points.slice(0, 2), 0), stage.interpolate(points, 0)];
+      const isOnCurve = points.every(({ x, y }) => stage.evaluate([42, 3, 165], x) === y);
+      const outcomes = { before: fromThree === undefined, after: fromThree === 42 && isOnCurve };
+      return chooseOutcome(outcomes, { kind: 'polynomial', points, fromTwo, fromThree }, { two: fromTwo ?? '?' });
     },
   },
   'split-and-combine': {
@@ -45,8 +62,8 @@ export const scenes: Scenes<SecretSharing> = {
     play(stage) {
       const shares = stage.split(secret, 3, 3, random) ?? [];
       const combined: Byte[] | undefined = stage.combine(shares);
-      const rows = [rowOf('secret', secret), ...rowsOf(shares), rowOf('combine', combined)];
-      return tableRun({ before: combined === undefined, after: `${combined}` === `${secret}` }, rows);
+      const picture = drawShares([shares[0], shares[1], shares[2]], undefined, [rowOf('combined', combined)]);
+      return chooseOutcome({ before: combined === undefined, after: `${combined}` === `${secret}` }, picture);
     },
   },
   limits: {
@@ -54,17 +71,22 @@ export const scenes: Scenes<SecretSharing> = {
       try {
         const shares = stage.split(secret, 2, 1, []);
         const isPlain = secret.every((byte, i) => shares[0]?.[i] === byte);
-        return tableRun({ before: isPlain }, [rowOf('secret', secret), ...rowsOf(shares)]);
+        return chooseOutcome(
+          { before: isPlain },
+          drawShares(shares, () => [...secret.keys()]),
+        );
       } catch (error) {
-        return error instanceof NotWritten ? undefined : { outcome: 'after' };
+        const picture = drawShares([], undefined, [{ label: 'refused', bytes: [] }]);
+        return chooseOutcome({ after: !(error instanceof NotWritten) }, picture);
       }
     },
   },
   'perfect-secrecy': {
     play(stage) {
       const shares = stage.split(secret, 3, 3, random);
-      const showsPattern = shares.every((share) => share[0] === share[3]);
-      return tableRun({ before: showsPattern, after: true }, [rowOf('secret', secret), ...rowsOf(shares)]);
+      const equalEnds = (bytes: Share): number[] => (bytes[0] === bytes[3] ? [0, 3] : []);
+      const showsPattern = shares.every((share) => equalEnds(share).length > 0);
+      return chooseOutcome({ before: showsPattern, after: true }, drawShares(shares, equalEnds));
     },
   },
 };

@@ -1,26 +1,6 @@
 /** Texts of the pictures of a stage in English. */
 
 export const pictures = {
-  title: 'See the code at work',
-  calculating: 'Calculating …',
-  notLoaded: 'The pictures appear when your file can be loaded.',
-  'not-written': 'This picture needs a function that is not written yet.',
-  'timed-out': 'The code did not finish within 30 s, so it was stopped.',
-  failed: (message: string) => `The code threw an error: ${message}`,
-  captions: {
-    disk: 'Three saves, and their records on the disk. A save may resolve only after the sync of its record.',
-    crash: 'Member 9 crashes at 0 s. Which status do the others report for it?',
-    pause: 'Member 9 is paused for 3 s.',
-    map: 'Twenty cloud regions find their positions from round-trip times alone.',
-    polynomial:
-      'Five shares of the secret 42. They must lie on the curve 42 + 3x + 4x² modulo 101. Three shares recover the secret; two are too few.',
-    spread:
-      'The share of the members that know about the crash, after each round. The dashed line is the prediction of Serf’s own simulator for the same number of members. A round takes 1 s here and 0.2 s in Serf.',
-    cell: 'Small tasks arrive first, then twelve tasks that each need a whole machine.',
-    candidates:
-      'Each simulation has 400 machines and the same tasks. How many machines must the scheduler compare for each task?',
-    sparrow: 'Mean response time of 2,000 jobs. Each job has 100 tasks of about 100 ms.',
-  },
   caller: 'The caller',
   store: 'The disk',
   bars: {
@@ -39,7 +19,73 @@ export const pictures = {
     resources: ['CPU', 'memory'],
     free: (resource: string, free: number, total: number) => `${resource}: ${free} of ${total} free`,
     needs: (resource: string, amount: number) => `needs ${amount} ${resource}`,
+    waits: 'waiting',
+  },
+  cells: {
+    policies: { random: '60 machines, chosen at random', own: '60 machines, chosen by select' },
+    inUse: (used: number, all: number) => `${used} of ${all} machines are in use`,
+    waiting: (tasks: number) => ['All tasks run', '1 task has no machine'][tasks] ?? `${tasks} tasks have no machine`,
+  },
+  nothing: 'nothing happens',
+  time: 'time',
+  disk: {
+    events: {
+      saved: () => 'The node saves a vote and an entry',
+      killed: () => 'The process is killed',
+      power: () => '↯ The power fails',
+      torn: () => '↯ The power fails during a write',
+      damaged: () => '↯ The disk damages a record',
+      restarted: () => 'The node restarts',
+      closed: () => 'The log is closed',
+      'saves-again': () => 'Another save arrives',
+      saves: (count: number) => `${count} saves arrive`,
+      syncs: (count: number) => `The disk syncs ${count === 1 ? 'once' : `${count} times`}`,
+    },
+    empty: 'The disk is empty',
+    states: { synced: 'synced', cached: 'only in the cache', damaged: 'damaged' },
+    results: {
+      vote: 'It knows its vote',
+      'no-vote': 'It has forgotten its vote',
+      refused: 'It refuses to start',
+      accepted: 'The log accepts it',
+      rejected: 'The log refuses it',
+    },
+  },
+  rumour: {
+    caption: (period: number, informed: number, all: number) =>
+      period === 0
+        ? 'Only member 1 knows the news.'
+        : `After period ${period}, the news has reached ${informed} of ${all} members.`,
+    informed: 'members that know the news',
+    period: 'period',
+    sent: 'messages per member',
+  },
+  move: {
+    inputs: { pings: 'Pings:', force: 'Force:', coordinate: 'The other member sends:' },
+    own: 'your member',
+    other: 'other member',
+    was: 'before:',
+    parts: { line: 'distance', height: 'height', adjustment: 'adjustment' },
+    estimate: (ms: number | undefined) => (ms === undefined ? 'no estimate' : `estimate: ${ms} ms`),
+    picture: (from: number, to: number) => `Your member was ${from} ms from the other member. Now it is ${to} ms away.`,
   },
   map: 'Map of the regions',
-  recovered: (shares: number, secret: number) => `${shares} shares give ${secret}`,
+  onePoint: (count: number) => `All ${count} regions are at this point.`,
+  bytes: {
+    labels: {
+      secret: 'secret',
+      share: 'share',
+      combined: 'combined',
+      refused: 'shares',
+      number: '200 · 100 as numbers',
+      product: 'multiply(200, 100)',
+      quotient: 'divide it by 100',
+    },
+    refused: 'None: split throws an error',
+    tooLarge: 'too large for a byte',
+  },
+  polynomial: {
+    recovered: (points: number, secret: number) => `${points} points give ${secret}`,
+    unknown: 'secret = ?',
+  },
 };

@@ -2,25 +2,6 @@
 import type { Words } from '../en.ts';
 
 export const pictures: Words['pictures'] = {
-  title: 'コードの動きを見る',
-  calculating: '計算しています…',
-  notLoaded: 'ファイルを読み込めるようになると、図を表示します。',
-  'not-written': 'この図に必要な関数が、まだ書かれていません。',
-  'timed-out': 'コードが 30 秒以内に終わらなかったので、停止しました。',
-  failed: (message) => `コードがエラーを投げました：${message}`,
-  captions: {
-    disk: '3 回の保存と、ディスク上のレコードです。保存が完了してよいのは、そのレコードの sync の後です。',
-    crash: 'メンバー 9 が 0 秒の時点でクラッシュします。ほかのメンバーは、どう認識するでしょうか。',
-    pause: 'メンバー 9 が 3 秒間停止します。',
-    map: '20 のクラウドリージョンが、往復時間だけから自分の位置を求めます。',
-    polynomial:
-      '秘密 42 の 5 つのシェアです。101 を法とする曲線 42 + 3x + 4x² の上にあれば正しい値です。秘密はシェア 3 個で復元でき、2 個では足りません。',
-    spread:
-      'クラッシュを知っているメンバーの割合を、ラウンドごとに示します。破線は、同じ数のメンバーについて Serf のシミュレーターが示す予測です。1 ラウンドは、ここでは 1 秒、Serf では 0.2 秒です。',
-    cell: '先に小さなタスクが届き、最後に、マシンを丸ごと使うタスクが 12 個届きます。',
-    candidates: '400 台のマシンに、毎回同じタスクを置きます。タスクごとに何台を比べれば足りるでしょうか。',
-    sparrow: '2,000 個のジョブの平均応答時間です。ジョブには、約 100 ms のタスクが 100 個あります。',
-  },
   caller: '呼び出し側',
   store: 'ディスク',
   bars: { task: (number) => `タスク ${number}`, worker: (range) => `ワーカー ${range}`, operation: (text) => text },
@@ -35,7 +16,73 @@ export const pictures: Words['pictures'] = {
     resources: ['CPU', 'メモリ'],
     free: (resource, free, total) => `${resource}：空き ${free} / ${total}`,
     needs: (resource, amount) => `${resource}：${amount} 必要`,
+    waits: '待機中',
+  },
+  cells: {
+    policies: { random: '60 台からランダムに選ぶ', own: '60 台から select で選ぶ' },
+    inUse: (used, all) => `${all} 台のうち ${used} 台を使用中`,
+    waiting: (tasks) => (tasks === 0 ? 'すべてのタスクが実行中' : `配置できないタスクが ${tasks} 個`),
+  },
+  nothing: '何も起きません',
+  time: '時間',
+  disk: {
+    events: {
+      saved: () => '投票とエントリを保存',
+      killed: () => 'プロセスが強制終了',
+      power: () => '↯ 停電',
+      torn: () => '↯ 書き込み中に停電',
+      damaged: () => '↯ レコードが破損',
+      restarted: () => 'ノードが再起動',
+      closed: () => 'ログを閉じる',
+      'saves-again': () => 'さらに保存が届く',
+      saves: (count) => `保存が ${count} 件`,
+      syncs: (count) => `ディスクの同期が ${count} 回`,
+    },
+    empty: 'ディスクは空です',
+    states: { synced: '同期済み', cached: 'キャッシュのみ', damaged: '破損' },
+    results: {
+      vote: '投票を覚えています',
+      'no-vote': '投票を忘れています',
+      refused: '起動を拒否します',
+      accepted: '受け付けてしまいます',
+      rejected: '拒否します',
+    },
+  },
+  rumour: {
+    caption: (period, informed, all) =>
+      period === 0
+        ? 'この情報を知っているのは、メンバー 1 だけです。'
+        : `${period} 周期後、${all} メンバーのうち ${informed} メンバーが知っています。`,
+    informed: '知っているメンバー',
+    period: '周期',
+    sent: '1 メンバーあたりの送信数',
+  },
+  move: {
+    inputs: { pings: 'ping の結果：', force: '力：', coordinate: '相手が送ってきた座標：' },
+    own: 'あなたのメンバー',
+    other: '相手のメンバー',
+    was: '移動前：',
+    parts: { line: '距離', height: '高さ', adjustment: '補正' },
+    estimate: (ms) => (ms === undefined ? '推定値なし' : `推定値：${ms} ms`),
+    picture: (from, to) => `あなたのメンバーと相手の距離は、${from} ms から ${to} ms になりました。`,
   },
   map: 'リージョンの地図',
-  recovered: (shares, secret) => `シェア ${shares} 個からの結果：${secret}`,
+  onePoint: (count) => `${count} リージョンすべてが、この点にいます。`,
+  bytes: {
+    labels: {
+      secret: '秘密',
+      share: 'シェア',
+      combined: '復元結果',
+      refused: 'シェア',
+      number: '普通の 200 · 100',
+      product: 'multiply(200, 100)',
+      quotient: 'それを 100 で割る',
+    },
+    refused: 'なし：split がエラーを投げます',
+    tooLarge: '1 バイトに入りません',
+  },
+  polynomial: {
+    recovered: (points, secret) => `${points} 点からは ${secret}`,
+    unknown: '秘密 = ?',
+  },
 };

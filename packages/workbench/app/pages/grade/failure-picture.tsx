@@ -5,7 +5,7 @@ import type { WireFailure } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { Lanes } from '../parts/lanes.tsx';
-import { InputPicture } from '../pictures/input/input-picture.tsx';
+import { InputPicture } from '../pictures/input-picture.tsx';
 import { LinkedText } from './linked-text.tsx';
 import { type Selection, selectEvent } from './marks.ts';
 

@@ -1,9 +1,9 @@
 /** Draws the input with which a milestone has failed. */
 import type { FunctionComponent } from 'preact';
-import type { FailingInput, Point, Resources } from '../../../../server/http-types.ts';
-import { words } from '../../../messages/words.ts';
-import { Records } from '../disk/records.tsx';
-import { Timeline } from '../timeline/timeline.tsx';
+import type { FailingInput, Point, Resources } from '../../../server/http-types.ts';
+import { words } from '../../messages/words.ts';
+import { Records } from './records.tsx';
+import { Timeline } from './timeline.tsx';
 
 /** `lines`: the events of the failure in the reader's language. */
 export const InputPicture: FunctionComponent<{ input: FailingInput; lines: readonly string[] }> = ({
@@ -11,11 +11,8 @@ export const InputPicture: FunctionComponent<{ input: FailingInput; lines: reado
   lines,
 }) => {
   switch (input.kind) {
-    case 'timeline': {
-      const name = words.value.pictures.bars[input.subject];
-      const bars = input.bars.map((bar) => ({ ...bar, label: name(bar.label) }));
-      return <Timeline bars={bars} unit={input.subject === 'operation' ? '' : 'ms'} />;
-    }
+    case 'timeline':
+      return <Bars {...input} />;
     case 'records':
       return <Records rows={lines.map((text, i) => ({ text, side: input.sides[i] }))} />;
     case 'points':
@@ -25,6 +22,21 @@ export const InputPicture: FunctionComponent<{ input: FailingInput; lines: reado
     default:
       return input satisfies never;
   }
+};
+
+const Bars: FunctionComponent<FailingInput & { kind: 'timeline' }> = ({ subject, bars }) => {
+  const unit = subject === 'operation' ? '' : 'ms';
+  const rows = bars.map(({ label, isMarked, ...bar }) => ({
+    label: words.value.pictures.bars[subject](label),
+    bars: [bar],
+    note: `${bar.from}–${bar.to ?? '…'} ${unit} ${bar.fails ? '✘' : ''}`,
+    isMarked,
+  }));
+  const times = bars.flatMap(({ from, to = from }) => [from, to]);
+  const [start, last] = [Math.min(...times), Math.max(...times)];
+  // The last part of the axis is for the bars that have no end.
+  const room = bars.some(({ to }) => to === undefined) ? 0.2 * (last - start || 1) : 0;
+  return <Timeline rows={rows} start={start} end={last + room} />;
 };
 
 const symbols: Record<Point['role'], string> = { start: '●', other: '■', share: '●', expected: '◯', found: '✘' };

@@ -1,0 +1,92 @@
+/** The picture of a scene. It is plain data without words, so that it needs no translation. Times are in milliseconds. */
+import type { Film } from '@weekend/trace-view/film';
+
+export type Picture =
+  | { kind: 'film'; film: Film }
+  | { kind: 'table'; rows: readonly (readonly string[])[] }
+  /** All groups have the same axis, from 0 to `end`. */
+  | { kind: 'timeline'; end: number; groups: readonly TimeGroup[] }
+  | { kind: 'disk'; moments: readonly DiskMoment[] }
+  | { kind: 'rumour'; memberCount: number; periods: readonly RumourPeriod[] }
+  | MovePicture
+  /** The positions of the regions of `regionTimes`. */
+  | { kind: 'map'; positions: readonly (readonly [x: number, y: number])[] }
+  | { kind: 'bytes'; rows: readonly ByteRow[] }
+  /** The value at x = 0 that all three points give, and the one that the first two give. */
+  | { kind: 'polynomial'; points: readonly { x: number; y: number }[]; fromThree?: number; fromTwo?: number }
+  | { kind: 'machines'; cpu: number; machines: readonly MachineRow[]; waiting: readonly TaskBlock[] }
+  /** The same tasks, placed at random and by the student's `select`. */
+  | { kind: 'cells'; random: FilledCell; own: FilledCell };
+
+export interface TimeGroup {
+  title: string;
+  rows: readonly { label: string; bars: readonly TimeBar[] }[];
+  /** For example `900 ms` or `cell = 6`. */
+  result?: string;
+}
+
+export interface TimeBar {
+  from: number;
+  to: number;
+  text: string;
+  /** The number of a colour. Bars with the same meaning have the same one. */
+  colour?: number;
+}
+
+/** The disk of stage 06 after an event. */
+export interface DiskMoment {
+  event: 'saved' | 'killed' | 'power' | 'torn' | 'damaged' | 'restarted' | 'closed' | 'saves-again' | 'saves' | 'syncs';
+  records: readonly { text: string; state: 'synced' | 'cached' | 'damaged' }[];
+  result?: 'vote' | 'no-vote' | 'refused' | 'accepted' | 'rejected';
+}
+
+/** One protocol period of stage 09. Members are numbered from 0. */
+export interface RumourPeriod {
+  /** The members that know the news at the end of the period. */
+  informed: readonly number[];
+  /** The messages that brought the news to a member. */
+  news: readonly (readonly [from: number, to: number])[];
+  /** The number of all messages. */
+  sent: number;
+}
+
+/** The student's member of stage 10 moves on a line, at whose origin the other member is. `null` stands for `NaN`. */
+export interface MovePicture {
+  kind: 'move';
+  from: number;
+  to: number | null;
+  /** What the member has received, such as `2000 ms`. */
+  input?: { kind: 'pings' | 'force' | 'coordinate'; values: readonly string[] };
+  /** The result of `distance`, and the parts that it should add up. */
+  estimate?: { total: number | undefined; parts: readonly (readonly ['line' | 'height' | 'adjustment', number])[] };
+}
+
+export interface ByteRow {
+  label: 'secret' | 'share' | 'combined' | 'refused' | 'number' | 'product' | 'quotient';
+  /** The x of a share. */
+  x?: number | undefined;
+  /** `null`: the file has no result. */
+  bytes: readonly (number | null)[];
+  /** The positions to look at. */
+  marked?: readonly number[];
+}
+
+export interface TaskBlock {
+  id: string;
+  cpu: number;
+  /** Whether the student's code decides about this task. */
+  isNew: boolean;
+}
+
+export interface MachineRow {
+  id: string;
+  tasks: readonly TaskBlock[];
+  score?: string;
+}
+
+export interface FilledCell {
+  /** For each machine, the used share of its CPU, from 0 to 1. */
+  used: readonly number[];
+  /** The number of tasks without a machine. */
+  waiting: number;
+}

@@ -1,0 +1,57 @@
+/** Draws tasks, operations or values as bars on a time axis. */
+import type { ComponentChildren, FunctionComponent } from 'preact';
+import { termStyle } from '../frame/drawn.ts';
+import './pictures.css';
+
+interface TimelineRow {
+  label: string;
+  /** A bar without an end was still running. */
+  bars: readonly {
+    from: number;
+    to?: number | undefined;
+    text?: string;
+    colour?: number;
+    fails?: boolean | undefined;
+  }[];
+  note?: string;
+  isMarked?: boolean | undefined;
+}
+
+interface TimelineProps {
+  rows: readonly TimelineRow[];
+  start: number;
+  end: number;
+  /** The content of a row without bars. */
+  empty?: ComponentChildren;
+}
+
+export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, empty }) => {
+  const percent = (duration: number): string => `${(100 * duration) / (end - start || 1)}%`;
+  return (
+    <table class="bar-table">
+      <tbody>
+        {rows.map(({ label, bars, note, isMarked }, row) => (
+          <tr key={row} class={isMarked ? 'marked' : undefined}>
+            <th scope="row">{label}</th>
+            <td class="track">
+              <div>
+                {bars.length === 0 && empty}
+                {bars.map(({ from, to, text, colour = 1, fails }, i) => (
+                  <i
+                    key={i}
+                    class={to === undefined ? 'open' : fails ? 'fails' : undefined}
+                    style={`${termStyle(colour)}; left: ${percent(from - start)}; width: ${percent((to ?? end) - from)}`}
+                    title={text && `${from}–${to} ms: ${text}`}
+                  >
+                    {text}
+                  </i>
+                ))}
+              </div>
+            </td>
+            {note && <td>{note}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+};
