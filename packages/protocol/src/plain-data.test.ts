@@ -114,6 +114,19 @@ describe('an object that occurs twice', () => {
     expect(findSharedObject([votes, votes], 'log')).toEqual({ first: 'log[0]', second: 'log[1]' });
   });
 
+  test('is reported only if it contains the path of a difference', () => {
+    const [voters, learners] = [['n1'], ['n2']];
+    const log = [
+      { voters, learners },
+      { voters, learners },
+    ];
+    expect(findSharedObject(log, 'log', 'log[1].learners[0]')).toEqual({
+      first: 'log[0].learners',
+      second: 'log[1].learners',
+    });
+    expect(findSharedObject(log, 'log', 'log[1].votersBefore')).toBe(undefined);
+  });
+
   test('is not reported if there are two equal objects', () => {
     expect(findSharedObject({ a: { x: 1 }, b: { x: 1 }, c: null, d: null }, 'state')).toBe(undefined);
   });

@@ -25,7 +25,9 @@ function someEvent(voter: Node, ends: Record<Address, LogEnd>, random: Random): 
   const peer = random.pick(voter.peers);
   if (random.happens(0.3)) receivesEntries(voter, peer, random);
   const own = endOf(voter.state.log);
-  const end = random.happens(0.5) ? (ends[peer] ?? own) : near(own, random);
+  let end = random.happens(0.5) ? (ends[peer] ?? own) : near(own, random);
+  // Leader Completeness: a log that is at least as up to date contains all committed entries.
+  if (isUpToDate(end, own)) end = { ...end, lastLogIndex: Math.max(end.lastLogIndex, voter.state.commitIndex) };
   ends[peer] = end;
   const request = requestVote(voter.state.currentTerm + 1, peer, end);
   if (isUpToDate(end, own)) checkVoteGranted(voter, request);

@@ -11,7 +11,7 @@ import { precedence } from './milestones/precedence.ts';
 import { randomFaults } from './milestones/random-faults.ts';
 import { refutation } from './milestones/refutation.ts';
 import { roundRobin } from './milestones/round-robin.ts';
-import { probes, queuesUpdates, relays, storesUpdates } from './milestones/step-notes.ts';
+import { declaresDead, probes, queuesUpdates, relays, storesUpdates } from './milestones/step-notes.ts';
 import type { en } from './texts/en.ts';
 
 export const tests: MilestoneTests<Membership, typeof en> = {
@@ -19,7 +19,7 @@ export const tests: MilestoneTests<Membership, typeof en> = {
   'indirect-ping': withStepNotes(indirectPing, relays),
   'round-robin': roundRobin,
   precedence: withStepNotes(precedence, storesUpdates),
-  refutation,
+  refutation: withStepNotes(refutation, declaresDead),
   dissemination: withStepNotes(dissemination, queuesUpdates),
   'events-and-leave': eventsAndLeave,
   'random-faults': randomFaults,

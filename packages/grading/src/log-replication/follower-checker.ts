@@ -160,7 +160,9 @@ export class FollowerChecker {
     const { me: node, state } = this.node;
     const { commitIndex: found } = state;
     check(found >= before.commit, 'commit-index-decreased', { node, before: before.commit, after: found });
-    check(found >= least && found <= most, 'wrong-commit-index', {
+    // A follower may wait for a message whose `prevLogIndex` has reached `leaderCommit`. The next one usually has.
+    const isDelayed = found < least && message.leaderCommit > message.prevLogIndex;
+    check(found >= least && found <= most, isDelayed ? 'commit-delayed' : 'wrong-commit-index', {
       node,
       before: { log: formatLog(before.log), commit: before.commit },
       append: describeAppend(message),

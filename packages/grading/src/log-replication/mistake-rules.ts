@@ -8,6 +8,7 @@ export const mistakeRules: MistakeRules<typeof en> = {
     isNote: handler === 'onAppendEntriesReply' && field === 'role' && isWaiting === true,
   }),
   'wrong-commit-index': ({ found, expected }) => (found < expected ? { onlyIn: 'follower-commits' } : {}),
+  'commit-delayed': () => ({ onlyIn: 'follower-commits', isNote: true }),
   'no-reply': () => ({ onlyIn: 'consistency-check' }),
   'reply-with-wrong-term': () => ({ onlyIn: 'consistency-check' }),
   'conflict-not-before': () => ({ onlyIn: 'consistency-check' }),

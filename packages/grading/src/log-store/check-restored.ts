@@ -14,13 +14,18 @@ export interface ExpectedSaves {
 
 export const isSameData = (a: unknown, b: unknown): boolean => findDifference(a, b, 'saved') === undefined;
 
-/** `topic`: what the scenario tests. It selects the explanation. */
-export function checkSameData(restored: Saved, expected: Saved, topic: DataTopic | 'opened'): void {
+/** `topic`: what the scenario tests. It selects the explanation. `overwritten`: a key that can explain a difference. */
+export function checkSameData(
+  restored: Saved,
+  expected: Saved,
+  topic: DataTopic | 'opened',
+  overwritten?: string,
+): void {
   if (isSameData(ownFields(expected), ownFields(restored))) return;
   const values = firstDifference(restored, expected);
   throw topic === 'opened'
     ? failure('opened-data-changed', values)
-    : failure('restored-data-differs', { ...values, topic });
+    : failure('restored-data-differs', { ...values, topic, ...(overwritten !== undefined && { overwritten }) });
 }
 
 /** Returns the data without a prototype, so that a missing field is also missing if its name is `constructor`, for example. */

@@ -5,7 +5,7 @@ import type { Mistake } from '../texts/texts.ts';
 import { event } from './check.ts';
 import type { TraceLine } from './trace.ts';
 
-type Values = { save?: number; topic?: string; path?: string; found?: string | null };
+type Values = { save?: number; topic?: string; path?: string; found?: string | null; overwritten?: string };
 
 export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | undefined): EventLine[] {
   const [id, values] = [mistake?.id ?? '', (mistake?.values ?? {}) as Values];
@@ -44,14 +44,15 @@ function withoutRoutine(lines: readonly TraceLine[], id: string, { save }: Value
 /** Lines are of the same kind if they use the same sentence. */
 const kindOf = (line: string): string => line.split(',')[0] ?? line;
 
-function findDeciding(lines: readonly TraceLine[], id: string, { save }: Values): number {
+function findDeciding(lines: readonly TraceLine[], id: string, { save, overwritten }: Values): number {
   const kinds = lines.map(({ source }) => source?.kind ?? '');
   const lastResolved = kinds.lastIndexOf('done');
   if (id === 'unhandled-rejection') return -1;
   if (id === 'closed-too-early') return kinds.indexOf('closed');
   // A save that was durable can still be destroyed by a later write.
-  const isOverwritten =
-    id === 'resolved-save-lost' && lines.some(({ sentence }) => sentence?.includes('overwrites-key'));
+  const overwrite = lines.findLastIndex(({ sentence }) => sentence?.includes('overwrites-key'));
+  if (overwritten !== undefined) return overwrite;
+  const isOverwritten = id === 'resolved-save-lost' && overwrite >= 0;
   if (save !== undefined && !isOverwritten) {
     const results = [event('save-resolves', { save }), event('save-rejects', { save })];
     return lines.findLastIndex(({ sentence = '' }) => results.includes(sentence));

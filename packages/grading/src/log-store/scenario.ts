@@ -57,8 +57,11 @@ export class LogStoreScenario {
 
   /** Opens the store of `session` in a new process, and checks that the log contains the `expected` data. */
   async restart(session: Session, topic: DataTopic, expected = session.expected): Promise<Session> {
-    const next = this.start(session.store.contents, [event('restart')]);
-    checkSameData(await next.open(), expected, topic);
+    const { contents, durable } = session.store;
+    const isOverwritten = (key: string): boolean => contents.has(key) && contents.get(key) !== durable.get(key);
+    const overwritten = topic === 'restarts' ? [...durable.keys()].find(isOverwritten) : undefined;
+    const next = this.start(contents, [event('restart')]);
+    checkSameData(await next.open(), expected, topic, overwritten);
     return next;
   }
 

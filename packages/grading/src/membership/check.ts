@@ -1,9 +1,11 @@
 /** Reports the mistakes and events of stage 08. */
-import { type Check, createCheck } from '../check.ts';
+import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
 import { events as snapshotEvents } from '../snapshots/texts/events.en.ts';
 import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
 export const check: Check<typeof en> = createCheck(en);
+
+export const failure: CreateFailure<typeof en> = createFailure(en);
 
 export const event = createEvent({ ...snapshotEvents, ...en.events });

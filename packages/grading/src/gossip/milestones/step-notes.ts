@@ -37,6 +37,15 @@ export const probes: Instructions = [
 
 export const relays: Instructions = [
   numbersPing((stage, world) => stage.onIndirectPing(member(), 'n2', 9, 'n3', world)),
+  {
+    id: 'few-relays',
+    observe(stage, world) {
+      const state = member();
+      for (let sequence = 0; sequence < 60; sequence++) stage.onIndirectPing(state, 'n2', sequence, 'n3', world);
+      return Math.max(state.relays.length, 50);
+    },
+    expected: 50,
+  },
 ];
 
 function afterUpdates(stage: Membership, world: Turn<Gossip>, ...updates: Partial<MemberUpdate>[]): State {
@@ -59,7 +68,25 @@ export const storesUpdates: Instructions = [
   },
 ];
 
+export const declaresDead: Instructions = [
+  {
+    id: 'dead-by-update',
+    observe(stage, world) {
+      const state = afterUpdates(stage, world, {});
+      stage.onSuspicionTimeout(state, 'n2', world);
+      // `onUpdate` would have replaced the accuser n3. A later step can also queue the update directly.
+      return `${state.members.n2?.accusers}` === 'n3' && state.outgoing.length === 0;
+    },
+    expected: false,
+  },
+];
+
 export const queuesUpdates: Instructions = [
+  {
+    id: 'one-update-per-member',
+    observe: (stage, world) => Math.max(afterUpdates(stage, world, {}, { kind: 'dead' }).outgoing.length, 1),
+    expected: 1,
+  },
   {
     id: 'not-sent-yet',
     observe: (stage, world) => afterUpdates(stage, world, {}).outgoing[0]?.sent ?? 0,

@@ -52,6 +52,12 @@ export const updateMistakes = {
     expected: `${node} lists ${member} as dead, because the time to refute is over. Repeated updates and failed probes do not extend this time.`,
     hint: 'Which line starts the timer of a new suspect, and can another line restart or stop it? What happens when the timer fires?',
   }),
+  'own-suspect-never-dead': ({ node, member, status, periods }: Waited) => ({
+    found: `${member} crashed, and answered no probe of ${node}. No other member reported this. ${periods} periods later, ${node} ${lists(member, status)}.`,
+    expected: `${node} lists ${member} as dead, because a failed probe also starts the suspicion timer.`,
+    hint: 'Does `onProbe` still set `status` itself? Then its update is not newer than the entry, and `onUpdate` starts no timer.',
+    suspect: 'onProbe',
+  }),
   'dead-despite-refutation': ({ node, member, status }: Listed) => ({
     found: `${member} was a suspect and refuted the suspicion in time. But later, ${node} listed ${member} as ${status}.`,
     expected: `${member} stays alive, because a refutation ends the suspicion.`,

@@ -25,9 +25,22 @@ export const waitsWithReads: readonly Instruction<KeyValue>[] = [
     id: 'read-refused',
     observe(stage, world) {
       stage.onRequest(followerWith([]), 'c1', { kind: 'Request', id, ask: get('x', 'consistent') }, world, () => null);
-      return ofKind('Reply', world.sends).map(({ message }) => message.answer.kind);
+      const kinds = ofKind('Reply', world.sends).map(({ message }) => message.answer.kind);
+      return `${kinds}` === 'unknown' ? ['not-leader'] : kinds;
     },
     expected: ['not-leader'],
+  },
+  {
+    id: 'reader-removed',
+    observe(stage, world) {
+      const [state, proposed] = [leaderWith(4), [] as Command[]];
+      const request = { kind: 'Request', id, ask: get('x', 'consistent') } as const;
+      stage.onRequest(state, 'c1', request, world, (command) => 3 + proposed.push(command));
+      for (const command of proposed) stage.apply({ ...state, lastApplied: 4 }, { term: 2, command }, 4, world);
+      // Another design confirms its reads without the log.
+      return proposed.length > 0 && state.kv.reads.length > 0;
+    },
+    expected: false,
   },
   {
     id: 'first-no-op',

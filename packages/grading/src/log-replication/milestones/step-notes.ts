@@ -47,6 +47,14 @@ export const startsAtNextIndex: Instructions = [
     },
     expected: 2,
   },
+  {
+    id: 'leader-commit-sent',
+    observe(stage, world) {
+      stage.sendEntries({ ...leaderWith(4, 3), commitIndex: 2 }, 'n2', world);
+      return ofKind('AppendEntries', world.sends)[0]?.message.leaderCommit;
+    },
+    expected: 2,
+  },
 ];
 
 /** Returns the leader's `matchIndex` and `nextIndex` of n2 after a reply. A `matchIndex` of 0 is a refusal. */

@@ -58,6 +58,10 @@ export const followers = {
     hint: '`commitIndex` follows `message.leaderCommit`, but only up to the last entry of an accepted message, and it never decreases. Which numbers does your code compare?',
     hintsOf: 'follower-commits',
   }),
+  'commit-delayed': ({ node, append, found, expected }: WrongCommitIndex) => ({
+    found: `${received(node, append)}, with \`leaderCommit\` ${append.leaderCommit}. Now its \`commitIndex\` is ${found}.`,
+    expected: `\`commitIndex\` can already be ${expected}. Your code is safe, but this follower applies entries later than necessary.`,
+  }),
   'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
     expected: '`commitIndex` never decreases, because committed entries stay committed.',

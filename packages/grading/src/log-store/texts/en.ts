@@ -35,7 +35,7 @@ export const en = {
     },
     'save-order': {
       title: 'Saves take effect in the order of their calls',
-      rule: 'README, rule 3: in order',
+      rule: 'Step 2: saves keep their order',
       hints: [
         'The store can finish two running batches in any order. How many batches does your code run at the same time?',
         'A caller can call `save` three times without waiting. When does your code decide on the order of these saves?',
@@ -44,7 +44,7 @@ export const en = {
     },
     'group-commit': {
       title: 'Saves that are called at the same time share a sync',
-      rule: 'README, rule 5: few syncs; Raft dissertation §10.2.1',
+      rule: 'Step 3: waiting saves share a sync; Raft dissertation §10.2.1',
       hints: [
         'More saves arrive while the disk is busy. Which event can all of them wait for?',
         'One sync is enough for any number of saves. Which part of your code starts it, and with which saves?',
@@ -53,7 +53,7 @@ export const en = {
     },
     close: {
       title: 'close waits for all running saves and accepts no new ones',
-      rule: 'The comment at `close` in `log-store.ts`',
+      rule: 'Step 4: `close` waits for every save',
       hints: [
         'When `close` is called, some saves are being written and others are waiting. Which promise must settle last?',
         'A save that fails reports the error to its own caller. What does `close` do then?',
@@ -62,7 +62,7 @@ export const en = {
     },
     'all-or-nothing': {
       title: 'After a crash, a save exists completely or not at all',
-      rule: 'README, rules 2 to 4',
+      rule: 'Step 5: a crash keeps a whole record or none of it',
       hints: [
         'A crash can keep the first operation of a batch and lose the second. How does `open` notice that one is missing?',
         'How many operations does your code need for one save? What would be different with a single one?',
@@ -71,16 +71,16 @@ export const en = {
     },
     'torn-tail': {
       title: 'A torn last write is recognized and ignored',
-      rule: 'README, rule 4: `open` ignores a torn value',
+      rule: 'Step 5: `open` ignores a torn record',
       hints: [
         'After a crash, the last value can be cut off and still be valid JSON. Or it has the right length, but its end is filled with null characters (`\\0`). What can you store with each value to recognize both cases?',
-        'The task lists three functions that help you. Which of them recognizes a damaged text?',
-        'Store a checksum with each value. If the checksum of the last value is wrong, delete this value in `open`, with a sync, before the next save.',
+        'Calculate `checksum` for a text, and for its first half. How can `open` compare these numbers?',
+        'Store a checksum with each value. In `open`, skip a value whose checksum is wrong, and give its key to the next record.',
       ],
     },
     'damaged-middle': {
       title: 'Damaged data is reported, and the store stays as it is',
-      rule: 'README, rule 10: damage is refused',
+      rule: 'Step 6: `open` refuses a damaged log',
       hints: [
         'A crash can only tear the last write. How does `open` notice that a damaged or missing value was not the last one?',
         'What could happen in an election if a node started without its saved vote?',
@@ -89,16 +89,16 @@ export const en = {
     },
     'disk-full': {
       title: 'When the disk is full, the save fails and durable data stays',
-      rule: 'README, rule 8: errors are reported',
+      rule: 'Step 7: a save rejects if the disk is full',
       hints: [
         'A batch that failed can leave a torn value in the store. What happens if the next save is written after it?',
-        'After an error, must later saves succeed? Read rule 8 again.',
+        'After an error, later saves may fail too. Does your code still write them?',
         'When a write fails, reject its saves and all later ones. Write nothing after a value that may be torn.',
       ],
     },
     'large-log': {
       title: 'A save writes only its changes, however long the log is',
-      rule: 'README, rule 6: only what changed',
+      rule: 'Step 7: a save costs the same in a long log',
       hints: [
         'One entry is added to a log of 10,000 entries. How much does your code write to the store?',
         'Keys are compared as texts. Which comes first, 9 or 10?',
@@ -107,7 +107,7 @@ export const en = {
     },
     'crash-again': {
       title: 'Data that `open` returned after a restart survives the next crash',
-      rule: 'README, rule 9: `open` returns durable data',
+      rule: 'Step 7: `open` returns only durable data',
       hints: [
         'A process was killed while it saved its vote. The next process reads this vote and acts on it. Is the vote durable?',
         'Compare in `ordered-store.ts` what remains after a killed process and after a power failure.',

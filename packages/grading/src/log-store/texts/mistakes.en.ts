@@ -77,6 +77,9 @@ const dataWith = (path: string, value: string | null): string =>
 const expectedData = ({ path, expected }: Difference): string =>
   `\`${path}\` ${expected === null ? 'does not exist' : `is ${expected}`}`;
 
+const overwrote = (key: string): string =>
+  `After a restart, your code wrote the key "${key}" again. This overwrote a record of the earlier process. The next`;
+
 export const mistakes = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }: { result: string }) => ({
@@ -155,13 +158,13 @@ export const mistakes = {
   }),
 
   // Data that is found when the log is opened
-  'restored-data-differs': (values: Difference & { topic: DataTopic }) => {
+  'restored-data-differs': (values: Difference & { topic: DataTopic; overwritten?: string }) => {
     const { situation, reason, hint } = {
       reason: 'because `open` must return exactly what was saved',
       ...topics[values.topic],
     };
     return {
-      found: `${situation} \`open\` returned ${dataWith(values.path, values.found)}.`,
+      found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)} \`open\` returned ${dataWith(values.path, values.found)}.`,
       expected: `${expectedData(values)}, ${reason}.`,
       hint,
       suspect: /^(order|busy|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',

@@ -71,6 +71,9 @@ const dataWith = (path: string, value: string | null): string =>
 const expectedData = ({ path, expected }: Difference): string =>
   `\`${path}\` は${expected === null ? '存在しません' : ` ${expected} です`}。`;
 
+const overwrote = (key: string): string =>
+  `再起動の後、あなたのコードはキー "${key}" にもう一度書き込み、前のプロセスのレコードを上書きしました。次の `;
+
 export const mistakes: MistakesTranslation<typeof en> = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }) => ({
@@ -153,7 +156,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       ...topics[values.topic],
     };
     return {
-      found: `${situation}\`open\` は${dataWith(values.path, values.found)}を返しました。`,
+      found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)}\`open\` は${dataWith(values.path, values.found)}を返しました。`,
       expected: `${expectedData(values)}${reason}。`,
       hint,
     };

@@ -7,6 +7,8 @@ type Nodes = readonly string[];
 
 type Member = Values<'node' | 'member'>;
 
+type ChangedList = Values<'node' | 'handler' | 'field', 'index'> & Record<'before' | 'after', Nodes>;
+
 type Change = Member & { change: 'add' | 'remove' };
 
 type WrongVoters = Values<'node', 'length' | 'index'> & Record<'found' | 'expected', Nodes>;
@@ -28,6 +30,13 @@ export const mistakes = {
   'client-without-reply': (values: Values<'client' | 'request', 'ms'>) => ({
     ...clients['client-without-reply'](values),
     hint: noLeaderHint,
+  }),
+  'configuration-changed': ({ node, handler, index, field, before, after }: ChangedList) => ({
+    found: `\`${handler}\` changed the list \`${field}\` in ${index === 0 ? 'the first configuration' : `entry ${index} of the log`} of ${node}. The list had ${list(before)}, and now has ${list(after)}.`,
+    expected: 'the list stays the same, because all nodes must have the same entry at one index.',
+    rule: 'Raft §5.3: an entry of the log never changes',
+    hint: '`membersAt` returns the lists that are in the log, not copies. Build a new list with `[...list]` or `filter`, instead of `push` or `splice`.',
+    suspect: handler,
   }),
   'wrong-voters': ({ node, length, index, found, expected }: WrongVoters) => ({
     found: `The log of ${node} has ${length} entries. ${index === 0 ? 'None of them is a configuration' : `The latest configuration is in entry ${index}`}. ${node} treats these other nodes as voters: ${list(found)}.`,
