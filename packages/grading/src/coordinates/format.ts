@@ -5,8 +5,8 @@ import type { FailingInput, Point } from '../failures/failing-input.ts';
 import type { Fields } from './texts/values.ts';
 
 /** Returns, for example, `12.5 ms`. Times are seconds in the code, and milliseconds in the reports. */
-export const formatTime = (seconds: unknown): string =>
-  typeof seconds === 'number' && Number.isFinite(seconds) ? `${round(seconds * 1000)} ms` : String(seconds);
+export const formatTime = (seconds: unknown, digits = 4): string =>
+  typeof seconds === 'number' && Number.isFinite(seconds) ? `${round(seconds * 1000, digits)} ms` : String(seconds);
 
 /** Returns, for example, `(30, 0, 40) ms, height 2 ms`. Leaves out zeros at the end, the smallest height and the largest error. */
 export function formatCoordinate({ vector, height, error, adjustment }: Coordinate): string {

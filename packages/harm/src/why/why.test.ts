@@ -154,5 +154,6 @@ test('a mistake can have another purpose than its milestone', () => {
   expect(purposeOf('election', 'majority', { id: 'majority-ignored', values: {} })).toBe('progress');
   expect(purposeOf('log-replication', 'follower-commits', commits(3))).toBe('safety');
   expect(purposeOf('log-replication', 'follower-commits', commits(1))).toBe('progress');
+  expect(purposeOf('election', 'yields-to-the-leader', { id: 'wrong-leader', values: {} })).toBe('progress');
   expect(purposeOf('gossip', 'majority')).toBeUndefined();
 });

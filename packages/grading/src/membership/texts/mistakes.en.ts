@@ -35,7 +35,7 @@ export const mistakes = {
     found: `\`${handler}\` changed the list \`${field}\` in ${index === 0 ? 'the first configuration' : `entry ${index} of the log`} of ${node}. The list had ${list(before)}, and now has ${list(after)}.`,
     expected: 'the list stays the same, because all nodes must have the same entry at one index.',
     rule: 'Raft §5.3: an entry of the log never changes',
-    hint: '`membersAt` returns the lists that are in the log, not copies. Build a new list with `[...list]` or `filter`, instead of `push` or `splice`.',
+    hint: '`membersAt` returns the lists that are in the log, not copies. Build a new list with `[...list]` or `filter`, instead of `push`, `splice` or `sort`.',
     suspect: handler,
   }),
   'wrong-voters': ({ node, length, index, found, expected }: WrongVoters) => ({

@@ -15,7 +15,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `\`${handler}\` が、${node} の${index === 0 ? '初期構成' : `ログのエントリ ${index} `}にあるリスト \`${field}\` を書き換えました（変更前：${list(before)}、変更後：${list(after)}）。`,
     expected: '同じインデックスのエントリは全ノードで一致していなければならないので、このリストは変更しません。',
     rule: 'Raft §5.3：ログのエントリは書き換えない',
-    hint: '`membersAt` が返すのは、コピーではなくログの中のリストそのものです。`push` や `splice` ではなく、`[...list]` や `filter` で新しいリストを作ってください。',
+    hint: '`membersAt` が返すのは、コピーではなくログの中のリストそのものです。`push`、`splice`、`sort` ではなく、`[...list]` や `filter` で新しいリストを作ってください。',
   }),
   'wrong-voters': ({ node, length, index, found, expected }) => ({
     found: `${node} のログのエントリは ${length} 個です。${index === 0 ? '構成のエントリはありません' : `最新の構成はエントリ ${index} にあります`}。\`members\` が返した ${node} 以外の投票者は ${list(found)} でした。`,

@@ -1,6 +1,7 @@
 /** Lists all rules. */
 
 import { architecture } from './architecture.ts';
+import { citations } from './citations.ts';
 import { declaredImports } from './declared-imports.ts';
 import { descriptions } from './descriptions.ts';
 import { disabledTypeChecks } from './disabled-type-checks.ts';
@@ -23,6 +24,7 @@ export const rules = [
   descriptions,
   disabledTypeChecks,
   architecture,
+  citations,
   declaredImports,
   fileLength,
   folderSize,
