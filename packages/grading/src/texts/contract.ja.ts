@@ -5,7 +5,7 @@ import type { MistakesTranslation } from './texts.ts';
 
 export const contract: MistakesTranslation<typeof en> = {
   'not-deterministic': ({ field, places }) => ({
-    found: `${field ? `テストは、同じ状態と同じ出来事でハンドラーを 2 回実行しました。2 回の結果は \`${field}\` が違いました。` : 'テストは、同じ出来事でコードを 2 回実行しました。2 回の結果は違いました。どのハンドラーが原因かは、テストでは特定できません。'}${places.length === 0 ? '' : `${list(places)} を確認してください。`}`,
+    found: `${field ? `テストは、同じ状態と同じイベントでハンドラーを 2 回実行しました。2 回の結果は \`${field}\` が違いました。` : 'テストは、同じイベントでコードを 2 回実行しました。2 回の結果は違いました。どのハンドラーが原因かは、テストでは特定できません。'}${places.length === 0 ? '' : `${list(places)} を確認してください。`}`,
     expected: 'ハンドラーは `state`、引数、`world` だけを使うので、2 回とも同じ結果になります。',
     rule: 'ハンドラーが使うのは `state`、引数、`world` だけ',
     hint: '`Date`、`Math.random`、ハンドラーの外の変数、2 か所に入れた同じオブジェクトを探してください。代わりに `world.now`、`world.setTimer`、`state` のフィールドを使います。',
@@ -42,16 +42,16 @@ export const contract: MistakesTranslation<typeof en> = {
     hint: 'ハンドラーが新しい状態を作っていませんか。渡された状態のフィールドを変更してください。',
   }),
   'too-many-effects': ({ most }) => ({
-    found: `ハンドラーが 1 つの出来事に対して \`world\` を ${most} 回より多く呼びました。`,
-    expected: '1 つの出来事で使うメッセージとタイマーは、数個です。',
-    rule: '1 つの出来事ですることは少しだけ',
+    found: `ハンドラーが 1 つのイベントに対して \`world\` を ${most} 回より多く呼びました。`,
+    expected: '1 つのイベントで使うメッセージとタイマーは、数個です。',
+    rule: '1 つのイベントですることは少しだけ',
     hint: '送信や保存を繰り返すループを探してください。',
   }),
   'too-much-data': () => ({
     found: 'ハンドラーが状態かメッセージに 8 MB を超えるデータを残しました。',
     expected: '数キロバイトで足ります。',
     rule: '状態とメッセージは小さい',
-    hint: '出来事のたびに増える配列はどれですか。ノードがまだ必要とする要素はどれですか。',
+    hint: 'イベントのたびに増える配列はどれですか。ノードがまだ必要とする要素はどれですか。',
   }),
   threw: ({ error, place }) => ({
     found: `あなたのコードが「${error}」という例外を投げました${place === undefined ? '' : `（${place}）`}。`,
@@ -66,7 +66,7 @@ export const contract: MistakesTranslation<typeof en> = {
     hint: sendsToPosition(error) ? positionHint : 'その直前に、関数は何を返し、何を送り、`state` に何を書きましたか。',
   }),
   'shared-between-nodes': ({ by, other, path }) => ({
-    found: `${by} が出来事を処理すると、${other} の \`${path}\` が変わりました。`,
+    found: `${by} がイベントを処理すると、${other} の \`${path}\` が変わりました。`,
     expected: `各ノードは、自分の状態だけを変更します。${by} と ${other} はオブジェクトを共有しません。`,
     rule: 'ハンドラーが使うのは `state`、引数、`world` だけ',
     hint: 'ハンドラーの外の変数やメッセージのオブジェクトを、コピーせずに `state` に入れていませんか。',

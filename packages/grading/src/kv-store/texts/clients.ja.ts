@@ -12,7 +12,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
     expected: '過半数がまた動いているので、すべてのクライアントに返信が届きます。',
-    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どの出来事で返信するはずですか。その出来事は起きますか。',
+    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どのイベントで返信するはずですか。そのイベントは起きますか。',
   }),
   'several-replies': ({ node, request, replies }) => ({
     found: `${node} は \`${request}\` を 1 回受け取り、${replies} 回返信しました。`,
@@ -118,7 +118,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'not-linearizable': () => ({
     found: '以下の依頼への返信は、互いに矛盾しています。',
     expected: '各依頼をちょうど 1 回実行する、1 つのストアと同じ返信になります。',
-    hint: '出来事のうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
+    hint: 'イベントのうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
   }),
   'not-decided': ({ why: _ }) => ({
     found: '返信に一貫性があるかどうかを判定できませんでした。',

@@ -30,7 +30,7 @@ export const events: EventsTranslation<typeof en> = {
   'kv-replies': '{node} が {client} に返信します：{reply}',
   'kv-no-reply': '{node} は {client} のこの依頼に返信しません',
   'kv-other-requests': 'クライアントがほかに {count} 件の依頼を送ります',
-  'kv-earlier-events': '… これより前の出来事は replay コマンドで表示できます',
+  'kv-earlier-events': '… これより前のイベントは replay コマンドで表示できます',
   'kv-starts-round': '{node} がターム {term}、ラウンド {round} の `ConfirmLeader` を送ります',
   'kv-round-confirmed': '{node} が {from} からターム {term}、ラウンド {round} の `ConfirmLeaderReply` を受け取ります',
   'kv-applies': 'n1 がエントリ {index} を適用します：{command}',

@@ -89,7 +89,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'open-failed': ({ error }) => ({
     found: `ストアには、あなたのコードが書いたデータしかありませんでした。しかし \`open\` はエラー「${error}」で失敗しました。`,
     expected: '`open` は成功します。クラッシュや容量不足の後でも、save がストアに残したものを読めなければなりません。',
-    hint: 'このエラーの原因のキーを出来事の中で探してください。`open` が受け入れるべきですか。それとも `save` が別のものを書くべきでしたか。',
+    hint: 'このエラーの原因のキーをイベントの中で探してください。`open` が受け入れるべきですか。それとも `save` が別のものを書くべきでしたか。',
   }),
   'invalid-value-used': ({ error }) => ({
     found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error}」が起きました。`,
