@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import type { Check } from './check.ts';
+import { conflicts } from './conflicts.ts';
 import { clock, diskSpace, fileEvents, mayWrite, ports } from './machine.ts';
 import { browser, compiler, compose, docker, git, levelDb, node, pnpm, powerShell } from './tools.ts';
 
@@ -13,6 +14,7 @@ export async function checkMachine(): Promise<Check[]> {
     levelDb(),
     process.platform === 'win32' ? powerShell() : [],
     git(),
+    conflicts(),
     pnpm(),
     docker(),
     compose(),

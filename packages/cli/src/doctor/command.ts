@@ -45,6 +45,7 @@ const names: Record<string, PlainKey> = {
   disk: 'doctor-disk-name',
   clock: 'doctor-clock',
   'file events': 'doctor-file-events',
+  exercises: 'doctor-exercises',
   repository: 'doctor-repository',
   'temporary files': 'doctor-temporary',
 };

@@ -39,7 +39,10 @@ export function registerFolderCommands(program: Command, end: End): void {
     .command('update')
     .description(t('help-update'))
     .argument('[package]', t('arg-package'))
-    .action(async (source: string | undefined) => end((await import('../update/command.ts')).update(source)));
+    .option('--undo', t('opt-update-undo'))
+    .action(async (source: string | undefined, options: { undo?: boolean }) =>
+      end((await import('../update/command.ts')).update(source, options)),
+    );
 
   program
     .command('kit')

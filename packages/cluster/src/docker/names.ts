@@ -1,4 +1,6 @@
 /** Defines the names of a cluster's Docker objects, and the labels to find them. */
+import { join, relative } from 'node:path';
+import { root } from '@weekend/workshop/paths';
 import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 
 export const clusterLabel = 'raft-weekend.cluster';
@@ -25,9 +27,9 @@ export interface Names {
   filters: { label: string[] };
 }
 
-export function namesOf({ name, dockerName }: ClusterConfig): Names {
+export function namesOf({ name, dockerName, dockerRoot = root }: ClusterConfig): Names {
   const projectName = dockerName ?? `raft-weekend-${name}`;
-  const labels = { [clusterLabel]: name, [homeLabel]: clusterFolder(name) };
+  const labels = { [clusterLabel]: name, [homeLabel]: join(dockerRoot, relative(root, clusterFolder(name))) };
   return {
     network: projectName,
     front: `${projectName}-front`,

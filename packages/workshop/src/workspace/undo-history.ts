@@ -1,6 +1,6 @@
 /** Stores the changes by `reset` and `catch-up` for `undo`, newest last. */
 import { rmSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
@@ -63,7 +63,11 @@ function stepsIn(home: string): Step[] {
   const text = readTextIfExists(fileOf(home));
   if (text === undefined) return [];
   try {
-    return (JSON.parse(text) as { steps: Step[] }).steps;
+    const { version, steps } = JSON.parse(text) as { version: number; steps: Step[] };
+    // Version 1 has absolute paths, which lead to the old folder after a move or a copy.
+    const inside = (file: string): string =>
+      (version === 1 && /exercises.\d\d-[\w-]+.[\w.-]+$|\.weekend.lineup\.json$/.exec(file)?.[0]) || file;
+    return mapFiles(steps, (file) => resolve(home, '..', inside(file)));
   } catch {
     // Keeps a copy of an unreadable history.
     writeFileAtomic(`${fileOf(home)}.damaged`, text);
@@ -72,8 +76,12 @@ function stepsIn(home: string): Step[] {
 }
 
 function writeSteps(home: string, steps: readonly Step[]): void {
-  writeFileAtomic(fileOf(home), `${JSON.stringify({ version: 1, steps: steps.slice(-maxSteps) }, null, 2)}\n`);
+  const stored = mapFiles(steps.slice(-maxSteps), (file) => relative(dirname(home), file).replaceAll(sep, '/'));
+  writeFileAtomic(fileOf(home), `${JSON.stringify({ version: 2, steps: stored }, null, 2)}\n`);
 }
+
+const mapFiles = (steps: readonly Step[], change: (file: string) => string): Step[] =>
+  steps.map((step) => ({ ...step, files: step.files.map((each) => ({ ...each, file: change(each.file) })) }));
 
 function put(file: string, text: string | undefined): void {
   if (text === undefined) rmSync(file, { force: true });
