@@ -1,5 +1,5 @@
 /** Plays the scenes of a stage after its verdicts, with the restrictions and limits of the grade. */
-import { playScenes } from '@weekend/harm/play-scenes';
+import { playAnswers, playScenes } from '@weekend/harm/play-scenes';
 import { startRecording } from '@weekend/protocol/execution';
 import type { Session } from '../isolation/session.ts';
 
@@ -7,8 +7,12 @@ import type { Session } from '../isolation/session.ts';
 export async function reportScenes(
   { job, stage, report }: Pick<Session, 'job' | 'stage' | 'report'>,
   importReference: (stage: string) => Promise<object>,
+  passed: readonly string[],
 ): Promise<void> {
   // A recording keeps the student's prints out of the grade's output.
   startRecording();
   for await (const scene of playScenes(job.stage, stage, importReference)) report({ kind: 'scene', scene });
+  if (!job.questions) return;
+  for await (const scene of playAnswers(job.stage, stage, importReference, { passed, which: job.questions }))
+    report({ kind: 'scene', scene });
 }

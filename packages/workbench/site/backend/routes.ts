@@ -5,6 +5,7 @@ import { parseStoryId } from '../../server/grades/story-id.ts';
 import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
+import { readPredictions, savePrediction } from '../work/predictions.ts';
 import { withProgress } from '../work/progress.ts';
 
 export const events: EventTarget = new EventTarget();
@@ -51,6 +52,12 @@ routes.post('/grade/:stage', async (c) => {
 routes.post('/hint/:stage/:milestone', async (c) =>
   c.json((await grader()).showNextHint(c.req.param('stage'), c.req.param('milestone'))),
 );
+routes.get('/predictions', (c) => c.json(readPredictions()));
+routes.post('/predictions/:stage/:milestone/:choice', (c) => {
+  const { stage, milestone, choice } = c.req.param();
+  savePrediction(`${stage}/${milestone}`, choice);
+  return c.json({ ok: true, message: '' });
+});
 routes.get('/story/:id', async (c) => {
   const question = parseStoryId(c.req.param('id'));
   const story = question && (await (await grader()).repeatRun(question));

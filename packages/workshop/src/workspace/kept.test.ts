@@ -1,10 +1,13 @@
-/** Tests the stored best version and the number of shown hints. */
+/** Tests the stored best version, the number of shown hints, and the predictions. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
+import { writeFileAtomic } from './atomic-file.ts';
 import { readBestVersion, saveBestVersion } from './best-version.ts';
 import { maxHints, nextHint } from './hint-steps.ts';
+import { readPredictions, savePrediction } from './predictions.ts';
 
 const grade = (earned: number): Grade => ({
   stage: 'election',
@@ -39,4 +42,18 @@ test('each milestone and mistake has its own count of shown hints, up to three',
   );
   expect(steps).toEqual([1, 2, 1, 3, maxHints]);
   expect(nextHint(workspace, 'election', 'majority', { id: 'another-mistake', values: {} })).toBe(1);
+});
+
+test('keeps the first prediction of each question, but replaces a skip', () => {
+  const workspace = createTestWorkspace();
+  for (const choice of [2, 1]) savePrediction(workspace, 'election/newer-term', choice);
+  for (const choice of [0, 3]) savePrediction(workspace, 'election/majority', choice);
+  expect(readPredictions(workspace)).toEqual({ 'election/newer-term': 2, 'election/majority': 3 });
+});
+
+test.for(['{"a', 'null', '{"a":"2"}'])('the damaged predictions %s count as none, and can be replaced', (text) => {
+  const workspace = createTestWorkspace();
+  writeFileAtomic(join(workspace.home, 'predictions.json'), text);
+  savePrediction(workspace, 'election/majority', 1);
+  expect(readPredictions(workspace)).toEqual({ 'election/majority': 1 });
 });

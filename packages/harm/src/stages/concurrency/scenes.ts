@@ -51,7 +51,7 @@ interface Recording {
 const [tasksEnd, incrementsEnd] = [900, 400];
 
 /** `outcomes` maps the results of the recordings to the outcome. */
-function toRun(
+export function toRun(
   outcomes: Readonly<Record<string, string>>,
   recordings: readonly Recording[],
   end = tasksEnd,
@@ -63,13 +63,17 @@ function toRun(
 
 const durations = { A: 400, B: 200, C: 300 };
 
-/** Runs three tasks. The result is the time at which the last one ends. */
-async function runTasks(title: string, run: (tasks: Task<void>[]) => Promise<unknown>): Promise<Recording> {
+/** Runs three tasks, which wait or block the thread. The result is the time at which the last one ends. */
+export async function runTasks(
+  title: string,
+  run: (tasks: Task<void>[]) => Promise<unknown>,
+  spend: 'wait' | 'block' = 'wait',
+): Promise<Recording> {
   const world = new VirtualWorld();
   const rows = Object.entries(durations).map(([label, duration]) => ({ label, duration, bars: [] as TimeBar[] }));
-  const tasks = rows.map(({ duration, bars }, i) => () => {
+  const tasks = rows.map(({ duration, bars }, i) => async () => {
     bars.push({ from: world.now, to: world.now + duration, text: `${duration} ms`, colour: i + 1 });
-    return world.wait(duration);
+    await world[spend](duration);
   });
   await world.run(async () => run(tasks));
   const result = Math.max(0, ...rows.flatMap(({ bars }) => bars.map(({ to }) => to)));
@@ -79,7 +83,7 @@ async function runTasks(title: string, run: (tasks: Task<void>[]) => Promise<unk
 const accessMs = 100;
 
 /** Lets two callers increment a cell that stores 5. The result is the number in the cell afterwards. */
-async function incrementTwice(
+export async function incrementTwice(
   title: string,
   increment: (cell: Cell, lock: Mutex) => Promise<void>,
 ): Promise<Recording> {

@@ -31,11 +31,15 @@ const writes = [
   { at: 30, node: 'n2', value: 'blue' },
 ];
 
-/** Reads x from all replicas every 10 ms until `end`. `outcomes` maps the last replies to the outcome. */
-function readReplicas(
+/**
+ * Reads x from all replicas every 10 ms until `end`. `outcomes` maps the last replies to the outcome. n1 is disconnected until
+ * the time `splitUntil`.
+ */
+export function readReplicas(
   stage: Consistency,
   end: number,
   outcomes: Readonly<Record<string, string>>,
+  splitUntil = 0,
 ): SceneRun | undefined {
   const replica = eventualNode(stage);
   const replies = new Map<number, string>();
@@ -48,6 +52,7 @@ function readReplicas(
       return undefined;
     },
   });
+  if (splitUntil > 0) sim.partition([['n1'], ['n2', 'n3']]);
   let lastId = 0;
   const ask = (node: string, value?: string): string => {
     const request = { id: ++lastId, key: 'x' };
@@ -59,12 +64,13 @@ function readReplicas(
   let values: string[] = [];
   for (let from = 0; from < end; from += readInterval) {
     sim.run({ until: from });
+    if (from === splitUntil) sim.heal();
     for (const { node, value } of writes.filter(({ at }) => at === from)) ask(node, value);
     values = sim.nodes.map((node) => ask(node));
     for (const [i, { bars }] of rows.entries()) extend(bars, from, values[i] ?? '?');
   }
   const outcome = outcomes[values.join(' ')];
-  const groups = [{ title: 'get x', rows }];
+  const groups = [{ title: splitUntil > 0 ? `get x (n1 ✂ 0–${splitUntil} ms)` : 'get x', rows }];
   return outcome && !sim.failure ? { outcome, picture: { kind: 'timeline', end, groups } } : undefined;
 }
 

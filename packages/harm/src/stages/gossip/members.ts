@@ -76,19 +76,24 @@ export class Members {
     this.#deliverAll();
   }
 
-  /** Returns the first outcome that is true, with the film. Its last beat decides. */
-  finish(outcomes: Readonly<Record<string, boolean>>, facts: readonly string[], focus?: Address): SceneRun | undefined {
+  /** Returns the first outcome that is true, with the film. `deciding` is an index in the trace. Default: the last beat. */
+  finish(
+    outcomes: Readonly<Record<string, boolean>>,
+    facts: readonly string[],
+    focus?: Address,
+    deciding?: number,
+  ): SceneRun | undefined {
     const outcome = Object.keys(outcomes).find((id) => outcomes[id]);
     if (outcome === undefined || this.sim.failure) return undefined;
     return {
       outcome,
-      picture: { kind: 'film', film: makeFilm(this.sim.trace, { starts: this.#starts, facts, focus }) },
+      picture: { kind: 'film', film: makeFilm(this.sim.trace, { starts: this.#starts, facts, focus, deciding }) },
     };
   }
 
   #deliverAll(): void {
     for (let count = 0; count < maxDeliveries; count++) {
-      const [packet] = this.sim.packets;
+      const packet = this.sim.packets.find(({ to }) => !this.sim.nodes.includes(to) || !this.sim.isPaused(to));
       if (!packet) return;
       this.sim.deliver(packet);
     }

@@ -1,0 +1,64 @@
+/** Compares the answer that a task states for each question with the run of that question. */
+import { readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { playAnswers } from '@weekend/harm/play-scenes';
+import { findAnswerRun, type PlayedScene } from '@weekend/harm/scenes';
+import { stageExportName } from '@weekend/protocol';
+import { findStage, mainPathStages, referenceFile, type Stage, storyStages } from '@weekend/workshop/stages';
+import { mainSteps } from '@weekend/workshop/step-position';
+import { readTask } from '@weekend/workshop/task';
+import { describe, expect, test } from 'vitest';
+
+const importFile = (stage: Stage, path: string) =>
+  import(pathToFileURL(join(dirname(referenceFile(stage)), path)).href);
+
+const importReference = (name: string) => importFile(findStage(name, 'play a question'), `${name}.ts`);
+
+async function play(stage: Stage, path: string, passed: string[], which: 'all' | 'last'): Promise<PlayedScene[]> {
+  const own = (await importFile(stage, path))[stageExportName(stage.name)];
+  const runs: PlayedScene[] = [];
+  for await (const run of playAnswers(stage.name, own, importReference, { passed, which })) runs.push(run);
+  return runs;
+}
+
+describe.for([...mainPathStages, ...storyStages])('$name', (stage) => {
+  const steps = mainSteps(stage, readTask(stage, 'en').steps);
+  const all = steps.flatMap(({ milestones }) => milestones);
+  const asked = steps.flatMap(({ number, milestones: [milestone = ''], question }) =>
+    question ? { number, milestone, ...question } : [],
+  );
+  const countAnswered = (runs: PlayedScene[]): number =>
+    asked.filter(({ milestone, answer }) => findAnswerRun(runs, milestone, answer, 'en')).length;
+
+  test('has a question after each step of the first weekend, and three in a stage of the story', () => {
+    expect(asked.length).toBeGreaterThanOrEqual(mainPathStages.includes(stage) ? steps.length : 3);
+  });
+
+  test('has the same questions in Japanese', () => {
+    const shapeIn = (language: 'en' | 'ja') =>
+      readTask(stage, language).steps.map(({ question }) => [question?.choices.length, question?.answer]);
+    expect(shapeIn('ja')).toEqual(shapeIn('en'));
+  });
+
+  test.for(asked)('the checkpoint of step $number shows its answer', async ({ number, milestone, answer }) => {
+    const passed = steps.slice(0, number).flatMap(({ milestones }) => milestones);
+    const runs = await play(stage, `checkpoints/step-${number}.ts`, passed, 'last');
+    expect(runs.map(({ outcome }) => outcome)).toEqual([`${answer}`]);
+    const { picture } = findAnswerRun(runs, milestone, answer, 'en') ?? {};
+    expect(picture).toBeDefined();
+    if (picture?.kind === 'film') expect(picture.film.beats.length).toBeLessThanOrEqual(12);
+  });
+
+  test('the reference shows all answers, and no run is without a question', async () => {
+    const runs = await play(stage, `${stage.name}.ts`, all, 'all');
+    expect([runs.length, countAnswered(runs)]).toEqual([asked.length, asked.length]);
+  });
+
+  test('correct variants show most answers', async () => {
+    const names = readdirSync(join(dirname(referenceFile(stage)), 'variants'));
+    let answered = 0;
+    for (const name of names) answered += countAnswered(await play(stage, `variants/${name}`, all, 'all'));
+    expect(answered / (names.length * asked.length)).toBeGreaterThan(0.85);
+  });
+});
