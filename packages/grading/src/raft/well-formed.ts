@@ -4,6 +4,7 @@
  * are allowed.
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
+import { checkReceiver } from '@weekend/protocol/contract-violation';
 import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../failures/contract-violation.ts';
 import { failure } from './check.ts';
@@ -63,6 +64,7 @@ class Checked implements World<Raft> {
   }
 
   send(to: Address, message: Message): void {
+    checkReceiver(to);
     checkFields('message', { kind: text }, message ?? {});
     const isValid = isValidMessage(message);
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.

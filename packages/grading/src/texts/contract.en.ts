@@ -39,9 +39,15 @@ export const contract = {
   }),
   'returned-value': ({ handler, value }: { handler: string; value: string }) => ({
     found: `\`${handler}\` returned ${value}.`,
-    expected: 'a handler changes `state` and returns nothing.',
+    expected: 'a handler returns nothing. It changes `state`, and replies with `world.send`.',
     rule: 'A handler returns nothing',
     hint: 'Does your handler create a new state? Change the fields of the given one instead.',
+  }),
+  'no-receiver': () => ({
+    found: 'Your code called `world.send` without a receiver: its first argument is not the name of one node.',
+    expected: '`world.send(receiver, message)`. To reach several nodes, call it once for each.',
+    rule: 'Each message has one receiver',
+    hint: 'Which node needs this message? A reply goes to the sender, and `state.peers` lists the other nodes.',
   }),
   /** Effects are saves, messages and timers. */
   'too-many-effects': ({ most }: { most: number }) => ({

@@ -37,9 +37,15 @@ export const contract: MistakesTranslation<typeof en> = {
   }),
   'returned-value': ({ handler, value }) => ({
     found: `\`${handler}\` が ${value} を返しました。`,
-    expected: 'ハンドラーは `state` を変更し、何も返しません。',
+    expected: 'ハンドラーは値を返しません。`state` を変更し、返信には `world.send` を使います。',
     rule: 'ハンドラーは何も返さない',
     hint: 'ハンドラーが新しい状態を作っていませんか。渡された状態のフィールドを変更してください。',
+  }),
+  'no-receiver': () => ({
+    found: '`world.send` に宛先がありません。第 1 引数がノードの名前になっていません。',
+    expected: '`world.send(宛先, メッセージ)` の形で呼びます。複数のノードに送るには、ノードごとに呼びます。',
+    rule: 'メッセージの宛先は 1 つ',
+    hint: 'このメッセージが必要なのはどのノードですか。返信は送信元に送ります。ほかのノードの一覧は `state.peers` です。',
   }),
   'too-many-effects': ({ most }) => ({
     found: `ハンドラーが 1 つのイベントに対して \`world\` を ${most} 回より多く呼びました。`,

@@ -21,8 +21,8 @@ const parseCodes = new Set([
   1160, 1161, 1434, 1435, 1472,
 ]);
 
-/** The codes of syntax that Node.js cannot run, such as an enum. Each of these errors has its own cause. */
-const unsupportedCodes = new Set([1294, 1308, 1484]);
+/** The codes of syntax that Node.js cannot run, such as an enum or a repeated `const`. Each of these errors has its own cause. */
+const unsupportedCodes = new Set([1294, 1308, 1484, 2451]);
 
 /** Returns whether the compiler lost its place in the file. The errors after such an error are not reliable. */
 export const isParseError = ({ code }: Diagnostic): boolean => parseCodes.has(code);

@@ -32,15 +32,16 @@ const maxBrackets = 3000;
 
 /** `firstLine`: the line of the compiler's first error. Returns undefined if that error is the better place. */
 export function findSyntaxCause(source: string, firstLine: number): SyntaxCause | undefined {
-  const found = findUnmatched(source);
+  const found = findUnmatched(source, firstLine);
   if (!found) return undefined;
   const { line, column } = getLineInfo(source, found.start);
   return line <= firstLine ? { ...found, line, column: column + 1 } : undefined;
 }
 
-function findUnmatched(source: string): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
+function findUnmatched(source: string, firstLine: number): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
   try {
-    return findUnmatchedBracket(bracketsOf(source));
+    const brackets = bracketsOf(source);
+    return findUnmatchedBracket(brackets) ?? findHelperInObject(source, brackets, firstLine);
   } catch (error) {
     const { message, pos: start } = error as SyntaxError & { pos: number };
     if (message.startsWith('Unterminated string'))
@@ -49,6 +50,25 @@ function findUnmatched(source: string): Pick<SyntaxCause, 'start' | 'explanation
       ? { start, explanation: problemText('compile-open-comment') }
       : undefined;
   }
+}
+
+/** Returns the declaration in `line` if it stands between the functions of the exported object. */
+function findHelperInObject(
+  source: string,
+  brackets: readonly Bracket[],
+  line: number,
+): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
+  const open: Bracket[] = [];
+  for (const bracket of brackets.filter((each) => each.line < line))
+    if (bracket.sign in closerOf) open.push(bracket);
+    else open.pop();
+  const lines = source.split('\n');
+  const object = open.length === 1 && /^export const (\w+)/.exec(lines[(open[0]?.line ?? 0) - 1] ?? '')?.[1];
+  const [, indent = '', name] =
+    /^(\s*)(?:export )?(?:async )?(?:function|const|let) (\w+)/.exec(lines[line - 1] ?? '') ?? [];
+  if (!object || !name) return undefined;
+  const start = lines.slice(0, line - 1).join('\n').length + 1 + indent.length;
+  return { start, explanation: problemText('compile-helper-inside', { name, object }) };
 }
 
 /** Throws if a string or a comment does not end. */

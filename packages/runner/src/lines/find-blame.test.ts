@@ -28,6 +28,11 @@ test.each<[string, (replaced: Handlers) => Outcome | undefined, object | undefin
     ({ a, c }) => (a && c ? passes : undefined),
     { functions: ['a', 'c'], passes: true },
   ],
+  [
+    'two mistakes, of which one does not affect this failure',
+    ({ a, c }) => (a && c ? passes : c ? undefined : fails('entry 1 is lost')),
+    { functions: ['c'], passes: false },
+  ],
   ['a second mistake', ({ b }) => (b ? fails('no reply') : undefined), { functions: ['b'], passes: false }],
   ['a failure that no replacement changes', () => undefined, undefined],
 ])('blames a file with %s', async (_what, run, expected) => {

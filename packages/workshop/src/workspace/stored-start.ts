@@ -30,6 +30,9 @@ export async function loadStart(stage: Stage, file: string): Promise<StepStart |
   return readStart(workspacePaths, stage, tryRead(file));
 }
 
+/** Returns the file at the start of the first step. */
+export const loadStub = async (stage: Stage): Promise<string> => workspacePaths.originalStub(stage);
+
 export function saveStart(at: WorkspacePaths, grade: Grade, text: string): void {
   const stage = findStage(grade.stage, grade.stage);
   writeFileAtomic(fileOf(at, stage), serializeNextStart(stage, readStart(at, stage, text), grade, text));
