@@ -44,6 +44,14 @@ describe('a checked handler', () => {
     expect(world.timers).toEqual([{ timer: 'tick', range: { min: 5, max: 15 } }, { timer: 'tock' }]);
   });
 
+  test.for([[[{ kind: 'note' }]], [[{ kind: 'note' }, 'n2']], [[['n2', 'n3'], { kind: 'note' }]]])(
+    'must name one receiver, unlike %j',
+    ([args]) => {
+      const act = (_: unknown, world: World<Probe>) => Reflect.apply(world.send, world, args as unknown[]);
+      expect(() => take(act)).toThrow(expect.objectContaining({ mistake: { id: 'no-receiver', values: {} } }));
+    },
+  );
+
   test('gets the same random choices both times', () => {
     expect(take((state, world) => (state.luck = world.choose(['a', 'b', 'c']))).state.luck).toBe('b');
   });
