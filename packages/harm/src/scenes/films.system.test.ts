@@ -1,6 +1,7 @@
 import { type Film, filmTable, formatCaption, formatLabel } from '@weekend/trace-view/film';
 import { describe, expect, test } from 'vitest';
 import { checkpoint, load, play, stepsOf } from '../../testing/scenes.ts';
+import { boundHandlers } from '../game/stages.ts';
 import { describeScene, type PlayedScene } from './describe.ts';
 
 const framesOf = ({ beats }: Film) => beats.flatMap(({ frames }) => frames);
@@ -53,6 +54,19 @@ function expectToShowItsSentence(stage: string, scene: PlayedScene | undefined):
   }
 }
 
+/** Each mistake runs in place of each correct handler. `run` calls the correct one. */
+const mistakes: Record<string, (run: (...args: unknown[]) => unknown, args: unknown[]) => unknown> = {
+  throws() {
+    throw new Error('Not finished');
+  },
+  'repeats each call 30 times': (run, args) => Array.from({ length: 30 }, () => run(...args)).at(-1),
+  'stores a long text': (run, args) => {
+    const result = run(...args);
+    Object.assign(args[0] as object, { votedFor: 'n1'.repeat(5_000) });
+    return result;
+  },
+};
+
 describe.each(['election', 'log-replication', 'kv-store', 'snapshots', 'membership', 'gossip'])('%s', (stage) => {
   // The news of stage 09 spreads in a picture of 30 members.
   const steps = stepsOf(stage).filter(({ milestone }) => milestone !== 'dissemination');
@@ -73,6 +87,14 @@ describe.each(['election', 'log-replication', 'kv-store', 'snapshots', 'membersh
     expectToShowItsSentence(stage, before);
     expectToShowItsSentence(stage, after);
     expect(filmTable(filmOf(before), 'en')).not.toEqual(filmTable(filmOf(after), 'en'));
+  });
+
+  test.each(Object.entries(mistakes))('a file that %s gets small films, or none', async (name, mistake) => {
+    const correct = Object.entries(boundHandlers(await load(stage, `${stage}.ts`)));
+    const file = Object.fromEntries(correct.map(([id, run]) => [id, (...args: unknown[]) => mistake(run, args)]));
+    const sizes = (await play(stage, file)).map((scene) => JSON.stringify(scene).length);
+    expect(Math.max(0, ...sizes)).toBeLessThan(100_000);
+    if (name.startsWith('repeats')) expect(sizes).not.toEqual([]);
   });
 
   test('the films of the reference, which a student sees as goals, show what their sentences say', async () => {

@@ -59,8 +59,8 @@ export const scenes: Scenes<Election> = {
   },
 };
 
-/** Limits the work if each message causes several others. */
-const steps = 200;
+/** Ends a run in which each message causes several others. */
+const maxEvents = 1_000;
 
 /** Lets the clock run from the first election until the second one, or until all election timers would have fired. */
 function watchLeader(stages: Stages): SceneRun | undefined {
@@ -69,11 +69,12 @@ function watchLeader(stages: Stages): SceneRun | undefined {
   const network = { delay: { min: 1, max: 1 } };
   const sim = simulate<Raft>({ seed: 2, nodes: { n1: node, n2: node, n3: node }, network, record: true });
   const findLeader = (): string | undefined => sim.nodes.find((each) => sim.state(each)?.role.kind === 'leader');
-  sim.run({ steps, when: () => findLeader() !== undefined });
+  const isTooLong = (): boolean => sim.trace.length > maxEvents;
+  sim.run({ when: () => findLeader() !== undefined || isTooLong() });
   const [leader, first, elected] = [findLeader(), sim.trace.length, sim.now];
   const isDeposed = (): boolean => findLeader() !== leader;
-  const stopped = sim.run({ steps, until: elected + electionTimeout.max + 10, when: isDeposed });
-  if (!leader || (stopped !== 'when' && stopped !== 'until')) return undefined;
+  sim.run({ until: elected + electionTimeout.max + 10, when: () => isDeposed() || isTooLong() });
+  if (!leader || sim.failure || isTooLong()) return undefined;
   const starts = sim.trace.flatMap((event, index) => {
     const isCause = event.kind === 'timer' && (event.timer === 'heartbeat' || event.node !== leader);
     return isCause && index > first ? index : [];

@@ -3,10 +3,11 @@ import { type Gossip, gossipNode, type Membership, type Message, probeTimeout, t
 import type { Address, Protocol } from '@weekend/protocol';
 import { type Simulation, simulate } from '@weekend/simulator';
 import { makeFilm } from '@weekend/trace-view/film';
+import { chooseOutcome } from '../../scenes/choose-outcome.ts';
 import type { SceneRun } from '../../scenes/scene.ts';
 
-/** Ends an exchange in which the members never stop replying to each other. */
-const maxDeliveries = 50;
+/** Ends a run in which the members never stop replying to each other. */
+const maxEvents = 1_000;
 
 /** A member that chooses its targets at random probes each of two others within this many periods, with the scenes' seed. */
 const maxPeriods = 8;
@@ -83,16 +84,13 @@ export class Members {
     focus?: Address,
     deciding?: number,
   ): SceneRun | undefined {
-    const outcome = Object.keys(outcomes).find((id) => outcomes[id]);
-    if (outcome === undefined || this.sim.failure) return undefined;
-    return {
-      outcome,
-      picture: { kind: 'film', film: makeFilm(this.sim.trace, { starts: this.#starts, facts, focus, deciding }) },
-    };
+    if (this.sim.failure || this.sim.trace.length >= maxEvents) return undefined;
+    const film = makeFilm(this.sim.trace, { starts: this.#starts, facts, focus, deciding });
+    return chooseOutcome(outcomes, { kind: 'film', film });
   }
 
   #deliverAll(): void {
-    for (let count = 0; count < maxDeliveries; count++) {
+    while (this.sim.trace.length < maxEvents) {
       const packet = this.sim.packets.find(({ to }) => !this.sim.nodes.includes(to) || !this.sim.isPaused(to));
       if (!packet) return;
       this.sim.deliver(packet);
