@@ -3,9 +3,9 @@
 export const en = {
   scenes: {
     'newer-term': {
-      before: 'n1 starts an election, and then n2 starts one. Neither of them wins.',
-      after: 'n1 is the leader until it sees the newer term of n2. Then it becomes a follower, and n2 leads.',
-      matters: 'A node that sees a newer term must follow it, or the cluster can never replace a leader.',
+      before: 'A message of n2 shows n1 the newer term 2. n1 stays a candidate in term 1.',
+      after: 'A message of n2 shows n1 the newer term 2. n1 becomes a follower in this term.',
+      matters: 'All nodes must move to the newest term, or they cannot agree on a leader.',
     },
     'stand-for-election': {
       before: 'The election timer of n1 fires, but n1 asks no node for a vote. The cluster stays without a leader.',
@@ -18,8 +18,8 @@ export const en = {
       matters: 'Each node has one vote per term, so two candidates cannot both get a majority.',
     },
     'up-to-date-log': {
-      before: 'n1 and n3 have committed `x=A`. n2 has missed it, but n3 still votes for n2. The write is lost.',
-      after: 'n1 and n3 have committed `x=A`. n2 has missed it, so n3 refuses to vote for n2. The write is safe.',
+      before: 'n1 and n3 store `x=A`, so it is committed. n2 has missed it, but n3 still votes for n2. The write is lost.',
+      after: 'n1 and n3 store `x=A`, so it is committed. n2 has missed it, and n3 refuses to vote for n2. The write is safe.',
       matters: 'Followers copy the leader’s log, so only a node with all committed entries may win.',
     },
     majority: {
@@ -28,8 +28,7 @@ export const en = {
       matters: 'A majority is enough, so five nodes keep working when two of them crash.',
     },
     'yields-to-the-leader': {
-      before:
-        'The leader {leader} sends heartbeats, but a follower still starts an election after {time} ms. {leader} steps down.',
+      before: 'The leader {leader} sends heartbeats, but a follower still starts an election. {leader} steps down.',
       after:
         'The leader {leader} sends heartbeats, and each one restarts the timers of its followers. No node starts an election.',
       matters: 'Clients must wait during each election, so a working leader should stay.',

@@ -16,10 +16,10 @@ const hasLeader = (game: Game): boolean => game.nodes.some((node) => game.isLead
 export const scenes: Scenes<Election> = {
   'newer-term': raftScene('election', {
     begins: ['onNewerTerm'],
-    moves: 't1-c12-t2-c21',
+    moves: 't1-t2-t2-c21',
     facts,
-    before: (game) => !hasLeader(game),
-    after: (game) => game.isLeader('n2') && game.state('n1')?.role.kind === 'follower',
+    before: (game) => game.state('n1')?.currentTerm === 1 && game.state('n2')?.currentTerm === 2,
+    after: (game) => game.state('n1')?.currentTerm === 2 && game.state('n1')?.role.kind === 'follower',
   }),
   'stand-for-election': raftScene('election', {
     begins: ['onElectionTimeout'],
@@ -80,6 +80,6 @@ function watchLeader(stages: Stages): SceneRun | undefined {
     return isCause && index > first ? index : [];
   });
   const film = makeFilm(sim.trace, { starts, focus: leader, facts: ['votedFor'] });
-  const values = { leader, time: Math.round(sim.now - elected) };
+  const values = { leader };
   return { outcome: isDeposed() ? 'before' : 'after', values, picture: { kind: 'film', film } };
 }

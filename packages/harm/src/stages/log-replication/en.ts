@@ -33,8 +33,7 @@ export const en = {
       harm: 'n1 commits `x=A` of an older term, because a majority stores it. n3 then commits `y=B` in its place.',
       after:
         'Figure 8: n1 does not commit `x=A` of an older term, so n3 may replace it. n3 commits `z=C` of its own term.',
-      matters:
-        'An entry is safe when a majority stores it in the leader’s own term. All earlier entries are then safe too.',
+      matters: 'A leader commits by counting copies only for an entry of its own term.',
     },
   },
   prevents: {
