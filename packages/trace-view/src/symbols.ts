@@ -21,7 +21,7 @@ export const nodeViewBox = '-34 -46 68 80';
 export const crownColour = '#c98a00';
 
 /** The colours of the terms on a light and on a dark page, after Okabe and Ito. A picture always shows the number too. */
-const termColours: readonly (readonly [light: string, dark: string])[] = [
+export const termColours: readonly (readonly [light: string, dark: string])[] = [
   ['#5a5a5a', '#b0b0b0'],
   ['#006aa6', '#56b4e9'],
   ['#a04f00', '#ffa94d'],

@@ -1,0 +1,31 @@
+/** Chooses the files that a student's node runs at a table. One wrong file could stop the others' nodes or change their data. */
+import { t } from '@weekend/messages/t';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
+import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { hashText, progressFile, readProgress } from '@weekend/workshop/workspace/progress';
+import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+
+export interface TableFile {
+  stage: Stage;
+  file: string;
+  /** Why the reference solution runs in place of the student's file. */
+  whyReplaced: string | undefined;
+}
+
+/** A student's file runs if exactly this text has passed the main path of its stage. */
+export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
+  const { progress } = readProgress(progressFile(at.home));
+  return stages
+    .filter(({ number }) => ['03', '04', '05'].includes(number))
+    .map((stage) => {
+      const grade = progress.stages[stage.name];
+      const milestone = mainPathMilestones(stage).find((id) => grade?.milestones[id] !== 'passed');
+      const isChanged = grade && grade.hash !== hashText(readTextIfExists(at.studentFile(stage)) ?? '');
+      const whyReplaced = isChanged
+        ? t('seat-changed', { command: `${weekendCommand()} grade ${stage.number}` })
+        : milestone && t('seat-not-passed', { milestone });
+      return { stage, file: whyReplaced ? referenceFile(stage) : at.studentFile(stage), whyReplaced };
+    });
+}

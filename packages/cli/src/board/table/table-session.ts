@@ -1,0 +1,134 @@
+/** Runs a student's node in each round of a table, and prints what happens to it. */
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { t } from '@weekend/messages/t';
+import type { Membership } from '@weekend/progress-board/member';
+import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '@weekend/progress-board/table-seat';
+import { print } from '@weekend/workshop/terminal/output';
+import { colorize, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import { chooseTableFiles, type TableFile } from './entry-check.ts';
+import { type NodeStatus, TableNode } from './table-node.ts';
+
+export interface TableSettings {
+  membership: Membership;
+  table: number;
+  /** The folder for the node's data. */
+  folder: string;
+  /** The first of two free ports. */
+  port: number;
+}
+
+type Topic = 'files' | 'board' | 'role' | 'line';
+
+export class TableSession {
+  readonly seat: TableSeat;
+  readonly #settings: TableSettings;
+  /** The text that was printed last about each topic. */
+  readonly #printed = new Map<Topic, string>();
+  /** The round that the board has announced. Missing while the student waits. */
+  #round: Round | undefined;
+  #running: { round: Round; node: TableNode; ownStages: string[] } | undefined;
+
+  constructor(settings: TableSettings) {
+    this.#settings = settings;
+    this.seat = new TableSeat(settings.membership, settings.table, settings.port);
+    this.#chooseFiles();
+  }
+
+  onEvent(event: SeatEvent): void {
+    const { membership, table } = this.#settings;
+    if (event.kind === 'disconnected') {
+      this.#say('board', t('seat-disconnected', { host: new URL(membership.url).host }));
+      return;
+    }
+    this.#round = event.kind === 'round' ? event : undefined;
+    if (event.kind === 'round') this.#say('board', t(event.isCut ? 'seat-cut' : 'seat-connected'));
+    else this.#say('board', t(event.isRunning ? 'seat-late' : 'seat-waiting', { table }));
+  }
+
+  /** Starts the node of the announced round if necessary, and shows its status in the terminal and on the projector. */
+  async update(signal: AbortSignal): Promise<void> {
+    if (this.#running?.round.id !== this.#round?.id) {
+      await this.stop();
+      if (this.#round) await this.#start(this.#round);
+    }
+    if (!this.#running) return;
+    const { node, round, ownStages } = this.#running;
+    const status = await node.status();
+    // Ctrl-C also ends the node, which is no crash.
+    if (signal.aborted) return;
+    const { leader: _, ...view } = status;
+    this.seat.show({ ...view, ownStages });
+    if (status.role === 'crashed')
+      this.#show('role', `${stripControlCharacters(node.crash ?? '')}\n${wrap(t('seat-crashed'))}`);
+    else if (status.role !== 'starting') this.#say('role', describeRole(status, round));
+    if (status.line) this.#say('line', t('seat-applied', { line: status.line }));
+  }
+
+  async write(text: string): Promise<void> {
+    const node = this.#running?.node;
+    if (toOneLine(text) === '') return;
+    if (!node || node.crash !== undefined) return print(wrap(t('seat-no-node')));
+    const isSaved = await node.write(toOneLine(`${this.#settings.membership.name}: ${text}`));
+    print(isSaved ? colorize('green', t('seat-saved')) : colorize('yellow', wrap(t('seat-unconfirmed'))));
+  }
+
+  async stop(): Promise<void> {
+    await this.#running?.node.stop();
+    this.#running = undefined;
+  }
+
+  async #start(round: Round): Promise<void> {
+    const { folder, port, table } = this.#settings;
+    for (const name of readdirSync(folder))
+      if (name !== round.id) rmSync(join(folder, name), { recursive: true, force: true });
+    const [listen, http] = [`127.0.0.1:${port}`, `127.0.0.1:${port + 1}`];
+    const peers: [string, string][] = [];
+    for (const id of round.names.map((_, i) => nodeId(i)))
+      peers.push([id, id === round.me ? listen : await this.seat.tunnel.addressOf(id)]);
+    // The student may have changed or graded a file while they waited.
+    const files = this.#chooseFiles();
+    const lineup = Object.fromEntries(files.map(({ stage, file }) => [stage.name, file]));
+    const node = new TableNode(round.me, round.clusterKey, {
+      data: join(folder, round.id),
+      listen,
+      http,
+      peers,
+      lineup,
+    });
+    const ownStages = files.filter(({ whyReplaced }) => !whyReplaced).map(({ stage }) => stage.number);
+    this.#running = { round, node, ownStages };
+    this.#printed.delete('role');
+    this.#printed.delete('line');
+    print(colorize('bold', wrap(t('seat-started', { table, names: round.names.filter(Boolean).join(', ') }))));
+    print(wrap(t('seat-type', { url: node.url })));
+  }
+
+  #chooseFiles(): TableFile[] {
+    const files = chooseTableFiles();
+    const lines = files.flatMap(({ stage, whyReplaced }) =>
+      wrapText(whyReplaced ?? t('seat-own-file'), stage.folder.padEnd(20)),
+    );
+    this.#show('files', `\n${lines.join('\n')}\n`);
+    return files;
+  }
+
+  #say(topic: Topic, sentence: string): void {
+    this.#show(topic, wrap(sentence));
+  }
+
+  /** Prints a text, unless it was the last one about its topic. */
+  #show(topic: Topic, text: string): void {
+    if (this.#printed.get(topic) !== text) print(text);
+    this.#printed.set(topic, text);
+  }
+}
+
+const wrap = (text: string): string => wrapText(text).join('\n');
+
+function describeRole({ role, term, leader }: NodeStatus, { names }: Round): string {
+  if (role === 'leader') return t('seat-leader', { term });
+  const name = names.find((_, i) => nodeId(i) === leader);
+  if (name !== undefined) return t('seat-follower', { term, name });
+  return t('seat-no-leader', { majority: Math.floor(names.length / 2) + 1, count: names.length });
+}
