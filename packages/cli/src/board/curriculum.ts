@@ -1,9 +1,10 @@
-/** The stages and milestones that the progress board shows. */
+/** The stages, milestones and steps that the progress board shows. */
 
 import { translateMilestone } from '@weekend/messages/milestones';
 import type { Curriculum } from '@weekend/progress-board/server';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { stages } from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
 
 export const curriculum = (): Curriculum =>
   stages.map((stage) => ({
@@ -13,5 +14,10 @@ export const curriculum = (): Curriculum =>
       id,
       title: translateMilestone(stage.name, id, { title, rule }).title.replaceAll('`', ''),
       goingFurther: isGoingFurther(stage, id),
+    })),
+    steps: readTask(stage).steps.map(({ number, title, milestones }) => ({
+      number,
+      title: title.replaceAll('`', ''),
+      milestones,
     })),
   }));
