@@ -3,11 +3,13 @@ import { crownColour, nodeShapes, termColour } from '@weekend/trace-view/symbols
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
-/** Draws the shape of a role around a point. At scale 1, it is 50 pixels wide. */
-export function drawRole(x: number, y: number, role: Role, term: number, scale: number): string {
+/** Draws the shape of a role around a point. At scale 1, it is 50 pixels wide. An old leader is only outlined. */
+export function drawRole(x: number, y: number, role: Role, term: number, scale: number, isOld = false): string {
   const colour = termColour(term);
-  const style = `fill:${role === 'leader' ? colour : 'none'};stroke:${colour};stroke-width:${1.5 / scale}`;
-  const crown = role === 'leader' ? `<path d="${nodeShapes.crown}" fill="${crownColour}"/>` : '';
+  const fill = role === 'leader' && !isOld ? colour : 'none';
+  const style = `fill:${fill};stroke:${colour};stroke-width:${1.5 / scale}${isOld ? ';stroke-dasharray:8 5' : ''}`;
+  const crownStyle = isOld ? 'fill="none" stroke="var(--diagram-muted)" stroke-width="2"' : `fill="${crownColour}"`;
+  const crown = role === 'leader' ? `<path d="${nodeShapes.crown}" ${crownStyle}/>` : '';
   return `<g transform="translate(${x} ${y}) scale(${scale})"><path d="${nodeShapes[role]}" style="${style}"/>${crown}</g>`;
 }
 

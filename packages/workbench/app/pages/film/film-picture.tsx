@@ -13,7 +13,7 @@ interface FilmPictureProps {
   landed: number;
   /** The node to look at. */
   focus?: string | undefined;
-  /** Whether to draw the client. Default: if it sends a message in the film. */
+  /** Whether to draw the client. Default: if it sends or receives a message in the film. */
   hasClient?: boolean;
 }
 
@@ -26,8 +26,11 @@ export const FilmPicture: FunctionComponent<FilmPictureProps> = ({ film, beat, l
   const allFrames = film.beats.flatMap((each) => each.frames);
   const layout = layOutRing(
     frame.nodes.map(({ name }) => name),
-    hasClient ?? allFrames.some(({ messages }) => messages.some(({ from }) => from === 'client')),
+    hasClient ?? allFrames.some(({ messages }) => messages.some(({ from, to }) => [from, to].includes('client'))),
   );
+  const indexes = indexesOf(allFrames.flatMap(({ nodes }) => nodes));
+  // Without facts, the film is about the logs, even if they stay empty.
+  const isAboutLogs = frame.nodes.every(({ role, facts }) => role !== 'member' && Object.keys(facts).length === 0);
   return (
     <ClusterPicture
       {...{ layout, focus }}
@@ -35,7 +38,7 @@ export const FilmPicture: FunctionComponent<FilmPictureProps> = ({ film, beat, l
       cut={(frames[landed] ?? frame).cut}
       messages={listMessages(film, beat, landed)}
       firing={frames.slice(0, landed + 1).map(({ timer }) => timer)}
-      columns={indexesOf(allFrames.flatMap(({ nodes }) => nodes))}
+      columns={indexes.length === 0 && isAboutLogs ? [1] : indexes}
       before={(before ?? frame).nodes}
     />
   );
