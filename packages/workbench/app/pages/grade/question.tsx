@@ -4,6 +4,7 @@ import { findAnswerRun } from '@weekend/harm/scenes';
 import type { Question } from '@weekend/workshop/steps';
 import type { Predictions } from '@weekend/workshop/workspace/predictions';
 import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { TaskStep } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
@@ -35,24 +36,22 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   // An earlier prediction does not replace the step's own scene until the student asks for its run.
   const clicked = useSignal(0);
   const choice = clicked.value || stored;
-  const verdict = choice === answer ? w.right : w.wrong;
   const run = findAnswerRun(shown.value[stage]?.grade?.scenes, milestone, answer, language.value);
   const rightChoice = choices[answer - 1] ?? '';
+  const played = clicked.value ? run : undefined;
   useExtraScene(
-    clicked.value && run
-      ? { label: w.answer, title: verdict, text: rightChoice, matters: '', works: true, picture: run.picture }
-      : undefined,
+    played && { label: w.answer, title: w.answerTitle, text: rightChoice, matters: '', works: true, picture: played.picture },
   );
+  useEffect(() => {
+    if (played) playScene();
+  }, [Boolean(played)]);
 
-  const play = (number: number): void => {
-    clicked.value = number;
-    // The place must receive the extra scene first.
-    if (run) requestAnimationFrame(() => setTimeout(playScene));
-  };
+  const verdictOf = (number: number): string => (number === answer ? w.right : w.wrong);
+  const signOf = (number: number): string => (number === answer ? '✔ ' : number === choice ? '✘ ' : '');
   const predict = (number: number): void => {
     if (choice) return;
-    play(number);
-    announce(`${number === answer ? w.right : w.wrong}${rightChoice}`);
+    clicked.value = number;
+    announce(verdictOf(number) + rightChoice);
     void post(`/api/predictions/${key}/${number}`);
   };
   return (
@@ -72,7 +71,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
             onClick={() => predict(i + 1)}
           >
             <span>
-              {choice && i + 1 === answer ? '✔ ' : ''}
+              {choice ? signOf(i + 1) : ''}
               <Sentence text={each} />
             </span>
           </button>
@@ -82,14 +81,19 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
         <>
           <p class="reason">
             <strong>
-              {verdict}
+              {verdictOf(choice)}
               <Sentence text={rightChoice} />
             </strong>
             <br />
             <Sentence text={reason} />
           </p>
-          {run && !clicked.value && (
-            <button type="button" onClick={() => play(choice)}>
+          {played?.note && (
+            <p class="quiet">
+              <InlineCode text={played.note} />
+            </p>
+          )}
+          {run && !played && (
+            <button type="button" onClick={() => (clicked.value = choice)}>
               <span aria-hidden="true">▶</span> {w.watch}
             </button>
           )}
