@@ -15,11 +15,13 @@ export const en = {
     'one-vote-a-term': {
       before: 'n1 and n3 both ask n2 for its vote, but n2 does not reply.',
       after: 'n1 and n3 both ask n2 for its vote in the same term. Only n1 gets it.',
-      matters: 'Each node has one vote per term, so two candidates cannot both get a majority.',
+      matters: 'If n2 agreed twice, both candidates would lead the same term.',
     },
     'up-to-date-log': {
-      before: 'n1 and n3 store `x=A`, so it is committed. n2 has missed it, but n3 still votes for n2. The write is lost.',
-      after: 'n1 and n3 store `x=A`, so it is committed. n2 has missed it, and n3 refuses to vote for n2. The write is safe.',
+      before:
+        'n1 and n3 store `x=A`, so it is committed. n2 has missed it, but n3 still votes for n2. The write is lost.',
+      after:
+        'n1 and n3 store `x=A`, so it is committed. n2 has missed it, and n3 refuses to vote for n2. The write is safe.',
       matters: 'Followers copy the leader’s log, so only a node with all committed entries may win.',
     },
     majority: {

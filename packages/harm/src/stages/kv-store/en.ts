@@ -21,12 +21,12 @@ export const en = {
       before: 'The new leader n2 has stored x=B. The disconnected leader n1 still answers a read with the old value.',
       after:
         'The new leader n2 has stored x=B. The disconnected leader n1 lets a read wait, and does not return the old value.',
-      matters: 'A leader cannot see that it was replaced, so it needs a majority before it answers a read.',
+      matters: 'A leader cannot see that it was replaced, so its own copy may be outdated.',
     },
     'leadership-lost': {
       before: 'The new leader replaces the entry of `put x=B` on n1. n1 still replies that this write succeeded.',
       after: 'n1 loses its leadership while `put x=B` waits. It replies at once, and does not report a success.',
-      matters: 'The next leader may keep or replace a waiting write, so the old leader cannot know its result.',
+      matters: 'A client relies on its reply, so the reply must promise only what is certain.',
     },
   },
   prevents: {

@@ -28,12 +28,11 @@ export const en = {
       matters: 'n1 has crashed, so no write can reach a majority until n3 catches up.',
     },
     'commits-by-majority': {
-      before:
-        'A majority stores `z=C`, an entry of the current term. The leader n3 does not commit it, so the client still waits.',
+      before: 'A majority stores `z=C`. The leader n3 does not commit it, so the client still waits.',
       harm: 'n1 commits `x=A` of an older term, because a majority stores it. n3 then commits `y=B` in its place.',
       after:
-        'Figure 8: n1 does not commit `x=A` of an older term, so n3 may replace it. n3 commits `z=C` of its own term.',
-      matters: 'A leader commits by counting copies only for an entry of its own term.',
+        'Figure 8: n1 does not commit `x=A`, and n3 later replaces it. n3 commits `z=C`, which no node can replace.',
+      matters: 'A client may hear of a success only when no future leader can replace the write.',
     },
   },
   prevents: {

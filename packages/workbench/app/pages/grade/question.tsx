@@ -40,7 +40,14 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   const rightChoice = choices[answer - 1] ?? '';
   const played = clicked.value ? run : undefined;
   useExtraScene(
-    played && { label: w.answer, title: w.answerTitle, text: rightChoice, matters: '', works: true, picture: played.picture },
+    played && {
+      label: w.answer,
+      title: w.answerTitle,
+      text: rightChoice,
+      matters: '',
+      works: true,
+      picture: played.picture,
+    },
   );
   useEffect(() => {
     if (played) playScene();
