@@ -10,6 +10,7 @@ import type { Software } from '../../src/simulation/run-context.ts';
 import { runPlan } from '../../src/simulation/run-plan.ts';
 import { mistakes, withMistake } from './early-send-mistakes.ts';
 import { powerFailurePlan } from './power-failure-plan.ts';
+import { tableMix, tablePlan } from './table-mix.ts';
 import { variantMix } from './variant-mix.ts';
 
 const references = await loadSoftware(referenceLineup);
@@ -63,6 +64,11 @@ test('the references pass', async () => {
 test('mixes of variants are safe and make progress', async () => {
   for (const seed of seeds(process.env.CI ? 15 : 3))
     expect((await runPlan(planOf(seed), await loadSoftware(variantMix(seed)))).problem, `seed ${seed}`).toBeUndefined();
+});
+
+test('tables on which each node has other correct files are safe and make progress', async () => {
+  for (const seed of seeds(process.env.CI ? 12 : 4))
+    expect((await runPlan(tablePlan(seed), await tableMix(seed))).problem, `seed ${seed}`).toBeUndefined();
 });
 
 test('a key-value store with only its main path passes', async () => {

@@ -8,12 +8,16 @@ import type { Software } from '../../src/simulation/run-context.ts';
 import { variantMix } from './variant-mix.ts';
 
 const mainPathStore = { 'kv-store': join(dirname(referenceLineup['kv-store'] as string), 'main-path.ts') };
-const memberFaults = ['add', 'remove', 'replace', 'empty-disk', 'old-disk'];
+/**
+ * The members of a table never change. Its connections never repeat a message, and a leader that sends entries after each reply
+ * would multiply the copies, also in a cluster of its own.
+ */
+const missingFaults = ['repeated-messages', 'add', 'remove', 'replace', 'empty-disk', 'old-disk'];
 
-/** Returns the plan of a seed without what a table does not have: snapshots and changes of the members. */
+/** Returns the plan of a seed without what a table does not have: snapshots, and some of the faults. */
 export function tablePlan(seed: number): Plan {
   const plan = planOf(seed);
-  const faults = plan.faults.filter(({ kind }) => !memberFaults.includes(kind));
+  const faults = plan.faults.filter(({ kind }) => !missingFaults.includes(kind));
   const features = { hasSnapshots: false, hasMembership: false, firstIndex: 0 };
   return { ...plan, ...features, nodes: 5, firstStart: 'all', steps: [], faults };
 }

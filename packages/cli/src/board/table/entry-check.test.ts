@@ -1,0 +1,34 @@
+/** Tests which of a student's files run at a table. */
+import { join } from 'node:path';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { hashText, progressFile } from '@weekend/workshop/workspace/progress';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, test } from 'vitest';
+import { chooseTableFiles } from './entry-check.ts';
+
+const stage = findStage('05', 'test');
+const mainPath = mainPathMilestones(stage);
+
+test.for([
+  ['has passed the main path', mainPath, hashText('text'), undefined],
+  ['fails a milestone', mainPath.slice(1), hashText('text'), `has not passed ${mainPath[0]}`],
+  ['has changed since its grade', mainPath, hashText('earlier text'), 'grade 05'],
+  ['was graded by a release without hashes', mainPath, undefined, 'grade 05'],
+] as const)('a file that %s', ([, passed, hash, why]) => {
+  const home = temporaryFolder();
+  const file = join(home, 'kv-store.ts');
+  const milestones = Object.fromEntries(passed.map((id) => [id, 'passed']));
+  const grade = { passed: false, points: { earned: 0, possible: 100 }, milestones, hash };
+  writeFileAtomic(file, 'text');
+  writeFileAtomic(progressFile(home), JSON.stringify({ version: 1, stages: { 'kv-store': grade } }));
+  const [election, , store] = chooseTableFiles({ ...workspacePaths, home, studentFile: () => file });
+  expect(election?.file).toBe(referenceFile(findStage('03', 'test')));
+  expect(store).toEqual({
+    stage,
+    file: why ? referenceFile(stage) : file,
+    whyReplaced: why && expect.stringContaining(why),
+  });
+});
