@@ -1,7 +1,9 @@
-/** `npm run picture`: takes the README's screenshot. It shows a real failure of stage 03, in which a node votes twice. */
+/** `npm run picture`: makes the README's pictures: the film of the first page, and a real failure in which a node votes twice. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { launch } from './browser.ts';
+import { recordFilm } from './record-film.ts';
 import { patience } from './visit.ts';
 import { openWhole } from './whole-repository.ts';
 
@@ -42,25 +44,25 @@ function attempt(reference: string): string {
 
 /** Adds three captions, so that the picture needs no legend. */
 const captions = `
-.failure .sentence, .failure .lanes-deciding, .source .ran:not(.ran ~ .ran) { position: relative; }
-.failure .sentence::after, .failure .lanes-deciding::after, .source .ran:not(.ran ~ .ran)::after {
+.failure .sentence, .lanes-deciding, .source .ran:not(.ran ~ .ran) { position: relative; }
+.failure .sentence::after, .lanes-deciding::after, .source .ran:not(.ran ~ .ran)::after {
   position: absolute; z-index: 2; padding: 3px 12px; border-radius: 20px; background: #ffd43b; color: #1c2536;
   font: 650 15px/1.4 var(--sans); box-shadow: 0 1px 4px #0006; text-indent: 0;
 }
 .failure .sentence::after { content: "1 · What your code did"; top: -22px; right: 8px; }
-.failure .lanes-deciding::after { content: "2 · When it happened"; top: 6px; left: 6px; }
+.lanes-deciding::after { content: "2 · When it happened"; top: 6px; left: 6px; }
 .source .ran:not(.ran ~ .ran)::after { content: "3 · Your lines that ran"; top: 8px; left: 30rem; white-space: nowrap; }`;
 
 const browser = await launch();
 const whole = await openWhole();
 try {
+  writeFileSync(join(root, 'docs/figures/leader-crash.png'), await recordFilm(browser, whole.link));
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5, locale: 'en' });
   page.setDefaultTimeout(patience);
   await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
   await page.locator('.source').waitFor();
   whole.save('election', attempt);
-  for (const selector of ['text=of 100 points', '.lanes-deciding', '.ran'])
-    await page.locator(selector).first().waitFor();
+  for (const selector of ['.lanes-deciding', '.ran']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
   await page.screenshot({
     path: join(root, 'docs/figures/workbench.png'),

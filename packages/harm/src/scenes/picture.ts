@@ -29,14 +29,14 @@ export interface TimeBar {
   from: number;
   to: number;
   text: string;
-  /** The number of a colour. Bars with the same meaning have the same one. */
-  colour?: number;
+  /** Bars with the same meaning have the same colour. */
+  colour: 'blue' | 'orange' | 'green' | 'red' | 'grey';
 }
 
 /** The disk of stage 06 after an event. */
 export interface DiskMoment {
   event: 'saved' | 'killed' | 'power' | 'torn' | 'damaged' | 'restarted' | 'closed' | 'saves-again' | 'saves' | 'syncs';
-  records: readonly { text: string; state: 'synced' | 'cached' | 'damaged' }[];
+  records: readonly { text: string; state: 'written' | 'synced' | 'cached' | 'damaged' }[];
   result?: 'vote' | 'no-vote' | 'refused' | 'accepted' | 'rejected';
 }
 
@@ -63,8 +63,8 @@ export interface MovePicture {
 
 export interface ByteRow {
   label: 'secret' | 'share' | 'combined' | 'refused' | 'number' | 'product' | 'quotient';
-  /** The x of a share. */
-  x?: number | undefined;
+  /** The number of a share, from 1. */
+  share?: number;
   /** `null`: the file has no result. */
   bytes: readonly (number | null)[];
   /** The positions to look at. */

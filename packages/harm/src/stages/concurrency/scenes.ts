@@ -61,6 +61,7 @@ export function toRun(
   return outcome ? { outcome, picture: { kind: 'timeline', end, groups } } : undefined;
 }
 
+const taskColours = ['blue', 'orange', 'green'] as const;
 const durations = { A: 400, B: 200, C: 300 };
 
 /** Runs three tasks, which wait or block the thread. The result is the time at which the last one ends. */
@@ -72,7 +73,7 @@ export async function runTasks(
   const world = new VirtualWorld();
   const rows = Object.entries(durations).map(([label, duration]) => ({ label, duration, bars: [] as TimeBar[] }));
   const tasks = rows.map(({ duration, bars }, i) => async () => {
-    bars.push({ from: world.now, to: world.now + duration, text: `${duration} ms`, colour: i + 1 });
+    bars.push({ from: world.now, to: world.now + duration, text: `${duration} ms`, colour: taskColours[i] ?? 'grey' });
     await world[spend](duration);
   });
   await world.run(async () => run(tasks));
@@ -93,13 +94,13 @@ export async function incrementTwice(
   const cellOf = (bars: TimeBar[]): Cell => ({
     async read() {
       await world.wait(accessMs);
-      bars.push({ from: world.now - accessMs, to: world.now, text: `read ${stored}`, colour: 1 });
+      bars.push({ from: world.now - accessMs, to: world.now, text: `read ${stored}`, colour: 'blue' });
       return stored;
     },
     async write(value) {
       await world.wait(accessMs);
       stored = value;
-      bars.push({ from: world.now - accessMs, to: world.now, text: `write ${value}`, colour: 2 });
+      bars.push({ from: world.now - accessMs, to: world.now, text: `write ${value}`, colour: 'orange' });
     },
   });
   await world.run(() => Promise.all(rows.map(({ bars }) => increment(cellOf(bars), lock))));

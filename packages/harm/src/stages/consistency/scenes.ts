@@ -20,8 +20,7 @@ export const scenes: Scenes<Consistency> = {
   },
 };
 
-/** The colours of the two values. */
-const colours: Readonly<Record<string, number>> = { blue: 1, red: 2 };
+const colourOf = (value: string): TimeBar['colour'] => (value === 'red' || value === 'blue' ? value : 'grey');
 
 /** In milliseconds. */
 const readInterval = 10;
@@ -74,11 +73,12 @@ export function readReplicas(
   return outcome && !sim.failure ? { outcome, picture: { kind: 'timeline', end, groups } } : undefined;
 }
 
-/** Adds a reply to the bars of a replica. The same value lengthens the last bar. */
+/** Adds a reply to the bars of a replica, unless it is missing. The same value lengthens the last bar. */
 function extend(bars: TimeBar[], from: number, text: string): void {
   const [last, to] = [bars.at(-1), from + readInterval];
+  if (text === '?') return;
   if (last?.text === text) last.to = to;
-  else bars.push({ from, to, text, colour: colours[text] ?? 0 });
+  else bars.push({ from, to, text, colour: colourOf(text) });
 }
 
 /** Reads x from the primary during a write and after it. Each message takes 100 ms. */
@@ -94,7 +94,7 @@ function readDuringWrite(stage: Consistency): SceneRun | undefined {
       for (const { message } of sends) {
         if (message.kind !== 'Reply') continue;
         const text = message.id === 0 ? '✓' : String(message.value);
-        rows[message.id]?.bars.push({ from: sentAt[message.id] ?? 0, to: now + 100, text, colour: colours[text] ?? 0 });
+        rows[message.id]?.bars.push({ from: sentAt[message.id] ?? 0, to: now + 100, text, colour: colourOf(text) });
       }
       return undefined;
     },

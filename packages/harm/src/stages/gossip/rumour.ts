@@ -1,5 +1,6 @@
 /** The scene of dissemination: one member's news spreads through a large cluster. */
 import { type Gossip, gossipNode, type Membership, probeInterval } from '@weekend/gossip';
+import type { Protocol } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
 import type { RumourPeriod } from '../../scenes/picture.ts';
 import type { Scene } from '../../scenes/scene.ts';
@@ -32,7 +33,7 @@ function spread(stage: Membership): RumourPeriod[] {
   const informed = new Set([0]);
   const senders = new Map<string, string>();
   let [sent, news] = [0, [] as [number, number][]];
-  const node = knowingAll(gossipNode(stage));
+  const node = withoutPushPull(knowingAll(gossipNode(stage)));
   const sim = simulate<Gossip>({
     seed: 1,
     nodes: Object.fromEntries([...names, subject].map((name) => [name, node])),
@@ -60,3 +61,13 @@ function spread(stage: Membership): RumourPeriod[] {
   }
   return periods;
 }
+
+/** An exchange of full lists would spread the news without the student's code. */
+const withoutPushPull = (node: Protocol<Gossip>): Protocol<Gossip> => ({
+  ...node,
+  start(me, peers, saved, world) {
+    const state = node.start(me, peers, saved, world);
+    world.clearTimer('push-pull');
+    return state;
+  },
+});

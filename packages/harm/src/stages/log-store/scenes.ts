@@ -60,7 +60,8 @@ async function cutRecord(stage: LogStore, event: 'torn' | 'damaged', text: strin
   );
   const cut = (value: string): string => (value.includes(text) ? value.slice(0, value.length >> 1) : value);
   const contents = new Map([...store.contents].map(([key, value]) => [key, cut(value)]));
-  return [saved, { event, records }, { ...(await restart(stage, contents)), records }];
+  // A torn record has never been whole.
+  return [...(event === 'torn' ? [] : [saved]), { event, records }, { ...(await restart(stage, contents)), records }];
 }
 
 const blocks = (count: number, state: 'synced' | 'cached'): DiskMoment['records'] =>
@@ -70,8 +71,12 @@ export const scenes: Scenes<LogStore> = {
   'save-and-restore': {
     begins: ['open'],
     async play(stage) {
-      const { contents } = await saveVote(stage);
-      return toRun([momentOf('saved', storeWith(contents)), await restart(stage, contents)], 'no-vote', 'vote');
+      const store = await saveVote(stage);
+      const saved = momentOf('saved', store);
+      // Syncing belongs to the next step.
+      const records = saved.records.map(({ text }) => ({ text, state: 'written' as const }));
+      const moments = [saved, await restart(stage, store.contents)].map((each) => ({ ...each, records }));
+      return toRun(moments, 'no-vote', 'vote');
     },
   },
   durable: {

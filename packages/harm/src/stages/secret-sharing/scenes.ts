@@ -19,7 +19,11 @@ function drawShares(
   marked = (_: Share): number[] => [],
   last: ByteRow[] = [],
 ): Picture {
-  const rows = shares.map((share, i) => ({ ...rowOf('share', share), x: i + 1, marked: share ? marked(share) : [] }));
+  const rows = shares.map((share, i) => ({
+    ...rowOf('share', share),
+    share: i + 1,
+    marked: share ? marked(share) : [],
+  }));
   return { kind: 'bytes', rows: [{ ...rowOf('secret', secret), marked: marked(secret) }, ...rows, ...last] };
 }
 

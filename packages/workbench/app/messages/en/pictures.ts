@@ -42,7 +42,7 @@ export const pictures = {
       syncs: (count: number) => `The disk syncs ${count === 1 ? 'once' : `${count} times`}`,
     },
     empty: 'The disk is empty',
-    states: { synced: 'synced', cached: 'only in the cache', damaged: 'damaged' },
+    states: { written: 'written', synced: 'synced', cached: 'only in the cache', damaged: 'damaged' },
     results: {
       vote: 'It knows its vote',
       'no-vote': 'It has forgotten its vote',

@@ -39,7 +39,7 @@ export const pictures: Words['pictures'] = {
       syncs: (count) => `ディスクの同期が ${count} 回`,
     },
     empty: 'ディスクは空です',
-    states: { synced: '同期済み', cached: 'キャッシュのみ', damaged: '破損' },
+    states: { written: '書き込み済み', synced: '同期済み', cached: 'キャッシュのみ', damaged: '破損' },
     results: {
       vote: '投票を覚えています',
       'no-vote': '投票を忘れています',

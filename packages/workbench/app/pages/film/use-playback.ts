@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** The time for which a message travels, in milliseconds. */
-export const flightMs = 750;
+const flightMs = 750;
 
 export interface Position {
   beat: number;
@@ -22,7 +22,7 @@ export interface BeatOutline {
 }
 
 /** Returns the time for which a finished beat stays, in milliseconds. A longer caption needs more time. */
-export const restMs = (caption: string): number => 900 + 18 * caption.length;
+const restMs = (caption: string): number => 900 + 18 * caption.length;
 
 /** Opens a film at its deciding beat, or plays it from the start. Playing stops at the deciding beat and at the end. */
 export function usePlayback(beats: readonly BeatOutline[], deciding: number, startsPlaying: boolean): Playback {

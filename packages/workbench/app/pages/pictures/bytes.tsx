@@ -9,10 +9,10 @@ export const Bytes: FunctionComponent<{ rows: readonly ByteRow[] }> = ({ rows })
   return (
     <table class="byte-rows">
       <tbody>
-        {rows.map(({ label, x, bytes, marked = [] }, row) => (
+        {rows.map(({ label, share, bytes, marked = [] }, row) => (
           <tr key={row}>
             <th scope="row">
-              {w.labels[label]} {x}
+              {w.labels[label]} {share}
             </th>
             <td>
               {label === 'refused' && <span class="result">{w.refused}</span>}

@@ -7,8 +7,8 @@ export const Disk: FunctionComponent<{ moments: readonly DiskMoment[] }> = ({ mo
   const w = words.value.pictures.disk;
   return (
     <ol class="moments">
-      {moments.map(({ event, records, result }) => (
-        <li key={event}>
+      {moments.map(({ event, records, result }, moment) => (
+        <li key={moment}>
           <strong>{w.events[event](records.length)}</strong>
           <div class={records[0]?.text === '' ? 'blocks' : 'platter'}>
             {records.length === 0 && <span class="quiet">{w.empty}</span>}

@@ -1,6 +1,5 @@
 /** Draws tasks, operations or values as bars on a time axis. */
 import type { ComponentChildren, FunctionComponent } from 'preact';
-import { termStyle } from '../frame/drawn.ts';
 import './pictures.css';
 
 interface TimelineRow {
@@ -10,7 +9,7 @@ interface TimelineRow {
     from: number;
     to?: number | undefined;
     text?: string;
-    colour?: number;
+    colour?: string;
     fails?: boolean | undefined;
   }[];
   note?: string;
@@ -25,6 +24,9 @@ interface TimelineProps {
   empty?: ComponentChildren;
 }
 
+/** A bar that is shorter than this share of the axis has no room for its text. */
+const minTextShare = 0.07;
+
 export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, empty }) => {
   const percent = (duration: number): string => `${(100 * duration) / (end - start || 1)}%`;
   return (
@@ -36,14 +38,14 @@ export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, e
             <td class="track">
               <div>
                 {bars.length === 0 && empty}
-                {bars.map(({ from, to, text, colour = 1, fails }, i) => (
+                {bars.map(({ from, to, text, colour, fails }, i) => (
                   <i
                     key={i}
-                    class={to === undefined ? 'open' : fails ? 'fails' : undefined}
-                    style={`${termStyle(colour)}; left: ${percent(from - start)}; width: ${percent((to ?? end) - from)}`}
+                    class={to === undefined ? 'open' : fails ? 'red' : colour}
+                    style={{ left: percent(from - start), width: percent((to ?? end) - from) }}
                     title={text && `${from}–${to} ms: ${text}`}
                   >
-                    {text}
+                    {(to ?? end) - from > minTextShare * (end - start) && text}
                   </i>
                 ))}
               </div>

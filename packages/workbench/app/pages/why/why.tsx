@@ -5,6 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { Lanes } from '../parts/lanes.tsx';
+import { playScene, useExtraScene } from '../scene/requests.ts';
 import { useSearch } from './use-search.ts';
 import type { WhyAnswer, WhyJob } from './worker.ts';
 import './why.css';
@@ -43,10 +44,17 @@ export const Why: FunctionComponent<WhyProps> = ({ stage, step, milestone, mista
   );
 };
 
-const Story: FunctionComponent<WhyAnswer> = ({ run, texts }) => {
+const Story: FunctionComponent<WhyAnswer> = ({ run, picture, texts }) => {
   const { notes, story, harm, decision, verdict } = texts[language.value];
+  const w = words.value.grade.film;
+  useExtraScene(picture && { label: w.harm, title: w.harmTitle, text: harm ?? '', matters: '', works: false, picture });
   return (
     <>
+      {picture && (
+        <button type="button" onClick={playScene}>
+          <span aria-hidden="true">▶</span> {w.watchHarm}
+        </button>
+      )}
       {notes.map((note) => (
         <p key={note}>
           <InlineCode text={note} />

@@ -2,7 +2,8 @@
 
 import type { Mistake } from '@weekend/grading/texts';
 import { harmTitle } from '@weekend/harm/puzzles';
-import { type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
+import type { Picture } from '@weekend/harm/scenes';
+import { filmOfRun, type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/harm/why';
 import { startRecording } from '@weekend/protocol/execution';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { InstrumentedCode } from '../../../server/http-types.ts';
@@ -22,6 +23,7 @@ export interface WhyJob {
 /** Has the texts in each language, so that a change of the language needs no new search. */
 export interface WhyAnswer {
   run: Run | undefined;
+  picture: Picture | undefined;
   texts: Record<Language, WhyText & { verdict: string | undefined }>;
 }
 
@@ -52,5 +54,6 @@ async function search({ stage, step, milestone, mistake, code, instrumented }: W
     ...tellWhy(result, language),
     verdict: run && harmTitle(run.harm.kind, language),
   });
-  return { run, texts: { en: tell('en'), ja: tell('ja') } };
+  const film = run && filmOfRun(run);
+  return { run, picture: film && { kind: 'film', film }, texts: { en: tell('en'), ja: tell('ja') } };
 }
