@@ -13,13 +13,20 @@ export async function recordFilm(browser: Browser, link: string): Promise<Uint8A
   page.setDefaultTimeout(patience);
   await page.clock.install();
   await page.goto(link);
-  await page.addStyleTag({ content: '.film-controls button { visibility: hidden; } .welcome { border-radius: 0; }' });
+  await page.addStyleTag({
+    content:
+      '.film-controls button, .welcome .cluster-picture button { visibility: hidden; } .welcome { border-radius: 0; }',
+  });
   const scrubber = page.getByRole('slider');
   await scrubber.waitFor();
   await page.clock.pauseAt(Date.now() + patience);
-  await scrubber.press('Home');
+  // The page draws itself in a timer.
+  const press = (key: string): Promise<void> => scrubber.press(key).then(() => page.clock.runFor(1));
+  // The film may be playing its first beat, where Home alone would not stop it.
+  await press('End');
+  await press('Home');
   const shots = [{ image: await shoot(page), ms: 1500 }];
-  await scrubber.press('Space');
+  await press('Space');
   await scrubber.blur();
   let before = '';
   while (await page.locator('.film-controls [aria-label=Pause]').count()) {

@@ -1,4 +1,5 @@
 /** Draws the failing run or the failing input, and lists the events of a failure. */
+import { useSignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { WireFailure } from '../../../server/http-types.ts';
@@ -26,28 +27,33 @@ const linesOf = ({ explanation }: WireFailure): string[] =>
 export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event, onSelect }) => {
   const { trace = [], input, explanation } = failure;
   const place = useRef<HTMLElement>(null);
+  const isCut = useSignal(false);
   useLayoutEffect(() => {
     const box = place.current as HTMLElement;
     const deciding = box.querySelector('.lanes-deciding, .marked') ?? box.lastElementChild;
     box.scrollTop += (deciding?.getBoundingClientRect().bottom ?? 0) + 8 - box.getBoundingClientRect().bottom;
+    isCut.value = box.scrollTop > 0;
   }, [failure]);
   const expected = explanation.events.find(({ isDeciding }) => isDeciding)?.expected;
   const w = words.value.grade;
   return (
-    <Scroller place={place} class="diagram-window" label={w.diagram}>
-      {input ? (
-        <InputPicture input={input} lines={linesOf(failure)} />
-      ) : (
-        <Lanes
-          trace={trace}
-          deciding={failure.event}
-          verdict={expected && w.expected(expected)}
-          keep={explanation.events.flatMap((line) => line.event ?? [])}
-          selected={event}
-          onSelect={(index) => onSelect(selectEvent(failure, index))}
-        />
-      )}
-    </Scroller>
+    <>
+      {isCut.value && <p class="quiet more-above">↑ {w.moreAbove}</p>}
+      <Scroller place={place} class="diagram-window" label={w.diagram}>
+        {input ? (
+          <InputPicture input={input} lines={linesOf(failure)} />
+        ) : (
+          <Lanes
+            trace={trace}
+            deciding={failure.event}
+            verdict={expected && w.expected(expected)}
+            keep={explanation.events.flatMap((line) => line.event ?? [])}
+            selected={event}
+            onSelect={(index) => onSelect(selectEvent(failure, index))}
+          />
+        )}
+      </Scroller>
+    </>
   );
 };
 
