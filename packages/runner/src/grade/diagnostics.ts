@@ -46,6 +46,8 @@ export function helpfulErrors(
   return diagnostics.filter((diagnostic) => {
     const { code, message } = diagnostic;
     const isOwnField = code === 2339 && ownFields.has(quoted(message));
+    // Node.js removes a declaration with `declare`, so its name can be repeated.
+    if (code === 2451 && /\bdeclare (global|const|let|var)\b/.test(sourceOf(diagnostic))) return false;
     return (
       !(isMissingType(code) || isUnusedExpectation(code) || returnsVoid(diagnostic) || isOwnField) &&
       !isExtraField(diagnostic)
