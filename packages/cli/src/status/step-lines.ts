@@ -1,4 +1,5 @@
 /** Formats a step of a task for the terminal. The text comes from the README. */
+
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { root } from '@weekend/workshop/paths';
@@ -8,10 +9,11 @@ import { readTask, taskFile } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
+import { markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction, if both fit into `rows`. */
 export function stepLines(stage: Stage, step: Step, rows = Number.POSITIVE_INFINITY): string[] {
-  const own = [...stepHeading(stage, step), '', ...markdownLines(step.markdown)];
+  const own = [...stepHeading(stage, step), '', ...markdownLines(markdownWithOffer(stage, step))];
   const whole = [...introductionLines(stage, step), ...own];
   return whole.length <= rows ? whole : own;
 }

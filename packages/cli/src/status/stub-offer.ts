@@ -1,0 +1,38 @@
+/** Offers the imports and helpers that a step uses, if the student's file began with an earlier stub or has lost them. */
+import { t } from '@weekend/messages/t';
+import { displayPath } from '@weekend/workshop/paths';
+import type { Stage } from '@weekend/workshop/stages';
+import type { Step } from '@weekend/workshop/steps';
+import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+
+/** Returns the text of a step. It begins with the offer if the file needs one. */
+export function markdownWithOffer(stage: Stage, { markdown }: Step, at: WorkspacePaths = workspacePaths): string {
+  const stub = at.originalStub(stage);
+  const file = displayPath(at.studentFile(stage));
+  // A file in UTF-16 has a zero byte after each letter.
+  const text = readTextIfExists(at.studentFile(stage))?.replaceAll('\0', '') ?? stub;
+  const code = markdown.match(/```.*?```|`.*?`/gs)?.join('\n') ?? '';
+  const isMissing = (name: string): boolean =>
+    new RegExp(`(?<![.\\w'-])${name}\\b(?!-)`).test(code) &&
+    !new RegExp(`(import\\s[^;'"]*|(function|const|let)\\s+)\\b${name}\\b`).test(text);
+
+  const imports = [...stub.matchAll(/^import \{([^}]*)\} from ('.*');/gm)].flatMap(([, list = '', from]) => {
+    const names = list
+      .split(',')
+      .map((name) => name.trim())
+      .filter((name) => /^\w+$/.test(name) && name !== 'notWritten' && isMissing(name));
+    return names.length > 0 ? [`import { ${names.join(', ')} } from ${from};`] : [];
+  });
+  const helpers = (stub.match(/(?<=^function )\w+/gm) ?? []).filter(isMissing).map((name) => `\`${name}\``);
+  const sources = {
+    stub: `packages/workshop/stubs/${stage.name}.ts.txt`,
+    reset: `${weekendCommand()} reset ${stage.name}`,
+  };
+  return [
+    ...(helpers.length > 0 ? [t('stub-offer-helpers', { file, names: helpers.join(', '), ...sources })] : []),
+    ...(imports.length > 0 ? [t('stub-offer-imports', { file }), ['```ts', ...imports, '```'].join('\n')] : []),
+    markdown,
+  ].join('\n\n');
+}
