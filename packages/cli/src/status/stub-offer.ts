@@ -7,7 +7,7 @@ import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
-/** Returns the text of a step. It begins with the offer if the file needs one. */
+/** Returns the text of a step. It includes the offers that the file needs. */
 export function markdownWithOffer(stage: Stage, { markdown }: Step, at: WorkspacePaths = workspacePaths): string {
   const stub = at.originalStub(stage);
   const file = displayPath(at.studentFile(stage));
@@ -32,7 +32,7 @@ export function markdownWithOffer(stage: Stage, { markdown }: Step, at: Workspac
   };
   return [
     ...(helpers.length > 0 ? [t('stub-offer-helpers', { file, names: helpers.join(', '), ...sources })] : []),
-    ...(imports.length > 0 ? [t('stub-offer-imports', { file }), ['```ts', ...imports, '```'].join('\n')] : []),
     markdown,
+    ...(imports.length > 0 ? [t('stub-offer-imports', { imports: imports.join(' ') })] : []),
   ].join('\n\n');
 }
