@@ -10,6 +10,10 @@ export type RejectionReason =
   | 'wrong-receiver'
   /** The sender's data folder belongs to another cluster. */
   | 'other-cluster'
+  /** The member with the sender's name has another data folder. */
+  | 'other-folder'
+  /** The other node has refused this one, because the member with this name has another data folder. */
+  | 'replaced'
   /** The sender's cluster, of an earlier release, started with other voters. */
   | 'other-voters'
   /** The sender uses another version of this protocol, or is an earlier release that cannot tell two folders of one name apart. */
@@ -58,6 +62,8 @@ export const createCounters = (): Counters => ({
     'unknown-sender': 0,
     'wrong-receiver': 0,
     'other-cluster': 0,
+    'other-folder': 0,
+    replaced: 0,
     'other-voters': 0,
     'other-version': 0,
     oversized: 0,

@@ -20,8 +20,12 @@ test('the list of peers contains the current members', async () => {
   expect(await send('DELETE', `${path}?id=${other}`)).toMatchObject({ status: 200 });
   expect(await peers()).toHaveLength(2);
 
-  expect(await send('PUT', `${path}?id=${other}`)).toMatchObject({ status: 200 });
+  expect(await send('PUT', `${path}?id=${other}`)).toMatchObject({ status: 200, text: 'true' });
   await cluster.until(leader, ({ voters }) => String(voters).includes(other));
+  // These requests change nothing.
+  expect(await send('PUT', `${path}?id=${other}`)).toMatchObject({ status: 200, text: 'false' });
+  expect(await send('PUT', `${path}?id=${other}&address=127.0.0.1:1`)).toMatchObject({ status: 409 });
+  expect(await send('DELETE', `${path}?id=${other}&version=0`)).toMatchObject({ status: 200, text: 'false' });
   expect(await peers()).toHaveLength(3);
 
   expect(await send('PUT', path)).toMatchObject({ status: 400 });

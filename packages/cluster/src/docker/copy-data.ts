@@ -18,6 +18,10 @@ export async function uploadData(container: Docker.Container, folder: string): P
   await container.putArchive(archive(items, nodeUser), { path: dataFolder });
 }
 
+export async function uploadText(container: Docker.Container, name: string, text: string): Promise<void> {
+  await container.putArchive(archive([{ kind: 'text', name, text }], nodeUser), { path: dataFolder });
+}
+
 /** Copies only regular files, because a link could point to a file of this computer. */
 export async function downloadData(container: Docker.Container, folder: string): Promise<void> {
   const entries = extract();

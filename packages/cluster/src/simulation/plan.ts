@@ -22,6 +22,8 @@ const memberFaults = ['add', 'remove', 'replace', 'empty-disk', 'old-disk'] as c
 /** The operator's steps. The second list needs stage 08. */
 const machineSteps = ['stop', 'restart', 'start-all', 'start-all', 'restart-some', 'swap', 'regenerate'] as const;
 const memberSteps = ['add', 'add', 'remove', 'remove', 'replace', 'replace', 'empty', 'empty'] as const;
+/** Only some runs end their steps with these. */
+const rareSteps = ['twin', 'move'] as const;
 const requestKinds = ['write', 'delete', 'read', 'list', 'transaction', 'session', 'lock', 'other'] as const;
 
 export type CutKind = (typeof cutKinds)[number];
@@ -40,7 +42,7 @@ export interface Fault {
 }
 
 export interface OperatorStep {
-  kind: (typeof machineSteps)[number] | (typeof memberSteps)[number];
+  kind: (typeof machineSteps)[number] | (typeof memberSteps)[number] | (typeof rareSteps)[number];
   /** Chooses the nodes and the details. A step keeps it when other steps are left out. */
   number: number;
 }
@@ -123,8 +125,8 @@ export function planOf(seed: number): Plan {
 function drawOperator(random: Random, hasMembership: boolean): Pick<Plan, 'firstStart' | 'steps'> {
   if (random.happens(0.5)) return { firstStart: random.pick(['prepared', 'prepared', 'majority', 'all']), steps: [] };
   const kinds = [...machineSteps, ...(hasMembership ? memberSteps : [])];
-  return {
-    firstStart: random.pick(['prepared', 'majority', 'all', 'earlier-release']),
-    steps: Array.from({ length: random.between(2, 10) }, (_, number) => ({ kind: random.pick(kinds), number })),
-  };
+  const firstStart = random.pick(['prepared', 'majority', 'all', 'earlier-release'] as const);
+  const steps: OperatorStep['kind'][] = Array.from({ length: random.between(2, 10) }, () => random.pick(kinds));
+  if (hasMembership && random.happens(0.4)) steps.push('start-all', 'add', ...rareSteps);
+  return { firstStart, steps: steps.map((kind, number) => ({ kind, number })) };
 }

@@ -101,7 +101,7 @@ export class Probes {
     run.record(kind, [victim.id]);
     // A cut-off leader appends a configuration, which the next leader overwrites.
     if (kind === 'partition' && victim.state.role === 'leader')
-      void victim.request('PUT', '/v1/operator/raft/peer?id=never&address=never:1');
+      void victim.request('PUT', `/v1/operator/raft/peer?id=never&address=never:1&version=${victim.state.members}`);
     await this.#cluster.expect('majority-stuck', () => clients.write(random.pick(others), 'probe'), 'PUT /v1/kv');
     void clients.send(victim, read);
     await run.time.pass(5);

@@ -77,14 +77,20 @@ export const recoveryWords = {
   'arg-restore-file': 'The backup to read',
   'do-restore': 'restore the backup',
   'restore-not-empty':
-    'Cannot {attempt}: {node} is running or has data. Nothing was changed. Delete all data of this cluster with "docker compose down -v", then run "docker compose up --no-start".',
+    'Cannot {attempt}: {node} is running or has data. Nothing was changed. Delete the data of these nodes with "docker compose down -v", then run "docker compose up --no-start".',
   'restore-start-compose': 'Start the cluster with: docker compose up -d',
   'compose-no-containers':
     'Cannot {attempt}: containers of the compose file in "{folder}" are missing. Create them there with "docker compose up --no-start". For a cluster without Compose, see "npx weekend cluster up --help".',
   'compose-other-size':
     'The earlier file had {count} nodes. If that cluster has saved data, it keeps its voters: add or remove each node as docs/RECOVERY.md shows.',
   'compose-keeps-voters':
-    'The file keeps the first voters {voters}. For a new cluster in which all nodes vote, delete all data with "docker compose down -v", and generate the file again with --use-docker.',
+    'The file keeps the first voters {voters}. For a new cluster in which all nodes vote, delete the data of its nodes with "docker compose down -v", and generate the file again with --use-docker.',
+  'compose-leftovers':
+    'Volumes of removed nodes are left, and "docker compose down -v" keeps them. A new node with such a volume cannot join another cluster. If you do not need their data, run: {command}',
+  'compose-possible-leftovers':
+    '"docker compose down -v" keeps the volumes of nodes that the file does not name. A new node with such a volume cannot join another cluster. If they exist and you do not need their data, run: {command}',
+  'doctor-leftover-volumes': 'volumes of removed nodes are left, with their old data',
+  'compose-env-not-utf8': 'it is saved as UTF-16, which Compose cannot read. Save it as UTF-8',
   'compose-starts-with-all': 'If the cluster has no data yet, it starts only when all its nodes run.',
   'backup-no-cluster':
     'Cannot {attempt}: no cluster is running. For a cluster of Docker Compose, add --compose FOLDER.',

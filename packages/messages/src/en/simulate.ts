@@ -86,6 +86,10 @@ export const simulateWords = {
   'simulate-event-regenerate': 'the operator generates a compose file for {nodes}',
   'simulate-event-second-cluster': '{nodes} and other empty nodes start a second cluster',
   'simulate-problem-second-cluster': 'This node started a second cluster, although too few nodes were empty.',
+  'simulate-event-twin': 'the old computer of the replaced node {nodes} returns',
+  'simulate-event-move': 'the operator gives {nodes} a new address',
+  'simulate-problem-twin-accepted': 'This node accepted the old computer of a replaced node.',
+  'simulate-problem-incomplete-restore': 'This node became the leader, although a restore was not complete.',
   'simulate-event-readers': '100 clients read large lists',
   'simulate-problem-commit-without-majority':
     'A leader committed an entry that no majority of the voters had confirmed.',

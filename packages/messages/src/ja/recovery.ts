@@ -84,14 +84,20 @@ export const recoveryWords = {
   'arg-restore-file': '読み込むバックアップ',
   'do-restore': 'バックアップを復元',
   'restore-not-empty':
-    '{attempt}できません：{node} が動いているか、データを持っています。何も変更していません。"docker compose down -v" でこのクラスターのデータをすべて削除してから、"docker compose up --no-start" を実行してください。',
+    '{attempt}できません：{node} が動いているか、データを持っています。何も変更していません。"docker compose down -v" でこれらのノードのデータを削除してから、"docker compose up --no-start" を実行してください。',
   'restore-start-compose': 'クラスターを起動するには：docker compose up -d',
   'compose-no-containers':
     '{attempt}できません："{folder}" にある compose ファイルのコンテナが足りません。そのフォルダーで "docker compose up --no-start" を実行して作成してください。Compose を使わないクラスターについては "npx weekend cluster up --help" を参照してください。',
   'compose-other-size':
     '以前のファイルのノード数は {count} でした。そのクラスターにデータがある場合、投票者は変わりません。docs/RECOVERY.md の手順で、ノードを 1 つずつ追加または削除してください。',
   'compose-keeps-voters':
-    'このファイルは、最初の投票者 {voters} をそのまま使います。すべてのノードが投票する新しいクラスターを作るには、"docker compose down -v" ですべてのデータを削除してから、--use-docker を付けてファイルを生成し直してください。',
+    'このファイルは、最初の投票者 {voters} をそのまま使います。すべてのノードが投票する新しいクラスターを作るには、"docker compose down -v" で各ノードのデータを削除してから、--use-docker を付けてファイルを生成し直してください。',
+  'compose-leftovers':
+    '削除したノードのボリュームが残っています。"docker compose down -v" では消えません。このボリュームで起動したノードは、別のクラスターに参加できません。データが不要なら、次を実行してください：{command}',
+  'compose-possible-leftovers':
+    'ファイルにないノードのボリュームは、"docker compose down -v" では消えません。そのボリュームで起動したノードは、別のクラスターに参加できません。残っていて、データが不要なら、次を実行してください：{command}',
+  'doctor-leftover-volumes': '削除したノードのボリュームが、古いデータごと残っています',
+  'compose-env-not-utf8': 'UTF-16 で保存されているため、Compose が読めません。UTF-8 で保存し直してください',
   'compose-starts-with-all': 'クラスターにまだデータがない場合は、すべてのノードが起動してからクラスターが始まります。',
   'backup-no-cluster':
     '{attempt}できません：クラスターが起動していません。Docker Compose のクラスターでは --compose FOLDER を付けてください。',

@@ -86,6 +86,10 @@ export const simulateWords = {
   'simulate-event-regenerate': '管理者が {nodes} の compose ファイルを生成する',
   'simulate-event-second-cluster': '{nodes} とほかの空のノードが 2 つ目のクラスターを始める',
   'simulate-problem-second-cluster': '空のノードが足りないのに、このノードが 2 つ目のクラスターを始めました。',
+  'simulate-event-twin': '交換済みのノード {nodes} の古いコンピューターが戻ってくる',
+  'simulate-event-move': '管理者が {nodes} のアドレスを変更する',
+  'simulate-problem-twin-accepted': 'このノードが、交換済みのノードの古いコンピューターからの接続を受け入れました。',
+  'simulate-problem-incomplete-restore': '復元が終わっていないのに、このノードがリーダーになりました。',
   'simulate-event-readers': '100 個のクライアントが大きな一覧を読む',
   'simulate-problem-commit-without-majority':
     'リーダーが、投票メンバーの過半数が保存を確認していないエントリをコミットしました。',

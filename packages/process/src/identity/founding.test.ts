@@ -5,7 +5,7 @@ import { mapStore } from '../../test/map-store.ts';
 import { founding, openFolder, openRecord } from '../../test/test-identity.ts';
 import { foundingDelay } from '../network/limits.ts';
 import type { Announcement } from './announcement.ts';
-import { type IdentityOptions, OtherClusterError } from './identity.ts';
+import type { IdentityOptions } from './identity.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -149,32 +149,26 @@ test('the announcement of a peer names its folder, and otherwise the last handsh
   expect(identity.folderOf('n2')).toBe('');
 });
 
-test('a node stops when most nodes that it knows belong to another cluster at the same time', async () => {
-  const peers: Record<string, number> = { n2: 0, n3: 0 };
-  const { identity } = await openRecord({ folder: 'a', founding }, { peers });
-  const failed = vi.fn();
-  void identity.failed.then(failed);
-  // It knows five nodes: three from its flags, the added n4, and n9.
-  peers.n4 = 0;
-  const clusters = { n2: 'other', n9: 'other' };
-  for (const [peer, cluster] of Object.entries(clusters)) expect(identity.accepts(peer, cluster)).toBe(false);
-  expect([identity.accepts('n2', undefined), identity.accepts('n2', 'c1')]).toEqual([true, true]);
-  identity.accepts('n4', 'other');
-  await pass();
-  expect(failed).not.toHaveBeenCalled();
-  identity.accepts('n3', 'other');
-  expect(await identity.failed).toEqual(new OtherClusterError('n1', ['n3', 'n4', 'n9']));
-  expect(String(await identity.failed)).toContain('(n3, n4, n9). Its data is unchanged. Find out');
-  expect((await start()).identity.accepts('n2', 'other')).toBe(true);
+test('a node refuses nodes of another cluster, and keeps running however many they are', async () => {
+  const { identity } = await openRecord({ folder: 'a', founding });
+  expect(['other', 'third', undefined, 'c1'].map((cluster) => identity.accepts(cluster))).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ]);
+  expect(await Promise.race([identity.failed, 'running'])).toBe('running');
+  expect((await start()).identity.accepts('other')).toBe(true);
 });
 
-test('a node keeps running if only half of the nodes and voters in its flags belong to another cluster', async () => {
-  const { identity } = await openRecord(
-    { folder: 'a', founding },
-    { peers: { n2: 0 }, voters: ['n1', 'n2', 'n3', 'n4'] },
-  );
-  for (const peer of ['n2', 'n3']) identity.accepts(peer, 'other');
-  expect(await Promise.race([identity.failed, 'running'])).toBe('running');
+test('another folder with the name of a voter is refused, unless it knows a newer configuration', async () => {
+  const { identity } = await openRecord({ folder: 'a', founding });
+  identity.members = { version: 3, folders: founding.folders };
+  const refused = (peer: string, folder: string) =>
+    [undefined, 2, 3, 4].filter((version) => identity.isOtherFolder(peer, folder, version));
+  expect([refused('n2', 'b'), refused('n9', 'x'), refused('n2', 'x')]).toEqual([[], [], [2]]);
+  identity.hear('n2', { folder: 'b', founding });
+  expect([refused('n2', 'b'), refused('n2', 'x')]).toEqual([[], [undefined, 2, 3]]);
 });
 
 test('a protocol without voters needs no ids', async () => {

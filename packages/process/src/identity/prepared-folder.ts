@@ -3,11 +3,12 @@
  * into its database at its first start, so that the id cannot outlive the data.
  */
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { OrderedStore } from '@weekend/log-store';
 import type { Address } from '@weekend/protocol';
 import { encode } from '../codec.ts';
+import { replaceSmallFile } from '../storage/small-file.ts';
 import { type FolderRecord, type Founding, newFounding, newId, readRecord, saveRecord } from './folder-record.ts';
 
 const fileIn = (data: string): string => join(data, 'PREPARED');
@@ -34,7 +35,7 @@ export async function prepareFolders(
   await Promise.all(
     [...records].map(async ([node, record]) => {
       await mkdir(dataOf(node), { recursive: true });
-      await writeFile(fileIn(dataOf(node)), encode(record), { flush: true });
+      await replaceSmallFile(fileIn(dataOf(node)), encode(record));
     }),
   );
   return founding;

@@ -1,12 +1,11 @@
 /** Describes why a node has stopped by itself, with the line of the student's file. */
 import { fileURLToPath } from 'node:url';
 import type { Address, Call, Shape } from '@weekend/protocol';
-import { OtherClusterError } from '../identity/identity.ts';
 import { LostDiskError } from '../storage/disk-history.ts';
 
 export interface Failure {
-  /** `handler`: the protocol's code threw an error. `disk`: a save failed. `lost-disk`: see disk-history.ts. `other-cluster`: see identity.ts. */
-  kind: 'handler' | 'disk' | 'lost-disk' | 'other-cluster';
+  /** `handler`: the protocol's code threw an error. `disk`: a save failed. `lost-disk`: see disk-history.ts. */
+  kind: 'handler' | 'disk' | 'lost-disk';
   /** What the node was doing, the error, and its place in the code. */
   message: string;
   cause: unknown;
@@ -20,7 +19,6 @@ export function handlerFailure<S extends Shape>(me: Address, call: Call<S>, caus
 
 export function diskFailure(me: Address, cause: unknown): Failure {
   if (cause instanceof LostDiskError) return { kind: 'lost-disk', message: cause.message, cause };
-  if (cause instanceof OtherClusterError) return { kind: 'other-cluster', message: cause.message, cause };
   const reason = cause instanceof Error ? cause.message : String(cause);
   return { kind: 'disk', message: `${me} crashed: it could not save to its disk: ${reason}`, cause };
 }

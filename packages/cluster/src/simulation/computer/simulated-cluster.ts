@@ -39,6 +39,10 @@ export class SimulatedCluster {
       .sort((a, b) => Number(b.state.term) - Number(a.state.term))[0];
   }
 
+  hostOf(id: Address): string {
+    return this.machines.get(id)?.host ?? id;
+  }
+
   /** Starts a node with an empty disk, as `cluster add` does. It replaces an earlier node with this name. */
   startEmpty(id: Address): void {
     const others = this.nodes.filter((node) => node.id !== id);

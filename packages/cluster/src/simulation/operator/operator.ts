@@ -76,7 +76,7 @@ export class Operator {
     node.kill();
     node.start();
     await run.time.pass(100);
-    const runId = network.diskOf(node.id)?.position.runId;
+    const runId = network.partyOf(node.id)?.disk.position.runId;
     const isSavedBy = (peer: SimulatedNode) =>
       [...peer.disk.copy().keys.values()].some((text) => text.endsWith('}') && text.includes(`"${runId}"`));
     if (![...nodes, ...this.#cluster.removed].every(isSavedBy)) return;
@@ -99,7 +99,10 @@ export class Operator {
       const isVoter = namesIn(voters).includes(id);
       const isMember = isVoter || namesIn(learners).includes(id);
       if (isMember !== adds)
-        void leader.request(method, `/v1/operator/raft/peer?id=${id}&version=${members}&address=${id}:1`);
+        void leader.request(
+          method,
+          `/v1/operator/raft/peer?id=${id}&version=${members}&address=${this.#cluster.hostOf(id)}:1`,
+        );
       const isDone = Number(membersIndex) <= Number(commitIndex) && (adds ? isVoter : !isMember);
       if (isDone) this.#version = Number(members);
       return isDone;
