@@ -29,7 +29,7 @@ test('the file is synced, and stays until the database has the id', async () => 
   const [data, store] = [temporaryFolder(), mapStore()];
   const writeFile = spyOnFiles('writeFile');
   await prepareFolders(['n1'], ['n1'], () => data);
-  expect(writeFile).toHaveBeenCalledWith(join(data, 'PREPARED'), expect.anything(), { flush: true });
+  expect(writeFile).toHaveBeenCalledWith(join(data, 'PREPARED.new'), expect.anything(), { flush: true });
   vi.spyOn(store, 'batch').mockRejectedValue(new Error('disk full'));
   await expect(importPreparedRecord(data, store)).rejects.toThrow('disk full');
   expect(isPrepared(data)).toBe(true);
