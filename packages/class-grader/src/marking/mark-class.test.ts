@@ -102,8 +102,7 @@ test('an override of one stage gives no mark while the student’s submission is
 test('another calculation gives no gradebook and is not remembered, until the teacher confirms it', async () => {
   const { run, write, roster } = createClass();
   const course = write('course.yaml', 'stages: 3-4');
-  expect((await run({ roster: roster(''), course, stage: ['3'] })).grade).toBeUndefined();
-  expect((await run({ course })).grade).toBe('5');
+  expect((await run({ roster: roster(''), course })).grade).toBe('5');
   const look = await run({ stage: ['3'], seed: 9 });
   expect(look).toMatchObject({
     grade: undefined,
@@ -182,4 +181,33 @@ test.for<[string, RegExp | undefined, boolean]>([
     expect.stringMatching(expected ?? /^$/),
     hasGradebook,
   ]);
+});
+
+test('a first run with --stage writes a gradebook, and the whole course then needs a confirmation', async () => {
+  const { run, write, roster } = createClass();
+  expect((await run({ roster: roster(''), course: write('course.yaml', 'stages: 3-4'), stage: ['3'] })).grade).toBe(
+    '10',
+  );
+  expect(await run()).toMatchObject({ grade: undefined, text: expect.stringContaining('--new-calculation') });
+  expect((await run({ newCalculation: true })).grade).toBe('5');
+});
+
+test('the teacher replaces the entered grade of one student, and the others stay', async () => {
+  const { run, write } = createClass();
+  write('class/s0045/election.ts', solution(2));
+  const roster = write('roster.csv', 'Name,SID,Raft Weekend\nAda,s0044,0\nBen,s0045,48');
+  expect(await run({ roster })).toMatchObject({
+    grades: ['0', '48'],
+    text: expect.stringContaining('--replace-grade s0044'),
+  });
+  await expect(run({ replaceGrade: ['Cy'] })).rejects.toThrow(/"Cy" is not the/);
+  expect((await run({ replaceGrade: ['s0044'] })).grades).toEqual(['10', '48']);
+  // The teacher has not uploaded this gradebook yet.
+  expect((await run()).grades).toEqual(['10', '48']);
+});
+
+test('a new column is named if the roster has a similar one', async () => {
+  const { run, write } = createClass();
+  const { text } = await run({ roster: write('roster.csv', 'Name,Login,Raft project,Lab\nAda,s0044,,') });
+  expect(text).toMatch(/new column "Raft Weekend".* has "Raft project"\. .*--column/);
 });

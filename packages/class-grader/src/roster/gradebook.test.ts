@@ -27,9 +27,7 @@ function fill(file: string | Buffer, ...submissions: string[]): { lines: string[
   );
   const matching = matchStudents(students, roster);
   return {
-    lines: fillGradebook(report, roster, matching.people, { ownGrades: {}, replacesAll: false })
-      .text.trim()
-      .split('\r\n'),
+    lines: fillGradebook(report, roster, matching.people, { ownGrades: {}, replaced: [] }).text.trim().split('\r\n'),
     warnings: describeUnmatched(roster, matching),
   };
 }
@@ -173,4 +171,16 @@ test.for<[string, RegExp]>([
   ['Identifier,Grade,Scale\nParticipant 1,,good', /scale/],
 ])('%j is refused with its cause', ([text, cause]) => {
   expect(() => fill(text)).toThrow(cause);
+});
+
+test('folders named ASSIGNMENT-LOGIN fit short logins, and logins that begin with another one', () => {
+  const roster = 'Name,Login\nAda Lovelace,al\nBen Okri,bokri\nBea Okri,bokri-2\nCy Young,cy';
+  const grades = (...folders: string[]) =>
+    fill(roster, ...folders)
+      .lines.slice(1)
+      .map((line) => line.split(',')[2]);
+  expect(grades('hw-3-al', 'hw-3-bokri-2', 'hw-3-bokri')).toEqual(['90', '90', '90', '']);
+  expect(grades('raft-weekend-cy')).toEqual(['', '', '', '90']);
+  // No other folder shows that `notes` is an assignment.
+  expect(grades('notes-al', 'cy')).toEqual(['', '', '', '90']);
 });
