@@ -35,6 +35,7 @@ export const tableWords = {
   'seat-no-node': 'Your line was not sent, because your node is not running.',
   'seat-crashed':
     'Your node has crashed. The cause can also be a wrong message from another node. To start your node again, press Ctrl-C and repeat the command.',
+  'seat-lost-data': 'Your node has lost its data, so it can no longer vote. Ask your mentor to start the table again.',
   'seat-left': 'You left the table. To return with your log, repeat the command.',
   'seat-offer': 'In class, run one cluster with the others at your table. Use its number:',
 } as const;

@@ -7,7 +7,13 @@ import { type NodeView, toOneLine } from '@weekend/progress-board/table-seat';
 import { root } from '@weekend/workshop/paths';
 import { startProgram } from '@weekend/workshop/programs';
 
-export type NodeStatus = Omit<NodeView, 'ownStages'> & { leader: string | null };
+export type NodeStatus = Omit<NodeView, 'ownStages'> & { leader: string | null; hasLostData?: boolean };
+
+interface StatusPage {
+  state: NodeStatus & { lastApplied: number; member: string };
+  /** Replaces `state` if a part of the node's data is missing. A node without any data is no `member`. */
+  lostDisk?: string;
+}
 
 /** Elections take 1.5 to 3 s. This suits a slow Wi-Fi, and the room can watch them. */
 const timeoutFactor = 10;
@@ -23,6 +29,8 @@ export class TableNode {
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
   #status: NodeStatus = { ...emptyStatus, role: 'starting' };
+  /** The `lastApplied` at which the line was read. */
+  #lineIndex = 0;
 
   constructor(id: string, clusterKey: string, settings: NodeSettings) {
     const flags = toFlags(id, {
@@ -53,19 +61,12 @@ export class TableNode {
   async status(): Promise<NodeStatus> {
     if (this.crash !== undefined) return { ...emptyStatus, role: 'crashed' };
     try {
-      const { state } = (await (await this.#request('/status')).json()) as { state: NodeStatus };
-      const { role, term, commitIndex, lastIndex, lastTerms, leader } = state;
-      const response = await this.#request(`${linePath}?stale&raw`);
-      const text = await response.text();
-      this.#status = {
-        role,
-        term,
-        commitIndex,
-        lastIndex,
-        lastTerms,
-        leader,
-        line: response.ok ? toOneLine(text) : '',
-      };
+      const { state, lostDisk } = (await (await this.#request('/status')).json()) as StatusPage;
+      const hasLostData = lostDisk !== undefined || (state.member === 'none' && state.leader !== null);
+      if (hasLostData) return { ...emptyStatus, role: 'crashed', hasLostData };
+      const { role, term, commitIndex, lastIndex, lastTerms, leader, lastApplied } = state;
+      this.#status = { ...this.#status, role, term, commitIndex, lastIndex, lastTerms, leader };
+      if (lastApplied !== this.#lineIndex) await this.#readLine(lastApplied);
     } catch {
       // The node is starting, or the computer is busy.
     }
@@ -82,6 +83,15 @@ export class TableNode {
   async stop(): Promise<void> {
     this.#child.kill('SIGKILL');
     await this.#ended;
+  }
+
+  /** A node that has restarted does not respond until it has caught up. */
+  async #readLine(lastApplied: number): Promise<void> {
+    const response = await this.#request(`${linePath}?stale&raw`);
+    const text = await response.text();
+    if (!response.ok && response.status !== 404) return;
+    this.#status = { ...this.#status, line: response.ok ? toOneLine(text) : '' };
+    this.#lineIndex = lastApplied;
   }
 
   #request(path: string, init: RequestInit = {}, timeoutMs = 1_000): Promise<Response> {

@@ -57,9 +57,10 @@ export class TableSession {
     const status = await node.status();
     // Ctrl-C also ends the node, which is no crash.
     if (signal.aborted) return;
-    const { leader: _, ...view } = status;
+    const { leader: _, hasLostData, ...view } = status;
     this.seat.show({ ...view, ownStages });
-    if (status.role === 'crashed')
+    if (hasLostData) this.#say('role', t('seat-lost-data'));
+    else if (status.role === 'crashed')
       this.#show('role', `${stripControlCharacters(node.crash ?? '')}\n${wrap(t('seat-crashed'))}`);
     else if (status.role !== 'starting') this.#say('role', describeRole(status, round));
     if (status.line) this.#say('line', t('seat-applied', { line: status.line }));

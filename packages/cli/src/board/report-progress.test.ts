@@ -1,0 +1,49 @@
+/** Tests that a report reaches the board in the end, or that the student is warned. */
+import { generateKeyPairSync } from 'node:crypto';
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { afterEach, expect, test, vi } from 'vitest';
+import { deleteMembership, readMembership, saveMembership } from './membership.ts';
+import { BackgroundReporter, reportProgress } from './report-progress.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+function joinBoard(): string {
+  const file = join(temporaryFolder(), 'membership.json');
+  const privateKey = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+  saveMembership(
+    { membership: { url: 'http://board.invalid', name: 'Aki', keys: { publicKey: '', privateKey } }, number: 0 },
+    file,
+  );
+  return file;
+}
+
+test('a command that keeps running warns, and sends the report again until the board has it', async () => {
+  const fetch = vi.fn().mockRejectedValue(new Error('lost'));
+  vi.stubGlobal('fetch', fetch).useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const reporter = new BackgroundReporter();
+  reporter.report('election', joinBoard());
+  while (!reporter.warning) await setImmediate();
+  expect(reporter.warning).toContain('does not respond');
+  expect(fetch).toHaveBeenCalledTimes(2);
+
+  fetch.mockResolvedValue(Response.json({}));
+  vi.advanceTimersByTime(10_000);
+  while (reporter.warning) await setImmediate();
+  expect(fetch).toHaveBeenCalledTimes(3);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+test('a student who leaves during a report is not joined again', async () => {
+  const file = joinBoard();
+  vi.stubGlobal('fetch', async () => {
+    deleteMembership(file);
+    throw new Error('lost');
+  });
+  await reportProgress('election', file);
+  expect(readMembership(file)).toBeUndefined();
+});
