@@ -1,7 +1,6 @@
 /** Tests that a report reaches the board in the end, or that the student is warned. */
 import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { afterEach, expect, test, vi } from 'vitest';
 import { deleteMembership, readMembership, saveMembership } from './membership.ts';
@@ -27,13 +26,12 @@ test('a command that keeps running warns, and sends the report again until the b
   vi.stubGlobal('fetch', fetch).useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const reporter = new BackgroundReporter();
   reporter.report('election', joinBoard());
-  while (!reporter.warning) await setImmediate();
-  expect(reporter.warning).toContain('does not respond');
+  await expect.poll(() => reporter.warning).toContain('does not respond');
   expect(fetch).toHaveBeenCalledTimes(2);
 
   fetch.mockResolvedValue(Response.json({}));
   vi.advanceTimersByTime(10_000);
-  while (reporter.warning) await setImmediate();
+  await expect.poll(() => reporter.warning).toBeUndefined();
   expect(fetch).toHaveBeenCalledTimes(3);
   expect(vi.getTimerCount()).toBe(0);
 });

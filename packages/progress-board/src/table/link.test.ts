@@ -1,7 +1,6 @@
 /** Tests the limits of a link with a fake clock and a stream in place of the socket. */
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { linkLimits, openLink } from './link.ts';
 
@@ -21,18 +20,12 @@ function open() {
   return { socket, received, send };
 }
 
-async function advance(ms: number) {
-  await setImmediate();
-  vi.advanceTimersByTime(ms);
-  await setImmediate();
-}
-
 test('reads a flood at 500 messages per second', async () => {
   const { socket, received } = open();
   for (let i = 0; i < 5_000; i++) socket.push('flood\n');
-  await advance(0);
+  await vi.advanceTimersByTimeAsync(0);
   expect(received).toHaveLength(500);
-  for (let i = 0; i < 8; i++) await advance(500);
+  for (let i = 0; i < 8; i++) await vi.advanceTimersByTimeAsync(500);
   expect([received.length, socket.destroyed]).toEqual([2_500, false]);
 });
 
@@ -48,8 +41,8 @@ test('ends the connection to a side that never reads', () => {
 test('joins a character that arrives in two parts, and ends the connection after silence', async () => {
   const { socket, received } = open();
   for (const byte of Buffer.from('\n千尋\n')) socket.push(Buffer.of(byte));
-  await advance(linkLimits.silenceMs - 1);
+  await vi.advanceTimersByTimeAsync(linkLimits.silenceMs - 1);
   expect([received, socket.destroyed]).toEqual([['千尋'], false]);
-  await advance(1);
+  await vi.advanceTimersByTimeAsync(1);
   expect(socket.destroyed).toBe(true);
 });
