@@ -72,7 +72,7 @@ export const en = {
       hints: [
         'The same part can arrive twice. How do you recognize the copy?',
         'A new snapshot begins while parts of the previous one are still on their way. How do you distinguish the parts of the two snapshots?',
-        'Start a new list of parts when the term or `lastIndex` changes. Add a part only if it is the next one, and reply with the number of the part that you need.',
+        'Start a new list of parts when the term or `lastIndex` changes. Add a part only if it is the next one, and reply with the number of the part that you need. The leader sends the part that this follower has requested last.',
       ],
     },
     'random-faults': {
