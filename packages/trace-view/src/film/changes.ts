@@ -48,7 +48,7 @@ function roleChanges(before: FilmNode, { role, term = 0 }: FilmNode): Sentence[]
 
 /** Entries without a command are named only if there are no others. */
 export const formatEntries = (entries: readonly FilmEntry[]): string =>
-  entries.flatMap(({ text }) => text || []).join(', ') || entries.map(({ index }) => `#${index}`).join(', ');
+  entries.flatMap(({ text }) => text || []).join(', ') || (entries.length > 0 ? 'no-op' : '');
 
 /** Returns the entries that `others` does not contain, not even in a snapshot. */
 export const without = (entries: readonly FilmEntry[], others: readonly FilmEntry[]): FilmEntry[] =>

@@ -5,22 +5,22 @@ export const en = {
     'stale-reads': {
       before: 'A client sends `put x=A` to the leader, but no node has the key afterwards.',
       after: 'A client sends `put x=A` to the leader. All three nodes apply the entry, and have the same data.',
-      matters: 'All nodes apply the same log in the same order, so they end with the same data.',
+      matters: 'The same log in the same order gives all nodes the same data.',
     },
     'answered-when-applied': {
       before: 'The leader applies `put x=A`, but the client gets no reply.',
       after: 'The leader applies `put x=A`, and replies that the write succeeded.',
-      matters: 'The reply promises that the write is safe, so it comes when the entry is committed and applied.',
+      matters: 'The client relies on this reply, so it comes only after the commit.',
     },
     'exactly-once': {
       before: 'A second copy of `put x=A` arrives after `put x=B`. It sets x back to A, so the newer value is lost.',
       after: 'A second copy of `put x=A` arrives after `put x=B`. It changes nothing, so x stays B.',
-      matters: 'A client repeats a write when a reply is lost, so a copy must not run again.',
+      matters: 'Clients repeat a write if its reply is lost, so it must run only once.',
     },
     'new-leader-reads': {
-      before: 'The new leader n2 has stored x=B. The disconnected leader n1 still answers a read with the old value.',
+      before: 'The new leader n2 has stored `x=B`. The disconnected leader n1 still answers a read with the old value.',
       after:
-        'The new leader n2 has stored x=B. The disconnected leader n1 lets a read wait, and does not return the old value.',
+        'The new leader n2 has stored `x=B`. The disconnected leader n1 lets a read wait, and does not return the old value.',
       matters: 'A leader cannot see that it was replaced, so its own copy may be outdated.',
     },
     'leadership-lost': {
