@@ -49,7 +49,7 @@ export const scenes: Scenes<Membership> = {
       for (const _ of others) members.probe('n1');
       const missed = others.find((node) => !members.targets.includes(node));
       const outcomes = { after: !missed, before: members.targets.length === others.length };
-      const run = members.finish(outcomes, ['pings'], missed);
+      const run = members.finish(outcomes, ['pings'], missed ?? members.targets.at(-1));
       return run && { ...run, values: { missed: missed ?? '' } };
     },
   },

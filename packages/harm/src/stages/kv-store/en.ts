@@ -10,7 +10,7 @@ export const en = {
     'answered-when-applied': {
       before: 'The leader applies `put x=A`, but the client gets no reply.',
       after: 'The leader applies `put x=A`, and replies that the write succeeded.',
-      matters: 'The client relies on this reply, so it comes only after the commit.',
+      matters: 'Without a reply, the client cannot know that its write is safe.',
     },
     'exactly-once': {
       before: 'A second copy of `put x=A` arrives after `put x=B`. It sets x back to A, so the newer value is lost.',

@@ -11,7 +11,7 @@ export const ja: typeof en = {
     'answered-when-applied': {
       before: 'リーダーは `put x=A` を適用しますが、クライアントに応答が届きません。',
       after: 'リーダーは `put x=A` を適用し、書き込みの成功を返します。',
-      matters: 'クライアントはこの応答を信頼するため、応答はコミットの後に返します。',
+      matters: '応答がなければ、クライアントには書き込みが成功したかどうか分かりません。',
     },
     'exactly-once': {
       before: '`put x=B` の後に `put x=A` のコピーが届きます。x は A に戻り、新しい値が失われます。',

@@ -5,7 +5,7 @@ export const en = {
     content: {
       before: 'n1 has applied three writes, but takes no snapshot. Its log keeps growing.',
       after: 'n1 has applied three writes, and takes a snapshot of its data. The snapshot replaces these entries.',
-      matters: 'The data contains the result of all applied entries, so the node no longer needs them.',
+      matters: 'The data already contains the result of these entries.',
     },
     'last-included': {
       before: 'n1 has written a snapshot of three entries, but its log still contains all four.',

@@ -9,8 +9,9 @@ const setup = { snapshots: { compactAfter: 1 } };
 const facts = ['data'];
 const data = 'x=A y=B z=C';
 
-/** The leader n1 stores three writes. n3 is disconnected. */
-const threeWrites = 't1-c12-c13-[12|3]-put1-put1-put1';
+/** The leader n1 stores two writes. n3 is disconnected. */
+const twoWrites = 't1-c12-c13-[12|3]-put1-put1';
+const threeWrites = `${twoWrites}-put1`;
 /** n1 and n2 have replaced three entries with a snapshot. */
 const compacted = `${threeWrites}-c12-compact1-c12-compact2`;
 
@@ -22,8 +23,8 @@ const hasSnapshot = (game: Game, node: string): boolean => game.state(node)?.sna
 export const scenes: Scenes<Snapshots> = {
   content: raftScene('snapshots', {
     begins: ['take'],
-    start: threeWrites,
-    moves: 'c12-compact1',
+    start: twoWrites,
+    moves: 'put1-c12-compact1',
     setup,
     facts,
     before: (game) => dataOf(game, 'n1') === data && !hasSnapshot(game, 'n1'),
