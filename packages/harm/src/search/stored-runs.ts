@@ -1,6 +1,7 @@
 /** For the rules of stages 03 to 05: a node without the rule, and a run in which it does harm. Most are the puzzles. */
 import { lastIndex } from '@weekend/raft';
 import type { Setup } from '../game/game.ts';
+import type { HarmKind } from '../game/harm.ts';
 import { type Move, parseMoves } from '../game/moves.ts';
 import type { RaftStage } from '../game/stages.ts';
 import { changing, type RemoveRule, withEffects } from '../puzzles/missing-rules.ts';
@@ -134,3 +135,12 @@ export const storedRuns: readonly StoredRun[] = [
     moves: parseMoves('t1-c12-put1-c12-t2-c23-get2-confirm23'),
   },
 ];
+
+/** The runs for mistakes whose milestone is about another rule. Without them, the search would show an earlier, smaller harm. */
+export const runsOfMistakes: Readonly<Record<string, Pick<StoredRun, 'setup' | 'moves'> & { goal: HarmKind }>> = {
+  'acknowledged-but-not-saved': {
+    setup: threeNodes,
+    moves: parseMoves('t1-c12-put1-c12-restart2-t2-c23-put2-c23-c23'),
+    goal: 'lost-write',
+  },
+};

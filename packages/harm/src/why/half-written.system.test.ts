@@ -30,6 +30,19 @@ test('an election that is not saved leads to two leaders, before the votes are w
   expect(tellWhy(result, 'en').notes.join()).toContain('`onRequestVote` and `onRequestVoteReply`');
 });
 
+test.each([2, 6])('a follower that does not save its entries in step %i loses a write', async (step) => {
+  const checkpoint = (await checkpointOf('log-replication', step)) as Replication;
+  const handlers: Replication = {
+    ...checkpoint,
+    onAppendEntries: (state, from, message, world) =>
+      checkpoint.onAppendEntries(state, from, message, withEffects(world, { save: () => {} })),
+  };
+  const mistake = { id: 'acknowledged-but-not-saved', values: {} };
+  const request = { handlers, references, checkpoint, calls, milestone: 'consistency-check', mistake };
+  const { run } = await why({ stage: 'log-replication', ...request });
+  expect(run).toMatchObject({ harm: { kind: 'lost-write' }, decision: { handler: 'onAppendEntries' } });
+});
+
 test('a wrong matchIndex loses data, before the commit rule is written', async () => {
   const result = await whyAfter<Replication>('log-replication', 5, (own) => ({
     onAppendEntriesReply: (state, from, message, world) =>

@@ -46,6 +46,8 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
 /** Returns the state of a step. A step that the student has not begun never counts as failed. */
 function stateInList({ card, position }: Position, step: TaskStep): keyof typeof signs {
   const [state, [first = '']] = [stateOfStep(card, step), step.milestones];
+  // As in the count of steps, the steps before the reached one stay done. A notice names the broken one.
+  if (position?.brokenStep && step.number < position.step.number && state === 'failed') return 'passed';
   if (state !== 'passed' && position?.ahead.includes(first)) return 'not-reached';
   return state === 'failed' && position?.step === step && !position.isBegun ? 'not-written' : state;
 }
