@@ -21,9 +21,9 @@ export const Rumour: FunctionComponent<RumourPicture & PlayerOptions> = ({ membe
               <tr>
                 <th scope="row">{w.informed}</th>
                 {periods.map(({ informed }, i) => (
-                  <td key={i} class="column">
+                  <td key={i} class="informed-count">
                     {i <= beat && informed.length}
-                    {i <= beat && <i style={{ height: (110 * informed.length) / memberCount }} />}
+                    {i <= beat && <i style={{ height: `${(110 * informed.length) / memberCount}px` }} />}
                   </td>
                 ))}
               </tr>
