@@ -38,7 +38,7 @@ export function countSupport({ me, voters, named }: FirstStart, heard: Heard): '
   return hasMajority(voters, isSupporter) && hasMajority(named, isSupporter) ? 'majority' : 'minority';
 }
 
-export const hasMajority = (nodes: readonly Address[], test: (node: Address) => boolean): boolean =>
+const hasMajority = (nodes: readonly Address[], test: (node: Address) => boolean): boolean =>
   nodes.filter(test).length > nodes.length / 2;
 
 function supports(heard: Heard, node: Address, founder: Address, voters: readonly Address[]): boolean {
