@@ -13,14 +13,19 @@ export interface Registry {
   close(): void;
 }
 
+/** Imitates a bad network: it drops the first request for the package `yaml`, and breaks off the first download of `commander`. */
 export async function startRegistry(): Promise<Registry> {
   const packages = installedPackages();
+  const unreliable = new Set(['yaml', 'commander']);
   const server = createServer((request, response) => {
     const [name = '', version] = decodeURIComponent(request.url ?? '')
       .slice(1)
       .split('/-/');
     const folder = packages.get(name)?.get(version ?? '');
-    if (folder) {
+    if (name === 'yaml' && unreliable.delete(name)) request.socket.destroy();
+    else if (folder && unreliable.delete(name))
+      response.writeHead(200, { 'content-length': 1000 }).write('\x1f', () => request.socket.destroy());
+    else if (folder) {
       const args = ['-cf', '-', '--exclude=node_modules', '-C', dirname(folder), basename(folder)];
       const tar = spawn('tar', args, { stdio: ['ignore', 'pipe', 'inherit'] });
       // Compression would take most of the time of an installation.

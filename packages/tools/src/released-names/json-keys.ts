@@ -1,32 +1,16 @@
 /** Lists the JSON keys of a release's commands and of its workbench, for a wrong file of stage 03. Changes the files in `root`. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { commandNames, milestone, weekend } from './command-names.ts';
+import { keyPaths } from './key-paths.ts';
 import type { Names } from './released-names.ts';
-
-const weekend = 'packages/cli/bin/weekend.js';
-const milestone = 'one-vote-a-term';
 
 const grantsEveryVote = `Object.assign(election, {
   onRequestVote: (state, from, _request, world) => void world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted: true }),
 } satisfies Partial<typeof election>);`;
-
-/** In this order, because the last ones change the student's file. */
-const commands: Readonly<Record<string, readonly string[]>> = {
-  grade: ['election', '--seeds', '1'],
-  status: [],
-  replay: ['election', '--seed', '1', '--milestone', milestone],
-  hint: ['election'],
-  why: ['election'],
-  diff: ['election'],
-  doctor: [],
-  'class grade': ['submissions', '--stage', 'election', '--out', 'results'],
-  'catch-up': ['election'],
-  reset: ['election'],
-  undo: [],
-};
 
 const routes: readonly string[] = [
   'stages',
@@ -37,36 +21,13 @@ const routes: readonly string[] = [
   'cluster',
 ];
 
-interface Status {
-  stages: { stage: string; milestones: { id: string; formerIds?: string[] }[] }[];
-}
-
-export async function jsonKeys(root: string): Promise<Names> {
+export async function jsonKeys(root: string, withSlow: boolean): Promise<Names> {
   const code = `${readFileSync(join(root, 'solutions/03-election/election.ts'), 'utf8')}\n${grantsEveryVote}\n`;
   for (const folder of ['exercises/03-election', 'submissions/anna']) {
     mkdirSync(join(root, folder), { recursive: true });
     writeFileSync(join(root, folder, 'election.ts'), code);
   }
-  const workbench = await workbenchKeys(root);
-  const outputs = new Map(
-    Object.entries(commands).map(([name, args]) => [name, runJson(root, [...name.split(' '), ...args])]),
-  );
-  const milestones = (outputs.get('status') as Status).stages.map(({ stage, milestones }) => [
-    `milestones of ${stage}`,
-    milestones.flatMap(({ id, formerIds = [] }) => [id, ...formerIds]),
-  ]);
-  const keys = [...outputs].map(([name, output]) => [`${name} --json`, keyPaths(output)]);
-  return { ...workbench, ...Object.fromEntries([...milestones, ...keys]) };
-}
-
-/** Returns undefined if the release does not have the command or its flag. */
-function runJson(root: string, args: readonly string[]): unknown {
-  const { stdout } = spawnSync(process.execPath, [weekend, ...args, '--json'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1e8,
-  });
-  return stdout ? JSON.parse(stdout) : undefined;
+  return { ...(await workbenchKeys(root)), ...(await commandNames(root, withSlow)) };
 }
 
 async function workbenchKeys(root: string): Promise<Names> {
@@ -109,30 +70,4 @@ async function waitForGrade({ body }: Response): Promise<void> {
     text += chunk;
     if (/"kind":"(graded|could-not)"/.test(text)) return;
   }
-}
-
-/** The content of these fields depends on the run. */
-const variableFields: readonly string[] = [
-  'values',
-  'state',
-  'setUp',
-  'before',
-  'after',
-  'saved',
-  'changes',
-  'message',
-];
-
-/** `doctor` has `mend` only if a program is missing, and a line has `ranIn` only if it belongs to one event. */
-const optionalKeys: readonly string[] = ['mend', 'ranIn'];
-
-function keyPaths(value: unknown): string[] {
-  if (Array.isArray(value)) return [...new Set(value.flatMap(keyPaths))];
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value)
-    .filter(([key]) => !optionalKeys.includes(key))
-    .flatMap(([key, inner]) => [
-      key,
-      ...(variableFields.includes(key) ? [] : keyPaths(inner).map((path) => `${key}.${path}`)),
-    ]);
 }

@@ -1,30 +1,48 @@
-/** Runs `npm run released-names -- COMMIT…`: installs each released commit in a temporary folder, and adds its names to the list. */
+/**
+ * Runs `npm run released-names -- COMMIT…`: installs each released commit in a temporary folder, and adds its names to the list.
+ * Then writes the page of those names that the working tree does not have.
+ */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { runProgram } from '@weekend/workshop/programs';
 import { Command } from 'commander';
+import { createFolder } from '../pages/reader-folder.ts';
 import { publicNames } from './public-names.ts';
-import { addReleasedNames } from './released-names.ts';
+import type { Names } from './released-names.ts';
+import { addReleasedNames, readReleasedNames } from './released-names.ts';
+import { formatRemovedNames, removedNamesFile } from './removed-names.ts';
 
 const { args } = new Command('npm run released-names --')
-  .argument('<commit...>', 'The released commits')
+  .argument('[commit...]', 'The released commits')
   .showHelpAfterError()
   .parse();
 
+const git = (...words: string[]): string => execFileSync('git', words, { cwd: root, encoding: 'utf8' }).trim();
+
 for (const name of args) {
+  const commit = git('rev-parse', '--short=8', '--verify', `${name}^{commit}`);
+  const names = await namesIn((folder) => install(commit, folder));
+  console.log(`${commit}: ${addReleasedNames(commit, names)} new names`);
+}
+const current = await namesIn((folder) => createFolder(folder, 'repository'));
+writeFileSync(removedNamesFile, formatRemovedNames(readReleasedNames().names, current));
+
+async function namesIn(fill: (folder: string) => void | Promise<void>): Promise<Names> {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-release-'));
   try {
-    const git = (...words: string[]): string => execFileSync('git', words, { cwd: root, encoding: 'utf8' }).trim();
-    const commit = git('rev-parse', '--short=8', '--verify', `${name}^{commit}`);
-    git('clone', '--quiet', '--no-checkout', root, folder);
-    git('-C', folder, 'checkout', '--quiet', commit);
-    if (runProgram('npm', ['start'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] }).status !== 0)
-      throw new Error(`Cannot install ${commit}: npm start failed`);
-    console.log(`${commit}: ${addReleasedNames(commit, await publicNames(folder))} new names`);
+    await fill(folder);
+    return await publicNames(folder, { withSlow: true });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function install(commit: string, folder: string): void {
+  git('clone', '--quiet', '--no-checkout', root, folder);
+  git('-C', folder, 'checkout', '--quiet', commit);
+  if (runProgram('npm', ['start'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] }).status !== 0)
+    throw new Error(`Cannot install ${commit}: npm start failed`);
 }

@@ -15,7 +15,7 @@ const libraries =
   'checkers client concurrency consistency gossip log-store protocol raft scheduling secret-sharing simulator';
 
 /** `root` is an installed copy of the repository, of any release. This function changes its files. */
-export async function publicNames(root: string): Promise<Names> {
+export async function publicNames(root: string, { withSlow = false }: { withSlow?: boolean } = {}): Promise<Names> {
   const groups: Group[] = [
     ['npm scripts', Object.keys(JSON.parse(read(root, 'package.json')).scripts)],
     ...packagesOf(root, libraries).flatMap(packageExports),
@@ -27,7 +27,7 @@ export async function publicNames(root: string): Promise<Names> {
       .filter((file) => !file.endsWith('.test.ts'))
       .flatMap((file) => Object.entries(stubImports(basename(file, '.ts'), read(root, file)))),
     ...(await commands(root)),
-    ...Object.entries({ ...(await jsonKeys(root)), ...(await mistakeNames(root)) }),
+    ...Object.entries({ ...(await jsonKeys(root, withSlow)), ...(await mistakeNames(root)) }),
     ['routes of a node', packagesOf(root, 'api process').flatMap(routes)],
     ['routes of the board', packagesOf(root, 'board progress-board').flatMap(routes)],
     ['routes of the workbench', packagesOf(root, 'workbench').flatMap(routes)],
