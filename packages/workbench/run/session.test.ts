@@ -257,7 +257,7 @@ describe('a lost message', () => {
     session.act({ kind: 'crash', node: 'n3' });
     session.act({ kind: 'fire', node: 'n1', timer: 'election' });
     const cut = session.happenings.at(-1)?.lost.map(({ from, to, label, why }) => [from, to, label[0], why]);
-    expect(cut).toEqual([['n1', 'n2', 'RequestVote', 'cut']]);
+    expect(cut).toEqual([['n1', 'n2', 'vote', 'cut']]);
     session.advance(100);
     const down = session.happenings.flatMap(({ lost }) => lost).filter(({ why }) => why === 'down');
     expect(down.map(({ from, to }) => [from, to])).toEqual([['n1', 'n3']]);
