@@ -17,9 +17,9 @@ export const load = async (stage: string, path: string): Promise<object> =>
 export const variantsOf = (stage: string): string[] =>
   readdirSync(urlOf('solutions', stage, 'variants')).map((name) => `variants/${name}`);
 
-export async function play(stage: string, handlers: object): Promise<PlayedScene[]> {
+export async function play(stage: string, handlers: object, passed?: string[]): Promise<PlayedScene[]> {
   const scenes: PlayedScene[] = [];
-  for await (const scene of playScenes(stage, handlers, importReference)) scenes.push(scene);
+  for await (const scene of playScenes(stage, handlers, importReference, passed)) scenes.push(scene);
   return scenes;
 }
 

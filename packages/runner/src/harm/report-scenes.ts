@@ -11,7 +11,9 @@ export async function reportScenes(
 ): Promise<void> {
   // A recording keeps the student's prints out of the grade's output.
   startRecording();
-  for await (const scene of playScenes(job.stage, stage, importReference)) report({ kind: 'scene', scene });
+  // Only the browser, which also asks for all questions, can show the other steps.
+  const scenes = playScenes(job.stage, stage, importReference, job.questions === 'all' ? undefined : passed);
+  for await (const scene of scenes) report({ kind: 'scene', scene });
   if (!job.questions) return;
   for await (const scene of playAnswers(job.stage, stage, importReference, { passed, which: job.questions }))
     report({ kind: 'scene', scene });
