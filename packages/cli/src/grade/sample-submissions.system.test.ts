@@ -25,7 +25,7 @@ test.for([
 
 test.for([
   ['06-nosync', '1000 votes lost'],
-  ['08-noownterm', 'committed x=A is lost'],
+  ['08-noownterm', '`x=A` is lost'],
   ['10-sign', 'Check the sign of the force'],
   ['11-samerandom', 'reveal the picture'],
 ] as const)('the ending fails for %s', async ([name, expected]) => {
