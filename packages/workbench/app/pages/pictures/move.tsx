@@ -33,7 +33,7 @@ export const Move: FunctionComponent<MovePicture> = ({ from, to, input, estimate
           <>
             {to !== from && <path class="arrow" d={arrowPath(across(from), across(to))} />}
             <circle class="own" cx={across(to)} cy={lineY} r={15} />
-            <text class="verdict" x={Math.min(across(to), 490)} y={lineY - 28}>{`${w.own}: ${to} ms`}</text>
+            <text class="verdict" x={Math.min(across(to), 450)} y={lineY - 28}>{`${w.own}: ${to} ms`}</text>
           </>
         )}
       </svg>
