@@ -20,7 +20,7 @@ export type Picture = { kind: 'mermaid'; code: string } | { kind: 'figure'; file
 
 export interface Deck {
   title: string;
-  slides: Slide[];
+  slides: readonly Slide[];
 }
 
 const mark = /^<!-- slide\n(.*?)^-->\n/ms;

@@ -67,6 +67,11 @@ test('a grade that other grades follow offers its own ending, but no other stage
 test('only the stages 03 to 05 offer the quiz when they are done', () => {
   const [stage] = storyStages as [Stage];
   const next = { kind: 'milestone', stage, milestone: stage.milestones[0]?.id ?? '' } as const;
-  const offered = mainPathStages.flatMap((each) => offerLines(each, next).join().match(/quiz [\w-]+/) ?? []);
+  const offered = mainPathStages.flatMap(
+    (each) =>
+      offerLines(each, next)
+        .join()
+        .match(/quiz [\w-]+/) ?? [],
+  );
   expect(offered).toEqual(['quiz election', 'quiz log-replication', 'quiz kv-store']);
 });

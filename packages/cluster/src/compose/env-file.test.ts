@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { valueIn } from './env-file.ts';
 import { warnOfLeftovers } from './leftover-volumes.ts';
 
-test('each way to write a value gives this value', () => {
+test('each way to write a value gives this value', async () => {
   const pick = (...texts: string[]) => fc.constantFrom(...texts);
   const form = fc.tuple(pick('', '\uFEFF', 'NAME=old\n', '# NAME=x\r\n'), pick('', 'export ', ' '), pick('=', ' = '));
   const end = pick('', '\r\n', ' # a comment\n', '\nOTHER_NAME=y');
-  fc.assert(
+  await fc.assert(
     fc.property(
       form,
       fc.stringMatching(/^[\w#=+/-]{1,20}$/),

@@ -16,13 +16,13 @@ const view = {
 };
 const round = { kind: 'round', id: 'a1', clusterKey: 'b2', names: ['Aki', ''], me: 'n1', isCut: false };
 
-test('each typed text becomes a short line without control characters, which the board accepts', () => {
+test('each typed text becomes a short line without control characters, which the board accepts', async () => {
   const typed = fc.string({
     unit: fc.oneof(fc.constantFrom(' ', '\n', '\x1b', '\u202e'), fc.string({ unit: 'binary', maxLength: 1 })),
     maxLength: 300,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(typed, (text) => {
       const line = toOneLine(text);
       expect(line).not.toMatch(/\p{C}/u);
@@ -33,12 +33,12 @@ test('each typed text becomes a short line without control characters, which the
   );
 });
 
-test('a message is refused if a field is missing, unknown or an object', () => {
+test('a message is refused if a field is missing, unknown or an object', async () => {
   const change = fc.tuple(
     fc.oneof(fc.constantFrom(...Object.keys({ ...view, ...round })), fc.string()),
     fc.dictionary(fc.string(), fc.jsonValue()),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(change, ([key, value]) => {
       expect(parseLaptopMessage(JSON.stringify({ ...view, [key]: value }))).toBeUndefined();
       expect(parseBoardMessage(JSON.stringify({ ...round, [key]: value }))).toBeUndefined();
