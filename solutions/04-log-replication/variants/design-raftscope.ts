@@ -3,6 +3,7 @@
  * It limits `leaderCommit` to the end of the message. The last success sets `nextIndex`, and each
  * refusal lowers it by 1. After each reply, the leader continues at once if entries are missing.
  * Changed, because the tests also use other leaders: the follower limits `leaderCommit` too.
+ * Changed, because this network repeats messages: a reply that leaves `nextIndex` as it is causes no new message.
  */
 import { lastIndex, type Replication } from '@weekend/raft';
 import { createAppend, isAcceptable, refuse } from '../design-helpers.ts';
@@ -27,9 +28,11 @@ export const logReplication: Replication = {
   onAppendEntriesReply(state, from, { term, success, matchIndex }, world) {
     const { role } = state;
     if (role.kind !== 'leader' || term !== state.currentTerm) return;
+    const before = role.nextIndex[from];
     role.nextIndex[from] = success ? matchIndex + 1 : Math.max(1, (role.nextIndex[from] ?? 1) - 1);
     if (success) role.matchIndex[from] = Math.max(role.matchIndex[from] ?? 0, matchIndex);
     state.commitIndex = Math.max(state.commitIndex, countHolders(state, role, majority(state)));
-    if (role.nextIndex[from] <= lastIndex(state.log)) logReplication.sendEntries(state, from, world);
+    const next = role.nextIndex[from];
+    if (next !== before && next <= lastIndex(state.log)) logReplication.sendEntries(state, from, world);
   },
 };
