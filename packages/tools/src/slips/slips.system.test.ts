@@ -49,7 +49,7 @@ const brokenInstructions = [
   ['06 step-1 · save · await', 'note'],
   ['07 step-1 · take · clause · state.snapshot?.lastIndex ?? 0 → 0', 'note'],
   ['07 step-1 · take · clause · termAt(state.log, lastIndex) ?? 0 → 0', 'note'],
-  ['07 step-4 · onInstallSnapshot · fields swapped · term, lastIndex →', 'note'],
+  ['07 step-5 · onInstallSnapshot · fields swapped · term, lastIndex →', 'failure'],
   ['09 step-1 · onAck · condition · state.probe?.sequence === sequence → true', 'note'],
   ['09 step-2 · onIndirectPing · operator · state.sequence += 1', 'note'],
   ['09 step-4 · onUpdate · empty · [from] → []', 'note'],
