@@ -47,7 +47,7 @@ export interface Round {
   isCut: boolean;
 }
 
-/** `instanceId` tells a second command with the same keys from a new connection of the first one. */
+/** `instanceId` distinguishes a second command with the same keys from a new connection of the first one. */
 export interface SeatRequest {
   kind: 'seat';
   publicKey: string;
