@@ -20,9 +20,9 @@ export const findRelease = (given) => {
   // A shallow clone hides the authors of earlier commits.
   if (git(['rev-parse', '--is-shallow-repository']) === 'true')
     git(['fetch', '--quiet', '--unshallow', '--', remote, branch], options);
+  const exercises = [...filesOf(commit).keys()].filter((path) => /^exercises\/.*\.ts$/.test(path));
   // The repository that a student names may have accepted their fix of the framework or of a task's text.
-  const paths = given ? [...filesOf(commit).keys()].filter((path) => /^exercises\/.*\.ts$/.test(path)) : [];
-  if (hasOwnCommits(commit, paths) || (remote === 'origin' && hasSolvedStubs(commit)))
+  if (hasOwnCommits(commit, given ? exercises : []) || (remote === 'origin' && hasSolvedStubs(commit, exercises)))
     fail(
       `Cannot update: ${name} has your own commits, so it is not a release. Nothing was changed. Name the repository from which you first got the course: \`npx weekend update URL\`.`,
       `更新できません：${name} にはあなた自身のコミットがあるため、リリースではありません。何も変更していません。最初にコースを入手したリポジトリを指定してください：\`npx weekend update URL\``,
@@ -31,13 +31,15 @@ export const findRelease = (given) => {
 };
 
 /** Finds a student under any email address: an author who has replaced a `notWritten(…)`, and has never changed a reference solution. */
-const hasSolvedStubs = (commit) => {
-  const authorsOf = (path, ...options) =>
-    git(['log', '--full-history', '--min-parents=1', '--no-merges', '--format=<%ae>', ...options, commit, '--', path])
+const hasSolvedStubs = (commit, exercises) => {
+  const log = ['log', '--full-history', '--min-parents=1', '--no-merges', '--format=<%ae>', commit];
+  const authorsOf = (paths, ...options) =>
+    git([...log, ...options, '--', ...paths])
       .split('\n')
       .filter(Boolean);
-  const maintainers = new Set(authorsOf('solutions'));
-  return authorsOf('exercises', '--pickaxe-regex', '-S^[^/]*notWritten[(]').some((each) => !maintainers.has(each));
+  const maintainers = new Set(authorsOf(['solutions']));
+  // After a slash or a backtick, the name is part of a comment.
+  return authorsOf(exercises, '--pickaxe-regex', '-S^[^/`]*notWritten[(]').some((each) => !maintainers.has(each));
 };
 
 const ownEmail = () => /<(.*)>/.exec(tryGit(['var', 'GIT_AUTHOR_IDENT']))?.[1];
