@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Grade } from '@weekend/workshop/grade';
 import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { tryReadJson, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import type { IsolatedLimits } from './isolated-limits.ts';
 import { packageFolders } from './sandbox/source-files.ts';
 
@@ -48,13 +48,9 @@ export class Results {
 
   /** Returns the stored result if the submission and the seed are the same. */
   findOfAnyGrader({ student, stage, hash, seed }: Omit<Result, 'grade'>): Result | undefined {
-    try {
-      const result: Result = JSON.parse(readFileSync(this.#file(student, stage), 'utf8'));
-      return result.hash === hash && result.seed === seed ? result : undefined;
-    } catch {
-      // The file is missing or damaged, so the stage is graded again.
-      return undefined;
-    }
+    // If the file is missing or damaged, the stage is graded again.
+    const result = tryReadJson(this.#file(student, stage)) as Result | undefined;
+    return result?.hash === hash && result.seed === seed ? result : undefined;
   }
 
   save(result: Result): void {

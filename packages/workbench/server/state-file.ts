@@ -3,10 +3,10 @@
  * can read the file. It contains no secret.
  */
 
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { sendSignal } from '@weekend/workshop/programs';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { tryReadJson, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 
 interface Running {
   port: number;
@@ -39,11 +39,7 @@ function write(root: string, running: readonly Running[]): void {
 }
 
 function read(root: string): Running[] {
-  try {
-    const value: unknown = JSON.parse(readFileSync(fileIn(root), 'utf8'));
-    const isRunning = ({ port, pid }: Running) => Number.isInteger(port) && Number.isInteger(pid);
-    return Array.isArray(value) ? value.filter(isRunning) : [];
-  } catch {
-    return [];
-  }
+  const value = tryReadJson(fileIn(root));
+  const isRunning = (each: Running | null) => Number.isInteger(each?.port) && Number.isInteger(each?.pid);
+  return Array.isArray(value) ? value.filter(isRunning) : [];
 }

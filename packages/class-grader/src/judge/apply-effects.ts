@@ -1,5 +1,6 @@
 /** Applies the effects of a handler that ran in the sandbox (saves, messages, timers) to the `World` of the test suite. */
 import type { World } from '@weekend/protocol';
+import { isRecord } from '@weekend/protocol/json';
 import { ProtocolViolation } from '../wire/shared-data.ts';
 import { type Effects, maxEffects } from '../wire/wire-messages.ts';
 
@@ -23,7 +24,7 @@ export function applyEffects({ saves, sends, timers }: Effects, world: AnyWorld 
 
 function parseSend(send: unknown): { to: string; message: object } {
   const [to, message] = listOf(send, 2, 2);
-  if (!isObject(message) || !isName(to)) throw new ProtocolViolation('it sent an invalid message to a node');
+  if (!isRecord(message) || !isName(to)) throw new ProtocolViolation('it sent an invalid message to a node');
   checkDepth(message, 0);
   return { to, message };
 }
@@ -60,9 +61,6 @@ function listOf(value: unknown, minLength: number, maxLength: number): readonly 
 }
 
 const isName = (value: unknown): value is string => typeof value === 'string' && value.length <= maxNameLength;
-
-const isObject = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Rejects data that is nested so deeply that copying it would overflow the stack. */
 function checkDepth(value: unknown, depth: number): void {

@@ -73,6 +73,15 @@ export function readTextIfExists(file: string): string | undefined {
   }
 }
 
+/** Returns undefined if the file is missing, unreadable or not JSON. */
+export function tryReadJson(file: string): unknown {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8'));
+  } catch {
+    return undefined;
+  }
+}
+
 /** Runs `act` while no other process holds the lock of this folder. `act` must be fast, because other processes wait for it. */
 export function withLock<T>(folder: string, act: () => T): T {
   mkdirSync(folder, { recursive: true, mode: 0o700 });

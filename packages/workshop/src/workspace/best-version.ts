@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Grade } from '../grade.ts';
 import type { Stage } from '../stages.ts';
-import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 export interface BestVersion {
@@ -29,12 +29,6 @@ export const readBestVersion = ({ home }: WorkspacePaths, { name }: Stage): Best
   readVersion(home, name);
 
 function readVersion(home: string, stage: string): BestVersion | undefined {
-  try {
-    const bestVersion = JSON.parse(readTextIfExists(fileOf(home, stage)) ?? 'null') as BestVersion | null;
-    return typeof bestVersion?.text === 'string' && Number.isFinite(bestVersion.points?.earned)
-      ? bestVersion
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const version = tryReadJson(fileOf(home, stage)) as BestVersion | undefined;
+  return typeof version?.text === 'string' && Number.isFinite(version.points?.earned) ? version : undefined;
 }

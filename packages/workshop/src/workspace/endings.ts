@@ -1,18 +1,14 @@
 /** Stores the endings that the student has finished, in `.weekend/endings.json`. */
 import { join } from 'node:path';
-import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 type Home = Pick<WorkspacePaths, 'home'>;
 
 /** Returns the numbers of the stages whose ending is finished, and `vault`. A damaged file counts as empty. */
 export function readEndings({ home }: Home): string[] {
-  try {
-    const endings: unknown = JSON.parse(readTextIfExists(fileOf(home)) ?? '[]');
-    return Array.isArray(endings) ? endings.map(String) : [];
-  } catch {
-    return [];
-  }
+  const endings = tryReadJson(fileOf(home));
+  return Array.isArray(endings) ? endings.map(String) : [];
 }
 
 /** Returns false if the file cannot be written. The ending is then offered again. */

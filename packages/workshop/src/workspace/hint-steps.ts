@@ -1,7 +1,7 @@
 /** Stores how many of the three hints of a milestone were shown. */
 import { join } from 'node:path';
 import type { Mistake } from '@weekend/grading/texts';
-import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 export const maxHints = 3;
@@ -25,11 +25,6 @@ export function nextHint(
 const fileOf = (home: string): string => join(home, 'hints.json');
 
 function read(home: string): Record<string, number> {
-  try {
-    const steps: unknown = JSON.parse(readTextIfExists(fileOf(home)) ?? '{}');
-    const entries = typeof steps === 'object' && steps !== null ? Object.entries(steps) : [];
-    return Object.fromEntries(entries.filter(([, step]) => Number.isInteger(step)));
-  } catch {
-    return {};
-  }
+  const entries = Object.entries(tryReadJson(fileOf(home)) ?? {});
+  return Object.fromEntries(entries.filter(([, step]) => Number.isInteger(step))) as Record<string, number>;
 }

@@ -1,6 +1,6 @@
 /** Stores the student's first choice for each question of the tasks, in `.weekend/predictions.json`. */
 import { join } from 'node:path';
-import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 type Home = Pick<WorkspacePaths, 'home'>;
@@ -10,12 +10,8 @@ export type Predictions = Readonly<Record<string, number>>;
 
 /** A damaged file counts as empty, so its questions are asked again. */
 export function readPredictions({ home }: Home): Predictions {
-  try {
-    const entries = Object.entries<number>(JSON.parse(readTextIfExists(fileOf(home)) ?? '{}'));
-    return Object.fromEntries(entries.filter(([, choice]) => Number.isInteger(choice)));
-  } catch {
-    return {};
-  }
+  const entries = Object.entries(tryReadJson(fileOf(home)) ?? {});
+  return Object.fromEntries(entries.filter(([, choice]) => Number.isInteger(choice))) as Predictions;
 }
 
 /** Keeps an earlier choice, but replaces a skip. */

@@ -1,7 +1,8 @@
 /** Stores for which stages the student uses the reference solution, in `.weekend/lineup.json`. */
 import { join } from 'node:path';
+import { isRecord } from '@weekend/protocol/json';
 import { stages } from '../stages.ts';
-import { readTextIfExists } from './atomic-file.ts';
+import { tryReadJson } from './atomic-file.ts';
 import { recordStep } from './undo-history.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
@@ -27,11 +28,7 @@ export function saveSkippedStages(
 const fileOf = (home: string): string => join(home, 'lineup.json');
 
 function read(home: string): Record<string, unknown> {
-  try {
-    const lineup: unknown = JSON.parse(readTextIfExists(fileOf(home)) ?? '{}');
-    return typeof lineup === 'object' && lineup !== null && !Array.isArray(lineup) ? { ...lineup } : {};
-  } catch {
-    // If the file cannot be read, all stages use the student's own files.
-    return {};
-  }
+  const lineup = tryReadJson(fileOf(home));
+  // If the file cannot be read, all stages use the student's own files.
+  return isRecord(lineup) ? lineup : {};
 }
