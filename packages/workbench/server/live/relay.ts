@@ -1,4 +1,5 @@
 /** Reads the `/events` of each node and forwards them while a page shows the cluster. */
+import { setTimeout } from 'node:timers/promises';
 import type { NodeState } from '../http-types.ts';
 
 /** The time until the connection to a node is retried, in milliseconds. */
@@ -41,7 +42,7 @@ export class Relay {
       } catch {
         // Ignores the error: the node is stopped or starting, or `signal` was aborted.
       }
-      await pause(again, signal);
+      await setTimeout(again, undefined, { signal, ref: false }).catch(() => {});
     }
   }
 }
@@ -59,14 +60,3 @@ async function* statesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<NodeS
     }
   }
 }
-
-const pause = (ms: number, signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms);
-    timer.unref();
-    const end = () => {
-      clearTimeout(timer);
-      resolve();
-    };
-    signal.addEventListener('abort', end, { once: true });
-  });

@@ -1,8 +1,10 @@
 /** Starts a workbench for a small test repository, with a backend that only records its calls. */
+import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { type IncomingHttpHeaders, request } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import type { WorkbenchBackend } from '../backend.ts';
 import { inTheBrowser } from '../code/framework.ts';
@@ -15,12 +17,6 @@ export interface Asked {
   method?: string;
   headers?: Record<string, string>;
   body?: string;
-}
-
-interface Answered {
-  status: number;
-  headers: IncomingHttpHeaders;
-  text: string;
 }
 
 /** Starts a workbench. `files`: the text of each file, by its path from the root. */
@@ -122,15 +118,10 @@ export const grade = {
 };
 
 /** Sends a request exactly as given, without normalizing the path or adding headers. */
-function send(port: number, path: string, headers: Record<string, string>, { method = 'GET', body }: Asked) {
-  return new Promise<Answered>((resolve, reject) => {
-    const asking = request({ host: '127.0.0.1', port, path, method, headers, setHost: false }, (answer) => {
-      let text = '';
-      answer.setEncoding('utf8').on('data', (more: string) => {
-        text += more;
-      });
-      answer.on('end', () => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, text }));
-    });
-    asking.on('error', reject).end(body);
-  });
+async function send(port: number, path: string, headers: Record<string, string>, { method = 'GET', body }: Asked) {
+  const sent = request({ host: '127.0.0.1', port, path, method, headers, setHost: false });
+  // The server may close the connection after its response, while a large body is still being sent.
+  sent.on('error', () => {}).end(body);
+  const [response] = (await once(sent, 'response')) as [IncomingMessage];
+  return { status: response.statusCode ?? 0, headers: response.headers, text: await text(response) };
 }
