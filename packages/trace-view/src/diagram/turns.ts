@@ -1,5 +1,6 @@
 /** Groups the events of a trace into turns: what happened to a node, how it changed, and what it replied. */
 import type { Address, Shape, Trace, TracedMessage, TraceEvent } from '@weekend/protocol';
+import { nodeOf } from '../words/narrate.ts';
 import { type NodeView, viewNode } from './node-changes.ts';
 
 export interface Turn {
@@ -60,11 +61,6 @@ function keepDelayedVote(turns: readonly Turn[], trace: Trace<Shape>, vote: Trac
 
 const viewOf = (event: TraceEvent<Shape>, field: 'setUp' | 'state'): NodeView | undefined =>
   viewNode(Reflect.get(event, field));
-
-function nodeOf(event: TraceEvent<Shape>): Address | undefined {
-  if (event.kind === 'deliver') return event.to;
-  return 'node' in event ? event.node : undefined;
-}
 
 const isTurn = ({ kind }: TraceEvent<Shape>): boolean =>
   !['send', 'inject', 'duplicate', 'save', 'network'].includes(kind);

@@ -1,5 +1,6 @@
 /** Shows a trace step by step: each line of the full transcript, with the changes to the node's state and its effects. */
 import type { Address, Millis, RecordedCall, Shape, Trace, TraceEvent, TurnEvent } from '@weekend/protocol';
+import { nodeOf } from '../words/narrate.ts';
 import { type Change, changes } from './changes.ts';
 import { lines, safeFormatter } from './lines.ts';
 import type { MessageFormatter } from './message-formatter.ts';
@@ -31,7 +32,7 @@ export function steps<S extends Shape>(trace: Trace<S>, teller: MessageFormatter
   const firstTexts = new Map(all.toReversed().map((line) => [line.event, line.text]));
   const linesByEvent = new Map(all.map((line) => [line.event, line]));
   return trace.flatMap((event, i) => {
-    const node = whose(event);
+    const node = nodeOf(event);
     const { setUp, calls } = event as Partial<TurnEvent<S>>;
     const before = setUp ?? known.get(node ?? '');
     const state = stateAfter(event, before);
@@ -58,11 +59,6 @@ function remember<Known>(known: Map<Address, Known>, node: Address | undefined, 
   if (node === undefined) return;
   if (state) known.set(node, state);
   else known.delete(node);
-}
-
-function whose<S extends Shape>(event: TraceEvent<S>): Address | undefined {
-  if (event.kind === 'deliver') return event.to;
-  return 'node' in event ? event.node : undefined;
 }
 
 function stateAfter<S extends Shape>(event: TraceEvent<S>, before: S['State'] | undefined): S['State'] | undefined {

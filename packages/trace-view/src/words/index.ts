@@ -7,7 +7,7 @@ import { encodeFacts, type Facts } from './node-state.ts';
 import { decodeWords, type Language, phrase } from './templates.ts';
 
 export type { Envelope, MessageWords } from './messages.ts';
-export { encodeState, handlingNode, narrate } from './narrate.ts';
+export { encodeState, handlingNode, narrate, nodeOf } from './narrate.ts';
 export type { Facts } from './node-state.ts';
 export { decodeWords, formatTerms, type Language, phrase, wordTemplates } from './templates.ts';
 

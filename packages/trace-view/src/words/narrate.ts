@@ -86,6 +86,12 @@ function isUsualIndex<S extends Shape>(topic: string, event: TraceEvent<S>): boo
   return isOfSender && value === (field === 'matchIndex' ? acknowledged : acknowledged + 1);
 }
 
+/** Returns the node at which an event happens, even if no handler runs. */
+export function nodeOf<S extends Shape>(event: TraceEvent<S>): Address | undefined {
+  if (event.kind === 'deliver') return event.to;
+  return 'node' in event ? event.node : undefined;
+}
+
 /** Returns the node whose handler runs in this event. */
 export function handlingNode<S extends Shape>(event: TraceEvent<S>): Address | undefined {
   if (event.kind === 'deliver') return event.to;
