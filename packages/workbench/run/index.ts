@@ -2,19 +2,14 @@
  * The data of simulated runs, and sessions that control a run. Contains no user interface: the page shows a run, and a
  * worker executes it.
  */
-export { type Action, client, type Moment, type UserAction } from './action.ts';
+export type { Moment, UserAction } from './action.ts';
 export { decode, encode, type RunAddress } from './address.ts';
-export type { Branch } from './branch.ts';
-export { keyOf, type Modules, type Needed, needed, type StageModule } from './code.ts';
-export { formatAction, type ManualAction } from './format-action.ts';
+export { keyOf, type Modules, needed, type StageModule } from './code.ts';
 export type { Frame } from './frame.ts';
 export type { RunEvent, RunUpdate } from './run-event.ts';
-export { type Hooks, Session } from './session.ts';
+export { Session } from './session.ts';
 export {
-  address,
-  addresses,
   evenLineup,
-  evenSetup,
   type Lineup,
   maxNodes as mostNodes,
   type NetworkName,
@@ -24,4 +19,4 @@ export {
   stageNames,
   type Who,
 } from './setup.ts';
-export type { EntryView, LogView, LostView, NodeView, PacketView, TimerView, View } from './view.ts';
+export type { LostView, NodeView, PacketView, TimerView, View } from './view.ts';

@@ -35,8 +35,6 @@ export const maxNodes = 9;
 
 export const address = (place: number): Address => `n${place + 1}`;
 
-export const addresses = ({ lineups }: Setup): Address[] => lineups.map((_, place) => address(place));
-
 /** Returns whose code a node runs for each stage: `who` for the stages up to `upTo`, and none for later stages. */
 export function evenLineup(upTo: StageName, who: Who): Lineup {
   const last = stageNames.indexOf(upTo);

@@ -29,10 +29,6 @@ interface GradeWithScenes {
   scenes?: readonly PlayedScene[];
 }
 
-/** Returns whether the step with these milestones has a scene. */
-export const hasScene = (stage: string, ids: readonly string[]): boolean =>
-  ids.some((id) => stageTexts[stage]?.en.scenes[id]);
-
 /**
  * Returns the scene of the step with these milestones, unless it contradicts their verdicts. Another correct design can play a
  * stored run differently, and a wrong file can survive one run.

@@ -1,6 +1,6 @@
 import type { Shape, Trace } from '@weekend/protocol';
 import { expect, test } from 'vitest';
-import { drawLanes, drawLayout, layOut } from './index.ts';
+import { drawLayout, layOut } from './index.ts';
 
 const node = (role: string, currentTerm: number, more = {}) => ({
   role: { kind: role },
@@ -32,7 +32,7 @@ const traceOf = (...events: object[]) => events.map((each, at) => ({ at, ...each
 
 /** Returns the text of each row, as a screen reader gets it. */
 const rows = (trace: Trace<Shape>, options = {}) =>
-  drawLanes(trace, { language: 'en', ...options })
+  drawLayout(layOut(trace, options), { language: 'en', ...options })
     .split('<span class="lanes-row"')
     .slice(1)
     .map((row) =>
@@ -150,7 +150,7 @@ test.each([null, undefined, 7, -1.5, '<img src=x>', [null, '<img>'], { kind: '<i
       deliver(0, '<img>', 'n1', junk, state),
       send(1, 'n1', '<img>', { ...heartbeat, entries: junk }),
     ]);
-    const html = drawLanes(traceOf(boot('n1'), ...events), { language: 'en', deciding: 15 });
+    const html = drawLayout(layOut(traceOf(boot('n1'), ...events), { deciding: 15 }), { language: 'en' });
     expect(html).toContain('&lt;img&gt;');
     expect(html).not.toMatch(/<img|NaN/);
   },
