@@ -15,6 +15,7 @@ import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { copyPackages } from './copy-packages.ts';
 import { writeManifests } from './manifests.ts';
+import { removeDeadLinks } from './remove-dead-links.ts';
 import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
 
 const rootFiles = [
@@ -49,6 +50,7 @@ export async function writeStudentFolder(targetFolder: string, printLine: (line:
   await sealReferences(targetFolder);
   addReadableReferences(targetFolder);
   writeManifests(targetFolder, packages);
+  removeDeadLinks(targetFolder);
 }
 
 /** Writes the rules for students, and the request to coding assistants if the course has one. */
