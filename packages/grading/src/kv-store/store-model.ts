@@ -15,6 +15,7 @@ export class StoreModel {
   /** The index of the last change to each key, including deleted ones. */
   readonly changes: Map<string, Index> = new Map();
   readonly #follower: Follower;
+  readonly #hasIndexes: boolean;
   /** The prefixes of all deleted trees. */
   readonly #trees = new Set<string>();
   /** The index that the last list of each prefix returned. */
@@ -23,8 +24,9 @@ export class StoreModel {
   readonly #ignored = new Map<string, AboutKey['ignored']>();
   #changedAt: Index = 0;
 
-  constructor(follower: Follower) {
+  constructor(follower: Follower, { comparesIndexes = true } = {}) {
     this.#follower = follower;
+    this.#hasIndexes = comparesIndexes && !follower.avoided.has('flags');
   }
 
   /** Applies a write to the follower and to the model. */
@@ -85,8 +87,10 @@ export class StoreModel {
     if (this.#hasIndexes) this.#checkIndex(read, index, pair?.modifyIndex ?? this.#changedAt, pair ? 'pair' : 'store');
   }
 
-  get #hasIndexes(): boolean {
-    return !this.#follower.avoided.has('flags');
+  /** Also reads the keys that only the follower has, because a wrong `apply` can invent any key. */
+  compareAllKeys(): void {
+    const stored = this.#follower.node.state.kv.machine.pairs.map((pair) => String(pair?.key));
+    for (const key of new Set([...this.changes.keys(), ...stored])) this.compareKey(key);
   }
 
   #checkIndex(read: Read, found: Index, expected: Index, source: IndexSource, max = expected): void {

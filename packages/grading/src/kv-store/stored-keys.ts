@@ -1,0 +1,50 @@
+/** Tests that a follower's store has the keys and values of its log, and no others. */
+import type { Write } from '@weekend/raft';
+import type { FollowerScenario } from './follower.ts';
+import { StoreModel } from './store-model.ts';
+
+export const unusualKeys: readonly string[] = [
+  ' x',
+  'x ',
+  '0',
+  '__proto__',
+  'constructor',
+  'a b',
+  'ä/ö',
+  '🙂',
+  'x'.repeat(1_024),
+];
+
+const allBytes = Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)).join('');
+
+/** Includes an empty value after another one. */
+export const unusualValues: readonly string[] = ['a', '', allBytes, ' \n', 'null', '0', 'undefined'];
+
+/** The longest value that the API accepts. */
+export const longestValue: string = 'x'.repeat(512 * 1_024);
+
+/**
+ * Reads the key of each write after the write. Reads all keys after each no-op, and at the end also the `missing` ones.
+ * Flags and indexes belong to a side step, so they count only with `comparesIndexes`.
+ */
+export const getsAfter =
+  (
+    entries: readonly (Write | 'no-op')[],
+    { comparesIndexes = false, missing = [] as string[] } = {},
+  ): FollowerScenario =>
+  (n1) => {
+    const model = new StoreModel(n1, { comparesIndexes });
+    for (const entry of entries) {
+      if (entry === 'no-op') {
+        n1.appliesNothing();
+        model.compareAllKeys();
+      } else if ('key' in entry) {
+        // The reply for a missing key has an index too.
+        if (comparesIndexes) model.compareKey(entry.key);
+        model.apply(entry);
+        model.compareKey(entry.key);
+      }
+    }
+    model.compareAllKeys();
+    for (const key of missing) model.compareKey(key);
+  };
