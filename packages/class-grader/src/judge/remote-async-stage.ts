@@ -4,13 +4,9 @@
  */
 import { allCoroutinesBlocked } from '@weekend/concurrency';
 import { type RemoteCoroutines, registerRemoteCoroutines } from '@weekend/concurrency/elsewhere';
-import {
-  CounterInterleaving,
-  type JobRunner,
-  StageError,
-  type TestEnvironment,
-  type ThreadJob,
-} from '@weekend/grading';
+import type { JobRunner, ThreadJob } from '@weekend/grading';
+import { CounterInterleaving } from '@weekend/grading/counter-interleaving';
+import { StageError, type TestEnvironment } from '@weekend/grading/milestones';
 import { type Message, RpcPeer } from '../wire/rpc-peer.ts';
 import type { Sandbox } from './remote-stage.ts';
 import { restoreError } from './restore-error.ts';

@@ -1,12 +1,13 @@
 /** The two programs that grade a submission, and their Node flags. */
 import { fileURLToPath } from 'node:url';
+import { shortRunFlags } from '@weekend/runner/isolation/short-run-flags';
 
 export const judgeProgram = fileURLToPath(new URL('../judge/main.ts', import.meta.url));
 /** The program that runs in the sandbox, as a path from the repository root. */
 export const sandboxProgram = 'packages/class-grader/src/sandbox/inside/main.ts';
 
-/** Flags of both programs. They hide Node's TypeScript warning. */
-export const commonNodeFlags = ['--no-warnings'];
+/** Flags of both programs. The first one hides Node's TypeScript warning. */
+export const commonNodeFlags = ['--no-warnings', ...shortRunFlags];
 
 export const judgeFlags = [...commonNodeFlags, '--max-old-space-size=1024'];
 

@@ -1,4 +1,5 @@
 /** Finds the differences between two states. Each difference has a path such as `role.votes[1]`. */
+import { findDifference } from '@weekend/protocol';
 
 export interface Change {
   path: string;
@@ -13,7 +14,8 @@ export function changes(before: unknown, after: unknown): Change[] {
 }
 
 function* differing(before: unknown, after: unknown, path: string): Generator<Change> {
-  if (Object.is(before, after)) return;
+  // Skips equal parts without building their paths, because a state can contain a long log.
+  if (findDifference(before, after, '') === undefined) return;
   const kind = kindOf(before);
   if (kind === 'value' || kind !== kindOf(after) || isAnother(before, after)) {
     yield { path, ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
