@@ -60,8 +60,15 @@ const filesIn = (folder: string): string[] =>
         .sort()
     : [];
 
-function page(language: Language, part: Part, source: string, route: string): Page {
-  const title = readPage({ source }).match(/^# (.*)$/m)?.[1];
-  if (!title) throw new Error(`Cannot add docs/${source} to the book: it has no title. Expected a first line "# …"`);
-  return { language, part, source, route, title };
-}
+/** Reads the title only when it is needed, because each link of a page lists all pages. */
+const page = (language: Language, part: Part, source: string, route: string): Page => ({
+  language,
+  part,
+  source,
+  route,
+  get title(): string {
+    const title = readPage({ source }).match(/^# (.*)$/m)?.[1];
+    if (!title) throw new Error(`Cannot add docs/${source} to the book: it has no title. Expected a first line "# …"`);
+    return title;
+  },
+});
