@@ -4,7 +4,7 @@
  */
 import type Docker from 'dockerode';
 import type { NodeSettings } from '../config/node-settings.ts';
-import { nodeNames, volumeOf } from './document.ts';
+import { nodeNames, volumeOf } from './names.ts';
 
 export type FirstVoters = Pick<NodeSettings, 'voters' | 'firstStart'>;
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { findEngine } from '../docker/engine.ts';
-import { composeNames, nodeNames, volumeOf } from './document.ts';
 import { findNodesWithVolume, nodeCountIn } from './first-voters.ts';
+import { composeNames, nodeNames, volumeOf } from './names.ts';
 import { projectNames } from './project-name.ts';
 
 /** Returns the volumes of `nodes` that a file with `count` nodes does not name. */

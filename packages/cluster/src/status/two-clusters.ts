@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
-import { composeNames, nodeNames } from '../compose/document.ts';
+import { composeNames, nodeNames } from '../compose/names.ts';
 import { defaultClusterName, readClusterConfig } from '../config/cluster-config.ts';
 import { httpPort } from '../container.ts';
 import { type NodeObservation, readNodeStatus } from './cluster-status.ts';
