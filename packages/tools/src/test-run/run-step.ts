@@ -17,6 +17,10 @@ const env: NodeJS.ProcessEnv = {
   ...process.env,
   // The tests start hundreds of processes. With this cache, Node.js compiles each file only once.
   NODE_COMPILE_CACHE: enableCompileCache().directory,
+  // The TypeScript compiler is a Go program. With this setting, it collects its garbage less often.
+  GOGC: '400',
+  // A process that a test kills cannot delete its temporary files.
+  TMPDIR: temp,
   WEEKEND_TEST_STARTER: join(temp, 'starter'),
 };
 
