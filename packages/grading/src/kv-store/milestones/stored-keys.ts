@@ -1,7 +1,7 @@
 /** Tests that a follower's store has the keys and values of its log, and no others. */
 import type { Write } from '@weekend/raft';
-import type { FollowerScenario } from './follower.ts';
-import { StoreModel } from './store-model.ts';
+import type { FollowerScenario } from '../follower.ts';
+import { StoreModel } from '../store-model.ts';
 
 export const unusualKeys: readonly string[] = [
   ' x',
