@@ -15,10 +15,6 @@ afterAll(() => apart.end());
 const suite = await loadSuite('concurrency');
 const mutants = findMutants(import.meta.dirname);
 
-test('the milestones are worth a hundred points', () => {
-  expect(suite.milestones.reduce((sum, { points }) => sum + points, 0)).toBe(100);
-});
-
 test('the reference passes every milestone with every seed', async () => {
   for (const seed of [1, 2, 3]) expect(await failures('concurrency.ts', seed)).toEqual({});
 });

@@ -1,41 +1,37 @@
 /** Tests the suite with the reference, the mutants, and unusual but correct solutions. */
 import { solutionSuite } from '@weekend/grading/solution.suite';
-import { describe, expect, test } from 'vitest';
 import { logReplication as reference } from './log-replication.ts';
 
-await solutionSuite(
-  { describe, test, expect },
-  {
-    stage: 'log-replication',
-    reference,
-    folder: import.meta.dirname,
-    seeds: { reference: 100, variants: 50 },
-    growing: [
-      [['onElected', 'onCommand'], ['leader-appends']],
+await solutionSuite({
+  stage: 'log-replication',
+  reference,
+  folder: import.meta.dirname,
+  seeds: { reference: 100, variants: 50 },
+  growing: [
+    [['onElected', 'onCommand'], ['leader-appends']],
+    [
+      ['onElected', 'onCommand', 'onAppendEntries'],
       [
-        ['onElected', 'onCommand', 'onAppendEntries'],
-        [
-          'leader-appends',
-          'consistency-check',
-          'appends-what-is-new',
-          'follower-commits',
-          'unordered-messages',
-          'small-saves',
-        ],
-      ],
-      [
-        ['onElected', 'onCommand', 'onAppendEntries', 'sendEntries'],
-        [
-          'leader-appends',
-          'consistency-check',
-          'appends-what-is-new',
-          'follower-commits',
-          'unordered-messages',
-          'small-saves',
-          'sends-what-is-missing',
-        ],
+        'leader-appends',
+        'consistency-check',
+        'appends-what-is-new',
+        'follower-commits',
+        'unordered-messages',
+        'small-saves',
       ],
     ],
-    random: 'applies-everything-again',
-  },
-);
+    [
+      ['onElected', 'onCommand', 'onAppendEntries', 'sendEntries'],
+      [
+        'leader-appends',
+        'consistency-check',
+        'appends-what-is-new',
+        'follower-commits',
+        'unordered-messages',
+        'small-saves',
+        'sends-what-is-missing',
+      ],
+    ],
+  ],
+  random: 'applies-everything-again',
+});

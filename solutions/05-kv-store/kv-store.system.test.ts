@@ -1,6 +1,5 @@
 /** Tests the suite with the reference, the mutants, and unusual but correct solutions. */
 import { solutionSuite } from '@weekend/grading/solution.suite';
-import { describe, expect, test } from 'vitest';
 import { kvStore as reference } from './kv-store.ts';
 
 const machine = ['indexes', 'lists-and-deletes', 'compare-and-set'];
@@ -13,20 +12,17 @@ const writes = [
   'transactions',
 ];
 
-await solutionSuite(
-  { describe, test, expect },
-  {
-    stage: 'kv-store',
-    reference,
-    folder: import.meta.dirname,
-    seeds: { reference: 200, variants: 50 },
-    growing: [
-      [['onRequest', 'apply'], writes],
-      [
-        ['onRequest', 'apply', 'onDeposed'],
-        [...writes, 'leadership-lost'],
-      ],
+await solutionSuite({
+  stage: 'kv-store',
+  reference,
+  folder: import.meta.dirname,
+  seeds: { reference: 200, variants: 50 },
+  growing: [
+    [['onRequest', 'apply'], writes],
+    [
+      ['onRequest', 'apply', 'onDeposed'],
+      [...writes, 'leadership-lost'],
     ],
-    random: 'forgets-sessions-that-rest',
-  },
-);
+  ],
+  random: 'forgets-sessions-that-rest',
+});

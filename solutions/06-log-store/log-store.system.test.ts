@@ -19,10 +19,6 @@ const mutants = findMutants(import.meta.dirname);
 
 const stub = join(import.meta.dirname, '../../exercises/06-log-store/log-store.ts');
 
-test('the milestones are worth a hundred points', () => {
-  expect(suite.milestones.reduce((sum, { points }) => sum + points, 0)).toBe(100);
-});
-
 test('the reference passes every milestone', async () => {
   expect(await failures(here('log-store.ts'), 1_000)).toEqual({});
 });

@@ -1,30 +1,26 @@
 /** Tests the suite with the reference, wrong solutions, and unusual but correct ones. */
 import { solutionSuite } from '@weekend/grading/solution.suite';
-import { describe, expect, test } from 'vitest';
 import { snapshots as reference } from './snapshots.ts';
 
-await solutionSuite(
-  { describe, test, expect },
-  {
-    stage: 'snapshots',
-    reference,
-    folder: import.meta.dirname,
-    seeds: { reference: 200, variants: 100 },
-    growing: [
-      [['take'], ['content']],
-      [
-        ['take', 'onWritten'],
-        ['content', 'last-included', 'compaction'],
-      ],
-      [
-        ['take', 'onWritten', 'onRestored'],
-        ['content', 'last-included', 'compaction', 'restart'],
-      ],
-      [
-        ['take', 'onWritten', 'onRestored', 'onInstallSnapshot'],
-        ['content', 'last-included', 'compaction', 'restart', 'outdated-snapshot'],
-      ],
+await solutionSuite({
+  stage: 'snapshots',
+  reference,
+  folder: import.meta.dirname,
+  seeds: { reference: 200, variants: 100 },
+  growing: [
+    [['take'], ['content']],
+    [
+      ['take', 'onWritten'],
+      ['content', 'last-included', 'compaction'],
     ],
-    random: 'looks-at-its-log-once',
-  },
-);
+    [
+      ['take', 'onWritten', 'onRestored'],
+      ['content', 'last-included', 'compaction', 'restart'],
+    ],
+    [
+      ['take', 'onWritten', 'onRestored', 'onInstallSnapshot'],
+      ['content', 'last-included', 'compaction', 'restart', 'outdated-snapshot'],
+    ],
+  ],
+  random: 'looks-at-its-log-once',
+});

@@ -1,37 +1,33 @@
 /** Tests the suite of stage 09 with the reference, wrong solutions, and unusual but correct ones. */
 import { solutionSuite } from '@weekend/grading/solution.suite';
-import { describe, expect, test } from 'vitest';
 import { gossip as reference } from './gossip.ts';
 
 const first = ['onPing', 'onProbe', 'onAck'] as const;
 const indirect = [...first, 'onProbeTimeout', 'onIndirectPing'] as const;
 const suspicion = [...indirect, 'onUpdate', 'onSuspicionTimeout'] as const;
 
-await solutionSuite(
-  { describe, test, expect },
-  {
-    stage: 'gossip',
-    reference,
-    folder: import.meta.dirname,
-    seeds: { reference: 200, variants: 50 },
-    growing: [
-      [first, ['ping-and-ack', 'round-robin']],
-      [indirect, ['ping-and-ack', 'indirect-ping', 'round-robin']],
-      [suspicion, ['ping-and-ack', 'indirect-ping', 'round-robin', 'precedence', 'refutation']],
+await solutionSuite({
+  stage: 'gossip',
+  reference,
+  folder: import.meta.dirname,
+  seeds: { reference: 200, variants: 50 },
+  growing: [
+    [first, ['ping-and-ack', 'round-robin']],
+    [indirect, ['ping-and-ack', 'indirect-ping', 'round-robin']],
+    [suspicion, ['ping-and-ack', 'indirect-ping', 'round-robin', 'precedence', 'refutation']],
+    [
+      [...suspicion, 'selectUpdates'],
       [
-        [...suspicion, 'selectUpdates'],
-        [
-          'ping-and-ack',
-          'indirect-ping',
-          'round-robin',
-          'precedence',
-          'refutation',
-          'dissemination',
-          'random-faults',
-          'lifeguard',
-        ],
+        'ping-and-ack',
+        'indirect-ping',
+        'round-robin',
+        'precedence',
+        'refutation',
+        'dissemination',
+        'random-faults',
+        'lifeguard',
       ],
     ],
-    random: 'gives-up-on-troubled-members',
-  },
-);
+  ],
+  random: 'gives-up-on-troubled-members',
+});

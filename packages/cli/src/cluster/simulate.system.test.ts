@@ -1,10 +1,11 @@
 /** Tests `weekend cluster simulate` with correct, wrong and broken files. */
+
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, test, vi } from 'vitest';
 
 vi.setConfig({ testTimeout: 180_000 });
 
@@ -16,8 +17,7 @@ const simulate = (...args: string[]) =>
   });
 
 function lineupWithElection(change: (reference: string) => string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'weekend-simulate-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   writeFileSync(
     join(folder, 'election.ts'),
     change(readFileSync(join(root, 'solutions/03-election/election.ts'), 'utf8')),

@@ -1,9 +1,10 @@
 /** Tests the reference of stage 09 with real Serf agents. Each step waits for a line in the log of an agent or the member. */
+
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ClusterView, type SerfAgent, SerfMember } from '@weekend/serf';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 import { askMember } from './control.ts';
@@ -77,8 +78,7 @@ describe('a cluster of Serf agents', { tags: ['serf'] }, () => {
   });
 
   test('an agent joins an encrypted cluster that a member has started', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'gossip-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = temporaryFolder();
     const key = randomBytes(32).toString('base64');
     const file = join(folder, 'key');
     writeFileSync(file, key, { mode: 0o600 });

@@ -1,22 +1,18 @@
 /** Tests that shares recover the secret exactly, and that an invalid share is refused with the reason. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { split } from '@weekend/secret-sharing/field';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { runInProcess } from '../../testing/run-in-process.ts';
 import { combineShareFiles } from './combine.ts';
 import { formatShare } from './share-file.ts';
 import { splitSecretFile } from './split.ts';
 
 const byReference = { lineup: 'secret-sharing=reference' };
-
-function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'secret-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
 
 test('three of five share files recover the secret, and only their owner can read them', async () => {
   const folder = temporaryFolder();

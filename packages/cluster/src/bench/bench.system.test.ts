@@ -1,11 +1,9 @@
 /** Tests `weekend bench cluster`: a measurement, and the messages for invalid options. */
 
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fullLineup } from '@weekend/workshop/testing/submissions';
+import { readdirSync } from 'node:fs';
+import { fullLineup, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { listClusterConfigs } from '../config/cluster-config.ts';
 import { neverAborted } from '../wait-until.ts';
 import { compare } from './compare.ts';
@@ -37,8 +35,7 @@ test('measures one node and leaves no cluster behind', { timeout: 120_000 }, asy
 });
 
 test('measures the HTTP API beside Consul and removes its data', { tags: ['consul'], timeout: 120_000 }, async () => {
-  const home = mkdtempSync(join(tmpdir(), 'weekend-bench-'));
-  onTestFinished(() => rmSync(home, { recursive: true }));
+  const home = temporaryFolder();
   const report = await compareHttp(
     [1],
     { lineup: fullLineup, measured: 25, home, signal: neverAborted, printLine() {} },

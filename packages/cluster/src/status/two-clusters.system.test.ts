@@ -1,16 +1,14 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 import { generate } from '../compose/generate.ts';
 import { findFreePorts } from '../ports.ts';
 import { findTwoClusters } from './two-clusters.ts';
 
 test('asks the nodes of a generated compose file for their cluster', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'two-clusters-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const basePort = await findFreePorts(3, 'test');
   await generate(['3', `--base-port=${basePort}`, `--output=${join(folder, 'docker-compose.yml')}`]);
   const clusters = ['a', 'a', 'a'];

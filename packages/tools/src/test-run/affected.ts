@@ -24,9 +24,10 @@ export function findChange(base: string): Change {
     ...git('ls-files', '-z', '--others', '--exclude-standard'),
   ];
   const all = listPackages([]);
-  // The tests of `book` and `tools` read the pages.
+  // The tests of `book` and `tools` read the pages, and those of `mutation-tests` read the solutions.
   const foldersOf = (file: string): readonly string[] => {
     const folder = all.find((each) => file.startsWith(`${each}/`));
+    if (folder?.startsWith('solutions/')) return [folder, 'packages/mutation-tests'];
     return folder ? [folder] : /^docs\/|[.]md$/.test(file) ? ['packages/book', 'packages/tools'] : all;
   };
   const changed = [...new Set(files.flatMap(foldersOf))];

@@ -19,6 +19,6 @@ export function kindOfTest(file: string): TestKind {
   if (!file.endsWith('.system.test.ts')) return 'quick';
   if (file.includes('/e2e/')) return 'browser';
   if (file.endsWith('.docker.system.test.ts')) return 'docker';
-  if (file.startsWith('solutions/')) return 'solutions';
+  if (/^(solutions|packages\/mutation-tests)\//.test(file)) return 'solutions';
   return waiting.test(file) ? 'waiting' : 'system';
 }

@@ -1,0 +1,15 @@
+/** Tests each suite with a sample of the mutants that are generated from its reference. The sample is always the same. */
+import { afterAll, expect, test } from 'vitest';
+import { runGeneratedMutants } from './generated-mutants.ts';
+import { Pool } from './pool.ts';
+import { stages } from './stages.ts';
+
+/** This test runs one in 96 generated mutants. `npm run mutants -- --machine` runs all of them. */
+const oneOf = 96;
+const pool = new Pool(1);
+afterAll(() => pool.end());
+
+test.each(stages)('survivors.json of $name explains every generated mutant that passes', async (stage) => {
+  const { unexplained, stale } = await runGeneratedMutants(stage, pool, oneOf);
+  expect({ unexplained, stale }).toEqual({ unexplained: [], stale: [] });
+});
