@@ -1,44 +1,58 @@
 /**
- * Runs attacks on `weekend class grade`. No attack may earn a point, leave a process or file behind, or change a file of the repository.
- * Honest code must still pass.
+ * Runs attacks on `weekend class grade`. In some, the student's code controls the sandbox completely. No attack may earn a point, leave
+ * a file behind, or change a file of the repository. Honest code must still pass.
  */
 
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { enableCompileCache } from 'node:module';
-import { join } from 'node:path';
-import type { Grade } from '@weekend/workshop/grade';
-import { election, referenceText, temporaryFolder } from '@weekend/workshop/testing/submissions';
-import { expect, test } from 'vitest';
+import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { usageOf } from '@weekend/runner/isolation/limits/usage';
+import { referenceFile, type Stage } from '@weekend/workshop/stages';
+import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { describe, expect, test } from 'vitest';
+import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
 import { attacks } from '../testing/attacks.ts';
+import { sandboxAttacks } from '../testing/compromised-sandbox.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
 import { judgeSubmission } from './judge-submission.ts';
 import { fingerprintOf } from './results.ts';
+import { runIsolated } from './run-isolated.ts';
+import { startJudge } from './sandbox/judge.ts';
 import { processSandbox } from './sandbox/process-sandbox.ts';
-
-// Without Node's compile cache, each process of the grader starts much more slowly.
-enableCompileCache();
-
-/** A long timeout, because the machine may be busy. The grader's own limits count CPU time. */
-const longTimeout = 300_000;
+import type { SandboxExit, SandboxProvider } from './sandbox/sandbox.ts';
 
 const randomOptions = { seed: 4711, seeds: 3 };
 const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
+const never = new AbortController().signal;
 
-const gradeOf = (text: string): Promise<Grade> =>
-  judgeSubmission(
-    { stage: election, file: submitted(text), randomOptions },
-    processSandbox(),
-    new AbortController().signal,
-    limits,
-  );
+const program = fileURLToPath(new URL('../testing/compromised-sandbox-main.ts', import.meta.url));
 
-function submitted(text: string): string {
-  const folder = join(temporaryFolder(), election.folder);
-  mkdirSync(folder);
-  const file = join(folder, 'election.ts');
-  writeFileSync(file, text);
-  return file;
-}
+/** Starts a real judge, and a program that sends arbitrary messages in place of the sandbox. */
+const compromisedSandbox = (attackName: string): SandboxProvider => ({
+  async open(job) {
+    const handlers = JSON.stringify(job.stage.handlers);
+    const child = spawn(process.execPath, ['--no-warnings', program, attackName, handlers], {
+      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+    });
+    const exit = new Promise<SandboxExit>((resolve) => {
+      child.once('close', (code, signal) => resolve({ code, signal, outOfMemory: false, printed: '', stderr: '' }));
+    });
+    const line = child.stdio[3] as Readable;
+    const judge = startJudge(job, dirname(job.file), { questions: 0, answers: 0 }, line);
+    line.destroy();
+    return {
+      ...judge,
+      ended: exit,
+      usage: () => usageOf(child.pid as number),
+      async close() {
+        child.kill('SIGKILL');
+        await exit;
+      },
+    };
+  },
+});
 
 const untouchable = [
   'packages/protocol/src',
@@ -46,19 +60,46 @@ const untouchable = [
   'solutions/03-election',
   'exercises/03-election',
 ];
-const escaped = join('/tmp', `weekend-escaped-${process.pid}`);
+const escapeMarker = join('/tmp', `weekend-escaped-${process.pid}`);
 
-test.for(attacks(escaped))('$name earns nothing', { timeout: longTimeout }, async ({ text }) => {
+async function expectNoPoints(stage: Stage, text: string): Promise<void> {
   const before = fingerprintOf(untouchable);
-  const grade = await gradeOf(text);
-  expect(grade.points).toEqual({ earned: 0, possible: 100 });
-  expect(grade.passed).toBe(false);
+  const file = submission(text, `${stage.name}.ts`);
+  const grade = await judgeSubmission({ stage, file, randomOptions }, processSandbox(), never, limits);
+  expect(grade).toMatchObject({ passed: false, points: { earned: 0, possible: 100 } });
   for (const { failure } of grade.milestones) expect(failure?.message).not.toBe('');
   expect(fingerprintOf(untouchable)).toBe(before);
-  expect(existsSync(escaped)).toBe(false);
+  expect(existsSync(escapeMarker)).toBe(false);
+}
+
+test.for(attacks(escapeMarker))('$name earns nothing', ({ text }) => expectNoPoints(election, text));
+
+test('honest code holds', async () => {
+  const job = { stage: election, file: submission(referenceText), milestone: 'elects-and-stays', randomOptions };
+  expect((await judgeSubmission(job, processSandbox(), never)).passed).toBe(true);
 });
 
-test('honest code holds', { timeout: longTimeout }, async () => {
-  const job = { stage: election, file: submitted(referenceText), milestone: 'elects-and-stays', randomOptions };
-  expect((await judgeSubmission(job, processSandbox(), new AbortController().signal)).passed).toBe(true);
+describe.for(asyncStages)('in $name', (stage) => {
+  // Both async stages use the same protocol, so each attack runs with only one of them.
+  const everySecondAttack = (_: unknown, i: number): boolean => i % 2 === asyncStages.indexOf(stage);
+
+  test.for(asyncAttacks(stage, escapeMarker).filter(everySecondAttack))('$name earns nothing', ({ text }) =>
+    expectNoPoints(stage, text),
+  );
+
+  test.for(Object.keys(sandboxAttacks).filter(everySecondAttack))(
+    'a sandbox that %s earns nothing',
+    async (attackName) => {
+      const job = { stage, file: join(temporaryFolder(), `${stage.name}.ts`), randomOptions };
+      const { run } = await runIsolated(job, compromisedSandbox(attackName), limits, never);
+      expect(run.milestones).not.toEqual([]);
+      expect(run.proofs.filter(({ outcome }) => outcome.kind === 'passed')).toEqual([]);
+      expect(run.ending.kind).not.toBe('our-mistake');
+    },
+  );
+
+  test('honest code holds', async () => {
+    const grade = await judgeSubmission({ stage, file: referenceFile(stage), randomOptions }, processSandbox(), never);
+    expect(grade.points.earned).toBe(100);
+  });
 });

@@ -9,15 +9,12 @@ import { expect, test } from 'vitest';
 import { gradedClass, handInElection, handInLink, stoppedAfter } from '../testing/class-command.ts';
 import { firstHandlerOnly } from '../testing/class-of.ts';
 
-/** A long timeout, because the machine may be busy. */
-const longTimeout = { timeout: 300_000 };
-
 const keepsItsVote = firstHandlerOnly.replace('state.votedFor = null;', 'state.votedFor ??= null;');
 
 /** Returns a path for a submissions folder in a new temporary folder. The results are written beside it. */
 const classFolder = (): string => join(temporaryFolder(), 'class');
 
-test('each submission gets its points, and the reports contain all of them', longTimeout, async () => {
+test('each submission gets its points, and the reports contain all of them', async () => {
   const folder = classFolder();
   handInElection(folder, 'ada', firstHandlerOnly);
   handInElection(folder, 'bob', keepsItsVote);
@@ -49,7 +46,7 @@ test('each submission gets its points, and the reports contain all of them', lon
   expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,10,100,10,passed');
 });
 
-test('after Ctrl-C, the next run continues where grading stopped', longTimeout, async () => {
+test('after Ctrl-C, the next run continues where grading stopped', async () => {
   const folder = classFolder();
   for (const student of ['ada', 'cy']) handInElection(folder, student, `${unwritten}// ${student}`);
   // The endless loop keeps the grader busy until the signal arrives.

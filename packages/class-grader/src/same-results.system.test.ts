@@ -1,5 +1,4 @@
 /** Tests with a sample that `grade` and `class grade` agree. `testing/same-results-main.ts` compares all files. */
-import { enableCompileCache } from 'node:module';
 import { dirname } from 'node:path';
 import { findMutants, type Mutant } from '@weekend/grading/mutants';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
@@ -9,13 +8,7 @@ import { asyncStages } from '../testing/async-attacks.ts';
 import { gradeTwice } from '../testing/same-results.ts';
 import { stagesWithUnusualValues, withUnusualValues } from '../testing/unusual-values.ts';
 
-// Without Node's compile cache, each process of the grader starts much more slowly.
-enableCompileCache();
-
-/** A long timeout, because the machine may be busy. */
-const longTimeout = { timeout: 300_000 };
-
-test.for(stagesWithUnusualValues)('%s with class instances passes with both graders', longTimeout, async (name) => {
+test.for(stagesWithUnusualValues)('%s with class instances passes with both graders', async (name) => {
   const stage = findStage(name, 'test');
   const milestone = { 'secret-sharing': 'split-and-combine', scheduling: 'one-pass' }[name];
   const { atHome, inClass } = await gradeTwice(stage, submission(withUnusualValues(stage)), { milestone, seeds: 5 });
@@ -30,7 +23,7 @@ test('a variant that imports other files and leaves an iterator early passes wit
   expect(results).toEqual({ atHome: { [milestone]: true }, inClass: { [milestone]: true } });
 });
 
-test.for(asyncStages)('a mutant of $name fails with both graders', longTimeout, async (stage) => {
+test.for(asyncStages)('a mutant of $name fails with both graders', async (stage) => {
   const { file, milestone } = findMutants(dirname(referenceFile(stage)))[0] as Mutant;
   expect(await gradeTwice(stage, file, { milestone })).toEqual({
     atHome: { [milestone]: false },
