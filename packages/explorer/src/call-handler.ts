@@ -130,8 +130,10 @@ class RecordingRun<S extends Shape> extends Scripted<S> {
   }
 
   override send(to: Address, message: S['Message']): void {
-    this.messageTexts.push(canonical(message, 'message'));
+    const text = canonical(message, 'message');
+    // Can throw, and the handler may catch the error. Each text must keep the position of its message.
     super.send(to, message);
+    this.messageTexts.push(text);
   }
 }
 
