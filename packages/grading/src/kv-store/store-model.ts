@@ -1,7 +1,7 @@
 /** A model of the state machine. It applies the same writes as a follower, and checks the follower's reads. */
 
 import type { Index, Pair, Read, RequestId, Write } from '@weekend/raft';
-import { withoutFeatures } from '@weekend/raft';
+import { sorted, withoutFeatures } from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
 import { formatRequest, get, keyOf, list, noSession, quote } from './client-requests.ts';
@@ -90,7 +90,7 @@ export class StoreModel {
   /** Also reads the keys that only the follower has, because a wrong `apply` can invent any key. */
   compareAllKeys(): void {
     const stored = this.#follower.node.state.kv.machine.pairs.map((pair) => String(pair?.key));
-    for (const key of new Set([...this.changes.keys(), ...stored])) this.compareKey(key);
+    for (const key of new Set([...this.pairs.keys(), ...stored])) this.compareKey(key);
   }
 
   #checkIndex(read: Read, found: Index, expected: Index, source: IndexSource, max = expected): void {
@@ -107,8 +107,7 @@ export class StoreModel {
     const request = formatRequest(read);
     const own = keys.flatMap((key) => this.pairs.get(key) ?? []);
     const about = (key: string) => {
-      const isStored =
-        this.#follower.node.state.kv.machine.pairs.some((pair) => pair.key === key) === this.pairs.has(key);
+      const isStored = Boolean(sorted.find(this.#follower.node.state.kv.machine.pairs, key)) === this.pairs.has(key);
       const history = { entry: this.changes.get(key) ?? 0, ignored: this.#ignored.get(key) ?? null };
       return { request, key, ...history, isStored, hasSessions: this.sessions.size > 0 };
     };

@@ -1,18 +1,13 @@
 /** Tests that a follower's store has the keys and values of its log, and no others. */
 import type { Write } from '@weekend/raft';
+import { put } from '../client-requests.ts';
 import type { FollowerScenario } from '../follower.ts';
 import { StoreModel } from '../store-model.ts';
 
+/** Some keys begin with another key, or differ from it only in case, spaces or slashes. */
 export const unusualKeys: readonly string[] = [
-  ' x',
-  'x ',
-  '0',
-  '__proto__',
-  'constructor',
-  'a b',
-  'ä/ö',
-  '🙂',
-  'x'.repeat(1_024),
+  ...['x', 'X', ' x', 'x ', 'x/', '/x', 'x/y', 'x//y', 'xy', 'x.y', 'x*', 'x%20'],
+  ...['0', '00', '__proto__', 'constructor', 'a b', 'ä/ö', '🙂', 'x'.repeat(1_024)],
 ];
 
 const allBytes = Array.from({ length: 256 }, (_, byte) => String.fromCharCode(byte)).join('');
@@ -20,11 +15,19 @@ const allBytes = Array.from({ length: 256 }, (_, byte) => String.fromCharCode(by
 /** Includes an empty value after another one. */
 export const unusualValues: readonly string[] = ['a', '', allBytes, ' \n', 'null', '0', 'undefined'];
 
+/** Each step of the main path runs its own code with these pairs. Some keys have equal values. */
+export const unusualPairs: readonly { key: string; value: string }[] = unusualKeys.map((key, i) => ({
+  key,
+  value: unusualValues[i % unusualValues.length] as string,
+}));
+
+export const unusualPuts: readonly Write[] = unusualPairs.map(({ key, value }) => put(key, value));
+
 /** The longest value that the API accepts. */
 export const longestValue: string = 'x'.repeat(512 * 1_024);
 
 /**
- * Reads the key of each write after the write. Reads all keys after each no-op, and at the end also the `missing` ones.
+ * Reads the key of each write after the write. Reads all keys after each no-op and delete, and at the end also the `missing` ones.
  * Flags and indexes belong to a side step, so they count only with `comparesIndexes`.
  */
 export const getsAfter =
@@ -43,8 +46,10 @@ export const getsAfter =
         if (comparesIndexes) model.compareKey(entry.key);
         model.apply(entry);
         model.compareKey(entry.key);
+        if (entry.kind === 'delete') model.compareAllKeys();
       }
     }
     model.compareAllKeys();
-    for (const key of missing) model.compareKey(key);
+    for (const key of [...model.changes.keys(), ...missing].filter((each) => !model.pairs.has(each)))
+      model.compareKey(key);
   };
