@@ -60,7 +60,7 @@ const filesIn = (folder: string): string[] =>
         .sort()
     : [];
 
-/** Reads the title only when it is needed, because each link of a page lists all pages. */
+/** Reads the title only when it is needed, because the renderer lists all pages for each link. */
 const page = (language: Language, part: Part, source: string, route: string): Page => ({
   language,
   part,

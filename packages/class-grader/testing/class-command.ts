@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 
 /** Creates the submission of a student with one file, `03-election/election.ts`. */
@@ -40,7 +41,9 @@ export function stoppedAfter(
 ): Promise<void> {
   const program = join(root, 'packages', 'cli', 'bin', 'weekend.js');
   const args = [program, 'class', 'grade', folder, ...options];
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'ignore', 'pipe'], detached: true });
+  // A killed grader cannot delete its temporary files.
+  const env = { ...process.env, TMPDIR: temporaryFolder() };
+  const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'pipe'], detached: true });
   let message = '';
   let sent = false;
   child.stderr.setEncoding('utf8').on('data', (text: string) => {

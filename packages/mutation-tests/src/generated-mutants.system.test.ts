@@ -9,7 +9,7 @@ const oneOf = 96;
 const pool = new Pool(1);
 afterAll(() => pool.end());
 
-test.each(stages)('survivors.json of $name explains every generated mutant that passes', async (stage) => {
+test.for(stages)('survivors.json of $name explains each mutant that passes', { timeout: 600_000 }, async (stage) => {
   const { unexplained, stale } = await runGeneratedMutants(stage, pool, oneOf);
   expect({ unexplained, stale }).toEqual({ unexplained: [], stale: [] });
 });

@@ -27,7 +27,7 @@ export function copyRepository(): string {
 
 /** Creates a folder with the first free number. Node's compile cache finds a file by its path, so a random name would miss the cache. */
 function claimFolder(number = 1): string {
-  const folder = join(realpathSync(tmpdir()), `weekend-copy-${number}`);
+  const folder = join(realpathSync(tmpdir()), `weekend-${number}-copy`);
   // Returns undefined if the folder exists.
   if (!mkdirSync(folder, { recursive: true, mode: 0o700 })) return claimFolder(number + 1);
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -19,8 +19,6 @@ const env: NodeJS.ProcessEnv = {
   NODE_COMPILE_CACHE: enableCompileCache().directory,
   // The TypeScript compiler is a Go program. With this setting, it collects its garbage less often.
   GOGC: '400',
-  // A process that a test kills cannot delete its temporary files.
-  TMPDIR: temp,
   WEEKEND_TEST_STARTER: join(temp, 'starter'),
 };
 
