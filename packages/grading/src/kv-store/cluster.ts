@@ -16,7 +16,7 @@ import type { RuleViolation } from '../suite.ts';
 import { check, event, failure } from './check.ts';
 import { formatId, formatReply, get, noSession, put } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
-import { avoidedFeatures, inspectEvery, type Needs, storeNode } from './node.ts';
+import { avoidedFeatures, inspectEvery, type Needs, replicationThatStepsDown, storeNode } from './node.ts';
 import { clusterLines, type Line, withLines } from './plain-events.ts';
 import { type ClientRequest, describe, noReply, wrongValue } from './sent-requests.ts';
 
@@ -84,10 +84,11 @@ export class Cluster {
   readonly #notes: Line[] = [];
   #held: MessageFilter = () => false;
   #copies = 1;
+  #isSteppingDown = false;
 
   constructor(stage: KeyValue, { seed, simulate, nodes, clocks = {}, isInspected, avoided }: Setting) {
     this.avoided = avoided;
-    const node = storeNode(stage);
+    const node = storeNode(stage, { replication: replicationThatStepsDown(() => this.#isSteppingDown) });
     const protocol = isInspected ? checkHandlers(node) : node;
     this.sim = simulate({
       seed,
@@ -209,6 +210,14 @@ export class Cluster {
     const found = leader();
     check(found !== undefined, 'no-election', { nodes: nodes.join(', ') });
     return found;
+  }
+
+  /** Lets a leader step down without a newer term, as a real node does when it reaches no majority. */
+  stepsDown(node: Address): void {
+    this.#isSteppingDown = true;
+    this.sim.fire(node, 'heartbeat');
+    this.#isSteppingDown = false;
+    this.#goOn();
   }
 
   crashes(node: Address): void {

@@ -48,7 +48,12 @@ export function isSelected(file: string, { changed, affected }: Change): boolean
   if (!affected.includes(folder) || kind === 'docker' || kind === 'browser') return false;
   const upperLayers = layers.filter(({ name }) => name === 'commands' || name === 'tools');
   const command = upperLayers.flatMap(({ members }) => members).find(({ name }) => folder === `packages/${name}`);
-  return kind === 'quick' || kind === 'solutions' || !command || command.uses.some((name) => changed.includes(`packages/${name}`));
+  return (
+    kind === 'quick' ||
+    kind === 'solutions' ||
+    !command ||
+    command.uses.some((name) => changed.includes(`packages/${name}`))
+  );
 }
 
 function listPackages(filters: readonly string[]): string[] {

@@ -1,6 +1,6 @@
 /** Tests that a follower's store has the keys and values of its log, and no others. */
 import type { Write } from '@weekend/raft';
-import { put } from '../client-requests.ts';
+import { keyOf, put } from '../client-requests.ts';
 import type { FollowerScenario } from '../follower.ts';
 import { StoreModel } from '../store-model.ts';
 
@@ -37,17 +37,16 @@ export const getsAfter =
   ): FollowerScenario =>
   (n1) => {
     const model = new StoreModel(n1, { comparesIndexes });
+    const applyWrite = (write: Write): void => {
+      // The reply for a missing key has an index too.
+      if (comparesIndexes) model.compareKey(keyOf(write));
+      model.apply(write);
+      model.compareKey(keyOf(write));
+    };
     for (const entry of entries) {
-      if (entry === 'no-op') {
-        n1.appliesNothing();
-        model.compareAllKeys();
-      } else if ('key' in entry) {
-        // The reply for a missing key has an index too.
-        if (comparesIndexes) model.compareKey(entry.key);
-        model.apply(entry);
-        model.compareKey(entry.key);
-        if (entry.kind === 'delete') model.compareAllKeys();
-      }
+      if (entry === 'no-op') n1.appliesNothing();
+      else applyWrite(entry);
+      if (entry === 'no-op' || entry.kind === 'delete') model.compareAllKeys();
     }
     model.compareAllKeys();
     for (const key of [...model.changes.keys(), ...missing].filter((each) => !model.pairs.has(each)))

@@ -93,6 +93,11 @@ export const clients = {
     expected: `\`leader\` is ${expected === null ? 'null, because there is no leader' : `null, or the real leader ${expected}`}. The client tries that node next.`,
     hint: 'Which field of `state` do you put into `leader`? A follower has the leader in `state.role`.',
   }),
+  'write-without-client': ({ node, write }: Values<'node' | 'write'>) => ({
+    found: `The new leader ${node} proposed \`${write}\`, although no client had sent a write.`,
+    expected: 'the log contains only the writes of clients, because a client may use any key.',
+    hint: 'Which kind of command changes no key?',
+  }),
   'follower-appended': ({ node, role }: { node: string; role: Role['kind'] }) => ({
     found: `${node} is a ${role} and appended a client’s write to its log.`,
     expected: 'only a leader appends writes.',
@@ -121,11 +126,12 @@ export const clients = {
     write,
     seq,
     last = 1,
+    session = 's1',
     found,
     expected,
-  }: Omit<WrongRead, keyof Asked> & Values<'write', 'seq'> & { last?: number }) => ({
-    found: `Session s1 wrote with \`seq\` ${last}. Then 250 other sessions wrote. Then s1 sent \`${write}\` with \`seq\` ${seq}. Now x has ${formatValue(found)}.`,
-    expected: `x has ${formatValue(expected)}, because the last write of s1 is ${seq === last ? 'a repetition' : 'new'}.`,
+  }: Omit<WrongRead, keyof Asked> & Values<'write', 'seq'> & { last?: number; session?: string }) => ({
+    found: `Session ${session} wrote with \`seq\` ${last}. Then about 250 other sessions wrote. Then ${session} sent \`${write}\` with \`seq\` ${seq}. Now x has ${formatValue(found)}.`,
+    expected: `x has ${formatValue(expected)}, because the last write of ${session} is ${seq === last ? 'a repetition' : 'new'}.`,
     hint: 'When does your state machine remove a session, or consider it unknown?',
     suspect: 'apply',
   }),

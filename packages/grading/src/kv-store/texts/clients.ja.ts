@@ -89,6 +89,11 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: `\`leader\` は${expected === null ? '、リーダーがいないので null' : ` null か、本当のリーダー ${expected}`} です。クライアントは次にそのノードを試します。`,
     hint: '`leader` には `state` のどのフィールドを入れていますか。フォロワーでは、リーダーは `state.role` にあります。',
   }),
+  'write-without-client': ({ node, write }) => ({
+    found: `どのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` を提案しました。`,
+    expected: 'クライアントはどのキーでも使えるので、ログに入る書き込みはクライアントのものだけです。',
+    hint: 'どのキーも変更しないコマンドはどれですか。',
+  }),
   'follower-appended': ({ node, role }) => ({
     found: `${roles[role]}の ${node} が、クライアントの書き込みをログに追加しました。`,
     expected: '書き込みを追加するのはリーダーだけです。',
@@ -105,9 +110,9 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,
     hint: '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。削除するのは、数が多すぎるときだけにしてください。',
   }),
-  'session-forgotten': ({ write, seq, last = 1, found, expected }) => ({
-    found: `セッション s1 が \`seq\` ${last} で書き込みました。次に、ほかの 250 個のセッションが書き込みました。その後 s1 が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,
-    expected: `s1 の最後の書き込みは${seq === last ? '再送' : '新しい書き込み'}なので、x は${formatValue(expected)}です。`,
+  'session-forgotten': ({ write, seq, last = 1, session = 's1', found, expected }) => ({
+    found: `セッション ${session} が \`seq\` ${last} で書き込みました。次に、ほかの約 250 個のセッションが書き込みました。その後 ${session} が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,
+    expected: `${session} の最後の書き込みは${seq === last ? '再送' : '新しい書き込み'}なので、x は${formatValue(expected)}です。`,
     hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'transaction-write-lost': ({ index, key }) => ({

@@ -4,6 +4,7 @@ export const events = {
   'kv-nodes': 'The cluster has {size} nodes',
   'kv-elected': '{node} becomes the leader of term {term}',
   'kv-steps-down': '{node} learns of term {term} and steps down',
+  'kv-no-majority': '{node} reaches no majority and steps down. Its term is still {term}',
   'kv-crashes': '{node} crashes',
   'kv-restarts': '{node} restarts',
   'kv-sleeps': '30 days pass on the clock of {node}',

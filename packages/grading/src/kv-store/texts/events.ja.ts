@@ -7,6 +7,7 @@ export const events: EventsTranslation<typeof en> = {
   'kv-nodes': 'クラスターのノードは {size} 個です',
   'kv-elected': '{node} がターム {term} のリーダーになります',
   'kv-steps-down': '{node} がターム {term} を知り、リーダーでなくなります',
+  'kv-no-majority': '{node} は過半数と通信できず、リーダーでなくなります。タームは {term} のままです',
   'kv-crashes': '{node} がクラッシュします',
   'kv-restarts': '{node} が再起動します',
   'kv-sleeps': '{node} の時計で 30 日が経過します',
