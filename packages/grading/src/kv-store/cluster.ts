@@ -36,10 +36,7 @@ export interface KvScenario {
 export const kvScenario = (size: number, act: KvScenario['act']): KvScenario => ({ nodes: names(size), act });
 
 /** Creates a scenario with many requests or nodes. */
-export const largeScenario = (size: number, act: KvScenario['act']): KvScenario => ({
-  ...kvScenario(size, act),
-  isLarge: true,
-});
+export const largeScenario: typeof kvScenario = (size, act) => ({ ...kvScenario(size, act), isLarge: true });
 
 /** Runs these scenarios in order and returns the first failure. */
 export function runScenarios(stage: KeyValue, needs: Needs, scenes: readonly KvScenario[]): RuleViolation | undefined {
@@ -89,10 +86,9 @@ export class Cluster {
   constructor(stage: KeyValue, { seed, simulate, nodes, clocks = {}, isInspected, avoided }: Setting) {
     this.avoided = avoided;
     const node = storeNode(stage, { replication: replicationThatStepsDown(() => this.#isSteppingDown) });
-    const protocol = isInspected ? checkHandlers(node) : node;
     this.sim = simulate({
       seed,
-      nodes: Object.fromEntries(nodes.map((node) => [node, protocol])),
+      nodes: Object.fromEntries(nodes.map((name) => [name, isInspected ? checkHandlers(node) : node])),
       network: 'by hand',
       timers: 'by clock',
       plan: Object.entries(clocks).map(([node, rate]) => ({ at: 0, kind: 'skew', node, rate })),
