@@ -53,22 +53,23 @@ function changesLeader(cluster: Cluster, random: Random, old: string): string {
   return old;
 }
 
-/** Sends the request again until the client gets a reply other than `unknown`. */
+/** Sends the request again until the client gets its result. */
 function completes(cluster: Cluster, request: ClientRequest, leader: string): void {
-  const isDone = () => withoutUnknown(request).length > 0;
+  const isDone = () => resultsOf(request).length > 0;
   for (let attempt = 0; attempt < 5 && !cluster.within(100, isDone); attempt++) cluster.askAgain(request, leader);
-  request.answers = withoutUnknown(request);
+  request.answers = resultsOf(request);
   cluster.written(request, true);
 }
 
 /** Sends the request once more. All replies to it must be the same. */
 function isRepeated(cluster: Cluster, request: ClientRequest, leader: string, older?: ClientRequest): void {
-  const { length } = withoutUnknown(request);
+  const { length } = resultsOf(request);
   cluster.askAgain(request, leader);
-  cluster.within(500, () => withoutUnknown(request).length > length);
-  request.answers = withoutUnknown(request);
+  cluster.within(500, () => resultsOf(request).length > length);
+  request.answers = resultsOf(request);
   checkSameReplies(request, request.answers[0], older);
 }
 
-/** Leaves out replies of an old leader, which may say at any time that the result is unknown. */
-const withoutUnknown = ({ answers }: ClientRequest): Answer[] => answers.filter(({ kind }) => kind !== 'unknown');
+/** Leaves out replies of an old leader, which may say at any time that a copy is lost or that its result is unknown. */
+const resultsOf = ({ answers }: ClientRequest): Answer[] =>
+  answers.filter(({ kind }) => kind !== 'unknown' && kind !== 'not-leader');

@@ -14,7 +14,7 @@ import type { SimulateOptions } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
 import { check, event, failure } from './check.ts';
-import { formatId, formatReply, get, noSession, put } from './client-requests.ts';
+import { formatId, formatReply, get, isSameId, noSession, put } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { avoidedFeatures, inspectEvery, type Needs, replicationThatStepsDown, storeNode } from './node.ts';
 import { clusterLines, type Line, withLines } from './plain-events.ts';
@@ -45,7 +45,7 @@ export function runScenarios(stage: KeyValue, needs: Needs, scenes: readonly KvS
   let randomScenarios = 0;
   for (const { nodes, clocks = {}, act, seed: drawn, isLarge = false, needsCas } of scenes) {
     if (needsCas && avoided.has('cas')) continue;
-    const isInspected = drawn === undefined ? !isLarge && nodes.length <= 3 : randomScenarios++ % inspectEvery === 0;
+    const isInspected = !isLarge && (drawn === undefined ? nodes.length <= 3 : randomScenarios++ % inspectEvery === 0);
     // The last run of a failed scenario records its events.
     let recorded!: Cluster;
     const broken = trySeeds<Raft>({ seed: drawn ?? 1, seeds: 1 }, (seed, simulate) => {
@@ -321,7 +321,7 @@ export class Cluster {
     const ofClient = this.#asked.filter((each) => each.client === client);
     const [first] = ofClient;
     if (!first) return;
-    const asked = ofClient.find((each) => id?.session === each.id.session && id.seq === each.id.seq);
+    const asked = ofClient.find((each) => isSameId(id, each.id));
     check(asked !== undefined, 'wrong-request-id', {
       ...describe(first),
       node,

@@ -18,13 +18,19 @@ export interface ClientRequest {
 }
 
 /** Returns the values with which a mistake names a request. */
-export const describe = ({ node, client, ask }: ClientRequest) => ({ node, client, request: formatRequest(ask) });
+export const describe = ({ node, client, ask, id }: ClientRequest) => ({
+  node,
+  client,
+  request: formatRequest(ask),
+  requestId: formatId(id),
+});
 
 /** `state`: the current state of the node that should have replied. */
 export function noReply(asked: ClientRequest, ms: Millis, state?: State): CheckFailed {
   const { isLeader, term } = lastAttempt(asked);
   const isNew = state && 'mode' in asked.ask && termAt(state.log, state.commitIndex) !== term;
-  const role = !isLeader ? 'other' : state && state.currentTerm !== term ? 'deposed' : isNew ? 'new' : 'leader';
+  const isDeposed = state && (state.currentTerm !== term || state.role.kind !== 'leader');
+  const role = !isLeader ? 'other' : isDeposed ? 'deposed' : isNew ? 'new' : 'leader';
   return failure('no-reply', { ...describe(asked), ms, role });
 }
 

@@ -1,5 +1,5 @@
 /** The instructions of stage 05 that only a later step would test. */
-import type { Command, KeyValue } from '@weekend/raft';
+import type { Command, KeyValue, State } from '@weekend/raft';
 import { ofKind } from '../../raft/messages.ts';
 import { followerWith, leaderWith } from '../../raft/step-states.ts';
 import type { Instruction } from '../../step-notes.ts';
@@ -19,6 +19,14 @@ export const forgetsWriter: readonly Instruction<KeyValue>[] = [
     expected: 0,
   },
 ];
+
+/** Creates leaders that differ in many ways. Each has an entry that it has not committed. */
+function newLeaders(): State[] {
+  const log = [1, 1].map((term) => ({ term, command: { kind: 'write', id, write: put('x', 'a') } as const }));
+  const withData = { ...leaderWith(3), log, commitIndex: 1, lastApplied: 1, lastContact: 0 };
+  withData.kv.machine.pairs.push({ key: 'x', value: 'a', flags: 0, createIndex: 1, modifyIndex: 1 });
+  return [leaderWith(4), withData, { ...leaderWith(), peers: [], currentTerm: 3 }];
+}
 
 export const waitsWithReads: readonly Instruction<KeyValue>[] = [
   {
@@ -42,13 +50,15 @@ export const waitsWithReads: readonly Instruction<KeyValue>[] = [
     },
     expected: false,
   },
-  {
-    id: 'first-no-op',
-    observe(stage, world) {
-      const proposed: Command[] = [];
-      stage.onElected(leaderWith(4), world, (command) => 3 + proposed.push(command));
-      return proposed.map(({ kind }) => kind);
-    },
-    expected: ['no-op'],
-  },
+  ...newLeaders().map(
+    (_state, i): Instruction<KeyValue> => ({
+      id: 'first-no-op',
+      observe(stage, world) {
+        const [state, proposed] = [newLeaders()[i] as State, [] as Command[]];
+        stage.onElected(state, world, (command) => state.log.length + proposed.push(command));
+        return proposed.map(({ kind }) => kind);
+      },
+      expected: ['no-op'],
+    }),
+  ),
 ];

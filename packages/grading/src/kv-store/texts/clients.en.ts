@@ -44,6 +44,11 @@ export const clients = {
     found: replied(read),
     expected: `${read.node} replies with ${formatValue(read.expected)}, because it has applied no ${read.expected === null ? '' : 'other '}write to this key.`,
   }),
+  'value-differs-from-log': (read: WrongRead & { write: string | null; index: number }) => ({
+    found: replied(read),
+    expected: `${read.node} replies with ${formatValue(read.expected)}, as ${read.write ? `after \`${read.write}\` in entry ${read.index}` : 'before the first write to this key'}.${read.request.endsWith('(stale)') ? '' : ' The value of a later committed write to this key is also right.'}`,
+    hint: 'Does `apply` execute each new write, and skip each retry? Does each read get its own key, at the right time?',
+  }),
   'write-not-visible': (read: WrongRead & { write: string; writer: string; hasSession: boolean }) => ({
     found: `A client sent \`${read.write}\` to the leader ${read.writer}. Later, ${replied(read, 'a')}`,
     expected: `${read.node} replies with ${formatValue(read.expected)}, the result of this write.`,
@@ -74,7 +79,7 @@ export const clients = {
     hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: Values<'write' | 'reply'>) => ({
-    found: `A client sent \`${write}\` to n1. Only 2 of 5 nodes stored the entry, but n1 replied with ${reply}.`,
+    found: `A client sent \`${write}\` to n1. No majority stored this write, but n1 replied with ${reply}.`,
     expected: 'n1 replies only after the entry is committed and applied. Before that, the entry can still be lost.',
   }),
   'index-not-higher': ({ request, index, before }: Asked & Values<never, 'index' | 'before'>) => ({
@@ -223,8 +228,8 @@ const expectedReplies = (request: string) => ({
   done: `\`written\` and \`done: true\`, because ${request.includes('(cas') ? 'the `cas` matches when the entry is applied' : 'a write without `cas` always succeeds'}.`,
   refused:
     '`written` and `done: false`, because the `cas` differs from the key’s `modifyIndex` when the entry is applied.',
-  'read-result': '`read`, because the request is a read.',
-  'write-result': '`written`, because the request is a write.',
+  'read-result': '`read` or `not-leader`, because the request is a read.',
+  'write-result': '`written`, `unknown` or `not-leader`, because the request is a write.',
 });
 
 export type ExpectedReply = keyof ReturnType<typeof expectedReplies>;

@@ -44,6 +44,11 @@ export const clients: MistakesTranslation<typeof en> = {
     found: replied(read),
     expected: `${read.node} はこのキーへの${read.expected === null ? '' : 'ほかの'}書き込みを適用していないので、${formatValue(read.expected)}を返信します。`,
   }),
+  'value-differs-from-log': (read) => ({
+    found: replied(read),
+    expected: `${read.write ? `エントリ ${read.index} の \`${read.write}\` の後` : 'このキーへの最初の書き込みの前'}と同じく、${formatValue(read.expected)}を返信します。${read.request.endsWith('(stale)') ? '' : 'このキーに後でコミットされた書き込みの値も正解です。'}`,
+    hint: '`apply` は新しい書き込みをすべて実行し、再送をすべて飛ばしていますか。各読み取りは自分のキーを正しい時点で読んでいますか。',
+  }),
   'write-not-visible': (read) => ({
     found: `クライアントがリーダー ${read.writer} に \`${read.write}\` を送りました。その後、${replied(read)}`,
     expected: `${read.node} は、この書き込みの結果である${formatValue(read.expected)}を返信します。`,
@@ -71,7 +76,7 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '`apply` は返信にどのインデックスを入れていますか。`session` が null の書き込みは再送ではありません。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
-    found: `\`${write}\` のエントリを保存したのは 5 台のうち 2 台だけですが、n1 はもう ${reply} を返信しました。`,
+    found: `\`${write}\` を保存したノードは過半数に届きませんが、n1 はもう ${reply} を返信しました。`,
     expected: 'エントリがコミットされて適用されるまで返信しません。それまでは失われることがあります。',
   }),
   'index-not-higher': ({ request, index, before }) => ({
@@ -191,6 +196,6 @@ const expectedReplies = (request: string): Record<ExpectedReply, string> => ({
   written: 'リーダーで、書き込みをコミットできるので、`written` を返信します。',
   done: `${request.includes('(cas') ? '適用の時点で `cas` が一致する' : '`cas` のない書き込みは必ず成功する'}ので、\`done: true\` の \`written\` を返信します。`,
   refused: '適用の時点で `cas` がキーの `modifyIndex` と違うので、`done: false` の `written` を返信します。',
-  'read-result': '依頼は読み取りなので、`read` を返信します。',
-  'write-result': '依頼は書き込みなので、`written` を返信します。',
+  'read-result': '依頼は読み取りなので、`read` か `not-leader` を返信します。',
+  'write-result': '依頼は書き込みなので、`written`、`unknown`、`not-leader` のどれかを返信します。',
 });

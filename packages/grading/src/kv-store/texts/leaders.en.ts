@@ -10,7 +10,7 @@ export const leaders = {
     hint: 'This test uses the reference solution for the election. Where does your code change `role`, `currentTerm` or `log`?',
   }),
   'unsure-write-refused': ({ node, write }: Values<'node' | 'write' | 'reply'>) => ({
-    found: `${node} appended \`${write}\` to its log. Then ${node} stepped down and replied with \`not-leader\`. Later, the new leader n2 committed this write.`,
+    found: `${node} appended \`${write}\` to its log. Then ${node} stepped down and replied with \`not-leader\`. But a later leader committed this write.`,
     expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this copy of the request never changes the store.`,
     hint: 'What does the old leader know about the entry of a waiting write? Which answer does `onDeposed` send for it?',
   }),

@@ -9,7 +9,7 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'このテストの選挙は模範解答です。あなたのコードは、どこで `role`、`currentTerm`、`log` を変えていますか。',
   }),
   'unsure-write-refused': ({ node, write }) => ({
-    found: `${node} は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。その後、n2 が同じエントリをコミットしました。`,
+    found: `${node} は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。しかし、後のリーダーが同じエントリをコミットしました。`,
     expected: '`unknown` を返信します。`not-leader` は、今回届いた依頼がストアを決して変更しないことを約束します。',
     hint: '待っている書き込みのエントリについて、古いリーダーには何がわかりますか。`onDeposed` はそれに何を返信していますか。',
   }),
