@@ -7,6 +7,8 @@ import {
   type AppendEntries,
   type AppendEntriesReply,
   type Entry,
+  electionTimeout,
+  heartbeatInterval,
   type Index,
   lastIndex,
   type Term,
@@ -71,6 +73,8 @@ export class LeaderChecker {
   readonly #acknowledged = new Map<Address, Index>();
   /** The first reply after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
   readonly #overcounted = new Map<Address, { event: object; matchIndex: Index; acknowledged: Index }>();
+  /** The number of heartbeats since the last message to each peer. It is empty while `sendEntries` is not written. */
+  readonly #silence = new Map<Address, number>();
   /** The last message to each peer since the last heartbeat began. */
   readonly lastSent = new Map<Address, AppendEntries>();
 
@@ -107,13 +111,18 @@ export class LeaderChecker {
     return new LeaderChecker(this.node, this.#peers, this.#concern, commitIndex);
   }
 
-  /** Fires the leader's heartbeat timer. */
+  /** Fires the leader's heartbeat timer. No peer may stay without a message for a whole election timeout. */
   heartbeat(): void {
     const { node } = this;
     this.lastSent.clear();
     check(node.fires('heartbeat'), 'no-heartbeat-timer', { node: node.me });
     this.lastHeartbeat = node.lastEvent;
     this.#look();
+    for (const [to, count] of isLeader(node.state) ? this.#silence : []) {
+      if (count * heartbeatInterval >= electionTimeout.max)
+        throw failure('no-append-entries', { node: node.me, to, event: 'heartbeat' });
+      this.#silence.set(to, count + 1);
+    }
   }
 
   /**
@@ -221,6 +230,7 @@ export class LeaderChecker {
       const wrong = this.#findMistake(letter);
       if (wrong) throw wrong.at(letter.message);
       this.letters.push(letter);
+      this.#silence.set(letter.to, 0);
       this.lastSent.set(letter.to, letter.message);
     }
     if (this.#concern === 'commit') this.#commitIsTrue();

@@ -32,7 +32,7 @@ export const runs = {
     hintsOf: 'up-to-date-log',
   }),
   'term-decreased': ({ node, newer, term, kind }: { node: string; newer: number; term: number; kind: string }) => ({
-    found: `${node} had seen term ${newer}. Then ${node} sent a ${kind} with the older term ${term}.`,
+    found: `${node} had seen term ${newer}. Then ${node} sent the message ${kind} with the older term ${term}.`,
     expected: `the message has at least term ${newer}, because a node moves to the newest term that it has seen.`,
     rule: 'Raft §5.1: terms only increase',
     hint: 'Which of your handlers saw the newer term? What did it do with `currentTerm`?',

@@ -9,7 +9,7 @@ type Instructions = readonly Instruction<Replication>[];
 export const setsIndexes: Instructions = (['nextIndex', 'matchIndex'] as const).map((field) => ({
   id: `first-${field}`,
   observe(stage, world) {
-    const state = leaderWith();
+    const state = { ...leaderWith(), commitIndex: 1, lastApplied: 1 };
     stage.onElected(state, world);
     return state.role[field].n3;
   },

@@ -1,0 +1,14 @@
+/** Counts the nodes only once, so a minority elects it after the cluster has grown. */
+import type { Election, State } from '@weekend/raft';
+import { election as mainPath } from '../../main-path.ts';
+
+export const election: Election = {
+  ...mainPath,
+
+  onRequestVoteReply(state: State & { peerCount?: number }, from, message, world) {
+    state.peerCount ??= state.peers.length;
+    const view = { ...state, peers: state.peers.slice(0, state.peerCount) };
+    mainPath.onRequestVoteReply(view, from, message, world);
+    state.role = view.role;
+  },
+};
