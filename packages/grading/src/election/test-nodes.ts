@@ -127,6 +127,7 @@ export function makeCandidate(node: Node): void {
     check(node.fires('election'), 'no-timer', standing(node.state));
     answerPreVotes(node);
     if (node.state.currentTerm > before && node.state.role.kind !== 'follower') return;
+    if (isLeader(node)) throw failure('no-election', { node: node.me, times: i + 1, term: before });
   }
   throw failure('no-election', { node: node.me, times: patience, term: before });
 }

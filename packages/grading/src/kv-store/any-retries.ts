@@ -5,9 +5,10 @@
 import type { Answer } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import type { RandomOptions } from '../suite.ts';
-import { put } from './client-requests.ts';
+import { check } from './check.ts';
+import { formatId, isSameId, put } from './client-requests.ts';
 import { type Cluster, type KvScenario, names } from './cluster.ts';
-import { type ClientRequest, checkSameReplies } from './sent-requests.ts';
+import { type ClientRequest, checkSameReplies, describe } from './sent-requests.ts';
 
 /** Creates one scenario for every twenty seeds. */
 export const anyRetries = ({ seed, seeds }: RandomOptions): KvScenario[] =>
@@ -58,7 +59,11 @@ function completes(cluster: Cluster, request: ClientRequest, leader: string): vo
   const isDone = () => resultsOf(request).length > 0;
   for (let attempt = 0; attempt < 5 && !cluster.within(100, isDone); attempt++) cluster.askAgain(request, leader);
   request.answers = resultsOf(request);
-  cluster.written(request, true);
+  const index = cluster.written(request, true);
+  const isInLog = cluster
+    .state(leader)
+    .log.some(({ command }) => command.kind === 'write' && isSameId(command.id, request.id));
+  check(isInLog, 'unknown-write-confirmed', { ...describe(request), id: formatId(request.id), index });
 }
 
 /** Sends the request once more. All replies to it must be the same. */

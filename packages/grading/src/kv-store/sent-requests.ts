@@ -80,3 +80,9 @@ export function checkSameReplies(asked: ClientRequest, first = asked.answers[0],
     check(isWritten && first.done === other.done && first.index === other.index, 'different-reply-to-copy', values);
   }
 }
+
+/** Checks that a write that was committed has not got the reply `not-leader`. */
+export function checkNotRefused(request: ClientRequest): void {
+  const values = { ...describe(request), write: formatRequest(request.ask), reply: '`not-leader`' };
+  check(!request.answers.some(({ kind }) => kind === 'not-leader'), 'unsure-write-refused', values);
+}

@@ -111,7 +111,7 @@ export class LeaderChecker {
     return new LeaderChecker(this.node, this.#peers, this.#concern, commitIndex);
   }
 
-  /** Fires the leader's heartbeat timer. No peer may stay without a message for a whole election timeout. */
+  /** Fires the leader's heartbeat timer. No peer may stay without a message for the shortest election timeout. */
   heartbeat(): void {
     const { node } = this;
     this.lastSent.clear();
@@ -119,7 +119,7 @@ export class LeaderChecker {
     this.lastHeartbeat = node.lastEvent;
     this.#look();
     for (const [to, count] of isLeader(node.state) ? this.#silence : []) {
-      if (count * heartbeatInterval >= electionTimeout.max)
+      if ((count + 1) * heartbeatInterval >= electionTimeout.min)
         throw failure('no-append-entries', { node: node.me, to, event: 'heartbeat' });
       this.#silence.set(to, count + 1);
     }

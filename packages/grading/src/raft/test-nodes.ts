@@ -44,6 +44,11 @@ export abstract class RaftTestNodes {
   }
 }
 
+/** Changes the peers of a running node that is not the leader, as stage 08 does. */
+export function setPeers(node: TestNode<Raft>, peers: readonly Address[]): void {
+  for (const holder of [node, node.state]) Object.assign(holder, { peers: [...peers] });
+}
+
 /** Returns the same scenario on nodes with clients. The data of stage 05 must not change what another stage does. */
 export const withClients =
   <Nodes extends RaftTestNodes>(scenario: (testNodes: Nodes) => void, clients: Nodes['clients'] = 'waiting') =>

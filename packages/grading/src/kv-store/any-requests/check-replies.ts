@@ -1,5 +1,5 @@
 /** Checks that each request gets a reply, and that each reply agrees with the committed log. */
-import type { Index, State } from '@weekend/raft';
+import type { Answer, Index, State } from '@weekend/raft';
 import { check, failure } from '../check.ts';
 import { formatId, formatReply, formatRequest, isSameId, keyOf } from '../client-requests.ts';
 import type { Cluster } from '../cluster.ts';
@@ -11,13 +11,15 @@ export function waitForReply(cluster: Cluster, { request, earlierReplies, servin
   if (!needsReply) return;
   const { node, ask, answers } = request;
   const expected = 'mode' in ask ? 'read' : 'written';
-  const mustServe = (): boolean =>
-    ('mode' in ask && ask.mode === 'stale') || (cluster.leads(node) && cluster.state(node).currentTerm === servingTerm);
-  const isDone = (): boolean =>
-    answers.some(({ kind }, i) => i >= earlierReplies && (kind === expected || !mustServe()));
-  if (cluster.within(1000, isDone)) return;
+  const isReplaced = (): boolean =>
+    cluster.sim.nodes.some((each) => cluster.state(each).currentTerm > (servingTerm ?? -1));
+  const mustServe = (): boolean => ('mode' in ask && ask.mode === 'stale') || (cluster.leads(node) && !isReplaced());
+  const isRight = ({ kind }: Answer): boolean => kind === expected || !mustServe();
+  const isDone = cluster.within(1000, () => answers.findLastIndex(isRight) >= earlierReplies);
   if (answers.length === earlierReplies) throw noReply(request, 1000, cluster.state(node));
-  throw failure('wrong-reply', { ...describe(request), reply: formatReply(answers.at(-1)), expected });
+  // A refusal of a repeated request can belong to another copy.
+  const wrong = isDone && request.attempts.length > 1 ? undefined : answers.findLast((each) => !isRight(each));
+  if (wrong) throw failure('wrong-reply', { ...describe(request), reply: formatReply(wrong), expected });
 }
 
 type Operation = Pick<ClientRequest, 'id' | 'ask'>;
@@ -65,12 +67,15 @@ function checkWrite(request: ClientRequest, timesSent: number, executed: readonl
 }
 
 /** A stale read returns the value after the entry `visible`. Other reads may also return a later value. */
-function checkRead({ request, visible }: Attempt, executed: readonly Executed[]): void {
+function checkRead(
+  { request, visible, committed = Number.POSITIVE_INFINITY }: Attempt,
+  executed: readonly Executed[],
+): void {
   const { ask: read, answers } = request;
   if (read.kind !== 'get') return;
   const writes = executed.filter(({ ask }) => keyOf(ask) === read.key);
   const last = writes.findLast(({ index }) => index <= visible);
-  const later = read.mode === 'stale' ? [] : writes.filter(({ index }) => index > visible);
+  const later = read.mode === 'stale' ? [] : writes.filter(({ index }) => visible < index && index <= committed);
   for (const { pairs } of answers.filter((each) => each.kind === 'read')) {
     const found = pairs[0]?.value ?? null;
     if ([last, ...later].some((each) => valueAfter(each) === found)) continue;

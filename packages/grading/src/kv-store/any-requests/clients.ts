@@ -18,6 +18,8 @@ export interface Attempt {
   servingTerm: Term | undefined;
   /** A read must see the entries up to this index. */
   visible: Index;
+  /** No later entry was committed when the read got its value. */
+  committed?: Index;
   /** False if the node has crashed, or if the session has sent its next write. */
   needsReply: boolean;
 }
@@ -29,6 +31,7 @@ export class RandomClients {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #abilities: readonly Ability[];
+  #committed: Index = 0;
 
   constructor(cluster: Cluster, random: Random, abilities: readonly Ability[]) {
     this.#cluster = cluster;
@@ -54,8 +57,17 @@ export class RandomClients {
     for (const key of new Set(keys)) this.#sendWithoutSession(node, get(key, 'stale'));
   }
 
+  /** Expects no further replies from a node. Call it before the node crashes. */
   giveUpOn(node: Address): void {
+    this.#recordCommits();
     for (const attempt of this.attempts) if (attempt.request.node === node) attempt.needsReply = false;
+  }
+
+  #recordCommits(): void {
+    for (const node of this.#cluster.sim.nodes)
+      this.#committed = Math.max(this.#committed, this.#cluster.state(node).commitIndex);
+    for (const attempt of this.attempts)
+      if (attempt.request.answers.some(({ kind }) => kind === 'read')) attempt.committed ??= this.#committed;
   }
 
   #chooseWrite(): Write {
@@ -98,6 +110,7 @@ export class RandomClients {
     };
     if (same) this.#cluster.askAgain(same, node);
     this.attempts.push({ ...before, request: same ?? this.#cluster.ask(node, ask, id, client), needsReply: true });
+    this.#recordCommits();
   }
 
   #visibleIndex(node: Address, { mode }: Read): Index {

@@ -48,8 +48,8 @@ function findLeader(cluster: Cluster): Address {
 
 /** Returns the next leader, which can be the restarted node. */
 function restartLeader(cluster: Cluster, random: Random, clients: RandomClients, old: Address): Address {
-  cluster.crashes(old);
   clients.giveUpOn(old);
+  cluster.crashes(old);
   cluster.loses(() => true);
   cluster.restarts(old);
   return cluster.electsOneOf(random.happens(0.5) ? cluster.sim.nodes : cluster.sim.nodes.toReversed());
@@ -57,6 +57,11 @@ function restartLeader(cluster: Cluster, random: Random, clients: RandomClients,
 
 /** Both leaders get requests until the network works again. Returns the next leader, which can be the old one. */
 function replaceLeader(cluster: Cluster, random: Random, clients: RandomClients, old: Address): Address {
+  if (random.happens(0.4)) {
+    cluster.delays('AppendEntriesReply', 'to', old);
+    clients.send(old);
+    cluster.passes(1);
+  }
   cluster.disconnects(old);
   const next = cluster.electsOneOf(cluster.sim.nodes.filter((node) => node !== old));
   clients.send(next);

@@ -44,7 +44,8 @@ export const waitsWithReads: readonly Instruction<KeyValue>[] = [
       const [state, proposed] = [leaderWith(4), [] as Command[]];
       const request = { kind: 'Request', id, ask: get('x', 'consistent') } as const;
       stage.onRequest(state, 'c1', request, world, (command) => 3 + proposed.push(command));
-      for (const command of proposed) stage.apply({ ...state, lastApplied: 4 }, { term: 2, command }, 4, world);
+      for (const [i, command] of proposed.entries())
+        stage.apply({ ...state, lastApplied: 4 + i }, { term: 2, command }, 4 + i, world);
       // Another design confirms its reads without the log.
       return proposed.length > 0 && state.kv.reads.length > 0;
     },

@@ -79,7 +79,7 @@ export const clients = {
     hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: Values<'write' | 'reply'>) => ({
-    found: `A client sent \`${write}\` to n1. No majority stored this write, but n1 replied with ${reply}.`,
+    found: `A client sent \`${write}\` to n1. This write was not committed, but n1 replied with ${reply}.`,
     expected: 'n1 replies only after the entry is committed and applied. Before that, the entry can still be lost.',
   }),
   'index-not-higher': ({ request, index, before }: Asked & Values<never, 'index' | 'before'>) => ({
@@ -99,8 +99,8 @@ export const clients = {
     hint: 'Which field of `state` do you put into `leader`? A follower has the leader in `state.role`.',
   }),
   'write-without-client': ({ node, write }: Values<'node' | 'write'>) => ({
-    found: `The new leader ${node} proposed \`${write}\`, although no client had sent a write.`,
-    expected: 'the log contains only the writes of clients, because a client may use any key.',
+    found: `The new leader ${node} proposed \`${write}\`, although no client had sent it a write in this term.`,
+    expected: 'a leader proposes a write only for a request. Any other write can destroy the data of a client.',
     hint: 'Which kind of command changes no key?',
   }),
   'follower-appended': ({ node, role }: { node: string; role: Role['kind'] }) => ({

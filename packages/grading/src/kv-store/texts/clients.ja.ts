@@ -76,7 +76,7 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '`apply` は返信にどのインデックスを入れていますか。`session` が null の書き込みは再送ではありません。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
-    found: `\`${write}\` を保存したノードは過半数に届きませんが、n1 はもう ${reply} を返信しました。`,
+    found: `\`${write}\` はコミットされていませんが、n1 はもう ${reply} を返信しました。`,
     expected: 'エントリがコミットされて適用されるまで返信しません。それまでは失われることがあります。',
   }),
   'index-not-higher': ({ request, index, before }) => ({
@@ -95,8 +95,9 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '`leader` には `state` のどのフィールドを入れていますか。フォロワーでは、リーダーは `state.role` にあります。',
   }),
   'write-without-client': ({ node, write }) => ({
-    found: `どのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` を提案しました。`,
-    expected: 'クライアントはどのキーでも使えるので、ログに入る書き込みはクライアントのものだけです。',
+    found: `このタームではどのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` を提案しました。`,
+    expected:
+      '書き込みは、依頼があったときだけ提案します。それ以外の書き込みは、クライアントのデータを壊すことがあります。',
     hint: 'どのキーも変更しないコマンドはどれですか。',
   }),
   'follower-appended': ({ node, role }) => ({

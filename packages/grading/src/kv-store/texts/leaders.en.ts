@@ -10,9 +10,9 @@ export const leaders = {
     hint: 'This test uses the reference solution for the election. Where does your code change `role`, `currentTerm` or `log`?',
   }),
   'unsure-write-refused': ({ node, write }: Values<'node' | 'write' | 'reply'>) => ({
-    found: `${node} appended \`${write}\` to its log. Then ${node} stepped down and replied with \`not-leader\`. But a later leader committed this write.`,
+    found: `${node} appended \`${write}\` to its log, and later replied with \`not-leader\`. But the cluster committed this write.`,
     expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this copy of the request never changes the store.`,
-    hint: 'What does the old leader know about the entry of a waiting write? Which answer does `onDeposed` send for it?',
+    hint: 'What does a node know about the entry of a waiting write? Which answer does it send when it stops waiting, for example in `onDeposed`?',
   }),
   'lost-write-confirmed': ({ node, write, reply }: Values<'node' | 'write' | 'reply'>) => ({
     found: `The leader ${node} appended \`${write}\`, but never committed it. Then ${node} stepped down. It replied to the client with ${reply}.`,
@@ -21,7 +21,8 @@ export const leaders = {
   }),
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
-    expected: '`unknown`, or no reply yet.',
+    expected: 'a node replies with `written` only after this write is committed.',
+    hint: 'Which handler sent this reply? Is it the result of another entry?',
     rule: 'Raft §5.3, §8',
   }),
   'copy-executed': ({ node, client, id, index, first }: Values<'node' | 'client' | 'id', 'index' | 'first'>) => ({

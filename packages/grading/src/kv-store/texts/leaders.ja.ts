@@ -9,9 +9,9 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'このテストの選挙は模範解答です。あなたのコードは、どこで `role`、`currentTerm`、`log` を変えていますか。',
   }),
   'unsure-write-refused': ({ node, write }) => ({
-    found: `${node} は \`${write}\` を追加した後、リーダーでなくなり、\`not-leader\` を返信しました。しかし、後のリーダーが同じエントリをコミットしました。`,
+    found: `${node} は \`${write}\` を追加した後、\`not-leader\` を返信しました。しかし、クラスターはこの書き込みをコミットしました。`,
     expected: '`unknown` を返信します。`not-leader` は、今回届いた依頼がストアを決して変更しないことを約束します。',
-    hint: '待っている書き込みのエントリについて、古いリーダーには何がわかりますか。`onDeposed` はそれに何を返信していますか。',
+    hint: '待っている書き込みのエントリについて、ノードには何がわかりますか。`onDeposed` などで待つのをやめるとき、何を返信していますか。',
   }),
   'lost-write-confirmed': ({ node, write, reply }) => ({
     found: `リーダー ${node} は \`${write}\` を追加しましたが、コミットしていません。その後 ${node} はリーダーでなくなりました。クライアントへの返信は ${reply} でした。`,
@@ -20,7 +20,8 @@ export const leaders: MistakesTranslation<typeof en> = {
   }),
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
-    expected: '`unknown` を返信するか、まだ返信しません。',
+    expected: '`written` は、この書き込みがコミットされてから返信します。',
+    hint: 'この返信を送ったのはどのハンドラーですか。別のエントリの結果ではありませんか。',
     rule: 'Raft §5.3、§8',
   }),
   'copy-executed': ({ node, client, id, index, first }) => ({

@@ -26,6 +26,8 @@ export const disruptiveServers = testOf(['members', 'onChangeMembers', 'logRecei
   ),
   leaderLeads,
   candidateVotes,
+  // n1 has missed the entries that added n3 again.
+  (start) => votes(start(logOf([1, 1], { 2: members(1, ['n1', 'n2']) })), 'n3', 0),
   learnsOfRemoval(logOf([1]), ['n3']),
   learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
 ]);

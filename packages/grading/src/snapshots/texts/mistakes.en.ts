@@ -161,7 +161,7 @@ export const mistakes = {
   }),
   'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & Of<'lastApplied'>) => ({
     found: `The leader offered ${node} a snapshot up to entry ${lastIndex}, and sent each part that ${node} asked for. ${confirmed(node, matched)}. Its \`lastApplied\` is ${lastApplied}.`,
-    expected: `${node} installs the snapshot. Then it sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}.`,
+    expected: `${node} ${lastApplied > lastIndex ? 'keeps its newer data' : 'installs the snapshot'}. Then it sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}.`,
     hint:
       lastApplied >= lastIndex
         ? 'What does `onInstallSnapshot` reply after the last part?'
