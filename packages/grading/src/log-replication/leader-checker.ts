@@ -2,7 +2,7 @@
  * Runs a leader among correct followers. Decides when its timer fires and which messages arrive, and checks everything
  * that it sends and commits against Figure 2.
  */
-import { type Address, findDifference } from '@weekend/protocol';
+import { type Address, findDifference, type Millis } from '@weekend/protocol';
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -73,8 +73,8 @@ export class LeaderChecker {
   readonly #acknowledged = new Map<Address, Index>();
   /** The first reply after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
   readonly #overcounted = new Map<Address, { event: object; matchIndex: Index; acknowledged: Index }>();
-  /** The number of heartbeats since the last message to each peer. It is empty while `sendEntries` is not written. */
-  readonly #silence = new Map<Address, number>();
+  /** The time of the last message to each peer, and the heartbeats since. It is empty while `sendEntries` is not written. */
+  readonly #silence = new Map<Address, { since: Millis; heartbeats: number }>();
   /** The last message to each peer since the last heartbeat began. */
   readonly lastSent = new Map<Address, AppendEntries>();
 
@@ -118,10 +118,11 @@ export class LeaderChecker {
     check(node.fires('heartbeat'), 'no-heartbeat-timer', { node: node.me });
     this.lastHeartbeat = node.lastEvent;
     this.#look();
-    for (const [to, count] of isLeader(node.state) ? this.#silence : []) {
-      if ((count + 1) * heartbeatInterval >= electionTimeout.min)
+    for (const [to, silence] of isLeader(node.state) ? this.#silence : []) {
+      // In a scenario, the timer can fire early or late, so both measures must show the pause.
+      const pause = Math.min(node.now - silence.since, silence.heartbeats++ * heartbeatInterval);
+      if (pause + heartbeatInterval >= electionTimeout.min)
         throw failure('no-append-entries', { node: node.me, to, event: 'heartbeat' });
-      this.#silence.set(to, count + 1);
     }
   }
 
@@ -230,7 +231,7 @@ export class LeaderChecker {
       const wrong = this.#findMistake(letter);
       if (wrong) throw wrong.at(letter.message);
       this.letters.push(letter);
-      this.#silence.set(letter.to, 0);
+      this.#silence.set(letter.to, { since: this.node.now, heartbeats: 0 });
       this.lastSent.set(letter.to, letter.message);
     }
     if (this.#concern === 'commit') this.#commitIsTrue();

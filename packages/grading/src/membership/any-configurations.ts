@@ -20,7 +20,9 @@ export const anyConfigurations = (
       const term = currentTerm + 1;
       // A leader begins a change only after the previous change is committed.
       const kept = random.happens(0.4) ? commitIndex : log.length;
-      const changes = random.happens(0.6) ? { 2: changeOne(membersAt(node.state, kept).members, random) } : {};
+      const changes: Record<number, Members> = random.happens(0.6)
+        ? { 2: changeOne(membersAt(node.state, kept).members, random) }
+        : {};
       append(node, 'n2', term, kept, logOf([term, term], changes), kept + 1);
       checkNode(node);
     }
