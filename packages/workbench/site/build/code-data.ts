@@ -1,5 +1,5 @@
 /** Collects the stubs, the solutions for the playground, and the types for the editor. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { stageExportName } from '@weekend/protocol';
@@ -60,7 +60,12 @@ function compile(path: string, source: string): CompiledFile {
 export function collectTypes(): SiteData['types'] {
   const files: Record<string, string> = {};
   const library = dirname(compilerFile);
-  for (const name of globSync('lib.{es,decorators}*.d.ts', { cwd: library }).sort()) files[name] = read(name, library);
+  const libraries = new Set(submissionOptions.lib.map((name) => name.toLowerCase()));
+  for (const name of libraries) {
+    const file = `lib.${name}.d.ts`;
+    files[file] = read(file, library);
+    for (const [, needed = ''] of files[file].matchAll(/<reference lib="(.+)"/g)) libraries.add(needed);
+  }
 
   const paths: Record<string, string[]> = {};
   const queue = new Set(['exercises/console.d.ts']);
