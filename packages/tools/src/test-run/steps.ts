@@ -47,17 +47,28 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
       ...inPart('quick', [script('style', 'lint'), script('types', 'typecheck:quick')]),
       ...inPart('other', [script('imports', 'boundaries')]),
       // One file at a time, because these tests share the engine's images, networks and swarm.
-      tests('tests with Docker', inPart('docker', docker), 1),
+      tests('tests with Docker', inPart('docker', docker), 1, sharedModules),
       // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
-      tests('tests with a browser', inPart('browser', browser), 1),
+      tests('tests with a browser', inPart('browser', browser), 1, sharedModules),
     ],
     [
-      // The files share their loaded modules, because loading takes longer than most of these tests.
-      tests('quick tests', quickFiles, availableParallelism(), '--no-isolate'),
-      tests('system tests', inPart('other', system), availableParallelism()),
+      tests('quick tests', quickFiles, availableParallelism(), sharedModules),
+      tests(
+        'system tests',
+        inPart(
+          'other',
+          system.filter((file) => !changesGlobals(file)),
+        ),
+        availableParallelism(),
+        sharedModules,
+      ),
     ],
     [
-      tests('system tests that wait', inPart('other', waiting), 1),
+      tests(
+        'system tests that wait or need isolation',
+        inPart('other', [...waiting, ...system.filter(changesGlobals)]),
+        1,
+      ),
       ...(isComplete ? inPart('other', longChecks) : []),
       // These tests only compute, so they use the time in which the other lists wait.
       tests(
@@ -69,6 +80,12 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
   ];
   return lists.map((steps) => steps.filter((step) => step.kind === 'script' || step.files.length > 0));
 }
+
+/** Lets test files share their loaded modules, because loading takes longer than many tests. */
+const sharedModules = '--no-isolate';
+
+/** A module can keep what it has read from the environment, so such a file needs modules of its own. */
+const changesGlobals = (file: string): boolean => /\bvi\.(stub|useFake|mock)|runInProcess/.test(read(file));
 
 /** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
 const purePackageFilters = (): string[] =>
