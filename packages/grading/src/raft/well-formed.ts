@@ -5,7 +5,7 @@
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
 import { checkReceiver } from '@weekend/protocol/contract-violation';
-import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
+import { type Entry, type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../failures/contract-violation.ts';
 import { failure } from './check.ts';
 
@@ -108,8 +108,11 @@ const listOf =
     return isRight ? undefined : `${check(undefined)}[]`;
   };
 
-const isEntry = (value: unknown): boolean =>
-  record(value) === undefined && Number.isInteger((value as { term: unknown }).term) && 'command' in (value as object);
+function isEntry(value: unknown): boolean {
+  const { term, command } = (value ?? {}) as Partial<Entry>;
+  return Number.isInteger(term) && (command?.kind === 'no-op' || command?.kind === 'write');
+}
+
 const entry: Check = (value) => (isEntry(value) ? undefined : 'Entry');
 
 /** Checks the saved part of the log: all of it, or the entries after `from`. */
