@@ -11,7 +11,7 @@ import { append, commitAsLeader, commitUntilSnapshot, makeLeader, type TestCase,
 export const content = testOf(['take'], () => [
   ...[0, 1, 4, 8, 13, 15, 16, 17].map(afterEntries),
   whileLeading,
-  whileClientsWait,
+  (start) => takesWhileClientsWait(start(history)),
 ]);
 
 /**
@@ -36,14 +36,13 @@ const whileLeading: TestCase = (start) => {
 };
 
 /** On a busy leader, some clients wait at any time. */
-const whileClientsWait: TestCase = (start) => {
-  const node = start(history);
+export function takesWhileClientsWait(node: Node): void {
   makeLeader(node);
   const end = node.state.log.length;
   for (const [i, ask] of [put('x', 'a'), get('x', 'consistent')].entries())
     node.hears('c1', { kind: 'Request', id: { session: null, seq: i + 1 }, ask });
   checkRequest(node, commitAsLeader(node, end));
-};
+}
 
 /** Wrong content can follow from a wrong `lastIndex`, so the report then names that field. */
 function checkRequest({ me: node, state }: Node, request: SnapshotRequest): void {
