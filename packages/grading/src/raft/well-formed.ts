@@ -5,7 +5,7 @@
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
 import { checkReceiver } from '@weekend/protocol/contract-violation';
-import { type Entry, type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
+import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../failures/contract-violation.ts';
 import { failure } from './check.ts';
 
@@ -60,6 +60,8 @@ class Checked implements World<Raft> {
     checkFields('save', durable, changes, (name) => name in changes);
     const { log } = changes;
     if (log && 'from' in log) this.appendedAfter = log.from;
+    for (const saved of (log && 'items' in log ? log.items : log) ?? [])
+      if (saved) checkFields('command', { kind: commandKind }, saved.command ?? {});
     this.#world.save(changes);
   }
 
@@ -108,12 +110,10 @@ const listOf =
     return isRight ? undefined : `${check(undefined)}[]`;
   };
 
-function isEntry(value: unknown): boolean {
-  const { term, command } = (value ?? {}) as Partial<Entry>;
-  return Number.isInteger(term) && (command?.kind === 'no-op' || command?.kind === 'write');
-}
-
+const isEntry = (value: unknown): boolean =>
+  record(value) === undefined && Number.isInteger((value as { term: unknown }).term) && 'command' in (value as object);
 const entry: Check = (value) => (isEntry(value) ? undefined : 'Entry');
+const commandKind: Check = (value) => (value === 'no-op' || value === 'write' ? undefined : "'no-op' | 'write'");
 
 /** Checks the saved part of the log: all of it, or the entries after `from`. */
 const tail: Check = (value) => listOf(entry)(Array.isArray(value) ? value : (value as { items?: unknown })?.items);
