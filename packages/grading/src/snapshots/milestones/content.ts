@@ -2,16 +2,23 @@
  * §7: tests that a snapshot contains all key-value data, including the client sessions, and the members of the cluster.
  */
 import type { SnapshotRequest } from '@weekend/raft';
-import { get, put } from '../../kv-store/client-requests.ts';
 import { check, failure } from '../check.ts';
 import { findWrongContent, type Node } from '../check-node.ts';
 import { history } from '../history.ts';
-import { append, commitAsLeader, commitUntilSnapshot, makeLeader, type TestCase, testOf } from '../test-nodes.ts';
+import {
+  append,
+  commitAsLeader,
+  commitUntilSnapshot,
+  makeBusyLeader,
+  makeLeader,
+  type TestCase,
+  testOf,
+} from '../test-nodes.ts';
 
 export const content = testOf(['take'], () => [
   ...[0, 1, 4, 8, 13, 15, 16, 17].map(afterEntries),
   whileLeading,
-  (start) => takesWhileClientsWait(start(history)),
+  whileClientsWait,
 ]);
 
 /**
@@ -35,14 +42,10 @@ const whileLeading: TestCase = (start) => {
   checkRequest(node, request);
 };
 
-/** On a busy leader, some clients wait at any time. */
-export function takesWhileClientsWait(node: Node): void {
-  makeLeader(node);
-  const end = node.state.log.length;
-  for (const [i, ask] of [put('x', 'a'), get('x', 'consistent')].entries())
-    node.hears('c1', { kind: 'Request', id: { session: null, seq: i + 1 }, ask });
-  checkRequest(node, commitAsLeader(node, end));
-}
+const whileClientsWait: TestCase = (start) => {
+  const node = start(history);
+  checkRequest(node, commitAsLeader(node, makeBusyLeader(node)));
+};
 
 /** Wrong content can follow from a wrong `lastIndex`, so the report then names that field. */
 function checkRequest({ me: node, state }: Node, request: SnapshotRequest): void {
