@@ -36,6 +36,15 @@ test('the election timer waits for the end of the lease, and then for a random t
   expect(after(confirmation, 0).run('fire', 'confirm')).toEqual([['fire', 'confirm']]);
 });
 
+test('within a heartbeat interval after a heartbeat, the stage handles its election timer', () => {
+  const effects = [49, 50].map((elapsed) => {
+    const node = after(heartbeat(), elapsed);
+    node.state.lastContact = 1_000;
+    return node.run('fire', 'election');
+  });
+  expect(effects).toEqual([[['fire', 'election']], [['timer', 'election', 100, 250]]]);
+});
+
 test.each([
   [0, 1],
   [1, 0],

@@ -1,10 +1,10 @@
 /**
  * Makes a leader's lease safe (dissertation, 6.4.1). Stage 05 may reply to default reads for `electionTimeout.min` after it has sent
- * a message that a majority confirms. So for this time after each message of a leader, a node takes no part in an election.
+ * a message that a majority confirms. So for this time after each message of a leader, a node neither grants nor counts votes.
  */
 import type { Message } from '../messages.ts';
 import type { Extension, Node } from '../rules.ts';
-import { electionTimeout } from '../timing.ts';
+import { electionTimeout, heartbeatInterval } from '../timing.ts';
 
 const leaderMessages: readonly Message['kind'][] = ['AppendEntries', 'InstallSnapshot', 'ConfirmLeader'];
 
@@ -29,6 +29,8 @@ export const leaseRules: Extension = (inner) => ({
 
   fire(node, timer) {
     if (timer !== 'election' || !isBlocked(node)) return inner.fire(node, timer);
+    // Just after a heartbeat, stage 03 itself must start no election. Delaying the timer would hide this mistake.
+    if (hasFreshHeartbeat(node)) return inner.fire(node, timer);
     const wait = Number(node.state.noElectionUntil) - node.world.now;
     node.world.setTimer('election', wait, wait + electionTimeout.max - electionTimeout.min);
   },
@@ -39,3 +41,6 @@ function blockElections({ state, world }: Node): void {
 }
 
 const isBlocked = ({ state, world }: Node): boolean => world.now < Number(state.noElectionUntil);
+
+const hasFreshHeartbeat = ({ state: { lastContact }, world }: Node): boolean =>
+  lastContact !== null && world.now - lastContact < heartbeatInterval;
