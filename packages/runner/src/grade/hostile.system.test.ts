@@ -217,3 +217,19 @@ test('a stage may not import a CommonJS file, because it would run without restr
   expect(passed).toBe(false);
   expect(existsSync(join(dirname(file), 'escaped'))).toBe(false);
 });
+
+test.each(['Math.floor(Date.now() / 1000)', 'new Date().getSeconds()', 'Date()'])(
+  'a handler that stores %s fails, even if both of its runs take place in one second',
+  async (time) => {
+    const line = 'state.currentTerm = term;';
+    const grade = await gradeOf(replaceInReference(line, `${line} Object.assign(state, { seenAt: ${time} });`));
+    expect(failuresOf(grade)[0]?.message).toContain('differed in `state.seenAt`');
+  },
+);
+
+test('a handler may print the time and use a fixed date', async () => {
+  const line = 'state.currentTerm = term;';
+  const print = 'console.log(new Date() instanceof Date, new Date(Date.UTC(2000, 0)).toISOString());';
+  const { passed, printed } = await gradeOf(replaceInReference(line, `${line} ${print}`));
+  expect([passed, printed]).toEqual([true, expect.stringContaining('true 2000-01-01T00:00:00.000Z')]);
+});

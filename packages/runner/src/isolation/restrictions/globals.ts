@@ -6,6 +6,7 @@
 import { isRecording, recordOutput } from '@weekend/protocol/execution';
 import { RestrictionError } from '../problem-text.ts';
 import { freezeIntrinsics } from './freeze-intrinsics.ts';
+import { createJumpingDate } from './jumping-date.ts';
 import { explainMissingApi } from './suggested-api.ts';
 
 /** Formats and writes what the student's code prints. */
@@ -29,6 +30,7 @@ export function removeGlobals(language: readonly string[], output: Output): void
     if (!language.includes(name) && !stays.includes(name)) replace(name, substitute(name));
   }
   replace('console', printing(output));
+  replace('Date', createJumpingDate());
   // A proxy could return different values each time, and cannot be recognised.
   replace('Proxy', substitute('Proxy'));
   // The grader uses the standard objects too, so they must not be replaced.
