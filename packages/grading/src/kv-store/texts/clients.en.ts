@@ -121,6 +121,11 @@ export const clients = {
       : 'Does `apply` store the `seq` and the answer of each new write, even if it changes nothing? Does a repetition leave them unchanged, and get this answer?',
     suspect: 'apply',
   }),
+  'wrong-after-snapshot': ({ node, request, found }: Omit<WrongRead, 'expected'>) => ({
+    found: `${node} received a snapshot: a copy of the leader’s \`state.kv.machine\`. Later, ${node} replied to \`${request}\` with ${formatValue(found)}.`,
+    expected: `${formatValue('new')}, as in the same test without a snapshot.`,
+    hint: 'Keep all keys and sessions in `state.kv.machine`. A snapshot does not update your other fields, and it removes old commands from `state.log`.',
+  }),
   'old-session-forgotten': ({ index, found }: { index: number; found: string | null }) => ({
     found: `Session s1 wrote \`put x=first\` in entry 1. Much later, session s2 wrote \`put x=second\`, and entry ${index} repeated the write of s1. Now x has ${formatValue(found)}.`,
     expected: `x has ${formatValue('second')}, because the last write is a retry. A busy cluster applies this many entries while one client waits.`,

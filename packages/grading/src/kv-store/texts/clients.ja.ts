@@ -111,6 +111,11 @@ export const clients: MistakesTranslation<typeof en> = {
       ? 'このセッションの名前は空文字列で、条件式では偽になります。セッションを `null` と比べていますか。'
       : '`apply` は、何も変えない場合も含めて、新しい書き込みの `seq` と返信を保存していますか。再送のときは、それを変えずに同じ返信を返していますか。',
   }),
+  'wrong-after-snapshot': ({ node, request, found }) => ({
+    found: `${node} がスナップショット（リーダーの \`state.kv.machine\` のコピー）を受け取りました。その後の \`${request}\` への返信は${formatValue(found)}でした。`,
+    expected: `スナップショットのない同じテストと同様に、${formatValue('new')}です。`,
+    hint: 'キーとセッションは、すべて `state.kv.machine` に入れてください。スナップショットはほかの自分のフィールドを更新せず、`state.log` から古いコマンドを削除します。',
+  }),
   'old-session-forgotten': ({ index, found }) => ({
     found: `セッション s1 がエントリ 1 で \`put x=first\` を書き込みました。ずっと後にセッション s2 が \`put x=second\` を書き込み、エントリ ${index} が s1 の書き込みを繰り返しました。今の x は${formatValue(found)}です。`,
     expected: `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,

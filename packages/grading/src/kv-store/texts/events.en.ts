@@ -17,6 +17,7 @@ export const events = {
   'kv-delays-entries': 'The network starts to delay new entries, so they are not committed yet',
   'kv-only-rounds': 'The network delivers only `ConfirmLeader` and its reply between n1 and {nodes}',
   'kv-only-heartbeats': 'For 60 ms, the network loses all messages except heartbeats',
+  'kv-installs-snapshot': 'n1 gets the last two writes as a snapshot, without a call of `apply`',
   'kv-duplicates': 'The network starts to deliver each message twice',
   'kv-network-works': 'The network works normally again',
   'kv-sends': 'Client {client} sends {node} the request {request}',

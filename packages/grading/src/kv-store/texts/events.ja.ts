@@ -20,6 +20,7 @@ export const events: EventsTranslation<typeof en> = {
   'kv-delays-entries': 'ネットワークが新しいエントリを遅らせ始めるので、コミットできません',
   'kv-only-rounds': 'n1 と {nodes} の間では、`ConfirmLeader` とその返信だけが届きます',
   'kv-only-heartbeats': '60 ms の間、ハートビート以外のメッセージがすべて失われます',
+  'kv-installs-snapshot': 'n1 が直前の 2 つの書き込みを、`apply` を呼ばずにスナップショットで受け取ります',
   'kv-duplicates': 'ネットワークが各メッセージを 2 回ずつ届け始めます',
   'kv-network-works': 'ネットワークが正常に戻ります',
   'kv-sends': 'クライアント {client} が {node} に {request} を送ります',
