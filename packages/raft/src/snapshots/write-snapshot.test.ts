@@ -7,11 +7,11 @@ import { startSnapshot } from './write-snapshot.ts';
 
 const members = { version: 0, voters: ['n1'], learners: [] };
 
-/** A stage that requests a snapshot after a number of entries, like the reference. */
+/** A stage that requests a snapshot after a number of entries, and that reads a limit of 0 as "never". */
 const stages = {
   snapshots: {
     take: ({ lastApplied: lastIndex, compactAfter, kv: { machine } }) =>
-      lastIndex < compactAfter ? null : { lastIndex, lastTerm: 1, members, machine },
+      compactAfter === 0 || lastIndex < compactAfter ? null : { lastIndex, lastTerm: 1, members, machine },
   } as Partial<Snapshots>,
 } as Stages;
 
