@@ -24,19 +24,23 @@ export function catchesUp(node: Node, deliveries: readonly Delivery[] = [], more
   sendsSnapshotTo('n2', node, deliveries);
 }
 
-/**
- * Lets the leader send its snapshot to a follower with an empty log, and then the entries after the snapshot.
- * `unstable`: a second follower with an empty log, which restarts before each part.
- */
+interface TransferOptions {
+  /** A second follower with an empty log, which restarts before each part. */
+  unstable?: Address;
+  /** The part that makes the student's follower drop its stored parts, if it arrives in place of a lost part. */
+  dropsAt?: number;
+}
+
+/** Lets the leader send its snapshot to a follower with an empty log, and then the entries after the snapshot. */
 export function sendsSnapshotTo(
   peer: Address,
   node: Node,
   deliveries: readonly Delivery[] = [],
-  unstable?: Address,
+  { unstable, dropsAt }: TransferOptions = {},
 ): void {
   const { lastIndex = 0, chunks: { length: count } = [] } = node.disk.snapshot ?? {};
   const rounds = 40 + 8 * (count + deliveries.length);
-  const follower: Follower = { me: peer, received: 0, deliveries: [...deliveries] };
+  const follower: Follower = { me: peer, received: 0, deliveries: [...deliveries], dropsAt };
   const followers = [follower];
   if (unstable) followers.push({ me: unstable, received: 0, deliveries: Array(rounds).fill('restart') });
   let { lastEvent, sent } = node;
@@ -67,6 +71,9 @@ interface Follower {
   received: number;
   deliveries: Delivery[];
   hasBegun?: true;
+  dropsAt?: number | undefined;
+  /** The number of the previous part, if that part was lost. */
+  lost?: number | null;
   /** The last delivery that was not normal. */
   fault?: Delivery;
 }
@@ -94,8 +101,11 @@ function deliver(leader: Node, follower: Follower, message: Message): void {
     chunkCount: chunks.length,
     data: chunks[chunk] ?? null,
   });
+  const { received, lost, dropsAt } = follower;
+  check(lost !== received || chunk !== dropsAt, 'transfer-restarts', { node, peer, lost: received, chunk });
   const delivery = follower.deliveries.shift();
   if (delivery) follower.fault = delivery;
+  follower.lost = delivery === 'lost' ? chunk : null;
   if (delivery === 'lost') return;
   if (delivery === 'restart') follower.received = 0;
   if (chunk === follower.received) follower.received += 1;

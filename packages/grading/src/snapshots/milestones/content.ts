@@ -1,12 +1,16 @@
 /**
  * §7: tests that a snapshot contains all key-value data, including the client sessions, and the members of the cluster.
  */
-import type { SnapshotRequest } from '@weekend/raft';
+import type { SnapshotRequest, Snapshots } from '@weekend/raft';
+import { isNotWritten } from '../../stage-errors.ts';
+import type { MilestoneTest } from '../../suite.ts';
 import { check, failure } from '../check.ts';
 import { findWrongContent, type Node } from '../check-node.ts';
-import { history } from '../history.ts';
+import { compactLog } from '../compact-log.ts';
+import { history, onePart, termOf } from '../history.ts';
 import {
   append,
+  commit,
   commitAsLeader,
   commitUntilSnapshot,
   makeBusyLeader,
@@ -15,10 +19,26 @@ import {
   testOf,
 } from '../test-nodes.ts';
 
-export const content = testOf(['take'], () => [
+export const content: MilestoneTest<Snapshots> = (stage, ...options) => scenarios(withCompaction(stage), ...options);
+
+/** Compacts the log until the student has written `onWritten`, so that `take` also runs on a node with a snapshot. */
+const withCompaction = (stage: Snapshots): Snapshots => ({
+  ...stage,
+  onWritten(...args) {
+    try {
+      return stage.onWritten(...args);
+    } catch (error) {
+      if (!isNotWritten(error)) throw error;
+      return compactLog(...args);
+    }
+  },
+});
+
+const scenarios = testOf(['take'], () => [
   ...[0, 1, 4, 8, 13, 15, 16, 17].map(afterEntries),
   whileLeading,
   whileClientsWait,
+  ...[5, 8, 12].map(afterSnapshot),
 ]);
 
 /**
@@ -32,6 +52,23 @@ const afterEntries =
     if (applied > 0) append(node, applied, applied, applied);
     const request = commitUntilSnapshot(node);
     checkRequest(node, request);
+  };
+
+/** Does not check when the later snapshots are taken, because that may depend on a field that `onWritten` sets. */
+const afterSnapshot =
+  (applied: number): TestCase =>
+  (start) => {
+    const node = start(history, onePart);
+    append(node, applied, applied, applied);
+    for (let index = applied; index <= history.length; index++) {
+      commit(node, index);
+      const request = node.state.writing?.request;
+      if (!request) continue;
+      checkRequest(node, request);
+      // The milestone `last-included` reports a wrong index or term.
+      if (request.lastIndex !== index || request.lastTerm !== termOf(index)) return;
+      node.fires('snapshot');
+    }
   };
 
 /** Every node takes its own snapshots, so the leader takes them too. */

@@ -186,6 +186,12 @@ export const mistakes = {
         : 'How does `sendSnapshot` choose the part? Only the latest request of this follower for this snapshot should decide.',
     suspect: 'sendSnapshot',
   }),
+  'transfer-restarts': ({ node, peer, lost, chunk }: Values<'node' | 'peer', 'lost' | 'chunk'>) => ({
+    found: `Part ${lost} was lost. Then ${node} sent part ${chunk} to ${peer}. Your \`onInstallSnapshot\` drops the stored parts in this case, so one lost part restarts the whole transfer.`,
+    expected: `${node} sends part ${lost} to ${peer} at each heartbeat, until ${peer} asks for another part.`,
+    hint: 'How does `sendSnapshot` choose the part? Only the latest request of this follower for this snapshot should decide.',
+    suspect: 'sendSnapshot',
+  }),
   'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({
     found: `In one step, ${node} sent a part of its snapshot to ${receivers.join(', then to ')}.`,
     expected: `at most one part, and only to ${peer}, because each part is large.`,
