@@ -7,7 +7,9 @@ import { event } from './check.ts';
 export const describeStep: DescribeStep = (step, i, steps) => {
   const { cause, before, after, isLast } = step;
   const { me: node, commitIndex: index } = after;
-  const hasChanged = findDifference(membersAt(before), membersAt(after), '') !== undefined && cause.kind !== 'restart';
+  const hasChanged =
+    findDifference(membersAt(before), membersAt(after), '') !== undefined &&
+    !['restart', 'snapshot'].includes(cause.kind);
   const wasLeader = before.role.kind === 'leader';
   const isCommitted = index > before.commitIndex && steps[i + 1]?.cause.kind !== 'snapshot';
   const committed = isCommitted && event('progress-committed', { index });

@@ -89,7 +89,7 @@ export function catchUp(node: Node, member: Address): void {
   const before = latest(node);
   const reason = findObstacle(node.state);
   node.fires('heartbeat');
-  const served = node.sent.flatMap(({ to, message }) => (message.kind === 'AppendEntries' ? [to] : []));
+  const served = node.sent.map(({ to }) => to);
   const missing = before.learners.find((learner) => !served.includes(learner));
   check(reason !== undefined || missing === undefined, 'not-sent', { node: node.me, member: missing ?? '' });
   const isComplete = node.state.commitIndex === node.state.log.length;

@@ -13,7 +13,7 @@ import { acknowledge, lead, logOf, members, type Node, type TestCase, testOf, wr
 // n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
 const ours = { onMembersCommitted: () => undefined, canStartElection: () => true };
 
-const scenarios = () => [...cases, ...randomCases()].map(counts);
+const scenarios = () => [...cases, ...randomCases(), ...cases.map((each) => ({ ...each, compacted: 1 }))].map(counts);
 
 export const majorityOfVoters = testOf(['members', 'majorityIndex'], scenarios, ours, describeMajority);
 
@@ -24,6 +24,8 @@ interface Case {
   stored: Readonly<Record<Address, Index>>;
   /** The length of n1's log. Default: 8. */
   length?: number;
+  /** The last index of n1's snapshot. */
+  compacted?: Index;
   expected: Index;
 }
 
@@ -54,9 +56,9 @@ const randomCases = (): Case[] =>
   });
 
 const counts =
-  ({ voters, learners = [], stored, length = 8, expected }: Case): TestCase =>
+  ({ voters, learners = [], stored, length = 8, compacted, expected }: Case): TestCase =>
   (start, stage) => {
-    const node = lead(start(logOf(Array(length - 2).fill(1), { 2: members(1, voters, learners) })));
+    const node = lead(start(logOf(Array(length - 2).fill(1), { 2: members(1, voters, learners) }), 'n1', compacted));
     write(node);
     for (const [name, index] of Object.entries(stored)) acknowledge(node, [name], index);
     const found = majority(stage, node);
