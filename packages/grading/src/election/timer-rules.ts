@@ -2,6 +2,7 @@
 
 import { heartbeatInterval } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
+import { standing } from '../raft/check.ts';
 import { emptyLog, heartbeat, heartbeatRefused, names, ofKind, refusal, requestVote } from '../raft/messages.ts';
 import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
@@ -130,6 +131,7 @@ export const timerRules: readonly TimerRule[] = [
 export function keepsWaitingOn(node: Node, only: IrrelevantEvent, happens: () => void): void {
   const longest = timeout(node);
   const hasStarted = startsElectionWithin(node, 3 * longest, longest / 10, happens);
+  check(hasStarted || isLeader(node) || node.timers.has('election'), 'no-timer', standing(node.state));
   // A candidate that counts one vote several times becomes the leader. The milestone `majority` reports this.
   check(hasStarted || isLeader(node), 'timer-restarted', { node: node.me, ms: Math.round(3 * longest), only });
 }

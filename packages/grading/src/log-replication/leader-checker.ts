@@ -28,7 +28,7 @@ export interface PendingMessage {
   message: AppendEntries;
 }
 
-type LeaderRule = 'messages' | 'commit';
+export type LeaderRule = 'messages' | 'commit';
 
 /**
  * Returns the maximum number of messages between two heartbeats. A leader that sends more never stops, because it answers each
@@ -40,6 +40,8 @@ const maxMessagesPerRound = ({ peers, state }: Node): number =>
 interface Election extends FollowerBehaviour {
   /** The term before the election. */
   term?: Term;
+  /** The leader's commit index before the election. */
+  committed?: Index;
   /** The terms in the log of each follower. By default, they have the log that the leader had before its election. */
   logs?: readonly (readonly Term[])[];
 }
@@ -48,9 +50,11 @@ interface Election extends FollowerBehaviour {
 export const leaderWithRule =
   (rule: LeaderRule) =>
   (testNodes: TestNodes, names: readonly Address[], terms: readonly Term[], election: Election = {}): LeaderChecker => {
-    const node = testNodes.leader(names, { term: election.term ?? 3, log: terms });
+    const node = testNodes.follower(names, { term: election.term ?? 3, log: terms });
+    node.state.commitIndex = election.committed ?? 0;
+    makeLeader(node);
     const peers = node.peers.map((peer, i) => new CorrectFollower(peer, logOf(election.logs?.[i] ?? terms), election));
-    return new LeaderChecker(node, peers, rule);
+    return new LeaderChecker(node, peers, rule, election.committed);
   };
 
 export class LeaderChecker {
@@ -71,8 +75,11 @@ export class LeaderChecker {
   #commitIndex: Index;
   /** The last entry that each peer has acknowledged to this leader. */
   readonly #acknowledged = new Map<Address, Index>();
-  /** The first reply after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
-  readonly #overcounted = new Map<Address, { event: object; matchIndex: Index; acknowledged: Index }>();
+  /** The first event after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
+  readonly #overcounted = new Map<
+    Address,
+    { event: object; matchIndex: Index; acknowledged: Index; isInitial: boolean }
+  >();
   /** The time of the last message to each peer, and the heartbeats since. It is empty while `sendEntries` is not written. */
   readonly #silence = new Map<Address, { since: Millis; heartbeats: number }>();
   /** The last message to each peer since the last heartbeat began. */
@@ -88,6 +95,7 @@ export class LeaderChecker {
     this.#concern = concern;
     this.#term = node.state.currentTerm;
     this.#commitIndex = commitIndex;
+    for (const peer of node.peers) this.#noteOvercount(peer, true);
     this.#look();
   }
 
@@ -154,13 +162,17 @@ export class LeaderChecker {
     const isNew = counts && message.matchIndex > (this.#acknowledged.get(from) ?? 0);
     if (isNew) this.#acknowledged.set(from, message.matchIndex);
     this.node.hears(from, message);
+    if (isNew) this.lastSuccess = this.node.lastEvent;
+    if (counts) this.#noteOvercount(from, false);
+    this.#look();
+  }
+
+  #noteOvercount(from: Address, isInitial: boolean): void {
     const { lastEvent: event, state } = this.node;
-    if (isNew) this.lastSuccess = event;
     const matchIndex = state.role.kind === 'leader' ? (state.role.matchIndex[from] ?? 0) : 0;
     const acknowledged = this.#acknowledged.get(from) ?? 0;
-    if (counts && matchIndex > acknowledged && !this.#overcounted.has(from))
-      this.#overcounted.set(from, { event, matchIndex, acknowledged });
-    this.#look();
+    if (matchIndex > acknowledged && !this.#overcounted.has(from))
+      this.#overcounted.set(from, { event, matchIndex, acknowledged, isInitial });
   }
 
   /** Delivers a successful reply of the leader's term, unless `changes` replaces these fields. */
@@ -199,6 +211,9 @@ export class LeaderChecker {
       const { event, ...counts } = overcounted;
       throw failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
     }
+    const next = state.role.kind === 'leader' ? state.role.nextIndex[follower] : undefined;
+    if (last && this.peer(follower).behaviour.most && next && next < index)
+      throw failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? this.node.lastEvent);
     const isRefused = last && last.prevLogIndex >= index;
     throw failure('entry-never-sent', values).at(isRefused ? this.node.lastEvent : this.lastHeartbeat);
   }
@@ -210,6 +225,16 @@ export class LeaderChecker {
     const waste = this.letters.find(({ message }) => message.entries.length > 0);
     if (waste) check(false, 'entries-sent-again', this.#describe(waste));
     this.talk();
+  }
+
+  /** Checks that these peers learned within the last ten heartbeats that the entry is committed. */
+  hasAnnounced(index: Index, peers = this.node.peers): void {
+    for (const follower of peers) {
+      const { commitIndex: known } = this.peer(follower);
+      const sent = this.lastSent.get(follower)?.leaderCommit ?? null;
+      const values = { node: this.node.me, index, follower, known, heartbeats: 10, sent };
+      if (known < index) throw failure('commit-not-announced', values).at(this.lastHeartbeat);
+    }
   }
 
   /** Returns the nodes that the leader may count for this entry. */
@@ -252,6 +277,15 @@ export class LeaderChecker {
       const copied = state.log.findLastIndex(
         (entry) => !findDifference(entry, entries[difference.index - prevLogIndex - 1], ''),
       );
+      const { index, found, expected: original } = difference;
+      const withNewTerm = { ...state.log[index - 1], term };
+      if (
+        copied < 0 &&
+        original &&
+        found === term &&
+        !findDifference(entries[index - prevLogIndex - 1], withNewTerm, '')
+      )
+        return failure('entry-with-new-term', { node: me, index, term: original, found });
       return failure('wrong-entries', { ...values, difference, copied: copied + 1 });
     }
     if (leaderCommit >= 0 && leaderCommit <= state.commitIndex) return undefined;

@@ -1,0 +1,53 @@
+/** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
+import type { Replication } from '@weekend/raft';
+import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
+import { three } from '../raft/messages.ts';
+import { withOddInput } from '../scenario.ts';
+import type { RuleViolation } from '../suite.ts';
+import { type LeaderRule, leaderWithRule } from './leader-checker.ts';
+import { createRequest, valueIn } from './recording-client.ts';
+import { handlersOf, type ReplicationScenario, runReplicationScenarios } from './test-nodes.ts';
+
+export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViolation | undefined {
+  const scenarios = [
+    ...(rule === 'messages' ? [startsAgain(rule, ['n2'], false), startsAgain(rule, ['n2'], true)] : []),
+    startsAgain(rule, [], true),
+  ].map((each) => withOddInput('members', each));
+  return runReplicationScenarios(withMemberChanges(stage), handlersOf.leader, scenarios);
+}
+
+/** Calls `onElected` again before the leader appends a write of "members". */
+function withMemberChanges(stage: Replication): Replication {
+  const handlers = ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']);
+  return {
+    ...handlers,
+    onCommand(state, command, world) {
+      if (valueIn(command) === 'members') {
+        Object.assign(state.role, { nextIndex: {}, matchIndex: {} });
+        handlers.onElected(state, world);
+      }
+      return handlers.onCommand(state, command, world);
+    },
+  };
+}
+
+/**
+ * Only the followers in `reached` get two entries before the change. The leader must go back through these entries, even
+ * if it has committed them, and even if a reply from before the change arrives late.
+ */
+const startsAgain =
+  (rule: LeaderRule, reached: readonly string[], hasLateReplies: boolean): ReplicationScenario =>
+  (testNodes) => {
+    const leader = leaderWithRule(rule)(testNodes, three, [1], { term: 6 });
+    const late = leader.letters
+      .splice(0)
+      .map(({ to, message }) => ({ from: to, reply: leader.peer(to).answer(message) }));
+    for (const value of ['a', 'b']) {
+      leader.asks(value);
+      leader.round(reached);
+    }
+    // `asks` expects exactly one new entry, but `onElected` may also append a no-op.
+    leader.node.hears('c1', createRequest('members'));
+    if (hasLateReplies) for (const { from, reply } of late) leader.reply(from, reply);
+    if (rule === 'messages') leader.bringsUpToDate();
+  };

@@ -1,0 +1,13 @@
+/** Waits longer with each committed entry, so a busy cluster replaces a crashed leader later and later (§5.2). */
+import { type Election, electionTimeout } from '@weekend/raft';
+import { election as mainPath } from '../../main-path.ts';
+
+export const election: Election = {
+  ...mainPath,
+
+  onLeaderHeard(state, leader, term, world) {
+    mainPath.onLeaderHeard(state, leader, term, world);
+    if (term === state.currentTerm)
+      world.setTimer('election', electionTimeout.min + state.commitIndex, electionTimeout.max + state.commitIndex);
+  },
+};
