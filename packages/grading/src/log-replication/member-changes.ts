@@ -1,11 +1,13 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
-import type { Replication } from '@weekend/raft';
+import type { Replication, State } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
 import { withOddInput } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
+import { check } from './check.ts';
+import { formatLog } from './entries.ts';
 import { type LeaderRule, leaderWithRule } from './leader-checker.ts';
-import { createRequest, valueIn } from './recording-client.ts';
+import { answered, createRequest, valueIn } from './recording-client.ts';
 import { handlersOf, type ReplicationScenario, runReplicationScenarios } from './test-nodes.ts';
 
 export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViolation | undefined {
@@ -48,6 +50,15 @@ const startsAgain =
     }
     // `asks` expects exactly one new entry, but `onElected` may also append a no-op.
     leader.node.hears('c1', createRequest('members'));
+    if (rule === 'messages') checkAppended(leader.node.state);
     if (hasLateReplies) for (const { from, reply } of late) leader.reply(from, reply);
     if (rule === 'messages') leader.bringsUpToDate();
   };
+
+function checkAppended(state: State): void {
+  const { me: node, currentTerm: term, log } = state;
+  const position = log.findIndex(({ command }) => valueIn(command) === 'members');
+  const [end, returned] = [position < 0 ? log.length : position, answered(state)];
+  const values = { node, term, end, returned, log: formatLog(log) };
+  check(position >= 0 && returned === end + 1, 'command-not-appended', values);
+}
