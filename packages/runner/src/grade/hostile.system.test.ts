@@ -218,14 +218,17 @@ test('a stage may not import a CommonJS file, because it would run without restr
   expect(existsSync(join(dirname(file), 'escaped'))).toBe(false);
 });
 
-test.each(['Math.floor(Date.now() / 1000)', 'new Date().getSeconds()', 'Date()'])(
-  'a handler that stores %s fails, even if both of its runs take place in one second',
-  async (time) => {
-    const line = 'state.currentTerm = term;';
-    const grade = await gradeOf(replaceInReference(line, `${line} Object.assign(state, { seenAt: ${time} });`));
-    expect(failuresOf(grade)[0]?.message).toContain('differed in `state.seenAt`');
-  },
-);
+test.each([
+  'Math.floor(Date.now() / 1000)',
+  'new Date().getSeconds()',
+  'Date()',
+  'new Date().toISOString().slice(0, 16)',
+  'new Date().toDateString()',
+])('a handler that stores %s fails, even if both of its runs take place in one second', async (time) => {
+  const line = 'state.currentTerm = term;';
+  const grade = await gradeOf(replaceInReference(line, `${line} Object.assign(state, { seenAt: ${time} });`));
+  expect(failuresOf(grade)[0]?.message).toContain('differed in `state.seenAt`');
+});
 
 test('a handler may print the time and use a fixed date', async () => {
   const line = 'state.currentTerm = term;';

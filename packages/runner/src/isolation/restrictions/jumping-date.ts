@@ -5,8 +5,8 @@
 
 const RealDate: DateConstructor = Date;
 
-/** One second, because a handler may round the time to seconds. */
-const jumpMs = 1_000;
+/** A day, an hour, a minute and a second, because a handler may store only one part of the time. */
+const jumpMs: number = (86_400 + 3_600 + 60 + 1) * 1_000;
 
 let aheadMs = 0;
 
