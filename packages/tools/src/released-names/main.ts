@@ -3,15 +3,14 @@
  * Writes into `docs/UPGRADING.md` which marks have changed since each commit, and which names the latest commit does not have.
  */
 import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { root } from '@weekend/workshop/paths';
 import { runProgram } from '@weekend/workshop/programs';
 import { Command } from 'commander';
 import { formatChangedMarks, gradeNewFiles } from './changed-marks.ts';
+import { publicNames } from './public-names.ts';
 import type { Names } from './released-names.ts';
 import { addReleasedNames, readReleasedNames } from './released-names.ts';
 import { formatRemovedNames } from './removed-names.ts';
@@ -46,10 +45,7 @@ async function namesIn(fill: (folder: string) => void): Promise<Names> {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-release-'));
   try {
     fill(folder);
-    const worker = new Worker(new URL('./names-worker.ts', import.meta.url), { workerData: folder });
-    const [names] = await once(worker, 'message');
-    await worker.terminate();
-    return names;
+    return await publicNames(folder, { withSlow: true });
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createFolder } from '../pages/reader-folder.ts';
 import { commands, slowCommand } from './command-names.ts';
@@ -18,6 +18,8 @@ test('every released name still exists, except exactly those that UPGRADING.md l
   const released = readReleasedNames().names;
   const skipped = Object.entries(released).filter(([group]) => slowCommand.test(group));
   const current = { ...(await publicNames(folder)), ...Object.fromEntries(skipped) };
+  // Later test files share this thread, and run after the copy is deleted.
+  expect(import.meta.resolve('@weekend/workshop/paths')).not.toContain(basename(folder));
   const page = upgradingWith('removed names', formatRemovedNames(released, current));
   await expect(page).toMatchFileSnapshot(upgradingFile);
 
