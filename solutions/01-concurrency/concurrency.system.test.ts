@@ -64,8 +64,7 @@ test('a solution that blocks the thread forever is stopped', { timeout: 2 * pati
 });
 
 function hasShortStory(outcome: IsolatedOutcome): void {
-  if (outcome.kind === 'never returned')
-    throw new Error('The milestone timed out, so this computer is too busy for the test');
+  if (outcome.kind === 'never returned') throw new Error('The milestone never returned');
   expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
 }
 

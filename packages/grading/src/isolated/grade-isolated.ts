@@ -22,7 +22,7 @@ export class IsolatedGrader {
   #worker: Worker | undefined;
   #waiting = { done: (_outcome: IsolatedOutcome) => {}, failed: (_error: Error) => {} };
 
-  /** `timeoutMs`: the time after which a milestone is stopped. */
+  /** `timeoutMs`: the time after which a milestone is stopped. Waiting for a busy processor does not count. */
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
   }
@@ -33,9 +33,12 @@ export class IsolatedGrader {
     const proved = new Promise<IsolatedOutcome>((done, failed) => {
       this.#waiting = { done, failed };
     });
-    const timer = setTimeout(() => this.#waiting.done({ kind: 'never returned' }), this.#timeoutMs);
+    const start = usedMs(worker);
+    const timer = setInterval(() => {
+      if (usedMs(worker) - start > this.#timeoutMs) this.#waiting.done({ kind: 'never returned' });
+    }, 100);
     worker.postMessage(proof);
-    const outcome = await proved.finally(() => clearTimeout(timer));
+    const outcome = await proved.finally(() => clearInterval(timer));
     if (outcome.kind === 'never returned') await this.end();
     return outcome;
   }
@@ -52,4 +55,10 @@ export class IsolatedGrader {
     this.#worker = worker;
     return worker;
   }
+}
+
+/** Returns the time in which this process has computed, plus the time in which the thread had nothing to do. */
+function usedMs(worker: Worker): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000 + worker.performance.eventLoopUtilization().idle;
 }
