@@ -1,55 +1,97 @@
 /** §7: tests that all data of the store is in `kv.machine`. A snapshot replaces this field without a call of `apply`. */
 import { copyPlainData } from '@weekend/protocol';
-import { logAfter, membersAt, type ReadMode, type State, termAt } from '@weekend/raft';
+import { type KeyValue, logAfter, membersAt, type ReadMode, type State, termAt, type Write } from '@weekend/raft';
+import type { RuleViolation } from '../../suite.ts';
 import { check, event } from '../check.ts';
-import { get, put } from '../client-requests.ts';
-import { type Cluster, type KvScenario, largeScenario } from '../cluster.ts';
+import { get, put, remove } from '../client-requests.ts';
+import { type Cluster, largeScenario, runScenarios } from '../cluster.ts';
+import type { Needs } from '../node.ts';
 import { type ClientRequest, describe } from '../sent-requests.ts';
 
-/** Runs the same events without and with a snapshot, so that the snapshot is the measured cause of a wrong value. */
-export function afterSnapshot(mode: ReadMode, { hasRetry = false } = {}): KvScenario[] {
-  let isRightWithout = false;
-  return [false, true].map((hasSnapshot) =>
-    largeScenario(3, (cluster) => {
-      const read = play(cluster, { mode, hasRetry, hasSnapshot });
-      const [answer] = read.answers;
-      if (answer?.kind !== 'read') return;
-      const found = answer.pairs[0]?.value ?? null;
-      if (!hasSnapshot) isRightWithout = found === 'new';
-      else check(found === 'new' || !isRightWithout, 'wrong-after-snapshot', { ...describe(read), found });
-    }),
-  );
+/** The values that clients write to x. `null` is a delete. */
+interface Writes {
+  before: readonly (string | null)[];
+  inSnapshot: string | null;
+  after?: string | null;
+  /** Whether a client repeats a write that is in the snapshot. */
+  hasRetry?: boolean;
 }
 
+export const putsAroundSnapshot: readonly Writes[] = [
+  { before: ['old'], inSnapshot: 'new' },
+  { before: [], inSnapshot: 'new' },
+  { before: ['old'], inSnapshot: 'new', after: 'old' },
+];
+
+export const deletesAroundSnapshot: readonly Writes[] = [
+  { before: ['old'], inSnapshot: null },
+  { before: ['old'], inSnapshot: null, after: 'old' },
+  { before: ['old', null], inSnapshot: 'new' },
+  { before: ['old', null], inSnapshot: 'new', after: null },
+];
+
+export const retryAfterSnapshot: readonly Writes[] = [{ before: ['old'], inSnapshot: 'new', hasRetry: true }];
+
 interface Options {
+  modes?: readonly ReadMode[];
+  /** False for the first step, which replies to no write. */
+  confirmsWrites?: boolean;
+}
+
+/** Reports a failure only if the same events pass without a snapshot. So the snapshot is its measured cause. */
+export function tryAfterSnapshot(
+  stage: KeyValue,
+  needs: Needs,
+  cases: readonly Writes[],
+  { modes = ['stale'], confirmsWrites = true }: Options = {},
+): RuleViolation | undefined {
+  for (const run of modes.flatMap((mode) => cases.map((writes) => ({ ...writes, mode, confirmsWrites })))) {
+    const tryRun = (hasSnapshot: boolean): RuleViolation | undefined =>
+      runScenarios(stage, needs, [largeScenario(3, (cluster) => play(cluster, { ...run, hasSnapshot }))]);
+    const broken = tryRun(true);
+    if (broken && !tryRun(false)) return broken;
+  }
+  return undefined;
+}
+
+interface Run extends Writes {
   mode: ReadMode;
-  hasRetry: boolean;
+  confirmsWrites: boolean;
   hasSnapshot: boolean;
 }
 
-/** n1 is the leader before and after two writes of another leader. Returns its last read. */
-function play(cluster: Cluster, { mode, hasRetry, hasSnapshot }: Options): ClientRequest {
-  // Expects no reply, because the first step replies to no write.
+const writeOf = (value: string | null): Write => (value === null ? remove('x') : put('x', value));
+
+/** n1 is the leader before and after two writes of another leader. */
+function play(cluster: Cluster, { before, inSnapshot, after, hasRetry, mode, confirmsWrites, hasSnapshot }: Run): void {
   function send(...request: Parameters<Cluster['ask']>): ClientRequest {
     const asked = cluster.ask(...request);
     cluster.passes(60);
     return asked;
   }
   cluster.elects('n1');
-  send('n1', put('x', 'old'));
+  for (const value of before) send('n1', writeOf(value));
   send('n1', get('x', mode));
   cluster.elects('n2');
-  const before = copyPlainData(cluster.state('n1'));
+  const earlier = copyPlainData(cluster.state('n1'));
   const first = send('n2', put('x', 'first'), hasRetry ? { session: 's1', seq: 1 } : undefined);
-  send('n2', put('x', 'new'));
+  send('n2', writeOf(inSnapshot));
   if (hasSnapshot) {
-    replaceBySnapshot(cluster.state('n1'), before);
+    replaceBySnapshot(cluster.state('n1'), earlier);
     cluster.holds(() => false, event('kv-installs-snapshot'));
   }
   cluster.elects('n1');
   if (hasRetry) cluster.askAgain(first, 'n1');
   cluster.passes(10);
-  return send('n1', get('x', mode));
+  if (after !== undefined) {
+    const write = send('n1', writeOf(after));
+    check(!confirmsWrites || write.answers[0]?.kind === 'written', 'no-result-after-snapshot', describe(write));
+  }
+  const read = send('n1', get('x', mode));
+  const [answer] = read.answers;
+  check(answer?.kind === 'read', 'no-result-after-snapshot', describe(read));
+  const [found, expected] = [answer.pairs[0]?.value ?? null, after === undefined ? inSnapshot : after];
+  check(found === expected, 'wrong-after-snapshot', { ...describe(read), found, expected });
 }
 
 /** Changes a follower as if it had received a snapshot instead of the entries that it has applied since `before`. */

@@ -121,10 +121,15 @@ export const clients = {
       : 'Does `apply` store the `seq` and the answer of each new write, even if it changes nothing? Does a repetition leave them unchanged, and get this answer?',
     suspect: 'apply',
   }),
-  'wrong-after-snapshot': ({ node, request, found }: Omit<WrongRead, 'expected'>) => ({
-    found: `${node} received a snapshot: a copy of the leader’s \`state.kv.machine\`. Later, ${node} replied to \`${request}\` with ${formatValue(found)}.`,
-    expected: `${formatValue('new')}, as in the same test without a snapshot.`,
-    hint: 'Keep all keys and sessions in `state.kv.machine`. A snapshot does not update your other fields, and it removes old commands from `state.log`.',
+  'wrong-after-snapshot': ({ node, request, found, expected }: WrongRead) => ({
+    found: `${receivedSnapshot(node)} Later, ${node} replied to \`${request}\` with ${formatValue(found)}.`,
+    expected: `${formatValue(expected)}, as in the same test without a snapshot.`,
+    hint: snapshotHint,
+  }),
+  'no-result-after-snapshot': ({ node, request }: Pick<WrongRead, 'node' | 'request'>) => ({
+    found: `${receivedSnapshot(node)} Later, ${node} was the leader, but it sent no result for \`${request}\`.`,
+    expected: 'a result, as in the same test without a snapshot.',
+    hint: snapshotHint,
   }),
   'old-session-forgotten': ({ index, found }: { index: number; found: string | null }) => ({
     found: `Session s1 wrote \`put x=first\` in entry 1. Much later, session s2 wrote \`put x=second\`, and entry ${index} repeated the write of s1. Now x has ${formatValue(found)}.`,
@@ -167,6 +172,12 @@ export const clients = {
     expected: 'a history that can be checked. A milestone passes only with a clear result.',
   }),
 } satisfies MistakeTexts;
+
+const receivedSnapshot = (node: string): string =>
+  `${node} received a snapshot: a copy of the leader’s \`state.kv.machine\`.`;
+
+const snapshotHint =
+  'Keep all keys and sessions in `state.kv.machine`. A snapshot does not update your other fields or counters, and it removes old commands from `state.log`.';
 
 const formatValue = (value: string | null): string => (value === null ? 'no value' : `the value ${quote(value)}`);
 

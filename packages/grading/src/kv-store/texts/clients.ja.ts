@@ -111,10 +111,15 @@ export const clients: MistakesTranslation<typeof en> = {
       ? 'このセッションの名前は空文字列で、条件式では偽になります。セッションを `null` と比べていますか。'
       : '`apply` は、何も変えない場合も含めて、新しい書き込みの `seq` と返信を保存していますか。再送のときは、それを変えずに同じ返信を返していますか。',
   }),
-  'wrong-after-snapshot': ({ node, request, found }) => ({
-    found: `${node} がスナップショット（リーダーの \`state.kv.machine\` のコピー）を受け取りました。その後の \`${request}\` への返信は${formatValue(found)}でした。`,
-    expected: `スナップショットのない同じテストと同様に、${formatValue('new')}です。`,
-    hint: 'キーとセッションは、すべて `state.kv.machine` に入れてください。スナップショットはほかの自分のフィールドを更新せず、`state.log` から古いコマンドを削除します。',
+  'wrong-after-snapshot': ({ node, request, found, expected }) => ({
+    found: `${receivedSnapshot(node)}その後の \`${request}\` への返信は${formatValue(found)}でした。`,
+    expected: `スナップショットのない同じテストと同様に、${formatValue(expected)}です。`,
+    hint: snapshotHint,
+  }),
+  'no-result-after-snapshot': ({ node, request }) => ({
+    found: `${receivedSnapshot(node)}その後 ${node} はリーダーになりましたが、\`${request}\` の結果を返しませんでした。`,
+    expected: 'スナップショットのない同じテストと同様に、結果を返します。',
+    hint: snapshotHint,
   }),
   'old-session-forgotten': ({ index, found }) => ({
     found: `セッション s1 がエントリ 1 で \`put x=first\` を書き込みました。ずっと後にセッション s2 が \`put x=second\` を書き込み、エントリ ${index} が s1 の書き込みを繰り返しました。今の x は${formatValue(found)}です。`,
@@ -147,6 +152,12 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: '判定できる履歴になります。結果がはっきりした場合だけ、マイルストーンに合格します。',
   }),
 };
+
+const receivedSnapshot = (node: string): string =>
+  `${node} がスナップショット（リーダーの \`state.kv.machine\` のコピー）を受け取りました。`;
+
+const snapshotHint =
+  'キーとセッションは、すべて `state.kv.machine` に入れてください。スナップショットはほかの自分のフィールドやカウンターを更新せず、`state.log` から古いコマンドを削除します。';
 
 const formatValue = (value: string | null): string => (value === null ? '「値なし」' : `値 ${quote(value)} `);
 
