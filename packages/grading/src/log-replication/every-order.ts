@@ -1,6 +1,6 @@
 /** Explores every order of events, starting with a dangerous state of a cluster. */
 import type { NodeStart } from '@weekend/explorer';
-import { copyPlainData } from '@weekend/protocol';
+import { ContractViolation, copyPlainData, type Protocol } from '@weekend/protocol';
 import {
   bootedState,
   leaderCompleteness,
@@ -13,6 +13,7 @@ import {
 import { everyOrder } from '../exhaustive.ts';
 import { property } from '../raft/check.ts';
 import { formatRun } from '../raft/format-run.ts';
+import { StageError } from '../stage-errors.ts';
 import type { RuleViolation } from '../suite.ts';
 import { logOf } from './entries.ts';
 import { createRequest } from './recording-client.ts';
@@ -54,9 +55,39 @@ export const figure8 = (stage: Replication): RuleViolation | undefined => {
       { from: 's3', to: 's1', message: { kind: 'AppendEntriesReply' as const, term: 4, success: true, matchIndex: 2 } },
     ],
   };
-  const node = replicationNode(stage);
-  const question = { nodes: Object.fromEntries(nodes.map((each) => [each, node])), past: noPast(), invariants, start };
-  return everyOrder<Raft, Past>({ ...question, within: ({ currentTerm }) => currentTerm <= 5 }, formatRun);
+  const search = (node: Protocol<Raft>) => {
+    const question = {
+      nodes: Object.fromEntries(nodes.map((each) => [each, node])),
+      past: noPast(),
+      invariants,
+      start,
+    };
+    return everyOrder<Raft, Past>({ ...question, within: ({ currentTerm }) => currentTerm <= 5 }, formatRun);
+  };
+  try {
+    return search(replicationNode(stage));
+  } catch (error) {
+    // Sorting makes the search three times slower, so only the second attempt sorts.
+    if (!(error instanceof StageError && error.cause instanceof ContractViolation)) throw error;
+    return search(withSortedKeys(replicationNode(stage)));
+  }
 };
+
+/** The explorer rejects a handler that depends on the order of keys, as `JSON.stringify` does. In this stage, that is harmless. */
+const withSortedKeys = (node: Protocol<Raft>): Protocol<Raft> => ({
+  ...node,
+  onMessage: (state, from, message, world) => node.onMessage(sortKeys(state), from, sortKeys(message), world),
+  onTimer: (state, timer, world) => node.onTimer(sortKeys(state), timer, world),
+});
+
+/** Sorts in place, because a copy would hide an object that is also stored outside the state. */
+function sortKeys<Data>(data: Data): Data {
+  if (typeof data !== 'object' || data === null) return data;
+  for (const [key, value] of Object.entries(data).sort(([a], [b]) => (a < b ? -1 : 1))) {
+    Reflect.deleteProperty(data, key);
+    Reflect.set(data, key, sortKeys(value));
+  }
+  return data;
+}
 
 const invariants = [property(leaderCompleteness), property(stateMachineSafety)];

@@ -46,6 +46,13 @@ interface Election extends FollowerBehaviour {
   logs?: readonly (readonly Term[])[];
 }
 
+interface Announcement {
+  peers?: readonly Address[];
+  heartbeats?: number;
+  /** The followers restart first, or a write arrives before each heartbeat. */
+  despite?: 'restart' | 'writes';
+}
+
 /** Returns a function that elects the first of `names`, whose log has entries of `terms`, among correct followers. */
 export const leaderWithRule =
   (rule: LeaderRule) =>
@@ -65,6 +72,7 @@ export class LeaderChecker {
   lastSuccess: object | undefined;
   /** The event of the last heartbeat. */
   lastHeartbeat: object = {};
+  #isReelected = false;
   readonly #peers: readonly CorrectFollower[];
   readonly #concern: LeaderRule;
   readonly #term: Term;
@@ -116,7 +124,9 @@ export class LeaderChecker {
   /** Lets the node win the next election after it has stepped down. Returns the checker for its new term. */
   reelected(commitIndex: Index = 0): LeaderChecker {
     makeLeader(this.node);
-    return new LeaderChecker(this.node, this.#peers, this.#concern, commitIndex);
+    const checker = new LeaderChecker(this.node, this.#peers, this.#concern, commitIndex);
+    checker.#isReelected = true;
+    return checker;
   }
 
   /** Fires the leader's heartbeat timer. No peer may stay without a message for the shortest election timeout. */
@@ -205,7 +215,8 @@ export class LeaderChecker {
     if (follower === undefined) return;
     const { index } = firstDifference(this.peer(follower).log, state.log);
     const last = this.lastSent.get(follower);
-    const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null };
+    const history = this.#isReelected && { isReelected: true };
+    const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null, ...history };
     const overcounted = this.#overcounted.get(follower);
     if (overcounted && overcounted.matchIndex >= index) {
       const { event, ...counts } = overcounted;
@@ -227,12 +238,24 @@ export class LeaderChecker {
     this.talk();
   }
 
-  /** Checks that these peers learned within the last ten heartbeats that the entry is committed. */
-  hasAnnounced(index: Index, peers = this.node.peers): void {
-    for (const follower of peers) {
-      const { commitIndex: known } = this.peer(follower);
+  hasCommitted(index: Index): void {
+    const { me: node, peers, log, commitIndex: commit } = this.node.state;
+    if (commit >= index) return;
+    const values = { node, size: peers.length + 1, index, commit, last: log.length, holders: this.holders(index) };
+    throw failure('majority-not-committed', values).at(this.lastSuccess ?? this.node.lastEvent);
+  }
+
+  /** Checks that the followers soon learn that the entry is committed. */
+  announces(index: Index, { peers = this.node.peers, heartbeats = 2 * index + 20, despite }: Announcement): void {
+    const followers = peers.map((peer) => this.peer(peer));
+    if (despite === 'restart') for (const follower of followers) follower.commitIndex = 0;
+    for (let round = 0; round < heartbeats && followers.some(({ commitIndex }) => commitIndex < index); round++) {
+      if (despite === 'writes') this.asks('more');
+      this.round(peers);
+    }
+    for (const { me: follower, commitIndex: known } of followers) {
       const sent = this.lastSent.get(follower)?.leaderCommit ?? null;
-      const values = { node: this.node.me, index, follower, known, heartbeats: 10, sent };
+      const values = { node: this.node.me, index, follower, known, heartbeats, sent, ...(despite && { despite }) };
       if (known < index) throw failure('commit-not-announced', values).at(this.lastHeartbeat);
     }
   }
