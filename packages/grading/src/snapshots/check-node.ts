@@ -8,7 +8,7 @@ import type { CheckFailed } from '../check.ts';
 import { ofKind } from '../raft/messages.ts';
 import type { TestNode } from '../test-node.ts';
 import { check, failure } from './check.ts';
-import { machineAt, membersAfter, termOf } from './history.ts';
+import { expectedMachine, membersAfter, termOf } from './history.ts';
 import { findWrongField, type WrongField } from './wrong-field.ts';
 
 export type Node = TestNode<Raft>;
@@ -17,7 +17,7 @@ export type Node = TestNode<Raft>;
 export function findWrongState(state: State, stored: Index = state.commitIndex): CheckFailed | undefined {
   const { me: node, log, lastApplied, commitIndex } = state;
   if (lastApplied > commitIndex) return failure('applied-uncommitted', { node, lastApplied, commitIndex });
-  const wrong = findWrongField({ ...state.kv.machine }, machineAt(lastApplied));
+  const wrong = findWrongField({ ...state.kv.machine }, expectedMachine(lastApplied));
   if (wrong) return failure('wrong-machine', { node, lastApplied, ...wrong, field: `state.kv.machine.${wrong.field}` });
   for (let index = 1; index <= stored; index++) {
     const [found = null, expected] = [termAt(log, index), termOf(index)];
@@ -77,7 +77,7 @@ export function checkDisk({ me: node, state, disk }: Node, hasReceived = false):
 /** Returns the field in which a snapshot differs from the data and the members after `index` entries. */
 export function findWrongContent({ machine, members }: SnapshotRequest, index: Index): WrongField | undefined {
   const found = { machine: { ...machine }, members: { ...members } };
-  return findWrongField(found, { machine: machineAt(index), members: membersAfter(index) });
+  return findWrongField(found, { machine: expectedMachine(index), members: membersAfter(index) });
 }
 
 export function checkLastTerm(node: string, { lastIndex: index, lastTerm }: Omit<SnapshotRequest, 'machine'>): void {

@@ -12,6 +12,7 @@ export const describeStep: DescribeStep = (step, i, steps) => {
   const [wasWriting, isWriting] = [before, after].map(({ writing }) => writing?.request.lastIndex);
   const isTaken = after.writing && wasWriting !== isWriting;
   const isWritten = cause.kind === 'snapshot' && (isLast || wasWriting !== isWriting);
+  const isLost = cause.kind === 'heartbeat' && steps[i + 1]?.cause.kind === 'heartbeat';
   return [
     cause.kind === 'start' && event('follower-starts', { node, term, count: log.length }),
     ...describeNode(step, i, steps),
@@ -24,7 +25,9 @@ export const describeStep: DescribeStep = (step, i, steps) => {
     isTaken &&
       (isLast || steps.some((each) => each.cause.kind === 'snapshot')) &&
       event('snapshot-taken', { index: `${isWriting}` }),
-    ...ofKind('InstallSnapshot', sent).map(({ to, message }) => event('part-sent', { node, to, part: message.chunk })),
+    ...ofKind('InstallSnapshot', sent).map(({ to, message }) =>
+      event(isLost ? 'part-lost' : 'part-sent', { node, to, part: message.chunk }),
+    ),
   ];
 };
 

@@ -83,8 +83,21 @@ export const history: readonly Entry[] = commands.map((command, i) => ({ term: f
 /** Returns the term of a committed entry. A leader of the next term appends a no-op after `history`. */
 export const termOf = (index: Index): Term => (index > history.length ? term + 1 : (history[index - 1]?.term ?? 0));
 
+/** Whether the store of the running scenario sets `changedAt` and `graves`. The main path of stage 05 sets neither. */
+let tracksChanges = true;
+
+export function withStore(isTracking: boolean, scenario: () => void): void {
+  tracksChanges = isTracking;
+  try {
+    scenario();
+  } finally {
+    tracksChanges = true;
+  }
+}
+
 /** Stores a tombstone for the last deleted key, as the real key-value store does for all of them. */
-export function noteTombstone({ pairs, graves }: StateMachine, command: Command, index: Index): Partial<StateMachine> {
+export function trackChange({ pairs, graves }: StateMachine, command: Command, index: Index): Partial<StateMachine> {
+  if (!tracksChanges) return { changedAt: 0 };
   const key = command.kind === 'write' && command.write.kind === 'delete' ? command.write.key : undefined;
   if (key === undefined || sorted.find(pairs, key)) return {};
   return { graves: [{ key, index }], graveless: graves[0]?.index ?? 0 };
@@ -95,10 +108,16 @@ export function machineAt(index: Index): StateMachine {
   const machine = emptyMachine();
   for (const [i, { command }] of history.slice(0, index).entries()) {
     applyCommand(machine, command, i + 1);
-    Object.assign(machine, noteTombstone(machine, command, i + 1));
+    Object.assign(machine, trackChange(machine, command, i + 1));
   }
   return machine;
 }
+
+const machines: Record<string, StateMachine> = {};
+
+/** Returns `machineAt(index)` from a cache. Do not pass it to a handler, which could change it. */
+export const expectedMachine = (index: Index): StateMachine =>
+  (machines[`${tracksChanges} ${index}`] ??= machineAt(index));
 
 export function membersAfter(index: Index): Members {
   const latest = Object.keys(changes).findLast((at) => Number(at) <= index);
@@ -113,7 +132,7 @@ export function appendEntries(prevLogIndex: Index, end: Index, leaderCommit: Ind
 
 /** Returns the messages with which a leader (n2 in the current term, n3 in other terms) sends its snapshot of the first `lastIndex` entries. */
 export function partsOfSnapshot(lastIndex: Index, leaderTerm: Term = term, size = chunkSize): InstallSnapshot[] {
-  const chunks = encodeMachine(machineAt(lastIndex), size);
+  const chunks = encodeMachine(expectedMachine(lastIndex), size);
   const snapshot = {
     lastIndex,
     lastTerm: history[lastIndex - 1]?.term ?? 0,

@@ -54,10 +54,14 @@ const afterEntries =
     checkRequest(node, request);
   };
 
-/** Does not check when the later snapshots are taken, because that may depend on a field that `onWritten` sets. */
-const afterSnapshot =
-  (applied: number): TestCase =>
-  (start) => {
+/**
+ * The time of a later snapshot may depend on a field that `onWritten` sets. So a variation of this case requires a second
+ * snapshot only if the usual node has taken one.
+ */
+function afterSnapshot(applied: number): TestCase {
+  let takesSecond = false;
+  return (start) => {
+    let taken = 0;
     const node = start(history, onePart);
     append(node, applied, applied, applied);
     for (let index = applied; index <= history.length; index++) {
@@ -68,8 +72,12 @@ const afterSnapshot =
       // The milestone `last-included` reports a wrong index or term.
       if (request.lastIndex !== index || request.lastTerm !== termOf(index)) return;
       node.fires('snapshot');
+      taken += 1;
     }
+    if (takesSecond && taken < 2) commitUntilSnapshot(node);
+    takesSecond = taken >= 2;
   };
+}
 
 /** Every node takes its own snapshots, so the leader takes them too. */
 const whileLeading: TestCase = (start) => {

@@ -17,6 +17,15 @@ export const events = {
   'parts-received': '{node} receives these parts: {list}',
   'part-ignored': '{node} sends no reply',
   'part-sent': '{node} sends part {part} of its snapshot to {to}',
+  'part-lost': '{node} sends part {part} of its snapshot to {to}, but the message is lost',
   'part-requested': '{from} asks {to} for part {part}',
   'entries-confirmed': '{from} confirms the entries up to {index}',
+  'with-plain-store':
+    'In this test, `machine.changedAt` stays 0 and `machine.graves` stays empty, as on the main path of stage 05. The test passes with a store that sets them.',
+  'with-other-vote':
+    'In this test, n1 has voted for n3, which lost the election. The test passes if n1 has voted for the leader.',
+  'as-learner':
+    'In this test, n4 is a new node that has not voted. It is not a member until entry 3 adds it as a learner. The test passes on the voter n1.',
+  'as-new-node':
+    'In this test, n5 is a new node. It has not received the entry that adds it, so its own list of members does not contain it. The test passes on a member.',
 } as const;

@@ -20,6 +20,14 @@ export const events: EventsTranslation<typeof en> = {
   'parts-received': '{node} が次の部分を受け取ります：{list}',
   'part-ignored': '{node} は返信しません',
   'part-sent': '{node} がスナップショットの部分 {part} を {to} に送ります',
+  'part-lost': '{node} がスナップショットの部分 {part} を {to} に送りますが、メッセージは失われます',
   'part-requested': '{from} が {to} に部分 {part} を要求します',
   'entries-confirmed': '{from} がエントリ {index} まで保存済みと返信します',
+  'with-plain-store':
+    'このテストでは、ステージ 05 のメインパスと同じく、`machine.changedAt` は 0、`machine.graves` は空のままです。これらを設定するストアでは合格します。',
+  'with-other-vote': 'このテストの n1 は、選挙に負けた n3 に投票しています。リーダーに投票していれば合格します。',
+  'as-learner':
+    'このテストの n4 は、まだ投票していない新しいノードです。エントリ 3 で学習者になるまではメンバーではありません。投票者の n1 では合格します。',
+  'as-new-node':
+    'このテストの n5 は新しいノードです。自分を追加するエントリをまだ受け取っていないため、自分のメンバー一覧に入っていません。メンバーのノードでは合格します。',
 };
