@@ -5,17 +5,18 @@
  */
 
 import type { Address, Trace } from '@weekend/protocol';
-import type { Election, Raft } from '@weekend/raft';
+import type { Election, Raft, RequestVote } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { standing } from '../raft/check.ts';
 import { formatElectionRun } from '../raft/format-run.ts';
-import { ofKind, preVoteReply, vote } from '../raft/messages.ts';
+import { endOf, ofKind, preVoteReply, vote } from '../raft/messages.ts';
 import { RaftTestNodes, type Start } from '../raft/test-nodes.ts';
 import { type RandomScenario, runScenarios, Scenario } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
 import { check, failure } from './check.ts';
 import { electionNode, logOf } from './node.ts';
+import { everyProgress, type Progress, snapshotOf } from './progress.ts';
 import type { LeaderEvent } from './texts/elections.en.ts';
 
 export type Node = TestNode<Raft>;
@@ -23,31 +24,59 @@ export type Node = TestNode<Raft>;
 /** Only every fifth random scenario checks the handlers. */
 const inspectEvery = 5;
 
+/** A milestone with more scenarios has many similar ones, so each of them runs with only one `Progress`. */
+const maxProduct = 40;
+
 export type ElectionScenario = (testNodes: TestNodes) => void;
 
-/** Runs these scenarios in order and returns the first failure. Only the handlers in `needed` must be written. */
+/**
+ * Runs these scenarios in order, then the fixed ones again with `progresses`, and returns the first failure. Only the
+ * handlers in `needed` must be written.
+ */
 export function runElectionScenarios(
   stage: Election,
   needed: readonly (keyof Election)[],
   acts: readonly (ElectionScenario | RandomScenario<TestNodes>)[],
+  progresses = everyProgress,
 ): RuleViolation | undefined {
-  const protocol = electionNode(ignoreUnwrittenHandlers(stage, needed, ['disregards']));
+  const protocol = electionNode(ignoreUnwrittenHandlers(stage, needed, ['disregards']), true);
   const sampled = acts.map((each) => {
     if (typeof each === 'function' || each.seed % inspectEvery === 1) return each;
     const act: typeof each.act = (nodes, events) => each.act(Object.assign(nodes, { checksHandlers: false }), events);
     return { ...each, act };
   });
+  const fixed = acts.filter((act) => typeof act === 'function');
+  for (const [turn, progress] of progresses.entries())
+    for (const [i, act] of fixed.entries())
+      if (fixed.length <= maxProduct || i % progresses.length === turn)
+        sampled.push((nodes) => act(Object.assign(nodes, { progress, checksHandlers: false })));
   return runScenarios<Raft, TestNodes>(formatElectionRun, sampled, (scenario) => new TestNodes(scenario, protocol));
 }
 
 export class TestNodes extends RaftTestNodes {
   protected readonly logOf = logOf;
+  progress: Progress | undefined;
 
   override follower(names: readonly Address[], start?: Start): Node {
     const { trace } = this.scenario;
     const first = trace.length;
-    const node = super.follower(names, start);
+    const node = this.progress ? this.#withProgress(this.progress, names, start) : super.follower(names, start);
     histories.set(node, () => trace.slice(first));
+    return node;
+  }
+
+  #withProgress({ uncommitted, isCompacted }: Progress, names: readonly Address[], start: Start = {}): Node {
+    const { term: currentTerm = 0, votedFor = null } = start;
+    const log = logOf(start.log ?? (currentTerm > 2 ? [1, 1] : []));
+    const committed = Math.max(0, log.length - uncommitted);
+    const compacted = isCompacted &&
+      committed > 0 && { snapshot: snapshotOf(log, committed, names), log: log.slice(committed) };
+    const part = { ...start, disk: { currentTerm, votedFor, log, ...compacted } };
+    const node = super.follower(names, part);
+    Object.assign(node.state, { commitIndex: committed, lastApplied: committed });
+    // Otherwise, the scenario would blame another node's handler for this change.
+    this.scenario.turnTaken(node.me);
+    if (log.length > 0) pasts.set(node, { committed, isAboutLogs: start.log !== undefined });
     return node;
   }
 
@@ -71,6 +100,7 @@ export class TestNodes extends RaftTestNodes {
    */
   already(role: 'candidate' | 'leader', names: readonly Address[], start: Start = {}): Node {
     const trial = new TestNodes(new Scenario<Raft>(), this.protocol);
+    trial.progress = this.progress;
     try {
       trial[role](names, start);
     } catch {
@@ -91,6 +121,17 @@ export class TestNodes extends RaftTestNodes {
     node.timers.delete('election');
     return node;
   }
+}
+
+const pasts = new WeakMap<Node, { committed: number; isAboutLogs: boolean }>();
+
+/** Returns the request with a log that fits the voter's `Progress`: an up-to-date log has all committed entries (§5.4.3). */
+export function fitRequest(voter: Node, request: RequestVote): RequestVote {
+  const [past, own] = [pasts.get(voter), endOf(voter.state.log)];
+  if (!past) return request;
+  if (!past.isAboutLogs) return { ...request, lastLogIndex: 3, lastLogTerm: Math.min(2, request.term - 1) };
+  if (request.lastLogTerm <= own.lastLogTerm) return request;
+  return { ...request, lastLogIndex: Math.max(request.lastLogIndex, past.committed + 1) };
 }
 
 const histories = new WeakMap<Node, () => Trace<Raft>>();

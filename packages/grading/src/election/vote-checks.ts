@@ -3,10 +3,11 @@ import type { Address, TraceEvent } from '@weekend/protocol';
 import { electionTimeout, type Raft, type RequestVote, type Term } from '@weekend/raft';
 import { endOf, isUpToDate, ofKind } from '../raft/messages.ts';
 import { check, failure } from './check.ts';
-import { eventsOf, type Node } from './test-nodes.ts';
+import { eventsOf, fitRequest, type Node } from './test-nodes.ts';
 import type { Logs, WhyGrant, WhyRefuse } from './texts/votes.en.ts';
 
-export function checkVoteGranted(node: Node, request: RequestVote): void {
+export function checkVoteGranted(node: Node, planned: RequestVote): void {
+  const request = fitRequest(node, planned);
   const replies = requestFrom(node, request);
   if (replies.some(({ voteGranted }) => voteGranted)) return;
   const reply = replies.length > 0 ? 'refused' : 'none';
@@ -29,7 +30,8 @@ function findRefusedVote(node: Node, { term, candidateId }: RequestVote): Addres
   return votedFor && votedFor !== candidateId && eventsOf(node).some(isRefusal) ? votedFor : undefined;
 }
 
-export function checkVoteRefused(node: Node, request: RequestVote): void {
+export function checkVoteRefused(node: Node, planned: RequestVote): void {
+  const request = fitRequest(node, planned);
   if (requestFrom(node, request).some(({ voteGranted }) => voteGranted))
     throw failure('vote-granted', { ...named(node, request), reason: whyRefuse(node, request) });
 }

@@ -42,7 +42,7 @@ export const preVoteFirst: MilestoneTest<Election> = (stage, randomOptions) => {
   if (!stage.onPreVote || !stage.onPreVoteReply)
     throw new StageError(new NotWritten('not written yet: onPreVote, onPreVoteReply'));
   return (
-    runElectionScenarios(stage, [...handlers, 'onPreVote', 'onPreVoteReply'], scenes) ??
+    runElectionScenarios(stage, [...handlers, 'onPreVote', 'onPreVoteReply'], scenes, []) ??
     trySeeds({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 10) }, partlyCutOff(stage))
   );
 };

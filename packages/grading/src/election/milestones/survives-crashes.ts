@@ -18,7 +18,7 @@ export const survivesCrashes: MilestoneTest<Election> = (stage, randomOptions) =
       theTermOfAnAnswer,
       theVoteOfAnOlderTerm,
       standsInANewTerm,
-      withClients(theVoteAfterCommits),
+      withClients(theVoteForAnother),
       ...manyElections(randomOptions, { crashes: true }),
     ],
   );
@@ -29,15 +29,6 @@ const theVoteForAnother: ElectionScenario = (testNodes) => {
   n1.crashes();
   checkVoteRefused(n1, requestVote(5, 'n3'));
   checkVoteGranted(n1, requestVote(5, 'n2'));
-};
-
-const theVoteAfterCommits: ElectionScenario = (testNodes) => {
-  const n1 = testNodes.follower(three, { term: 4, log: [1, 3] });
-  const end = { lastLogIndex: 2, lastLogTerm: 3 };
-  Object.assign(n1.state, { commitIndex: 2, lastApplied: 2 });
-  checkVoteGranted(n1, requestVote(5, 'n2', end));
-  n1.crashes();
-  checkVoteRefused(n1, requestVote(5, 'n3', end));
 };
 
 const theVoteForItself: ElectionScenario = (testNodes) => {
