@@ -13,7 +13,14 @@ export const describeStep: DescribeStep = (step, i, steps) => {
   const wasLeader = before.role.kind === 'leader';
   const isCommitted = index > before.commitIndex && steps[i + 1]?.cause.kind !== 'snapshot';
   const committed = isCommitted && event('progress-committed', { index });
+  const replied = isLast
+    ? steps.filter((each) => each.cause.kind === 'AppendEntriesReply').map(({ from }) => from)
+    : [];
+  const silent = before.peers.filter((peer) => !replied.includes(peer));
+  const isAnyDown =
+    wasLeader && !hasChanged && before.commitIndex === before.log.length && replied.length > 0 && silent.length > 0;
   return [
+    isAnyDown && event('voters-down', { node, voters: listNodes(silent) }),
     describeCause(step, isLast || hasChanged, steps.at(-1)?.cause.kind === 'RequestVote'),
     wasLeader && committed,
     ...describeNode(step, i, steps),
@@ -23,13 +30,13 @@ export const describeStep: DescribeStep = (step, i, steps) => {
   ];
 };
 
-/** The text of a wrong `majorityIndex` contains all its input. */
+/** The text of a wrong `majorityIndex` contains the voters' indexes. */
 export const describeMajority: DescribeStep = ({ after, isLast }) =>
-  isLast ? [describeMembers(after, false), event('majority-needed', { node: after.me })] : [];
+  isLast ? [describeMembers(after, false), describeSnapshot(after), event('majority-needed', { node: after.me })] : [];
 
 /** `matters`: whether the step has changed the members or has failed. `isAboutVotes`: whether heartbeats matter. */
 function describeCause({ cause, from, before, after }: Step, matters: boolean, isAboutVotes: boolean): string | false {
-  const { me: node, commitIndex } = after;
+  const { me: node } = after;
   switch (cause.kind) {
     case 'ChangeMembers': {
       const { change, node: member, version } = cause;
@@ -51,9 +58,12 @@ function describeCause({ cause, from, before, after }: Step, matters: boolean, i
     case 'election':
       return matters && event('election-due', { node });
     default:
-      return cause.kind === 'snapshot' && event('members-compacted', { node, index: commitIndex });
+      return cause.kind === 'snapshot' && describeSnapshot(after);
   }
 }
+
+const describeSnapshot = ({ me: node, snapshot }: State): string | false =>
+  snapshot !== undefined && event('members-compacted', { node, index: snapshot.lastIndex });
 
 function describeMembers(state: State, isAppended: boolean): string {
   const [{ me: node }, { index, members: latest }] = [state, membersAt(state)];

@@ -10,6 +10,7 @@ import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import {
   acknowledge,
+  always,
   append,
   change,
   commitAll,
@@ -38,7 +39,9 @@ export const randomChanges = ({ seed, seeds }: RandomOptions, focus: Focus): Ran
       const voters = names.slice(0, 1 + ((seed + i) % 7));
       const learners = names.slice(voters.length, voters.length + (random.happens(0.5) ? 0 : random.between(1, 2)));
       const log = logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) });
-      const node = lead(start(log, 'n1', (seed + i) % 2 === 0 ? 2 : 0));
+      // A snapshot of the leader's own term tests the rule of `own-term-first`.
+      const compacted = [2, 0, focus === 'requests' ? 2 : always, 0][(seed + i) % 4];
+      const node = lead(start(log, 'n1', compacted));
       if (random.happens(0.7)) commitAll(node);
       // A crash resets `commitIndex`, but the entries stay committed.
       let committed = 0;

@@ -21,16 +21,26 @@ import {
 } from '../test-nodes.ts';
 
 export const disruptiveServers = testOf(['members', 'onChangeMembers', 'logReceivers', 'ignoresVoteRequest'], () => [
-  ...['n1', 'n4', 'n5'].flatMap((me) =>
-    ['n3', 'n4', 'n6'].flatMap((from) => (from === me ? [] : silences.map((ms) => hearsCandidate(me, from, ms)))),
+  ...[0, 1, 2].flatMap((compacted) =>
+    voteRequests().map(
+      (act): TestCase =>
+        (start, stage) =>
+          act((log, me) => start(log, me, compacted), stage),
+    ),
   ),
-  leaderLeads,
-  candidateVotes,
   // n1 has missed the entries that added n3 again.
   (start) => votes(start(logOf([1, 1], { 2: members(1, ['n1', 'n2']) })), 'n3', 0),
   learnsOfRemoval(logOf([1]), ['n3']),
   learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
 ]);
+
+const voteRequests = (): TestCase[] => [
+  ...['n1', 'n4', 'n5'].flatMap((me) =>
+    ['n3', 'n4', 'n6'].flatMap((from) => (from === me ? [] : silences.map((ms) => hearsCandidate(me, from, ms)))),
+  ),
+  leaderLeads,
+  candidateVotes,
+];
 
 /** n4 is a learner, and n5 and n6 are not in this log. All can be voters in the log of the candidate. */
 const log = logOf([1, 1], { 2: members(1, ['n1', 'n2', 'n3'], ['n4']) });

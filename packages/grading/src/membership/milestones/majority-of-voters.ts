@@ -3,7 +3,7 @@
  */
 import { type Address, copyPlainData } from '@weekend/protocol';
 import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
-import type { Index, Membership } from '@weekend/raft';
+import type { Index, Members, Membership } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { StageError } from '../../stage-errors.ts';
 import { check } from '../check.ts';
@@ -13,7 +13,16 @@ import { acknowledge, lead, logOf, members, type Node, type TestCase, testOf, wr
 // n1 must become and stay the leader even if it is not a voter, because `majorityIndex` is called only on a leader.
 const ours = { onMembersCommitted: () => undefined, canStartElection: () => true };
 
-const scenarios = () => [...cases, ...randomCases(), ...cases.map((each) => ({ ...each, compacted: 1 }))].map(counts);
+function scenarios(): TestCase[] {
+  const drawn = randomCases();
+  const early = cases.map((each) => ({ ...each, compacted: 1 }));
+  // A minority is often behind these snapshots.
+  const late = [...cases, ...drawn.slice(30)].map((each) => ({
+    ...each,
+    compacted: Math.min(each.expected, (each.length ?? 8) - 3),
+  }));
+  return [...cases, ...drawn.slice(0, 30), ...early, ...late].map(counts);
+}
 
 export const majorityOfVoters = testOf(['members', 'majorityIndex'], scenarios, ours, describeMajority);
 
@@ -58,7 +67,12 @@ const randomCases = (): Case[] =>
 const counts =
   ({ voters, learners = [], stored, length = 8, compacted, expected }: Case): TestCase =>
   (start, stage) => {
-    const node = lead(start(logOf(Array(length - 2).fill(1), { 2: members(1, voters, learners) }), 'n1', compacted));
+    // A node cannot become the leader after it has committed its own removal.
+    const changes: Record<Index, Members> =
+      compacted && !voters.includes('n1')
+        ? { 1: members(1, ['n1', ...voters]), [length - 2]: members(2, voters) }
+        : { 2: members(1, voters, learners) };
+    const node = lead(start(logOf(Array(length - 2).fill(1), changes), 'n1', compacted));
     write(node);
     for (const [name, index] of Object.entries(stored)) acknowledge(node, [name], index);
     const found = majority(stage, node);
