@@ -284,8 +284,8 @@ const list: [name: string, file: string, from: string, to: string][] = [
   [
     'identity: a removed node counts its own vote',
     'raft/src/runtime/raft-node.ts',
-    'leaseRules, ownVoteRules, ',
-    'leaseRules, ',
+    'extensions.push(ownVoteRules)',
+    'extensions.push()',
   ],
   [
     'identity: a reply counts by its name',

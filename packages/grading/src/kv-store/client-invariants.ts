@@ -67,11 +67,13 @@ export const equalStateMachines: ExploredRule<Raft, ClientKnowledge> = {
   check: ({ state, others }) => state && findDataDifference([state, ...others]),
 };
 
-/** Compares the state machine of the first node with those of the nodes that have applied as many entries. */
+/** Compares the state machine and the locks of the first node with those of the nodes that have applied as many entries. */
 export function findDataDifference([first, ...others]: readonly State[]): CheckFailed | undefined {
   for (const other of others) {
     if (first?.lastApplied !== other.lastApplied) continue;
-    const path = findDifference(first.kv.machine, other.kv.machine, 'state.kv.machine');
+    const path =
+      findDifference(first.kv.machine, other.kv.machine, 'state.kv.machine') ??
+      findDifference(first.locks?.time, other.locks?.time, 'state.locks.time');
     if (!path) continue;
     // Names an item that only one node has by its key.
     const field = path.endsWith(']') ? `${path}.key` : path;

@@ -55,9 +55,9 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
   },
   'kv-store': {
     safety: `not-linearizable write-not-visible not-refused index-not-higher key-missing key-unexpected
-      wrong-pair-field`,
+      wrong-pair-field wrong-after-snapshot`,
     progress: `no-reply too-many-steps later-reads-delay-earlier wrong-request-id no-leader no-election
-      no-service expired-session wrong-leader-named`,
+      no-service expired-session wrong-leader-named no-result-after-snapshot`,
     speed: 'question-for-each-read',
     convention: `wrong-index index-decreased wrong-write-index wrong-known-leader wrong-last-contact several-replies`,
   },
@@ -65,9 +65,9 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
 
 /** The mistakes that all three stages share. */
 const sharedPurposes: IdsByPurpose = {
-  safety: 'stored-twice shared-between-nodes foreign-field foreign-message',
+  safety: 'stored-twice shared-between-nodes foreign-field foreign-message too-few-voters',
   progress: `threw threw-elsewhere no-receiver commit-beyond-log invalid-entry invalid-message too-many-effects role-replaced
-    wrong-type foreign-timer client-without-reply`,
+    wrong-type foreign-timer client-without-reply member-stays-behind`,
   speed: '',
   convention: 'not-deterministic not-plain-data async-handler returned-value too-much-data',
 };

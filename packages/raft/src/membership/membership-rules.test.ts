@@ -184,6 +184,18 @@ test.each([
   expect(committed).toEqual([expected]);
 });
 
+test('a removed leader limits a commit of its heartbeat before it sends to the other receivers', () => {
+  const committed: number[] = [];
+  const logReceivers: Membership['logReceivers'] = (state) => {
+    committed.push(state.commitIndex);
+    return [];
+  };
+  const fire: Rules['fire'] = ({ state }) => void Object.assign(state, { commitIndex: 2 });
+  const fields = withMembers(membersOf(['n2', 'n3']));
+  nodeWith(fields, { logReceivers, majorityIndex: () => 1 }, { fire }).run('fire', 'heartbeat');
+  expect(committed).toEqual([1]);
+});
+
 /** Returns what a node does when its stage proposes these members. */
 function propose(members: Members, request: object, fields: Partial<State> = {}, handlers: Partial<Replication> = {}) {
   const onChangeMembers: Membership['onChangeMembers'] = (_state, from, message, world, append) =>

@@ -6,7 +6,7 @@ export const shortRunFlags: readonly string[] =
   Number.parseInt(process.versions.node, 10) > 26
     ? []
     : [
-        '--invocation-count-for-turbofan=20000',
+        '--invocation-count-for-turbofan=100000',
         '--max-inlined-bytecode-size-cumulative=200',
         // Does not optimize WebAssembly, with which Node.js removes the types.
         '--liftoff-only',

@@ -30,7 +30,11 @@ export const deletesAroundSnapshot: readonly Writes[] = [
   { before: ['old', null], inSnapshot: 'new', after: null },
 ];
 
-export const retryAfterSnapshot: readonly Writes[] = [{ before: ['old'], inSnapshot: 'new', hasRetry: true }];
+export const retryAfterSnapshot: readonly Writes[] = [[], ['old']].map((before) => ({
+  before,
+  inSnapshot: 'new',
+  hasRetry: true,
+}));
 
 interface Options {
   modes?: readonly ReadMode[];
@@ -45,9 +49,11 @@ export function tryAfterSnapshot(
   cases: readonly Writes[],
   { modes = ['stale'], confirmsWrites = true }: Options = {},
 ): RuleViolation | undefined {
-  for (const run of modes.flatMap((mode) => cases.map((writes) => ({ ...writes, mode, confirmsWrites })))) {
+  for (const writes of cases) {
     const tryRun = (hasSnapshot: boolean): RuleViolation | undefined =>
-      runScenarios(stage, needs, [largeScenario(3, (cluster) => play(cluster, { ...run, hasSnapshot }))]);
+      runScenarios(stage, needs, [
+        largeScenario(3, (cluster) => play(cluster, { ...writes, modes, confirmsWrites, hasSnapshot })),
+      ]);
     const broken = tryRun(true);
     if (broken && !tryRun(false)) return broken;
   }
@@ -55,7 +61,7 @@ export function tryAfterSnapshot(
 }
 
 interface Run extends Writes {
-  mode: ReadMode;
+  modes: readonly ReadMode[];
   confirmsWrites: boolean;
   hasSnapshot: boolean;
 }
@@ -63,18 +69,21 @@ interface Run extends Writes {
 const writeOf = (value: string | null): Write => (value === null ? remove('x') : put('x', value));
 
 /** n1 is the leader before and after two writes of another leader. */
-function play(cluster: Cluster, { before, inSnapshot, after, hasRetry, mode, confirmsWrites, hasSnapshot }: Run): void {
+function play(
+  cluster: Cluster,
+  { before, inSnapshot, after, hasRetry, modes, confirmsWrites, hasSnapshot }: Run,
+): void {
   function send(...request: Parameters<Cluster['ask']>): ClientRequest {
     const asked = cluster.ask(...request);
     cluster.passes(60);
     return asked;
   }
   cluster.elects('n1');
-  for (const value of before) send('n1', writeOf(value));
-  send('n1', get('x', mode));
+  for (const value of before) send('n1', writeOf(value), hasRetry ? { session: 's1', seq: 1 } : undefined);
+  for (const mode of modes) send('n1', get('x', mode));
   cluster.elects('n2');
   const earlier = copyPlainData(cluster.state('n1'));
-  const first = send('n2', put('x', 'first'), hasRetry ? { session: 's1', seq: 1 } : undefined);
+  const first = send('n2', put('x', 'first'), hasRetry ? { session: 's1', seq: before.length + 1 } : undefined);
   send('n2', writeOf(inSnapshot));
   if (hasSnapshot) {
     replaceBySnapshot(cluster.state('n1'), earlier);
@@ -87,11 +96,13 @@ function play(cluster: Cluster, { before, inSnapshot, after, hasRetry, mode, con
     const write = send('n1', writeOf(after));
     check(!confirmsWrites || write.answers[0]?.kind === 'written', 'no-result-after-snapshot', describe(write));
   }
-  const read = send('n1', get('x', mode));
-  const [answer] = read.answers;
-  check(answer?.kind === 'read', 'no-result-after-snapshot', describe(read));
-  const [found, expected] = [answer.pairs[0]?.value ?? null, after === undefined ? inSnapshot : after];
-  check(found === expected, 'wrong-after-snapshot', { ...describe(read), found, expected });
+  for (const mode of modes) {
+    const read = send('n1', get('x', mode));
+    const [answer] = read.answers;
+    check(answer?.kind === 'read', 'no-result-after-snapshot', describe(read));
+    const [found, expected] = [answer.pairs[0]?.value ?? null, after === undefined ? inSnapshot : after];
+    check(found === expected, 'wrong-after-snapshot', { ...describe(read), found, expected });
+  }
 }
 
 /** Changes a follower as if it had received a snapshot instead of the entries that it has applied since `before`. */

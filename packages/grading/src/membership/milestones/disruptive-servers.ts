@@ -5,6 +5,7 @@
 import type { Address, Millis } from '@weekend/protocol';
 import { type Entry, electionTimeout } from '@weekend/raft';
 import { heartbeat, requestVote } from '../../raft/messages.ts';
+import { withOddInput } from '../../scenario.ts';
 import { check } from '../check.ts';
 import { requestChange } from '../random-changes.ts';
 import {
@@ -30,6 +31,15 @@ export const disruptiveServers = testOf(['members', 'onChangeMembers', 'logRecei
   ),
   // n1 has missed the entries that added n3 again.
   (start) => votes(start(logOf([1, 1], { 2: members(1, ['n1', 'n2']) })), 'n3', 0),
+  // The log of the candidate is shorter, but more up to date.
+  (start) => votes(start(logOf([1, 1, 1])), 'n3', 0, 2),
+  withOddInput('transfer', (start) => {
+    const node = start(log);
+    node.state.receiving = { term: 4, lastIndex: 5, chunks: [] };
+    node.hears('n2', heartbeat(4, 'n2'));
+    node.now += 2 * electionTimeout.max - 1;
+    votes(node, 'n3', 2 * electionTimeout.max);
+  }),
   learnsOfRemoval(logOf([1]), ['n3']),
   learnsOfRemoval(logOf([1], { 1: members(1, ['n1', 'n2', 'n3', 'n4', 'n5'], ['n6']) }), ['n3', 'n4', 'n2'], 1),
 ]);
@@ -86,8 +96,8 @@ function ignores(node: Node, from: Address, role: 'leader' | 'follower'): void {
   check(node.state.currentTerm === currentTerm, 'disturbed', { node: node.me, role, term });
 }
 
-function votes(node: Node, from: Address, silence: Millis): void {
-  node.hears(from, requestVote(node.state.currentTerm + 1, from, { lastLogIndex: 2, lastLogTerm: 1 }));
+function votes(node: Node, from: Address, silence: Millis, lastLogTerm = 1): void {
+  node.hears(from, requestVote(node.state.currentTerm + 1, from, { lastLogIndex: 2, lastLogTerm }));
   const isGranted = node.sent.some(({ message }) => message.kind === 'RequestVoteReply' && message.voteGranted);
   check(isGranted, 'ignores-every-request', { node: node.me, silence });
 }

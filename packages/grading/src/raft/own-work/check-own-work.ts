@@ -21,7 +21,7 @@ export function checkOwnWork<Slot extends keyof Stages, Stage extends Stages[Slo
     const run = stage[handler] as Handler;
     if (typeof run !== 'function') continue;
     const foreign = findForeignWork(slot, handler);
-    // Each field costs time in each call, so only the runs of `withLaterData` check `laterData`.
+    // Each field costs time in each call, so only the runs with all stages, which have locks, check `laterData`.
     const usual = { ...foreign, fields: foreign.fields.filter(({ field }) => !laterData.includes(field)) };
     checked[handler] = (state, ...args) =>
       new Call(handler, state.locks ? foreign : usual, state, args).run(run, stage);

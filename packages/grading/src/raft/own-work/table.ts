@@ -17,7 +17,7 @@ export type SharedField =
   | 'locks'
   | 'configurations';
 
-/** The data that a node has beyond Figure 2. Stages 03 to 05 only read it, and only their tests check it. */
+/** The data that a node has beyond Figure 2. */
 export const laterData: readonly SharedField[] = ['snapshot', 'locks', 'configurations'];
 
 export interface OwnWork {
@@ -47,7 +47,7 @@ export const ownWork: Readonly<Record<keyof Stages, OwnWork>> = {
     timer: 'confirm',
   },
   snapshots: {
-    fields: ['log'],
+    fields: ['log', 'snapshot'],
     only: [
       { handlers: ['onRestored', 'onInstallSnapshot'], fields: ['commitIndex', 'lastApplied', 'kv.machine'] },
       { handlers: ['onInstallSnapshotReply'], fields: ['role.matchIndex'] },

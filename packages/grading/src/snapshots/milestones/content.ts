@@ -2,11 +2,11 @@
  * §7: tests that a snapshot contains all key-value data, including the client sessions, and the members of the cluster.
  */
 import type { SnapshotRequest, Snapshots } from '@weekend/raft';
+import { plainSnapshots } from '../../raft/plain-snapshots.ts';
 import { isNotWritten } from '../../stage-errors.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check, failure } from '../check.ts';
 import { findWrongContent, type Node } from '../check-node.ts';
-import { compactLog } from '../compact-log.ts';
 import { history, onePart, termOf } from '../history.ts';
 import {
   append,
@@ -29,7 +29,7 @@ const withCompaction = (stage: Snapshots): Snapshots => ({
       return stage.onWritten(...args);
     } catch (error) {
       if (!isNotWritten(error)) throw error;
-      return compactLog(...args);
+      return plainSnapshots.onWritten(...args);
     }
   },
 });

@@ -5,9 +5,13 @@
 import { clients } from '../../kv-store/texts/clients.en.ts';
 import { store } from '../../kv-store/texts/store.en.ts';
 import { raftMistakes } from '../../raft/texts/en.ts';
+import { withHint } from '../../raft/texts/whole-node.en.ts';
 import type { StageTexts } from '../../texts/texts.ts';
 import { events } from './events.en.ts';
 import { mistakes } from './mistakes.en.ts';
+
+export const otherDataHint =
+  'Does each snapshot contain the whole `machine`, and does a node restore all of it? The provided code adds fields to it, such as the locks.';
 
 export const en = {
   title: 'Snapshots',
@@ -85,6 +89,12 @@ export const en = {
       ],
     },
   },
-  mistakes: { ...raftMistakes, ...clients, ...store, ...mistakes },
+  mistakes: {
+    ...raftMistakes,
+    ...clients,
+    ...store,
+    ...mistakes,
+    'data-differs': withHint(store['data-differs'], otherDataHint),
+  },
   events,
 } satisfies StageTexts;

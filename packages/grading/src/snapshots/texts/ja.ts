@@ -2,10 +2,14 @@
 import { clients } from '../../kv-store/texts/clients.ja.ts';
 import { store } from '../../kv-store/texts/store.ja.ts';
 import { raftMistakes } from '../../raft/texts/ja.ts';
+import { withHint } from '../../raft/texts/whole-node.en.ts';
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
 import { events } from './events.ja.ts';
 import { mistakes } from './mistakes.ja.ts';
+
+const otherDataHint =
+  'スナップショットに `machine` の全体が入り、ノードはその全体を復元していますか。用意されたコードは、ロックなどのフィールドを `machine` に加えます。';
 
 export const ja: Translation<typeof en> = {
   title: 'スナップショット',
@@ -83,6 +87,12 @@ export const ja: Translation<typeof en> = {
       ],
     },
   },
-  mistakes: { ...raftMistakes, ...clients, ...store, ...mistakes },
+  mistakes: {
+    ...raftMistakes,
+    ...clients,
+    ...store,
+    ...mistakes,
+    'data-differs': withHint(store['data-differs'], otherDataHint),
+  },
   events,
 };
