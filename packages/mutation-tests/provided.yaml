@@ -432,11 +432,9 @@ raft/src/membership/change-members.ts:
     Only a node with stage 08 calls this function.:
       - "followMembers · condition · stages.membership → true"
       - "sendToReceivers · clause · stages.membership?.logReceivers(state) ?? [] → stages.membership?.logReceivers(state)"
-      - "limitCommitIndex · swapped · if (!membership || state.role.kind !== 'leader' || … .voters.includes(state.me)) return; → if (membership.members(state).voters.includes(stat … tate.commitIndex <= before) return;"
       - "limitCommitIndex · clause · !membership || state.role.kind !== 'leader' → state.role.kind !== 'leader'"
     The two statements do not depend on each other.:
       - "setPeers · swapped · (state as { peers: readonly Address[] }).peers = p … er((peer) => peers.includes(peer)); → state.kv.confirmedBy = state.kv.confirmedBy.filter … eadonly Address[] }).peers = peers;"
-      - "asOnlyPeer · swapped · state.log.length = end; copy.log = state.log; → copy.log = state.log; state.log.length = end;"
     A follower ignores the field.:
       - "setPeers · swapped · if (state.role.kind !== 'leader') return; state.role.nextIndex = {}; → state.role.nextIndex = {}; if (state.role.kind !== 'leader') return;"
     The value before `??` is never 0 or empty, or it then equals the default.:
@@ -482,6 +480,8 @@ raft/src/membership/membership-rules.ts:
       - "hasCommittedEntries · off by one · 0 → (-1)"
     "The condition only narrows a type: other values have no such field.":
       - "apply · condition · entry.command.kind === 'no-op' → true"
+    The same limit follows after each timer.:
+      - "fire · swapped · if (timer !== 'heartbeat' || state.role.kind !== ' … ages, state, node.committedBefore); → limitCommitIndex(stages, state, node.committedBefo … ate.role.kind !== 'leader') return;"
 
 raft/src/node.ts:
   tests: [raft/src/node-calls.test.ts, raft/src/node.test.ts]

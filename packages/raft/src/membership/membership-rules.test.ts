@@ -121,12 +121,12 @@ test('a node starts no election without all entries that the leader of its term 
 });
 
 test('the log goes to each other receiver as if it were the only peer, and what the stage appends for it is dropped', () => {
-  const { run, state } = nodeWith();
-  const first = ['n4', 'n5'].flatMap((node) => [
-    noted('onElected', [node], leader()),
-    noted('sendEntries', node, [node]),
-  ]);
+  const { run, state } = nodeWith({ role: { ...leader(), nextIndex: { n2: 4 } } });
+  const first = ['n4', 'n5'].map((node) => noted('sendEntries', node, [node]));
   expect(run('fire', 'heartbeat')).toEqual([['fire', 'heartbeat'], ...first]);
+  // `onElected` has run for each receiver, and its messages were dropped.
+  for (const node of ['n4', 'n5'])
+    expect(state.receivers?.[node]).toEqual({ role: { ...leader(), matchIndex: { [node]: 0 } } });
   state.unanswered = { n5: { since: -1_000, lastSentAt: 0 } };
   expect(run('fire', 'heartbeat')).toEqual([['fire', 'heartbeat'], noted('sendEntries', 'n4', ['n4'])]);
   expect([run('onDeposed'), state.receivers]).toEqual([[['onDeposed']], undefined]);
@@ -161,10 +161,13 @@ test('the reply of a node that is not a voter commits nothing, and only a learne
   expect([reply('n4', 0), reply('n5', 1)]).toEqual([[], []]);
   expect(reply('n4', 1)).toEqual([noted('onLearnerProgress', ['n2', 'n3'], 'n4', 1)]);
   expect([state.commitIndex, state.role]).toEqual([0, leader()]);
+  run('fire', 'heartbeat');
   expect(state.receivers).toEqual(
     Object.fromEntries(['n4', 'n5'].map((node) => [node, { role: { ...leader(), matchIndex: { [node]: 1 } } }])),
   );
   expect([run('deliver', 'n9', acknowledgement), run('deliver', 'n9', heartbeat()).length]).toEqual([[], 1]);
+  reply('n3', 1);
+  expect(state.commitIndex).toBe(7);
   expect(nodeWith({ role: { kind: 'candidate', votes: [] } }).run('deliver', 'n4', acknowledgement)).toEqual([]);
 });
 
@@ -192,8 +195,8 @@ test('a removed leader limits a commit of its heartbeat before it sends to the o
   };
   const fire: Rules['fire'] = ({ state }) => void Object.assign(state, { commitIndex: 2 });
   const fields = withMembers(membersOf(['n2', 'n3']));
-  nodeWith(fields, { logReceivers, majorityIndex: () => 1 }, { fire }).run('fire', 'heartbeat');
-  expect(committed).toEqual([1]);
+  nodeWith(fields, { logReceivers, majorityIndex: () => 0 }, { fire }).run('fire', 'heartbeat');
+  expect(committed).toEqual([0]);
 });
 
 /** Returns what a node does when its stage proposes these members. */
