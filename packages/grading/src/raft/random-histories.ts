@@ -38,7 +38,7 @@ export function randomSetting(
   return { seed, nodes, clients: 3, network, plan, clientOptions };
 }
 
-/** Lets a run with too many messages end without a failure. A safe leader may send many, and other tests limit their number. */
+/** Lets a run with too many messages end without a failure. A safe leader may send many under this load. */
 export const unlessBusy = (act: () => void) => (): void => {
   try {
     act();

@@ -42,7 +42,7 @@ interface Options {
   confirmsWrites?: boolean;
 }
 
-/** Reports a failure only if the same events pass without a snapshot. So the snapshot is its measured cause. */
+/** Blames the snapshot only if the same events pass without it. Other scenarios report a reply that is wrong in both runs. */
 export function tryAfterSnapshot(
   stage: KeyValue,
   needs: Needs,
@@ -55,7 +55,9 @@ export function tryAfterSnapshot(
         largeScenario(3, (cluster) => play(cluster, { ...writes, modes, confirmsWrites, hasSnapshot })),
       ]);
     const broken = tryRun(true);
-    if (broken && !tryRun(false)) return broken;
+    if (!broken) continue;
+    const without = tryRun(false);
+    if (!without?.mistake?.id.endsWith('-after-snapshot')) return without ?? broken;
   }
   return undefined;
 }

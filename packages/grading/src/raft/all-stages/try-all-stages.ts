@@ -2,6 +2,7 @@
 import type { Address } from '@weekend/protocol';
 import { findMissingFeatures, type KeyValue, membersAt, raftNode, type Stages } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
+import { check } from '../../kv-store/check.ts';
 import { noSession } from '../../kv-store/client-requests.ts';
 import { names } from '../../kv-store/cluster.ts';
 import { KvSimulation } from '../../kv-store/kv-simulation.ts';
@@ -60,6 +61,7 @@ function tryRuns(stages: Stages, options: RandomOptions): RuleViolation | undefi
           changeMembers(simulation, random.pick(['add', 'add', 'remove']), random.pick(simulation.nodes));
           simulation.passes(random.between(20, 120));
         }
+        checkCatchUp(simulation);
         waitFor(simulation, () => simulation.clients.every(({ waiting }) => waiting === null));
         simulation.ends();
         // The cluster is idle now, so no later write helps the new member.
@@ -89,8 +91,15 @@ function changeMembers({ sim, leader }: KvSimulation, change: 'add' | 'remove', 
 /** In milliseconds. It is enough for a leader that goes back, and then forward, by one entry per heartbeat. */
 const catchUpTime = 20_000;
 
+/** Limits the work of one run. */
+const maxTurns = 30_000;
+
 function waitFor(simulation: KvSimulation, isDone: () => boolean): void {
-  for (let ms = 0; ms < catchUpTime && !isDone(); ms += 50) simulation.passes(50);
+  for (let ms = 0; ms < catchUpTime && !isDone(); ms += 50) {
+    const { turns: steps, now } = simulation.sim;
+    check(steps < maxTurns, 'too-many-steps', { steps, ms: Math.round(now) });
+    simulation.passes(50);
+  }
 }
 
 /** Checks that all members apply the entries that are committed now. */
