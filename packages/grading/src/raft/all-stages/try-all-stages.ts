@@ -1,8 +1,7 @@
 /** Runs one stage in the node of a real cluster, with correct code for the other four. The cluster grows and shrinks, takes snapshots and has locks. */
-import type { Address } from '@weekend/protocol';
+import type { Address, Millis } from '@weekend/protocol';
 import { findMissingFeatures, type KeyValue, membersAt, raftNode, type Stages } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
-import { check } from '../../kv-store/check.ts';
 import { noSession } from '../../kv-store/client-requests.ts';
 import { names } from '../../kv-store/cluster.ts';
 import { KvSimulation } from '../../kv-store/kv-simulation.ts';
@@ -91,15 +90,15 @@ function changeMembers({ sim, leader }: KvSimulation, change: 'add' | 'remove', 
 /** In milliseconds. It is enough for a leader that goes back, and then forward, by one entry per heartbeat. */
 const catchUpTime = 20_000;
 
-/** Limits the work of one run. */
+/** Ends the waiting earlier if nodes exchange messages without progress. */
 const maxTurns = 30_000;
 
-function waitFor(simulation: KvSimulation, isDone: () => boolean): void {
-  for (let ms = 0; ms < catchUpTime && !isDone(); ms += 50) {
-    const { turns: steps, now } = simulation.sim;
-    check(steps < maxTurns, 'too-many-steps', { steps, ms: Math.round(now) });
-    simulation.passes(50);
-  }
+/** Returns the time that has passed. */
+function waitFor(simulation: KvSimulation, isDone: () => boolean): Millis {
+  const lastTurn = simulation.sim.turns + maxTurns;
+  let ms = 0;
+  for (; ms < catchUpTime && simulation.sim.turns < lastTurn && !isDone(); ms += 50) simulation.passes(50);
+  return ms;
 }
 
 /** Checks that all members apply the entries that are committed now. */
@@ -111,8 +110,7 @@ function checkCatchUp(simulation: KvSimulation): void {
     const { voters, learners } = membersAt(newest).members;
     return states.find(({ me, lastApplied }) => lastApplied < index && [...voters, ...learners].includes(me));
   };
-  waitFor(simulation, () => !findBehind());
+  const ms = waitFor(simulation, () => !findBehind());
   const behind = findBehind();
-  if (behind)
-    throw failure('member-stays-behind', { node: behind.me, applied: behind.lastApplied, index, ms: catchUpTime });
+  if (behind) throw failure('member-stays-behind', { node: behind.me, applied: behind.lastApplied, index, ms });
 }
