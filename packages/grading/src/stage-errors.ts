@@ -11,11 +11,11 @@ export function isNotWritten(error: unknown): error is Error {
 /** An error that the stage threw (`cause`). Any other error in a milestone is a mistake in our test. */
 export class StageError extends Error {
   override name = 'StageError';
-  readonly told: FailureReport;
+  readonly report: FailureReport;
 
-  constructor(cause: unknown, told: FailureReport = { story: [] }) {
+  constructor(cause: unknown, report: FailureReport = { story: [] }) {
     super('the stage threw', { cause });
     const calls = callsOfRun();
-    this.told = { ...(calls && { calls }), ...told };
+    this.report = { ...(calls && { calls }), ...report };
   }
 }

@@ -17,10 +17,10 @@ export const describeStep: DescribeStep = (step, i, steps) => {
     ? steps.filter((each) => each.cause.kind === 'AppendEntriesReply').map(({ from }) => from)
     : [];
   const silent = before.peers.filter((peer) => !replied.includes(peer));
-  const isAnyDown =
+  const isAnySilent =
     wasLeader && !hasChanged && before.commitIndex === before.log.length && replied.length > 0 && silent.length > 0;
   return [
-    isAnyDown && event('voters-down', { node, voters: listNodes(silent) }),
+    isAnySilent && event('voters-silent', { node, voters: listNodes(silent) }),
     describeCause(step, isLast || hasChanged, steps.at(-1)?.cause.kind === 'RequestVote'),
     wasLeader && committed,
     ...describeNode(step, i, steps),

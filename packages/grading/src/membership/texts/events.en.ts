@@ -7,7 +7,7 @@ export const events = {
   'members-latest': 'The latest configuration of {node} is in entry {index}. {members}',
   'members-appended': '{node} appends a configuration as entry {index}. {members}',
   'members-compacted': '{node} replaces the entries up to {index} with a snapshot',
-  'voters-down': 'These voters are down and have confirmed no entry to {node}: {voters}',
+  'voters-silent': 'These voters have confirmed no entry to {node}: {voters}',
   'add-requested': 'The operator asks {node} to add {member}. The request has version {version}',
   'remove-requested': 'The operator asks {node} to remove {member}. The request has version {version}',
   'progress-committed': 'The entries up to {index} are now committed',

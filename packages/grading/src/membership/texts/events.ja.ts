@@ -10,7 +10,7 @@ export const events: EventsTranslation<typeof en> = {
   'members-latest': '{node} の最新の構成はエントリ {index} にあります。{members}',
   'members-appended': '{node} が構成をエントリ {index} として追加します。{members}',
   'members-compacted': '{node} がエントリ {index} までをスナップショットに置き換えます',
-  'voters-down': '次の投票者は停止していて、{node} にエントリの保存を返信していません：{voters}',
+  'voters-silent': '次の投票者は、{node} にエントリの保存を返信していません：{voters}',
   'add-requested': '運用者が {node} に {member} の追加を依頼します。依頼のバージョンは {version} です',
   'remove-requested': '運用者が {node} に {member} の削除を依頼します。依頼のバージョンは {version} です',
   'progress-committed': 'エントリ {index} までがコミットされます',

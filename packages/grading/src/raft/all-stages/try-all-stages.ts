@@ -40,7 +40,7 @@ export function tryAllStages<Slot extends keyof Stages>(
     const broken = tryRuns(stages, { ...options, seeds: Math.ceil(options.seeds / 10) });
     return broken && { ...broken, remark };
   } catch (error) {
-    throw error instanceof StageError ? new StageError(error.cause, { ...error.told, remark }) : error;
+    throw error instanceof StageError ? new StageError(error.cause, { ...error.report, remark }) : error;
   }
 }
 
