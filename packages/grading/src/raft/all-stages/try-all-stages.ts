@@ -90,7 +90,7 @@ function changeMembers({ sim, leader }: KvSimulation, change: 'add' | 'remove', 
 /** In milliseconds. It is enough for a leader that goes back, and then forward, by one entry per heartbeat. */
 const catchUpTime = 20_000;
 
-/** Ends the waiting earlier if nodes exchange messages without progress. */
+/** The waiting also ends after this many handler calls. */
 const maxTurns = 30_000;
 
 /** Returns the time that has passed. */
