@@ -450,6 +450,9 @@ raft/src/membership/find-configurations.ts:
     "The condition only narrows a type: other values have no such field.":
       - "findConfigurations · clause · command?.kind === 'no-op' && command.members → command.members"
 
+raft/src/membership/own-values.ts:
+  tests: [raft/src/membership/own-values.test.ts]
+
 raft/src/membership/members.ts:
   tests: [raft/src/membership/members.test.ts]
   harmless:
