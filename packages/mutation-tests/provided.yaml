@@ -450,8 +450,19 @@ raft/src/membership/find-configurations.ts:
     "The condition only narrows a type: other values have no such field.":
       - "findConfigurations · clause · command?.kind === 'no-op' && command.members → command.members"
 
-raft/src/membership/own-values.ts:
-  tests: [raft/src/membership/own-values.test.ts]
+raft/src/membership/only-peer.ts:
+  tests: [raft/src/membership/only-peer.test.ts, raft/src/membership/membership-rules.test.ts]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "asOnlyPeer · clause · state.replicationFields ?? [] → (state.replicationFields) || ([])"
+      - "asOnlyPeer · clause · known ?? createData(state) → (known) || (createData(state))"
+      - "findData · clause · state.snapshot?.lastIndex ?? 0 → (state.snapshot?.lastIndex) || (0)"
+    The condition only narrows a type.:
+      - "asOnlyPeer · clause · hasOwnData(state) && seen !== undefined → hasOwnData(state)"
+    Each negative number is below all indexes.:
+      - "findData · off by one · 1 → 2"
+    The two statements do not depend on each other.:
+      - "repeatCommands · swapped · log.push(entry); Object.assign(copy, { log, commitIndex, lastApplied }); → Object.assign(copy, { log, commitIndex, lastApplied }); log.push(entry);"
 
 raft/src/membership/members.ts:
   tests: [raft/src/membership/members.test.ts]

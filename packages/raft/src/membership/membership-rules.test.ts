@@ -148,21 +148,6 @@ test('the log goes to each other receiver as if it were the only peer, and what 
   expect([other.run('fire', 'heartbeat').slice(1), other.state.log]).toEqual([[noted('sendEntries', 0)], []]);
 });
 
-test('a table that `onElected` replaces inside an own field exists once for the voters and once for each receiver', () => {
-  const own = { peers: ['n2', 'n3'] };
-  const membership = { logReceivers: () => ['n4', 'n5'] } as unknown as Membership;
-  const replication: Partial<Replication> = {
-    onElected: ({ peers }) => void Object.assign(own, { peers: [...peers] }),
-    sendEntries: (_copy, _peer, world) => note(world, 'sendEntries', own.peers),
-  };
-  const fields = { role: leader(), own };
-  const { run } = testNode(membershipRules(membership), fields, { stages: { membership, replication } });
-  for (let beat = 0; beat < 2; beat++) {
-    expect(run('fire', 'heartbeat').slice(1)).toEqual([noted('sendEntries', ['n4']), noted('sendEntries', ['n5'])]);
-    expect(own.peers).toEqual(['n2', 'n3']);
-  }
-});
-
 test('the reply of a node that is not a voter commits nothing, and only a learner makes progress', () => {
   const deliver: Rules['deliver'] = ({ state, world }, from, message) => {
     if (message.kind !== 'AppendEntriesReply') return;
