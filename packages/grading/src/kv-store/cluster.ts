@@ -14,14 +14,16 @@ import type { SimulateOptions } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
 import { check, event, failure } from './check.ts';
-import { formatId, formatReply, get, isSameId, noSession, put } from './client-requests.ts';
+import { formatReply, get, noSession, put } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { avoidedFeatures, inspectEvery, type Needs, replicationThatStepsDown, storeNode } from './node.ts';
 import { clusterLines, type Line, withLines } from './plain-events.ts';
-import { type ClientRequest, describe, noReply, wrongValue } from './sent-requests.ts';
+import { type ClientRequest, describe, noReply, recordReply, wrongValue } from './sent-requests.ts';
 
 export interface KvScenario {
   nodes: readonly Address[];
+  /** The first members, if the members can change. */
+  voters?: readonly Address[];
   /** The speed of each node's clock. The default is 1. */
   clocks?: Readonly<Record<Address, number>>;
   act(cluster: Cluster): void;
@@ -43,13 +45,13 @@ export function runScenarios(stage: KeyValue, needs: Needs, scenes: readonly KvS
   const avoided = avoidedFeatures(stage, needs);
   const written = ignoreUnwrittenHandlers(stage, needs.handlers);
   let randomScenarios = 0;
-  for (const { nodes, clocks = {}, act, seed: drawn, isLarge = false, needsCas } of scenes) {
+  for (const { nodes, act, seed: drawn, isLarge = false, needsCas, ...setting } of scenes) {
     if (needsCas && avoided.has('cas')) continue;
     const isInspected = !isLarge && (drawn === undefined ? nodes.length <= 3 : randomScenarios++ % inspectEvery === 0);
     // The last run of a failed scenario records its events.
     let recorded!: Cluster;
     const broken = trySeeds<Raft>({ seed: drawn ?? 1, seeds: 1 }, (seed, simulate) => {
-      const cluster = new Cluster(written, { seed, simulate, nodes, clocks, isInspected, avoided });
+      const cluster = new Cluster(written, { ...setting, seed, simulate, nodes, isInspected, avoided });
       recorded = cluster;
       return { sim: cluster.sim, act: () => act(cluster), story: formatClientHistory };
     });
@@ -61,7 +63,7 @@ export function runScenarios(stage: KeyValue, needs: Needs, scenes: readonly KvS
 /** Whether a message is delayed. */
 export type MessageFilter = (packet: { from: Address; to: Address; message: Message }) => boolean;
 
-interface Setting extends Pick<KvScenario, 'nodes' | 'clocks'> {
+interface Setting extends Pick<KvScenario, 'nodes' | 'voters' | 'clocks'> {
   seed: number;
   simulate: SimulateOptions<Raft>;
   /** Whether every handler runs twice, so that the results can be compared. */
@@ -83,9 +85,9 @@ export class Cluster {
   #copies = 1;
   #isSteppingDown = false;
 
-  constructor(stage: KeyValue, { seed, simulate, nodes, clocks = {}, isInspected, avoided }: Setting) {
+  constructor(stage: KeyValue, { seed, simulate, nodes, voters, clocks = {}, isInspected, avoided }: Setting) {
     this.avoided = avoided;
-    const node = storeNode(stage, { replication: replicationThatStepsDown(() => this.#isSteppingDown) });
+    const node = storeNode(stage, { replication: replicationThatStepsDown(() => this.#isSteppingDown) }, voters);
     this.sim = simulate({
       seed,
       nodes: Object.fromEntries(nodes.map((name) => [name, isInspected ? checkHandlers(node) : node])),
@@ -93,8 +95,7 @@ export class Cluster {
       timers: 'by clock',
       plan: Object.entries(clocks).map(([node, rate]) => ({ at: 0, kind: 'skew', node, rate })),
       afterTurn: (node, _sim, { sends }) => {
-        for (const { to, message } of sends)
-          if (message.kind === 'Reply') this.#hear(node, to, message.id, message.answer);
+        for (const { to, message } of sends) if (message.kind === 'Reply') recordReply(this.#asked, node, to, message);
         return undefined;
       },
     });
@@ -123,11 +124,14 @@ export class Cluster {
   /** Lets `time` milliseconds pass, up to the next whole millisecond. The simulation could stop just before another time. */
   passes(time: Millis): void {
     const end = Math.ceil(this.sim.now + time);
-    while (this.sim.now < end) {
-      const stopped = this.sim.run({ until: Math.min(end, this.sim.now + 1), steps: mostSteps });
+    for (let next = 0; this.sim.now < end; ) {
+      const stopped = this.sim.run({ until: Math.min(end, Math.max(next, this.sim.now + 1)), steps: mostSteps });
       if (stopped === 'steps') throw failure('too-many-steps', { steps: mostSteps, ms: 1 });
       this.#goOn();
+      const { turns } = this.sim;
       this.#carry();
+      // If no handler has received a message, nothing happens until the next timer fires.
+      if (this.sim.turns === turns) next = Math.ceil(this.sim.nextAt);
     }
   }
 
@@ -315,24 +319,6 @@ export class Cluster {
         this.#goOn();
       }
     }
-  }
-
-  #hear(node: Address, client: Address, id: RequestId, answer: Answer): void {
-    const ofClient = this.#asked.filter((each) => each.client === client);
-    const [first] = ofClient;
-    if (!first) return;
-    const asked = ofClient.find((each) => isSameId(id, each.id));
-    check(asked !== undefined, 'wrong-request-id', {
-      ...describe(first),
-      node,
-      found: formatId(id),
-      expected: formatId(first.id),
-    });
-    const isWrite = asked.ask.kind !== 'get' && asked.ask.kind !== 'list';
-    const fits = isWrite ? answer.kind !== 'read' : answer.kind !== 'written' && answer.kind !== 'expired';
-    const expected = isWrite ? ('write-result' as const) : ('read-result' as const);
-    check(fits, 'wrong-reply', { ...describe(asked), node, reply: formatReply(answer), expected });
-    asked.answers.push(answer);
   }
 
   #goOn(): void {

@@ -1,9 +1,9 @@
 /** The requests of a scenario, and the mistakes in their replies. */
 import type { Address, Millis } from '@weekend/protocol';
-import { type Answer, type Read, type RequestId, type State, termAt, type Write } from '@weekend/raft';
+import { type Answer, type Read, type Reply, type RequestId, type State, termAt, type Write } from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
-import { formatId, formatReply, formatRequest, keyOf } from './client-requests.ts';
+import { formatId, formatReply, formatRequest, isSameId, keyOf } from './client-requests.ts';
 
 /** A request of a client, with the replies so far. */
 export interface ClientRequest {
@@ -85,4 +85,28 @@ export function checkSameReplies(asked: ClientRequest, first = asked.answers[0],
 export function checkNotRefused(request: ClientRequest): void {
   const values = { ...describe(request), write: formatRequest(request.ask), reply: '`not-leader`' };
   check(!request.answers.some(({ kind }) => kind === 'not-leader'), 'unsure-write-refused', values);
+}
+
+/** Adds the reply that `node` has sent to the request of `client` to which it belongs. */
+export function recordReply(
+  requests: readonly ClientRequest[],
+  node: Address,
+  client: Address,
+  { id, answer }: Reply,
+): void {
+  const ofClient = requests.filter((each) => each.client === client);
+  const [first] = ofClient;
+  if (!first) return;
+  const asked = ofClient.find((each) => isSameId(id, each.id));
+  check(asked !== undefined, 'wrong-request-id', {
+    ...describe(first),
+    node,
+    found: formatId(id),
+    expected: formatId(first.id),
+  });
+  const isWrite = asked.ask.kind !== 'get' && asked.ask.kind !== 'list';
+  const fits = isWrite ? answer.kind !== 'read' : answer.kind !== 'written' && answer.kind !== 'expired';
+  const expected = isWrite ? ('write-result' as const) : ('read-result' as const);
+  check(fits, 'wrong-reply', { ...describe(asked), node, reply: formatReply(answer), expected });
+  asked.answers.push(answer);
 }

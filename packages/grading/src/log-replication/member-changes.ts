@@ -2,11 +2,13 @@
 import type { Replication, State } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
+import { setPeers } from '../raft/test-nodes.ts';
 import { withOddInput } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
 import { check } from './check.ts';
+import { CorrectFollower } from './correct-followers.ts';
 import { formatLog } from './entries.ts';
-import { type LeaderRule, leaderWithRule } from './leader-checker.ts';
+import { LeaderChecker, type LeaderRule, leaderWithRule } from './leader-checker.ts';
 import { answered, createRequest, valueIn } from './recording-client.ts';
 import { handlersOf, type ReplicationScenario, runReplicationScenarios } from './test-nodes.ts';
 
@@ -15,6 +17,7 @@ export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViol
     ...(rule === 'messages' ? [startsAgain(rule, ['n2'], false), startsAgain(rule, ['n2'], true)] : []),
     startsAgain(rule, [], true),
   ].map((each) => withOddInput('members', each));
+  if (rule === 'messages') scenarios.push(withOddInput('return', returnsWithoutItsLog));
   return runReplicationScenarios(withMemberChanges(stage), handlersOf.leader, scenarios);
 }
 
@@ -54,6 +57,26 @@ const startsAgain =
     if (hasLateReplies) for (const { from, reply } of late) leader.reply(from, reply);
     if (rule === 'messages') leader.bringsUpToDate();
   };
+
+/** An operator removes n3, and adds it again with an empty disk. */
+const returnsWithoutItsLog: ReplicationScenario = (testNodes) => {
+  const leader = leaderWithRule('messages')(testNodes, three, [1], { term: 6 });
+  leader.asks('a');
+  leader.bringsUpToDate();
+  const [{ node }, n2] = [leader, leader.peer('n2')];
+  function changePeers(followers: readonly CorrectFollower[]): LeaderChecker {
+    setPeers(
+      node,
+      followers.map(({ me }) => me),
+    );
+    node.hears('c1', createRequest('members'));
+    return new LeaderChecker(node, followers, 'messages');
+  }
+  changePeers([n2]).rounds(10);
+  // A learner's copy of the state has a new role.
+  node.state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
+  changePeers([n2, new CorrectFollower('n3', [])]).bringsUpToDate();
+};
 
 function checkAppended(state: State): void {
   const { me: node, currentTerm: term, log } = state;

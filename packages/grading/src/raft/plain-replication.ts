@@ -67,6 +67,7 @@ export const plainReplication: Replication = {
 };
 
 function commitByCounting(state: State, { matchIndex }: Leader): void {
+  if (state.commitIndex >= lastIndex(state.log)) return;
   const held = [lastIndex(state.log), ...Object.values(matchIndex)].sort((a, b) => b - a);
   const index = held[Math.floor(held.length / 2)] ?? 0;
   if (index > state.commitIndex && termAt(state.log, index) === state.currentTerm) state.commitIndex = index;

@@ -44,7 +44,7 @@ export abstract class RaftTestNodes {
   }
 }
 
-/** Changes the peers of a running node that is not the leader, as stage 08 does. */
+/** Changes the peers of a running node, as stage 08 does. On a leader, `onElected` must run next. */
 export function setPeers(node: TestNode<Raft>, peers: readonly Address[]): void {
   for (const holder of [node, node.state]) Object.assign(holder, { peers: [...peers] });
 }

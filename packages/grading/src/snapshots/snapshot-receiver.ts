@@ -27,6 +27,8 @@ export function catchesUp(node: Node, deliveries: readonly Delivery[] = [], more
 interface TransferOptions {
   /** A second follower with an empty log, which restarts before each part. */
   unstable?: Address;
+  /** A second follower that needs the snapshot, but does not reply. */
+  stopped?: Address;
   /** The part that makes the student's follower drop its stored parts, if it arrives in place of a lost part. */
   dropsAt?: number;
 }
@@ -36,7 +38,7 @@ export function sendsSnapshotTo(
   peer: Address,
   node: Node,
   deliveries: readonly Delivery[] = [],
-  { unstable, dropsAt }: TransferOptions = {},
+  { unstable, stopped, dropsAt }: TransferOptions = {},
 ): void {
   const { lastIndex = 0, chunks: { length: count } = [] } = node.disk.snapshot ?? {};
   const rounds = 40 + 8 * (count + deliveries.length);
@@ -47,7 +49,7 @@ export function sendsSnapshotTo(
   for (let round = 0; round < rounds && follower.received < count; round++) {
     node.fires('heartbeat');
     ({ lastEvent, sent } = node);
-    checkOnePart(node, peer, unstable);
+    checkOnePart(node, peer, unstable ?? stopped);
     for (const { to, message } of sent) {
       const receiver = followers.find(({ me }) => me === to);
       if (receiver) deliver(node, receiver, message);

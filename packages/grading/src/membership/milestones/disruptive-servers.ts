@@ -33,6 +33,7 @@ export const disruptiveServers = testOf(['members', 'onChangeMembers', 'logRecei
   (start) => votes(start(logOf([1, 1], { 2: members(1, ['n1', 'n2']) })), 'n3', 0),
   // The log of the candidate is shorter, but more up to date.
   (start) => votes(start(logOf([1, 1, 1])), 'n3', 0, 2),
+  (start) => votes(start(logOf([1, 1, 1], { 3: members(1, ['n1', 'n2', 'n3'], ['n4']) })), 'n3', 0, 2),
   withOddInput('transfer', (start) => {
     const node = start(log);
     node.state.receiving = { term: 4, lastIndex: 5, chunks: [] };
