@@ -1,3 +1,4 @@
+import { copyPlainData } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { heartbeat, leader, logOf } from '../../test/test-node.ts';
 import type { Message } from '../messages.ts';
@@ -36,7 +37,7 @@ function leaderWith(
   /** Appends entries of these terms first. Checks that the leader's state stays as it is, and that the copy has its log and indexes. */
   function update(...terms: number[]) {
     state.log.push(...logOf(...terms));
-    const before = structuredClone({ ...state, receivers: null });
+    const before = copyPlainData({ ...state, receivers: null });
     const messages: Message[] = [];
     const runtime = { now: 0, send: (_to: string, message: Message) => messages.push(message) };
     asOnlyPeer({ replication: { ...stage, ...handlers } } as never, state, 'n4', runtime as never, (copy) => {
