@@ -11,8 +11,10 @@ import type { Replication, Stages } from '../stages.ts';
 import type { Leader, Raft, ReceiverData, State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
 
-/** Limit the work for one receiver in one event. A copy that has missed more entries starts again, and further messages are lost. */
+/** If a copy with data of the stage has missed more entries, it starts again with `onElected`. This limits the work of one event. */
 const maxRepeated = 1_000;
+
+/** In one event, the repeated calls of `onCommand` send at most this many messages to a receiver. The others are dropped. */
 const maxHeldMessages = 10;
 
 /** Runs `act` with the copy for `node`. Returns the last entry that the node is known to store. */
