@@ -2,8 +2,8 @@
 import { bypassProxy } from '@weekend/process/bypass-proxy';
 import { startEarly } from '@weekend/runner/isolation/start';
 
-const [command, stage] = process.argv.slice(2);
-const stopUnusedChild = (command === 'grade' || command === 'test') && stage ? startEarly(stage) : undefined;
+const [command = '', stage] = process.argv.slice(2);
+const stopUnusedChild = ['grade', 'test', 'watch'].includes(command) && stage ? startEarly(stage) : undefined;
 bypassProxy();
 const { run } = await import('./program/program.ts');
 

@@ -101,6 +101,7 @@ export class TestNodes extends RaftTestNodes {
   already(role: 'candidate' | 'leader', names: readonly Address[], start: Start = {}): Node {
     const trial = new TestNodes(new Scenario<Raft>(), this.protocol);
     trial.progress = this.progress;
+    trial.checksHandlers = this.checksHandlers;
     try {
       trial[role](names, start);
     } catch {

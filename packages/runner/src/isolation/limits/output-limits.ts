@@ -2,7 +2,7 @@
 
 import { tooManyEffectsError, tooMuchDataError } from '@weekend/protocol/contract-violation';
 
-const { keys } = Object;
+const { values } = Object;
 const maxEffects = 10_000;
 const maxBytes = 8 * 2 ** 20;
 
@@ -36,7 +36,7 @@ function bytesOf(value: object, most: number): number {
     // Checks the length of an array before its content.
     if (Array.isArray(part) && part.length * bytesOfAPart > most) return Number.POSITIVE_INFINITY;
     // `for … in` would be slower, because V8 compiles it again for objects with different fields.
-    for (const key of keys(part)) queue.push((part as Record<string, unknown>)[key]);
+    for (const each of values(part)) queue.push(each);
   }
   return bytes;
 }
