@@ -455,7 +455,7 @@ raft/src/membership/only-peer.ts:
   harmless:
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "asOnlyPeer · clause · state.replicationFields ?? [] → (state.replicationFields) || ([])"
-      - "asOnlyPeer · clause · known ?? createData(state) → (known) || (createData(state))"
+      - "asOnlyPeer · clause · known ?? createData(state, node) → (known) || (createData(state, node))"
       - "findData · clause · state.snapshot?.lastIndex ?? 0 → (state.snapshot?.lastIndex) || (0)"
     The condition only narrows a type.:
       - "asOnlyPeer · clause · hasOwnData(state) && seen !== undefined → hasOwnData(state)"

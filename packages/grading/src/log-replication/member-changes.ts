@@ -1,5 +1,6 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
 import type { Replication, State } from '@weekend/raft';
+import { createReceiverRole } from '@weekend/raft/receiver-role';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
 import { setPeers } from '../raft/test-nodes.ts';
@@ -73,8 +74,8 @@ const returnsWithoutItsLog: ReplicationScenario = (testNodes) => {
     return new LeaderChecker(node, followers, 'messages');
   }
   changePeers([n2]).rounds(10);
-  // A learner's copy of the state has a new role.
-  node.state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
+  // In a real cluster, n3 first catches up as a learner.
+  node.state.role = createReceiverRole(node.state.role, 'n3');
   changePeers([n2, new CorrectFollower('n3', [])]).bringsUpToDate();
 };
 

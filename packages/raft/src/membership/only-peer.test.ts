@@ -130,3 +130,15 @@ test.each([
   update();
   expect(update(...Array(missed).fill(2)).messages).toHaveLength(count);
 });
+
+test("an error in a repeated `onCommand` leaves the leader's log complete", () => {
+  const { state, update } = leaderWith({
+    onCommand(state) {
+      state.log.push(...logOf(7));
+      throw new Error('no command');
+    },
+  });
+  update();
+  expect(() => update(2, 2)).toThrow('no command');
+  expect(state.log).toEqual(logOf(1, 2, 2));
+});

@@ -10,6 +10,7 @@ import { StageWorld } from '../runtime/stage-world.ts';
 import type { Replication, Stages } from '../stages.ts';
 import type { Leader, Raft, ReceiverData, State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
+import { addedFields, createReceiverRole } from './receiver-role.ts';
 
 /** If a copy with data of the stage has missed more entries, it starts again with `onElected`. This limits the work of one event. */
 const maxRepeated = 1_000;
@@ -28,7 +29,7 @@ export function asOnlyPeer(
   const shared = { ...state };
   for (const field of state.replicationFields ?? []) Reflect.deleteProperty(shared, field);
   const known = findData(state, node);
-  const copy: State & ReceiverData = { ...shared, ...(known ?? createData(state)), peers: [node] };
+  const copy: State & ReceiverData = { ...shared, ...(known ?? createData(state, node)), peers: [node] };
   const world = new ReceiverWorld(copy, runtime, stages);
   const seen = known ? known.repeatedUpTo : elect(stages.replication, copy, runtime);
   if (hasOwnData(state) && seen !== undefined) {
@@ -43,15 +44,13 @@ export function asOnlyPeer(
 }
 
 /** Copies the stage's fields, because `onElected` may keep some of them, as it does when the voters change. */
-function createData(state: State): ReceiverData {
+function createData(state: State, node: Address): ReceiverData {
   const fields = Object.entries(state).filter(([field]) => state.replicationFields?.includes(field));
-  return { ...copyPlainData(Object.fromEntries(fields)), role: { kind: 'leader', nextIndex: {}, matchIndex: {} } };
+  return { ...copyPlainData(Object.fromEntries(fields)), role: createReceiverRole(state.role, node) };
 }
 
-const leaderFields: readonly string[] = ['kind', 'nextIndex', 'matchIndex', 'nextChunk'] satisfies (keyof Leader)[];
-
 const hasOwnData = ({ replicationFields, role }: State): boolean =>
-  replicationFields !== undefined || Object.keys(role).some((field) => !leaderFields.includes(field));
+  replicationFields !== undefined || addedFields(role).length > 0;
 
 /** Returns the stored fields of the copy. Returns nothing if `onCommand` cannot run for all entries that the copy has missed. */
 function findData(state: State, node: Address): ReceiverData | undefined {
@@ -82,14 +81,21 @@ function repeatCommands(stage: Replication, copy: State, index: Index, runtime: 
   const { log, commitIndex, lastApplied } = copy;
   const world = new HoldingWorld(copy, runtime);
   const entries = entriesAfter(log, index);
-  log.length -= entries.length;
-  for (const entry of entries) {
-    const end = log.length;
-    Object.assign(copy, { commitIndex: Math.min(commitIndex, end), lastApplied: Math.min(lastApplied, end) });
-    stage.onCommand(copy, entry.command, world);
-    log.length = end;
-    log.push(entry);
-    Object.assign(copy, { log, commitIndex, lastApplied });
+  const start = log.length - entries.length;
+  try {
+    log.length = start;
+    for (const entry of entries) {
+      const end = log.length;
+      Object.assign(copy, { commitIndex: Math.min(commitIndex, end), lastApplied: Math.min(lastApplied, end) });
+      stage.onCommand(copy, entry.command, world);
+      log.length = end;
+      log.push(entry);
+      Object.assign(copy, { log, commitIndex, lastApplied });
+    }
+  } catch (error) {
+    // The report of the error shows the leader's log.
+    log.splice(start, log.length, ...entries);
+    throw error;
   }
   return world.messages;
 }
