@@ -23,7 +23,7 @@ export function applySaves<S extends Shape>(
   disk: Partial<S['Durable']>,
   saves: readonly Changes<S['Durable']>[],
 ): void {
-  checkTails(disk, saves);
+  if (saves.length > 0) checkTails(disk, saves);
   for (const changes of saves) applyChanges<S>(disk, changes);
 }
 

@@ -55,7 +55,8 @@ export class MessageNetwork<S extends Shape> {
     const packets = [...this.#byHand];
     for (const item of this.#timeline.queue.items) if (item instanceof Packet && !item.done) packets.push(item);
     // Scenarios ask once per millisecond, and most of the time there is nothing to sort.
-    return packets.length > 1 ? packets.sort((a, b) => a.id - b.id) : packets;
+    const isSorted = packets.every(({ id }, i) => i === 0 || id > (packets[i - 1] as Packet<S>).id);
+    return isSorted ? packets : packets.sort((a, b) => a.id - b.id);
   }
 
   createPacket(from: Address, to: Address, message: S['Message']): Packet<S> {

@@ -1,14 +1,13 @@
 /** Finds a stage by its name or number, and its files. The list of stages is in `packages/grading/src/stages.ts`. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
 import { stagesIn } from './main-path.ts';
-import { displayPath, root } from './paths.ts';
+import { displayPath } from './paths.ts';
 
 export { type Stage, stages } from '@weekend/grading/stages';
+export { checkpointFile, checkpointFiles, referenceFile, stubFile } from './stage-files.ts';
 
 /** Returns whether the stage belongs to the first weekend. Stages from 07 on are optional. */
 export const isCore = ({ number }: Stage): boolean => Number(number) <= 6;
@@ -18,23 +17,6 @@ export const mainPathStages: readonly Stage[] = stagesIn('first-weekend', stages
 
 /** The stages that lead to Vault in the second weekend, in their order. */
 export const storyStages: readonly Stage[] = stagesIn('story', stages);
-
-/** Returns the file that the student edits. */
-export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercises', folder, `${name}.ts`);
-
-/** Returns the file of the reference solution. */
-export const referenceFile = ({ folder, name }: Stage): string => join(root, 'solutions', folder, `${name}.ts`);
-
-/** Returns a correct file as it is after a step of the task, from 1. `npm run stubs` generates it. */
-export const checkpointFile = ({ folder }: Stage, step: number): string =>
-  join(root, 'solutions', folder, 'checkpoints', `step-${step}.ts`);
-
-/** Returns the checkpoints that a stage has, in the order of their steps. */
-export function checkpointFiles(stage: Stage): string[] {
-  const files: string[] = [];
-  while (existsSync(checkpointFile(stage, files.length + 1))) files.push(checkpointFile(stage, files.length + 1));
-  return files;
-}
 
 /** Returns the stage whose folder in `exercises` is or contains this folder. */
 export const stageOfFolder = (path: string): Stage | undefined =>

@@ -68,7 +68,9 @@ export const plainReplication: Replication = {
 
 function commitByCounting(state: State, { matchIndex }: Leader): void {
   if (state.commitIndex >= lastIndex(state.log)) return;
-  const held = [lastIndex(state.log), ...Object.values(matchIndex)].sort((a, b) => b - a);
-  const index = held[Math.floor(held.length / 2)] ?? 0;
+  const held = [lastIndex(state.log), ...Object.values(matchIndex)];
+  let index = state.commitIndex;
+  for (const each of held)
+    if (each > index && held.filter((other) => other >= each).length > held.length / 2) index = each;
   if (index > state.commitIndex && termAt(state.log, index) === state.currentTerm) state.commitIndex = index;
 }

@@ -61,13 +61,13 @@ class Checked implements World<Raft> {
     const { log } = changes;
     if (log && 'from' in log) this.appendedAfter = log.from;
     for (const saved of (log && 'items' in log ? log.items : log) ?? [])
-      if (saved) checkFields('command', { kind: commandKind }, saved.command ?? {});
+      if (saved && commandKind(saved.command?.kind)) checkFields('command', { kind: commandKind }, saved.command ?? {});
     this.#world.save(changes);
   }
 
   send(to: Address, message: Message): void {
     checkReceiver(to);
-    checkFields('message', { kind: text }, message ?? {});
+    if (text(message?.kind)) checkFields('message', { kind: text }, message ?? {});
     const isValid = isValidMessage(message);
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
     if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
@@ -181,10 +181,18 @@ const roles: Fields = {
 
 /** Checks only the new entries, because the whole log would take too long. */
 function checkState(state: State, appendedAfter: Index): void {
-  checkFields('state', node, state);
+  const { currentTerm, votedFor, log, role, commitIndex } = state;
+  // This runs after each call, and `checkFields` reads the fields more slowly.
+  if (
+    node.currentTerm(currentTerm) ??
+    node.votedFor(votedFor) ??
+    node.log(log) ??
+    node.role(role) ??
+    node.commitIndex(commitIndex)
+  )
+    checkFields('state', node, state);
   if (!roles[state.role.kind]) checkFields('state.role', { kind: () => oneOf(roles) }, state.role);
   checkFields('state.role', roles[state.role.kind] ?? {}, state.role);
-  const { log } = state;
   const last = appendedAfter - 1;
   if (last >= 0 && last < log.length && !isEntry(log[last]))
     throw failure('invalid-entry', { node: state.me, index: last + 1, json: formatValue(log[last]) });
@@ -211,10 +219,10 @@ const formatValue = (value: unknown): string =>
 type Matters = (name: string) => boolean;
 
 /** Returns the first field with a wrong value. */
-function findWrongField(checks: Readonly<Record<string, Check>>, value: object, matters: Matters = () => true) {
+function findWrongField(checks: Readonly<Record<string, Check>>, value: object, matters?: Matters) {
   for (const name in checks) {
     const found = (value as Record<string, unknown>)[name];
-    const type = matters(name) ? checks[name]?.(found) : undefined;
+    const type = (matters?.(name) ?? true) ? checks[name]?.(found) : undefined;
     if (type !== undefined) return { name, found, type };
   }
   return undefined;

@@ -6,13 +6,16 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { dirname, sep } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import { loadOneStage } from '@weekend/grading/load-one-suite';
 import { type RandomOptions, runMilestoneSafely, type Suite } from '@weekend/grading/milestones';
 import type { Handlers } from '@weekend/grading/stages';
 import { notWritten, stageExportName } from '@weekend/protocol';
+import { referenceFile } from '@weekend/workshop/stage-files';
+import { importReference } from '../lessons/import-solution.ts';
 import type { Job } from './events.ts';
 import { checkedStage } from './grading-loop.ts';
 
-/** The test is repeated for at most this time, in milliseconds. */
+/** After this time in milliseconds, no more handlers run. */
 const maxMs = 600;
 const maxRuns = 10;
 
@@ -48,10 +51,11 @@ export async function warmUp(
     await runMilestoneSafely(milestone, checkedStage({ report() {} }, suite, module), randomOptions);
 }
 
-/** Returns nothing if the submission can import the reference solution. Node would keep the text from before the save. */
 async function loadReference({ stage, file }: Job): Promise<Handlers | undefined> {
-  const { findStage, referenceFile } = await import('@weekend/workshop/stages');
-  if (file.startsWith(realpathSync(dirname(referenceFile(findStage(stage, stage)))) + sep)) return undefined;
-  const { importReference } = await import('../lessons/import-solution.ts');
+  const reference = referenceFile(await loadOneStage(stage));
+  // Such a submission can import the reference solution, and Node would keep its text from before the save.
+  if (file.startsWith(realpathSync(dirname(reference)) + sep)) return undefined;
+  // If a reader has added prints, they would appear as the output of the submission.
+  if (readFileSync(reference, 'utf8').includes('console.')) return undefined;
   return ((await importReference(stage)) as Record<string, Handlers>)[stageExportName(stage)];
 }

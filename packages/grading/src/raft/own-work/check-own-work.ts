@@ -20,7 +20,7 @@ export function checkOwnWork<Slot extends keyof Stages, Stage extends Stages[Slo
   for (const handler of functionsOf(stage)) {
     const run = stage[handler] as Handler;
     if (typeof run !== 'function') continue;
-    const foreign = findForeignWork(slot, handler);
+    const foreign = (knownWork[`${slot} ${handler}`] ??= findForeignWork(slot, handler));
     // Each field costs time in each call, so only the runs with all stages, which have locks, check `laterData`.
     const usual = { ...foreign, fields: foreign.fields.filter(({ field }) => !laterData.includes(field)) };
     checked[handler] = (state, ...args) =>
@@ -38,6 +38,9 @@ interface ForeignWork {
   messages: readonly Message['kind'][];
   timers: readonly Raft['Timer'][];
 }
+
+/** Each scenario checks its stage again, so the results are kept. */
+const knownWork: Record<string, ForeignWork> = {};
 
 function findForeignWork(slot: keyof Stages, handler: string): ForeignWork {
   const { fields, only = [], messages, timer } = ownWork[slot];
@@ -117,7 +120,8 @@ class Call implements World<Raft> {
   }
 
   #checkFields(): void {
-    const [state, saved] = [this.#state, this.#saved];
+    const state = this.#state;
+    const saved = this.#saved;
     let i = 0;
     for (const { field, summarize } of this.#foreign.fields) {
       const before = this.#before[i++] as Summary;

@@ -83,7 +83,7 @@ function isEmptiedAfterReplies(_before: Summary, [length]: Summary, { state, has
 
 export function areEqual(one: Summary, other: Summary): boolean {
   if (one.length !== other.length) return false;
-  for (let i = 0; i < one.length; i++) if (!Object.is(one[i], other[i])) return false;
+  for (let i = 0; i < one.length; i++) if (one[i] !== other[i] && !Object.is(one[i], other[i])) return false;
   return true;
 }
 
@@ -110,8 +110,8 @@ type AddItem<Item> = (summary: unknown[], item: Item) => void;
 const addEntry: AddItem<Entry> = (summary, { term, command }) => {
   summary.push(term, command?.kind);
   if (command?.kind !== 'write') return;
-  const { kind, key, value } = Object(command.write);
-  summary.push(command.id?.session, command.id?.seq, kind, key, value);
+  const write: { kind: string; key?: string; value?: string } = command.write;
+  summary.push(command.id?.session, command.id?.seq, write?.kind, write?.key, write?.value);
 };
 
 const addPair: AddItem<StateMachine['pairs'][number]> = (summary, { key, value, flags, createIndex, modifyIndex }) =>

@@ -1,0 +1,22 @@
+/** Returns the files of a stage. Does not load the list of stages, which takes long. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Stage } from '@weekend/grading/stages';
+import { root } from './paths.ts';
+
+/** Returns the file that the student edits. */
+export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercises', folder, `${name}.ts`);
+
+/** Returns the file of the reference solution. */
+export const referenceFile = ({ folder, name }: Stage): string => join(root, 'solutions', folder, `${name}.ts`);
+
+/** Returns a correct file as it is after a step of the task, from 1. `npm run stubs` generates it. */
+export const checkpointFile = ({ folder }: Stage, step: number): string =>
+  join(root, 'solutions', folder, 'checkpoints', `step-${step}.ts`);
+
+/** Returns the checkpoints that a stage has, in the order of their steps. */
+export function checkpointFiles(stage: Stage): string[] {
+  const files: string[] = [];
+  while (existsSync(checkpointFile(stage, files.length + 1))) files.push(checkpointFile(stage, files.length + 1));
+  return files;
+}
