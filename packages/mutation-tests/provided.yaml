@@ -462,7 +462,14 @@ raft/src/membership/only-peer.ts:
     Each negative number is below all indexes.:
       - "findData · off by one · 1 → 2"
     The two statements do not depend on each other.:
+      - "asOnlyPeer · swapped · Object.assign(copy, { peers: [node] }); Object.ass … { nextIndex: {}, matchIndex: {} }); → Object.assign(copy.role, { nextIndex: {}, matchInd … ct.assign(copy, { peers: [node] });"
       - "repeatCommands · swapped · log.push(entry); Object.assign(copy, { log, commitIndex, lastApplied }); → Object.assign(copy, { log, commitIndex, lastApplied }); log.push(entry);"
+
+raft/src/membership/receiver-role.ts:
+  tests: [raft/src/membership/receiver-role.test.ts]
+  harmless:
+    The two statements do not depend on each other.:
+      - "copyWithoutKeys · swapped · if (typeof value !== 'object' || value === null) r … m) => copyWithoutKeys(item, node)); → if (Array.isArray(value)) return value.map((item)  … t' || value === null) return value;"
 
 raft/src/membership/members.ts:
   tests: [raft/src/membership/members.test.ts]

@@ -9,7 +9,7 @@ import type { Election, Raft, RequestVote } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { standing } from '../raft/check.ts';
 import { formatElectionRun } from '../raft/format-run.ts';
-import { endOf, ofKind, preVoteReply, vote } from '../raft/messages.ts';
+import { endOf, ofKind, preVoteReply, three, vote } from '../raft/messages.ts';
 import { RaftTestNodes, type Start } from '../raft/test-nodes.ts';
 import { type RandomScenario, runScenarios, Scenario } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
@@ -52,6 +52,21 @@ export function runElectionScenarios(
         sampled.push((nodes) => act(Object.assign(nodes, { progress, checksHandlers: false })));
   return runScenarios<Raft, TestNodes>(formatElectionRun, sampled, (scenario) => new TestNodes(scenario, protocol));
 }
+
+/** Skips the runs of a slow scenario with a `Progress`. */
+export const once =
+  (act: ElectionScenario): ElectionScenario =>
+  (testNodes) =>
+    testNodes.progress ?? act(testNodes);
+
+/** Runs `act` on a node that has had no message for about a minute of election timeouts. */
+export const afterLongPartition = (act: (node: Node) => void): ElectionScenario =>
+  once((testNodes) => {
+    testNodes.checksHandlers = false;
+    const node = testNodes.follower(three, { term: 2, log: [1, 2, 2] });
+    for (let timeouts = 0; timeouts < 260; timeouts++) node.fires('election');
+    act(node);
+  });
 
 export class TestNodes extends RaftTestNodes {
   protected readonly logOf = logOf;

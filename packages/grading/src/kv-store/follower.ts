@@ -4,8 +4,19 @@
  */
 
 import { checkHandlers, type Trace } from '@weekend/protocol';
-import type { Answer, Command, Index, KeyValue, MissingFeatures, Raft, Read, RequestId, Write } from '@weekend/raft';
-import { logAfter } from '@weekend/raft';
+import type {
+  Answer,
+  Command,
+  Index,
+  KeyValue,
+  MissingFeatures,
+  Raft,
+  Read,
+  RequestId,
+  Term,
+  Write,
+} from '@weekend/raft';
+import { lastTerm, logAfter } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { ofKind } from '../raft/messages.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
@@ -56,6 +67,8 @@ export class Follower {
   readonly node: TestNode<Raft>;
   /** The features that the stage leaves out. */
   readonly avoided: MissingFeatures;
+  /** The term of the next entries. */
+  term: Term = 1;
   #logLength = 0;
   #asked = 0;
 
@@ -103,11 +116,11 @@ export class Follower {
 
   #commits(...commands: Command[]): Index {
     const prevLogIndex = this.#logLength;
-    const prevLogTerm = prevLogIndex === 0 ? 0 : 1;
-    const entries = commands.map((command) => ({ term: 1, command }));
+    const [{ term }, prevLogTerm] = [this, lastTerm(this.node.state.log)];
+    const entries = commands.map((command) => ({ term, command }));
     const leaderCommit = prevLogIndex + entries.length;
     this.#logLength = leaderCommit;
-    const message = { kind: 'AppendEntries', term: 1, leaderId: 'n2', prevLogIndex, prevLogTerm, entries } as const;
+    const message = { kind: 'AppendEntries', term, leaderId: 'n2', prevLogIndex, prevLogTerm, entries } as const;
     this.node.hears('n2', { ...message, leaderCommit });
     return leaderCommit;
   }

@@ -57,6 +57,7 @@ export const withClients =
 
 function addClients({ kv, log, currentTerm: term }: State): void {
   const read = { kind: 'get', key: 'x', mode: 'consistent' } as const;
+  kv.machine.sessions.push({ key: 's1', seq: 1, answer: { kind: 'written', done: true, index: 1 }, usedAt: 1 });
   kv.writes.push({ from: 'c2', id: { session: 's1', seq: 1 }, index: log.length, term });
   kv.reads.push({ from: 'c3', id: { session: null, seq: 1 }, read, readIndex: log.length, round: 0 });
 }

@@ -31,6 +31,12 @@ export function asOnlyPeer(
   const known = findData(state, node);
   const copy: State & ReceiverData = { ...shared, ...(known ?? createData(state, node)), peers: [node] };
   const world = new ReceiverWorld(copy, runtime, stages);
+  if (!known && state.peers.length === 1 && addedFields(state.role).length > 0) {
+    // Some stages renew a table in `role` only when the number of peers changes, as it does with each change of the voters.
+    elect(stages.replication, Object.assign(copy, { peers: [...state.peers, node] }), runtime);
+    Object.assign(copy, { peers: [node] });
+    Object.assign(copy.role, { nextIndex: {}, matchIndex: {} });
+  }
   const seen = known ? known.repeatedUpTo : elect(stages.replication, copy, runtime);
   if (hasOwnData(state) && seen !== undefined) {
     for (const message of repeatCommands(stages.replication, copy, seen, runtime)) world.send(node, message);

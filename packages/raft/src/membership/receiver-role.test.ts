@@ -10,10 +10,17 @@ test("a receiver gets a copy of the stage's fields, and none of the framework's 
   expect(Reflect.get(role, 'lead')).not.toBe(added.lead);
 });
 
-test.each([[{ n4: 1 }], [['n2', 'n4']], [[{ peer: 'n4' }]], [{ 'n4:7': true }]])(
-  'a receiver gets no field of the stage if one of them is %j',
-  (sent) => {
-    const role = { ...leader(), isReady: true, sent };
-    expect(createReceiverRole(role, 'n4')).toEqual(leader());
-  },
-);
+test.each([
+  [{ n2: null, n4: 1 }, { n2: null }],
+  [{ 'n4:7': true }, {}],
+  [{ rounds: [{ n4: 1, n2: 2 }] }, { rounds: [{ n2: 2 }] }],
+  [undefined, undefined],
+])('of %j, the receiver n4 gets %j', (sent, expected) => {
+  const role = { ...leader(), isReady: true, sent };
+  expect(createReceiverRole(role, 'n4')).toEqual({ ...role, sent: expected });
+});
+
+test.each([['n4'], [['n2', 'n4']], [{ 7: { peer: 'n4' } }]])('with a field %j, n4 gets no field', (names) => {
+  const role = { ...leader(), names, indexes: [1, 2] };
+  expect(createReceiverRole(role, 'n4')).toEqual(leader());
+});

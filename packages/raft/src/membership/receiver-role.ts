@@ -1,19 +1,28 @@
 /** Finds the fields that stage 04 has added to a leader's `role`, and creates the `role` for a receiver that is not a voter. */
-import { type Address, copyPlainData } from '@weekend/protocol';
+import type { Address } from '@weekend/protocol';
 import type { Leader, Role } from '../state.ts';
 
-const leaderFields: Record<keyof Leader, true> = { kind: true, nextIndex: true, matchIndex: true, nextChunk: true };
+const leaderFields: readonly string[] = ['kind', 'nextIndex', 'matchIndex', 'nextChunk'] satisfies (keyof Leader)[];
 
 export const addedFields = (role: Role): [string, unknown][] =>
-  Object.entries(role).filter(([field]) => !Object.hasOwn(leaderFields, field));
+  Object.entries(role).filter(([field]) => !leaderFields.includes(field));
 
 /**
- * Copies the added fields, because `onElected` may set them only once in a term. Copies none if they contain the name of `node`:
- * it was a voter earlier in this term, and may have lost its log since then.
+ * Copies the added fields, because `onElected` may set them only once in a term. Leaves out the keys that name `node`: it may have
+ * been a voter earlier in this term, and have lost its log since then. If a value names it too, any data can be about it, so no field
+ * is copied.
  */
 export function createReceiverRole(role: Role, node: Address): Leader {
-  const fields = addedFields(role);
-  const words = JSON.stringify(fields.map(([, value]) => value)).split(/[^\w.-]+/);
-  const kept = words.includes(node) ? {} : copyPlainData(Object.fromEntries(fields));
-  return { kind: 'leader', nextIndex: {}, matchIndex: {}, ...kept };
+  const fields = addedFields(role).map(([field, value]) => [field, copyWithoutKeys(value, node)]);
+  const kept = fields.some(([, value]) => hasName(JSON.stringify([value]), node)) ? [] : fields;
+  return { kind: 'leader', nextIndex: {}, matchIndex: {}, ...Object.fromEntries(kept) };
+}
+
+const hasName = (text: string, node: Address): boolean => text.split(/[^\w.-]/).includes(node);
+
+function copyWithoutKeys(value: unknown, node: Address): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => copyWithoutKeys(item, node));
+  const entries = Object.entries(value).filter(([key]) => !hasName(key, node));
+  return Object.fromEntries(entries.map(([key, item]) => [key, copyWithoutKeys(item, node)]));
 }

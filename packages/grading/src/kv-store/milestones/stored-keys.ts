@@ -23,8 +23,8 @@ export const unusualPairs: readonly { key: string; value: string }[] = unusualKe
 
 export const unusualPuts: readonly Write[] = unusualPairs.map(({ key, value }) => put(key, value));
 
-/** The longest value that the API accepts. */
-export const longestValue: string = 'x'.repeat(512 * 1_024);
+/** The longest value that the API accepts. As JSON or UTF-8, it is longer than this limit. */
+export const longestValue: string = allBytes.padStart(512 * 1_024, 'x');
 
 /**
  * Reads the key of each write after the write. Reads all keys after each no-op and delete, and at the end also the `missing` ones.

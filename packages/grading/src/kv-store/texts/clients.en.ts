@@ -131,10 +131,26 @@ export const clients = {
     expected: 'a result, as in the same test without a snapshot.',
     hint: snapshotHint,
   }),
-  'old-session-forgotten': ({ index, found }: { index: number; found: string | null }) => ({
+  'recent-session-removed': ({ count, found }: { count: number; found: string | null }) => ({
+    found: `The test filled \`sessions\` with ${count} sessions. The session that was created first and a new one wrote \`put x=first\`, and a third wrote \`put x=second\`. Then the first two retried. Now x has ${formatValue(found)}.`,
+    expected: `x has ${formatValue('second')}, because the last two writes are retries.`,
+    hint: 'Which session do you remove if there are too many? Remove the one whose last write is the oldest.',
+    suspect: 'apply',
+  }),
+  'old-session-forgotten': ({
+    index,
+    found,
+    isLateCopy,
+  }: {
+    index: number;
+    found: string | null;
+    isLateCopy?: boolean;
+  }) => ({
     found: `Session s1 wrote \`put x=first\` in entry 1. Much later, session s2 wrote \`put x=second\`, and entry ${index} repeated the write of s1. Now x has ${formatValue(found)}.`,
-    expected: `x has ${formatValue('second')}, because the last write is a retry. A busy cluster applies this many entries while one client waits.`,
-    hint: 'Does your `apply` remove a session because of its age, or at certain indexes? Remove one only if there are too many.',
+    expected: `x has ${formatValue('second')}, because ${isLateCopy ? `entry ${index} is a late copy of an applied write` : 'the last write is a retry. A busy cluster applies this many entries while one client waits'}.`,
+    hint: isLateCopy
+      ? 'Here, s1 had written many more times, the term was much higher, and many entries were committed at once. Does your `apply` depend on one of these?'
+      : 'Does your `apply` remove a session because of its age, or at certain indexes? Remove one only if there are too many.',
     suspect: 'apply',
   }),
   'session-forgotten': ({

@@ -121,10 +121,19 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: 'スナップショットのない同じテストと同様に、結果を返します。',
     hint: snapshotHint,
   }),
-  'old-session-forgotten': ({ index, found }) => ({
+  'recent-session-removed': ({ count, found }) => ({
+    found: `テストは \`sessions\` に ${count} 個のセッションを入れました。最初に作られたセッションと新しいセッションが \`put x=first\` を書き込み、3 つ目が \`put x=second\` を書き込みました。その後、最初の 2 つが再送しました。今の x は${formatValue(found)}です。`,
+    expected: `最後の 2 つの書き込みは再送なので、x は${formatValue('second')}です。`,
+    hint: '数が多すぎるとき、どのセッションを削除していますか。最後の書き込みが最も古いものを削除してください。',
+  }),
+  'old-session-forgotten': ({ index, found, isLateCopy }) => ({
     found: `セッション s1 がエントリ 1 で \`put x=first\` を書き込みました。ずっと後にセッション s2 が \`put x=second\` を書き込み、エントリ ${index} が s1 の書き込みを繰り返しました。今の x は${formatValue(found)}です。`,
-    expected: `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,
-    hint: '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。削除するのは、数が多すぎるときだけにしてください。',
+    expected: isLateCopy
+      ? `エントリ ${index} は、適用済みの書き込みのコピーが遅れて届いたものなので、x は${formatValue('second')}です。`
+      : `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,
+    hint: isLateCopy
+      ? 'ここでは、s1 がその後に何度も書き込み、タームが大きく進み、多くのエントリが一度にコミットされました。`apply` が、そのどれかに依存していませんか。'
+      : '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。削除するのは、数が多すぎるときだけにしてください。',
   }),
   'session-forgotten': ({ write, seq, last = 1, session = 's1', found, expected }) => ({
     found: `セッション ${session} が \`seq\` ${last} で書き込みました。次に、ほかの約 250 個のセッションが書き込みました。その後 ${session} が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,

@@ -66,8 +66,15 @@ export const leaders = {
     expected: 'n1 sends only a few messages, because one round confirms all waiting reads.',
     hint: 'The timer `confirm` can start one round for many reads. Where do you send ConfirmLeader?',
   }),
-  'read-without-majority': ({ request, reached, size }: { request: string; reached: number; size: number }) => ({
-    found: `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
+  'read-without-majority': ({
+    request,
+    reached,
+    size,
+    reads,
+  }: Values<'request', 'reached' | 'size'> & { reads?: number }) => ({
+    found: reads
+      ? `The leader n1 got ${reads} reads at once. n1 answered \`${request}\` before any follower had replied.`
+      : `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
     expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
     hint: 'Does this read wait for a new no-op? If you use the rounds of step 11, each node counts once, and more than half are needed.',
   }),

@@ -55,8 +55,10 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected: '待っている読み取り全体に対して、確認は 1 回です。',
     hint: 'タイマー `confirm` を使うと、多くの読み取りを 1 回のラウンドにまとめられます。ConfirmLeader をどこで送っていますか。',
   }),
-  'read-without-majority': ({ request, reached, size }) => ({
-    found: `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
+  'read-without-majority': ({ request, reached, size, reads }) => ({
+    found: reads
+      ? `リーダー n1 に ${reads} 個の読み取りが同時に届きました。n1 は、どのフォロワーも応答しないうちに \`${request}\` に答えました。`
+      : `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
     expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
     hint: 'この読み取りは新しい no-op を待っていますか。ステップ 11 のラウンドを使う場合は、各ノードを 1 回だけ数え、半分より多くが必要です。',
   }),
