@@ -7,7 +7,7 @@ import { LeaderChecker, type LeaderRule } from './leader-checker.ts';
 import { createRequest } from './recording-client.ts';
 import { makeLeader, type TestNodes } from './test-nodes.ts';
 
-/** In characters. If `onCommand` saves or sends the whole log each time, the log stays shorter, because this takes too long. */
+/** `fillLog` stops when `onCommand` has saved and sent this many characters. Some stages save or send the whole log each time. */
 const maxEffectsSize = 3_000_000;
 
 /**

@@ -32,7 +32,7 @@ export function asOnlyPeer(
   const copy: State & ReceiverData = { ...shared, ...(known ?? createData(state, node)), peers: [node] };
   const world = new ReceiverWorld(copy, runtime, stages);
   if (!known && state.peers.length === 1 && addedFields(state.role).length > 0) {
-    // Some stages renew a table in `role` only when the number of peers changes, as it does with each change of the voters.
+    // Some stages renew a table in `role` only when the number of peers changes. So the copy first gets two peers.
     elect(stages.replication, Object.assign(copy, { peers: [...state.peers, node] }), runtime);
     Object.assign(copy, { peers: [node] });
     Object.assign(copy.role, { nextIndex: {}, matchIndex: {} });

@@ -53,7 +53,7 @@ export async function warmUp(
 
 async function loadReference({ stage, file }: Job): Promise<Handlers | undefined> {
   const reference = referenceFile(await loadOneStage(stage));
-  // Such a submission can import the reference solution, and Node would keep its text from before the save.
+  // A submission in this folder can import the reference solution. Node would then use its text from before the save.
   if (file.startsWith(realpathSync(dirname(reference)) + sep)) return undefined;
   // If a reader has added prints, they would appear as the output of the submission.
   if (readFileSync(reference, 'utf8').includes('console.')) return undefined;

@@ -39,7 +39,7 @@ interface ForeignWork {
   timers: readonly Raft['Timer'][];
 }
 
-/** Each scenario checks its stage again, so the results are kept. */
+/** A cache for `findForeignWork`, because each scenario calls `checkOwnWork` again. */
 const knownWork: Record<string, ForeignWork> = {};
 
 function findForeignWork(slot: keyof Stages, handler: string): ForeignWork {
