@@ -455,21 +455,20 @@ raft/src/membership/only-peer.ts:
   harmless:
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "asOnlyPeer · clause · state.replicationFields ?? [] → (state.replicationFields) || ([])"
-      - "asOnlyPeer · clause · known ?? createData(state, node) → (known) || (createData(state, node))"
+      - "asOnlyPeer · clause · known ?? createData(stages.replication, state, node, runtime) → (known) || (createData(stages.replication, state, node, runtime))"
       - "findData · clause · state.snapshot?.lastIndex ?? 0 → (state.snapshot?.lastIndex) || (0)"
     The condition only narrows a type.:
       - "asOnlyPeer · clause · hasOwnData(state) && seen !== undefined → hasOwnData(state)"
     Each negative number is below all indexes.:
       - "findData · off by one · 1 → 2"
     The two statements do not depend on each other.:
-      - "asOnlyPeer · swapped · Object.assign(copy, { peers: [node] }); Object.ass … { nextIndex: {}, matchIndex: {} }); → Object.assign(copy.role, { nextIndex: {}, matchInd … ct.assign(copy, { peers: [node] });"
       - "repeatCommands · swapped · log.push(entry); Object.assign(copy, { log, commitIndex, lastApplied }); → Object.assign(copy, { log, commitIndex, lastApplied }); log.push(entry);"
+
+raft/src/membership/holding-world.ts:
+  tests: [raft/src/membership/only-peer.test.ts]
 
 raft/src/membership/receiver-role.ts:
   tests: [raft/src/membership/receiver-role.test.ts]
-  harmless:
-    The two statements do not depend on each other.:
-      - "copyWithoutKeys · swapped · if (typeof value !== 'object' || value === null) r … m) => copyWithoutKeys(item, node)); → if (Array.isArray(value)) return value.map((item)  … t' || value === null) return value;"
 
 raft/src/membership/members.ts:
   tests: [raft/src/membership/members.test.ts]

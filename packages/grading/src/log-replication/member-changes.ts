@@ -1,6 +1,7 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
+import { copyPlainData } from '@weekend/protocol';
 import type { Replication, State } from '@weekend/raft';
-import { createReceiverRole } from '@weekend/raft/receiver-role';
+import { addedFields, createReceiverRole, notingRole } from '@weekend/raft/receiver-role';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
 import { setPeers } from '../raft/test-nodes.ts';
@@ -22,13 +23,20 @@ export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViol
   return runReplicationScenarios(withMemberChanges(stage), handlersOf.leader, scenarios);
 }
 
-/** Calls `onElected` again before the leader appends a write of "members". */
+/** Calls `onElected` again before the leader appends a write of "members". For "learner", this call also gets a learner's `role`. */
 function withMemberChanges(stage: Replication): Replication {
   const handlers = ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']);
   return {
-    ...handlers,
+    ...notingRole(handlers),
     onCommand(state, command, world) {
-      if (valueIn(command) === 'members') {
+      const value = valueIn(command);
+      if (value === 'learner') {
+        const role = createReceiverRole(handlers, copyPlainData(state), world);
+        // A handler of this stage must keep the object `state.role`.
+        for (const [field] of addedFields(state.role)) Reflect.deleteProperty(state.role, field);
+        Object.assign(state.role, role);
+      }
+      if (value === 'members' || value === 'learner') {
         Object.assign(state.role, { nextIndex: {}, matchIndex: {} });
         handlers.onElected(state, world);
       }
@@ -65,18 +73,17 @@ const returnsWithoutItsLog: ReplicationScenario = (testNodes) => {
   leader.asks('a');
   leader.bringsUpToDate();
   const [{ node }, n2] = [leader, leader.peer('n2')];
-  function changePeers(followers: readonly CorrectFollower[]): LeaderChecker {
+  function changePeers(value: 'members' | 'learner', followers: readonly CorrectFollower[]): LeaderChecker {
     setPeers(
       node,
       followers.map(({ me }) => me),
     );
-    node.hears('c1', createRequest('members'));
+    node.hears('c1', createRequest(value));
     return new LeaderChecker(node, followers, 'messages');
   }
-  changePeers([n2]).rounds(10);
+  changePeers('members', [n2]).rounds(10);
   // In a real cluster, n3 first catches up as a learner.
-  node.state.role = createReceiverRole(node.state.role, 'n3');
-  changePeers([n2, new CorrectFollower('n3', [])]).bringsUpToDate();
+  changePeers('learner', [n2, new CorrectFollower('n3', [])]).bringsUpToDate();
 };
 
 function checkAppended(state: State): void {

@@ -120,6 +120,15 @@ test('a node starts no election without all entries that the leader of its term 
   expect(run('fire', 'election')[0]?.[0]).toBe('fire');
 });
 
+test('a leader keeps the added fields of its first `role` until it is deposed', () => {
+  const onElected: Rules['onElected'] = ({ stages, state, world }) => stages.replication.onElected(state, world);
+  const { run, state } = nodeWith({ role: Object.assign(leader(), { first: 3 }) }, {}, { onElected });
+  run('onElected');
+  expect(state.roleAtElection).toEqual({ first: 3 });
+  run('onDeposed');
+  expect(state.roleAtElection).toBeUndefined();
+});
+
 test('the log goes to each other receiver as if it were the only peer, and what the stage appends for it is dropped', () => {
   const { run, state } = nodeWith({ role: { ...leader(), nextIndex: { n2: 4 } } });
   const first = ['n4', 'n5'].map((node) => noted('sendEntries', node, [node]));

@@ -143,17 +143,12 @@ test("an error in a repeated `onCommand` leaves the leader's log complete", () =
   expect(state.log).toEqual(logOf(1, 2, 2));
 });
 
-test.each([
-  [[], ['n4']],
-  [['n2'], ['n2,n4', 'n4']],
-  [['n2', 'n3'], ['n4']],
-])('if a leader with the peers %j has data in `role`, `onElected` runs with %j', (peers, calls) => {
-  function onElected(state: State): undefined {
-    const role = state.role as Leader & { calls: string[] };
-    role.calls.push(state.peers.join());
-    for (const peer of state.peers) role.nextIndex[peer] = role.matchIndex[peer] = 1;
+test('the trial call of `onElected` has the receiver as its peer, and leaves no data', () => {
+  function onElected(state: WithOwn): undefined {
+    state.own?.indexes.push(7);
+    for (const peer of state.peers) Reflect.set(state.role, peer, Reflect.get(state.role, peer) ?? 'new');
   }
-  const { update } = leaderWith({ onElected }, { peers, role: { ...leader(), calls: [] } });
-  update();
-  expect(update().data?.role).toEqual({ kind: 'leader', nextIndex: { n4: 1 }, matchIndex: { n4: 1 }, calls });
+  const { state, update } = leaderWith({ onElected });
+  state.roleAtElection = { n2: 'old', n4: 'old' };
+  expect(update().data).toMatchObject({ role: { n2: 'old', n4: 'new' }, own: { indexes: [0, 7] } });
 });

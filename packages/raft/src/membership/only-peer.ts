@@ -10,13 +10,11 @@ import { StageWorld } from '../runtime/stage-world.ts';
 import type { Replication, Stages } from '../stages.ts';
 import type { Leader, Raft, ReceiverData, State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
+import { HoldingWorld } from './holding-world.ts';
 import { addedFields, createReceiverRole } from './receiver-role.ts';
 
 /** If a copy with data of the stage has missed more entries, it starts again with `onElected`. This limits the work of one event. */
 const maxRepeated = 1_000;
-
-/** In one event, the repeated calls of `onCommand` send at most this many messages to a receiver. The others are dropped. */
-const maxHeldMessages = 10;
 
 /** Runs `act` with the copy for `node`. Returns the last entry that the node is known to store. */
 export function asOnlyPeer(
@@ -29,14 +27,9 @@ export function asOnlyPeer(
   const shared = { ...state };
   for (const field of state.replicationFields ?? []) Reflect.deleteProperty(shared, field);
   const known = findData(state, node);
-  const copy: State & ReceiverData = { ...shared, ...(known ?? createData(state, node)), peers: [node] };
+  const data = known ?? createData(stages.replication, state, node, runtime);
+  const copy: State & ReceiverData = { ...shared, ...data, peers: [node] };
   const world = new ReceiverWorld(copy, runtime, stages);
-  if (!known && state.peers.length === 1 && addedFields(state.role).length > 0) {
-    // Some stages renew a table in `role` only when the number of peers changes. So the copy first gets two peers.
-    elect(stages.replication, Object.assign(copy, { peers: [...state.peers, node] }), runtime);
-    Object.assign(copy, { peers: [node] });
-    Object.assign(copy.role, { nextIndex: {}, matchIndex: {} });
-  }
   const seen = known ? known.repeatedUpTo : elect(stages.replication, copy, runtime);
   if (hasOwnData(state) && seen !== undefined) {
     for (const message of repeatCommands(stages.replication, copy, seen, runtime)) world.send(node, message);
@@ -50,9 +43,12 @@ export function asOnlyPeer(
 }
 
 /** Copies the stage's fields, because `onElected` may keep some of them, as it does when the voters change. */
-function createData(state: State, node: Address): ReceiverData {
-  const fields = Object.entries(state).filter(([field]) => state.replicationFields?.includes(field));
-  return { ...copyPlainData(Object.fromEntries(fields)), role: createReceiverRole(state.role, node) };
+function createData(stage: Replication, state: State, node: Address, runtime: World<Raft>): ReceiverData {
+  const fields = Object.fromEntries(
+    Object.entries(state).filter(([field]) => state.replicationFields?.includes(field)),
+  );
+  const role = createReceiverRole(stage, { ...state, ...copyPlainData(fields), peers: [node] }, runtime);
+  return { ...copyPlainData(fields), role };
 }
 
 const hasOwnData = ({ replicationFields, role }: State): boolean =>
@@ -104,17 +100,6 @@ function repeatCommands(stage: Replication, copy: State, index: Index, runtime: 
     throw error;
   }
   return world.messages;
-}
-
-/** Saves nothing, and collects the messages instead of sending them. */
-class HoldingWorld extends StageWorld {
-  readonly messages: Message[] = [];
-
-  override save(): void {}
-
-  override send(_to: Address, message: Message): void {
-    if (this.messages.length < maxHeldMessages) this.messages.push({ ...message });
-  }
 }
 
 /** Saves nothing. Takes the entries of a message from the leader's log, because the stage may remember an entry that was dropped. */

@@ -1,28 +1,41 @@
-/** Finds the fields that stage 04 has added to a leader's `role`, and creates the `role` for a receiver that is not a voter. */
-import type { Address } from '@weekend/protocol';
-import type { Leader, Role } from '../state.ts';
+/** Creates the `role` for a receiver that is not a voter. It contains nothing that the leader has learned from replies. */
+import { copyPlainData, type World } from '@weekend/protocol';
+import type { Replication } from '../stages.ts';
+import type { Leader, Raft, Role, State } from '../state.ts';
+import { HoldingWorld } from './holding-world.ts';
 
 const leaderFields: readonly string[] = ['kind', 'nextIndex', 'matchIndex', 'nextChunk'] satisfies (keyof Leader)[];
 
+/** Returns the fields that the stages have added to a leader's `role`. */
 export const addedFields = (role: Role): [string, unknown][] =>
   Object.entries(role).filter(([field]) => !leaderFields.includes(field));
 
+/** Returns the same stage, but `onElected` stores its result in `state.roleAtElection`. Use it only for a real election. */
+export const notingRole = (stage: Replication): Replication => ({
+  ...stage,
+  onElected(state, world) {
+    stage.onElected(state, world);
+    const fields = addedFields(state.role);
+    if (fields.length > 0) state.roleAtElection = copyPlainData(Object.fromEntries(fields));
+  },
+});
+
+const emptyRole = (): Leader => ({ kind: 'leader', nextIndex: {}, matchIndex: {} });
+
 /**
- * Copies the added fields, because `onElected` may set them only once in a term. Leaves out the keys that name `node`: it may have
- * been a voter earlier in this term, and have lost its log since then. If a value names it too, any data can be about it, so no field
- * is copied.
+ * Returns an empty role, plus the fields that `onElected` sets only once in a term, with their values from the election. Finds these
+ * fields with a trial call of `onElected`, which can change the stage's objects in `copy`.
  */
-export function createReceiverRole(role: Role, node: Address): Leader {
-  const fields = addedFields(role).map(([field, value]) => [field, copyWithoutKeys(value, node)]);
-  const kept = fields.some(([, value]) => hasName(JSON.stringify([value]), node)) ? [] : fields;
-  return { kind: 'leader', nextIndex: {}, matchIndex: {}, ...Object.fromEntries(kept) };
-}
-
-const hasName = (text: string, node: Address): boolean => text.split(/[^\w.-]/).includes(node);
-
-function copyWithoutKeys(value: unknown, node: Address): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => copyWithoutKeys(item, node));
-  const entries = Object.entries(value).filter(([key]) => !hasName(key, node));
-  return Object.fromEntries(entries.map(([key, item]) => [key, copyWithoutKeys(item, node)]));
+export function createReceiverRole(stage: Replication, copy: State, runtime: World<Raft>): Leader {
+  if (!copy.roleAtElection) return emptyRole();
+  const trial = { ...copy, role: emptyRole() };
+  const end = copy.log.length;
+  try {
+    stage.onElected(trial, new HoldingWorld(trial, runtime));
+  } catch {
+    // The handler may have read a missing field. The caller runs it again with this field, so any other error is reported then.
+  }
+  copy.log.length = end;
+  const missing = Object.entries(copy.roleAtElection).filter(([field]) => Reflect.get(trial.role, field) === undefined);
+  return { ...emptyRole(), ...copyPlainData(Object.fromEntries(missing)) };
 }
