@@ -1,7 +1,7 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
 import { copyPlainData } from '@weekend/protocol';
 import type { Replication, State } from '@weekend/raft';
-import { addedFields, createReceiverRole, notingRole } from '@weekend/raft/receiver-role';
+import { addedFields, createReceiverRole, notingCommands, notingRole } from '@weekend/raft/receiver-role';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
 import { setPeers } from '../raft/test-nodes.ts';
@@ -25,7 +25,7 @@ export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViol
 
 /** Calls `onElected` again before the leader appends a write of "members". For "learner", this call also gets a learner's `role`. */
 function withMemberChanges(stage: Replication): Replication {
-  const handlers = ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']);
+  const handlers = notingCommands(ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']));
   return {
     ...notingRole(handlers),
     onCommand(state, command, world) {

@@ -124,9 +124,9 @@ test('a leader keeps the added fields of its first `role` until it is deposed', 
   const onElected: Rules['onElected'] = ({ stages, state, world }) => stages.replication.onElected(state, world);
   const { run, state } = nodeWith({ role: Object.assign(leader(), { first: 3 }) }, {}, { onElected });
   run('onElected');
-  expect(state.roleAtElection).toEqual({ first: 3 });
+  expect(state.roleForReceivers).toEqual({ first: 3 });
   run('onDeposed');
-  expect(state.roleAtElection).toBeUndefined();
+  expect(state.roleForReceivers).toBeUndefined();
 });
 
 test('the log goes to each other receiver as if it were the only peer, and what the stage appends for it is dropped', () => {

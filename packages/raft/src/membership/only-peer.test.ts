@@ -149,6 +149,21 @@ test('the trial call of `onElected` has the receiver as its peer, and leaves no 
     for (const peer of state.peers) Reflect.set(state.role, peer, Reflect.get(state.role, peer) ?? 'new');
   }
   const { state, update } = leaderWith({ onElected });
-  state.roleAtElection = { n2: 'old', n4: 'old' };
+  state.roleForReceivers = { n2: 'old', n4: 'old' };
   expect(update().data).toMatchObject({ role: { n2: 'old', n4: 'new' }, own: { indexes: [0, 7] } });
+});
+
+test("a handler for a receiver can change neither the leader's log nor the `role` for other receivers", () => {
+  const { state } = leaderWith();
+  state.roleForReceivers = { count: 1 };
+  const messages: Message[] = [];
+  const runtime = { now: 0, send: (_to: string, message: Message) => messages.push(message) };
+  asOnlyPeer({ replication: stage } as never, state, 'n4', runtime as never, ({ log, roleForReceivers }, world) => {
+    expect(roleForReceivers).toBeUndefined();
+    log.push(...logOf(2));
+    world.send('n4', heartbeat({ entries: [...log] }));
+    log.push(...logOf(2));
+    world.save({ log });
+  });
+  expect([state.log, messages]).toEqual([logOf(1), [heartbeat({ entries: logOf(1) })]]);
 });

@@ -24,7 +24,7 @@ export function asOnlyPeer(
   runtime: World<Raft>,
   act: (copy: State, world: World<Raft>) => void,
 ): Index {
-  const shared = { ...state };
+  const { roleForReceivers: _role, ...shared } = state;
   for (const field of state.replicationFields ?? []) Reflect.deleteProperty(shared, field);
   const known = findData(state, node);
   const data = known ?? createData(stages.replication, state, node, runtime);
@@ -36,7 +36,7 @@ export function asOnlyPeer(
     copy.repeatedUpTo = Math.max(seen, state.log.length);
   }
   act(copy, world);
-  const changed = Object.entries(copy).filter(([field, value]) => value !== shared[field as keyof State]);
+  const changed = Object.entries(copy).filter(([field, value]) => value !== Reflect.get(shared, field));
   const { peers: _peers, commitIndex: _commitIndex, log: _log, ...kept } = Object.fromEntries(changed);
   state.receivers = { ...state.receivers, [node]: kept };
   return matchIndexOf(copy, node);
@@ -102,18 +102,26 @@ function repeatCommands(stage: Replication, copy: State, index: Index, runtime: 
   return world.messages;
 }
 
-/** Saves nothing. Takes the entries of a message from the leader's log, because the stage may remember an entry that was dropped. */
+/**
+ * Saves nothing, and drops the entries that the stage appends. Takes the entries of a message from the leader's log, because the stage
+ * may remember an entry that was dropped.
+ */
 class ReceiverWorld extends StageWorld {
   readonly #log: State['log'];
+  readonly #end: Index;
 
   constructor(copy: State, runtime: World<Raft>, stages: Stages) {
     super(copy, runtime, stages);
     this.#log = copy.log;
+    this.#end = copy.log.length;
   }
 
-  override save(): void {}
+  override save(): void {
+    this.#log.length = this.#end;
+  }
 
   override send(to: Address, message: Message): void {
+    this.#log.length = this.#end;
     if (message.kind !== 'AppendEntries') super.send(to, message);
     else super.send(to, { ...message, entries: entriesAfter(this.#log, message.prevLogIndex, message.entries.length) });
   }

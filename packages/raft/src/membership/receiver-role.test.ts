@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { heartbeat, leader, logOf } from '../../test/test-node.ts';
 import type { Replication } from '../stages.ts';
 import { bootedState, type State } from '../state.ts';
-import { createReceiverRole, notingRole } from './receiver-role.ts';
+import { createReceiverRole, notingCommands, notingRole } from './receiver-role.ts';
 
 /** Any save or message that reaches this world throws an error. */
 const world = {} as never;
@@ -29,7 +29,7 @@ test('a receiver gets only the fields that `onElected` does not create again, wi
   lead.storedByAll = 9;
   const role = createReceiverRole(adding({ count: 0 }), state, world);
   expect(role).toEqual({ ...leader(), lead: { first: 2, storedByAll: 0 } });
-  expect(Reflect.get(role, 'lead')).not.toBe(state.roleAtElection?.lead);
+  expect(Reflect.get(role, 'lead')).not.toBe(state.roleForReceivers?.lead);
 });
 
 test('a trial call that reads a missing field leaves the log as it was', () => {
@@ -49,4 +49,20 @@ test('a trial call saves and sends nothing', () => {
     Object.assign(role, { count: 1 });
   });
   expect(createReceiverRole(stage, elected({ count: 1 }), world)).toEqual(leader());
+});
+
+test('an inherited value follows `onCommand`, but no other handler', () => {
+  const state = elected({ last: null, lead: { count: 1, storedByAll: 0 }, deleted: { first: 1 } });
+  Object.assign(state.role, { lead: { count: 1, storedByAll: 9 }, deleted: undefined });
+  const last = { index: 2 };
+  function onCommand({ role }: State, command: unknown) {
+    expect(command).toEqual({ kind: 'no-op' });
+    Object.assign(role, { last, lead: { count: 2, storedByAll: 9 } });
+    return 2;
+  }
+  const stage = notingCommands({ ...adding({}), onCommand });
+  for (const each of [state, elected({})]) expect(stage.onCommand(each, { kind: 'no-op' }, world)).toBe(2);
+  last.index = 3;
+  const inherited = { last: { index: 2 }, lead: { count: 2, storedByAll: 0 }, deleted: { first: 1 } };
+  expect(createReceiverRole(stage, state, world)).toEqual({ ...leader(), ...inherited });
 });
