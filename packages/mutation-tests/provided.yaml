@@ -435,6 +435,7 @@ raft/src/membership/change-members.ts:
       - "limitCommitIndex · clause · !membership || state.role.kind !== 'leader' → state.role.kind !== 'leader'"
     The two statements do not depend on each other.:
       - "setPeers · swapped · (state as { peers: readonly Address[] }).peers = p … er((peer) => peers.includes(peer)); → state.kv.confirmedBy = state.kv.confirmedBy.filter … eadonly Address[] }).peers = peers;"
+      - "limitCommitIndex · swapped · if (!membership || state.role.kind !== 'leader' || … .voters.includes(state.me)) return; → if (membership.members(state).voters.includes(stat … tate.commitIndex <= before) return;"
     A follower ignores the field.:
       - "setPeers · swapped · if (state.role.kind !== 'leader') return; state.role.nextIndex = {}; → state.role.nextIndex = {}; if (state.role.kind !== 'leader') return;"
     The value before `??` is never 0 or empty, or it then equals the default.:
@@ -451,24 +452,13 @@ raft/src/membership/find-configurations.ts:
       - "findConfigurations · clause · command?.kind === 'no-op' && command.members → command.members"
 
 raft/src/membership/only-peer.ts:
-  tests: [raft/src/membership/only-peer.test.ts, raft/src/membership/membership-rules.test.ts]
+  tests: [raft/src/membership/membership-rules.test.ts]
+
+raft/src/membership/catch-up.ts:
+  tests: [raft/src/membership/catch-up.test.ts]
   harmless:
-    The value before `??` is never 0 or empty, or it then equals the default.:
-      - "asOnlyPeer · clause · state.replicationFields ?? [] → (state.replicationFields) || ([])"
-      - "asOnlyPeer · clause · known ?? createData(stages.replication, state, node, runtime) → (known) || (createData(stages.replication, state, node, runtime))"
-      - "findData · clause · state.snapshot?.lastIndex ?? 0 → (state.snapshot?.lastIndex) || (0)"
-    The condition only narrows a type.:
-      - "asOnlyPeer · clause · hasOwnData(state) && seen !== undefined → hasOwnData(state)"
-    Each negative number is below all indexes.:
-      - "findData · off by one · 1 → 2"
     The two statements do not depend on each other.:
-      - "repeatCommands · swapped · log.push(entry); Object.assign(copy, { log, commitIndex, lastApplied }); → Object.assign(copy, { log, commitIndex, lastApplied }); log.push(entry);"
-
-raft/src/membership/holding-world.ts:
-  tests: [raft/src/membership/only-peer.test.ts]
-
-raft/src/membership/receiver-role.ts:
-  tests: [raft/src/membership/receiver-role.test.ts]
+      - "onCatchUpReply · swapped · matchIndex[from] = reply.matchIndex; nextIndex[fro … th.max(next, reply.matchIndex + 1); → nextIndex[from] = Math.max(next, reply.matchIndex  … atchIndex[from] = reply.matchIndex;"
 
 raft/src/membership/members.ts:
   tests: [raft/src/membership/members.test.ts]
@@ -490,8 +480,8 @@ raft/src/membership/membership-rules.ts:
   tests: [raft/src/membership/membership-rules.test.ts]
   harmless:
     The two conditions exclude each other.:
-      - "deliver · swapped · if (message.kind === 'ChangeMembers') return membe …  world: other }, from, message), ); → if (message.kind.endsWith('Reply') && !state.peers … rs(stages, state, world, message));"
-      - "deliver · swapped · if (message.kind.endsWith('Reply') && !state.peers … tIndex ?? 0, message.leaderCommit); → if (message.kind === 'AppendEntries' && message.te …  world: other }, from, message), );"
+      - "deliver · swapped · if (message.kind === 'ChangeMembers') return membe … orld: other }, from, message), ); } → if (message.kind.endsWith('Reply') && !state.peers … rs(stages, state, world, message));"
+      - "deliver · swapped · if (message.kind.endsWith('Reply') && !state.peers … tIndex ?? 0, message.leaderCommit); → if (message.kind === 'AppendEntries' && message.te … orld: other }, from, message), ); }"
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "deliver · clause · state.knownCommitIndex ?? 0 → (state.knownCommitIndex) || (0)"
       - "hasCommittedEntries · clause · state.knownCommitIndex ?? 0 → (state.knownCommitIndex) || (0)"

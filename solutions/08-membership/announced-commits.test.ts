@@ -1,4 +1,4 @@
-/** Stage 04 may announce a commit at once. It also counts nodes that are not voters, so such a commit must not reach any node. */
+/** Stage 04 may announce a commit at once. A commit that counts a node without a vote must not reach any node. */
 import { raftNode } from '@weekend/raft';
 import { simulate } from '@weekend/simulator';
 import { describe, expect, test } from 'vitest';

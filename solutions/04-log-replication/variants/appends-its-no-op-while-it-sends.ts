@@ -1,4 +1,4 @@
-/** Safe. Appends a no-op before its first message. The same code runs for a learner, and must not change the leader's log then. */
+/** Safe. Appends a no-op before its first message. */
 import { lastTerm, type Replication, type State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

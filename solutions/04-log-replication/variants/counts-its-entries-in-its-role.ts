@@ -1,4 +1,4 @@
-/** Safe. Starts a counter once in a term, and sends only the entries that it has counted. A learner's `role` needs the current count. */
+/** Safe. Starts a counter once in a term, and sends only the entries that it has counted. */
 import { lastIndex, lastTerm, type Replication, type State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

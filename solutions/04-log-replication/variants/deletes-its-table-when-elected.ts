@@ -1,4 +1,4 @@
-/** Safe. Counts the copies in an own table, which `onElected` deletes. The replies of a learner must not reach the leader's table. */
+/** Safe. Counts the copies in an own table, which `onElected` deletes. */
 import type { Replication, State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

@@ -1,4 +1,4 @@
-/** Safe. `onElected` replaces a table inside an own field. This must not affect the leader when it runs for a learner. */
+/** Safe. `onElected` replaces a table inside an own field. */
 import type { Replication, State } from '@weekend/raft';
 import { logReplication as reference } from '../log-replication.ts';
 

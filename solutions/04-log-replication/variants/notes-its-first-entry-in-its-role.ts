@@ -1,4 +1,4 @@
-/** Safe. Adds a field to `role` only at the beginning of its term. The copy of the state for a learner needs this field too. */
+/** Safe. Adds a field to `role` only at the beginning of its term. */
 import { lastIndex, lastTerm, type Replication, type State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

@@ -1,4 +1,4 @@
-/** Safe. `onElected` resets an own object in place, and `onCommand` updates it. Both must also work for a learner. */
+/** Safe. `onElected` resets an own object in place, and `onCommand` updates it. */
 import { lastIndex, type Replication, type State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

@@ -1,4 +1,4 @@
-/** Safe. Sets an own field only at the beginning of its term. The copy of the state for a learner needs this field too. */
+/** Safe. Sets an own field only at the beginning of its term. */
 import { lastIndex, lastTerm, type Replication, type State } from '@weekend/raft';
 import { logReplication as mainPath } from '../main-path.ts';
 

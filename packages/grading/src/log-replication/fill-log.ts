@@ -1,6 +1,5 @@
 /** Gives a leader a long log quickly. */
 import type { State } from '@weekend/raft';
-import { addedFields } from '@weekend/raft/receiver-role';
 import { CorrectFollower } from './correct-followers.ts';
 import { logOf } from './entries.ts';
 import { LeaderChecker, type LeaderRule } from './leader-checker.ts';
@@ -27,8 +26,10 @@ export function fillLog(leader: LeaderChecker, count: number): void {
   leader.asks();
 }
 
-const formatOtherData = (state: State): string =>
-  JSON.stringify({ ...state, role: addedFields(state.role), log: undefined, resultOfOnCommand: undefined });
+function formatOtherData(state: State): string {
+  const role = { ...state.role, nextIndex: undefined, matchIndex: undefined };
+  return JSON.stringify({ ...state, role, log: undefined, resultOfOnCommand: undefined });
+}
 
 /** Returns the leader of two nodes that have restarted with a log that is due for a snapshot. Its `commitIndex` is 0. */
 export function leaderAfterRestart(testNodes: TestNodes, rule: LeaderRule): LeaderChecker {

@@ -1,7 +1,5 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
-import { copyPlainData } from '@weekend/protocol';
 import type { Replication, State } from '@weekend/raft';
-import { addedFields, createReceiverRole, notingCommands, notingRole } from '@weekend/raft/receiver-role';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { three } from '../raft/messages.ts';
 import { setPeers } from '../raft/test-nodes.ts';
@@ -19,24 +17,17 @@ export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViol
     ...(rule === 'messages' ? [startsAgain(rule, ['n2'], false), startsAgain(rule, ['n2'], true)] : []),
     startsAgain(rule, [], true),
   ].map((each) => withOddInput('members', each));
-  if (rule === 'messages') scenarios.push(withOddInput('return', returnsWithoutItsLog));
+  if (rule === 'messages') scenarios.push(withOddInput('return', returnsWithShorterLog));
   return runReplicationScenarios(withMemberChanges(stage), handlersOf.leader, scenarios);
 }
 
-/** Calls `onElected` again before the leader appends a write of "members". For "learner", this call also gets a learner's `role`. */
+/** Calls `onElected` again before the leader appends a write of "members". */
 function withMemberChanges(stage: Replication): Replication {
-  const handlers = notingCommands(ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']));
+  const handlers = ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']);
   return {
-    ...notingRole(handlers),
+    ...handlers,
     onCommand(state, command, world) {
-      const value = valueIn(command);
-      if (value === 'learner') {
-        const role = createReceiverRole(handlers, copyPlainData(state), world);
-        // A handler of this stage must keep the object `state.role`.
-        for (const [field] of addedFields(state.role)) Reflect.deleteProperty(state.role, field);
-        Object.assign(state.role, role);
-      }
-      if (value === 'members' || value === 'learner') {
+      if (valueIn(command) === 'members') {
         Object.assign(state.role, { nextIndex: {}, matchIndex: {} });
         handlers.onElected(state, world);
       }
@@ -67,23 +58,23 @@ const startsAgain =
     if (rule === 'messages') leader.bringsUpToDate();
   };
 
-/** An operator removes n3, and adds it again with an empty disk. */
-const returnsWithoutItsLog: ReplicationScenario = (testNodes) => {
+/** An operator removes n3, and adds it again with an empty disk. Stage 08 may promote it when it has most of the log. */
+const returnsWithShorterLog: ReplicationScenario = (testNodes) => {
   const leader = leaderWithRule('messages')(testNodes, three, [1], { term: 6 });
   leader.asks('a');
   leader.bringsUpToDate();
   const [{ node }, n2] = [leader, leader.peer('n2')];
-  function changePeers(value: 'members' | 'learner', followers: readonly CorrectFollower[]): LeaderChecker {
+  const shorterLog = node.state.log.slice(0, -1);
+  function changePeers(followers: readonly CorrectFollower[]): LeaderChecker {
     setPeers(
       node,
       followers.map(({ me }) => me),
     );
-    node.hears('c1', createRequest(value));
+    node.hears('c1', createRequest('members'));
     return new LeaderChecker(node, followers, 'messages');
   }
-  changePeers('members', [n2]).rounds(10);
-  // In a real cluster, n3 first catches up as a learner.
-  changePeers('learner', [n2, new CorrectFollower('n3', [])]).bringsUpToDate();
+  changePeers([n2]).rounds(10);
+  changePeers([n2, new CorrectFollower('n3', shorterLog)]).bringsUpToDate();
 };
 
 function checkAppended(state: State): void {

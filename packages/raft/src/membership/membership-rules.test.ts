@@ -30,7 +30,7 @@ const replication: Partial<Replication> = {
     Object.assign((state.role as Leader).matchIndex, Object.fromEntries(state.peers.map((peer) => [peer, 0])));
   },
   onCommand: (state, command) => state.log.push({ term: 2, command }),
-  sendEntries: (state, peer, world) => note(world, 'sendEntries', peer, state.peers),
+  onAppendEntriesReply: (_state, from, _message, world) => note(world, 'onAppendEntriesReply', from),
 };
 
 /** Returns a leader of n1, n2 and n3 with the learner n4. n5 is a former member. */
@@ -120,51 +120,28 @@ test('a node starts no election without all entries that the leader of its term 
   expect(run('fire', 'election')[0]?.[0]).toBe('fire');
 });
 
-test('a leader keeps the added fields of its first `role` until it is deposed', () => {
-  const onElected: Rules['onElected'] = ({ stages, state, world }) => stages.replication.onElected(state, world);
-  const { run, state } = nodeWith({ role: Object.assign(leader(), { first: 3 }) }, {}, { onElected });
-  run('onElected');
-  expect(state.roleForReceivers).toEqual({ first: 3 });
-  run('onDeposed');
-  expect(state.roleForReceivers).toBeUndefined();
-});
-
-test('the log goes to each other receiver as if it were the only peer, and what the stage appends for it is dropped', () => {
-  const { run, state } = nodeWith({ role: { ...leader(), nextIndex: { n2: 4 } } });
-  const first = ['n4', 'n5'].map((node) => noted('sendEntries', node, [node]));
-  expect(run('fire', 'heartbeat')).toEqual([['fire', 'heartbeat'], ...first]);
-  // `onElected` has run for each receiver, and its messages were dropped.
-  for (const node of ['n4', 'n5'])
-    expect(state.receivers?.[node]).toEqual({ role: { ...leader(), matchIndex: { [node]: 0 } } });
+test('the log goes to each other receiver, without a call of stage 04', () => {
+  const { run, state } = nodeWith({ log: logOf(1), role: { ...leader(), nextIndex: { n2: 4 } } });
+  const message = heartbeat({ leaderId: 'n1', prevLogIndex: 1, prevLogTerm: 1 });
+  const effects = [['fire', 'heartbeat'], ...['n4', 'n5'].map((node) => ['send', node, message])];
+  expect(run('fire', 'heartbeat')).toEqual(effects);
+  expect(state.receivers?.n4).toEqual({ role: { ...leader(), nextIndex: { n4: 2 }, matchIndex: { n4: 0 } } });
   state.unanswered = { n5: { since: -1_000, lastSentAt: 0 } };
-  expect(run('fire', 'heartbeat')).toEqual([['fire', 'heartbeat'], noted('sendEntries', 'n4', ['n4'])]);
+  delete state.receivers;
+  expect(run('fire', 'heartbeat')).toEqual(effects.slice(0, 2));
+  expect(state.receivers).not.toHaveProperty('n5');
   expect([run('onDeposed'), state.receivers]).toEqual([[['onDeposed']], undefined]);
-
-  const membership = { logReceivers: () => ['n4'] } as unknown as Membership;
-  const appending: Partial<Replication> = {
-    onElected(copy, world) {
-      copy.log.push(...logOf(2));
-      copy.log = [...copy.log];
-      world.save({ log: copy.log });
-    },
-    sendEntries: (copy, _peer, world) => note(world, 'sendEntries', copy.log.length),
-  };
-  const other = testNode(
-    membershipRules(membership),
-    { role: leader() },
-    { stages: { membership, replication: appending } },
-  );
-  expect([other.run('fire', 'heartbeat').slice(1), other.state.log]).toEqual([[noted('sendEntries', 0)], []]);
 });
 
 test('the reply of a node that is not a voter commits nothing, and only a learner makes progress', () => {
-  const deliver: Rules['deliver'] = ({ state, world }, from, message) => {
+  const deliver: Rules['deliver'] = ({ stages, state, world }, from, message) => {
     if (message.kind !== 'AppendEntriesReply') return;
+    expect(state.peers).toContain(from);
     world.save({ log: [] });
-    (state.role as Leader).matchIndex[from] = message.matchIndex;
+    stages.replication.onAppendEntriesReply(state, from, message, world);
     state.commitIndex = 7;
   };
-  const { run, state } = nodeWith({}, {}, { deliver });
+  const { run, state } = nodeWith({ log: logOf(1) }, {}, { deliver });
   run('fire', 'heartbeat');
   const reply = (from: string, matchIndex: number) => run('deliver', from, { ...acknowledgement, matchIndex }).slice(1);
   expect([reply('n4', 0), reply('n5', 1)]).toEqual([[], []]);
@@ -172,10 +149,15 @@ test('the reply of a node that is not a voter commits nothing, and only a learne
   expect([state.commitIndex, state.role]).toEqual([0, leader()]);
   run('fire', 'heartbeat');
   expect(state.receivers).toEqual(
-    Object.fromEntries(['n4', 'n5'].map((node) => [node, { role: { ...leader(), matchIndex: { [node]: 1 } } }])),
+    Object.fromEntries(
+      ['n4', 'n5'].map((node) => [
+        node,
+        { role: { ...leader(), nextIndex: { [node]: 2 }, matchIndex: { [node]: 1 } } },
+      ]),
+    ),
   );
   expect([run('deliver', 'n9', acknowledgement), run('deliver', 'n9', heartbeat()).length]).toEqual([[], 1]);
-  reply('n3', 1);
+  expect(reply('n3', 1)).toContainEqual(noted('onAppendEntriesReply', 'n3'));
   expect(state.commitIndex).toBe(7);
   expect(nodeWith({ role: { kind: 'candidate', votes: [] } }).run('deliver', 'n4', acknowledgement)).toEqual([]);
 });
@@ -203,9 +185,9 @@ test('a removed leader limits a commit of its heartbeat before it sends to the o
     return [];
   };
   const fire: Rules['fire'] = ({ state }) => void Object.assign(state, { commitIndex: 2 });
-  const fields = withMembers(membersOf(['n2', 'n3']));
+  const fields = { ...withMembers(membersOf(['n2', 'n3'])), commitIndex: 1 };
   nodeWith(fields, { logReceivers, majorityIndex: () => 0 }, { fire }).run('fire', 'heartbeat');
-  expect(committed).toEqual([0]);
+  expect(committed).toEqual([1]);
 });
 
 /** Returns what a node does when its stage proposes these members. */

@@ -75,11 +75,8 @@ test.each([
   [1_000, 'heartbeat', 5],
   [1_001, 'election', 5],
 ])('with %d compacted entries, the timer %s raises each nextIndex to %d', (compacted, timer, raised) => {
-  const [role, ofLearner] = [1, 2].map(() => ({ ...leader(), nextIndex: { n2: 5, n3: 1_005 } }));
-  const { run } = nodeWith(compacted, {
-    role: role as State['role'],
-    receivers: { n4: { role: ofLearner as State['role'] }, n5: {} },
-  });
-  expect(run('fire', timer)).toEqual([['fire', timer]]);
-  expect([role?.nextIndex, ofLearner?.nextIndex]).toEqual([1, 2].map(() => ({ n2: raised, n3: 1_005 })));
+  const role = { ...leader(), nextIndex: { n2: 5, n3: 1_005 } };
+  expect(nodeWith(compacted, { role }).run('fire', timer)).toEqual([['fire', timer]]);
+  expect(role.nextIndex).toEqual({ n2: raised, n3: 1_005 });
+  expect(nodeWith(compacted, { role: { kind: 'follower', leader: null } }).run('fire', timer)).toHaveLength(1);
 });

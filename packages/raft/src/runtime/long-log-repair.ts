@@ -28,10 +28,9 @@ export const longLogRepairRules: Extension = (inner) => ({
   },
 
   fire(node, timer) {
-    const { role, receivers = {}, snapshot } = node.state;
+    const { role, snapshot } = node.state;
     const compacted = snapshot?.lastIndex ?? 0;
-    if (timer === 'heartbeat' && compacted > maxSearched)
-      for (const each of [role, ...Object.values(receivers).map((copy) => copy.role)]) skipCompacted(each, compacted);
+    if (timer === 'heartbeat' && compacted > maxSearched) skipCompacted(role, compacted);
     inner.fire(node, timer);
   },
 });
@@ -57,7 +56,7 @@ function withResolvedConflict({ log }: State, reply: AppendEntriesReply, compact
 }
 
 /** Raises each `nextIndex` to the last compacted entry. This entry is enough to make the leader send its snapshot. */
-function skipCompacted(role: State['role'] | undefined, compacted: Index): void {
-  if (role?.kind !== 'leader') return;
+function skipCompacted(role: State['role'], compacted: Index): void {
+  if (role.kind !== 'leader') return;
   for (const [peer, next] of Object.entries(role.nextIndex)) if (next < compacted) role.nextIndex[peer] = compacted;
 }

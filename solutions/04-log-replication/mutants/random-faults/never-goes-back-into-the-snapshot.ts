@@ -1,4 +1,4 @@
-/** Keeps `nextIndex` above its snapshot, so a new member never receives the snapshot (§7). */
+/** Keeps `nextIndex` above its snapshot, so a follower that is far behind never receives the snapshot (§7). */
 import type { Replication } from '@weekend/raft';
 import { logReplication as mainPath } from '../../main-path.ts';
 

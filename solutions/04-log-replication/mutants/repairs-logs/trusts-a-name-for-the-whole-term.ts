@@ -1,4 +1,4 @@
-/** Never lowers `nextIndex` to an entry that the peer has confirmed in this term. A node that is added again with an empty disk never catches up. */
+/** Never lowers `nextIndex` to an entry that the peer has confirmed in this term. A new voter that misses such an entry never catches up. */
 import type { Replication, State } from '@weekend/raft';
 import { logReplication as mainPath } from '../../main-path.ts';
 

@@ -1,5 +1,5 @@
 /** Runs one stage in the node of a real cluster, with correct code for the other four. The cluster grows and shrinks, takes snapshots and has locks. */
-import type { Address, Millis } from '@weekend/protocol';
+import type { Address } from '@weekend/protocol';
 import { findMissingFeatures, type KeyValue, membersAt, raftNode, type Stages } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { noSession } from '../../kv-store/client-requests.ts';
@@ -10,7 +10,6 @@ import { trySeeds } from '../../seeds.ts';
 import { StageError } from '../../stage-errors.ts';
 import type { RandomOptions, RuleViolation } from '../../suite.ts';
 import { commonEvent } from '../../texts/events.ts';
-import { failure } from '../check.ts';
 import { checkOwnWork } from '../own-work/check-own-work.ts';
 import { plainElection } from '../plain-election.ts';
 import { plainKeyValue } from '../plain-key-value.ts';
@@ -19,6 +18,8 @@ import { plainReplication } from '../plain-replication.ts';
 import { plainSnapshots } from '../plain-snapshots.ts';
 import { lull, randomSetting, unlessBusy } from '../random-histories.ts';
 import { wellFormed } from '../well-formed.ts';
+import { checkCatchUp, waitFor } from './check-catch-up.ts';
+import { tryReturningVoter } from './returning-voter.ts';
 import { watchCommits } from './watch-commits.ts';
 
 const plainStages: Stages = {
@@ -37,7 +38,9 @@ export function tryAllStages<Slot extends keyof Stages>(
   const stages = { ...plainStages, [slot]: checkOwnWork(slot, stage) };
   const remark = commonEvent('with-all-stages');
   try {
-    const broken = tryRuns(stages, { ...options, seeds: Math.ceil(options.seeds / 10) });
+    const broken =
+      tryRuns(stages, { ...options, seeds: Math.ceil(options.seeds / 10) }) ??
+      (slot === 'replication' ? tryReturningVoter(stages, options) : undefined);
     return broken && { ...broken, remark };
   } catch (error) {
     throw error instanceof StageError ? new StageError(error.cause, { ...error.report, remark }) : error;
@@ -85,32 +88,4 @@ function changeMembers({ sim, leader }: KvSimulation, change: 'add' | 'remove', 
   if (!leader) return;
   const { version } = membersAt(leader).members;
   sim.inject('operator', leader.me, { kind: 'ChangeMembers', change, node, version });
-}
-
-/** In milliseconds. It is enough for a leader that goes back, and then forward, by one entry per heartbeat. */
-const catchUpTime = 20_000;
-
-/** The waiting also ends after this many handler calls. */
-const maxTurns = 30_000;
-
-/** Returns the time that has passed. */
-function waitFor(simulation: KvSimulation, isDone: () => boolean): Millis {
-  const lastTurn = simulation.sim.turns + maxTurns;
-  let ms = 0;
-  for (; ms < catchUpTime && simulation.sim.turns < lastTurn && !isDone(); ms += 50) simulation.passes(50);
-  return ms;
-}
-
-/** Checks that all members apply the entries that are committed now. */
-function checkCatchUp(simulation: KvSimulation): void {
-  const index = Math.max(...simulation.states.map(({ commitIndex }) => commitIndex));
-  const findBehind = () => {
-    const { states } = simulation;
-    const newest = simulation.leader ?? states.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
-    const { voters, learners } = membersAt(newest).members;
-    return states.find(({ me, lastApplied }) => lastApplied < index && [...voters, ...learners].includes(me));
-  };
-  const ms = waitFor(simulation, () => !findBehind());
-  const behind = findBehind();
-  if (behind) throw failure('member-stays-behind', { node: behind.me, applied: behind.lastApplied, index, ms });
 }

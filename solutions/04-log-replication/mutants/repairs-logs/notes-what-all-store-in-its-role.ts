@@ -1,6 +1,6 @@
-/** Safe. Never goes back to an entry that all peers store. A learner does not store it, so its `role` must not inherit this index. */
+/** Never goes back to an entry that all peers store. A new voter that misses such an entry never catches up. */
 import { type Leader, lastTerm, type Replication } from '@weekend/raft';
-import { logReplication as mainPath } from '../main-path.ts';
+import { logReplication as mainPath } from '../../main-path.ts';
 
 type WithNotes = Leader & { notes: { storedByAll: number; peers?: string[] } };
 
