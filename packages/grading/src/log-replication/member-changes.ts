@@ -58,7 +58,7 @@ const startsAgain =
     if (rule === 'messages') leader.bringsUpToDate();
   };
 
-/** An operator removes n3, and adds it again with an empty disk. Stage 08 may promote it when it has most of the log. */
+/** An operator removes n3, and adds it again with an empty disk. Stage 08 may promote it before it has all entries. */
 const returnsWithShorterLog: ReplicationScenario = (testNodes) => {
   const leader = leaderWithRule('messages')(testNodes, three, [1], { term: 6 });
   leader.asks('a');
