@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, membersOf, withMembers } from '../test/test-node.ts';
+import { acknowledgement, heartbeat, logOf, membersOf, withMembers } from '../test/test-node.ts';
 import { earlySends, isEmpty, knownMembers } from './deploy.ts';
 import { bootedState, type State } from './state.ts';
 
@@ -10,6 +10,12 @@ test('only entries leave before the leader has saved them, and with no higher co
     [3, 2, 0].map((leaderCommit) => heartbeat({ leaderCommit })),
   );
   expect([earlySends.limit(acknowledgement, {}), earlySends.fields]).toEqual([undefined, ['log']]);
+});
+
+test('a configuration waits for the disk of the leader', () => {
+  const change = { term: 2, command: { kind: 'no-op', members: membersOf(['n1']) } } as const;
+  expect(earlySends.limit(heartbeat({ entries: [change, ...logOf(2)] }), {})).toBeUndefined();
+  expect(earlySends.limit(heartbeat({ entries: logOf(2) }), {})).toBeDefined();
 });
 
 test('a node is empty until it stores a write, a command for locks, or a snapshot', () => {

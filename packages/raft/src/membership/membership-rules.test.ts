@@ -162,16 +162,26 @@ test('the reply of a node that is not a voter commits nothing, and only a learne
   expect(nodeWith({ role: { kind: 'candidate', votes: [] } }).run('deliver', 'n4', acknowledgement)).toEqual([]);
 });
 
+test('only a voter confirms a leader, and only a leader that is a voter', () => {
+  const confirmation = { kind: 'ConfirmLeaderReply', term: 2, round: 1 };
+  const { run } = nodeWith();
+  expect(['n2', 'n4', 'n5'].map((from) => run('deliver', from, confirmation).length)).toEqual([1, 0, 0]);
+  expect(nodeWith(withMembers(membersOf(['n2', 'n3']))).run('deliver', 'n2', confirmation)).toEqual([]);
+  expect(run('deliver', 'n4', { kind: 'InstallSnapshotReply', term: 2, lastIndex: 1, nextChunk: 1 })).toHaveLength(1);
+});
+
 test.each([
   [['n2', 'n3'], 'leader', 4, 4],
+  [['n2', 'n3'], 'leader', 3, 2],
   [['n2', 'n3'], 'leader', 1, 2],
   [['n2', 'n3'], 'leader', 9, 6],
   [['n2', 'n3'], 'follower', 4, 6],
   [['n1', 'n2'], 'leader', 4, 6],
 ])('of the voters %j, a %s whose majority stores %d entries commits %d', (voters, kind, stored, expected) => {
-  // The stage raises the commit index from 2 to 6 during the event.
+  // The stage raises the commit index from 2 to 6 during the event. Entry 4 is the first of the leader's term.
+  const log = logOf(1, 1, 1, 2, 2, 2);
   const members = (state: State): Members => membersAt(Object.assign(state, { commitIndex: 6 })).members;
-  const fields = { ...withMembers(membersOf(voters)), commitIndex: 2, role: { ...leader(), kind } as Leader };
+  const fields = { ...withMembers(membersOf(voters)), log, commitIndex: 2, role: { ...leader(), kind } as Leader };
   const committed: number[] = [];
   const applyCommitted: Rules['applyCommitted'] = ({ state }) => void committed.push(state.commitIndex);
   nodeWith(fields, { members, majorityIndex: () => stored }, { applyCommitted }).run('applyCommitted');
