@@ -30,10 +30,7 @@ export const kvStore: KeyValue = {
     // Step 2: remember the client.
   },
 
-  /**
-   * §5.3, §8. The entry at `index` is committed. Called in log order. Several writes can have the same
-   * `index`.
-   */
+  /** §5.3, §8. The entry at `index` is committed. Called in log order. */
   apply(state, entry, index, world) {
     if (entry.command.kind === 'no-op') {
       // Step 4: reply to the read.

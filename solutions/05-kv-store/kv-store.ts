@@ -53,7 +53,7 @@ export const kvStore: KeyValue = {
     }
   },
 
-  /** §5.3, §8. The entry at `index` is committed. Called in log order. Several writes can have the same `index`. */
+  /** §5.3, §8. The entry at `index` is committed. Called in log order. */
   apply(state, entry, index, world) {
     // stub: apply a committed entry to the key-value store, and reply to its client
     const { term, command } = entry;
