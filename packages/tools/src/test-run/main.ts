@@ -12,6 +12,7 @@ interface Options {
   rest?: true | Part;
   changed?: string;
   skips: boolean;
+  maySkip?: string[];
 }
 
 const command: Command = new Command('npm test --')
@@ -27,6 +28,11 @@ const command: Command = new Command('npm test --')
       .conflicts('all'),
   )
   .option('--no-skips', 'Count a skipped test as a failure')
+  .addOption(
+    new Option('--may-skip <tags...>', 'With --no-skips: allow skipping the tests with these tags').choices(
+      requirements.map(({ tag }) => tag),
+    ),
+  )
   .showHelpAfterError()
   .parse();
 const options = command.opts<Options>();
@@ -34,6 +40,7 @@ const parts = chooseParts(options);
 const isQuick = parts.join() === 'quick';
 const files = options.changed === undefined ? findTestFiles() : selectFiles(options.changed);
 const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, cause }) => [tag, cause]));
+const allowedCauses = options.maySkip?.flatMap((tag) => causes.get(tag) ?? []);
 
 console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
 const reports = (await Promise.all(planSteps(parts, files, options.changed === undefined).map(runInOrder))).flat();
@@ -63,7 +70,9 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   for (const step of steps) {
     const start = performance.now();
     const report = await runStep(step, causes);
-    const results = options.skips ? report.results : report.results.map(failIfSkipped);
+    const results = options.skips
+      ? report.results
+      : report.results.map((result) => failIfSkipped(result, allowedCauses));
     console.log(
       `${results.some(isFailed) ? '✘' : '✔'} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
     );

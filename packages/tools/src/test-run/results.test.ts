@@ -27,11 +27,17 @@ test('a file that cannot be loaded is a failure', () => {
 });
 
 test('a skipped test can count as a failure', () => {
-  const results = resultsOf('passed', one('passed'), one('skipped')).map(failIfSkipped);
+  const results = resultsOf('passed', one('passed'), one('skipped')).map((result) => failIfSkipped(result));
   expect(formatSummary(results)).toMatch(/1 passed, 1 failed$/);
 });
 
 test('lists the ten slowest files, the slowest first', () => {
   const lines = formatSlowest(Array.from({ length: 12 }, (_, i) => ({ file: `${i}.ts`, seconds: i }))).split('\n');
   expect([lines.length, lines[1], lines[10]]).toEqual([11, '    11 s  11.ts', '     2 s  2.ts']);
+});
+
+test('a skipped test stays skipped only for an allowed cause', () => {
+  const skipped = { kind: 'skipped', name: 'a', cause: 'no data' } as const;
+  expect(failIfSkipped(skipped, ['no data'])).toEqual(skipped);
+  expect(failIfSkipped(skipped, ['no Docker']).kind).toBe('failed');
 });

@@ -54,8 +54,8 @@ export function formatSlowest(durations: readonly Duration[]): string {
   ].join('\n');
 }
 
-export function failIfSkipped(result: Result): Result {
-  return result.kind === 'skipped'
+export function failIfSkipped(result: Result, allowedCauses: readonly string[] = []): Result {
+  return result.kind === 'skipped' && !allowedCauses.includes(result.cause)
     ? { kind: 'failed', name: result.name, reason: `Skipped: ${result.cause}.` }
     : result;
 }

@@ -85,7 +85,7 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
 const sharedModules = '--no-isolate';
 
 /** A module can keep what it has read from the environment, so such a file needs modules of its own. */
-const changesGlobals = (file: string): boolean => /\bvi\.(stub|useFake|mock)|runInProcess/.test(read(file));
+const changesGlobals = (file: string): boolean => /\bvi\.(stub|useFake)|runInProcess/.test(read(file));
 
 /** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
 const purePackageFilters = (): string[] =>
