@@ -9,11 +9,15 @@ import { weekend } from '@weekend/workshop/testing/weekend';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 
-test('each paragraph of the README’s report is in the real one', async () => {
+test.for([
+  ['README.md', 'en'],
+  ['README.ja.md', 'ja'],
+] as const)('each paragraph of the report in %s is in the real one', async ([page, language]) => {
   const stub = workspacePaths.originalStub(findStage('concurrency', 'test'));
   const text = stub.replace(/notWritten\('oneAfterAnother.*/, 'return Promise.all(tasks.map((task) => task()));');
-  const { stdout } = await weekend('grade', 'concurrency', '--submission', submission(text, 'concurrency.ts'));
-  const report = findCodeBlocks(readFileSync(join(root, 'README.md'), 'utf8')).find(({ code }) => code.startsWith('✘'));
+  const file = submission(text, 'concurrency.ts');
+  const { stdout } = await weekend('grade', 'concurrency', '--submission', file, '--lang', language);
+  const report = findCodeBlocks(readFileSync(join(root, page), 'utf8')).find(({ code }) => code.startsWith('✘'));
   for (const paragraph of report?.code.split('\n\n') ?? expect.fail('The README has no report'))
     expect(stdout).toContain(paragraph);
 });

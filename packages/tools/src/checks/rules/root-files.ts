@@ -13,6 +13,7 @@ const allowed = [
   '.vscode',
   'CONTRIBUTING.md',
   'LICENSE',
+  'README.ja.md',
   'README.md',
   'biome.json',
   'docs',
