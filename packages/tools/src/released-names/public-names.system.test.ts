@@ -6,10 +6,9 @@ import { createFolder } from '../pages/reader-folder.ts';
 import { commands, slowCommand } from './command-names.ts';
 import { publicNames } from './public-names.ts';
 import { readReleasedNames } from './released-names.ts';
-import { formatRemovedNames } from './removed-names.ts';
-import { upgradingFile, upgradingWith } from './upgrading-page.ts';
+import { formatRemovedNames, removedNamesFile } from './removed-names.ts';
 
-test('every released name still exists, except exactly those that UPGRADING.md lists', {
+test('every released name still exists, except exactly those that removed-names.md lists', {
   timeout: 600_000,
 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-names-'));
@@ -20,8 +19,7 @@ test('every released name still exists, except exactly those that UPGRADING.md l
   const current = { ...(await publicNames(folder)), ...Object.fromEntries(skipped) };
   // Later test files share this thread, and run after the copy is deleted.
   expect(import.meta.resolve('@weekend/workshop/paths')).not.toContain(basename(folder));
-  const page = upgradingWith('removed names', formatRemovedNames(released, current));
-  await expect(page).toMatchFileSnapshot(upgradingFile);
+  await expect(formatRemovedNames(released, current)).toMatchFileSnapshot(removedNamesFile);
 
   const withJson = Object.keys(current).filter((group) => current[group]?.includes('--json'));
   // `test` is another name for `grade`.

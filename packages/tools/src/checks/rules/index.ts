@@ -1,6 +1,5 @@
 /** Lists all rules. */
 
-import { architecture } from './architecture.ts';
 import { citations } from './citations.ts';
 import { declaredImports } from './declared-imports.ts';
 import { descriptions } from './descriptions.ts';
@@ -9,9 +8,11 @@ import { fileLength } from './file-length.ts';
 import { folderSize } from './folder-size.ts';
 import { headers } from './headers.ts';
 import { machineSpecificPaths } from './machine-specific-paths.ts';
+import { manualLength } from './manual-length.ts';
 import { pinned } from './pinned.ts';
 import { plainLanguage } from './plain-language.ts';
 import { readme } from './readme.ts';
+import { releaseVersion } from './release-version.ts';
 import { rootFiles } from './root-files.ts';
 import { rootScripts } from './root-scripts.ts';
 import { scripts } from './scripts.ts';
@@ -23,16 +24,17 @@ import { untranslatedMessages } from './untranslated-messages.ts';
 export const rules = [
   descriptions,
   disabledTypeChecks,
-  architecture,
   citations,
   declaredImports,
   fileLength,
   folderSize,
   headers,
   machineSpecificPaths,
+  manualLength,
   pinned,
   plainLanguage,
   readme,
+  releaseVersion,
   rootFiles,
   rootScripts,
   untranslatedMessages,

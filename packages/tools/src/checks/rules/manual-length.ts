@@ -1,0 +1,22 @@
+/** Checks that the manual stays short. It counts words as `wc -w` does, because a limit on lines leads to long lines. */
+import type { File, Rule } from '../rule.ts';
+
+const limits = [
+  { name: 'docs/UPGRADING.md', pattern: /^docs\/UPGRADING\.md$/, maxWords: 1_700 },
+  { name: 'docs/ARCHITECTURE.md', pattern: /^docs\/ARCHITECTURE\.md$/, maxWords: 2_000 },
+  { name: 'docs/*.md', pattern: /^docs\/[^/]+\.md$/, maxWords: 22_500 },
+];
+
+const countWords = (files: readonly File[]): number => files.flatMap(({ text }) => text.match(/\S+/g) ?? []).length;
+
+export const manualLength: Rule = {
+  name: 'the manual stays within its limits of words',
+  check: (files) =>
+    limits.flatMap(({ name, pattern, maxWords }) => {
+      const words = countWords(files.filter(({ path }) => pattern.test(path)));
+      return words > maxWords
+        ? `${name} has ${words} words. Allowed: ${maxWords} — move details beside their code`
+        : [];
+    }),
+  broken: [{ path: 'docs/ARCHITECTURE.md', text: 'word '.repeat(2_001) }],
+};
