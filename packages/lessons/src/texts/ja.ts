@@ -3,7 +3,7 @@ import type { en } from './en.ts';
 
 export const ja: typeof en = {
   titles: {
-    'two-leaders': '1 つのタームに 2 つのリーダー',
+    'two-leaders': '1 つのタームに 2 台のリーダー',
     'lost-write': '書き込みの消失',
     'different-data': 'ノード間のデータの食い違い',
     'stale-read': '古い値の読み取り',

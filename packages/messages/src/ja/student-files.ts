@@ -6,7 +6,7 @@ export const studentFilesWords = {
   'diff-same': '{file} は「{other}」と同じです。',
   'no-file': '{attempt}できません：{file} がありません。ステージのファイルが必要です。',
   'no-pass':
-    '{stage} の差分を出せません：点を取った版がまだありません。"grade" か "watch" でマイルストーンに合格した版が必要です。',
+    '{stage} の差分を出せません：点を取ったバージョンがまだありません。"grade" か "watch" でマイルストーンに合格したバージョンが必要です。',
   'no-reference':
     '{attempt}できません：この配布物では {file} がまだ開かれていません。メンターの鍵を使って {command} で開けます。',
   'no-side': '"{word}" との差分は出せません{meant}。次のどれかを指定してください：{sides}',

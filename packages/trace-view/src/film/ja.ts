@@ -22,7 +22,7 @@ export const ja: typeof en = {
     'not-leader': 'リーダー以外',
     unknown: '結果不明',
     expired: '期限切れ',
-    learner: '学習者',
+    learner: 'ラーナー',
     voter: '投票者',
     ping: 'ping',
     ack: 'ack',

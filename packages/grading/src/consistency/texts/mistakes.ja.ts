@@ -23,7 +23,7 @@ const hints: TopicHints = {
     '値が同じでも、Put のたびに新しいバージョンを作って送っていますか。受け取る側は、`newest` が選んだバージョンをそのまま保存しますか。',
   clock:
     '`state.applied` は、各書き込みをちょうど 1 回数えていますか。更新を適用するたびに、`state.early` をすべて調べ直していますか。',
-  served: '返信した後も、要求が `state.waiting` に残っていませんか。',
+  served: '返信した後も、リクエストが `state.waiting` に残っていませんか。',
   early:
     '早く届いた書き込みをすべて保存し、番号の順に適用していますか。1 つのメッセージで、複数の書き込みが完了することもあります。',
   identity: 'シーケンサーは、繰り返された Forward をどう見分けますか。別々の書き込みが同じに見えることはありませんか。',
@@ -32,7 +32,8 @@ const hints: TopicHints = {
   failover: '書き込みごとに新しい番号を付け、バックアップはそれを適用していますか。`onView` はデータを残しますか。',
   alone:
     'バックアップがなければ、確認は届きません。新しい書き込みと、待っているすべての書き込みを完了させるのは、どのハンドラーですか。',
-  immediate: 'この要求は待たせてはいけません。ハンドラーは、要求の `id` を付けた `Reply` を必ず送っていますか。',
+  immediate:
+    'このリクエストは待たせてはいけません。ハンドラーは、リクエストの `id` を付けた `Reply` を必ず送っていますか。',
   shared: '`state` の外の変数にデータを入れていませんか。その変数は、すべてのレプリカが共有します。',
   value: 'レジスターの初期値は `null` です。探索では、1 と "1" を区別して、値を正確に比べ、記録していますか。',
   search: '次に来られる操作をすべて試し、どの操作も 1 回だけ使っていますか。失敗した試みは、完全に元に戻していますか。',
@@ -141,12 +142,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'no-reply': (sent) => ({
     found: `クライアント ${sent.client} がレプリカ ${sent.node} に \`${sent.request}\` を送りました。${sent.node} は返信しませんでした。`,
     expected: `${sent.node} は返信します。${because(sent.reason, sent)}。`,
-    hint: 'この要求に応答するのはどのハンドラーですか。要求が待つ場合、後のハンドラーがきちんと返信しますか。',
+    hint: 'このリクエストに応答するのはどのハンドラーですか。リクエストが待つ場合、後のハンドラーがきちんと返信しますか。',
     ...(sent.reason !== 'all-arrived' && hintFor(sent.reason, hints)),
   }),
   'request-refused': (sent) => ({
     found: `クライアント ${sent.client} がレプリカ ${sent.node} に \`${sent.request}\` を送りました。${sent.node} は \`Refused\` を返しました。`,
-    expected: `${sent.node} は要求を処理します。${because(sent.reason, sent)}。`,
+    expected: `${sent.node} はリクエストを処理します。${because(sent.reason, sent)}。`,
     hint: '`Refused` を送るのは、`state.view` のプライマリが自分でないときだけですか。`onView` は新しいビューを必ず保存し、古いビューは無視しますか。',
   }),
   'early-reply': (sent) => ({
@@ -166,7 +167,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '一度も書き込まれていないキーには、エントリがありません。そのとき何を送っていますか。',
   }),
   'after-incomplete': ({ node, request, replica, found, expected }) => ({
-    found: `クライアントが ${node} に \`${request}\` を送りました。要求の \`after.${replica}\` は ${expected} でした。${node} の返信では ${found} しかありません。`,
+    found: `クライアントが ${node} に \`${request}\` を送りました。リクエストの \`after.${replica}\` は ${expected} でした。${node} の返信では ${found} しかありません。`,
     expected: `返信の \`after.${replica}\` は ${expected} 以上です。そうしないと、クライアントは見た書き込みを忘れます。`,
     hint: hints.session,
   }),
@@ -189,7 +190,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'too-many-steps': ({ steps, ms }) => ({
     found: `${ms} ミリ秒の間に、レプリカのハンドラーが ${steps} 回動きました。`,
-    expected: '要求やタイマーごとに、ハンドラーが動くのは数回です。',
+    expected: 'リクエストやタイマーごとに、ハンドラーが動くのは数回です。',
     hint: 'どのメッセージに返事をしていますか。その返事に、また返事をしていませんか。',
   }),
   'read-sent-messages': ({ node }) => ({

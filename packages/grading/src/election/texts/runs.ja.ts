@@ -13,7 +13,7 @@ export const runs: MistakesTranslation<typeof en> = {
   }),
   'no-leader': ({ ms, nodes, closest, timeouts }) => ({
     found: `クラスターを ${ms / 1000} 秒間動かしました。${closestMoment(closest)}最後の状態は、${standings(nodes)}です。`,
-    expected: `選挙タイムアウト ${timeouts} 回分の時間のうちに、すべてのノードが 1 つのリーダーに従います。`,
+    expected: `選挙タイムアウト ${timeouts} 回分の時間のうちに、すべてのノードが 1 台のリーダーに従います。`,
     rule: liveness,
   }),
   'leader-lost': ({ leader, term, heartbeats, nodes }) => ({

@@ -12,21 +12,21 @@ export const clients: MistakesTranslation<typeof en> = {
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
     expected: '過半数がまた動いていて互いに通信できるので、すべてのクライアントに返信が届きます。',
-    hint: 'この依頼をハンドラーの中で追ってください。どこで待ち、どのイベントで返信するはずですか。そのイベントは起きますか。',
+    hint: 'このリクエストをハンドラーの中で追ってください。どこで待ち、どのイベントで返信するはずですか。そのイベントは起きますか。',
   }),
   'several-replies': ({ node, request, replies }) => ({
     found: `${node} は \`${request}\` を 1 回受け取り、${replies} 回返信しました。`,
     expected: '返信は 1 回です。',
-    hint: '返信した後で処理を終え、待っている依頼から取り除いていますか。',
+    hint: '返信した後で処理を終え、待っているリクエストから取り除いていますか。',
   }),
   'too-many-steps': ({ steps, ms }) => ({
     found: `ノードは ${ms} ms の間に ${steps} 個のメッセージとタイマーを処理し、止まりませんでした。`,
-    expected: '1 つの依頼に必要なメッセージは数通です。その後は、次のメッセージかタイマーを待ちます。',
+    expected: '1 つのリクエストに必要なメッセージは数通です。その後は、次のメッセージかタイマーを待ちます。',
     hint: '毎回メッセージを送る、または 0 ms のタイマーを設定するハンドラーはどれですか。',
   }),
   'wrong-request-id': ({ node, found, expected }) => ({
-    found: `${node} は、ID が ${expected} の依頼に、ID ${found} で返信しました。`,
-    expected: '依頼と同じ ID を返します。クライアントはそれで自分の依頼を見つけます。',
+    found: `${node} は、ID が ${expected} のリクエストに、ID ${found} で返信しました。`,
+    expected: 'リクエストと同じ ID を返します。クライアントはそれで自分のリクエストを見つけます。',
     hint: '待っているクライアントと一緒に `request.id` を保存し、そのまま返していますか。',
   }),
   'wrong-reply': ({ node, request, reply, expected }) => ({
@@ -38,7 +38,7 @@ export const clients: MistakesTranslation<typeof en> = {
         ? '`onRequest` は、ノードの役割より先に読み取りのモードを確認していますか。'
         : expected === 'read'
           ? 'リーダーが読み取りを断るのはどんなときですか。自分のタームのエントリを待っているなら、そのエントリはどこから来ますか。'
-          : 'どの条件でこの返信になりましたか。この依頼のエントリに対する返信ですか。',
+          : 'どの条件でこの返信になりましたか。このリクエストのエントリに対する返信ですか。',
   }),
   'wrong-value': (read) => ({
     found: replied(read),
@@ -90,14 +90,14 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: 'リーダー以外では、`propose` は null を返します。そのとき何を返信しますか。',
   }),
   'wrong-leader-named': ({ node, found, expected }) => ({
-    found: `${node} は依頼を \`not-leader\` で断りました。この返信の \`leader\` は ${found} です。`,
+    found: `${node} はリクエストを \`not-leader\` で断りました。この返信の \`leader\` は ${found} です。`,
     expected: `\`leader\` は${expected === null ? '、リーダーがいないので null' : ` null か、本当のリーダー ${expected}`} です。クライアントは次にそのノードを試します。`,
     hint: '`leader` には `state` のどのフィールドを入れていますか。フォロワーでは、リーダーは `state.role` にあります。',
   }),
   'write-without-client': ({ node, write }) => ({
     found: `このタームではどのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` を提案しました。`,
     expected:
-      '書き込みは、依頼があったときだけ提案します。それ以外の書き込みは、クライアントのデータを壊すことがあります。',
+      '書き込みは、リクエストがあったときだけ提案します。それ以外の書き込みは、クライアントのデータを壊すことがあります。',
     hint: 'どのキーも変更しないコマンドはどれですか。',
   }),
   'follower-appended': ({ node, role }) => ({
@@ -151,9 +151,9 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '状態機械がセッションを削除する、または知らないと判断するのは、どんなときですか。',
   }),
   'not-linearizable': () => ({
-    found: '以下の依頼への返信は、互いに矛盾しています。',
+    found: '以下のリクエストへの返信は、互いに矛盾しています。',
     expected:
-      '各依頼を、依頼から返信までの間のある一瞬に、多くても 1 回実行する、1 つのストアと同じ返信になります。返信が `unknown` の書き込みは、その後に実行されてもかまいません。',
+      '各リクエストを、リクエストから返信までの間のある一瞬に、多くても 1 回実行する、1 つのストアと同じ返信になります。返信が `unknown` の書き込みは、その後に実行されてもかまいません。',
     hint: 'イベントのうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
   }),
   'not-decided': ({ why: _ }) => ({
@@ -175,8 +175,8 @@ const replied = ({ node, request, found }: WrongRead): string =>
 
 const missingReplies = {
   stale: {
-    expected: 'stale の読み取りには、どのノードも自分のデータですぐに答えます。',
-    hint: '`onRequest` は、ほかの条件なしで stale の読み取りに返信していますか。',
+    expected: 'stale 読み取りには、どのノードも自分のデータですぐに答えます。',
+    hint: '`onRequest` は、ほかの条件なしで stale 読み取りに返信していますか。',
   },
   deposed: {
     expected: 'リーダーでなくなったノードは、別のノードを試せるように、待っているすべてのクライアントに返信します。',
@@ -218,10 +218,10 @@ const outdatedReaders = {
 
 const expectedReplies = (request: string): Record<ExpectedReply, string> => ({
   unknown: '書き込みが待っている間にリーダーでなくなったので、`unknown` を返信します。',
-  read: `${request.endsWith('(stale)') ? 'stale の読み取りにはどのノードも答える' : 'リーダーで、過半数と通信できる'}ので、\`read\` とペアを返信します。`,
+  read: `${request.endsWith('(stale)') ? 'stale 読み取りにはどのノードも答える' : 'リーダーで、過半数と通信できる'}ので、\`read\` とペアを返信します。`,
   written: 'リーダーで、書き込みをコミットできるので、`written` を返信します。',
   done: `${request.includes('(cas') ? '適用の時点で `cas` が一致する' : '`cas` のない書き込みは必ず成功する'}ので、\`done: true\` の \`written\` を返信します。`,
   refused: '適用の時点で `cas` がキーの `modifyIndex` と違うので、`done: false` の `written` を返信します。',
-  'read-result': '依頼は読み取りなので、`read` か `not-leader` を返信します。',
-  'write-result': '依頼は書き込みなので、`written`、`unknown`、`not-leader` のどれかを返信します。',
+  'read-result': 'リクエストは読み取りなので、`read` か `not-leader` を返信します。',
+  'write-result': 'リクエストは書き込みなので、`written`、`unknown`、`not-leader` のどれかを返信します。',
 });

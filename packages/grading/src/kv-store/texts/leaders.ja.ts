@@ -10,7 +10,8 @@ export const leaders: MistakesTranslation<typeof en> = {
   }),
   'unsure-write-refused': ({ node, write }) => ({
     found: `${node} は \`${write}\` を追加した後、\`not-leader\` を返信しました。しかし、クラスターはこの書き込みをコミットしました。`,
-    expected: '`unknown` を返信します。`not-leader` は、今回届いた依頼がストアを決して変更しないことを約束します。',
+    expected:
+      '`unknown` を返信します。`not-leader` は、今回届いたリクエストがストアを決して変更しないことを約束します。',
     hint: '待っている書き込みのエントリについて、ノードには何がわかりますか。`onDeposed` などで待つのをやめるとき、何を返信していますか。',
   }),
   'lost-write-confirmed': ({ node, write, reply }) => ({
@@ -31,7 +32,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   }),
   'outdated-read': ({ node, client, found, expected }) => ({
     found: `\`${expected}\` の書き込みが完了した後で ${client} が x を読み取ると、${node} は${found === null ? '「値なし」' : ` ${found} `}を返信しました。`,
-    expected: `stale の読み取りではなく、有効なリースもないので、${expected} か、それより後の値です。`,
+    expected: `stale 読み取りではなく、有効なリースもないので、${expected} か、それより後の値です。`,
     rule: 'Raft §8：読み取り専用の操作',
     hint: '別のリーダーが選ばれていたかもしれません。読み取りが届いたとき、このノードがまだリーダーだったことは、何からわかりますか。',
   }),
@@ -46,12 +47,12 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'リーダー、ほかのノード、`state.lastContact` が null の場合のそれぞれで、`lastContact` をどう計算していますか。',
   }),
   'later-reads-delay-earlier': ({ reads }) => ({
-    found: `リーダー n1 に consistent の読み取りが次々に ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
+    found: `リーダー n1 に consistent 読み取りが次々に ${reads} 件届きました。最初の 1 件にまだ返信していません。`,
     expected: '後から届いた読み取りが、先の読み取りを遅らせることはありません。',
     hint: '新しい読み取りが、新しいラウンドを始めたり、タイマーをリセットしたり、先の読み取りを追い越したりしていませんか。',
   }),
   'question-for-each-read': ({ reads, questions }) => ({
-    found: `consistent の読み取りが同時に ${reads} 件届くと、n1 は ConfirmLeader を ${questions} 通送りました。`,
+    found: `consistent 読み取りが同時に ${reads} 件届くと、n1 は ConfirmLeader を ${questions} 通送りました。`,
     expected: '待っている読み取り全体に対して、確認は 1 回です。',
     hint: 'タイマー `confirm` を使うと、多くの読み取りを 1 回のラウンドにまとめられます。ConfirmLeader をどこで送っていますか。',
   }),
@@ -68,8 +69,8 @@ export const leaders: MistakesTranslation<typeof en> = {
     hint: 'リースの終了時刻をどこで設定し、どこで確認していますか。返信の時刻ではなく、確認されたラウンドの最初の `ConfirmLeader` から数えます。',
   }),
   'answered-without-majority': ({ replies }) => ({
-    found: `5 台のうち 3 台が止まっている間に、書き込みと consistent の読み取り ${replies} 件に返信がありました。`,
-    expected: '過半数が必要なので、書き込みも consistent の読み取りも成功しません。',
+    found: `5 台のうち 3 台が止まっている間に、書き込みと consistent 読み取り ${replies} 件に返信がありました。`,
+    expected: '過半数が必要なので、書き込みも consistent 読み取りも成功しません。',
   }),
   'committed-without-majority': ({ before, after }) => ({
     found: `5 台のうち 3 台が止まっている間に、\`commitIndex\` が ${before} から ${after} に変わりました。`,

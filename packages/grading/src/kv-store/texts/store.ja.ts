@@ -11,7 +11,7 @@ export const store: MistakesTranslation<typeof en> = {
   }),
   'key-unexpected': (about) => ({
     found: `n1 は \`${about.request}\` に返信しました。${allKeys(about.request)}返信にキー ${quote(about.key)} があります。`,
-    expected: `${about.exists ? '依頼の対象ではない' : about.entry === 0 ? 'どのエントリも保存していない' : `エントリ ${about.entry} が削除した`}ので、返信にこのキーは入りません。${ignored(about)}`,
+    expected: `${about.exists ? 'リクエストの対象ではない' : about.entry === 0 ? 'どのエントリも保存していない' : `エントリ ${about.entry} が削除した`}ので、返信にこのキーは入りません。${ignored(about)}`,
     hint: advice(about),
   }),
   'keys-unsorted': ({ request, key, next }) => ({

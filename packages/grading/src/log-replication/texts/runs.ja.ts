@@ -7,7 +7,7 @@ import type { runs as en, NodeState } from './runs.en.ts';
 export const runs: MistakesTranslation<typeof en> = {
   'no-leader': ({ ms, nodes }) => ({
     found: `${ms} ms 経っても、すべてのノードが従うリーダーがいません（${states(nodes)}）。`,
-    expected: 'すべてのノードが 1 つのリーダーに従います。',
+    expected: 'すべてのノードが 1 台のリーダーに従います。',
     rule: liveness,
     hint: '`--lineup` で別のファイルを選んでいなければ、選挙には模範解答を使っています。あなたのコードは、どこで `role`、`currentTerm`、タイマーを変えていますか。',
   }),

@@ -36,13 +36,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-version': ({ node, found, expected }) => ({
     found: `${node} の構成のバージョンは ${expected - 1} でした。${node} が追加した新しい構成の${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
     expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
-    hint: '学習者を投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
+    hint: 'ラーナーを投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
   }),
   'second-change': ({ node, member }) => ({
     found: `リーダー ${node} の最新の構成は、まだコミットされていませんでした。しかし、${node} は ${member} を変更する次の構成を追加しました。`,
     expected:
-      '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、同じタームにリーダーが 2 つ生まれることがあります。',
-    hint: '学習者の場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
+      '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、同じタームにリーダーが 2 台生まれることがあります。',
+    hint: 'ラーナーの場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
   }),
   'outdated-change': ({ node, change, member, read, version }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
@@ -52,12 +52,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'needless-change': ({ node, change, member }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
     expected: 'エントリを追加しません。この依頼は何も変えないからです。',
-    hint: 'そのノードがすでに投票者か学習者かどうかを確認していますか。',
+    hint: 'そのノードがすでに投票者かラーナーかどうかを確認していますか。',
   }),
   'last-voter-removed': ({ node }) => ({
     found: `${node} はただ 1 つの投票者ですが、自分を削除する依頼を受け入れました。`,
     expected: '最後の投票者は残ります。投票者がいなければ、もう何もコミットできません。',
-    hint: 'この変更の後、投票者はいくつ残りますか。学習者は数えません。',
+    hint: 'この変更の後、投票者はいくつ残りますか。ラーナーは数えません。',
   }),
   'follower-changes': ({ node }) => ({
     found: `フォロワーの ${node} が、メンバー追加の依頼を受け取ってログを変えました。`,
@@ -66,11 +66,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'own-term-missing': ({ node, term }) => ({
     found: `ターム ${term} で当選した ${node} は、このタームのエントリがコミットされる前にメンバーを変更しました。`,
     expected: `ターム ${term} のエントリがコミットされるまで待ちます。それまでは、前のリーダーの別の変更を持つノードが、選挙に勝つかもしれないからです。`,
-    hint: '学習者の場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
+    hint: 'ラーナーの場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
   }),
   'votes-too-early': ({ node, member, stored, committed }) => ({
     found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
-    expected: `${member} は、追いつくまで学習者としてログを受け取ります。そうしないと、書き込みがこのノードのために待たされることがあります。`,
+    expected: `${member} は、追いつくまでラーナーとしてログを受け取ります。そうしないと、書き込みがこのノードのために待たされることがあります。`,
     hint:
       stored === 0
         ? '`onChangeMembers` は、新しいノードをどのリストに入れていますか。'
@@ -82,9 +82,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`onLearnerProgress` が `propose` を呼ばないのは、どの条件のためですか。呼んでいるなら、どのリストを渡していますか。',
   }),
   'not-sent': ({ node, member }) => ({
-    found: `学習者の ${member} に、${node} はハートビートのときに何も送りませんでした。`,
-    expected: '学習者も、ほかのノードと同じようにログを受け取ります。',
-    hint: '`logReceivers` は、すべての学習者を返していますか。`membersAt` は、スナップショットにある学習者も見つけます。',
+    found: `ラーナーの ${member} に、${node} はハートビートのときに何も送りませんでした。`,
+    expected: 'ラーナーも、ほかのノードと同じようにログを受け取ります。',
+    hint: '`logReceivers` は、すべてのラーナーを返していますか。`membersAt` は、スナップショットにあるラーナーも見つけます。',
   }),
   'wrong-majority': ({ voters, stored, found, expected, length }) => ({
     found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
@@ -107,7 +107,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint: '`onMembersCommitted` は、このリーダーがまだ投票者かどうかを確認していますか。',
   }),
   'non-voter-stands': ({ node, kind }) => ({
-    found: `${node} は${kind === 'removed' ? 'メンバーではない' : '学習者な'}のに、タイマーが切れると選挙を始めました。`,
+    found: `${node} は${kind === 'removed' ? 'メンバーではない' : 'ラーナーな'}のに、タイマーが切れると選挙を始めました。`,
     expected: '選挙を始めるのは、投票者と、削除がまだコミットされていない元の投票者だけです。',
     hint: '`canStartElection` は、このノードが投票者かどうかを確認していますか。例外は、削除がコミットされていない元の投票者だけです。',
   }),
@@ -136,6 +136,6 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'removal-not-sent': ({ node, member }) => ({
     found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,
     expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことが分かりません。`,
-    hint: '学習者のほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
+    hint: 'ラーナーのほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
   }),
 };

@@ -116,8 +116,8 @@ export const clusterWords = {
   'page-life': '{attempt}できません：ノードの状態は「{life}」です。',
   'page-went-down': '{node} が自分で停止しました：{words}',
   'page-no-clients':
-    '要求を送信できません：kv-store がまだ書かれていないので、このクラスターにはクライアントがいません。',
-  'page-not-sent': '要求を送信できません：{why}',
+    'リクエストを送信できません：kv-store がまだ書かれていないので、このクラスターにはクライアントがいません。',
+  'page-not-sent': 'リクエストを送信できません：{why}',
   'page-silent': '{node} は何も出力していません。',
   'page-up-already': '{attempt}できません：すでに起動しています。先に終了するか、そのまま使ってください。',
   'page-claimed': '{attempt}できません：すでに起動しています。先に終了してください。',

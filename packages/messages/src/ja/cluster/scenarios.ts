@@ -13,7 +13,7 @@ export const scenariosWords = {
   'scenario-interrupted': '{scenario} を中断しました。残っているプロセスはありません。',
   'scenario-holds': '✔ {scenario} に成功しました：',
   'scenario-fell-short': '✘ {scenario} に失敗しました：',
-  requests: 'クライアントの要求',
+  requests: 'クライアントのリクエスト',
   'requests-acknowledged': '確認応答',
   'requests-refused': '拒否',
   'requests-unknown': '不明',
@@ -38,7 +38,7 @@ export const scenariosWords = {
   'without-node': '{node} がいない間に',
   'after-that': 'そのあとに',
   'awaited-answers':
-    '{when}クライアントの要求が処理されるはずでしたが、{seconds} 秒間に確認応答されたのは {many} 件中 {served} 件でした',
+    '{when}クライアントのリクエストが処理されるはずでしたが、{seconds} 秒間に確認応答されたのは {many} 件中 {served} 件でした',
   'awaited-agreement': '{seconds} 秒以内にすべてのノードが同じログをコミットするはずでした。そのときの様子：{nodes}',
   'log-at': '{node} は {last} 中 {commit}',
   'log-silent': '{node} は応答なし',
@@ -60,7 +60,7 @@ export const scenariosWords = {
   'scenario-event-late-leader': '{node} を再起動：リーダーですが、強制終了の前に票を得た可能性があります',
   'scenario-event-start': '{nodes} を再び起動',
   'scenario-event-rose': '強制終了から {took}で {leader} がターム {term} のリーダーになりました',
-  'scenario-event-served': '強制終了から {took}で、クライアントの要求が再び処理されています',
+  'scenario-event-served': '強制終了から {took}で、クライアントのリクエストが再び処理されています',
   'scenario-event-stood-before': '{first} は {second} の後の選挙に勝ち、ターム {term} のリーダーになりました',
   'scenario-event-follows': '{node} はターム {term} で {leader} に従っています',
   'rose-in-time':
@@ -72,7 +72,7 @@ export const scenariosWords = {
   'awaited-still-commit':
     '{all} ノード中 {down} が止まっている間、{node} のコミットインデックスは {before} のままのはずでしたが、{now} になりました',
   'awaited-no-answers':
-    '{all} ノード中 {down} が止まっている間は何も確認応答されないはずでしたが、{more} 件の要求が確認応答されました',
+    '{all} ノード中 {down} が止まっている間は何も確認応答されないはずでしたが、{more} 件のリクエストが確認応答されました',
   'seen-stands': '{node} はターム {term} の{role}、コミット {commit}',
   'scenario-event-leaderless': '{seconds} 秒後、リーダーはなく、何もコミットされていません：{nodes}',
   'awaited-newer-terms':

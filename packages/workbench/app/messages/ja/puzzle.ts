@@ -41,7 +41,7 @@ export const puzzle: Words['puzzle'] = {
   read: (key) => `${key} の読み取り`,
   returned: (key, value) => `${key} の読み取り結果は ${value}`,
 
-  timeout: '選挙タイマーを切れさせる',
+  timeout: '選挙タイムアウトを起こす',
   restart: 'クラッシュさせて再起動',
   voteRequest: (to) => `投票依頼を ${to} に届ける`,
   holdReply: (to) => `投票依頼を ${to} に届け、応答を遅らせる`,

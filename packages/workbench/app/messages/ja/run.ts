@@ -88,8 +88,8 @@ function deedInWords(deed: UserAction): string {
       return `${deed.node} の${timers[deed.timer]}を発生`;
     case 'ask':
       return deed.ask.kind === 'put'
-        ? `${deed.node} に ${deed.ask.key}=${deed.ask.value} の書き込みを要求`
-        : `${deed.node} に ${deed.ask.kind} を要求`;
+        ? `${deed.node} に ${deed.ask.key}=${deed.ask.value} の書き込みをリクエスト`
+        : `${deed.node} に ${deed.ask.kind} をリクエスト`;
     default:
       return deed satisfies never;
   }
