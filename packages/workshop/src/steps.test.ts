@@ -14,6 +14,8 @@ const question = formatQuestion('Who wins?', ['n1', 'n2'], 2, 'Its log is newer.
 
 const readme = `# 99 · Title
 
+[日本語](README.ja.md)
+
 Hello.
 
 ## Step 1: First
@@ -35,6 +37,13 @@ End.
 Why?
 
 <details>
+<summary>Answers</summary>
+
+Because.
+
+</details>
+
+<details>
 <summary>Rules</summary>
 
 ## A rule
@@ -51,7 +60,7 @@ test.for(['\n', '\r\n'])('splits a task whose lines end with %j', (end) => {
         number: 1,
         title: 'First',
         heading: 'Step 1: First',
-        line: 5,
+        line: 7,
         milestones: ['a', 'b'],
         markdown: 'Write `f`.',
         book: { title: 'Terms', href: 'terms.md#terms' },
@@ -61,12 +70,13 @@ test.for(['\n', '\r\n'])('splits a task whose lines end with %j', (end) => {
           answer: 2,
           ids: [1, 2],
           reason: 'Its log is newer.',
-          line: 10,
+          line: 12,
         },
       },
-      { number: 2, title: '次', heading: 'ステップ 2：次', line: 23, milestones: [], markdown: 'End.' },
+      { number: 2, title: '次', heading: 'ステップ 2：次', line: 25, milestones: [], markdown: 'End.' },
     ],
     closing: '## Questions\n\nWhy?',
+    answers: { title: 'Answers', markdown: 'Because.' },
     rules: { title: 'Rules', markdown: '## A rule' },
   });
 });
@@ -99,7 +109,7 @@ test('returns any question as it was written, and leaves one without a right cho
       expect([steps.length, rules?.title]).toEqual([2, 'Rules']);
       expect([steps[0]?.markdown, steps[0]?.question]).toEqual(
         answer <= choices.length
-          ? ['Write `f`.', { text, choices, answer, ids: choices.map((_, i) => i + 1), reason, line: 10 }]
+          ? ['Write `f`.', { text, choices, answer, ids: choices.map((_, i) => i + 1), reason, line: 12 }]
           : [`Write \`f\`.\n\n${block}`, undefined],
       );
     }),

@@ -55,6 +55,12 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(mainSteps(stage).flatMap(({ milestones }) => milestones)).toEqual(order);
   });
 
+  test.for(stages)('the task of $name links its translation, outside its introduction', (stage) => {
+    const link = `](${basename(taskFile(stage, language === 'en' ? 'ja' : 'en'))})`;
+    expect(textOf(stage)).toContain(link);
+    expect(readTask(stage, language).introduction).not.toContain(link);
+  });
+
   test.for(stages)('the task of $name ends with folded rules, and marks its commands', (stage) => {
     expect(textOf(stage)).toMatch(/<\/details>\n$/);
     expect(readTask(stage, language).rules?.markdown).toBeTruthy();
