@@ -1,6 +1,6 @@
 /**
- * Implements `--join`: a new node reads the members from one of them, and asks to be added. Only the new node asks, and only while
- * its log is empty, so a removed node stays removed.
+ * Implements `--join`: a new node reads the members from one of them, and asks to be added. Only the new node asks, and only until
+ * it was added once, so a removed node stays removed.
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -20,7 +20,10 @@ import {
 import { bypassProxy } from '@weekend/process/bypass-proxy';
 
 /** The content of the file `JOIN` in the data folder. With it, a restart does not need the seed. */
-type Settings = JoinTask['settings'];
+type Settings = JoinTask['settings'] & {
+  /** Set until the cluster has added this node. The log cannot show this, because a removed node with the same name receives entries too. */
+  isPending?: true;
+};
 
 /** Times in milliseconds. */
 const retryDelay = 300;
@@ -36,10 +39,11 @@ export async function prepareJoin(seed: HostPort, options: JoinOptions): Promise
     throw new StartError(`Cannot join through ${formatHostPort(seed)}: ${reason}`);
   }
   const isNew = !existsSync(file);
-  const settings = await (isNew ? fetchSettings(url, options) : readSettings(file)).catch(refuse);
+  const { isPending, ...settings } = await (isNew ? fetchSettings(url, options) : readSettings(file)).catch(refuse);
   async function run(node: RunningNode): Promise<undefined> {
-    if (isNew) await saveSettings(file, settings);
-    await askUntilAdded(url, node, options.advertised ?? node.listen);
+    if (isNew) await saveSettings(file, { ...settings, isPending: true });
+    await askUntilAdded(url, node, options.advertised ?? node.listen, isPending === true);
+    if (isPending) await saveSettings(file, settings);
   }
   return { settings: structuredClone(settings), run: (node) => run(node).catch(refuse) };
 }
@@ -54,7 +58,7 @@ async function fetchSettings(url: string, { id, data }: JoinOptions): Promise<Se
     );
   const peers = Object.fromEntries(servers.map(({ ID, Address }) => [ID, parseHostPort(Address) as HostPort]));
   const voters = servers.filter(({ Voter }) => Voter).map(({ ID }) => ID);
-  return { peers, voters };
+  return { peers, voters, isPending: true };
 }
 
 async function readServers(url: string): Promise<{ ID: string; Address: string; Voter: boolean }[]> {
@@ -64,19 +68,25 @@ async function readServers(url: string): Promise<{ ID: string; Address: string; 
   throw new Error('it did not list the members. Expected: the --http address of a running, unsealed node.');
 }
 
-async function askUntilAdded(url: string, node: RunningNode, at: HostPort): Promise<void> {
+async function askUntilAdded(url: string, node: RunningNode, at: HostPort, isPending: boolean): Promise<void> {
   const request = `${url}/peer?${new URLSearchParams({ id: node.id, address: formatHostPort(at) })}`;
   const deadline = performance.now() + joinTimeout;
+  let isAccepted = !isPending;
+  function isAdded(): boolean {
+    const { member, leader, lastIndex } = node.status().state;
+    return isAccepted ? typeof leader === 'string' || Number(lastIndex) > 0 : member === 'voter';
+  }
   while (performance.now() < deadline) {
     await pause(retryDelay, undefined, { ref: false });
+    if (isAdded()) return;
     const { state, peers } = node.status();
-    // Only a member hears from the leader and receives entries.
-    if (typeof state.leader === 'string' || Number(state.lastIndex) > 0) return;
     // A connection proves that this node has the right key. Without it, the node would stay a learner forever.
-    if (state.lastIndex !== 0 || !Object.values(peers).some(({ connected }) => connected)) continue;
+    if (state.lastIndex === undefined || !Object.values(peers).some(({ connected }) => connected)) continue;
     const response = await fetch(request, { method: 'PUT', signal: AbortSignal.timeout(requestTimeout) });
     const text = await response.text();
     if (!response.ok && response.status < 500) throw new Error(text);
+    isAccepted ||= response.ok;
+    if (isAdded()) return;
   }
   throw new Error(
     `${node.id} was not added within ${joinTimeout / 1000} s. Check the cluster key, and that the cluster has a leader and runs stage 08.`,
