@@ -11,7 +11,7 @@ export class InternalClient {
   readonly address: string;
   readonly #unwatch: () => void;
 
-  constructor(node: NodeHandle<Raft>, instanceId: string, onLeaderLost: () => void) {
+  constructor(node: NodeHandle<Raft>, instanceId: string) {
     this.address = clientAddress(node.id, `${instanceId}/http`);
     this.retryingClient = new RetryingClient({
       send: (to, request) => {
@@ -25,7 +25,6 @@ export class InternalClient {
       if (leader === knownLeader) return;
       knownLeader = typeof leader === 'string' ? leader : null;
       this.retryingClient.onLeader(knownLeader);
-      if (knownLeader === null) onLeaderLost();
     });
   }
 

@@ -133,7 +133,7 @@ test('a query of sessions wakes when they change, and all queries wake when the 
   const second = start();
   watchers.onTurns(state);
   expect(await second()).toEqual([]);
-  watchers.onLeaderLost();
+  watchers.onLag();
   expect([await first(), await second()]).toEqual([['key'], ['key', 'sessions']]);
 });
 

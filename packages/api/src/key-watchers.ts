@@ -30,8 +30,8 @@ export class KeyWatchers {
     return this.#watch(this.#ofSessions, '', signal);
   }
 
-  /** Wakes all queries, because this node has lost the leader and sees no more changes. A read that needs the leader then fails. */
-  onLeaderLost(): void {
+  /** Wakes all queries, because this node may miss changes. A read that needs the leader then finds them, or fails. */
+  onLag(): void {
     wakeAll(this.#ofSessions.get(''));
     this.#onTreeChanged('');
   }

@@ -20,3 +20,6 @@ export const quorumTimeout = 2_000;
 
 /** The time without a heartbeat after which a follower that starts no election no longer knows a leader. */
 export const leaderSilenceTimeout = 1_000;
+
+/** How long a lock entry waits for its commit before the time of sessions and lock delays stands still. */
+export const lateCommitTime = 250;

@@ -18,7 +18,10 @@ export function backupRoute(routes: Router, reads: SharedReads): void {
       outgoing.once('close', () => running--);
       // Closes the connection of a client that stops reading, so that other backups can start.
       outgoing.setTimeout(slowReaderTimeout);
-      return { headers: { 'Content-Type': 'application/x-ndjson' }, parts: encode(backupOf(await reads.catchUp())) };
+      const backup = backupOf(await reads.catchUp());
+      // A leader applies entries before they are on its disk. Its next reply waits until they are saved.
+      await reads.catchUp();
+      return { headers: { 'Content-Type': 'application/x-ndjson' }, parts: encode(backup) };
     },
   });
 }

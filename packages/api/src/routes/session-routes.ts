@@ -79,7 +79,7 @@ async function list(
     (!session || each.key === session) && (!node || each.node === node);
   return {
     result,
-    format: `${node}`,
+    format: node ?? '',
     create: () => jsonResponse(result.sessions.filter(isSelected).map(sessionAsJson), readHeaders(result.index)),
   };
 }

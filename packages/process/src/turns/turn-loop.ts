@@ -297,7 +297,7 @@ export class TurnLoop<S extends Shape> {
     if (!oldest || !this.#isRunning || !protocol.keepAlive || this.diskWait >= stallTimeout) return;
     if (clock() - Math.max(oldest.closedAt, this.#lastKeepAlive) < keepAliveInterval) return;
     this.#lastKeepAlive = clock();
-    const messages = protocol.keepAlive(this.#state as S['State']);
+    const messages = protocol.keepAlive(this.#state as S['State'], this.#durable);
     release(
       messages.map(({ to, message }) => ({ to, text: encode(message) })),
       undefined,

@@ -105,16 +105,9 @@ test('stage 08 decides which vote requests are ignored, and whether an election 
 
 test('a node starts no election without all entries that the leader of its term has committed', () => {
   const { run, state } = nodeWith();
-  run('deliver', 'n2', heartbeat());
   expect(run('fire', 'election')[0]?.[0]).toBe('fire');
   state.log.push(...logOf(1));
-  const messages = [
-    heartbeat({ leaderCommit: 2 }),
-    heartbeat(),
-    heartbeat({ term: 1, leaderCommit: 9 }),
-    acknowledgement,
-  ];
-  for (const message of messages) expect(run('deliver', 'n2', message)).toEqual([['deliver', 'n2', message]]);
+  state.knownCommitIndex = 2;
   expect(run('fire', 'election')[0]?.[0]).toBe('timer');
   state.log.push(...logOf(1));
   expect(run('fire', 'election')[0]?.[0]).toBe('fire');

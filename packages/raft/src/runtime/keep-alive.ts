@@ -3,18 +3,23 @@ import type { Address } from '@weekend/protocol';
 import { termAt } from '../log.ts';
 import type { AppendEntries } from '../messages.ts';
 import type { State } from '../state.ts';
-import type { Term } from '../term-and-index.ts';
+import type { Index, Term } from '../term-and-index.ts';
 import { matchIndexOf } from './message-size.ts';
 
 /**
  * Returns a heartbeat for each follower. It is correct even if the leader has not finished its last save: the follower
- * already stores the entry at `prevLogIndex`, the message commits nothing, and the leader saved its term before it was
- * elected.
+ * already stores the entry at `prevLogIndex`, `leaderCommit` comes from the last saved state, and the leader saved its
+ * term before it was elected.
  */
-export const keepAlive = (state: State): { to: Address; message: AppendEntries }[] =>
-  state.role.kind === 'leader' ? state.peers.map((to) => ({ to, message: heartbeatTo(state, to) })) : [];
+export function keepAlive(
+  state: State,
+  durable: Readonly<Record<string, unknown>> = {},
+): { to: Address; message: AppendEntries }[] {
+  if (state.role.kind !== 'leader') return [];
+  return state.peers.map((to) => ({ to, message: heartbeatTo(state, to, Number(durable.commitIndex ?? 0)) }));
+}
 
-function heartbeatTo(state: State, to: Address): AppendEntries {
+function heartbeatTo(state: State, to: Address, leaderCommit: Index): AppendEntries {
   const prevLogIndex = matchIndexOf(state, to);
   return {
     kind: 'AppendEntries',
@@ -23,6 +28,6 @@ function heartbeatTo(state: State, to: Address): AppendEntries {
     prevLogIndex,
     prevLogTerm: termAt(state.log, prevLogIndex) as Term,
     entries: [],
-    leaderCommit: 0,
+    leaderCommit,
   };
 }

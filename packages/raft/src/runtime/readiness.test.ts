@@ -44,6 +44,12 @@ test.each([
   expect(state.hasCaughtUp ?? false).toBe(hasCaughtUp);
 });
 
+test('with stage 08, an empty node is not ready after the first heartbeat of a restarted leader', () => {
+  const { run, state } = testNode(readinessRules, {}, { stages: { membership: {} } });
+  run('receive', 'n2', heartbeat());
+  expect(state.hasCaughtUp).toBeUndefined();
+});
+
 test.each([
   [[1, 2, 2], 2, true],
   [[1, 2], 1, false],

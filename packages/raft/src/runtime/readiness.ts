@@ -4,7 +4,7 @@
  */
 import { lastIndex, termAt } from '../log.ts';
 import { membersAt } from '../membership/members.ts';
-import type { Extension } from '../rules.ts';
+import type { Extension, Node } from '../rules.ts';
 import { leaderOf, type State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
 import { isVoter } from './folder-rules.ts';
@@ -26,20 +26,21 @@ export const readinessRules: Extension = (inner) => ({
       message.term === state.currentTerm &&
       state.lastApplied >= message.leaderCommit
     )
-      noteProgress(state, message.prevLogIndex);
+      noteProgress(node, message.prevLogIndex);
   },
 
   applyCommitted(node) {
     inner.applyCommitted(node);
-    if (!node.state.hasCaughtUp && node.state.role.kind === 'leader') noteProgress(node.state, 0);
+    if (!node.state.hasCaughtUp && node.state.role.kind === 'leader') noteProgress(node, 0);
   },
 });
 
 /** §8: a leader knows what is committed when it has committed an entry of its own term, or its whole log. */
-function noteProgress(state: State, leaderIndex: Index): void {
+function noteProgress({ state, stages }: Node, leaderIndex: Index): void {
   const { log, lastApplied, currentTerm } = state;
-  if (termAt(log, lastApplied) === currentTerm || lastApplied >= Math.max(lastIndex(log), leaderIndex))
-    state.hasCaughtUp = true;
+  // With stage 08, each leader appends an entry. A heartbeat need not show it, so the node waits for this entry.
+  const hasWholeLog = !stages.membership && lastApplied >= Math.max(lastIndex(log), leaderIndex);
+  if (termAt(log, lastApplied) === currentTerm || hasWholeLog) state.hasCaughtUp = true;
 }
 
 /** Returns `none` also if the voter with this node's name has another data folder. */

@@ -84,7 +84,7 @@ export const clusterWords = {
   'cluster-data-aside': 'Its former data is in {folder}.',
   'cluster-change-interrupted': 'Interrupted. The change may be incomplete: run the command again.',
   'cluster-change-late':
-    'Cannot {attempt}: after {seconds} s, the change is not committed. The leader may have no majority, or the node may still receive data. Run the command again to continue.',
+    'Cannot {attempt}: after {seconds} s, the change is not committed. The leader may have no majority, or the node may still receive data. A distant node may catch up only when clients pause their writes. Run the command again to continue.',
   'cluster-no-majority':
     'Cannot {attempt}: without {node}, {responding} of {count} voters respond, and {needed} are needed. Start the others first. Nothing was changed.',
   'cluster-last-node':

@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { acknowledgement, heartbeat, testNode } from '../../test/test-node.ts';
+import { knownCommitRules } from './known-commit.ts';
+
+test('a node keeps the highest commit index that the leader of its term has sent', () => {
+  const { run, state } = testNode(knownCommitRules);
+  const outdated = heartbeat({ term: 1, leaderCommit: 9 });
+  for (const message of [heartbeat({ leaderCommit: 2 }), heartbeat(), outdated, acknowledgement])
+    expect(run('deliver', 'n2', message)).toEqual([['deliver', 'n2', message]]);
+  expect(state.knownCommitIndex).toBe(2);
+});
