@@ -44,7 +44,11 @@ export interface Fault {
 }
 
 export interface OperatorStep {
-  kind: (typeof machineSteps)[number] | (typeof memberSteps)[number] | (typeof rareSteps | typeof splitSteps)[number];
+  kind:
+    | (typeof machineSteps)[number]
+    | (typeof memberSteps)[number]
+    | (typeof rareSteps | typeof splitSteps)[number]
+    | 'overlap';
   /** Chooses the nodes and the details. A step keeps it when other steps are left out. */
   number: number;
 }
@@ -125,7 +129,10 @@ export function planOf(seed: number): Plan {
 }
 
 function drawOperator(random: Random, hasMembership: boolean): Pick<Plan, 'firstStart' | 'steps'> {
-  if (random.happens(0.5)) return { firstStart: random.pick(['prepared', 'prepared', 'majority', 'all']), steps: [] };
+  if (random.happens(0.5)) {
+    const firstStart = random.pick(['prepared', 'prepared', 'majority', 'all'] as const);
+    return { firstStart, steps: hasMembership && random.happens(0.5) ? drawOverlaps(random) : [] };
+  }
   const kinds = [...machineSteps, ...(hasMembership ? memberSteps : [])];
   const firstStart = random.pick(['prepared', 'majority', 'all', 'earlier-release'] as const);
   const steps: OperatorStep['kind'][] = Array.from({ length: random.between(2, 10) }, () => random.pick(kinds));
@@ -133,3 +140,7 @@ function drawOperator(random: Random, hasMembership: boolean): Pick<Plan, 'first
   else if (hasMembership && random.happens(0.3)) steps.push('start-all', random.pick(splitSteps));
   return { firstStart, steps: steps.map((kind, number) => ({ kind, number })) };
 }
+
+/** Returns steps that change the members during faults. Most of them remove voters, so other steps add voters. */
+const drawOverlaps = (random: Random): OperatorStep[] =>
+  Array.from({ length: random.between(4, 12) }, (_, number) => ({ kind: random.pick(['overlap', 'add']), number }));

@@ -169,7 +169,7 @@ const list: [name: string, file: string, from: string, to: string][] = [
     'else if (!isReadVerb(verb))',
     'else if (isReadVerb(verb))',
   ],
-  ['a cut-off node keeps its watchers', 'api/src/internal-client.ts', 'if (knownLeader === null) onLeaderLost();', ''],
+  ['a cut-off node keeps its watchers', 'api/src/lag-detector.ts', ' || leaderOf(state) === null', ''],
   [
     'a read shares the result of one that has started',
     'api/src/reads/work-queue.ts',
@@ -280,12 +280,32 @@ const list: [name: string, file: string, from: string, to: string][] = [
     'body.subarray(at, at + sliceSize)',
     'body.subarray(at, at + sliceSize - 4)',
   ],
+  // Each of these needs a change of the members during a fault.
+  [
+    'members: a configuration does not wait for the disk',
+    'raft/src/deploy.ts',
+    'findConfigurations(message.entries, 0).length > 0',
+    'false',
+  ],
+  [
+    'members: a removed node confirms a read',
+    'raft/src/membership/membership-rules.ts',
+    '!catchUpReplies.includes(message.kind)',
+    'false',
+  ],
+  ['members: a removed leader commits an earlier term', 'raft/src/membership/change-members.ts', ' && isOfOwnTerm', ''],
+  [
+    'members: a removed leader confirms itself',
+    'raft/src/membership/membership-rules.ts',
+    "message.kind === 'ConfirmLeaderReply'",
+    'false',
+  ],
   // Each of these undoes one rule about the identity of a member.
   [
     'identity: a removed node counts its own vote',
     'raft/src/runtime/raft-node.ts',
-    'extensions.push(ownVoteRules)',
-    'extensions.push()',
+    'knownCommitRules, ownVoteRules',
+    'knownCommitRules',
   ],
   [
     'identity: a reply counts by its name',

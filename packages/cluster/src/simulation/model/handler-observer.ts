@@ -9,8 +9,11 @@ import {
   type Raft,
   type State,
   type Term,
+  termAt,
 } from '@weekend/raft';
 import type { RunContext } from '../run-context.ts';
+import { keyOf } from './folder-key.ts';
+import { ReadObserver } from './read-observer.ts';
 
 /** The latest term in which a node has granted a vote or accepted entries, and what it has confirmed in this term. */
 interface Confirmed {
@@ -21,13 +24,12 @@ interface Confirmed {
 
 const nothing: Confirmed = { term: 0, hasVoted: false, index: 0 };
 
-const keyOf = (name: Address, folder = ''): string => `${name}/${folder}`;
-
 /** The number of compacted entries that one handler call may read. */
 const maxCompactedReads = 20_000;
 
 export class HandlerObserver {
   readonly #run: RunContext;
+  readonly #reads: ReadObserver;
   /** By the name and the folder of each node. */
   readonly #confirmed = new Map<string, Confirmed>();
   readonly #countingPrototypes = new WeakSet<object>([Array.prototype]);
@@ -35,11 +37,13 @@ export class HandlerObserver {
 
   constructor(run: RunContext) {
     this.#run = run;
+    this.#reads = new ReadObserver(run);
   }
 
   /** Call this when a message leaves a node. */
   onSent(name: Address, folder: string, message: Message): void {
     const from = keyOf(name, folder);
+    this.#reads.onSent(from, message);
     const hasVoted = message.kind === 'RequestVoteReply' && message.voteGranted;
     const index = message.kind === 'AppendEntriesReply' && message.success ? message.matchIndex : 0;
     const known = this.#confirmed.get(from) ?? nothing;
@@ -60,14 +64,18 @@ export class HandlerObserver {
         if (!hasLostData) this.#checkRestart(state);
         return state;
       },
-      onMessage: (state, from, message, world) =>
-        this.#call(state, () => protocol.onMessage(state, from, message, world)),
-      onTimer: (state, timer, world) => this.#call(state, () => protocol.onTimer(state, timer, world)),
+      onMessage: (state, from, message, world) => {
+        this.#reads.onReceived(state, from, message);
+        return this.#call(state, () => protocol.onMessage(state, from, message, this.#reads.observe(state, world)));
+      },
+      onTimer: (state, timer, world) =>
+        this.#call(state, () => protocol.onTimer(state, timer, this.#reads.observe(state, world))),
     };
   }
 
   #call(state: State, handle: () => undefined): undefined {
-    const { commitIndex } = state;
+    const { commitIndex, currentTerm } = state;
+    const wasLeader = state.role.kind === 'leader';
     const before = membersAt(state).members;
     this.#countReadsOf(state.log);
     this.#compactedReads = 0;
@@ -75,25 +83,36 @@ export class HandlerObserver {
     if (this.#compactedReads > maxCompactedReads)
       this.#run.end({ kind: 'compacted', amount: this.#compactedReads, limit: maxCompactedReads });
     const { index, members } = membersAt(state);
-    const hasCommitted = state.role.kind === 'leader' && state.commitIndex > commitIndex;
-    // The same call may have changed the members, before or after it committed.
-    if (hasCommitted && !this.#isConfirmed(state, before) && !this.#isConfirmed(state, members))
-      this.#run.fail(
-        'commit-without-majority',
-        `${state.me}: commitIndex=${state.commitIndex} voters=${before.voters}`,
-      );
+    // A leader steps down in the call that commits its own removal.
+    const hasLed = state.role.kind === 'leader' || (wasLeader && state.currentTerm === currentTerm);
+    if (hasLed && members !== before) this.#reads.countReplies(state, before);
+    if (hasLed && state.commitIndex > commitIndex) this.#checkCommit(state, [before, members]);
     const isInLog = index <= (state.snapshot?.lastIndex ?? 0) || 'members' in (state.log[index - 1]?.command ?? {});
     if (!isInLog) this.#run.fail('different-data', `${state.me}: voters=${members.voters} ≠ log[${index}]`);
     return result;
   }
 
-  #isConfirmed({ me, currentTerm, commitIndex, folder }: State, { voters, folders }: Members): boolean {
+  /** The same call may have changed the members, before or after it committed. So one of two configurations must allow the commit. */
+  #checkCommit(state: State, configurations: readonly Members[]): void {
+    const { me, log, commitIndex, currentTerm } = state;
+    const share = Math.max(...configurations.map((members) => this.#shareOfHolders(state, members)));
+    const { voters } = membersAt(state).members;
+    const detail = `${me}: term=${currentTerm} commitIndex=${commitIndex} voters=${voters}`;
+    // §5.4.2: stage 04 may also commit an entry that all nodes store. For a removed leader, the provided code decides.
+    const isOnAllNodes = share === 1 && voters.includes(me);
+    if (share <= 0.5) this.#run.fail('commit-without-majority', detail);
+    else if (termAt(log, commitIndex) !== currentTerm && !isOnAllNodes)
+      this.#run.fail('commit-of-earlier-term', detail);
+  }
+
+  /** Returns the share of the voters that have confirmed the entry at `commitIndex`, from 0 to 1. */
+  #shareOfHolders({ me, currentTerm, commitIndex, folder }: State, { voters, folders }: Members): number {
     const holders = voters.filter((voter) => {
       const key = keyOf(voter, folders?.[voter]);
       const { term, index } = this.#confirmed.get(key) ?? nothing;
       return key === keyOf(me, folder) || term > currentTerm || (term === currentTerm && index >= commitIndex);
     });
-    return holders.length > voters.length / 2;
+    return holders.length / voters.length;
   }
 
   #checkRestart({ me, currentTerm, votedFor, log, folder }: State): void {

@@ -96,4 +96,9 @@ export const simulateWords = {
   'simulate-problem-commit-without-majority':
     'A leader committed an entry that no majority of the voters had confirmed.',
   'simulate-problem-unsaved-commit': 'A leader sent a leaderCommit beyond the entries that it had saved.',
+  'simulate-problem-unsaved-members': 'A leader sent a change of the members before it had saved the previous change.',
+  'simulate-problem-commit-of-earlier-term':
+    'A leader committed an entry of an earlier term by counting its copies (Figure 8).',
+  'simulate-problem-read-without-majority':
+    'A leader answered this read, but no majority of the voters had confirmed the leader in time.',
 } as const;
