@@ -55,6 +55,7 @@ function example(name: string, body: () => void): void {
       body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
+      console.warn(`Skipped, because a function is ${error.message}`);
       skip(error.message);
     }
   });

@@ -60,6 +60,7 @@ function example(name: string, body: () => Promise<void>): void {
       await body();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
+      console.warn(`Skipped, because a function is ${error.message}`);
       skip(error.message);
     }
   });

@@ -78,6 +78,7 @@ test('a node compacts its log and restarts from the snapshot', ({ skip }) => {
     expect(sim.state('n1')?.kv.machine.pairs).toMatchObject([{ key: 'k', value: 'c' }]);
   } catch (error) {
     if (!(error instanceof NotWritten)) throw error;
+    console.warn(`Skipped, because a function is ${error.message}`);
     skip(error.message);
   }
 });

@@ -63,6 +63,7 @@ test('a new node is a learner at first', ({ skip }) => {
     expect(state && membersAt(state).members).toEqual({ version: 1, voters: ['n1'], learners: ['n2'] });
   } catch (error) {
     if (!(error instanceof NotWritten)) throw error;
+    console.warn(`Skipped, because a function is ${error.message}`);
     skip(error.message);
   }
 });

@@ -34,6 +34,7 @@ function example(name: string, run: () => void): void {
       run();
     } catch (error) {
       if (!(error instanceof NotWritten)) throw error;
+      console.warn(`Skipped, because a function is ${error.message}`);
       skip(error.message);
     }
   });

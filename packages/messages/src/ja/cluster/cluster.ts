@@ -19,6 +19,8 @@ export const clusterWords = {
   'cluster-no-node':
     '{attempt}できません："{text}" というノードはこのクラスターにありません。次のノードを指定してください：{nodes}',
   'cluster-n1-to': 'n1 から {last}',
+  'cluster-none-compose':
+    '{attempt}できません："{command}" で起動したクラスターがありません。{file} のノードは Docker Compose が管理します。"docker compose ps" で一覧を表示できます。',
   'cluster-none': '{attempt}できません：クラスターが起動していません。"{command}" で起動してください。',
   'cluster-already':
     '{attempt}できません：{count} ノードのクラスターがすでに動いています。"{cluster} status" で表示できます。新しく作るには、先に "{cluster} down" でこのクラスターとそのデータを削除してください。',
