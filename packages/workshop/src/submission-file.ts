@@ -1,8 +1,11 @@
 /** Checks that a submission is a readable source file. */
+
 import { accessSync, constants, lstatSync, type Stats } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
+import { stages, stubFile } from './stages.ts';
+import { weekendCommand } from './terminal/command-line.ts';
 
 const maxBytes = 2 ** 20;
 
@@ -14,7 +17,10 @@ export function submissionFile(path: string, attempt: string): string {
   const createError = (problem: string) =>
     new UserError(t('file-refused', { attempt, file, is: problem, endings: extensions.join(', ') }));
   const found = lookAt(file);
-  if (!found) throw createError(t('file-missing'));
+  if (!found) {
+    const advice = restoreAdvice(file);
+    throw advice ? new UserError(t('file-deleted', { attempt, file, advice })) : createError(t('file-missing'));
+  }
   // Refuses links, because one could lead to another student's file.
   if (found.isSymbolicLink()) throw createError(t('file-link'));
   if (found.isDirectory()) throw createError(t('file-folder'));
@@ -27,6 +33,12 @@ export function submissionFile(path: string, attempt: string): string {
     throw createError(t('file-unreadable'));
   }
   return file;
+}
+
+/** Returns how to get a deleted exercise back. Returns undefined for other files. */
+export function restoreAdvice(file: string): string | undefined {
+  const stage = stages.find((each) => stubFile(each) === file);
+  return stage && t('file-restore', { command: `${weekendCommand()} reset ${stage.name}` });
 }
 
 /** Returns undefined if the file or a folder of its path does not exist. */

@@ -1,15 +1,20 @@
 /** Grades the files that have changed since their last grade, such as those in a new clone of the student's folder. */
+
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import { type Stage, stages } from '@weekend/workshop/stages';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** Returns a note for each stage that still has no grade. */
-export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
+export async function gradeChanged(
+  at: WorkspacePaths = workspacePaths,
+  among: readonly Stage[] = stages,
+): Promise<string[]> {
   const notes: string[] = [];
-  for (const { stage, text } of findUngraded(at)) {
+  for (const { stage, text } of findUngraded(at).filter((each) => among.includes(each.stage))) {
     process.stderr.write(`${t('status-grading', { stage: stage.name })}\n`);
     // Loading the grader takes long, and most calls do not need it.
     const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');

@@ -43,6 +43,7 @@ export const statusWords = {
   'main-path-done': 'The main path is complete. Now put a key into your cluster, kill its leader, and get the key.',
   'main-path-later': 'After that: {title}',
   'main-path-end': 'Your cluster is ready. Next: put a key, kill the leader, and get the key.',
+  'status-missing': '{file} does not exist.',
   'status-grading': 'Grading {stage}, because its file has changed …',
   'status-not-graded': '{stage} is not graded yet. Run "{command} grade {stage}".',
 } as const;

@@ -15,5 +15,5 @@ export const home = {
   sideTrips: 'Side trips, in any order',
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   done: 'done',
-  progress: (passed: number, all: number) => `${passed} of ${all} milestones passed`,
+  progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,
 };

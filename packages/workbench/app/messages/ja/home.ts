@@ -16,5 +16,5 @@ export const home: Words['home'] = {
   sideTrips: '寄り道（順番は自由）',
   legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
   done: '完了',
-  progress: (passed, all) => `マイルストーン ${all} 個中 ${passed} 個に合格`,
+  progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,
 };

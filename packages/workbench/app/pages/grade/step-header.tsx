@@ -1,10 +1,10 @@
 /** The top of the left column: the stage, and its steps with their states. */
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { mainSteps } from '@weekend/workshop/step-position';
+import { mainSteps, markOfStep, stateOfStep } from '@weekend/workshop/step-position';
 import type { FunctionComponent } from 'preact';
-import type { StageCard, TaskStep } from '../../../server/http-types.ts';
+import type { StageCard } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
-import { linkToStep, stateOfStep } from '../progress.ts';
+import { linkToStep } from '../progress.ts';
 import { shown } from './grades.ts';
 import type { CurrentStep } from './use-step.ts';
 
@@ -43,20 +43,11 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
   );
 };
 
-/** Returns the state of a step. A step that the student has not begun never counts as failed. */
-function stateInList({ card, position }: Position, step: TaskStep): keyof typeof signs {
-  const [state, [first = '']] = [stateOfStep(card, step), step.milestones];
-  // As in the count of steps, the steps before the reached one stay done. A notice names the broken one.
-  if (position?.brokenStep && step.number < position.step.number && state === 'failed') return 'passed';
-  if (state !== 'passed' && position?.ahead.includes(first)) return 'not-reached';
-  return state === 'failed' && position?.step === step && !position.isBegun ? 'not-written' : state;
-}
-
 const Circles: FunctionComponent<Position> = (props) => (
   <>
     {props.steps.map((step) => {
       const [first = ''] = step.milestones;
-      const state = stateInList(props, step);
+      const state = markOfStep(props.card, step, props.position);
       const label = `${step.number}. ${step.title.replaceAll('`', '')} (${words.value.grade.states[state]})`;
       return (
         <a
