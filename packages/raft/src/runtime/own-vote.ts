@@ -1,6 +1,7 @@
 /**
  * A removed node may start elections until it knows that its removal is committed, but its own vote must not count (dissertation,
  * 4.2.2). Stage 03 always counts it. So the stage receives the votes only after a majority of the voters has granted them.
+ * Otherwise, after a change from three voters to one, the two removed nodes could elect a leader and overwrite committed entries.
  */
 import { membersAt } from '../membership/members.ts';
 import type { Extension } from '../rules.ts';
