@@ -63,9 +63,9 @@ test('a student’s page contains no path, no other student and no reference sol
   grader.mockRejectedValueOnce(new Error(`${out} is full`));
   writeReports(await grade(), 'class', { out });
   const read = (file: string): string => readFileSync(join(out, file), 'utf8');
-  for (const secret of [out, 'adalbert', 'leadIfElected', 'href'])
+  for (const secret of [out, 'adalbert', 'leadIfElected', 'checkMajority', 'href'])
     expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);
-  expect(read('comparisons/3-ben.html')).toMatch(/onNewerTerm<\/th>.*&lt;\/script&gt;.*leadIfElected/s);
+  expect(read('comparisons/3-ben.html')).toMatch(/onNewerTerm<\/th>.*&lt;\/script&gt;.*checkMajority/s);
   expect(read('comparisons/3-ben.html')).not.toContain('<script');
   expect(read('mistakes.html')).toContain('students: 2');
   expect(read('mistakes.html')).not.toContain('adalbert');

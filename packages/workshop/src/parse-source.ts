@@ -1,7 +1,7 @@
 /** Parses a student's TypeScript file, and never runs it. The libraries load on first use, because most commands need neither. */
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
-import type { Program } from 'acorn';
+import type { Comment, Program } from 'acorn';
 
 const require = createRequire(import.meta.url);
 
@@ -19,11 +19,16 @@ export function stripTypes(text: string): string {
   }
 }
 
-/** Returns the syntax tree without types, or `undefined` if Node.js could not run the file. */
-export function parseSource(text: string): Program | undefined {
+/** Returns the syntax tree without types, or `undefined` if Node.js could not run the file. Appends the comments to `comments`. */
+export function parseSource(text: string, comments: Comment[] = []): Program | undefined {
   const { parse }: typeof import('acorn') = require('acorn');
   try {
-    return parse(stripTypes(text), { ecmaVersion: 'latest', sourceType: 'module', locations: true });
+    return parse(stripTypes(text), {
+      ecmaVersion: 'latest',
+      sourceType: 'module',
+      locations: true,
+      onComment: comments,
+    });
   } catch {
     return undefined;
   }

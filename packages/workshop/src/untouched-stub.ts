@@ -49,9 +49,9 @@ function isPreparation(node: AnyNode): boolean {
   return id?.type === 'ObjectPattern' && init?.type === 'Identifier';
 }
 
-function callsNotWritten(node: AnyNode | undefined): boolean {
+export function callsNotWritten(node: AnyNode | undefined): boolean {
   if (node?.type === 'BlockStatement') return callsNotWritten(single(node.body));
-  const returned = node?.type === 'ReturnStatement' ? node.argument : undefined;
+  const returned = node?.type === 'ReturnStatement' ? node.argument : node;
   const call = node?.type === 'ExpressionStatement' ? node.expression : returned;
   return call?.type === 'CallExpression' && isNamed(call.callee, 'notWritten');
 }

@@ -7,7 +7,7 @@ import { language } from '@weekend/messages/language';
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { lanesStyle } from '@weekend/trace-view/diagram';
 
-/** A text that is already HTML. Only `html` and the diagram, which escapes its texts itself, create it. */
+/** A text that is already HTML. It comes only from `html`, the diagram and `highlight`, which all escape their texts. */
 export class Html {
   readonly text: string;
 
@@ -65,10 +65,13 @@ pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size:
 section.milestone { border-left: 3px solid var(--bad); padding-left: 1rem; margin: 1.5rem 0; }
 a { color: inherit; }
 .lanes { max-width: 44rem; margin: 1rem 0; }
-table.beside { table-layout: fixed; width: 100%; }
+table.functions { table-layout: fixed; width: 100%; }
 pre.code { white-space: pre-wrap; overflow-wrap: anywhere; margin: .3rem 0; font-size: .8rem; }
-pre.code span { display: block; padding-left: 5ch; text-indent: -5ch; }
+pre.code > span { display: block; padding-left: 5ch; text-indent: -5ch; }
 pre.code i { display: inline-block; width: 5ch; text-indent: 0; opacity: .7; font-style: normal; user-select: none; }
+.differs { background: #38f2; } .differs i::after { content: '▸'; }
+.tok-comment { opacity: .7; } .tok-keyword { color: light-dark(#7c3aad, #d19dff); } .tok-typeName { color: light-dark(#0b5cad, #70b8ff); }
+.tok-string, .tok-string2 { color: var(--good); } .tok-number, .tok-bool { color: light-dark(#9a4a00, #ffa057); }
 mark { background: #fc05; color: inherit; }
 .large { zoom: 1.5; } .large pre { white-space: pre-wrap; }
 `;

@@ -1,16 +1,17 @@
-/** Creates the mentor's page about one student: the failures, and the code beside the reference, function by function. */
+/** Creates the mentor's page about one student: the failures, and the code beside the solution, function by function. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { translateGrade } from '@weekend/runner/grade/translate-grade';
 import { isSealed } from '@weekend/sealed/file';
+import { type ComparedLine, type Comparison, compareFunctions } from '@weekend/workshop/comparison';
+import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
-import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
-import { codeBlock } from './code-block.ts';
+import { comparisonTable } from './comparison-table.ts';
 import type { StageRow, StudentRow } from './document.ts';
 import { type Html, html, page } from './html.ts';
-import { splitFunctions } from './split-functions.ts';
 import { stageSection, summarySection } from './student-page.ts';
 
 /** `copies`: the folder with the student's graded files. */
@@ -34,24 +35,22 @@ ${summarySection(row)}${sections}`,
 
 function comparison(student: string, grade: Grade, copies: string): Html {
   const stage = findStage(grade.stage, t('do-grade-class'));
-  const mainFile = `${stage.name}.ts`;
-  const referenceText = readFileSync(referenceFile(stage), 'utf8');
-  const byFunction = (files: readonly { path: string; text: string }[]) =>
-    Map.groupBy(
-      files.flatMap(({ path, text }) => splitFunctions(path, text)).filter(({ name, text }) => name || text.trim()),
-      ({ name }) => name,
-    );
-  const own = byFunction(readFilesBelow(join(copies, stage.folder)));
-  const reference = byFunction(isSealed(referenceText) ? [] : [{ path: mainFile, text: referenceText }]);
+  const [folder, mainFile] = [join(copies, stage.folder), `${stage.name}.ts`];
+  const files = readFilesBelow(folder);
+  const text = files.find(({ path }) => path === mainFile)?.text ?? '';
+  const compared = compareFunctions(stage, join(folder, mainFile), text, reachedInGrade(stage, grade));
   const failed = grade.milestones.find(({ failure }) => failure?.executed?.length);
-  const marked = failed?.failure?.executed?.[0]?.lines ?? [];
-  const names = [...new Set([...stage.handlers, ...own.keys(), ...reference.keys()])].filter(Boolean);
-  const rows = [...names, ''].map(
-    (name) => html`<tr><th colspan="2">${name || t('class-other-code')}</th></tr>
-<tr><td>${codeBlock(own.get(name) ?? [], mainFile, marked)}</td><td>${codeBlock(reference.get(name) ?? [], mainFile)}</td></tr>
-`,
-  );
   return html`${failed && html`<p><mark>${t('class-marked-lines', { title: failed.title })}</mark></p>`}
-<table class="beside"><tr><th>${student}</th><th>${t('class-reference')}</th></tr>
-${rows}</table>`;
+${comparisonTable(stage, compared ?? wholeFiles(stage, files), student, failed?.failure?.executed?.[0]?.lines)}`;
+}
+
+/** Returns one row with all code, for files that cannot be compared by function. */
+function wholeFiles(stage: Stage, files: readonly { path: string; text: string }[]): Comparison {
+  const linesOf = (file: string, source: string): ComparedLine[] =>
+    source.split(/\r\n?|\n/).map((text, i) => ({ file, line: i + 1, text, differs: false }));
+  const name = `${stage.name}.ts`;
+  const reference = readFileSync(referenceFile(stage), 'utf8');
+  const yours = files.flatMap(({ path, text }) => linesOf(path, text));
+  const solution = isSealed(reference) ? [] : linesOf(name, reference);
+  return { step: null, functions: [{ name, same: false, yours, solution }] };
 }

@@ -47,6 +47,7 @@ export function registerEditingCommands(program: Command, end: (code: ExitCode) 
     .addArgument(stageArgument('[stage]'))
     .option('--against <side>', t('opt-against'))
     .option('--submission <file>', t('opt-diff-submission'))
+    .option('--patch', t('opt-diff-patch'))
     .option('--json', t('opt-json'))
     .action(async (stage: string | undefined, options: Partial<DiffOptions>) =>
       end(await (await import('../diff/command.ts')).diffCommand(stage, options)),

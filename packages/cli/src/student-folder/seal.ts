@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/workshop/paths';
-import { checkpointFiles, referenceFile, stages } from '@weekend/workshop/stages';
+import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
 import { readableReferences } from '../unlock/command.ts';
 import { fieldFile, hideField } from './hide-field.ts';
@@ -29,15 +29,18 @@ export async function sealReferences(targetFolder: string): Promise<void> {
     await sealFile(file, join(targetFolder, relative(root, file)));
 }
 
-/** Adds the reference solutions with their comments, which `weekend unlock` opens without a key. */
+/** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. */
 export function addReadableReferences(targetFolder: string): void {
   const folder = join(targetFolder, readableReferences);
   mkdirSync(folder);
   writeFileSync(join(folder, '.gitignore'), '*\n');
-  for (const stage of stages) {
-    const files = withImports([referenceFile(stage)]).map((file) => [displayPath(file), readFileSync(file, 'utf8')]);
-    writeFileSync(join(folder, stage.name), seal(JSON.stringify(files), key));
-  }
+  for (const stage of stages) writeFileSync(join(folder, stage.name), seal(packSolution(stage), key));
+}
+
+/** Returns the files that `unlock` writes, as JSON. The reference is the last, so that an interrupted `unlock` can be repeated. */
+export function packSolution(stage: Stage): string {
+  const files = withImports([referenceFile(stage), ...checkpointFiles(stage)]).toReversed();
+  return JSON.stringify(files.map((file) => [displayPath(file), readFileSync(file, 'utf8')]));
 }
 
 /** Minifies and encrypts a file. Comments and names would explain the solution if a student found the decrypted text. */

@@ -23,6 +23,7 @@ export async function unlock(word: string, key: string | undefined, isConfirmed:
   const stage = findStage(word, t('do-run', { command: 'unlock' }));
   const wasLocked = isLocked(stage);
   if (wasLocked) await open(stage, key, isConfirmed);
+  else openCheckpoints(stage);
   print(t(wasLocked ? 'unlocked' : 'unlocked-already', { stage: stage.name, file: displayPath(referenceFile(stage)) }));
   return exitCodes.passed;
 }
@@ -33,9 +34,23 @@ export async function ensureUnlocked(word: string): Promise<void> {
   if (isLocked(stage)) await open(stage, undefined, false);
 }
 
-export function isLocked(stage: Stage): boolean {
-  const text = readTextIfExists(referenceFile(stage));
-  return text === undefined || isSealed(text);
+export const isLocked = (stage: Stage): boolean => !isReadable(referenceFile(stage));
+
+function isReadable(file: string): boolean {
+  const text = readTextIfExists(file);
+  return text !== undefined && !isSealed(text);
+}
+
+/** Completes an unlocked stage. Releases up to 0.5.0 opened only the reference solution. */
+export function openCheckpoints(stage: Stage): void {
+  const sealed = readTextIfExists(join(root, readableReferences, stage.name));
+  if (sealed !== undefined) writeSolution(unseal(sealed));
+}
+
+/** Writes the files of `packSolution`. Keeps a file that is already readable, because it may contain the student's notes. */
+function writeSolution(json: string): void {
+  for (const [path, text] of JSON.parse(json) as [string, string][])
+    if (!isReadable(join(root, path))) writeFileAtomic(join(root, path), text, 0o644);
 }
 
 async function open(stage: Stage, key: string | undefined, isConfirmed: boolean): Promise<void> {
@@ -48,8 +63,7 @@ async function open(stage: Stage, key: string | undefined, isConfirmed: boolean)
   if (sealed === undefined) throw new UserError(t('unlock-in-template', values));
   if (!isConfirmed && !(await confirm(t('unlock-question', values))))
     throw new UserError(t('unlock-not-confirmed', values));
-  for (const [path, text] of JSON.parse(unseal(sealed)) as [string, string][])
-    writeFileAtomic(join(root, path), text, 0o644);
+  writeSolution(unseal(sealed));
 }
 
 function openWithKey(stage: Stage, key: string): void {
@@ -60,7 +74,7 @@ function openWithKey(stage: Stage, key: string): void {
   if (!sealed) throw new UserError(t('unlock-not-in-kit', { stage: stage.name, file: sealedReferences }));
   const text = decryptReference(sealed, key);
   if (text === undefined) throw new UserError(t('unlock-wrong-key', { stage: stage.name, key }));
-  writeFileAtomic(referenceFile(stage), text, 0o644);
+  writeSolution(text);
 }
 
 async function confirm(question: string): Promise<boolean> {

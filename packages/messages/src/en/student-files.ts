@@ -4,6 +4,18 @@ export const studentFilesWords = {
   'diff-stub': 'the original stub',
   'diff-pass': 'your version with {earned} of {possible} points ({at})',
   'diff-same': '{file} is the same as {other}.',
+  'opt-diff-patch': 'Print a patch, also in a terminal. For the reference, it shows all steps',
+  'comparison-step': 'Compared with the solution after step {step}. Other designs are right too.',
+  'comparison-reference': 'Compared with the full solution. Other designs are right too.',
+  'comparison-same': 'Same code: {names}',
+  'comparison-yours': '{name} · yours',
+  'comparison-only-yours': '{name} · only in your code',
+  'comparison-solution': '{name} · solution',
+  'comparison-only-solution': '{name} · only in the solution',
+  'comparison-your-column': 'Your code',
+  'comparison-solution-column': 'Solution',
+  'comparison-by-line':
+    'Cannot split the file into its functions. It may have a syntax error. These are the lines that differ from the full solution:',
   'no-file': 'Cannot {attempt}: {file} does not exist.',
   'no-pass': 'Cannot diff {stage}: none of your versions has earned points yet. Pass a milestone first.',
   'no-reference':

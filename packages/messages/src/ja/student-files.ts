@@ -4,6 +4,18 @@ export const studentFilesWords = {
   'diff-stub': '最初の日のスタブ',
   'diff-pass': '{possible} 点中 {earned} 点を取ったときのファイル（{at}）',
   'diff-same': '{file} は「{other}」と同じです。',
+  'opt-diff-patch': 'ターミナルでもパッチを出力する。模範解答との比較では、全ステップが表示される',
+  'comparison-step': 'ステップ {step} までの模範解答と比べます。別の設計も正解です。',
+  'comparison-reference': '完成版の模範解答と比べます。別の設計も正解です。',
+  'comparison-same': '同じコード：{names}',
+  'comparison-yours': '{name} · あなたのコード',
+  'comparison-only-yours': '{name} · あなたのコードだけにあります',
+  'comparison-solution': '{name} · 模範解答',
+  'comparison-only-solution': '{name} · 模範解答だけにあります',
+  'comparison-your-column': 'あなたのコード',
+  'comparison-solution-column': '模範解答',
+  'comparison-by-line':
+    'ファイルを関数に分けられません。構文エラーがあるかもしれません。完成版の模範解答と異なる行を示します：',
   'no-file': '{attempt}できません：{file} がありません。ステージのファイルが必要です。',
   'no-pass':
     '{stage} の差分を出せません：点を取ったバージョンがまだありません。"grade" か "watch" でマイルストーンに合格したバージョンが必要です。',

@@ -11,7 +11,7 @@ import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 const fileOf = ({ home }: WorkspacePaths, { name }: Stage): string => join(home, 'steps', `${name}.json`);
 
-function readStart(at: WorkspacePaths, stage: Stage, text: string): StepStart {
+export function readStart(at: WorkspacePaths, stage: Stage, text: string): StepStart {
   return parseStart(stage, readTask(stage).steps, tryRead(fileOf(at, stage)), text);
 }
 

@@ -1,13 +1,8 @@
 /** Splits a source file into its functions. Parses the code, and never runs it. */
+import type { CodeLine } from '@weekend/workshop/comparison';
 import { parseSource } from '@weekend/workshop/parse-source';
 import type { AnyNode } from 'acorn';
 import { full } from 'acorn-walk';
-
-export interface CodeLine {
-  file: string;
-  line: number;
-  text: string;
-}
 
 /** Returns each line with the name of the outermost function around it. Other lines have an empty name. */
 export function splitFunctions(file: string, source: string): (CodeLine & { name: string })[] {

@@ -1,0 +1,166 @@
+/** Tests the comparison by function: what it shows for each step, and what it keeps hidden. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { comparisonTable } from '@weekend/class-grader/comparison-table';
+import { type Comparison, compareFunctions } from '@weekend/workshop/comparison';
+import { reachedInGrade } from '@weekend/workshop/comparison/reached';
+import type { Grade } from '@weekend/workshop/grade';
+import { findUnwritten } from '@weekend/workshop/main-path';
+import {
+  checkpointFile,
+  checkpointFiles,
+  findStage,
+  referenceFile,
+  type Stage,
+  stages,
+} from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
+import { displayWidth } from '@weekend/workshop/terminal/text';
+import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
+import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
+import { progressFile, recordGrade } from '@weekend/workshop/workspace/progress';
+import { saveStart } from '@weekend/workshop/workspace/stored-start';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { compare } from './command.ts';
+import { formatComparison } from './format-comparison.ts';
+
+const stageOf = (word: string) => findStage(word, 'test');
+const election = stageOf('03');
+const after = (stage: Stage, step: number) => readFileSync(checkpointFile(stage, step), 'utf8');
+const compareText = (stage: Stage, text: string, reached = {}) =>
+  compareFunctions(stage, referenceFile(stage), text, reached) as Comparison;
+const differing = ({ functions }: Comparison) => functions.flatMap(({ name, same }) => (same ? [] : name));
+const solutionOf = ({ functions }: Comparison) => functions.flatMap(({ solution }) => solution.map(({ text }) => text));
+
+/** Returns a workspace in which a checkpoint has passed this number of steps. */
+function graded(stage: Stage, passedSteps: number) {
+  const at = createTestWorkspace();
+  const text = after(stage, Math.min(passedSteps, checkpointFiles(stage).length));
+  const milestones = readTask(stage).steps.flatMap(({ number, milestones }) =>
+    milestones.map((id) => ({
+      id,
+      points: 1,
+      passed: number <= passedSteps,
+      ...(number > passedSteps && { failure: { kind: 'not-written' } }),
+    })),
+  );
+  const passed = milestones.every((each) => each.passed);
+  const grade = { stage: stage.name, passed, points: { earned: 1, possible: 100 }, milestones } as unknown as Grade;
+  const save = (code: string) => writeFileSync(at.studentFile(stage), code);
+  save(text);
+  saveStart(at, grade, text);
+  recordGrade(grade, progressFile(at.home), text);
+  return {
+    at,
+    grade,
+    save,
+    compared: () => compare(stage.name, { against: 'reference' }, at).byFunction as Comparison,
+  };
+}
+
+const checkpoints = stages.flatMap((stage) => checkpointFiles(stage).map((_, i) => ({ stage, step: i + 1 })));
+
+test.each(checkpoints)(
+  '$stage.name, step $step: the checkpoint gets a few lines, and other code no later step',
+  ({ stage, step }) => {
+    const text = after(stage, step);
+    const itself = compareText(stage, text);
+    expect([itself.step, differing(itself)]).toEqual([step, []]);
+    expect(formatComparison(itself, 80).length).toBeLessThanOrEqual(15);
+
+    const changed = text.replaceAll(/^ {2}(async )?\w+[(<].*\{$/gm, '$&\n    console.log(1);');
+    const comparison = compareText(stage, changed, { step });
+    const lines = formatComparison(comparison, 80);
+    expect(lines).toContain('▸   console.log(1);');
+    expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(80);
+    expect(solutionOf(comparison).filter((line) => !text.includes(line) || /\/\/ (stub|step)/.test(line))).toEqual([]);
+    const later = findUnwritten(stage, text).map(({ name }) => name);
+    expect(comparison.functions.filter(({ name }) => later.includes(name))).toEqual([]);
+  },
+);
+
+test.each(stages)('$name: the reference solution is the same as itself, and shows no marks', (stage) => {
+  const comparison = compareText(stage, readFileSync(referenceFile(stage), 'utf8'));
+  expect(differing(comparison)).toEqual([]);
+  expect(solutionOf(comparison).join('\n')).not.toMatch(/\/\/ (stub:|step \d)/);
+});
+
+test('the next step appears after an edit, or after its last hint', () => {
+  const { at, grade, save, compared } = graded(election, 2);
+  expect([compared().step, reachedInGrade(election, grade).step]).toEqual([2, 2]);
+  save(`${after(election, 2)}// An attempt.`);
+  expect(differing(compared())).toEqual(['onRequestVote']);
+  save(after(election, 2));
+  nextHint(at, 'election', 'one-vote-a-term', undefined, maxHints - 1);
+  expect(differing(compared())).toEqual([]);
+  nextHint(at, 'election', 'one-vote-a-term');
+  expect([compared().step, differing(compared())]).toEqual([3, ['onRequestVote']]);
+});
+
+test('a function that goes further appears when it is written, or after its last hint', () => {
+  const stage = stageOf('01');
+  const { at, save, compared } = graded(stage, 2);
+  save(after(stage, 2).replace(/countPrimes: .*/, 'countPrimes: () => 0,'));
+  expect(differing(compared())).toEqual(['countPrimes', 'isPrime']);
+  nextHint(at, stage.name, 'at-most', undefined, maxHints);
+  expect(differing(compared())).toEqual(['countPrimes', 'atMost', 'isPrime']);
+});
+
+test.each([
+  ['04', 6, 6],
+  ['04', 7, null],
+  ['05', 10, 5],
+])('stage %s after step %i is compared with checkpoint %s', (word, passedSteps, step) => {
+  expect(graded(stageOf(word), passedSteps).compared().step).toBe(step);
+});
+
+test('finds handlers in a class and helpers in other files, and pairs a renamed helper', () => {
+  const { at, save, compared } = graded(election, 6);
+  const [object = '', helper] = after(election, 6).replaceAll('checkMajority', 'count').split('\nfunction');
+  writeFileSync(join(dirname(at.studentFile(election)), 'votes.ts'), `\ufeffexport function${helper}`, 'utf16le');
+  const asClass = object.replace(/export const .*/, 'class Mine {').replaceAll(/^ {2}\},/gm, '}');
+  save(`import { count } from './votes.ts';\n${asClass}\nexport const election = new Mine();`);
+  const { functions } = compared();
+  expect(functions[0]).toMatchObject({ name: 'onNewerTerm', same: true });
+  expect(functions.at(-1)).toMatchObject({ name: 'count / checkMajority', same: true });
+});
+
+test.each([
+  ['a syntax error', 'export const election = {'],
+  ['handlers inside a function', 'export const election = (() => ({ onNewerTerm() {} }))();'],
+  ['too many characters', after(election, 1) + ' '.repeat(200_000)],
+  ['too deep nesting', `${after(election, 1)}a${'.a'.repeat(4000)}`],
+])('a file with %s gets only the patch', (_, text) => {
+  const { at, save } = graded(election, 1);
+  save(text);
+  expect(compare('03', { against: 'reference' }, at)).toMatchObject({
+    byFunction: undefined,
+    patch: expect.stringContaining('@@'),
+  });
+});
+
+test('layout, comments and local names make no difference, but each changed operator does', async () => {
+  const text = after(election, 6).replaceAll(/\bstate\b/g, 'node');
+  const operators = [...text.matchAll(/===|!==|&&|\|\|/g)];
+  const lineEnds = fc.array(fc.constantFrom(' ', '\r\n', '\n\n\t', ' // 投票 🗳\n', ' /* }\n */ '), { minLength: 1 });
+  await fc.assert(
+    fc.property(lineEnds, fc.constantFrom(...operators), (ends, { 0: operator, index }) => {
+      const reformat = (code: string) => code.replaceAll('\n', (_, at) => ends[at % ends.length] as string);
+      expect(differing(compareText(election, reformat(text)))).toEqual([]);
+      const slip = compareText(election, reformat(`${text.slice(0, index)}^${text.slice(index + operator.length)}`));
+      expect(differing(slip)).toHaveLength(1);
+      expect(slip.functions.flatMap(({ yours }) => yours).find(({ text }) => text.includes('^'))?.differs).toBe(true);
+    }),
+    { seed: 1, numRuns: 15 },
+  );
+});
+
+test('code stays text in a page and in a terminal, and a page shows marked lines of the same code', () => {
+  const comparison = compareText(election, `${after(election, 1)}const own = '<img>\x1b[2J';`);
+  const marked = comparison.functions[0]?.yours.slice(1, 2);
+  expect(comparisonTable(election, comparison, 'ada', marked).text).toMatch(
+    /<mark>.*currentTerm.*tok-string.*&lt;img&gt;/s,
+  );
+  expect(formatComparison(comparison, 80)).toContain("▸ const own = '<img>';");
+});

@@ -1,0 +1,50 @@
+/** Formats a comparison by function for the terminal. */
+import { t } from '@weekend/messages/t';
+import { type ComparedLine, type Comparison, describeComparison } from '@weekend/workshop/comparison';
+import { colorize, displayWidth, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+
+/** A longer function is shown only around its differences. */
+const maxUnfoldedLines = 12;
+
+export function formatComparison(comparison: Comparison, width: number): string[] {
+  const formatSide = (title: string, lines: ComparedLine[], color: 'yellow' | 'cyan'): string[] =>
+    lines.length === 0
+      ? []
+      : [...wrapText(title, '', width).map((line) => colorize('bold', line)), ...formatCode(lines, color, width)];
+  return [
+    ...describeComparison(comparison).flatMap((text) => wrapText(text, '', width)),
+    ...comparison.functions
+      .filter(({ same }) => !same)
+      .flatMap(({ name, yours, solution }) => [
+        '',
+        ...formatSide(t(solution.length > 0 ? 'comparison-yours' : 'comparison-only-yours', { name }), yours, 'yellow'),
+        ...formatSide(
+          t(yours.length > 0 ? 'comparison-solution' : 'comparison-only-solution', { name }),
+          solution,
+          'cyan',
+        ),
+      ]),
+  ];
+}
+
+function formatCode(lines: ComparedLine[], color: 'yellow' | 'cyan', width: number): string[] {
+  const isWhole = lines.length <= maxUnfoldedLines || !lines.some(({ differs }) => differs);
+  const isShown = (i: number): boolean =>
+    isWhole ||
+    i === 0 ||
+    i === lines.length - 1 ||
+    lines.slice(Math.max(0, i - 2), i + 3).some(({ differs }) => differs);
+  return lines.flatMap(({ text, differs }, i) => {
+    if (!isShown(i)) return isShown(i - 1) ? colorize('dim', '    …') : [];
+    const indent = `${differs ? '▸' : ' '} ${' '.repeat(Math.min(width / 4, text.search(/\S/)))}`;
+    return wrapCode(stripControlCharacters(text).trim(), indent, width).map((line) =>
+      differs ? colorize(color, line) : line,
+    );
+  });
+}
+
+/** Indents the rest of a long line, so that it does not look like a new statement. */
+function wrapCode(code: string, indent: string, width: number): string[] {
+  if (displayWidth(indent + code) <= width) return [indent + code];
+  return wrapText(code, indent, width - 4).map((line, i) => (i === 0 ? line : `    ${line}`));
+}

@@ -1,0 +1,111 @@
+/** Compares a student's functions with the solution for their step. The terminal, the workbench and the mentor's pages show the result. */
+import { t } from '@weekend/messages/t';
+import { furtherHandlers } from '../main-path.ts';
+import { checkpointFiles, referenceFile, type Stage } from '../stages.ts';
+import { workspacePaths } from '../workspace/workspace-paths.ts';
+import { type ComparedLine, findMostSimilar, markLines } from './differences.ts';
+import type { Reached } from './reached.ts';
+import { type Code, type Definition, readFunctions, tokensOf } from './read-functions.ts';
+
+export type { ComparedLine } from './differences.ts';
+export type { CodeLine } from './read-functions.ts';
+
+export interface Comparison {
+  /** The step of the checkpoint, or null for the reference solution. */
+  step: number | null;
+  functions: ComparedFunction[];
+}
+
+export interface ComparedFunction {
+  /** A helper that has another name in the solution has both: `yours / solution`. */
+  name: string;
+  /** Whether both sides differ only in layout, comments, types and local names. */
+  same: boolean;
+  yours: ComparedLine[];
+  solution: ComparedLine[];
+}
+
+/** Returns undefined if the file cannot be split into functions, or the reference solution is locked. */
+export function compareFunctions(stage: Stage, file: string, text: string, reached: Reached): Comparison | undefined {
+  const own = readFunctions(stage, file, text);
+  // A sealed file cannot be parsed.
+  const reference = readFunctions(stage, referenceFile(stage));
+  const stub = readFunctions(stage, file, workspacePaths.originalStub(stage));
+  if (!own || !reference || !stub) return undefined;
+  const checkpoints = checkpointFiles(stage).flatMap((each) => readFunctions(stage, each) ?? []);
+  const writtenIn = (code: Code): string[] =>
+    [...code.handlers].flatMap(([name, { isUnwritten }]) => (isUnwritten || isSameIn(code, stub, name) ? [] : name));
+  const written = writtenIn(own);
+  const step = chooseStep(own, checkpoints, writtenIn, reached.step);
+  const checkpoint = checkpoints[step - 1];
+  const hasAllFurther = furtherHandlers(stage).length > 0 && written.length === stage.handlers.length;
+  const countSame = (code: Code): number => written.filter((name) => isSameIn(own, code, name)).length;
+  const followsReference = countSame(reference) > Math.max(stage.handlers.length / 2, ...checkpoints.map(countSame));
+  const usesReference = !checkpoint || reached.usesReference || hasAllFurther || followsReference;
+  const later = usesReference ? [] : checkpoints.slice(step - 1);
+  const names = new Set([...written, ...writtenIn(checkpoint ?? stub), ...(reached.functions ?? [])]);
+  const solutions = new Map(
+    [...names].map((name) => [name, later.find((each) => writtenIn(each).includes(name)) ?? reference]),
+  );
+  return { step: usesReference ? null : step, functions: pairFunctions(own, solutions) };
+}
+
+/** Returns the sentences that stand above the functions. */
+export function describeComparison({ step, functions }: Comparison): string[] {
+  const names = functions.flatMap(({ name, same }) => (same ? name : [])).join(', ');
+  const heading = step === null ? t('comparison-reference') : t('comparison-step', { step });
+  return names ? [heading, t('comparison-same', { names })] : [heading];
+}
+
+const isSameIn = (a: Code, b: Code, name: string): boolean =>
+  a.handlers.get(name)?.shape === b.handlers.get(name)?.shape;
+
+/** Returns the step of the grade. Without a grade, or if the file is ahead of it, returns that of the most similar checkpoint. */
+function chooseStep(own: Code, checkpoints: Code[], writtenIn: (code: Code) => string[], graded?: number): number {
+  const written = writtenIn(own);
+  const isWritten = (name: string): boolean => written.includes(name);
+  const sets = checkpoints.map(writtenIn);
+  const isBegun = (names: string[], i: number): boolean => {
+    const before = sets[i - 1];
+    return !before || (before.every(isWritten) && names.filter(isWritten).length > before.length);
+  };
+  const first = sets.findLastIndex(isBegun);
+  if (graded !== undefined && graded > first) return Math.min(graded, checkpoints.length);
+  // The next steps can change functions without adding one.
+  const candidates = checkpoints.filter((_, i) => sets[i]?.length === sets[first]?.length);
+  const tokensIn = ({ handlers, helpers }: Code): string[] =>
+    tokensOf([...handlers.values(), ...helpers].filter(({ isUnwritten }) => !isUnwritten));
+  return first + 1 + findMostSimilar(tokensIn(own), candidates.map(tokensIn));
+}
+
+/** Returns the handlers, all helpers of the student, and those helpers of the solution that these handlers use. */
+function pairFunctions(own: Code, solutions: ReadonlyMap<string, Code>): ComparedFunction[] {
+  const handlers = [...solutions].map(([name, code]) => comparePair(own.handlers.get(name), code.handlers.get(name)));
+  const used = [...solutions].flatMap(([name, code]) => helpersOf(code, name));
+  // A checkpoint and the reference solution can both have a helper of one name.
+  const unpaired = new Map<string, Definition>();
+  for (const each of used) if (!unpaired.has(each.name)) unpaired.set(each.name, each);
+  const ownNames = new Set(own.helpers.map(({ name }) => name));
+  const helpers = own.helpers.map((helper) => {
+    const renamed = [...unpaired.values()].filter(({ name }) => !ownNames.has(name));
+    const candidates = renamed.map((each) => tokensOf([each]));
+    const other = unpaired.get(helper.name) ?? renamed[findMostSimilar(tokensOf([helper]), candidates, 0.55)];
+    if (other) unpaired.delete(other.name);
+    return comparePair(helper, other);
+  });
+  return [...handlers, ...helpers, ...[...unpaired.values()].map((each) => comparePair(undefined, each))];
+}
+
+function helpersOf({ handlers, helpers }: Code, handler: string): Definition[] {
+  const needs = (user: Definition, helper: Definition): boolean =>
+    user.uses.has(helper.name) || (helper.isStatement && helper.uses.has(user.name));
+  const found = new Set([handlers.get(handler)]);
+  for (const user of found) for (const each of helpers) if (user && needs(user, each)) found.add(each);
+  return helpers.filter((each) => found.has(each));
+}
+
+const comparePair = (yours: Definition | undefined, solution: Definition | undefined): ComparedFunction => ({
+  name: [...new Set([yours?.name, solution?.name])].filter(Boolean).join(' / '),
+  same: yours?.shape === solution?.shape,
+  ...markLines(yours?.lines, solution?.lines),
+});

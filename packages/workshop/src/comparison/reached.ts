@@ -1,0 +1,58 @@
+/** Finds how far a student has come in a stage, and thus how much of the solution a comparison shows. */
+import type { Grade } from '../grade.ts';
+import { isGoingFurther, isMistakeBeforeStep } from '../main-path.ts';
+import type { Stage } from '../stages.ts';
+import { findPosition, mainSteps } from '../step-position.ts';
+import { functionsOf } from '../steps.ts';
+import { readTask } from '../task.ts';
+import { hasReadLastHint } from '../workspace/hint-steps.ts';
+import { hashText, progressFile, readProgress } from '../workspace/progress.ts';
+import { readSkippedStages } from '../workspace/skipped-stages.ts';
+import { readStart } from '../workspace/stored-start.ts';
+import type { WorkspacePaths } from '../workspace/workspace-paths.ts';
+
+/** Empty for a file without a grade. */
+export interface Reached {
+  /** The last step that the student has begun. */
+  step?: number;
+  /** Whether to compare with the reference solution instead of a checkpoint. */
+  usesReference?: boolean;
+  /** The functions to show even if the student has not written them. */
+  functions?: readonly string[];
+}
+
+export function reachedInGrade(stage: Stage, { milestones }: Pick<Grade, 'milestones'>): Reached {
+  const { steps } = readTask(stage);
+  const position = findPosition(stage, steps, milestones);
+  const isPassed = (id: string): boolean => milestones.some((each) => each.id === id && each.passed);
+  const usesReference = passesFurtherSteps(stage, isPassed);
+  if (position) return { step: position.step.number - (position.isBegun ? 0 : 1), usesReference };
+  return milestones.some(({ passed }) => passed) ? { step: steps.length, usesReference } : {};
+}
+
+/** Reads the progress of the student's own file, which now contains `text`. */
+export function readReached(at: WorkspacePaths, stage: Stage, text: string): Reached {
+  if (readSkippedStages(at).includes(stage.name)) return { usesReference: true, functions: stage.handlers };
+  const start = readStart(at, stage, text);
+  if (start.step === 0) return {};
+  const task = readTask(stage);
+  const { milestones, mistakes, shown } = readProgress(progressFile(at.home)).progress.stages[stage.name] ?? {};
+  const isPassed = (id: string): boolean => milestones?.[id] === 'passed';
+  // The last hint recommends the comparison, so the student must find the code of that step in it.
+  const stuck = task.steps.filter((step) =>
+    step.milestones.some((id) => !isPassed(id) && hasReadLastHint(at, stage.name, id)),
+  );
+  const further = stuck
+    .filter((step) => mainSteps(stage, [step]).length === 0)
+    .map((step) => functionsOf(task, step, stage.handlers));
+  const fails = shown && shown.kind !== 'not-written' && !isMistakeBeforeStep(stage, shown.id, mistakes?.[shown.id]);
+  const isBegun = fails || hashText(text) !== hashText(start.text) || stuck.some(({ number }) => number === start.step);
+  return {
+    step: start.step - (isBegun ? 0 : 1),
+    usesReference: passesFurtherSteps(stage, isPassed) || further.some((names) => names.length === 0),
+    functions: further.flat(),
+  };
+}
+
+const passesFurtherSteps = (stage: Stage, isPassed: (id: string) => boolean): boolean =>
+  stage.milestones.some(({ id }) => isGoingFurther(stage, id)) && stage.milestones.every(({ id }) => isPassed(id));
