@@ -44,14 +44,14 @@ function attempt(reference: string): string {
 
 /** Adds three captions, so that the picture needs no legend. */
 const captions = `
-.failure .sentence, .lanes-deciding, .source .ran:not(.ran ~ .ran) { position: relative; }
-.failure .sentence::after, .lanes-deciding::after, .source .ran:not(.ran ~ .ran)::after {
+.failure .sentence, .lanes-deciding, .editor .ran:not(.ran ~ .ran) { position: relative; }
+.failure .sentence::after, .lanes-deciding::after, .editor .ran:not(.ran ~ .ran)::after {
   position: absolute; z-index: 2; padding: 3px 12px; border-radius: 20px; background: #ffd43b; color: #1c2536;
   font: 650 15px/1.4 var(--sans); box-shadow: 0 1px 4px #0006; text-indent: 0;
 }
 .failure .sentence::after { content: "1 · What your code did"; top: -22px; right: 8px; }
 .lanes-deciding::after { content: "2 · When it happened"; top: 6px; left: 6px; }
-.source .ran:not(.ran ~ .ran)::after { content: "3 · Your lines that ran"; top: 8px; left: 30rem; white-space: nowrap; }`;
+.editor .ran:not(.ran ~ .ran)::after { content: "3 · Your lines that ran"; top: 8px; left: 30rem; white-space: nowrap; }`;
 
 const browser = await launch();
 const whole = await openWhole();
@@ -60,7 +60,7 @@ try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, deviceScaleFactor: 1.5, locale: 'en' });
   page.setDefaultTimeout(patience);
   await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
-  await page.locator('.source').waitFor();
+  await page.locator('.editor').waitFor();
   whole.save('election', attempt);
   for (const selector of ['.lanes-deciding', '.ran']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });

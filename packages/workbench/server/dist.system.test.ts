@@ -25,6 +25,7 @@ test.each([
   'packages/workbench/app/main.tsx',
   'packages/trace-view/src/diagram/svg.ts',
   'packages/protocol/src/copy.ts',
+  'packages/workshop/stubs/election.ts.txt',
   'pnpm-lock.yaml',
 ])('a change of %s causes a new build, and undoing it does not', (path) => {
   const { root, write } = repository();

@@ -2,6 +2,7 @@
 import { beside } from './en/beside.ts';
 import { book } from './en/book.ts';
 import { cluster } from './en/cluster.ts';
+import { editor } from './en/editor.ts';
 import { finish } from './en/finish.ts';
 import { frame } from './en/frame.ts';
 import { grade } from './en/grade.ts';
@@ -18,6 +19,7 @@ export const en = {
   run,
   beside,
   grade,
+  editor,
   home,
   finish,
   frame,

@@ -3,6 +3,7 @@ import type { Words } from './en.ts';
 import { beside } from './ja/beside.ts';
 import { book } from './ja/book.ts';
 import { cluster } from './ja/cluster.ts';
+import { editor } from './ja/editor.ts';
 import { finish } from './ja/finish.ts';
 import { frame } from './ja/frame.ts';
 import { grade } from './ja/grade.ts';
@@ -19,6 +20,7 @@ export const ja: Words = {
   run,
   beside,
   grade,
+  editor,
   home,
   finish,
   frame,

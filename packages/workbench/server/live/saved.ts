@@ -2,8 +2,9 @@
  * Detects when a student saves a file. Uses file system events, and also checks regularly because some network drives and
  * containers have no events. Editors write in several steps, so a file counts as saved when it has not changed for a moment.
  */
-import { type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
+import { type FSWatcher, statSync, watch } from 'node:fs';
 import { join } from 'node:path';
+import { listModules } from '../editor/list-modules.ts';
 
 /** The time without changes after which a file counts as saved, and the interval of the checks. In milliseconds. */
 const settled = 40;
@@ -61,8 +62,7 @@ function watcherOf(folder: string, onChange: () => void): FSWatcher[] {
 /** Returns the time and size of each module in a folder as a text that changes when a file is saved. */
 function stampOf(folder: string): string {
   try {
-    return readdirSync(folder)
-      .filter((name) => /[.]m?[jt]s$/.test(name) && !/[.]test[.]/.test(name))
+    return listModules(folder)
       .map((name) => {
         const { mtimeMs, size } = statSync(join(folder, name));
         return `${name} ${mtimeMs} ${size}`;

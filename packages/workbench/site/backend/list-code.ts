@@ -1,11 +1,12 @@
 /** Provides the modules that the playground and the pictures run: the learner's files, the references and the mutants. */
 import { RestrictionError } from '@weekend/runner/isolation/problem-text';
+import { callCompiler } from '../../app/compiler/client.ts';
+import type { EditorStage } from '../../app/editor/data.ts';
 import { type CodeVersions, findCodeVersions } from '../../server/code/code-versions.ts';
 import type { InstrumentedCode, Module } from '../../server/http-types.ts';
-import { callCompiler } from '../compiler/client.ts';
-import { linkModules } from '../compiler/link.ts';
-import { loadData, type SiteStage } from '../data.ts';
+import { loadData } from '../data.ts';
 import { filesOf } from '../work/files.ts';
+import { linkModules } from './link.ts';
 
 let solutions: Module[] | undefined;
 
@@ -29,7 +30,7 @@ export async function instrumentCode(name: string): Promise<InstrumentedCode> {
   return { url: linkModules(stage.file, await callCompiler('compile', sources), stage.imports, instrument), sources };
 }
 
-async function learnerModule(stage: SiteStage): Promise<Module> {
+async function learnerModule(stage: EditorStage): Promise<Module> {
   const { name, file, exportName, imports } = stage;
   const sources = filesOf(stage);
   const isWritten = sources[file] !== stage.stub;

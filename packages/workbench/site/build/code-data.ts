@@ -1,31 +1,14 @@
-/** Collects the stubs, the solutions for the playground, and the types for the editor. */
+/** Collects the solutions for the playground. */
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
 import { stageExportName } from '@weekend/protocol';
-import { submissionOptions } from '@weekend/runner/grade/type-check';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { stages, stubFile } from '@weekend/workshop/stages';
-import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { root } from '@weekend/workshop/paths';
+import { stages } from '@weekend/workshop/stages';
 import { dirname, join } from 'pathe';
-import { minifySync } from 'vite';
+import { compile } from '../../app/build/editor-data.ts';
+import type { CompiledFile } from '../../app/editor/data.ts';
 import { stageNames } from '../../run/index.ts';
 import { StageCodeLoader } from '../../server/code/stage-code.ts';
-import { strip } from '../../server/code/strip.ts';
-import type { CompiledFile, SiteData } from '../data.ts';
-
-/** The copy of TypeScript 6 that `ts-blank-space` uses. The site contains only this one. */
-export const compilerFile: string = createRequire(import.meta.resolve('ts-blank-space')).resolve('typescript');
-
-const read = (path: string, folder = root): string => readFileSync(join(folder, path), 'utf8');
-
-/** Uses the original stubs, because `exercises` can contain the mentor's own work. */
-export const collectStages = (): SiteData['stages'] =>
-  stages.map((stage) => {
-    const { name, imports } = stage;
-    const [file, stub] = [displayPath(stubFile(stage)), workspacePaths.originalStub(stage)];
-    return { name, imports, exportName: stageExportName(name), file, stub, compiledStub: compile(file, stub) };
-  });
+import type { SiteData } from '../data.ts';
 
 export function collectSolutions(): SiteData['solutions'] {
   const loader = new StageCodeLoader(
@@ -41,46 +24,9 @@ export function collectSolutions(): SiteData['solutions'] {
   const files: Record<string, CompiledFile> = {};
   const paths = new Set(modules.map(({ file }) => file));
   for (const path of paths) {
-    files[path] = compile(path, read(path));
+    files[path] = compile(path, readFileSync(join(root, path), 'utf8'));
     for (const { specifier } of files[path].imports)
       if (specifier.startsWith('.')) paths.add(join(dirname(path), specifier));
   }
   return { modules, files };
-}
-
-/** Also minifies the file, so that a learner does not read a solution by accident. */
-function compile(path: string, source: string): CompiledFile {
-  const withoutTypes = strip(source);
-  const result =
-    withoutTypes.kind === 'module' ? strip(minifySync('module.mjs', withoutTypes.text).code) : withoutTypes;
-  if (result.kind === 'wrong') throw new Error(`Cannot compile ${path}: ${result.message}`);
-  return { text: result.text, imports: result.imports.map(({ specifier, start, end }) => ({ specifier, start, end })) };
-}
-
-export function collectTypes(): SiteData['types'] {
-  const files: Record<string, string> = {};
-  const library = dirname(compilerFile);
-  const libraries = new Set(submissionOptions.lib.map((name) => name.toLowerCase()));
-  for (const name of libraries) {
-    const file = `lib.${name}.d.ts`;
-    files[file] = read(file, library);
-    for (const [, needed = ''] of files[file].matchAll(/<reference lib="(.+)"/g)) libraries.add(needed);
-  }
-
-  const paths: Record<string, string[]> = {};
-  const queue = new Set(['exercises/console.d.ts']);
-  const addPackage = (specifier: string): void => {
-    const file = displayPath(fileURLToPath(import.meta.resolve(specifier)));
-    paths[specifier] = [`/${file}`];
-    queue.add(file);
-  };
-  for (const name of stages.flatMap(({ imports }) => imports)) addPackage(name);
-  for (const file of queue) {
-    files[file] = read(file);
-    for (const [, specifier = ''] of files[file].matchAll(/^(?:import|export|\}).* from '(.+)';$/gm))
-      if (specifier.startsWith('.')) queue.add(join(dirname(file), specifier));
-      else addPackage(specifier);
-  }
-  const { compilerOptions } = JSON.parse(read('exercises/tsconfig.stage.json'));
-  return { files, options: { ...compilerOptions, ...submissionOptions, paths } };
 }

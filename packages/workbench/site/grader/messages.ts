@@ -1,7 +1,7 @@
 /** The messages between the page and the grading worker. */
 import type { ChildEvent, Job } from '@weekend/runner/isolation/events';
+import type { CompiledFiles } from '../../app/editor/data.ts';
 import type { Module, SourceFiles } from '../../server/http-types.ts';
-import type { CompiledFiles } from '../data.ts';
 
 export interface GraderRequest {
   job: Job;

@@ -5,8 +5,8 @@ import { InlineCode } from '../../app/pages/parts/inline-code.tsx';
 import { useJson } from '../../app/pages/use-json.ts';
 import { route } from '../../app/router.ts';
 import { loadData } from '../data.ts';
-import { downloadAll } from '../editor/transfer.ts';
 import { texts } from '../texts.ts';
+import { downloadAll } from '../work/transfer.ts';
 import '../../app/pages/book/book.css';
 
 export const Cluster: FunctionComponent = () => {

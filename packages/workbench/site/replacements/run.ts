@@ -3,12 +3,12 @@
 import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import type { runSubmission as runInNode } from '@weekend/runner/isolation/run';
 import { displayPath } from '@weekend/workshop/paths';
+import { readableFiles } from '../../app/build/replacements/node.ts';
+import { callCompiler } from '../../app/compiler/client.ts';
 import { linkSolutions } from '../backend/list-code.ts';
-import { callCompiler } from '../compiler/client.ts';
 import { runWorker } from '../grader/run-worker.ts';
 import { texts } from '../texts.ts';
 import { filesOfSubmission } from '../work/files.ts';
-import { readableFiles } from './node.ts';
 
 export const runSubmission: typeof runInNode = async (job, limits = defaultLimits, callbacks = {}) => {
   const sources = await filesOfSubmission(job.file);

@@ -3,7 +3,7 @@ import { toCheckResult } from '@weekend/runner/grade/check-result';
 import type { typeCheck as typeCheckInNode } from '@weekend/runner/grade/type-check';
 import { displayPath } from '@weekend/workshop/paths';
 import { dirname, relative } from 'pathe';
-import { callCompiler } from '../compiler/client.ts';
+import { callCompiler } from '../../app/compiler/client.ts';
 import { filesOfSubmission } from '../work/files.ts';
 
 export const typeCheck: typeof typeCheckInNode = async (submission) => {

@@ -1,17 +1,13 @@
 /** Converts the learner's files to a zip in the layout of `exercises/`, and reads uploaded files. */
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { basename, dirname } from 'pathe';
+import { isSourcePath, maxFileBytes } from '../../server/editor/source-path.ts';
 import type { SourceFiles } from '../../server/http-types.ts';
 
-const maxFileBytes = 2 ** 20;
 const maxFiles = 200;
 
 export const createZip = (files: SourceFiles): Uint8Array<ArrayBuffer> =>
   new Uint8Array(zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)]))));
-
-/** Returns whether a path inside the folder of a stage names a source file. Tests and hidden files do not count. */
-export const isSourcePath = (path: string): boolean =>
-  /^([\p{L}\w-]+\/)*[\p{L}\w][\p{L}\w .-]*\.m?[jt]s$/u.test(path) && !/\.test\.|node_modules/.test(path);
 
 export type UploadError = 'not-source' | 'too-large' | 'not-text' | 'damaged';
 

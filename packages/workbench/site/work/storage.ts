@@ -3,7 +3,7 @@
  * files. Later versions of the site must keep these keys.
  */
 import { type Signal, signal } from '@preact/signals';
-import { addVersion, isWorthKeeping, type Version } from './versions.ts';
+import { addVersion, isWorthKeeping, type Version } from '../../server/editor/versions.ts';
 
 type Entries = Readonly<Record<string, string>>;
 

@@ -8,7 +8,7 @@ import { type Diagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostic
 import { findSyntaxCause } from '@weekend/runner/grade/syntax-error';
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
-import type { CompiledFile, CompiledFiles, SiteData } from '../data.ts';
+import type { CompiledFile, CompiledFiles, EditorData } from '../editor/data.ts';
 import { type Edit, importableNames, importEdits } from './imports.ts';
 
 export interface CompilerRequest {
@@ -40,7 +40,7 @@ export interface Compiler {
   describe(request: CompilerRequest): string;
 }
 
-export function createCompiler(types: SiteData['types']): Compiler {
+export function createCompiler(types: EditorData['types']): Compiler {
   let current: Pick<CompilerRequest, 'files' | 'file'> = { files: {}, file: '' };
   const { options } = ts.convertCompilerOptionsFromJson(types.options, '/');
   const { paths = {} } = options;

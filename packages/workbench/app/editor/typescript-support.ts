@@ -1,15 +1,16 @@
 /** Shows TypeScript's errors, completions and descriptions in the editor. */
+
 import { autocompletion, type Completion, type CompletionSource, insertCompletionText } from '@codemirror/autocomplete';
 import { type LintSource, linter } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { type EditorView, type HoverTooltipSource, hoverTooltip } from '@codemirror/view';
 import { callCompiler } from '../compiler/client.ts';
-import type { SiteStage } from '../data.ts';
-import { filesOf } from '../work/files.ts';
+import type { EditorStage } from './data.ts';
+import { workspace } from './workspace.tsx';
 
-export function typeScriptSupport(stage: SiteStage, file: string): Extension {
+export function typeScriptSupport(stage: EditorStage, file: string): Extension {
   const check: LintSource = async () => {
-    const errors = await callCompiler('check', filesOf(stage), file);
+    const errors = await callCompiler('check', workspace.filesOf(stage), file);
     const { translate } = await import('@weekend/messages/translate');
     return errors
       .filter(({ path }) => path === file)
@@ -23,18 +24,18 @@ export function typeScriptSupport(stage: SiteStage, file: string): Extension {
   const applyWithImport = async (view: EditorView, { label }: Completion, from: number, to: number): Promise<void> => {
     view.dispatch(insertCompletionText(view.state, label, from, to));
     const before = view.state.sliceDoc(0, from);
-    const changes = await callCompiler('addImport', filesOf(stage), file, from, stage.imports);
+    const changes = await callCompiler('addImport', workspace.filesOf(stage), file, from, stage.imports);
     // The edits are above the name, so they still fit if the learner has typed on.
     if (view.state.sliceDoc(0, from) === before) view.dispatch({ changes });
   };
   const complete: CompletionSource = async (context) => {
     if (!context.explicit && !context.matchBefore(/[\w$.]/)) return null;
-    const names = await callCompiler('complete', filesOf(stage), file, context.pos, stage.imports);
+    const names = await callCompiler('complete', workspace.filesOf(stage), file, context.pos, stage.imports);
     const options = names.map((name) => (name.detail ? { ...name, apply: applyWithImport, boost: -1 } : name));
     return { from: context.matchBefore(/[\w$]+/)?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
   const describe: HoverTooltipSource = async (_view, pos) => {
-    const textContent = await callCompiler('describe', filesOf(stage), file, pos);
+    const textContent = await callCompiler('describe', workspace.filesOf(stage), file, pos);
     const dom = Object.assign(document.createElement('div'), { className: 'description', textContent });
     return textContent === '' ? null : { pos, create: () => ({ dom }) };
   };

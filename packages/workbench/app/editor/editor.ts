@@ -1,4 +1,5 @@
-/** A CodeMirror editor for one file. It saves each change, and shows the changes of other tabs and of uploads. */
+/** A CodeMirror editor for one file. It passes each change to the workspace, and shows the changes that others make there. */
+
 import { acceptCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
@@ -6,15 +7,19 @@ import { syntaxHighlighting } from '@codemirror/language';
 import { EditorSelection, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap, type ViewUpdate } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
+import { computed } from '@preact/signals';
 import { basicSetup } from 'codemirror';
-import { type Marks, markedLines } from '../../app/pages/grade/marks.ts';
-import type { SiteStage } from '../data.ts';
-import { filesOf } from '../work/files.ts';
-import { store, stored } from '../work/storage.ts';
+import { findChange } from '../../server/editor/versions.ts';
+import { type Marks, markedLines } from '../pages/grade/marks.ts';
+import type { EditorStage } from './data.ts';
+import { findFunction } from './find-function.ts';
 import { typeScriptSupport } from './typescript-support.ts';
+import { workspace } from './workspace.tsx';
 
 export interface Editor {
   mark(marks: Marks): void;
+  /** Scrolls to a function, unless the student is typing. */
+  showFunction(name: string): void;
   moveCursor(line: number, column: number): void;
   destroy(): void;
 }
@@ -22,24 +27,30 @@ export interface Editor {
 /** The state of each closed editor, by its file. It contains the cursor and the undo history. */
 const closedStates = new Map<string, EditorState>();
 
-export function createEditor(parent: HTMLElement, stage: SiteStage, file: string): Editor {
+export function createEditor(parent: HTMLElement, stage: EditorStage, file: string): Editor {
   const state = closedStates.get(file) ?? createState(stage, file);
   const view = new EditorView({ parent, state, scrollTo: EditorView.scrollIntoView(state.selection.main) });
-  const unsubscribe = stored.subscribe(() => {
-    const [insert, { doc }] = [filesOf(stage)[file], view.state];
-    if (insert !== undefined && insert !== doc.toString())
-      view.dispatch({ changes: { from: 0, to: doc.length, insert }, annotations: Transaction.remote.of(true) });
+  let marks: Marks = { kind: 'ran', lines: [] };
+  const unsubscribe = computed(() => workspace.filesOf(stage)[file]).subscribe((text) => {
+    const shown = view.state.doc.toString();
+    if (text === undefined || text === shown) return;
+    view.dispatch({ changes: findChange(shown, text), annotations: Transaction.remote.of(true) });
+    // The grade of another program's save can arrive before its text.
+    drawMarks(view, file, marks);
   });
   return {
-    mark(marks) {
-      const { doc } = view.state;
-      const lines = new Set(markedLines(marks, file, doc.toString()).filter((line) => line <= doc.lines));
-      const starts = [...lines].map((line) => doc.line(line).from);
-      const decorations = starts.map((start) => Decoration.line({ class: marks.kind }).range(start));
-      view.dispatch({ effects: setMarks.of(Decoration.set(decorations, true)) });
+    mark(next) {
+      marks = next;
+      const starts = drawMarks(view, file, marks);
       if (starts.length === 0) return;
       const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
       view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
+    },
+    showFunction(name) {
+      const anchor = findFunction(view.state.doc.toString(), name);
+      if (anchor === undefined || view.hasFocus) return;
+      // The margin leaves room for the function's comment.
+      view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'start', yMargin: 90 }) });
     },
     moveCursor(line, column) {
       const { from, to } = view.state.doc.line(Math.min(Math.max(line, 1), view.state.doc.lines));
@@ -55,13 +66,13 @@ export function createEditor(parent: HTMLElement, stage: SiteStage, file: string
   };
 }
 
-function createState(stage: SiteStage, file: string): EditorState {
+function createState(stage: EditorStage, file: string): EditorState {
   const save = ({ transactions, state }: ViewUpdate): void => {
     if (transactions.some((each) => each.docChanged && !each.annotation(Transaction.remote)))
-      store({ [file]: state.doc.toString() });
+      workspace.edit(file, state.doc.toString());
   };
   return EditorState.create({
-    doc: filesOf(stage)[file] ?? '',
+    doc: workspace.filesOf(stage)[file] ?? '',
     extensions: [
       basicSetup,
       // After Escape, CodeMirror leaves Tab to the browser.
@@ -75,6 +86,16 @@ function createState(stage: SiteStage, file: string): EditorState {
       EditorView.updateListener.of(save),
     ],
   });
+}
+
+/** Returns the positions at which the marked lines start. */
+function drawMarks(view: EditorView, file: string, marks: Marks): number[] {
+  const { doc } = view.state;
+  const lines = new Set(markedLines(marks, file, doc.toString()).filter((line) => line <= doc.lines));
+  const starts = [...lines].map((line) => doc.line(line).from);
+  const decorations = starts.map((start) => Decoration.line({ class: marks.kind }).range(start));
+  view.dispatch({ effects: setMarks.of(Decoration.set(decorations, true)) });
+  return starts;
 }
 
 const setMarks = StateEffect.define<DecorationSet>();

@@ -1,6 +1,6 @@
 /** Calls the TypeScript compiler in its worker. The worker starts with the first call. */
 import type { SourceFiles } from '../../server/http-types.ts';
-import { texts } from '../texts.ts';
+import { words } from '../messages/words.ts';
 import type { Compiler, CompilerRequest } from './service.ts';
 
 let running: { worker: Worker; failure: Promise<never> } | undefined;
@@ -31,7 +31,7 @@ function start(): NonNullable<typeof running> {
     worker.onerror = () => {
       worker.terminate();
       running = undefined;
-      reject(new Error(texts.peek().notLoaded));
+      reject(new Error(words.peek().editor.notLoaded));
     };
   });
   return { worker, failure };

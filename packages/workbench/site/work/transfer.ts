@@ -1,13 +1,13 @@
 /** Downloads and uploads the learner's files. */
 import { basename } from 'pathe';
-import type { SiteStage } from '../data.ts';
+import type { EditorStage } from '../../app/editor/data.ts';
 import { texts } from '../texts.ts';
-import { createZip, readUpload } from '../work/archive.ts';
-import { filesOf } from '../work/files.ts';
-import { store, stored } from '../work/storage.ts';
+import { createZip, readUpload } from './archive.ts';
+import { filesOf } from './files.ts';
+import { store, stored } from './storage.ts';
 
 /** Leaves out untouched stubs, because unpacking them would overwrite work in a starter. Without any work, saves the open stub. */
-export function downloadAll(stages: readonly SiteStage[], open = stages[0] as SiteStage): void {
+export function downloadAll(stages: readonly EditorStage[], open = stages[0] as EditorStage): void {
   const work = Object.entries(stored.peek()).filter(
     ([path, text]) => path.startsWith('exercises/') && !isStub(stages, text),
   );
@@ -19,7 +19,7 @@ export function downloadAll(stages: readonly SiteStage[], open = stages[0] as Si
 /** Stores all files or none, and asks before it replaces work. Returns a message for the learner. */
 export async function uploadFiles(
   uploads: readonly File[],
-  stages: readonly SiteStage[],
+  stages: readonly EditorStage[],
   folder: string,
 ): Promise<string> {
   const files: Record<string, string> = {};
@@ -38,6 +38,6 @@ export async function uploadFiles(
   return texts.peek().uploaded(listNames(Object.keys(files)));
 }
 
-const isStub = (stages: readonly SiteStage[], text: string): boolean => stages.some(({ stub }) => stub === text);
+const isStub = (stages: readonly EditorStage[], text: string): boolean => stages.some(({ stub }) => stub === text);
 
 const listNames = (paths: readonly string[]): string => paths.map((path) => basename(path)).join(', ');

@@ -1,41 +1,56 @@
 /** The editor of a stage, with the buttons for its files. */
+
 import { useSignal } from '@preact/signals';
-import { basename, dirname, relative } from 'pathe';
+import { dirname, relative } from 'pathe';
 import type { FunctionComponent } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { gradeNow } from '../../app/pages/grade/grades.ts';
-import { isInFile, position, tab } from '../../app/pages/grade/marks.ts';
-import type { SourceProps } from '../../app/pages/grade/source.tsx';
-import type { SiteStage } from '../data.ts';
-import { texts } from '../texts.ts';
-import { isSourcePath } from '../work/archive.ts';
-import { filesOf } from '../work/files.ts';
-import { remove, store, unsaved } from '../work/storage.ts';
+import { isSourcePath } from '../../server/editor/source-path.ts';
+import { words } from '../messages/words.ts';
+import { isInFile, type Marks, position, tab } from '../pages/grade/marks.ts';
+import { type EditorStage, loadEditorData } from './data.ts';
 import { createEditor, type Editor } from './editor.ts';
-import { downloadAll, uploadFiles } from './transfer.ts';
 import { VersionsDialog } from './versions-dialog.tsx';
+import { workspace } from './workspace.tsx';
+import type { MenuItem } from './workspace-type.ts';
 import './editor.css';
 
-export const EditorPane: FunctionComponent<SourceProps & { stages: readonly SiteStage[] }> = (props) => {
-  const { stages, marks, children } = props;
-  const stage = stages.find(({ name }) => name === props.stage) as SiteStage;
+export interface PaneProps {
+  stage: string;
+  marks: Marks;
+  /** The function that the open step names first. */
+  firstFunction: string | undefined;
+}
+
+/** Returns the pane as soon as its files have loaded. */
+export async function loadPane(): Promise<FunctionComponent<PaneProps>> {
+  const [stages] = await Promise.all([loadEditorData('stages'), workspace.open()]);
+  return (props) => <EditorPane {...props} stages={stages} />;
+}
+
+const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[] }> = (props) => {
+  const { stages, marks, firstFunction } = props;
+  const stage = stages.find(({ name }) => name === props.stage) as EditorStage;
   const selected = useSignal(stage.file);
   const notice = useSignal('');
   const versionsOpen = useSignal(false);
   const parent = useRef<HTMLDivElement>(null);
-  const picker = useRef<HTMLInputElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
-  const files = filesOf(stage);
+  const files = workspace.filesOf(stage);
   const folder = dirname(stage.file);
   const file = selected.value in files ? selected.value : stage.file;
+  const open = { stages, stage, file };
   const clicked = position.value;
-  const w = texts.value;
+  const w = words.value.editor;
 
   useLayoutEffect(() => {
     editor.current = createEditor(parent.current as HTMLElement, stage, file);
     return editor.current.destroy;
   }, [file]);
   useLayoutEffect(() => editor.current?.mark(marks), [file, tab.value, JSON.stringify(marks)]);
+  useLayoutEffect(() => {
+    const showsFailure = marks.kind === 'ran' && marks.lines.length > 0;
+    if (firstFunction && !showsFailure) editor.current?.showFunction(firstFunction);
+  }, [firstFunction]);
   useEffect(() => {
     if (!clicked) return;
     selected.value = Object.keys(files).find((path) => isInFile(path, clicked)) ?? file;
@@ -43,7 +58,7 @@ export const EditorPane: FunctionComponent<SourceProps & { stages: readonly Site
     editor.current?.moveCursor(clicked.line, clicked.column);
     position.value = undefined;
   }, [file, clicked]);
-  useEffect(() => gradeOnSaveKey(stage.name), []);
+  useEffect(() => listenForSaveKey(stage), []);
 
   function addFile(): void {
     const name = prompt(w.askName)?.trim();
@@ -51,22 +66,15 @@ export const EditorPane: FunctionComponent<SourceProps & { stages: readonly Site
     notice.value = isSourcePath(name) ? '' : w.badName(name);
     if (notice.value) return;
     const path = `${folder}/${name}`;
-    store({ [path]: files[path] ?? '' });
+    if (!(path in files)) workspace.edit(path, '');
     selected.value = path;
   }
 
-  async function upload(input: HTMLInputElement): Promise<void> {
-    notice.value = await uploadFiles([...(input.files ?? [])], stages, folder);
-    input.value = '';
-  }
-
-  const actions: [string, () => unknown][] = [
+  const actions: MenuItem[] = [
     [w.versions, () => (versionsOpen.value = true)],
     [w.newFile, addFile],
-    [w.upload, () => picker.current?.click()],
-    [w.download, () => downloadAll(stages, stage)],
+    ...workspace.menuItems(open),
   ];
-  if (file !== stage.file) actions.push([w.remove, () => confirm(w.askRemove(basename(file))) && remove(file)]);
   return (
     <>
       <div class="toolbar">
@@ -87,17 +95,14 @@ export const EditorPane: FunctionComponent<SourceProps & { stages: readonly Site
             </button>
           ))}
         </div>
-        <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => upload(currentTarget)} />
         <p id="editor-keys" class="quiet">
-          {w.keys}
+          <workspace.Status {...open} />
         </p>
-        {children}
+        <button type="button" class="primary" onClick={() => workspace.saveAndGrade(stage)}>
+          {workspace.isSaved(stage) ? words.value.grade.now : w.saveAndGrade}
+        </button>
       </div>
-      {Object.keys(unsaved.value).length > 0 && (
-        <p class="notice bad" role="alert">
-          {w.notSaved}
-        </p>
-      )}
+      <workspace.Notices {...open} />
       <p class="editor-notice" role="status">
         {notice.value}
       </p>
@@ -112,12 +117,12 @@ export const EditorPane: FunctionComponent<SourceProps & { stages: readonly Site
   );
 };
 
-/** Grades on Ctrl+S or ⌘S, wherever the focus is. Returns a function that removes the listener. */
-function gradeOnSaveKey(stage: string): () => void {
+/** Saves and grades on Ctrl+S or ⌘S, wherever the focus is. Returns a function that removes the listener. */
+function listenForSaveKey(stage: EditorStage): () => void {
   const listener = (event: KeyboardEvent): void => {
-    if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
+    if (!/^s$/i.test(event.key) || event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    void gradeNow(stage);
+    void workspace.saveAndGrade(stage);
   };
   addEventListener('keydown', listener);
   return () => removeEventListener('keydown', listener);

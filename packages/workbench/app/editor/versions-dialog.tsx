@@ -1,11 +1,13 @@
 /** Lists the earlier versions of a file and its stub, and restores one. */
+
 import { type Signal, useSignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
-import { language, words } from '../../app/messages/words.ts';
-import { Dialog } from '../../app/pages/parts/dialog.tsx';
-import { Scroller } from '../../app/scroller.tsx';
-import { texts } from '../texts.ts';
-import { keepVersion, readVersions, store } from '../work/storage.ts';
+import { useEffect } from 'preact/hooks';
+import type { Version } from '../../server/editor/versions.ts';
+import { language, words } from '../messages/words.ts';
+import { Dialog } from '../pages/parts/dialog.tsx';
+import { Scroller } from '../scroller.tsx';
+import { workspace } from './workspace.tsx';
 
 interface VersionsProps {
   open: Signal<boolean>;
@@ -17,26 +19,32 @@ interface VersionsProps {
 }
 
 export const VersionsDialog: FunctionComponent<VersionsProps> = (props) => (
-  <Dialog open={props.open} title={texts.value.versions}>
+  <Dialog open={props.open} title={words.value.editor.versions}>
     <Versions {...props} />
   </Dialog>
 );
 
 const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) => {
   const selected = useSignal(0);
-  const w = texts.value;
-  const choices = readVersions(file)
+  const w = words.value.editor;
+  const versions = useSignal<readonly Version[] | 'loading' | 'failed'>('loading');
+  useEffect(() => {
+    workspace.versionsOf(file).then(
+      (loaded) => (versions.value = loaded),
+      () => (versions.value = 'failed'),
+    );
+  }, [file]);
+  if (versions.value === 'loading') return null;
+  if (versions.value === 'failed') return <p role="alert">{words.value.shell.noAnswer}</p>;
+  const choices = versions.value
+    .filter((version, i, all) => all.findIndex((each) => each.text === version.text) === i)
     .filter((version) => version.text !== text && version.text !== stub)
-    .map(({ at, text, points }) => {
-      const time = new Date(at).toLocaleString(language.value, { dateStyle: 'medium', timeStyle: 'medium' });
-      return { text, label: points === undefined ? time : `${time} · ${words.value.grade.points(points)}` };
-    })
+    .map((version) => ({ text: version.text, label: formatVersion(version) }))
     .concat(stub === undefined ? [] : [{ text: stub, label: w.stub }]);
   const choice = choices[selected.value];
   if (!choice) return <p>{w.noVersions}</p>;
   const restore = (): void => {
-    keepVersion(file, text);
-    store({ [file]: choice.text });
+    workspace.restore(file, choice.text, text);
     open.value = false;
   };
   return (
@@ -58,3 +66,10 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) 
     </div>
   );
 };
+
+function formatVersion({ at, points, reason }: Version): string {
+  const { grade, editor } = words.value;
+  const time = new Date(at).toLocaleString(language.value, { dateStyle: 'medium', timeStyle: 'medium' });
+  if (reason) return `${time} · ${editor.reasons[reason]}`;
+  return points === undefined ? time : `${time} · ${grade.points(points)}`;
+}

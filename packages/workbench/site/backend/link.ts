@@ -4,8 +4,8 @@ import { problemText, RestrictionError } from '@weekend/runner/isolation/problem
 import { restrictImports } from '@weekend/runner/isolation/restrictions/imports';
 import { root } from '@weekend/workshop/paths';
 import { basename, dirname, join } from 'pathe';
-import { type CompiledFile, type CompiledFiles, dataUrl } from '../data.ts';
-import { pathToFileURL } from '../replacements/node.ts';
+import { pathToFileURL } from '../../app/build/replacements/node.ts';
+import { type CompiledFile, type CompiledFiles, dataUrl } from '../../app/editor/data.ts';
 
 /** The address of each module, by its text. Unchanged code keeps its address, so the playground does not restart. */
 const addresses = new Map<string, string>();

@@ -1,0 +1,40 @@
+/** Opens the workbench in a browser, without showing its link to the other users of the computer. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { t } from '@weekend/messages/t';
+import { startProgram } from '@weekend/workshop/programs';
+import { print } from '@weekend/workshop/terminal/output';
+import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+
+/** If no browser starts, the user can copy the printed link. */
+export function openBrowser(link: string): void {
+  const reportFailure = (): void => print(`  ${t('workbench-no-browser')}`);
+  try {
+    const [program, ...args] = commandToOpen(link);
+    startProgram(program, args, { stdio: 'ignore', detached: true, windowsHide: false })
+      .on('error', reportFailure)
+      .on('exit', (code) => code && reportFailure())
+      .unref();
+  } catch {
+    reportFailure();
+  }
+}
+
+function commandToOpen(link: string): [string, ...string[]] {
+  // Windows hides the arguments of a process from other users, but ignores a file's mode. `explorer` cannot open a query.
+  if (process.platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', link];
+  return [process.platform === 'darwin' ? 'open' : 'xdg-open', writeRedirect(link)];
+}
+
+/** Returns the address of a page that leads to the link. All users can read the process list, but only the owner this page. */
+function writeRedirect(link: string): string {
+  const file = join(workspacePaths.home, `open-${new URL(link).port}.html`);
+  writeFileAtomic(
+    file,
+    `<!doctype html><meta http-equiv="refresh" content="0;url=${link}"><a href="${link}">Raft Weekend</a>\n`,
+  );
+  process.once('exit', () => rmSync(file, { force: true }));
+  return pathToFileURL(file).href;
+}

@@ -1,0 +1,31 @@
+/** The place where the editor keeps the student's files: the disk in the workbench, the browser on the static site. */
+import type { FunctionComponent } from 'preact';
+import type { Version } from '../../server/editor/versions.ts';
+import type { SourceFiles } from '../../server/http-types.ts';
+import type { EditorStage } from './data.ts';
+
+export interface OpenFile {
+  stages: readonly EditorStage[];
+  stage: EditorStage;
+  file: string;
+}
+
+export type MenuItem = [label: string, act: () => unknown];
+
+export interface Workspace {
+  /** Prepares the files before a pane appears. */
+  open(): Promise<void>;
+  /** Returns the stage's own file first, then its helper files. */
+  filesOf(stage: EditorStage): SourceFiles;
+  edit(file: string, text: string): void;
+  /** Returns the earlier versions, newest first. */
+  versionsOf(file: string): Promise<Version[]>;
+  /** Keeps the `current` text as a version, and replaces it. */
+  restore(file: string, text: string, current: string): void;
+  isSaved(stage: EditorStage): boolean;
+  saveAndGrade(stage: EditorStage): Promise<void>;
+  menuItems(open: OpenFile): MenuItem[];
+  /** The text in the toolbar. */
+  Status: FunctionComponent<OpenFile>;
+  Notices: FunctionComponent<OpenFile>;
+}

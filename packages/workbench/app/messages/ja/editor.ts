@@ -1,0 +1,41 @@
+/** The texts of the editor in Japanese. */
+import type { Words } from '../en.ts';
+
+export const editor: Words['editor'] = {
+  file: 'ファイル',
+  newFile: '新規ファイル',
+  askName: '補助ファイルの名前（例：votes.ts）：',
+  badName: (name) => `${name} は作成できません。英数字、-、_ を使い、名前の最後を .ts にしてください。`,
+  menu: 'ファイル操作',
+  versions: '以前の版',
+  version: '版',
+  stub: 'スタブ（最初からやり直す）',
+  noVersions: 'このファイルには、まだ以前の版がありません。',
+  restore: 'この版に戻す',
+  currentIsKept: '現在の内容も以前の版として残るので、あとで戻せます。',
+  loading: 'エディターを読み込んでいます…',
+  notLoaded: 'エディターを読み込めませんでした。接続を確認して、ページを再読み込みしてください。',
+  saved: '保存済み。',
+  notSaved: '● 未保存。',
+  keys: 'Ctrl+S または ⌘S で保存します。Esc の次に Tab でエディターから出られます。',
+  saveAndGrade: '保存して採点',
+  discard: '未保存の変更を破棄',
+  conflict: (name) =>
+    `${name} はこのタブの外で変更されました。選ばなかった内容は「ファイル操作 → 以前の版」に残ります。`,
+  saveMine: 'この内容を保存',
+  loadChanged: '変更されたファイルを読み込む',
+  reasons: { unsaved: '未保存', replaced: '競合で置き換えられた内容' },
+  hasDraft: 'クラスターは保存済みのファイルを実行します。次のファイルに未保存の変更があります：',
+  cannotSave: (name, why) => `${name} は保存されていません。${why}`,
+  errors: {
+    path: '書き込めるのはステージのフォルダー内のソースファイルだけで、シンボリックリンクはたどりません。',
+    'too-large': '上限は 1 ファイル 1 MB です。',
+    encoding: '文字コードが UTF-8 でも UTF-16 でもありません。別のエディターで UTF-8 として保存してください。',
+    'read-only':
+      'ファイル、そのフォルダー、または .weekend が読み取り専用です。書き込みを許可して、もう一度保存してください。',
+    'disk-full': 'ディスクがいっぱいです。このタブを開いたまま空き容量を増やして、もう一度保存してください。',
+    failed: '書き込みに失敗しました。原因はターミナルに表示されています。',
+    forbidden: 'ターミナルのリンクを新しいタブで開いてから、ここでもう一度保存してください。',
+    offline: '最新の変更はこのタブにしかありません。閉じる前に内容をコピーしてください。',
+  },
+};

@@ -1,0 +1,61 @@
+/** Reads and replaces one source file. The file keeps its encoding, its line ends and its mode. */
+import { hash } from 'node:crypto';
+import { accessSync, chmodSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { decodeUnicode, utf16Of } from '@weekend/workshop/decode-unicode';
+import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
+import { maxFileBytes } from './source-path.ts';
+import type { DiskFile, WriteError } from './types.ts';
+
+export class WriteRefused extends Error {
+  readonly reason: WriteError;
+
+  constructor(reason: WriteError) {
+    super(reason);
+    this.reason = reason;
+  }
+}
+
+const lineEnd = /\r\n?|\n/g;
+
+/** Returns only the beginning of a file that is too large to save. */
+export function readSource(file: string): DiskFile {
+  if (!existsSync(file)) return { text: '', version: '' };
+  const bytes = readFileSync(file);
+  const text = decodeUnicode(bytes.subarray(0, maxFileBytes)).replaceAll(lineEnd, '\n');
+  return { text, version: hash('sha256', bytes) };
+}
+
+/** Replaces the file only if it still has `version`. If this function throws, the old file is whole. */
+export function replaceSource(file: string, text: string, version: string): DiskFile {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  const old = stats ? readFileSync(file) : Buffer.alloc(0);
+  const oldText = decodeUnicode(old);
+  const bytes = encodeLike(old, text.replaceAll(lineEnd, oldText.match(lineEnd)?.[0] ?? '\n'));
+  if (Math.max(old.length, bytes.length) > maxFileBytes) throw new WriteRefused('too-large');
+  if (!encodeLike(old, oldText).equals(old)) throw new WriteRefused('encoding');
+  // A rename would also replace a read-only file.
+  if (stats && (stats.mode & 0o222) === 0) throw new WriteRefused('read-only');
+  if (stats) accessSync(file, constants.W_OK);
+
+  const mode = (stats?.mode ?? 0o666) & 0o777;
+  mkdirSync(dirname(file), { recursive: true });
+  replaceFile(file, bytes, {
+    mode,
+    // Other editors take no lock, and syncing can take seconds. So this check comes just before the rename.
+    meanwhile() {
+      if (readSource(file).version !== version) throw new WriteRefused('changed');
+    },
+  });
+  // The umask may have removed permissions.
+  if (stats && statSync(file).mode !== stats.mode) chmodSync(file, mode);
+  return { text, version: hash('sha256', bytes) };
+}
+
+/** Encodes a text with the encoding and the byte-order mark of `old`. */
+function encodeLike(old: Buffer, text: string): Buffer {
+  const utf16 = utf16Of(old);
+  const mark = /^(efbbbf|fffe|feff)/.test(old.toString('hex', 0, 3)) ? '\ufeff' : '';
+  const bytes = Buffer.from(mark + text, utf16 ? 'utf16le' : 'utf8');
+  return utf16 === 'utf-16be' ? bytes.swap16() : bytes;
+}

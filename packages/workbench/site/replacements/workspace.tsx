@@ -1,0 +1,55 @@
+/** Lets the editor keep the learner's files in the browser, instead of on the disk. */
+import { useSignal } from '@preact/signals';
+import { basename, dirname } from 'pathe';
+import { createRef, type RefObject } from 'preact';
+import type { MenuItem, Workspace } from '../../app/editor/workspace-type.ts';
+import { gradeNow } from '../../app/pages/grade/grades.ts';
+import { texts } from '../texts.ts';
+import { filesOf } from '../work/files.ts';
+import { keepVersion, readVersions, remove, store, unsaved } from '../work/storage.ts';
+import { downloadAll, uploadFiles } from '../work/transfer.ts';
+
+const picker: RefObject<HTMLInputElement | null> = createRef();
+
+export const workspace: Workspace = {
+  open: async () => {},
+  filesOf,
+  edit: (file, text) => store({ [file]: text }),
+  versionsOf: async (file) => readVersions(file),
+  restore(file, text, current) {
+    keepVersion(file, current);
+    store({ [file]: text });
+  },
+  isSaved: () => true,
+  saveAndGrade: ({ name }) => gradeNow(name),
+  menuItems({ stages, stage, file }) {
+    const w = texts.value;
+    const items: MenuItem[] = [
+      [w.upload, () => picker.current?.click()],
+      [w.download, () => downloadAll(stages, stage)],
+    ];
+    if (file !== stage.file) items.push([w.remove, () => confirm(w.askRemove(basename(file))) && remove(file)]);
+    return items;
+  },
+  Status: () => texts.value.keys,
+  Notices({ stages, stage }) {
+    const notice = useSignal('');
+    async function upload(input: HTMLInputElement): Promise<void> {
+      notice.value = await uploadFiles([...(input.files ?? [])], stages, dirname(stage.file));
+      input.value = '';
+    }
+    return (
+      <>
+        <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => upload(currentTarget)} />
+        {Object.keys(unsaved.value).length > 0 && (
+          <p class="notice bad" role="alert">
+            {texts.value.notSaved}
+          </p>
+        )}
+        <p class="editor-notice" role="status">
+          {notice.value}
+        </p>
+      </>
+    );
+  },
+};
