@@ -32,7 +32,7 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
     symlinkSync(join(repository, 'packages', name), join(root, 'packages', name));
   cpSync(join(repository, 'solutions/03-election/election.ts'), join(root, 'solutions/03-election/election.ts'));
   write('exercises/03-election/election.ts', 'export const election = {};\n');
-  write('pages/index.html', '<!doctype html><title>The page</title>');
+  write('pages/index.html', '<!doctype html><html><title>The page</title>');
   write('pages/assets/app-1a2b.js', `${'// a line\n'.repeat(200)}`);
   write('secret.txt', 'the secret');
   write('pages-beside/index.html', 'the secret');

@@ -1,0 +1,132 @@
+/** Tests who can write which files, and what a write does to a file. */
+import fs, { chmodSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { openDesk } from '../testing/desk.ts';
+
+const folder = 'exercises/03-election';
+const main = `${folder}/election.ts`;
+const asBrowser = { headers: { accept: 'text/html' } };
+
+async function openEditor(files: Record<string, string> = {}) {
+  const desk = await openDesk({ [main]: 'old\n', ...files });
+  const page = await desk.ask(`/?token=${desk.token}`, asBrowser);
+  const key = /data-key="(.+?)"/.exec(page.text)?.[1] ?? expect.fail(page.text);
+  const get = async (url: string) => JSON.parse((await desk.askInside(url)).text);
+  const put = (path: string, body: string, headers = {}) =>
+    desk.askInside(`/api/files/${encodeURI(path)}`, {
+      method: 'PUT',
+      body,
+      headers: { 'weekend-key': key, ...headers },
+    });
+  async function save(path: string, text: string, headers = {}) {
+    const base = (await get('/api/files')).files[path]?.version ?? '';
+    const response = await put(path, JSON.stringify({ kind: 'save', text, base, replaces: base, tab: 'a' }), headers);
+    return response.status === 403 ? 'forbidden' : (JSON.parse(response.text).error ?? 'saved');
+  }
+  const read = (path = main) => readFileSync(join(desk.root, path), 'utf8');
+  return { ...desk, page, key, get, put, save, read, file: join(desk.root, main) };
+}
+
+test('a write needs the page’s origin, the cookie and the key', async () => {
+  const { save, read, cookie } = await openEditor();
+  for (const headers of [
+    { origin: 'http://localhost:1' },
+    { origin: 'null' },
+    { cookie: '' },
+    { 'weekend-key': '' },
+    { 'weekend-key': cookie.split('=')[1] },
+  ])
+    expect([await save(main, 'new', headers), read()]).toEqual(['forbidden', 'old\n']);
+  expect([await save(main, 'new'), read()]).toEqual(['saved', 'new']);
+});
+
+test('the cookie does not reveal the key, and no cache keeps the key', async () => {
+  const { askInside, key, page } = await openEditor();
+  for (const url of ['/', '/index.html', '/?token=', '/?token=x', '/?key=x', '/api/files'])
+    expect(JSON.stringify(await askInside(url, asBrowser))).not.toContain(key);
+  expect(page.headers['cache-control']).toBe('no-store');
+});
+
+test('refuses all paths but the source files of a stage, and symbolic links', async () => {
+  const { root, save, read, get } = await openEditor({ 'outside/a.ts': 'outside' });
+  symlinkSync(join(root, 'outside'), join(root, folder, 'linked'));
+  symlinkSync(join(root, 'outside/a.ts'), join(root, folder, 'link.ts'));
+  symlinkSync(join(root, 'outside/missing.ts'), join(root, folder, 'dangling.ts'));
+  const links = ['linked/a.ts', 'linked/new/b.ts', 'link.ts', 'dangling.ts'];
+  const names = ['package.json', 'a.test.ts', 'a.TEST.ts', 'vitest.config.ts', 'node_modules/a.js', '.a.ts', 'a\\b.ts'];
+  for (const path of ['outside/a.ts', `${folder}-2/a.ts`, ...[...links, ...names].map((name) => `${folder}/${name}`)])
+    expect(await save(path, 'new'), path).toBe('path');
+  expect(await save(`${folder}/../../outside/a.ts`, 'new')).toBe('forbidden');
+  expect([readdirSync(join(root, 'outside')), read('outside/a.ts')]).toEqual([['a.ts'], 'outside']);
+  expect(Object.keys((await get('/api/files')).files)).toEqual([main]);
+});
+
+test('creates, lists and grades helpers in subfolders and in JavaScript', async () => {
+  const { save, get } = await openEditor();
+  const helper = `${folder}/lib/投票.js`;
+  expect(await save(helper, '')).toBe('saved');
+  expect(Object.keys((await get('/api/files')).files)).toEqual([main, helper]);
+  await expect.poll(async () => (await get('/api/grade/election')).run).toBeGreaterThan(0);
+});
+
+test.each<[string, (text: string) => Buffer]>([
+  ['CRLF', (text) => Buffer.from(text.replaceAll('\n', '\r\n'))],
+  ['a byte-order mark', (text) => Buffer.from(`\ufeff${text}`)],
+  ['UTF-16LE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
+])('a file keeps %s, and its mode', async (_, encode) => {
+  const { file, save, get } = await openEditor();
+  writeFileSync(file, encode('// 古い\n'));
+  chmodSync(file, 0o660);
+  expect((await get('/api/files')).files[main].text).toBe('// 古い\n');
+  await save(main, '// 新しい\n\n');
+  expect([readFileSync(file), statSync(file).mode & 0o777]).toEqual([encode('// 新しい\n\n'), 0o660]);
+});
+
+/** Calls `act` when the server has written the temporary file that will replace `file`. */
+function duringWrite(file: string, act: () => void) {
+  const original = fs.writeFileSync;
+  const spy = vi.spyOn(fs, 'writeFileSync').mockImplementation((path, ...rest) => {
+    original(path, ...rest);
+    if (String(path).startsWith(`${file}.`)) act();
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+}
+
+function failAsFullDisk() {
+  throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+}
+
+test.each<[string, (file: string) => void]>([
+  ['read-only', (file) => chmodSync(file, 0o444)],
+  ['encoding', (file) => writeFileSync(file, Buffer.from('2f2f82a0', 'hex'))],
+  ['too-large', (file) => writeFileSync(file, ' '.repeat(2 ** 20 + 1))],
+  ['disk-full', (file) => duringWrite(file, failAsFullDisk)],
+])('after the error %s, the file is whole and the text is kept', async (error, prepare) => {
+  const { root, file, save, get } = await openEditor();
+  prepare(file);
+  const before = readFileSync(file);
+  expect(await save(main, 'new')).toBe(error);
+  expect([readFileSync(file).equals(before), readdirSync(join(root, folder))]).toEqual([true, ['election.ts']]);
+  expect((await get('/api/files')).drafts[main].text).toBe('new');
+});
+
+test('another editor’s save during the write is a conflict', async () => {
+  const { file, save, read } = await openEditor();
+  duringWrite(file, () => writeFileSync(file, 'outside'));
+  expect([await save(main, 'new'), read()]).toEqual(['changed', 'outside']);
+});
+
+test('refuses an invalid request, and a text above 1 MB', async () => {
+  const { put, save, read } = await openEditor();
+  for (const body of ['{', 'null', '{"kind":"save","text":"","base":"","tab":""}'])
+    expect((await put(main, body)).status).toBe(400);
+  expect([await save(main, ' '.repeat(2 ** 20 + 1)), read()]).toEqual(['too-large', 'old\n']);
+  expect(await save(main, ' '.repeat(2 ** 20))).toBe('saved');
+});
