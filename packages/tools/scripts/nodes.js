@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { nodeAlong } from '../../cli/bootstrap/node-along.js';
 import { root } from '../../cli/bootstrap/places.js';
+import { formatSkipped } from '../src/test-run/results.ts';
 import { bringNode } from './bring-node.js';
 
 /**
@@ -35,9 +36,7 @@ const ours = await oursComes;
 for (const [i, { version }] of brought.entries()) {
   const theirs = await theirsCome[i];
   if (theirs === undefined)
-    console.log(
-      `Node ${version} was not compared, because it cannot be downloaded. Check the connection to the package registry.`,
-    );
+    console.log(formatSkipped(`Node ${version} cannot be downloaded. Check the connection to the package registry`));
   else if (theirs === ours) console.log(`Node ${version} produces the same ${ours.length} bytes.`);
   else {
     console.log(`Node ${version} produces different bytes, starting with ${firstDifference(ours, theirs)}`);

@@ -73,8 +73,9 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
     const results = options.skips
       ? report.results
       : report.results.map((result) => failIfSkipped(result, allowedCauses));
+    const mark = results.some(({ kind }) => kind === 'passed') ? '✔' : '–';
     console.log(
-      `${results.some(isFailed) ? '✘' : '✔'} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
+      `${results.some(isFailed) ? '✘' : mark} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
     );
     all.push({ ...report, results });
   }

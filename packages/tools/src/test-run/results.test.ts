@@ -1,7 +1,14 @@
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { expect, test } from 'vitest';
-import { failIfSkipped, formatSlowest, formatSummary, resultsOfFile } from './results.ts';
+import {
+  failIfSkipped,
+  formatSkipped,
+  formatSlowest,
+  formatSummary,
+  resultsOfFile,
+  resultsOfScript,
+} from './results.ts';
 
 const one = (status: string, tags: string[] = []) => ({
   fullName: 'works',
@@ -29,6 +36,14 @@ test('a file that cannot be loaded is a failure', () => {
 test('a skipped test can count as a failure', () => {
   const results = resultsOf('passed', one('passed'), one('skipped')).map((result) => failIfSkipped(result));
   expect(formatSummary(results)).toMatch(/1 passed, 1 failed$/);
+});
+
+test('a script whose comparison did not run counts as skipped', () => {
+  const summaryOf = (output: string) => formatSummary(resultsOfScript('nodes', output));
+  expect(summaryOf('Equal.\n')).toBe('\n1 passed, 0 failed');
+  expect(summaryOf(`Equal.\n${formatSkipped('offline')}\n`)).toBe(
+    '1 skipped: offline.\n\n0 passed, 0 failed, 1 skipped',
+  );
 });
 
 test('lists the ten slowest files, the slowest first', () => {

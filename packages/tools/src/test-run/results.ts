@@ -40,6 +40,15 @@ export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, st
   return isExplained ? results : [...results, { kind: 'failed', name: file, reason: report.message }];
 }
 
+/** Returns the line with which a script reports a check that did not run. `node --run` would not pass on a special exit code. */
+export const formatSkipped = (cause: string): string => `Skipped: ${cause}.`;
+
+/** Returns the results of a script that exited with 0. It has passed only if it has skipped nothing. */
+export function resultsOfScript(name: string, output: string): Result[] {
+  const causes = output.match(/(?<=^Skipped: ).*(?=\.$)/gm);
+  return causes?.map((cause) => ({ kind: 'skipped', name, cause })) ?? [{ kind: 'passed' }];
+}
+
 export const durationOfFile = ({ name, startTime, endTime }: FileReport): Duration => ({
   file: relative(root, name),
   seconds: (endTime - startTime) / 1000,
@@ -56,7 +65,7 @@ export function formatSlowest(durations: readonly Duration[]): string {
 
 export function failIfSkipped(result: Result, allowedCauses: readonly string[] = []): Result {
   return result.kind === 'skipped' && !allowedCauses.includes(result.cause)
-    ? { kind: 'failed', name: result.name, reason: `Skipped: ${result.cause}.` }
+    ? { kind: 'failed', name: result.name, reason: formatSkipped(result.cause) }
     : result;
 }
 

@@ -6,7 +6,14 @@ import { enableCompileCache } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { type Duration, durationOfFile, type FileReport, type Result, resultsOfFile } from './results.ts';
+import {
+  type Duration,
+  durationOfFile,
+  type FileReport,
+  type Result,
+  resultsOfFile,
+  resultsOfScript,
+} from './results.ts';
 import type { Step } from './steps.ts';
 
 const temp = mkdtempSync(join(tmpdir(), 'weekend-tests-'));
@@ -47,7 +54,8 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
 
   const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
   const results = files.flatMap((file) => resultsOfFile(file, causes));
-  if (exitCode === 0 && step.kind === 'script') results.push({ kind: 'passed' });
+  if (exitCode === 0 && step.kind === 'script')
+    results.push(...resultsOfScript(step.name, readFileSync(logFile, 'utf8')));
   if (exitCode !== 0 && !results.some(({ kind }) => kind === 'failed')) {
     const output = readFileSync(logFile, 'utf8');
     const reason = output.slice(Math.max(0, output.indexOf('Unhandled Errors')));
