@@ -2,10 +2,13 @@
 import type { LogFormat } from '../event.ts';
 import type { KvInput, KvOutput } from '../models/kv.ts';
 import type { RegisterInput, RegisterOutput, Value } from '../models/register.ts';
+import { texts } from '../texts/texts.ts';
 
 /** Parses the operations `read`, `write 3` and `cas [3 4]`. Each has a key if there are several registers. */
 export const registerLogFormat: LogFormat<RegisterInput, RegisterOutput> = {
-  expected: '`read`, `write VALUE` or `cas [FROM TO]`',
+  get expected(): string {
+    return texts.registerOperations;
+  },
   input({ f, key, value }) {
     const register = key === undefined ? {} : { key };
     if (f === 'read') return { kind: 'read', ...register };
@@ -25,7 +28,9 @@ export const registerLogFormat: LogFormat<RegisterInput, RegisterOutput> = {
  * and booleans to text.
  */
 export const kvLogFormat: LogFormat<KvInput, KvOutput> = {
-  expected: '`get`, `put TEXT`, `append TEXT`, `cas [FROM TO]` or `delete`, each with a `key`',
+  get expected(): string {
+    return texts.kvOperations;
+  },
   input({ f, key, value }) {
     if (key === undefined) return undefined;
     if (f === 'get' || f === 'delete') return { kind: f, key };

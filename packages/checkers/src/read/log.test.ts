@@ -173,6 +173,9 @@ describe('an unreadable history is refused with its line and the expected form',
       '{"type":"ok"}',
       'Line 1: the operation has no `process`. Expected: a number or a name',
     ],
+    ['a title', `\nRun 1\n${event('invoke', 'read')}`, 'Line 2: `Run 1` does not begin an operation'],
+    ['the quotes of Python', "{'process': 1}", "Line 1: the record begins with `'process':`"],
+    ['a store without keys', event('invoke', 'get'), 'each with a `key`'],
     ['an unknown type', event('done', 'read'), 'Line 1: `type` is "done". Expected: invoke, ok, fail or info'],
     [
       'an operation that no model has',
@@ -210,4 +213,12 @@ describe('an unreadable history is refused with its line and the expected form',
   ])('%s', (_what, text, message) => {
     expect(() => detectLog(text)).toThrow(message);
   });
+
+  test.each([event('invoke', 'cas', ',"value":[1,2]'), '{:process 1, :type :invoke, :f :cas, :value ["a" "b"]}'])(
+    'a line that is cut off at any position: %s',
+    (line) => {
+      for (let end = 1; end < line.length; end++)
+        expect(() => detectLog([line, line.slice(0, end), line, line].join('\n'))).toThrow(/^Line 2: .*not closed/);
+    },
+  );
 });

@@ -136,7 +136,14 @@ export const en = {
     `process ${process} reports \`${type}\` for \`${name}\`, but has not invoked an operation. Expected: an \`invoke\` first`,
   endsBeforeStart: (start: Line) =>
     `the operation ends before it begins, because its \`time\` is earlier than that of line ${start}. Expected: times that do not decrease, or an \`index\` for each event`,
-  wrongOperation: (operation: string) => `\`${operation}\` is not an operation of this model`,
+  wrongOperation: (operation: string, expected?: string) =>
+    `\`${operation}\` is not an operation of this model${expected ? `. Expected: ${expected}` : ''}`,
+  registerOperations: '`read`, `write VALUE` or `cas [FROM TO]`',
+  kvOperations: '`get`, `put TEXT`, `append TEXT`, `cas [FROM TO]` or `delete`, each with a `key`',
+  unknownFields: (first: string, examples: readonly string[]) =>
+    `the record begins with \`${first}\`, and has no field of an operation. Expected, with the same quotes and colons: ${examples.join(' or ')}`,
+  operationNotClosed:
+    'the operation is not closed before the next one begins. Expected: a closing bracket for each `{` and `[`',
   wrongOutput: (name: string, value: string) => `\`${name}\` cannot return ${value}`,
   sameIndex: (first: Line, second: Line, index: number) =>
     `Lines ${first} and ${second} have the same \`index\`, ${index}. Expected: one history in a file, each event with its own index.`,

@@ -131,7 +131,13 @@ export const ja: Texts = {
     `プロセス ${process} が、操作を呼び出していないのに \`${name}\` の \`${type}\` を報告しています。先に \`invoke\` が必要です`,
   endsBeforeStart: (start) =>
     `操作が始まる前に終わっています。\`time\` が ${start} 行目より前の時刻です。時刻が減らないようにするか、各イベントに \`index\` を付けてください`,
-  wrongOperation: (operation) => `\`${operation}\` はこのモデルの操作ではありません`,
+  wrongOperation: (operation, expected) =>
+    `\`${operation}\` はこのモデルの操作ではありません${expected ? `。使える操作：${expected}` : ''}`,
+  registerOperations: '`read`、`write 値`、`cas [前 後]`',
+  kvOperations: '`get`、`put 文字列`、`append 文字列`、`cas [前 後]`、`delete`（どれにも `key` が必要）',
+  unknownFields: (first, examples) =>
+    `\`${first}\` で始まるレコードに、操作のフィールドがありません。引用符とコロンも含めて、${examples.join(' または ')} の形式で書いてください`,
+  operationNotClosed: '操作が閉じられないまま、次の操作が始まっています。`{` と `[` のそれぞれに閉じ括弧が必要です',
   wrongOutput: (name, value) => `\`${name}\` は ${value} を返せません`,
   sameIndex: (first, second, index) =>
     `${first} 行目と ${second} 行目の \`index\` が、どちらも ${index} です。1 つのファイルには 1 つの履歴を入れ、イベントごとに異なる \`index\` を付けてください。`,

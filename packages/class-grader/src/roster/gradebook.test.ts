@@ -164,13 +164,34 @@ test('a list in Shift_JIS with one Japanese name gets a new column', () => {
 test.for<[string, RegExp]>([
   ['name,points\na,1', /Student and ID/],
   ['PK\u0003\u0004', /xlsx/],
-  ['Student,ID\nLee, Lisa,1', /more cells/],
-  ['Student,ID\nLee,1.2E+11', /1.2E\+11/],
+  ['Student,ID\nLee, Lisa,1', /line 2: .*more cells/],
+  ['Title\n\nName;Email\n"A\nB";a@x\n\n"C\nD";E;c@x', /line 7: .*contains ";"/],
+  ['Name,Email\n"A",a@x\n\n"B,b@x\nC,c@x\n', /line 4: .*quote/],
+  ['Name,Email\n"B,b@x\n"C",c@x\n', /line 2: .*quote/],
+  ['Name;Email\n"A";a@x\n"B;b@x\n"C, D";c@x\n', /line 3: .*quote/],
+  ['Identifier,Grade,Maximum grade\nParticipant 1,,20\nParticipant 2,,x', /line 3: "x"/],
+  ['\n', /no students/],
+  ['Student,ID\nLee,1.2E+11', /line 2: "1.2E\+11/],
   ['Last Name,Username,Raft Weekend [Total Pts: 20 Letter] |12\nLee,lee,', /Score/],
   ['Student,ID,Section,Raft Weekend (8)\nLee,1,A,', /Points Possible/],
   ['Identifier,Grade,Scale\nParticipant 1,,good', /scale/],
 ])('%j is refused with its cause', ([text, cause]) => {
   expect(() => fill(text)).toThrow(cause);
+});
+
+test('a cell with several lines may begin with a quotation', () => {
+  expect(parseRoster(Buffer.from('Name,Email,Note\nA,a@x,"""Good""\nwork"')).people[0]?.row[2]).toBe('"Good"\nwork');
+});
+
+test.for<[string, string, RegExp]>([
+  ['12345', 'hw_0012345', /removed the leading zeros/],
+  ['0012345', '12345', /add the leading zeros/],
+  ['2.02612E+11', '202612345678', /rounded/],
+  ['12345', '1012345', /without a submission/],
+])('the number %s does not fit the submission %s, and a warning says why', ([number, submission, cause]) => {
+  const { lines, warnings } = fill(`Name,Student number\nAda Test,${number}`, submission);
+  expect(lines[1]).toBe(`Ada Test,${number},`);
+  expect(warnings.at(-1)).toMatch(cause);
 });
 
 test('folders named ASSIGNMENT-LOGIN fit short logins, and logins that begin with another one', () => {

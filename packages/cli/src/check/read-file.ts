@@ -11,7 +11,9 @@ export function parseFile<T>(file: string, parse: (text: string) => T): T {
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new UserError(t('check-unreadable', { file: resolve(file), code: codeOf(error) }));
+    throw new UserError(
+      t('check-unreadable', { file: resolve(file), code: (error as Error).message.replace(/, .*/s, '') }),
+    );
   }
   try {
     return parse(decodeText(bytes));

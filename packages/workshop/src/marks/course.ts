@@ -1,4 +1,5 @@
 /** Finds and reads `course.yaml`, the optional file with the rules of a course. */
+import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
@@ -27,10 +28,15 @@ export const courseStages = (course: Course): Stage[] =>
   stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));
 
 function readText(file: string): string {
+  let bytes: Buffer;
   try {
-    const bytes = readFileSync(file);
-    return new TextDecoder(utf16Of(bytes), { fatal: true }).decode(bytes);
+    bytes = readFileSync(file);
   } catch (error) {
     throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
   }
+  const lines = new TextDecoder(utf16Of(bytes)).decode(bytes).split(/\r\n?|\n/);
+  // The decoder writes U+FFFD for invalid bytes, but a valid file can contain this character too.
+  const line = isUtf8(bytes) ? 0 : lines.findIndex((each) => each.includes('\ufffd')) + 1;
+  if (line > 0) throw new UserError(t('course-mistake', { file, line, why: t('course-encoding') }));
+  return lines.join('\n');
 }
