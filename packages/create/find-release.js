@@ -4,30 +4,50 @@ import { fail } from './messages.js';
 
 /** Returns the release's commit, and the name of its remote and branch. `given` is a remote or a URL. */
 export const findRelease = (given) => {
-  const remotes = git(['remote']).split('\n');
-  // In a fork, `origin` is the student's own repository.
-  const remote = given ?? ['upstream', 'origin'].find((each) => remotes.includes(each)) ?? remotes[0];
+  const remote = given ?? findCourseRemote();
+  if (!remote)
+    fail(
+      'Cannot update: this folder has no remote that is known to be the course. Nothing was changed. Ask your mentor for the URL of the course’s repository, and run `npx weekend update URL`.',
+      '更新できません：このフォルダーには、コースのものだと分かるリモートがありません。何も変更していません。コースのリポジトリの URL をメンターに聞いて、`npx weekend update URL` を実行してください。',
+    );
   // Git stays in the terminal, because it may ask for a password.
   const options = { stdio: ['inherit', 'pipe', 'inherit'], detached: false };
-  const head = remote ? tryGit(['ls-remote', '--symref', '--', remote, 'HEAD'], options) : undefined;
+  const head = tryGit(['ls-remote', '--symref', '--', remote, 'HEAD'], options);
   const branch = /^ref: refs\/heads\/(\S+)\tHEAD$/m.exec(head)?.[1] ?? (head ? 'HEAD' : 'main');
   if (head === undefined || tryGit(['fetch', '--quiet', '--', remote, branch], options) === undefined)
     fail(
-      'Cannot update: Git could not fetch the new release. Check your network, or name the course’s repository: `npx weekend update URL`.',
-      '更新できません：Git が新しいリリースを取得できませんでした。ネットワークを確認するか、コースのリポジトリを指定してください：`npx weekend update URL`',
+      `Cannot update: Git could not fetch from ${remote}. Nothing was changed. Fix the cause that Git names above, or ask your mentor for the URL of the course’s repository, and run \`npx weekend update URL\`.`,
+      `更新できません：Git が ${remote} から取得できませんでした。何も変更していません。上に Git が表示した原因を取り除くか、コースのリポジトリの URL をメンターに聞いて、\`npx weekend update URL\` を実行してください。`,
     );
   const [commit, name] = [findCommit('FETCH_HEAD'), `${remote} (${branch})`];
   // A shallow clone hides the authors of earlier commits.
   if (git(['rev-parse', '--is-shallow-repository']) === 'true')
     git(['fetch', '--quiet', '--unshallow', '--', remote, branch], options);
   const exercises = [...filesOf(commit).keys()].filter((path) => /^exercises\/.*\.ts$/.test(path));
-  // The repository that a student names may have accepted their fix of the framework or of a task's text.
-  if (hasOwnCommits(commit, given ? exercises : []) || (remote === 'origin' && hasSolvedStubs(commit, exercises)))
+  if (exercises.length === 0)
     fail(
-      `Cannot update: ${name} has your own commits, so it is not a release. Nothing was changed. Name the repository from which you first got the course: \`npx weekend update URL\`.`,
-      `更新できません：${name} にはあなた自身のコミットがあるため、リリースではありません。何も変更していません。最初にコースを入手したリポジトリを指定してください：\`npx weekend update URL\``,
+      `Cannot update: ${name} has no exercises, so it is another project. Nothing was changed. Ask your mentor for the URL of the course’s repository, and run \`npx weekend update URL\`.`,
+      `更新できません：${name} には演習がないため、別のプロジェクトです。何も変更していません。コースのリポジトリの URL をメンターに聞いて、\`npx weekend update URL\` を実行してください。`,
+    );
+  const mayBeFork = !given || given === 'origin';
+  // The repository that a student names may have accepted their fix of the framework or of a task's text.
+  if (hasOwnCommits(commit, given ? exercises : []) || (mayBeFork && hasSolvedStubs(commit, exercises)))
+    fail(
+      `Cannot update: ${name} has your own commits or a student’s solution, so it is not a release. Nothing was changed. Ask your mentor for the URL of the course’s repository, and run \`npx weekend update URL\`.`,
+      `更新できません：${name} にはあなた自身のコミットか学生の解答があるため、リリースではありません。何も変更していません。コースのリポジトリの URL をメンターに聞いて、\`npx weekend update URL\` を実行してください。`,
     );
   return { commit, name };
+};
+
+/** Returns `upstream` in a fork, or else the remote from which this folder was cloned. Any other remote can be a classmate's. */
+const findCourseRemote = () => {
+  const remotes = git(['remote']).split('\n');
+  const url = /^clone: from (.*)$/m.exec(git(['log', '--walk-reflogs', '--format=%gs']))?.[1];
+  // The reflog omits the user in `git@host:path`. Git deletes its entries after 90 days.
+  const cloned = remotes.filter(
+    (each) => url && tryGit(['config', `remote.${each}.url`])?.replace(/^(\w+:\/\/)?[^/]*@/, '$1') === url,
+  );
+  return ['upstream', ...cloned, 'origin'].find((each) => remotes.includes(each));
 };
 
 /** Finds a student under any email address: an author who has replaced a `notWritten(…)`, and has never changed a reference solution. */

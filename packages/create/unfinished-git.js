@@ -1,30 +1,34 @@
 // Stops an update while Git has a conflict or an unfinished command. The advice is the next command that loses no edit.
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { findCommit, git, listOf, root, tryGit } from './git.js';
 import { choose, fail } from './messages.js';
 
 export const checkGitIsIdle = () => {
-  const gitFolder = resolve(root, git(['rev-parse', '--git-dir']));
-  const has = (name) => existsSync(join(gitFolder, name));
+  const status = readStatus();
   const unmerged = [...new Set(listOf(['diff', '--name-only', '--diff-filter=U']))];
-  const rebase = ['rebase-merge/onto', 'rebase-apply/onto'].find(has);
-  const needsCommit = ['MERGE_HEAD', 'CHERRY_PICK_HEAD', 'REVERT_HEAD'].some(has);
-  const isOther = ['rebase-apply', 'sequencer', 'BISECT_LOG'].some(has);
+  const rebase = /^(?:interactive )?rebase in progress; onto (\w\S*)/m.exec(status)?.[1];
+  const needsCommit = ['MERGE_HEAD', 'CHERRY_PICK_HEAD', 'REVERT_HEAD'].some(findCommit);
+  const isOther = /^(You are (currently|in the middle)|\S+ currently in progress)/m.test(status);
   if (unmerged.length === 0 && !rebase && !needsCommit && !isOther) return;
 
-  if (unmerged.length > 0)
-    offerAbort(has('MERGE_HEAD'), rebase && readFileSync(join(gitFolder, rebase), 'utf8').trim());
+  if (unmerged.length > 0) offerAbort(findCommit('MERGE_HEAD'), rebase && findCommit(rebase));
   const marked = unmerged.filter(hasMarkers);
   if (needsCommit && !rebase) refuse('git commit --all --allow-empty --no-edit', marked);
   if (unmerged.length > 0 || (rebase && listOf(['diff', '--name-only']).length > 0)) refuse('git add --update', marked);
   if (rebase) refuse('git -c core.editor=true rebase --continue');
-  if (has('BISECT_LOG')) refuse('git bisect reset');
+  if (/^You are currently bisecting/m.test(status)) refuse('git bisect reset');
   fail(
     'Cannot update: Git has an unfinished command. Nothing was changed.\n`git status` shows how to continue it. Update again when it has ended.',
     '更新できません：Git に途中のコマンドがあります。何も変更していません。\n続ける方法は `git status` に表示されます。終わってから、もう一度更新してください。',
   );
 };
+
+/** Returns the long form of `git status` in English. The forms for programs do not show an unfinished command. */
+const readStatus = () =>
+  git(['-c', 'color.status=false', '-c', 'status.displayCommentPrefix=false', 'status', '--long'], {
+    env: { LC_ALL: 'C', GIT_OPTIONAL_LOCKS: '0' },
+  });
 
 /** AUTO_MERGE has the files as Git left them at the conflict. If they are still the same, aborting loses no edit. */
 const offerAbort = (isMerge, rebaseOnto) => {

@@ -1,5 +1,5 @@
 /**
- * Creates a student's folder, for `npm create raft-weekend`, `weekend kit` and a template repository. It has the same
+ * Creates a student's folder, for `create-raft-weekend`, `weekend kit` and a template repository. It has the same
  * layout as this repository, so all commands, messages and Docker builds work in it. The test suites and the reference
  * solutions are encrypted.
  */
