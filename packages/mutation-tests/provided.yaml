@@ -434,7 +434,7 @@ raft/src/membership/change-members.ts:
       - "sendToReceivers · clause · stages.membership?.logReceivers(state) ?? [] → stages.membership?.logReceivers(state)"
       - "limitCommitIndex · clause · !membership || state.role.kind !== 'leader' → state.role.kind !== 'leader'"
     The two statements do not depend on each other.:
-      - "setPeers · swapped · (state as { peers: readonly Address[] }).peers = p … er((peer) => peers.includes(peer)); → state.kv.confirmedBy = state.kv.confirmedBy.filter … eadonly Address[] }).peers = peers;"
+      - "setPeers · swapped · (state as { peers: readonly Address[] }).peers = p …  state.me || peers.includes(node)); → state.kv.confirmedBy = state.kv.confirmedBy.filter … eadonly Address[] }).peers = peers;"
       - "limitCommitIndex · swapped · if (!membership || state.role.kind !== 'leader' || … .voters.includes(state.me)) return; → if (membership.members(state).voters.includes(stat … tate.commitIndex <= before) return;"
     A follower ignores the field.:
       - "setPeers · swapped · if (state.role.kind !== 'leader') return; state.role.nextIndex = {}; → state.role.nextIndex = {}; if (state.role.kind !== 'leader') return;"

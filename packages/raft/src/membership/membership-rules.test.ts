@@ -75,6 +75,13 @@ test.each(['start', 'applyCommitted'] as const)(
   },
 );
 
+test('a leader that lists itself in confirmedBy stays there when the peers change', () => {
+  const { run, state } = nodeWith({ peers: ['n2', 'n9'] });
+  state.kv.confirmedBy = ['n1', 'n9', 'n2'];
+  run('applyCommitted');
+  expect(state.kv.confirmedBy).toEqual(['n1', 'n2']);
+});
+
 test('a leader forgets the progress of its peers when they change, and only then', () => {
   const role = { ...leader(), nextIndex: { n9: 4 }, matchIndex: { n9: 3 } };
   for (const fields of [{}, withMembers(membersOf(['n2', 'n3']))])
