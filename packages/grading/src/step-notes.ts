@@ -1,6 +1,6 @@
 /**
  * Checks the instructions of a step that its milestones do not test, because other designs are right too. A broken instruction
- * gives a note, which costs no points and disappears when the stage passes.
+ * gives a note, which costs no points. `dependsOnDesign` decides whether it disappears when the stage passes.
  */
 import { type Shape, Turn } from '@weekend/protocol';
 import type { Raft } from '@weekend/raft';

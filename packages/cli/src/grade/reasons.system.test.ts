@@ -1,5 +1,6 @@
 /** Tests that a report names the value on which a wrong file decided. Each file is a reference solution with one changed function. */
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
@@ -26,7 +27,7 @@ test.for([
   [
     'only entries that all nodes store',
     'state.peers.some((peer: string) => !(state.role.matchIndex?.[peer] >= state.commitIndex))',
-    /If a leader waits for all nodes, one crash stops all writes/,
+    /2 of 3 nodes are a majority.*How many nodes does your code require/,
   ],
 ] as const)('a leader that commits %s', async ([, waits, sentence]) => {
   const body = `const [state] = args; const before = state.commitIndex; correct(...args); if (${waits}) state.commitIndex = before;`;
@@ -70,4 +71,70 @@ test('a save that resolves early shows only the lines of `save`, and the harm of
   expect(report).toContain('These lines of save ran');
   expect(report).toContain('A node that restarts with other data');
   expect(report).not.toContain('store.iterator');
+});
+
+/** Runs a command on the file that the steps describe, with one replacement. */
+async function runChanged(args: [string, string, ...string[]], before: string, after: string): Promise<string> {
+  const stage = findStage(args[1], 'test');
+  const text = readFileSync(join(dirname(referenceFile(stage)), 'main-path.ts'), 'utf8');
+  expect(text).toContain(before);
+  const { stdout } = await weekend(
+    ...args,
+    '--submission',
+    submission(text.replace(before, after), `${stage.name}.ts`),
+  );
+  return stdout.replaceAll(/\s+/g, ' ');
+}
+
+test.for([
+  [
+    'the formula of rule 5',
+    '04',
+    'unordered-messages',
+    'state.commitIndex = Math.max(state.commitIndex, ',
+    'if (message.leaderCommit > state.commitIndex) state.commitIndex = (',
+    /The paper’s formula .* can lower `commitIndex`/,
+  ],
+  ['a leader that never goes back', '04', 'repairs-logs', '= next - 1;', '= next;', /Expected: n1 lowers `nextIndex`/],
+  [
+    'a leader that sends its whole log',
+    '04',
+    'repairs-logs',
+    '(state.role.nextIndex[peer] ?? 1) - 1',
+    '0',
+    /Expected: n1 starts each message at the `nextIndex`/,
+  ],
+  [
+    'a retry without a reply',
+    '05',
+    'exactly-once',
+    'replyToWriter(state, world, index, latest.answer);',
+    '',
+    /✘ A client sent a retry.*Hint When your code recognizes a retry/,
+  ],
+  [
+    'an answered read that stays',
+    '05',
+    'new-leader-reads',
+    'item !== reader',
+    'item',
+    /Note.*still in `state.kv.reads`/,
+  ],
+] as const)('%s gets its own advice', async ([, stage, milestone, before, after, advice]) => {
+  expect(await runChanged(['grade', stage, '--milestone', milestone], before, after)).toMatch(advice);
+});
+
+test('`why` names the harm of ignoring a new member', async () => {
+  const line = 'const { prevLogIndex, entries } = message;';
+  expect(await runChanged(['why', '04'], line, `if (!state.peers.includes(from)) return; ${line}`)).toContain(
+    'If the new member leads, the node never catches up',
+  );
+});
+
+test('a report shows the change of the members, and no field of the framework', async () => {
+  const file = join(dirname(referenceFile(findStage('05', 'test'))), 'mutants/histories/learner-keeps-no-sessions.ts');
+  const { stdout } = await weekend('grade', '05', '--milestone', 'histories', '--submission', file);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain('n1 is removed, n1 joins without a vote');
+  expect(stdout).toMatch(/changed +kv\.machine/);
+  expect(stdout).not.toContain('noElectionUntil');
 });

@@ -31,7 +31,8 @@ export function noReply(asked: ClientRequest, ms: Millis, state?: State): CheckF
   const isNew = state && 'mode' in asked.ask && termAt(state.log, state.commitIndex) !== term;
   const isDeposed = state && (state.currentTerm !== term || state.role.kind !== 'leader');
   const role = !isLeader ? 'other' : isDeposed ? 'deposed' : isNew ? 'new' : 'leader';
-  return failure('no-reply', { ...describe(asked), ms, role });
+  const isRetry = asked.attempts.length > 1 && asked.id.session !== null && !('mode' in asked.ask);
+  return failure('no-reply', { ...describe(asked), ms, role, ...(isRetry && { isRetry }) });
 }
 
 /** Returns the mistake that explains a wrong value best. `all`: the requests of the scenario. */

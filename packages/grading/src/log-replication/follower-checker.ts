@@ -147,7 +147,14 @@ export class FollowerChecker {
     if (this.#concern !== 'commit') return;
     const { me: node, state } = this.node;
     const { commitIndex: found } = state;
-    check(found >= before.commit, 'commit-index-decreased', { node, before: before.commit, after: found });
+    const followsRule5 =
+      message.leaderCommit > before.commit && found === message.prevLogIndex + message.entries.length;
+    check(found >= before.commit, 'commit-index-decreased', {
+      node,
+      before: before.commit,
+      after: found,
+      followsRule5,
+    });
     // A follower may wait for a message whose `prevLogIndex` has reached `leaderCommit`. The next one usually has.
     const isDelayed = found < least && message.leaderCommit > message.prevLogIndex;
     check(found >= least && found <= most, isDelayed ? 'commit-delayed' : 'wrong-commit-index', {

@@ -159,10 +159,17 @@ export class LeaderChecker {
 
   talk(within: readonly Address[] = this.node.peers): void {
     const messages = maxMessagesPerRound(this.node);
+    /** The last delivered message, if the follower refused it and the leader did not go back. */
+    let refused: { follower: Address; prevLogIndex: Index } | undefined;
     for (let sent = 0; this.letters.length > 0; sent++) {
-      check(sent < messages, 'messages-without-end', { node: this.node.me, messages });
-      const letter = this.letters.shift() as PendingMessage;
-      if (within.includes(letter.to)) this.reply(letter.to, this.peer(letter.to).answer(letter.message));
+      if (sent >= messages)
+        throw failure('messages-without-end', { node: this.node.me, messages, ...(refused && { refused }) });
+      const { to, message } = this.letters.shift() as PendingMessage;
+      if (!within.includes(to)) continue;
+      const reply = this.peer(to).answer(message);
+      this.reply(to, reply);
+      const isStuck = !reply.success && (this.lastSent.get(to)?.prevLogIndex ?? 0) >= message.prevLogIndex;
+      refused = isStuck ? { follower: to, prevLogIndex: message.prevLogIndex } : undefined;
     }
   }
 
@@ -208,11 +215,15 @@ export class LeaderChecker {
    * leader may go back and forward one entry at a time.
    */
   bringsUpToDate(peers = this.node.peers, timeout = 2 * lastIndex(this.node.state.log) + 10): void {
-    const { me: node, state } = this.node;
+    const { state } = this.node;
     const lagging = () => peers.find((peer) => !areEqualEntries(this.peer(peer).log, state.log));
     for (let round = 0; round < timeout && lagging() !== undefined; round++) this.round(peers);
     const follower = lagging();
-    if (follower === undefined) return;
+    if (follower !== undefined) throw this.#explainLag(follower, timeout);
+  }
+
+  #explainLag(follower: Address, timeout: number): CheckFailed {
+    const { me: node, state } = this.node;
     const { index } = firstDifference(this.peer(follower).log, state.log);
     const last = this.lastSent.get(follower);
     const history = this.#isReelected && { isReelected: true };
@@ -220,13 +231,16 @@ export class LeaderChecker {
     const overcounted = this.#overcounted.get(follower);
     if (overcounted && overcounted.matchIndex >= index) {
       const { event, ...counts } = overcounted;
-      throw failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
+      return failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
     }
     const next = state.role.kind === 'leader' ? state.role.nextIndex[follower] : undefined;
     if (last && this.peer(follower).behaviour.most && next && next < index)
-      throw failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? this.node.lastEvent);
-    const isRefused = last && last.prevLogIndex >= index;
-    throw failure('entry-never-sent', values).at(isRefused ? this.node.lastEvent : this.lastHeartbeat);
+      return failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? this.node.lastEvent);
+    if (last && last.prevLogIndex >= index) return failure('entry-never-sent', values).at(this.node.lastEvent);
+    const ignoresNextIndex = last && index <= last.prevLogIndex + last.entries.length;
+    return failure('entry-never-sent', { ...values, ...(ignoresNextIndex && { ignoresNextIndex }) }).at(
+      this.lastHeartbeat,
+    );
   }
 
   /** Checks that the leader soon sends only heartbeats, because the followers have all entries. It may first go through its log again. */

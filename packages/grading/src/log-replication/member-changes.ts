@@ -1,7 +1,7 @@
 /** Tests a leader whose `onElected` runs again in the same term, as it does when stage 08 changes the voters. */
 import type { Replication, State } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
-import { three } from '../raft/messages.ts';
+import { memberChangeValue, three } from '../raft/messages.ts';
 import { setPeers } from '../raft/test-nodes.ts';
 import { withOddInput } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
@@ -21,13 +21,13 @@ export function runMemberChanges(stage: Replication, rule: LeaderRule): RuleViol
   return runReplicationScenarios(withMemberChanges(stage), handlersOf.leader, scenarios);
 }
 
-/** Calls `onElected` again before the leader appends a write of "members". */
+/** Calls `onElected` again before the leader appends a write of `memberChangeValue`. */
 function withMemberChanges(stage: Replication): Replication {
   const handlers = ignoreUnwrittenHandlers(stage, handlersOf.leader, ['onCommand']);
   return {
     ...handlers,
     onCommand(state, command, world) {
-      if (valueIn(command) === 'members') {
+      if (valueIn(command) === memberChangeValue) {
         Object.assign(state.role, { nextIndex: {}, matchIndex: {} });
         handlers.onElected(state, world);
       }
@@ -52,7 +52,7 @@ const startsAgain =
       leader.round(reached);
     }
     // `asks` expects exactly one new entry, but `onElected` may also append a no-op.
-    leader.node.hears('c1', createRequest('members'));
+    leader.node.hears('c1', createRequest(memberChangeValue));
     if (rule === 'messages') checkAppended(leader.node.state);
     if (hasLateReplies) for (const { from, reply } of late) leader.reply(from, reply);
     if (rule === 'messages') leader.bringsUpToDate();
@@ -70,7 +70,7 @@ const returnsWithShorterLog: ReplicationScenario = (testNodes) => {
       node,
       followers.map(({ me }) => me),
     );
-    node.hears('c1', createRequest('members'));
+    node.hears('c1', createRequest(memberChangeValue));
     return new LeaderChecker(node, followers, 'messages');
   }
   changePeers([n2]).rounds(10);
@@ -79,7 +79,7 @@ const returnsWithShorterLog: ReplicationScenario = (testNodes) => {
 
 function checkAppended(state: State): void {
   const { me: node, currentTerm: term, log } = state;
-  const position = log.findIndex(({ command }) => valueIn(command) === 'members');
+  const position = log.findIndex(({ command }) => valueIn(command) === memberChangeValue);
   const [end, returned] = [position < 0 ? log.length : position, answered(state)];
   const values = { node, term, end, returned, log: formatLog(log) };
   check(position >= 0 && returned === end + 1, 'command-not-appended', values);

@@ -83,3 +83,6 @@ export function isUpToDate(candidate: LogEnd, voter: LogEnd): boolean {
   if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;
   return candidate.lastLogIndex >= voter.lastLogIndex;
 }
+
+/** In a scenario of stage 04, a write of this value stands for a change of the members. */
+export const memberChangeValue = 'members';

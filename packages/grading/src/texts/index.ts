@@ -12,6 +12,7 @@ import type { Language, MilestoneText, Mistake, MistakeText, MistakeTexts } from
 const shared: Readonly<Record<Language, MistakeTexts>> = { en: { ...en, ...enNotes }, ja: { ...ja, ...jaNotes } };
 
 export {
+  dependsOnDesign,
   expectedLabels,
   formatMistake,
   isStepNote,

@@ -28,6 +28,8 @@ export const en = {
     rule: 'What this rule prevents',
     survived: 'Your file survived {runs} short runs',
     'not-shown': 'The search tried {runs} runs with your file, and none of them showed this.',
+    'new-member':
+      'A node that has missed a change of the members (stage 08) does not have the new member in `state.peers`. If the node ignores this member, an election can fail without its vote. If the new member leads, the node never catches up, so writes can stop. The search cannot show this, because it never changes the members.',
     'stand-in': 'The reference solution stands in for what you have not written yet: {list}.',
     'later-commit': 'The reference solution commits the entries, because that belongs to a later step.',
     'later-reply': 'The simulation replies to the writes, because that belongs to a later step.',
@@ -35,7 +37,7 @@ export const en = {
       'The leader commits an entry of its own term when a majority stores it. This also commits the entries before it. Each node applies the committed entries: it changes its own copy of the data.',
     'term-no-op': 'A no-op is a log entry that changes no data.',
     'proves-nothing':
-      'This does not prove that the file is correct: the search tries only short runs with at most five nodes.',
+      'This does not prove that the file is correct: the search tries only short runs with at most five nodes, and never changes the members.',
     unwritten: 'Most runs stopped at a function that is not written yet, so they say little about your file.',
     nodes: '{size} nodes start with empty logs. A message that is not listed does not arrive.',
     'calm-nodes': '{size} nodes start with empty logs.',

@@ -49,6 +49,8 @@ export interface Why {
   unwrittenRuns: number;
   milestone?: string;
   purpose?: Purpose;
+  /** Whether the failed test has a message of a new member. No run of the search has one. */
+  isFromNewMember?: boolean;
   run?: Run;
   /** The unwritten functions for which the reference solution ran in `run`. */
   standIns?: string[];
@@ -69,7 +71,13 @@ export async function why(request: WhyRequest): Promise<Why> {
   const preferred = findPreferredRun(request);
   const { found, ...counts } = findHarm(stagesOf(handlers), { stage, calls, preferred, control });
   const purpose = milestone && purposeOf(stage, milestone, mistake);
-  const result = { stage, ...counts, ...(purpose && { milestone, purpose }) };
+  const isFromNewMember = 'isFromNewMember' in (mistake?.values ?? {});
+  const result = {
+    stage,
+    ...counts,
+    ...(purpose && { milestone, purpose }),
+    ...(isFromNewMember && { isFromNewMember }),
+  };
   const standIns = new Set<string>();
   const watched = completed(
     handlers,
@@ -113,14 +121,9 @@ export interface WhyText {
 }
 
 export function tellWhy(result: Why, language: Language): WhyText {
-  const { stage, runs, unwrittenRuns, milestone = '', purpose, run, standIns = [], hasLaterRule } = result;
-  const say = (id: keyof typeof en.why, values = {}): string => translate(language, (texts) => texts.why[id], values);
-  if (!run) {
-    const limits = say(unwrittenRuns > runs / 2 ? 'unwritten' : 'proves-nothing');
-    if (!purpose) return { heading: say('survived', { runs }), notes: [limits], story: [] };
-    const notes = [describeRule(stage, milestone, purpose, language), say('not-shown', { runs }), limits];
-    return { heading: say('rule'), notes, story: [] };
-  }
+  const { stage, run, standIns = [], hasLaterRule } = result;
+  const say: Translate = (id, values = {}) => translate(language, (texts) => texts.why[id], values);
+  if (!run) return describeWithoutRun(result, language, say);
   const story = tellStory(run, language);
   const move = story.findIndex(({ isDecision }) => isDecision) + 1;
   const handler = run.decision?.handler;
@@ -138,6 +141,17 @@ export function tellWhy(result: Why, language: Language): WhyText {
     harm: describeHarm(run.harm, language),
     ...(handler && { decision: say(move > 0 ? 'decision' : 'handler', { handler, move }) }),
   };
+}
+
+type Translate = (id: keyof typeof en.why, values?: Record<string, string | number>) => string;
+
+function describeWithoutRun(result: Why, language: Language, say: Translate): WhyText {
+  const { stage, runs, unwrittenRuns, milestone = '', purpose, isFromNewMember } = result;
+  if (isFromNewMember) return { heading: say('rule'), notes: [say('new-member')], story: [] };
+  const limits = say(unwrittenRuns > runs / 2 ? 'unwritten' : 'proves-nothing');
+  if (!purpose) return { heading: say('survived', { runs }), notes: [limits], story: [] };
+  const notes = [describeRule(stage, milestone, purpose, language), say('not-shown', { runs }), limits];
+  return { heading: say('rule'), notes, story: [] };
 }
 
 /** Returns the conditions of a run, as one paragraph. */

@@ -5,9 +5,9 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
 
 export const clients = {
-  'no-reply': ({ node, request, ms, role }: Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other' }) => ({
-    found: `A client sent \`${request}\` to ${node}. ${role === 'deposed' ? `Then ${node} stepped down as the leader. ` : ''}${node} did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
-    ...missingReplies[whyReply(request, role)],
+  'no-reply': ({ node, request, ms, role, isRetry }: Unanswered) => ({
+    found: `A client sent ${isRetry ? 'a retry of ' : ''}\`${request}\` to ${node}. ${role === 'deposed' ? `Then ${node} stepped down as the leader. ` : ''}${node} did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
+    ...missingReplies[whyReply(request, role, isRetry)],
   }),
   'client-without-reply': ({ client, request, ms }: Values<'client' | 'request', 'ms'>) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
@@ -134,7 +134,7 @@ export const clients = {
   'recent-session-removed': ({ count, found }: { count: number; found: string | null }) => ({
     found: `The test filled \`sessions\` with ${count} sessions. The session that was created first and a new one wrote \`put x=first\`, and a third wrote \`put x=second\`. Then the first two retried. Now x has ${formatValue(found)}.`,
     expected: `x has ${formatValue('second')}, because the last two writes are retries.`,
-    hint: 'Which session do you remove if there are too many? Remove the one whose last write is the oldest.',
+    hint: 'You need not remove sessions. If you do, remove the least recently used one, and only above 10,000 sessions.',
     suspect: 'apply',
   }),
   'old-session-forgotten': ({
@@ -150,7 +150,7 @@ export const clients = {
     expected: `x has ${formatValue('second')}, because ${isLateCopy ? `entry ${index} is a late copy of an applied write` : 'the last write is a retry. A busy cluster applies this many entries while one client waits'}.`,
     hint: isLateCopy
       ? 'Here, s1 had written many more times, the term was much higher, and many entries were committed at once. Does your `apply` depend on one of these?'
-      : 'Does your `apply` remove a session because of its age, or at certain indexes? Remove one only if there are too many.',
+      : 'Does your `apply` remove a session because of its age, or at certain indexes? In this course, remove one only if there are more than 10,000.',
     suspect: 'apply',
   }),
   'session-forgotten': ({
@@ -201,9 +201,10 @@ const replied = ({ node, request, found }: WrongRead, article = 'A'): string =>
   `${article} client sent \`${request}\` to ${node}. ${node} replied with ${formatValue(found)}.`;
 
 /** Returns which rule requires a reply to a request. `role`: what the node was while the request waited. */
-export function whyReply(request: string, role = 'leader'): keyof typeof missingReplies {
+export function whyReply(request: string, role = 'leader', isRetry = false): keyof typeof missingReplies {
   if (request.endsWith('(stale)')) return 'stale';
   if (role === 'deposed' || role === 'other' || role === 'new') return role;
+  if (isRetry) return 'retry';
   return /^(get|list)/.test(request) ? 'read' : 'write';
 }
 
@@ -231,6 +232,10 @@ const missingReplies = {
     expected: 'the leader answers the read, because it can reach a majority of the nodes.',
     hint: 'Does the read stay in `state.kv.reads` until it is answered? Does the code that answers it also run for a no-op?',
     suspect: 'onRequest',
+  },
+  retry: {
+    expected: 'the leader also replies to a retry, because the client may not have received the first reply.',
+    hint: 'When your code recognizes a retry, does it still reply, with the `answer` that the session stores?',
   },
   write: {
     expected: 'the leader commits the write and replies, because it can reach a majority of the nodes.',
@@ -267,6 +272,8 @@ const expectedReplies = (request: string) => ({
 export type ExpectedReply = keyof ReturnType<typeof expectedReplies>;
 
 type Asked = Values<'node' | 'request'>;
+
+type Unanswered = Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other'; isRetry?: boolean };
 
 /** Null: the key has no value. */
 export type WrongRead = Asked & { found: string | null; expected: string | null };

@@ -5,9 +5,9 @@ import { quote } from '../client-requests.ts';
 import { type ExpectedReply, type clients as en, type WrongRead, whyReply } from './clients.en.ts';
 
 export const clients: MistakesTranslation<typeof en> = {
-  'no-reply': ({ node, request, ms, role }) => ({
-    found: `クライアントが ${node} に \`${request}\` を送りました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
-    ...missingReplies[whyReply(request, role)],
+  'no-reply': ({ node, request, ms, role, isRetry }) => ({
+    found: `クライアントが ${node} に \`${request}\` を${isRetry ? '再送し' : '送り'}ました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
+    ...missingReplies[whyReply(request, role, isRetry)],
   }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
@@ -124,7 +124,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'recent-session-removed': ({ count, found }) => ({
     found: `テストは \`sessions\` に ${count} 個のセッションを入れました。最初に作られたセッションと新しいセッションが \`put x=first\` を書き込み、3 つ目が \`put x=second\` を書き込みました。その後、最初の 2 つが再送しました。今の x は${formatValue(found)}です。`,
     expected: `最後の 2 つの書き込みは再送なので、x は${formatValue('second')}です。`,
-    hint: '数が多すぎるとき、どのセッションを削除していますか。最後の書き込みが最も古いものを削除してください。',
+    hint: 'セッションは削除しなくても構いません。削除する場合は、10,000 個を超えたときだけ、最も長く使われていないものを削除してください。',
   }),
   'old-session-forgotten': ({ index, found, isLateCopy }) => ({
     found: `セッション s1 がエントリ 1 で \`put x=first\` を書き込みました。ずっと後にセッション s2 が \`put x=second\` を書き込み、エントリ ${index} が s1 の書き込みを繰り返しました。今の x は${formatValue(found)}です。`,
@@ -133,7 +133,7 @@ export const clients: MistakesTranslation<typeof en> = {
       : `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,
     hint: isLateCopy
       ? 'ここでは、s1 がその後に何度も書き込み、タームが大きく進み、多くのエントリが一度にコミットされました。`apply` が、そのどれかに依存していませんか。'
-      : '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。削除するのは、数が多すぎるときだけにしてください。',
+      : '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。この講座では、10,000 個を超えたときだけ削除してください。',
   }),
   'session-forgotten': ({ write, seq, last = 1, session = 's1', found, expected }) => ({
     found: `セッション ${session} が \`seq\` ${last} で書き込みました。次に、ほかの約 250 個のセッションが書き込みました。その後 ${session} が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,
@@ -194,6 +194,10 @@ const missingReplies = {
   read: {
     expected: 'リーダーは過半数のノードと通信できるので、読み取りに答えます。',
     hint: '読み取りは、答えるまで `state.kv.reads` に残っていますか。それに答えるコードは、no-op のときにも実行されますか。',
+  },
+  retry: {
+    expected: '最初の返信がクライアントに届いていないかもしれないので、リーダーは再送にも返信します。',
+    hint: '再送だと分かったときも、セッションに保存した `answer` を返信していますか。',
   },
   write: {
     expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',

@@ -80,7 +80,7 @@ export const en = {
       title: 'A leader commits an entry only when enough nodes store it',
       rule: 'Raft §5.3; Figure 2, Rules for Leaders',
       hints: [
-        'How many nodes must store an entry, so that each possible winner needs the vote of one of them?',
+        'How many votes did a candidate need in stage 03? Why does the same number of nodes protect an entry?',
         'Any two majorities share a node. So count the nodes that store an entry: the leader, and the followers whose `matchIndex` has reached it.',
         'For each index above `commitIndex`, count 1 for the leader, and 1 for each `matchIndex` that is at least this index. Commit if the count is more than half of `state.peers.length + 1`, and the entry has the current term. Do this after each successful reply, and in `onCommand`.',
       ],

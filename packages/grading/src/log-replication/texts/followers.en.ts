@@ -62,11 +62,13 @@ export const followers = {
     found: `${received(node, append)}, with \`leaderCommit\` ${append.leaderCommit}. Now its \`commitIndex\` is ${found}.`,
     expected: `\`commitIndex\` can already be ${expected}. Your code is safe, but this follower applies entries later than necessary.`,
   }),
-  'commit-index-decreased': ({ node, before, after }: { node: string; before: number; after: number }) => ({
+  'commit-index-decreased': ({ node, before, after, followsRule5 }: Decreased) => ({
     found: `The \`commitIndex\` of ${node} went back from ${before} to ${after}.`,
     expected: '`commitIndex` never decreases while a node runs, because committed entries stay committed.',
     rule: 'Figure 2, Volatile state on all servers',
-    hint: 'Look at each line that assigns `commitIndex`. Can the new value be lower than the old one?',
+    hint: followsRule5
+      ? 'The paper’s formula (Figure 2, receiver rule 5) can lower `commitIndex` if a message ends before this index. Keep the old value if it is higher.'
+      : 'Look at each line that assigns `commitIndex`. Can the new value be lower than the old one?',
     hintsOf: 'follower-commits',
   }),
   'applied-entry-changed': ({ node, index }: { node: string; index: number }) => ({
@@ -110,6 +112,9 @@ type OnAppend<S extends string = never, N extends string = never> = Values<'node
 type WrongLog = OnAppend<'before' | 'log' | 'expected'> & { difference: Difference };
 
 type WrongCommitIndex = OnAppend<never, 'found' | 'expected'> & { before: Values<'log', 'commit'> };
+
+/** `followsRule5`: the formula of Figure 2 gives the same lower value. */
+type Decreased = Values<'node', 'before' | 'after'> & { followsRule5?: boolean };
 
 type WrongConflictTerm = OnAppend<'log', 'term'> & { expected: number | null };
 

@@ -19,6 +19,7 @@ import { plainSnapshots } from '../plain-snapshots.ts';
 import { lull, randomSetting, unlessBusy } from '../random-histories.ts';
 import { wellFormed } from '../well-formed.ts';
 import { checkCatchUp, waitFor } from './check-catch-up.ts';
+import { MemberChanges } from './member-changes.ts';
 import { tryReturningVoter } from './returning-voter.ts';
 import { watchCommits } from './watch-commits.ts';
 
@@ -41,9 +42,9 @@ export function tryAllStages<Slot extends keyof Stages>(
     const broken =
       tryRuns(stages, { ...options, seeds: Math.ceil(options.seeds / 10) }) ??
       (slot === 'replication' ? tryReturningVoter(stages, options) : undefined);
-    return broken && { ...broken, remark };
+    return broken && { remark, ...broken };
   } catch (error) {
-    throw error instanceof StageError ? new StageError(error.cause, { ...error.report, remark }) : error;
+    throw error instanceof StageError ? new StageError(error.cause, { remark, ...error.report }) : error;
   }
 }
 
@@ -56,8 +57,13 @@ function tryRuns(stages: Stages, options: RandomOptions): RuleViolation | undefi
     const node = wellFormed(raftNode({ ...stages, keyValue }, { ...limits, isRealCluster: true }));
     const setting = randomSetting(seed, [3, 4, 4], random.happens(0.5));
     const clientOptions = { ...setting.clientOptions, avoided };
-    const simulation = new KvSimulation(() => node, { ...setting, clientOptions, simulate, checkNode: watchCommits() });
-    return simulation.run(
+    const [changes, checkCommits] = [new MemberChanges(), watchCommits()];
+    const checkNode: typeof checkCommits = (state) => {
+      changes.observe(state);
+      return checkCommits(state);
+    };
+    const simulation = new KvSimulation(() => node, { ...setting, clientOptions, simulate, checkNode });
+    const run = simulation.run(
       unlessBusy(() => {
         while (simulation.sim.now < lull) {
           changeMembers(simulation, random.pick(['add', 'add', 'remove']), random.pick(simulation.nodes));
@@ -72,6 +78,7 @@ function tryRuns(stages: Stages, options: RandomOptions): RuleViolation | undefi
         checkCatchUp(simulation);
       }),
     );
+    return { ...run, story: (trace) => ({ ...run.story(trace), remark: changes.describe() }) };
   });
 }
 

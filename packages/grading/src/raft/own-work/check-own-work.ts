@@ -1,5 +1,5 @@
 /**
- * Checks that each handler call stays within the row of its stage in `table.ts`. Scenarios replace the other stages by
+ * Checks that each handler call follows `field-owners.ts` and `table.ts`. Scenarios replace the other stages by
  * simple ones, so they would not see the harm that such a call does. A harmless change gives a note.
  */
 import type { Address, Changes, Millis, World } from '@weekend/protocol';
@@ -8,6 +8,7 @@ import { type CheckFailed, isExcused } from '../../check.ts';
 import { functionsOf } from '../../ignore-unwritten.ts';
 import { failure } from '../check.ts';
 import { savedFields } from '../texts/own-work.en.ts';
+import { mayChange, type StateField } from './field-owners.ts';
 import { isHarmlessMessage, isHarmlessTimer } from './foreign-effects.ts';
 import { areEqual, type Change, type Summary, sharedFields, summarizeLog } from './shared-fields.ts';
 import { laterData, ownWork, type SharedField } from './table.ts';
@@ -43,12 +44,11 @@ interface ForeignWork {
 const knownWork: Record<string, ForeignWork> = {};
 
 function findForeignWork(slot: keyof Stages, handler: string): ForeignWork {
-  const { fields, only = [], messages, timer } = ownWork[slot];
-  const own = [...fields, ...only.flatMap((each) => (each.handlers.includes(handler) ? each.fields : []))];
+  const { messages, timer } = ownWork[slot];
   const kinds = Object.values(ownWork).flatMap((row) => row.messages);
   return {
     fields: (Object.keys(sharedFields) as SharedField[])
-      .filter((field) => !own.includes(field))
+      .filter((field) => !mayChange(slot, handler, field satisfies StateField))
       .map((field) => ({ field, summarize: sharedFields[field].summarize })),
     messages: kinds.filter((kind) => !messages.includes(kind)),
     timers: timers.filter((each) => each !== timer && !(each === 'heartbeat' && beforeHeartbeat.includes(handler))),
