@@ -20,13 +20,8 @@ import { check, failure } from './check.ts';
 import { CorrectFollower, type FollowerBehaviour } from './correct-followers.ts';
 import { areEqualEntries, describeAppend, firstDifference, formatLog, logOf } from './entries.ts';
 import { answered, appliedBy, createRequest, findWronglyApplied, valueIn } from './recording-client.ts';
+import { describeSent, findWrongMessage, type PendingMessage } from './sent-messages.ts';
 import { isLeader, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
-
-/** A message that is on its way to a peer. */
-export interface PendingMessage {
-  to: Address;
-  message: AppendEntries;
-}
 
 export type LeaderRule = 'messages' | 'commit';
 
@@ -248,7 +243,7 @@ export class LeaderChecker {
     this.rounds(2 * lastIndex(this.node.state.log));
     this.heartbeat();
     const waste = this.letters.find(({ message }) => message.entries.length > 0);
-    if (waste) check(false, 'entries-sent-again', this.#describe(waste));
+    if (waste) check(false, 'entries-sent-again', describeSent(this.node, this.#term, waste));
     this.talk();
   }
 
@@ -290,7 +285,7 @@ export class LeaderChecker {
     }
     for (const entry of state.log.slice(this.#log.length)) this.#log.push({ ...entry });
     for (const letter of ofKind('AppendEntries', sent)) {
-      const wrong = this.#findMistake(letter);
+      const wrong = findWrongMessage(this.node, this.#term, letter);
       if (wrong) throw wrong.at(letter.message);
       this.letters.push(letter);
       this.#silence.set(letter.to, { since: this.node.now, heartbeats: 0 });
@@ -298,39 +293,6 @@ export class LeaderChecker {
     }
     if (this.#concern === 'commit') this.#commitIsTrue();
     this.#commitIndex = state.commitIndex;
-  }
-
-  #findMistake(sent: PendingMessage): CheckFailed | undefined {
-    const { me, state, peers } = this.node;
-    const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = sent.message;
-    const values = this.#describe(sent);
-    const next = state.log.slice(prevLogIndex, prevLogIndex + entries.length);
-    const expected = termAt(state.log, prevLogIndex) ?? null;
-    if (!peers.includes(sent.to)) return failure('sent-to-no-peer', values);
-    if (term !== this.#term || leaderId !== me) return failure('wrong-sender', values);
-    if (prevLogIndex < 0 || prevLogTerm !== expected) return failure('wrong-previous-entry', { ...values, expected });
-    if (findDifference(entries, next, 'entries') !== undefined) {
-      const difference = firstDifference(entries, next, prevLogIndex);
-      const copied = state.log.findLastIndex(
-        (entry) => !findDifference(entry, entries[difference.index - prevLogIndex - 1], ''),
-      );
-      const { index, found, expected: original } = difference;
-      const withNewTerm = { ...state.log[index - 1], term };
-      if (
-        copied < 0 &&
-        original &&
-        found === term &&
-        !findDifference(entries[index - prevLogIndex - 1], withNewTerm, '')
-      )
-        return failure('entry-with-new-term', { node: me, index, term: original, found });
-      return failure('wrong-entries', { ...values, difference, copied: copied + 1 });
-    }
-    if (leaderCommit >= 0 && leaderCommit <= state.commitIndex) return undefined;
-    return failure('wrong-leader-commit', { ...values, commit: state.commitIndex });
-  }
-
-  #describe({ to, message }: PendingMessage) {
-    return { node: this.node.me, term: this.#term, to, append: describeAppend(message) };
   }
 
   /**

@@ -11,7 +11,7 @@ export const leaders = {
   }),
   'unsure-write-refused': ({ node, write }: Values<'node' | 'write' | 'reply'>) => ({
     found: `${node} appended \`${write}\` to its log, and later replied with \`not-leader\`. But the cluster committed this write.`,
-    expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this copy of the request never changes the store.`,
+    expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this attempt never changes the store.`,
     hint: 'What does a node know about the entry of a waiting write? Which answer does it send when it stops waiting, for example in `onDeposed`?',
   }),
   'lost-write-confirmed': ({ node, write, reply }: Values<'node' | 'write' | 'reply'>) => ({
