@@ -52,6 +52,12 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.getByRole('option', { name: 'electionTimeout', selected: true }).waitFor();
   });
 
+  test('opens at the function that the step names, also if an earlier step began it', async () => {
+    await walk.page.goto(`${walk.origin}/#/grade/log-replication`);
+    await walk.page.getByRole('link', { name: /^6\./ }).click();
+    await walk.page.locator('.cm-activeLine', { hasText: 'onAppendEntriesReply(' }).waitFor();
+  });
+
   test('in a conflict the student chooses, and can restore the other text', async () => {
     const { page, origin } = walk;
     const file = join(whole.root, 'exercises/02-consistency/consistency.ts');
