@@ -11,12 +11,18 @@ import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
 import { markdownWithOffer } from './stub-offer.ts';
 
-/** Returns the heading, place and text of a step. The first step begins with the task's introduction, if both fit into `rows`. */
-export function stepLines(stage: Stage, step: Step, rows = Number.POSITIVE_INFINITY): string[] {
-  const own = [...stepHeading(stage, step), '', ...markdownLines(markdownWithOffer(stage, step))];
-  const whole = [...introductionLines(stage, step), ...own];
-  return whole.length <= rows ? whole : own;
-}
+/** Returns the heading, place and text of a step. The first step begins with the task's introduction. */
+export const stepLines = (stage: Stage, step: Step): string[] => [
+  ...introductionLines(stage, step),
+  ...ownStepLines(stage, step),
+];
+
+/** Like `stepLines`, but without the introduction. */
+export const ownStepLines = (stage: Stage, step: Step): string[] => [
+  ...stepHeading(stage, step),
+  '',
+  ...markdownLines(markdownWithOffer(stage, step)),
+];
 
 /** Returns the task's introduction for its first step, and nothing for the others. */
 export const introductionLines = (stage: Stage, step: Step): string[] =>

@@ -8,10 +8,17 @@ import { isLocked } from '../unlock/command.ts';
 import type { Round } from './round.ts';
 
 /** Returns no lines while the student works on this stage. */
-export function roundOffer({ stage, grade, next }: Round): string[] {
+export function roundOffer(round: Round): string[] {
+  const { stage, grade, next } = round;
   const offer = offerLines(stage, next);
-  const isFinished = next && grade && (offer.length > 0 ? passesMainPath(stage, grade.milestones) : grade.passed);
-  if (!isFinished || isLocked(stage)) return offer;
+  if (!canCompare(round) || (offer.length === 0 && !grade?.passed)) return offer;
   const command = `${weekendCommand()} diff ${stage.name} --against reference`;
   return [...offer, ...wrapText(t('compare-offer')), `  ${colorize('cyan', command)}`];
 }
+
+/** Returns whether the student's own file has passed the main path, and its solution is unlocked. */
+export const canCompare = ({ stage, grade, next }: Round): boolean =>
+  next !== undefined &&
+  grade !== undefined &&
+  (grade.passed || passesMainPath(stage, grade.milestones)) &&
+  !isLocked(stage);

@@ -30,6 +30,10 @@ export async function loadStart(stage: Stage, file: string): Promise<StepStart |
   return readStart(workspacePaths, stage, tryRead(file));
 }
 
+/** Returns whether the student has not changed their file since they reached its step. */
+export const isAtStepStart = (at: WorkspacePaths, stage: Stage, text: string): boolean =>
+  readStart(at, stage, text).text === text;
+
 /** Returns the file at the start of the first step. */
 export const loadStub = async (stage: Stage): Promise<string> => workspacePaths.originalStub(stage);
 

@@ -1,0 +1,114 @@
+/** Formats the top of `watch`: the stage, its steps and the weekend's progress, the place in the file, and the milestones. */
+import { basename } from 'node:path';
+import { translateMilestone } from '@weekend/messages/milestones';
+import { stageTitle } from '@weekend/messages/stage-title';
+import { t } from '@weekend/messages/t';
+import { translate } from '@weekend/messages/translate';
+import { explainFailure } from '@weekend/runner/grade/explain-failure';
+import type { Result } from '@weekend/workshop/grade';
+import { findUnwritten, isGoingFurther, partOf } from '@weekend/workshop/main-path';
+import { stateOf } from '@weekend/workshop/next-step';
+import { countMainSteps, mainSteps, markOfStep, type StepMark } from '@weekend/workshop/step-position';
+import { readTask } from '@weekend/workshop/task';
+import { colorize, displayWidth, truncate } from '@weekend/workshop/terminal/text';
+import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { link } from '@weekend/workshop/workspace/link';
+import { findFailingLine, findNamedLine, pathFromHere } from '../grade/clickable-paths.ts';
+import type { Section } from '../grade/sections.ts';
+import { statesOf } from '../status/step-progress.ts';
+import {
+  expectedFailures,
+  hasRun,
+  pointsOf,
+  type Round,
+  resultsInOrder,
+  stepOfRound,
+  syntaxErrors,
+  warnings,
+} from './round.ts';
+
+/** Names a step and a line only while the student `isWorking`. `currentRound` is the save that is being graded. */
+export function headerLines(round: Round, currentRound: Round, isWorking: boolean, columns: number): string[] {
+  const { stage, file } = round;
+  const line = isWorking ? findLine(round) : undefined;
+  const place = line ? colorize('cyan', `${pathFromHere(file)}:${line}`) : colorize('dim', pathFromHere(file));
+  const title = colorize('bold', `${stage.number} · ${stageTitle(stage)}`);
+  const left = [title, formatMarks(round), isWorking ? formatStep(round) : ''].join('  ').trimEnd();
+  const right = formatWeekend(round);
+  const gap = Math.min(80, columns) - displayWidth(left + right);
+  return [
+    right && gap >= 2 ? left + ' '.repeat(gap) + right : truncate(left, columns),
+    `${link(place, file, line)} ${colorize('dim', `· ${timing(currentRound)}`)}`,
+  ];
+}
+
+function formatMarks(round: Round): string {
+  const standing = { milestones: hasRun(round) ? statesOf(resultsInOrder(round)) : [] };
+  const position = stepOfRound(round);
+  const steps = mainSteps(round.stage, readTask(round.stage).steps);
+  return steps.map((step) => symbolOf(markOfStep(standing, step, position))).join(' ');
+}
+
+function formatStep(round: Round): string {
+  const { stage } = round;
+  const step = stepOfRound(round)?.step;
+  if (!step) return '';
+  const { steps } = readTask(stage);
+  const isFurther = mainSteps(stage, [step]).length === 0;
+  const place = t('watch-step', { number: step.number, all: (isFurther ? steps : mainSteps(stage, steps)).length });
+  return isFurther ? t('further-title', { title: place }) : place;
+}
+
+const formatWeekend = ({ stage, course }: Round): string =>
+  course?.steps.all ? t(`watch-${partOf(stage)}`, course.steps) : '';
+
+/** Returns the line of a syntax error, the failure or the next function. A failure without a line is often caused by a warning. */
+function findLine(round: Round): number | undefined {
+  const { stage, file } = round;
+  if (syntaxErrors(round).length > 0) return findNamedLine(syntaxErrors(round).map(translate), file);
+  const explanation = explainFailure(stage, resultsInOrder(round));
+  if (explanation?.kind === 'not-written') {
+    const words = explanation.found.split(/\W+/);
+    return findUnwritten(stage, readTextIfExists(file) ?? '').find(({ name }) => words.includes(name))?.line;
+  }
+  return (
+    (explanation && findFailingLine(explanation, file)) ??
+    warnings(round)?.find((each) => each.file === basename(file))?.line
+  );
+}
+
+const timing = ({ at, grade, graderProblem }: Round): string =>
+  t(graderProblem ? 'watch-waits' : grade ? 'watch-done' : 'watch-proving', { time: at.toTimeString().slice(0, 8) });
+
+/** Returns the points and all milestones if `isRequested`. Otherwise, returns the points only if the marks of the steps miss some. */
+export function milestoneSection(round: Round, isRequested: boolean): Section {
+  const { stage, milestones, results } = round;
+  if (milestones.length === 0 || !(isRequested || countsOptionalSteps(round))) return { kind: 'milestones', lines: [] };
+  const expected = expectedFailures(round);
+  const symbols = milestones.map(({ id }) =>
+    symbolOf(markOfMilestone(hasRun(round) ? results.get(id) : undefined, expected.includes(id))),
+  );
+  const points = t('points', pointsOf(round));
+  if (!isRequested) return { kind: 'milestones', lines: [`${symbols.join(' ')}   ${points}`] };
+  const lines = milestones.map(({ id, title, rule }, i) => {
+    const text = translateMilestone(stage.name, id, { title, rule }).title;
+    return `  ${symbols[i]} ${isGoingFurther(stage, id) ? t('further-title', { title: text }) : text}`;
+  });
+  return { kind: 'milestones', lines: [points, ...lines] };
+}
+
+function countsOptionalSteps(round: Round): boolean {
+  const { stage, course } = round;
+  if (typeof stage.mainPath !== 'object') return false;
+  return course?.needsAllPoints || !countMainSteps(stage, readTask(stage).steps, statesOf(resultsInOrder(round)));
+}
+
+function markOfMilestone(result: Result | undefined, isExpected: boolean): StepMark {
+  if (!result) return 'not-graded';
+  return result.failure && (isExpected || result.failure.kind === 'not-reached') ? 'not-reached' : stateOf(result);
+}
+
+function symbolOf(mark: StepMark): string {
+  if (mark === 'passed') return colorize('green', '✔');
+  return mark === 'failed' ? colorize('red', '✘') : colorize('dim', mark === 'not-graded' ? '·' : '○');
+}

@@ -1,0 +1,57 @@
+/** Decides which screens follow a save. Enter leads from each of them to the next. */
+
+import { passesMainPath } from '@weekend/workshop/main-path';
+import { mainSteps } from '@weekend/workshop/step-position';
+import type { Step } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+import { countedResults, type Round, stepOfRound } from './round.ts';
+
+export type Phase =
+  /** The question of the step that has just passed, and then its answer. */
+  | 'question'
+  | 'introduction'
+  | 'step-passed'
+  /** The text of the student's step, or its result. */
+  | 'work'
+  | 'stage-done'
+  /** The step that runs the student's files. */
+  | 'ending';
+
+export function phasesOf(round: Round, hasQuestion: boolean): Phase[] {
+  if (round.graderProblem) return ['work'];
+  return [...(hasQuestion ? (['question'] as const) : []), ...phasesAfterQuestion(round)];
+}
+
+function phasesAfterQuestion(round: Round): Phase[] {
+  const { stage, next, milestoneBefore = '' } = round;
+  const hasEnding = next !== undefined && next.kind !== 'milestone' && next.kind !== 'done';
+  if (isStageDone(round)) return hasEnding ? ['stage-done', 'ending'] : ['stage-done'];
+  const { step, isNew } = stepOfRound(round) ?? {};
+  if (!step || !isNew || step.milestones.includes(milestoneBefore)) return ['work'];
+  if (step.number === 1) return ['introduction', 'work'];
+  return mainSteps(stage, [step]).length > 0 && findPassedStep(round) ? ['step-passed', 'work'] : ['work'];
+}
+
+/** Returns the main step before the student's step, if this round has shown that it passes. */
+export function findPassedStep(round: Round): Step | undefined {
+  const current = stepOfRound(round)?.step.number ?? 0;
+  const before = mainSteps(round.stage, readTask(round.stage).steps).findLast(({ number }) => number < current);
+  return before?.milestones.every((id) => round.results.get(id)?.passed) ? before : undefined;
+}
+
+/** Returns whether the main path has passed, the next step is elsewhere, and no optional step has a mistake. */
+export function isStageDone(round: Round): boolean {
+  const { stage, grade, next } = round;
+  if (grade?.passed) return true;
+  const continuesHere = next?.kind === 'milestone' && next.stage === stage;
+  if (!grade || continuesHere) return false;
+  return passesMainPath(stage, countedResults(round)) && stepOfRound(round)?.isBegun === false;
+}
+
+/** Returns whether the main path has passed, but the rest of the grade must show what follows. */
+export const isFinishing = (round: Round): boolean =>
+  !round.grade && passesMainPath(round.stage, countedResults(round)) && !stepOfRound(round)?.isBegun;
+
+/** Returns whether the text of the step is shown instead of the result, until the student presses a key. */
+export const showsStepFirst = (round: Round): boolean =>
+  stepOfRound(round)?.isNew === true && !isStageDone(round) && !isFinishing(round);

@@ -1,0 +1,53 @@
+/** Creates the reports that replace the result on request: the search of `weekend why`, and the comparison with the solution. */
+import { t } from '@weekend/messages/t';
+import { colorize, width, wrapText } from '@weekend/workshop/terminal/text';
+import type { Round } from './round.ts';
+
+/** Receives the lines to show in place of the result, or undefined to show the result again. */
+type ShowLines = (lines: readonly string[] | undefined) => void;
+
+export type ReportKind = 'why' | 'compare';
+
+export class RequestedReport {
+  readonly #show: ShowLines;
+  /** Set while the report is created, and while it is shown. */
+  #open: { kind: ReportKind; abort: AbortController } | undefined;
+
+  constructor(show: ShowLines) {
+    this.#show = show;
+  }
+
+  /** Creates the report as soon as the round is graded. Closes it if it is open. */
+  toggle(kind: ReportKind, graded: Promise<Round>): void {
+    const wasOpen = this.#open?.kind === kind;
+    this.close();
+    if (wasOpen) return;
+    this.#open = { kind, abort: new AbortController() };
+    const { signal } = this.#open.abort;
+    this.#show(kind === 'why' ? [colorize('dim', t('watch-why-searching'))] : []);
+    void graded
+      .then((round) => (kind === 'why' ? explainRound(round, signal) : compareRound(round)))
+      .catch((error: Error) => wrapText(error.message))
+      .then((lines) => signal.aborted || this.#show(lines));
+  }
+
+  /** Stops the search, and hides the report. */
+  close(): void {
+    if (!this.#open) return;
+    this.#open.abort.abort();
+    this.#open = undefined;
+    this.#show(undefined);
+  }
+}
+
+async function explainRound({ stage, file, grade }: Round, signal: AbortSignal): Promise<string[]> {
+  if (!grade || grade.problem) return wrapText(t('watch-why-not-graded'));
+  const { explainGrade } = await import('../why/explain-grade.ts');
+  signal.throwIfAborted();
+  return (await explainGrade(stage, file, grade, signal)).lines;
+}
+
+async function compareRound({ stage }: Round): Promise<string[]> {
+  const { comparisonLines } = await import('../diff/command.ts');
+  return comparisonLines(stage, process.stdout.columns || width);
+}
