@@ -20,10 +20,12 @@ test('a restarted node is not ready and reports no key as missing, until it has 
   const responses = await Promise.all(paths.map((path) => request('GET', path)));
   expect(new Set(responses.map(({ status, text }) => `${status} ${text}`))).toEqual(new Set(['500 No cluster leader']));
   expect(await readPage(cluster, 'n1', '/readyz')).toBe('503 This node has no leader.');
+  expect(await readPage(cluster, 'n1', '/leader')).toBe('503 This node has no leader.');
   expect(await readPage(cluster, 'n1', '/healthz')).toBe('200 ok');
 
   await cluster.start('n2');
   await expect.poll(() => readPage(cluster, 'n1', '/readyz')).toBe('200 ok');
+  await expect.poll(() => readPage(cluster, 'n1', '/leader')).toMatch(/^200 n[12]$/);
   await cluster.crash('n2');
   await expect.poll(() => readPage(cluster, 'n1', '/v1/kv/a?stale&raw')).toBe('200 x');
 });
