@@ -71,7 +71,8 @@ export async function why(request: WhyRequest): Promise<Why> {
   const preferred = findPreferredRun(request);
   const { found, ...counts } = findHarm(stagesOf(handlers), { stage, calls, preferred, control });
   const purpose = milestone && purposeOf(stage, milestone, mistake);
-  const isFromNewMember = 'isFromNewMember' in (mistake?.values ?? {});
+  // A node that has lost its timer has not ignored the new member.
+  const isFromNewMember = mistake && 'isFromNewMember' in mistake.values && mistake.id !== 'no-timer';
   const result = {
     stage,
     ...counts,

@@ -235,7 +235,7 @@ const missingReplies = {
   },
   retry: {
     expected: 'the leader also replies to a retry, because the client may not have received the first reply.',
-    hint: 'When your code recognizes a retry, does it still reply, with the `answer` that the session stores?',
+    hint: 'When your code recognizes a retry, does it still reply, with the `answer` that the session stores? Does `onRequest` propose a retry too?',
   },
   write: {
     expected: 'the leader commits the write and replies, because it can reach a majority of the nodes.',
