@@ -1,5 +1,5 @@
 import { bootedState } from '@weekend/raft';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { SharedReads } from '../reads/shared-reads.ts';
 import type { ApiRequest, Handler, Router } from '../router.ts';
 import { backupRoute } from './backup-route.ts';
@@ -17,7 +17,7 @@ test('a backup contains no write that the leader has not saved yet', async () =>
     get = GET;
   };
   backupRoute({ add } as unknown as Router, { catchUp } as SharedReads);
-  const response = await get?.({ outgoing: { once() {}, setTimeout() {} } } as unknown as ApiRequest);
+  const response = await get?.({ outgoing: { once: vi.fn(), setTimeout: vi.fn() } } as unknown as ApiRequest);
   let text = '';
   for await (const part of (response as { parts: AsyncIterable<Buffer> }).parts) text += part;
   expect([JSON.parse(text).index, saved]).toEqual([1, 1]);

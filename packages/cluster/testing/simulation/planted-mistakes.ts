@@ -1,4 +1,5 @@
 /** Mistakes in the provided code that the simulation must find. Each replaces one text in a file below `packages`. */
+import { memberMistakes } from './member-mistakes.ts';
 
 export interface PlantedMistake {
   name: string;
@@ -280,76 +281,7 @@ const list: [name: string, file: string, from: string, to: string][] = [
     'body.subarray(at, at + sliceSize)',
     'body.subarray(at, at + sliceSize - 4)',
   ],
-  // Each of these needs a change of the members during a fault.
-  [
-    'members: a configuration does not wait for the disk',
-    'raft/src/deploy.ts',
-    'findConfigurations(message.entries, 0).length > 0',
-    'false',
-  ],
-  [
-    'members: a removed node confirms a read',
-    'raft/src/membership/membership-rules.ts',
-    '!catchUpReplies.includes(message.kind)',
-    'false',
-  ],
-  ['members: a removed leader commits an earlier term', 'raft/src/membership/change-members.ts', ' && isOfOwnTerm', ''],
-  [
-    'members: a removed leader confirms itself',
-    'raft/src/membership/membership-rules.ts',
-    "message.kind === 'ConfirmLeaderReply'",
-    'false',
-  ],
-  // Each of these undoes one rule about the identity of a member.
-  [
-    'identity: a removed node counts its own vote',
-    'raft/src/runtime/raft-node.ts',
-    'knownCommitRules, ownVoteRules',
-    'knownCommitRules',
-  ],
-  [
-    'identity: a reply counts by its name',
-    'raft/src/runtime/folder-rules.ts',
-    "isVoter(members, from, folder ?? '')",
-    'true',
-  ],
-  [
-    'identity: an emptied voter starts elections',
-    'raft/src/runtime/folder-rules.ts',
-    'isVoter(last, state.me, state.folder)',
-    'true',
-  ],
-  [
-    'identity: an emptied first voter leads alone',
-    'process/src/identity/first-start.ts',
-    ' && hasMajority(named, isSupporter)',
-    '',
-  ],
-  [
-    'identity: two clusters are both ready',
-    'process/src/identity/other-cluster.ts',
-    'if (served) this',
-    'if (false) this',
-  ],
-  ['identity: two clusters mix', 'process/src/identity/identity.ts', 'cluster === this.founding.cluster', 'true'],
-  [
-    'identity: the strict start takes a majority',
-    'process/src/identity/identity.ts',
-    ' && !this.#options.isStrictStart',
-    '',
-  ],
-  [
-    'identity: a kept --generation removes a node from the voters',
-    'process/src/identity/identity.ts',
-    'const voters = votersOf(options);',
-    'const voters = votersOf(options).filter((voter) => !options.generation || voter !== me);',
-  ],
-  [
-    'identity: an emptied folder takes the id of a late voter again',
-    'process/src/identity/identity.ts',
-    '!this.#disk.positionOf(voter, founding.folders[voter])',
-    'true',
-  ],
+  ...memberMistakes,
 ];
 
 export const plantedMistakes: readonly PlantedMistake[] = list.map(([name, file, from, to]) => ({

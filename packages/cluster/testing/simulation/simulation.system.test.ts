@@ -1,6 +1,6 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 import { dirname, join } from 'node:path';
-import { raftNode, type Stages } from '@weekend/raft';
+import { type Message, raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
@@ -172,7 +172,19 @@ test('finds a key-value store whose repeated read reuses its round', async () =>
   let problem: unknown;
   for (const seed of seeds(30))
     problem ??= (await runPlan({ ...planWith(3), seed, duration: 300, probes: ['isolation'] }, software)).problem?.kind;
-  expect(problem).toBe('not-linearizable');
+  expect(problem).toBe('read-without-majority');
+});
+
+test('finds a follower that answers a consistent read from its own keys', async () => {
+  const software = withHandlers('keyValue', {
+    onRequest(state, from, request, world, propose) {
+      const isLocal = request.ask.kind === 'get' && state.role.kind !== 'leader';
+      const ask = isLocal ? ({ ...request.ask, mode: 'stale' } as const) : request.ask;
+      references.stages.keyValue.onRequest(state, from, { ...request, ask }, world, propose);
+    },
+  });
+  const plan: Plan = { ...planWith(3, fault(1_000, 'partition', 0)), keys: 1, requests: ['write', 'read'] };
+  expect((await runPlan({ ...plan, duration: 6_000 }, software)).problem?.kind).toBe('not-linearizable');
 });
 
 test('after a fail-over, the first transaction works, and the dead node costs little', async () => {
@@ -265,4 +277,40 @@ describe('one voter with a learner loses its power', () => {
 
 test('a former leader that refuses the copy of a committed write does not make that write look refused', async () => {
   expect((await runPlan(planOf(704_185), references)).problem).toBeUndefined();
+});
+
+/** Returns the first problem of runs in which the operator changes the members during faults. */
+async function findOverlapProblem(software: Software) {
+  const steps = seeds(6).map((number) => ({ kind: 'overlap', number }) as const);
+  for (const seed of seeds(30)) {
+    const { problem } = await runPlan({ ...planWith(5), seed, steps, duration: 1 }, software);
+    if (problem) return problem.kind;
+  }
+  return undefined;
+}
+
+test('finds a leader that sends two unsaved changes of the members', async () => {
+  const limit = (message: Message) => (message.kind === 'AppendEntries' ? { ...message, leaderCommit: 0 } : undefined);
+  const change = () => ({ earlySends: { fields: ['log'], limit } });
+  expect(await findOverlapProblem({ ...references, change })).toBe('unsaved-members');
+});
+
+test('finds a read that only one of four followers has confirmed', async () => {
+  const software = withHandlers('keyValue', {
+    onConfirmLeaderReply: (state, from, message, world) =>
+      references.stages.keyValue.onConfirmLeaderReply({ ...state, peers: [from] }, from, message, world),
+  });
+  expect(await findOverlapProblem(software)).toBe('read-without-majority');
+});
+
+test('finds a leader that commits an entry of an earlier term', async () => {
+  const software = withHandlers('replication', {
+    onAppendEntriesReply(state, from, message, world) {
+      const before = state.commitIndex;
+      references.stages.replication.onAppendEntriesReply(state, from, message, world);
+      const lastOld = state.log.findLastIndex(({ term }) => term < state.currentTerm) + 1;
+      if (before < lastOld) state.commitIndex = Math.min(state.commitIndex, lastOld);
+    },
+  });
+  expect(await findOverlapProblem(software)).toBe('commit-of-earlier-term');
 });
