@@ -30,7 +30,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
       const seen = new Set<string>();
       Object.assign(globalThis, { seen });
       new MutationObserver(() => {
-        const next = [...document.links].find(({ text }) => text.startsWith('Next:'));
+        const next = [...document.querySelectorAll('a')].find(({ text }) => text.startsWith('Next:'));
         if (next && document.querySelector('.spinner'))
           seen.add(
             `${next.hash === location.hash ? 'same' : 'next'} step, ${document.querySelectorAll('.scene-place.fails').length} red`,
