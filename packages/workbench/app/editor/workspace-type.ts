@@ -4,7 +4,7 @@ import type { Version } from '../../server/editor/versions.ts';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { EditorStage } from './data.ts';
 
-export interface OpenFile {
+interface OpenFile {
   stages: readonly EditorStage[];
   stage: EditorStage;
   file: string;
