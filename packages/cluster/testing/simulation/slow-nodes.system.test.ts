@@ -1,4 +1,5 @@
 /** Tests what clients see while a node's disk or network is faulty, each in a simulated cluster. */
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { SimulatedCluster } from '../../src/simulation/computer/simulated-cluster.ts';
 import type { SimulatedNode } from '../../src/simulation/computer/simulated-node.ts';
@@ -16,7 +17,7 @@ const limits = { compactAfter: 10_000, chunkSize: 100, maxEntriesSize: 2 ** 20 }
 type Scene = { cluster: SimulatedCluster; time: VirtualTime } & Record<'leader' | 'one' | 'other', SimulatedNode>;
 
 /** Runs a script on a leader with two followers. */
-async function play(changes: Partial<Plan>, script: (scene: Scene) => Promise<void>) {
+async function play(changes: Partial<Plan>, script: (scene: Scene) => Promise<void>, software = references) {
   const features = { hasMembership: true, hasSnapshots: true, firstIndex: 0, limits };
   const plan: Plan = {
     ...planOf(1),
@@ -26,7 +27,7 @@ async function play(changes: Partial<Plan>, script: (scene: Scene) => Promise<vo
     holdTimeout: 7_000,
     maxNetworkDelay: 3,
   };
-  const { problem } = await runPlan({ ...plan, ...changes }, references, async (cluster) => {
+  const { problem } = await runPlan({ ...plan, ...changes }, software, async (cluster) => {
     await startCluster(cluster);
     await cluster.run.time.pass(1_000);
     const { leader } = cluster;
@@ -119,6 +120,23 @@ test('a node deletes the parts of a snapshot whose sender has failed', () =>
     await cluster.catchUp([one, other]);
     expect(one.raftState).not.toHaveProperty('receiving');
   }));
+
+test('a leader may commit an entry of the term just before its own', async () => {
+  const file = join(String(referenceLineup['log-replication']), '../variants/commits-the-previous-term.ts');
+  async function script({ cluster, time, leader, one, other }: Scene) {
+    other.kill();
+    cluster.network.cuts.set(one.id, cutOf('mute', [one.id], ''));
+    for (let i = 0; i < 5; i++) void put(leader, 'a');
+    await time.pass(100);
+    const { term } = leader.state;
+    leader.kill();
+    cluster.heal([one, other]);
+    expect(await put(one, 'b')).toBe(true);
+    expect(one.state.term).toBe(Number(term) + 1);
+  }
+  const software = await loadSoftware({ ...referenceLineup, 'log-replication': file });
+  await play({ limits: { ...limits, maxEntriesSize: 200 } }, script, software);
+});
 
 test('a lock delay does not pass while the end of its session waits for the commit', () =>
   play({}, async ({ cluster, time, leader, one, other }) => {

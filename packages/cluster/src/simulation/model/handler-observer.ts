@@ -98,11 +98,12 @@ export class HandlerObserver {
     const share = Math.max(...configurations.map((members) => this.#shareOfHolders(state, members)));
     const { voters } = membersAt(state).members;
     const detail = `${me}: term=${currentTerm} commitIndex=${commitIndex} voters=${voters}`;
-    // §5.4.2: stage 04 may also commit an entry that all nodes store. For a removed leader, the provided code decides.
-    const isOnAllNodes = share === 1 && voters.includes(me);
+    const term = termAt(log, commitIndex);
+    // §5.4.2: stage 04 may also commit an older entry that no leader can replace: all nodes store it, or no term lies in between.
+    // For a removed leader, the provided code decides.
+    const isSafe = voters.includes(me) && (share === 1 || term === currentTerm - 1);
     if (share <= 0.5) this.#run.fail('commit-without-majority', detail);
-    else if (termAt(log, commitIndex) !== currentTerm && !isOnAllNodes)
-      this.#run.fail('commit-of-earlier-term', detail);
+    else if (term !== currentTerm && !isSafe) this.#run.fail('commit-of-earlier-term', detail);
   }
 
   /** Returns the share of the voters that have confirmed the entry at `commitIndex`, from 0 to 1. */
