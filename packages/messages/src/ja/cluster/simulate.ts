@@ -95,10 +95,10 @@ export const simulateWords = {
   'simulate-event-readers': '100 個のクライアントが大きな一覧を読む',
   'simulate-problem-commit-without-majority':
     'リーダーが、投票メンバーの過半数が保存を確認していないエントリをコミットしました。',
+  'simulate-problem-unsaved-commit': 'リーダーが、保存済みのエントリより先を指す leaderCommit を送りました。',
   'simulate-problem-unsaved-members': 'リーダーが、前のメンバー変更を保存する前に、次の変更を送りました。',
   'simulate-problem-commit-of-earlier-term':
     'リーダーが、複製の数を数えて、以前のタームのエントリをコミットしました（図 8）。',
   'simulate-problem-read-without-majority':
     'リーダーがこの読み取りに応答しましたが、投票者の過半数による確認が間に合っていませんでした。',
-  'simulate-problem-unsaved-commit': 'リーダーが、保存済みのエントリより先を指す leaderCommit を送りました。',
 } as const;
