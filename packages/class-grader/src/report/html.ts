@@ -67,7 +67,7 @@ a { color: inherit; }
 .lanes { max-width: 44rem; margin: 1rem 0; }
 table.functions { table-layout: fixed; width: 100%; }
 pre.code { white-space: pre-wrap; overflow-wrap: anywhere; margin: .3rem 0; font-size: .8rem; }
-pre.code > span { display: block; padding-left: 5ch; text-indent: -5ch; }
+pre.code > span { display: block; padding-left: 11ch; text-indent: -11ch; }
 pre.code i { display: inline-block; width: 5ch; text-indent: 0; opacity: .7; font-style: normal; user-select: none; }
 .differs { background: #38f2; } .differs i::after { content: '▸'; }
 .tok-comment { opacity: .7; } .tok-keyword { color: light-dark(#7c3aad, #d19dff); } .tok-typeName { color: light-dark(#0b5cad, #70b8ff); }

@@ -1,5 +1,6 @@
 /** Tests the output and exit codes of `diff`, `reset`, `catch-up` and `undo` with temporary files. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { checkpointFile } from '@weekend/workshop/stages';
 import { election, unwritten } from '@weekend/workshop/testing/submissions';
 import { createTestWorkspace, freshText } from '@weekend/workshop/testing/test-workspace';
 import { saveBestVersion } from '@weekend/workshop/workspace/best-version';
@@ -58,6 +59,18 @@ test('compares with the stub, the best version and the reference', () => {
   printed = '';
   diff('election', { against: 'reference', ...json }, desk);
   expect(JSON.parse(printed)).toMatchObject({ same: false, patch: expect.stringContaining('-passed\n+right') });
+});
+
+test.for([
+  { isTerminal: true, patch: false, start: 'Compared with the solution after step 1.' },
+  { isTerminal: true, patch: true, start: '--- ' },
+  { isTerminal: false, patch: false, start: '--- ' },
+])('only a terminal gets the comparison by function: %j', ({ isTerminal, patch, start }, { onTestFinished }) => {
+  const { isTTY } = process.stdout;
+  onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
+  process.stdout.isTTY = isTerminal;
+  expect(diff('election', { against: 'reference', submission: checkpointFile(election, 1), patch })).toBe(1);
+  expect(printed.split('\n')[0]).toContain(start);
 });
 
 test('explains why a comparison is not possible', () => {
