@@ -7,7 +7,7 @@ export const jsonOutput: Readonly<Record<string, string>> = {
   replay: 'the `Grade` with `steps` in each failure, and `blame` with `--blame`',
   check: '`{ file, model, level, verdict: "ok" | "illegal" | "unknown", operations, steps, … }`',
   hint: '`{ stage, milestone, step, of, hints, reference }`',
-  diff: '`{ stage, against, name, same, patch }`',
+  diff: '`{ stage, against, name, same, patch }`. A comparison by function adds `step` (`null` for the whole reference) and `functions: [{ name, same, yours, solution }]`. Each side is a list of `{ file, line, text, differs }`',
   reset: '`{ stage, file, changed }`',
   'catch-up':
     '`{ lineup, unfinished }`. `unfinished` names the stages of `mine` that a cluster replaces by the reference solution',
