@@ -10,7 +10,7 @@ import { findUnwritten, isGoingFurther, partOf } from '@weekend/workshop/main-pa
 import { stateOf } from '@weekend/workshop/next-step';
 import { countMainSteps, mainSteps, markOfStep, type StepMark } from '@weekend/workshop/step-position';
 import { readTask } from '@weekend/workshop/task';
-import { colorize, displayWidth, truncate } from '@weekend/workshop/terminal/text';
+import { colorize, displayWidth, truncate, wrapText } from '@weekend/workshop/terminal/text';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { link } from '@weekend/workshop/workspace/link';
 import { findFailingLine, findNamedLine, pathFromHere } from '../grade/clickable-paths.ts';
@@ -90,9 +90,9 @@ export function milestoneSection(round: Round, isRequested: boolean): Section {
   );
   const points = t('points', pointsOf(round));
   if (!isRequested) return { kind: 'milestones', lines: [`${symbols.join(' ')}   ${points}`] };
-  const lines = milestones.map(({ id, title, rule }, i) => {
+  const lines = milestones.flatMap(({ id, title, rule }, i) => {
     const text = translateMilestone(stage.name, id, { title, rule }).title;
-    return `  ${symbols[i]} ${isGoingFurther(stage, id) ? t('further-title', { title: text }) : text}`;
+    return wrapText(isGoingFurther(stage, id) ? t('further-title', { title: text }) : text, `  ${symbols[i]} `);
   });
   return { kind: 'milestones', lines: [points, ...lines] };
 }

@@ -48,9 +48,14 @@ export function isStageDone(round: Round): boolean {
   return passesMainPath(stage, countedResults(round)) && stepOfRound(round)?.isBegun === false;
 }
 
-/** Returns whether the main path has passed, but the rest of the grade must show what follows. */
-export const isFinishing = (round: Round): boolean =>
-  !round.grade && passesMainPath(round.stage, countedResults(round)) && !stepOfRound(round)?.isBegun;
+/** Returns whether the main path has no failure so far, and the rest of the grade must show what follows. */
+export function isFinishing(round: Round): boolean {
+  if (round.grade) return false;
+  const position = stepOfRound(round);
+  if (!position) return passesMainPath(round.stage, countedResults(round));
+  // The result of an optional step can arrive before the last one of the main path.
+  return !position.isBegun && mainSteps(round.stage, [position.step]).length === 0;
+}
 
 /** Returns whether the text of the step is shown instead of the result, until the student presses a key. */
 export const showsStepFirst = (round: Round): boolean =>
