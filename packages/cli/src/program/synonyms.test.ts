@@ -26,3 +26,7 @@ test.for(Object.entries(synonyms))(
 test('a typing mistake gets the similar word', async () => {
   expect(await errorOf('wacth')).toContain('did you mean watch?');
 });
+
+test('the suggested comparison names a stage, because `diff` needs one without a submission', async () => {
+  expect(await errorOf('solution')).toContain('diff STAGE --against reference');
+});

@@ -3,7 +3,7 @@ export const synonyms: Readonly<Record<string, readonly string[]>> = {
   status: ['list', 'ls', 'progress', 'stages', 'exercises', 'score'],
   watch: ['next', 'start', 'continue', 'begin', 'dev'],
   grade: ['run', 'verify', 'submit', 'check-all'],
-  'diff --against reference': ['solution', 'solutions', 'answer', 'compare', 'reference'],
+  'diff STAGE --against reference': ['solution', 'solutions', 'answer', 'compare', 'reference'],
   why: ['explain'],
   'catch-up STAGE': ['skip'],
   'reset STAGE': ['restore', 'revert'],
