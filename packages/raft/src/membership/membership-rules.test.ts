@@ -162,11 +162,21 @@ test('the reply of a node that is not a voter commits nothing, and only a learne
   expect(nodeWith({ role: { kind: 'candidate', votes: [] } }).run('deliver', 'n4', acknowledgement)).toEqual([]);
 });
 
+test('a configuration ends when stage 04 deletes its entry without a save', () => {
+  const configurations = [0, 2, 3].map((index) => ({ index, members: membersOf(['n1', 'n2', 'n3'], [], index) }));
+  const inner: Partial<Rules> = { deliver: (node) => void node.state.log.pop() };
+  const { run, state } = nodeWith({ configurations, log: logOf(1, 1, 1) }, {}, inner);
+  run('deliver', 'n2', heartbeat());
+  expect(membersAt(state).index).toBe(2);
+});
+
 test('only a voter confirms a leader, and only a leader that is a voter', () => {
   const confirmation = { kind: 'ConfirmLeaderReply', term: 2, round: 1 };
   const { run } = nodeWith();
   expect(['n2', 'n4', 'n5'].map((from) => run('deliver', from, confirmation).length)).toEqual([1, 0, 0]);
-  expect(nodeWith(withMembers(membersOf(['n2', 'n3']))).run('deliver', 'n2', confirmation)).toEqual([]);
+  const removed = nodeWith(withMembers(membersOf(['n2', 'n3'])));
+  expect(removed.run('deliver', 'n2', confirmation)).toEqual([]);
+  expect(removed.run('deliver', 'n2', acknowledgement)).toEqual([['deliver', 'n2', acknowledgement]]);
   expect(run('deliver', 'n4', { kind: 'InstallSnapshotReply', term: 2, lastIndex: 1, nextChunk: 1 })).toHaveLength(1);
 });
 
