@@ -70,7 +70,7 @@ api/src/reads/shared-reads.ts:
       - "the file · field left out · of → ...{ /* of */ }"
 
 api/src/routes/backup-route.ts:
-  tests: [api/src/reads/shared-reads.test.ts]
+  tests: [api/src/routes/backup-route.test.ts, api/src/reads/shared-reads.test.ts]
   harmless:
     The exact size or time only limits load or delay.:
       - "the file · off by one · 256 → 257"
@@ -281,6 +281,8 @@ raft/src/deploy.ts:
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "limit · clause · commitIndex ?? 0 → (commitIndex) || (0)"
       - "folders · clause · folders[voter] ?? '' → (folders[voter]) || ('')"
+    There is no entry before the first one.:
+      - "limit · off by one · 0 → (-1)"
 
 raft/src/kv/client-replies.ts:
   tests: [raft/src/kv/client-replies.test.ts]
@@ -364,7 +366,8 @@ raft/src/locks/lock-requests.ts:
       - "replyToLockRequest · clause · state.lockDuty?.waiting ?? [] → (state.lockDuty?.waiting) || ([])"
       - "expireSessions · clause · propose({ kind: 'no-op', lock: { at, id, ask: { kind: 'session-expire' } } }) ?? 0 → (propose({ kind: 'no-op', lock: { at, id, ask: { kind: 'session-expire' } } })) || (0)"
       - "resetLockDuty · clause · state.lockDuty?.waiting ?? [] → (state.lockDuty?.waiting) || ([])"
-      - "latestTime · clause · locks?.time ?? 0 → (locks?.time) || (0)"
+      - "dutyOf · clause · pendingTime(state, index) ?? state.locks?.time ?? 0 → (pendingTime(state, index) ?? state.locks?.time) || (0)"
+      - "timeOf · clause · duty.waiting[0]?.index ?? 0 → (duty.waiting[0]?.index) || (0)"
     The number of a request without a session is never read.:
       - "expireSessions · off by one · 0 → 1"
       - "expireSessions · off by one · 0 → (-1)"
@@ -372,12 +375,12 @@ raft/src/locks/lock-requests.ts:
       - "expireSessions · clause · propose({ kind: 'no-op', lock: { at, id, ask: { kind: 'session-expire' } } }) ?? 0 → propose({ kind: 'no-op', lock: { at, id, ask: { kind: 'session-expire' } } })"
       - "expireSessions · off by one · 0 → 1 (2)"
       - "expireSessions · off by one · 0 → (-1) (2)"
-      - "dutyOf · field left out · expireIndex: 0 → ...{ /* expireIndex: 0 */ }"
-      - "dutyOf · off by one · 0 → (-1)"
-    The last applied entry has no later time than the locks.:
-      - "latestTime · operator · index > lastApplied → index >= lastApplied"
-    "The condition only narrows a type: other values have no such field.":
-      - "latestTime · clause · command?.kind === 'no-op' && command.lock → command.lock"
+    An applied or missing entry has no pending time.:
+      - "dutyOf · operator · index > state.lastApplied → index >= state.lastApplied"
+      - "timeOf · clause · duty.waiting[0]?.index ?? 0 → duty.waiting[0]?.index"
+      - "timeOf · off by one · 0 → (-1) (2)"
+    If entry 1 is a lock entry that waits for its commit, the time may stand still too.:
+      - "timeOf · off by one · 0 → 1 (2)"
 
 raft/src/locks/lock-rules.ts:
   tests: [raft/src/locks/sessions.test.ts]
@@ -442,6 +445,8 @@ raft/src/membership/change-members.ts:
       - "sendToReceivers · clause · stages.membership?.logReceivers(state) ?? [] → (stages.membership?.logReceivers(state)) || ([])"
     A former member has a configuration above index 0, and an unknown index compares like a lower one.:
       - "storedBy · off by one · 0 → (-1)"
+    The mutant does the same as the original.:
+      - "limitCommitIndex · operator · stored > before → stored >= before"
 
 raft/src/membership/find-configurations.ts:
   tests: [raft/src/membership/members.test.ts]
@@ -481,12 +486,14 @@ raft/src/membership/membership-rules.ts:
   harmless:
     The two conditions exclude each other.:
       - "deliver · swapped · if (message.kind === 'ChangeMembers') return membe … orld: other }, from, message), ); } → if (message.kind.endsWith('Reply') && !state.peers … rs(stages, state, world, message));"
-      - "deliver · swapped · if (message.kind.endsWith('Reply') && !state.peers … tIndex ?? 0, message.leaderCommit); → if (message.kind === 'AppendEntries' && message.te … orld: other }, from, message), ); }"
+    The reply is dropped in both orders.:
+      - "deliver · swapped · if (message.kind.endsWith('Reply') && !state.peers … .voters.includes(state.me)) return; → if (message.kind === 'ConfirmLeaderReply' && !memb … orld: other }, from, message), ); }"
+    "The check is only a shortcut: the code after it has the same result.":
+      - "dropDeletedConfigurations · condition · membersAt(state).index > end → true"
+      - "dropDeletedConfigurations · operator · membersAt(state).index > end → membersAt(state).index >= end"
     The value before `??` is never 0 or empty, or it then equals the default.:
-      - "deliver · clause · state.knownCommitIndex ?? 0 → (state.knownCommitIndex) || (0)"
       - "hasCommittedEntries · clause · state.knownCommitIndex ?? 0 → (state.knownCommitIndex) || (0)"
     Every real value compares with the default in the same way.:
-      - "deliver · off by one · 0 → (-1)"
       - "hasCommittedEntries · off by one · 0 → (-1)"
     "The condition only narrows a type: other values have no such field.":
       - "apply · condition · entry.command.kind === 'no-op' → true"
@@ -516,6 +523,14 @@ raft/src/runtime/folder-rules.ts:
       - "isVoter · clause · folders?.[node] ?? '' → (folders?.[node]) || ('')"
     A candidate or leader ignores the field.:
       - "fire · condition · state.role.kind === 'follower' → true"
+
+raft/src/runtime/known-commit.ts:
+  tests: [raft/src/runtime/known-commit.test.ts]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "deliver · clause · state.knownCommitIndex ?? 0 → (state.knownCommitIndex) || (0)"
+    Every real value compares with the default in the same way.:
+      - "deliver · off by one · 0 → (-1)"
 
 raft/src/runtime/lease.ts:
   tests: [raft/src/runtime/lease.test.ts]

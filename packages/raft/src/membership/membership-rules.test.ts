@@ -170,6 +170,14 @@ test('a configuration ends when stage 04 deletes its entry without a save', () =
   expect(membersAt(state).index).toBe(2);
 });
 
+test('a removed leader does not lower its commit index', () => {
+  const fields = { ...withMembers(membersOf(['n2', 'n3'])), log: logOf(2, 2, 2), commitIndex: 2 };
+  const inner: Partial<Rules> = { fire: (node) => void node.state.commitIndex++ };
+  const { run, state } = nodeWith(fields, { majorityIndex: () => 1, logReceivers: () => [] }, inner);
+  run('fire', 'heartbeat');
+  expect(state.commitIndex).toBe(2);
+});
+
 test('only a voter confirms a leader, and only a leader that is a voter', () => {
   const confirmation = { kind: 'ConfirmLeaderReply', term: 2, round: 1 };
   const { run } = nodeWith();
