@@ -19,6 +19,7 @@ import {
 import { introductionLines, markdownLines } from '../status/step-lines.ts';
 import { findPassedStep } from './phases.ts';
 import { type Round, stepOfRound } from './round.ts';
+import { lockedCompareOffer } from './round-offer.ts';
 
 export function introductionSections(round: Round): Section[] {
   const step = stepOfRound(round)?.step;
@@ -37,7 +38,7 @@ export function stageDoneSections(round: Round): Section[] {
   const sentence = hasOpenPoints ? t('stage-done') : t('watch-stage-done', { number: stage.number });
   const success = successSections(round, sentence, next && titleOf(next));
   if (!next) return success;
-  const commands = [...electionEndingLines(stage, next), ...quizLines(stage)];
+  const commands = [...electionEndingLines(stage, next), ...quizLines(stage), ...lockedCompareOffer(round)];
   return [
     ...success,
     textSection(commands.length > 0 ? [colorize('dim', t('watch-second-terminal')), ...commands] : []),
