@@ -164,3 +164,9 @@ test('code stays text in a page and in a terminal, and a page shows marked lines
   );
   expect(formatComparison(comparison, 80)).toContain("▸ const own = '<img>';");
 });
+
+test('a handler is found if its name is in quotes', () => {
+  const text = after(election, 1).replace('  onNewerTerm(', "  'onNewerTerm'(");
+  expect(text).toContain("'onNewerTerm'(");
+  expect(compareText(election, text).functions).toMatchObject([{ name: 'onNewerTerm', same: true }]);
+});

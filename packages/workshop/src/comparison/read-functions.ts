@@ -144,6 +144,7 @@ function membersOf(node: AnyNode): readonly AnyNode[] {
 
 function nameOf(node: AnyNode): string | undefined {
   const id = 'key' in node ? node.key : 'id' in node && node.id;
+  if (id && id.type === 'Literal') return String(id.value);
   return id && 'name' in id ? id.name : undefined;
 }
 
