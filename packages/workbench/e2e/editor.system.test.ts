@@ -58,6 +58,17 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await walk.page.locator('.cm-activeLine', { hasText: 'onAppendEntriesReply(' }).waitFor();
   });
 
+  test('a grade does not scroll away from a student who has typed since the save', async () => {
+    const { page, origin } = walk;
+    await page.goto(`${origin}/#/grade/kv-store`);
+    await page.locator('.cm-content[aria-label$="/kv-store.ts"]').press('ControlOrMeta+End');
+    await page.keyboard.insertText(`${'\n'.repeat(100)}// still typing`);
+    await page.evaluate(() => fetch('/api/grade/kv-store', { method: 'POST' }));
+    await page.locator('.scene-place.fails').waitFor();
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    expect((await line('// still typing').boundingBox())?.y).toBeLessThan(await page.evaluate(() => innerHeight));
+  });
+
   test('in a conflict the student chooses, and can restore the other text', async () => {
     const { page, origin } = walk;
     const file = join(whole.root, 'exercises/02-consistency/consistency.ts');

@@ -42,7 +42,8 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
     mark(next) {
       marks = next;
       const starts = drawMarks(view, file, marks);
-      if (starts.length === 0) return;
+      const isTyping = view.hasFocus && !workspace.isSaved(stage);
+      if (starts.length === 0 || isTyping) return;
       const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
       view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
     },
