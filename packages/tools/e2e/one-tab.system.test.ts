@@ -26,7 +26,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
       writeFileSync(join(temp, name), `#!/bin/sh\necho "$@" >"${opened}"\n`, { mode: 0o755 });
     const child = spawn(process.execPath, ['packages/cli/bin/weekend.js', 'workbench', '--open', ...args], {
       cwd: folder,
-      env: { ...process.env, PATH: temp + delimiter + process.env.PATH },
+      env: { ...process.env, PATH: temp + delimiter + process.env.PATH, WSL_DISTRO_NAME: '', CODESPACES: '' },
       stdio: ['ignore', 'ignore', 'inherit'],
     });
     const closed = once(child, 'close');

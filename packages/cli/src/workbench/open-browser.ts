@@ -8,8 +8,9 @@ import { print } from '@weekend/workshop/terminal/output';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
-/** If no browser starts, the user can copy the printed link. */
+/** A remote or sandboxed browser can fail without an exit code, so this function always says what to do then. */
 export function openBrowser(link: string): void {
+  print(`  ${t('workbench-opening')}`);
   const reportFailure = (): void => print(`  ${t('workbench-no-browser')}`);
   try {
     const [program, ...args] = commandToOpen(link);
@@ -25,7 +26,9 @@ export function openBrowser(link: string): void {
 function commandToOpen(link: string): [string, ...string[]] {
   // Windows hides the arguments of a process from other users, but ignores a file's mode. `explorer` cannot open a query.
   if (process.platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', link];
-  return [process.platform === 'darwin' ? 'open' : 'xdg-open', writeRedirect(link)];
+  // WSL and a codespace belong to one user, whose browser runs on another system and cannot open their files.
+  const isPersonalVm = Boolean(process.env.WSL_DISTRO_NAME || process.env.CODESPACES);
+  return [process.platform === 'darwin' ? 'open' : 'xdg-open', isPersonalVm ? link : writeRedirect(link)];
 }
 
 /** Returns the address of a page that leads to the link. All users can read the process list, but only the owner this page. */
