@@ -1,10 +1,14 @@
 /** Tests the catalogues of both languages, and how the language is chosen. */
+import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';
 import { language, requestedLanguage } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { displayWidth } from '@weekend/workshop/terminal/text';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { afterEach, expect, test, vi } from 'vitest';
 import { applyGlobalFlags } from './program/global-flags.ts';
@@ -66,10 +70,12 @@ test('--lang and --plain work at any position, except after --', () => {
 });
 
 test.each(['en', 'ja'])('in %s, only commands are wider than 80 columns', async (lang) => {
+  // `hint` records the hints that it shows, so it runs in a copy.
+  const copy = join(copyRepository(), 'packages/cli/bin/weekend.js');
   const outputs = await Promise.all([
     weekend('--lang', lang),
     weekend('doctor', '--lang', lang),
-    weekend('hint', 'election', 'majority', '--all', '--lang', lang),
+    promisify(execFile)(process.execPath, [copy, 'hint', 'election', 'majority', '--all', '--lang', lang]),
   ]);
   for (const { stdout } of outputs)
     for (const line of stdout.split('\n').filter((each) => !each.includes('weekend')))
