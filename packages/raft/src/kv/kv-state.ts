@@ -13,9 +13,11 @@ export interface KvState {
   writes: WaitingWrite[];
   /** Leader only: waiting reads in the order of arrival. */
   reads: WaitingRead[];
-  /** The latest round of ConfirmLeader, its start, and the nodes that have confirmed it. */
+  /** The latest round of ConfirmLeader. */
   round: number;
+  /** When this round began. */
   roundBegan: Millis;
+  /** The nodes that have confirmed this round. */
   confirmedBy: Address[];
   /** The latest round that a majority has confirmed. */
   confirmed: number;
