@@ -58,7 +58,8 @@ export function blameLaterSteps<Stage extends object, Id extends string>(
     const known = results.get(stage) ?? new Map<string, Result<Id>>();
     const key = JSON.stringify([id, options[0]]);
     const found = (id !== at && known.get(key)) || (await findFailure(id, stage, options));
-    results.set(stage, known.set(key, found));
+    // Only later milestones read the result. A failure with its trace can take 50 MB, so it is kept only for them.
+    results.set(stage, known.set(key, found.at === id ? {} : found));
     return found.at === at ? found.failure : undefined;
   }
 

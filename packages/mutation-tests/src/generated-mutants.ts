@@ -33,6 +33,7 @@ export async function runGeneratedMutants(stage: Stage, pool: Pool, oneOf = 1): 
       milestones: stage.milestones,
       randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
       once: true,
+      mayExhaustMemory: true,
     });
     return verdicts.every(({ outcome }) => !isFound(outcome));
   };

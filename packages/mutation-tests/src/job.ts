@@ -12,6 +12,8 @@ export interface Job {
   once?: boolean;
   /** The milestone in which the submission is known to block its thread forever. Any other timeout is an error of the run. */
   neverReturnsIn?: string | undefined;
+  /** Whether the submission counts as wrong if it fills the memory of a new thread. Otherwise, that is an error of the run. */
+  mayExhaustMemory?: boolean;
   /** For an edited file: the number of iterations in one milestone after which its loops count as endless. */
   maxTurns?: number | undefined;
 }

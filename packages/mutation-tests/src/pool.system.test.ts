@@ -49,6 +49,18 @@ test('a timeout is an error of the run, unless the submission is known to block 
   ]);
 });
 
+test('a thread that runs out of memory gives no verdict', async () => {
+  const keeps = (megabytes: number) => `(globalThis.kept ??= []).push(
+    Array.from({ length: ${megabytes} }, () => new Array(2 ** 17).fill(0.5))); throw new Error('loaded');`;
+  const jobOf = (name: string, megabytes: number) => job(pathToFileURL(file(name, keeps(megabytes))).href, true);
+  // Each of these files fits into a thread, but both together do not.
+  for (const name of ['large-1.ts', 'large-2.ts'])
+    expect(await pool.run(jobOf(name, 500))).toMatchObject([{ outcome: { kind: 'threw' } }]);
+  const huge = jobOf('huge.ts', 2_000);
+  await expect(pool.run(huge)).rejects.toThrow('newer-term ran out of memory in a new thread');
+  expect(await pool.run({ ...huge, mayExhaustMemory: true })).toMatchObject([{ outcome: { kind: 'ended' } }]);
+});
+
 test('with `once`, a job stops after its first failure', async () => {
   const throws = file('throws-once.ts', 'throw new Error("at load");');
   expect(await kinds(pathToFileURL(throws).href, true)).toEqual(['threw']);

@@ -20,7 +20,7 @@ export class Pool {
 
   /**
    * Returns the results in the order of `job.milestones`. With `job.once`, stops after the first milestone that does
-   * not pass. Throws after an unexpected timeout, because a busy computer must not count as a found mistake.
+   * not pass. Throws after an unexpected timeout or lack of memory, because neither is a mistake that the suite has found.
    */
   async run(job: Job): Promise<Verdict[]> {
     await this.#enter();
@@ -38,23 +38,31 @@ export class Pool {
   async #prove(job: Job): Promise<Verdict[]> {
     const verdicts: Verdict[] = [];
     for (const milestone of job.milestones) {
-      const verdict = await this.#proveMilestone(job, milestone);
+      const verdict = await this.#proveMilestone(job, milestone, this.#idle.pop());
       verdicts.push({ milestone, ...verdict });
       if (job.once && verdict.outcome.kind !== 'passed') break;
     }
     return verdicts;
   }
 
-  async #proveMilestone(job: Job, milestone: string): Promise<Proved> {
-    const thread = this.#idle.pop() ?? new Thread();
+  async #proveMilestone(job: Job, milestone: string, used?: Thread): Promise<Proved> {
+    const thread = used ?? new Thread();
     const blocks = job.neverReturnsIn === milestone;
-    const proved = await thread.prove({ ...job, milestone }, blocks ? blockedMs : this.#timeoutMs);
-    if (proved && proved.outcome.kind !== 'ended') this.#idle.push(thread);
+    const result = await thread.prove({ ...job, milestone }, blocks ? blockedMs : this.#timeoutMs);
+    if (typeof result === 'object' && result.outcome.kind !== 'ended') this.#idle.push(thread);
     else await thread.end();
-    if (proved) return proved;
+    if (typeof result === 'object') return result;
+    // A thread never unloads a module, so earlier submissions may have filled its memory.
+    if (result === 'out-of-memory' && used) return this.#proveMilestone(job, milestone);
     if (blocks) return { outcome: { kind: 'ended', message: 'never returns' }, ms: blockedMs };
+    if (result === 'out-of-memory' && job.mayExhaustMemory)
+      return { outcome: { kind: 'ended', message: 'out of memory' }, ms: 0 };
+    const problem =
+      result === 'timeout'
+        ? `timed out after ${this.#timeoutMs} ms. Run it again while the computer is idle`
+        : 'ran out of memory in a new thread';
     throw new Error(
-      `Cannot grade ${job.submission}: ${milestone} timed out after ${this.#timeoutMs} ms. Run it again while the computer is idle. If this mutant never returns, list it in packages/grading/src/mutants.ts.`,
+      `Cannot grade ${job.submission}: ${milestone} ${problem}. If this mutant never returns, list it in packages/grading/src/mutants.ts.`,
     );
   }
 
