@@ -1,9 +1,10 @@
 /** Tests that each save is reported once and with the complete text, for the different ways in which editors save. */
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listHelpers } from '@weekend/workshop/files/list-modules';
+import { watchFiles } from '@weekend/workshop/files/watch-files';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
-import { watchFiles } from './watch-files.ts';
 
 /** Watches a file. `next` resolves with the text of the next save, or with "gone". */
 function followed(everyMs: number) {
@@ -44,7 +45,9 @@ test.for([
   async ([, everyMs]) => {
     const { file, next, told: messages } = followed(everyMs);
     writeFileSync(file, 'in place');
-    expect(await next()).toBe('in place');
+    // macOS sends no event for a save right after the start. The first event that it sends must reveal this save.
+    const finder = setInterval(() => writeFileSync(join(file, '..', '.DS_Store'), ''), 5);
+    expect(await next().finally(() => clearInterval(finder))).toBe('in place');
 
     writeFileSync(`${file}~`, 'in its place');
     renameSync(`${file}~`, file);
@@ -65,11 +68,24 @@ test('reports a missing file, and detects when it is back', async () => {
   expect(await next()).toBe('back');
 });
 
-test('reports changes of other modules in the folder, but not of an editor’s temporary files', async () => {
-  const { file, next, told: messages } = followed(20);
-  writeFileSync(join(file, '..', '.election.ts.swp'), 'draft');
-  writeFileSync(join(file, '..', 'election.test.ts'), 'test');
-  writeFileSync(join(file, '..', 'helpers.ts'), 'export const help = 1;');
+test('reports changes of helper files in all folders of the stage', async () => {
+  const { file, next } = followed(20);
+  mkdirSync(join(file, '../lib'));
+  for (const [name, text] of [
+    ['rules.ts', '1'],
+    ['lib/logs.mts', '1'],
+    ['lib/logs.mts', '22'],
+  ] as const) {
+    writeFileSync(join(file, '..', name), text);
+    expect(await next()).toBe('before');
+  }
+  rmSync(join(file, '../lib'), { recursive: true });
   expect(await next()).toBe('before');
-  expect(messages).toEqual([]);
+});
+
+test('tests and the files of editors and of the Finder are no helper files', () => {
+  const { file } = followed(hour);
+  for (const name of ['.election.ts.swp', 'election.test.ts', '.DS_Store', '._election.ts', 'rules.ts~', 'rules.ts'])
+    writeFileSync(join(file, '..', name), 'text');
+  expect(listHelpers(file)).toEqual(['rules.ts']);
 });

@@ -1,15 +1,16 @@
 /**
  * Reports saved files. Uses the file events of the system, and also checks the files regularly, because some systems send no
- * events. Some editors first empty or replace the file, so a save is reported only when the text no longer changes.
+ * events, and macOS starts to send them late. Some editors first empty or replace the file, so a save is reported only when the text no longer changes.
  */
-import { type FSWatcher, readdirSync, readFileSync, statSync, watch } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { type FSWatcher, readFileSync, statSync, watch } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { isModule, listHelpers } from './list-modules.ts';
 
 export interface FileWatcher {
   /** The interval of the regular checks in milliseconds. */
   everyMs: number;
   signal: AbortSignal;
-  /** Called when the text of a file, or of a module beside it, has changed. */
+  /** Called when the text of a file, or one of its helper files, has changed. */
   onSave(file: string): void;
   onGone(file: string): void;
 }
@@ -37,7 +38,8 @@ class Followed {
   readonly #following: FileWatcher;
   #known: string;
   #lastStamp: string;
-  #watcher: FSWatcher | undefined;
+  /** The watcher of each folder. */
+  readonly #watchers = new Map<string, FSWatcher>();
   #timer: NodeJS.Timeout | undefined;
 
   constructor(file: string, watcher: FileWatcher) {
@@ -50,7 +52,7 @@ class Followed {
 
   /** Compares the file with its last known text. An event does not say what has changed, or whether the save is complete. */
   check(): void {
-    if (this.#watcher === undefined) this.#listen();
+    this.#listen();
     if (this.#timer !== undefined) return;
     const now = contentsOf(this.#file);
     if (now === this.#known) return;
@@ -60,7 +62,7 @@ class Followed {
 
   close(): void {
     clearTimeout(this.#timer);
-    this.#watcher?.close();
+    for (const watcher of this.#watchers.values()) watcher.close();
   }
 
   #settle(waitedMs: number): void {
@@ -79,42 +81,40 @@ class Followed {
     }, settledMs);
   }
 
-  /** Watches the folder, because replacing a file would end a watch on the file itself. */
+  /** Watches the folders, because replacing a file would end a watch on the file itself. */
   #listen(): void {
-    try {
-      this.#watcher = watch(dirname(this.#file), { persistent: false }, () => this.check());
-      this.#watcher.on('error', () => {
-        this.#watcher?.close();
-        this.#watcher = undefined;
-      });
-    } catch {
-      // The system allows no more watches, or the folder is missing. The regular checks are enough.
+    for (const folder of [this.#file, ...helpersOf(this.#file)].map(dirname)) {
+      if (this.#watchers.has(folder)) continue;
+      try {
+        const watcher = watch(folder, { persistent: false }, () => this.check());
+        this.#watchers.set(folder, watcher);
+        watcher.on('error', () => {
+          watcher.close();
+          this.#watchers.delete(folder);
+        });
+      } catch {
+        // The system allows no more watches, or the folder is missing. The regular checks are enough.
+      }
     }
   }
 }
 
 const missingFile = '\u0000gone';
 
-/** Returns the file's text, followed by a value that changes when a module in the same folder changes. */
+/** Returns the file's text, followed by a value that changes with its helper files. */
 function contentsOf(file: string): string {
   try {
     const text = readFileSync(file, 'utf8');
-    return text === '' ? '' : text + besides(file);
+    return text === '' ? '' : text + helpersOf(file).map(stampOf).join('');
   } catch {
     return missingFile;
   }
 }
 
-function besides(file: string): string {
-  const folder = dirname(file);
-  const names = readdirSync(folder).filter((name) => isModule(name) && name !== basename(file));
-  return names.map((name) => `\u0000${name} ${stampOf(join(folder, name))}`).join('');
-}
-
-/** Returns whether a submission can import the file. Temporary files and backups of editors have other names. */
-const isModule = (name: string): boolean => /^[^.].*(?<![.]test)[.]m?[tj]s$/.test(name);
+const helpersOf = (file: string): string[] =>
+  isModule(file) ? listHelpers(file).map((path) => join(dirname(file), path)) : [];
 
 function stampOf(file: string): string {
   const found = statSync(file, { throwIfNoEntry: false });
-  return found ? `${found.mtimeMs} ${found.size}` : '';
+  return `\u0000${file} ${found?.mtimeMs} ${found?.size}`;
 }

@@ -1,8 +1,8 @@
-/** Decides how often `watch` checks the files itself: rarely if the system reports changes, otherwise often. */
+/** Decides how often the watcher checks the files itself: rarely if the system reports changes, otherwise often. */
 import { readFileSync, statfsSync } from 'node:fs';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
+import { UserError } from '../errors.ts';
+import { root } from '../paths.ts';
 
 /** Returns the interval in milliseconds. WEEKEND_POLL overrides the default. */
 export function pollEvery(env: NodeJS.ProcessEnv = process.env, folder = root): number {
