@@ -6,7 +6,8 @@ import { dirname, join, relative } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { build } from 'esbuild';
 
-const version = '0.1.0';
+/** The version of the release, so that npm replaces an installed library with that of a newer release. */
+const version: string = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version;
 
 /** `name`: the package's folder in `packages`. `folder`: where the built package is written. */
 export async function buildLibrary(name: string, folder: string): Promise<void> {

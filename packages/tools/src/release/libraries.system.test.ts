@@ -1,8 +1,9 @@
 /** Tests `@weekend/checkers` and `@weekend/client` as users install them: from the packed files. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, test } from 'vitest';
+import { basename, join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { afterAll, expect, test } from 'vitest';
 import { runReadmeExamples } from '../../testing/readme-examples.ts';
 import { buildLibrary } from './build-library.ts';
 import { npm, npmPack } from './npm.ts';
@@ -16,6 +17,11 @@ test('the first example of each README runs on Node 20, 22 and 24', { timeout: 3
     await buildLibrary(name, join(temp, name));
     archives.push(npmPack(join(temp, name), temp));
   }
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  expect(archives.map((archive) => basename(archive))).toEqual([
+    `weekend-checkers-${version}.tgz`,
+    `weekend-client-${version}.tgz`,
+  ]);
   const project = join(temp, 'project');
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{}');
