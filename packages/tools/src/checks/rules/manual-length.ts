@@ -2,9 +2,14 @@
 import type { File, Rule } from '../rule.ts';
 
 const limits = [
-  { name: 'docs/UPGRADING.md', pattern: /^docs\/UPGRADING\.md$/, maxWords: 1_700 },
+  { name: 'README.md', pattern: /^README\.md$/, maxWords: 850 },
+  { name: 'docs/UPGRADING.md', pattern: /^docs\/UPGRADING\.md$/, maxWords: 1_900 },
   { name: 'docs/ARCHITECTURE.md', pattern: /^docs\/ARCHITECTURE\.md$/, maxWords: 2_000 },
-  { name: 'docs/*.md', pattern: /^docs\/[^/]+\.md$/, maxWords: 22_500 },
+  {
+    name: 'docs/*.md without the generated COMMANDS.md',
+    pattern: /^docs\/(?!COMMANDS\.md)[^/]+\.md$/,
+    maxWords: 19_500,
+  },
 ];
 
 const countWords = (files: readonly File[]): number => files.flatMap(({ text }) => text.match(/\S+/g) ?? []).length;
