@@ -1,17 +1,27 @@
-/** Reads the CPU time and memory of a process from /proc. Only available on Linux. */
+/** Reads the CPU time and memory of a process. */
 import { readFileSync } from 'node:fs';
+import { performance } from 'node:perf_hooks';
+import { queryUsage, type Usage } from './query-usage.ts';
 
-export interface Usage {
-  cpuMs: number;
-  /** All memory of the process, not only the heap. */
-  residentMb: number;
-  /** Whether the process waits for an event, and not for a free processor or the disk. */
-  isSleeping?: boolean;
+export type { Usage };
+
+/**
+ * Returns undefined if the process no longer exists. Without /proc, a measurement starts a program. So the function
+ * repeats its last result for a while, with the time `at` of the measurement, and its first results are undefined.
+ */
+export function usageOf(pid: number): (Usage & { at?: number }) | undefined {
+  if (process.platform === 'linux') return readProc(pid);
+  let last = queries.get(pid) ?? { at: performance.now(), usage: undefined };
+  // PowerShell takes much longer to start than ps.
+  const maxAgeMs = process.platform === 'win32' ? 2000 : 500;
+  if (performance.now() - last.at >= maxAgeMs) last = { usage: queryUsage(pid), at: performance.now() };
+  queries.set(pid, last);
+  return last.usage && { ...last.usage, at: last.at };
 }
 
-/** Returns undefined on other systems, or if the process no longer exists. */
-export function usageOf(pid: number): Usage | undefined {
-  if (process.platform !== 'linux') return undefined;
+const queries = new Map<number, { at: number; usage: Usage | undefined }>();
+
+function readProc(pid: number): Usage | undefined {
   try {
     // The name of the process can contain spaces, so the fields are counted from its closing parenthesis. Fields 14 and
     // 15 of the file contain the CPU time in ticks.

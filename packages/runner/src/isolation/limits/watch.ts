@@ -1,6 +1,5 @@
 /** Watches the time and memory of a child process. */
 import { performance } from 'node:perf_hooks';
-import { queryCpuTime } from './query-cpu-time.ts';
 import { type ExceededLimit, exceededLimit, type Limits, type Moment } from './time-limits.ts';
 import { usageOf } from './usage.ts';
 
@@ -24,38 +23,28 @@ const startUpMs = 60_000;
 
 const everyMs = 100;
 
-/** Without /proc, the CPU time is read at this interval, and only while the process reports no progress. */
-const queryEveryMs = 1000;
-
 /**
  * Reports the first limit that the process exceeds, then stops watching. If `waits` is true, the process may wait for
  * its job before `begin`, for any length of time.
  */
 export function watch(pid: number, limits: Limits, alarms: Alarms, waits = false): Watch {
-  const moment = (): Moment => ({ at: performance.now(), cpuMs: undefined, ...usageOf(pid) });
   const started = performance.now();
   let began: Moment | undefined;
   let progressed: Moment = { at: started, cpuMs: 0 };
   let computed = progressed;
-  let queried = progressed;
   let wasExceeded = false;
 
-  const measure = (): Moment => {
-    const now = moment();
-    if (now.cpuMs !== undefined || now.at - progressed.at < queryEveryMs) return now;
-    if (now.at - queried.at >= queryEveryMs) queried = { ...queryCpuTime(pid), at: performance.now() };
-    if (progressed.cpuMs === undefined) progressed = { ...progressed, cpuMs: queried.cpuMs };
-    return queried;
-  };
-  const exceeded = (): ExceededLimit | undefined => {
+  const exceeded = (now: Moment): ExceededLimit | undefined => {
     if (began === undefined) return !waits && performance.now() - started > startUpMs ? 'busy' : undefined;
-    const now = measure();
+    began = withCpuTime(began, now);
+    progressed = withCpuTime(progressed, now);
     if (now.cpuMs !== undefined && now.cpuMs > (computed.cpuMs ?? 0)) computed = now;
     return exceededLimit(limits, now, { began, progressed, computed });
   };
   const check = (): void => {
-    const isOutOfMemory = (usageOf(pid)?.residentMb ?? 0) > 2 * limits.heapMb;
-    const limit = exceeded();
+    const usage = began && usageOf(pid);
+    const isOutOfMemory = (usage?.residentMb ?? 0) > 2 * limits.heapMb;
+    const limit = exceeded({ ...moment(), ...usage });
     // Two checks must agree. If this process was delayed, it reads the waiting progress reports between them.
     const isOutOfTime = wasExceeded && limit !== undefined;
     wasExceeded = limit !== undefined;
@@ -76,3 +65,9 @@ export function watch(pid: number, limits: Limits, alarms: Alarms, waits = false
     stop: () => clearInterval(timer),
   };
 }
+
+const moment = (): Moment => ({ at: performance.now(), cpuMs: undefined });
+
+/** Gives a moment the first CPU time that was measured after it. An earlier measurement would shorten the limits. */
+const withCpuTime = (earlier: Moment, measured: Moment): Moment =>
+  earlier.cpuMs === undefined && measured.at >= earlier.at ? { ...earlier, cpuMs: measured.cpuMs } : earlier;

@@ -1,0 +1,32 @@
+/** Asks another program for the CPU time and memory of a process, on systems without /proc. */
+import { execFileSync } from 'node:child_process';
+
+export interface Usage {
+  cpuMs: number;
+  /** All memory of the process, not only the heap. */
+  residentMb: number;
+  /** Whether the process waits for an event, and not for a free processor or the disk. */
+  isSleeping?: boolean;
+}
+
+/** Returns undefined if the process no longer exists, or if the program fails. */
+export function queryUsage(pid: number): Usage | undefined {
+  const script = `$p = Get-Process -Id ${pid}; [int]$p.CPU; [int]($p.WorkingSet64 / 1024)`;
+  const [program, args] =
+    process.platform === 'win32'
+      ? ['powershell', ['-NoProfile', '-Command', script]]
+      : ['ps', ['-o', 'time=', '-o', 'rss=', '-o', 'state=', '-p', String(pid)]];
+  try {
+    return parseUsage(execFileSync(program, args, { encoding: 'utf8', stdio: 'pipe', timeout: 10_000 }));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Parses `[[hours:]minutes:]seconds kilobytes [state]`. */
+export function parseUsage(output: string): Usage | undefined {
+  const [time = '', kilobytes, state = ''] = output.trim().split(/\s+/);
+  const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number.parseFloat(part.replace(',', '.')), 0);
+  const usage = { cpuMs: seconds * 1000, residentMb: Number(kilobytes) / 1024, isSleeping: /^[SI]/.test(state) };
+  return Number.isNaN(usage.cpuMs + usage.residentMb) ? undefined : usage;
+}
