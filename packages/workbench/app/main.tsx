@@ -3,9 +3,7 @@ import { render } from 'preact';
 import { Shell } from './shell.tsx';
 import './style/index.css';
 import { firstWords } from './messages/words.ts';
-import { acceptKey } from './write-key.ts';
 
-acceptKey();
 const place = document.getElementById('app');
 await firstWords();
 if (place) render(<Shell />, place);

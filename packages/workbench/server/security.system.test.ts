@@ -24,6 +24,39 @@ test('without the cookie, every page, file and command returns 403', async () =>
   expect((await ask('/api/cluster', { ...killing, headers: { origin: `http://${host}` } })).status).toBe(403);
 });
 
+test('each route of the API refuses the browser’s cookie alone', async () => {
+  const { askInside, openAsBrowser, routes, orders } = await openDesk();
+  const { cookie, key } = await openAsBrowser();
+  const [api, others] = [true, false].map((isApi) => routes.filter(({ path }) => path.startsWith('/api/') === isApi));
+  // A browser loads pages and modules without headers of ours. A module's address contains the hash of its content.
+  expect(new Set(others?.map(({ path }) => path.replace(/:.*/, '')))).toEqual(
+    new Set(['/*', '/', '/code/*', '/code/book/']),
+  );
+  expect(api?.length).toBeGreaterThan(20);
+  for (const { method, path } of api ?? []) {
+    const url = path.replace(':stage', 'election').replace(':node', 'n1').replace(':choice', '1').replace(/{.*}/, '');
+    for (const spelling of [url, url.replace('/api', '/%61pi'), `/.${url}`])
+      for (const headers of [{ cookie }, { cookie, 'weekend-key': cookie.split('=')[1] }] as Record<string, string>[]) {
+        const request = method === 'POST' ? { ...killing, headers } : { method: method.replace('ALL', 'GET'), headers };
+        expect((await askInside(spelling, request)).status, `${method} ${spelling}`).toBe(403);
+      }
+  }
+  expect(orders).toEqual([]);
+  expect((await askInside('/', { headers: { cookie } })).status).toBe(200);
+  expect((await askInside('/api/files', { headers: { cookie, 'weekend-key': key } })).status).toBe(200);
+});
+
+test('a program that opens the link needs only its cookie, which no browser receives', async () => {
+  const { ask, askInside, cookie, token } = await openDesk();
+  expect((await askInside('/api/files')).status).toBe(200);
+  for (const headers of [{ accept: 'text/html' }, { accept: '*/*', 'sec-fetch-site': 'none' }] as Record<
+    string,
+    string
+  >[])
+    for (const path of ['/', '/api/files'])
+      expect(JSON.stringify(await ask(`${path}?token=${token}`, { headers }))).not.toContain(cookie);
+});
+
 test('a wrong token returns 403 and sets no cookie', async () => {
   const { ask, token } = await openDesk();
   for (const wrong of ['', 'x', `${token}x`, token.slice(1), token.toLowerCase().toUpperCase()]) {

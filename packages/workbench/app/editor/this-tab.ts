@@ -1,14 +1,13 @@
 /** Connects the files of this tab to the server, and protects the drafts that the server has not received. */
 import { effect } from '@preact/signals';
 import { getJson } from '../pages/server.ts';
-import { readKey } from '../write-key.ts';
 import { type TabDraft, TabFiles } from './tab-files.ts';
 
 export const thisTab: TabFiles = new TabFiles({
   list: () => getJson('/api/files'),
   async write(path, request) {
     try {
-      const headers = { 'Content-Type': 'application/json', 'Weekend-Key': readKey() };
+      const headers = { 'Content-Type': 'application/json' };
       const response = await fetch(`/api/files/${path}`, { method: 'PUT', headers, body: JSON.stringify(request) });
       return response.status === 403 ? { error: 'forbidden' } : await response.json();
     } catch {

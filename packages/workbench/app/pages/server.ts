@@ -4,7 +4,8 @@ import { words } from '../messages/words.ts';
 
 export async function getJson<Told>(path: string): Promise<Told> {
   const answer = await fetch(path);
-  if (!answer.ok) throw new Error(words.peek().shell.notRead(path, answer.status));
+  const { openTheLink, notRead } = words.peek().shell;
+  if (!answer.ok) throw new Error(answer.status === 403 ? openTheLink : notRead(path, answer.status));
   return answer.json();
 }
 
@@ -52,5 +53,5 @@ export function listen<Events extends object>(
   };
 }
 
-/** The parts of a page share one connection per path, because a browser allows only six for all of its tabs. */
+/** The parts of a page share one connection per path. */
 const streams = new Map<string, { source: EventSource; users: number }>();

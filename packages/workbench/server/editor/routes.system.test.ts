@@ -7,18 +7,16 @@ import { openDesk } from '../testing/desk.ts';
 
 const folder = 'exercises/03-election';
 const main = `${folder}/election.ts`;
-const asBrowser = { headers: { accept: 'text/html' } };
 
 async function openEditor(files: Record<string, string> = {}) {
   const desk = await openDesk({ [main]: 'old\n', ...files });
-  const page = await desk.ask(`/?token=${desk.token}`, asBrowser);
-  const key = /data-key="(.+?)"/.exec(page.text)?.[1] ?? expect.fail(page.text);
+  const { page, key, cookie } = await desk.openAsBrowser();
   const get = async (url: string) => JSON.parse((await desk.askInside(url)).text);
   const put = (path: string, body: string, headers = {}) =>
     desk.askInside(`/api/files/${encodeURI(path)}`, {
       method: 'PUT',
       body,
-      headers: { 'weekend-key': key, ...headers },
+      headers: { cookie, 'weekend-key': key, ...headers },
     });
   async function save(path: string, text: string, headers = {}) {
     const base = (await get('/api/files')).files[path]?.version ?? '';
@@ -26,16 +24,17 @@ async function openEditor(files: Record<string, string> = {}) {
     return response.status === 403 ? 'forbidden' : (JSON.parse(response.text).error ?? 'saved');
   }
   const read = (path = main) => readFileSync(join(desk.root, path), 'utf8');
-  return { ...desk, page, key, get, put, save, read, file: join(desk.root, main) };
+  return { ...desk, programCookie: desk.cookie, cookie, page, key, get, put, save, read, file: join(desk.root, main) };
 }
 
 test('a write needs the page’s origin, the cookie and the key', async () => {
-  const { save, read, cookie } = await openEditor();
+  const { save, read, cookie, programCookie } = await openEditor();
   for (const headers of [
     { origin: 'http://localhost:1' },
     { origin: 'null' },
     { cookie: '' },
     { 'weekend-key': '' },
+    { 'weekend-key': '', cookie: programCookie },
     { 'weekend-key': cookie.split('=')[1] },
   ])
     expect([await save(main, 'new', headers), read()]).toEqual(['forbidden', 'old\n']);
@@ -43,9 +42,9 @@ test('a write needs the page’s origin, the cookie and the key', async () => {
 });
 
 test('the cookie does not reveal the key, and no cache keeps the key', async () => {
-  const { askInside, key, page } = await openEditor();
+  const { askInside, key, page, cookie } = await openEditor();
   for (const url of ['/', '/index.html', '/?token=', '/?token=x', '/?key=x', '/api/files'])
-    expect(JSON.stringify(await askInside(url, asBrowser))).not.toContain(key);
+    expect(JSON.stringify(await askInside(url, { headers: { accept: 'text/html', cookie } }))).not.toContain(key);
   expect(page.headers['cache-control']).toBe('no-store');
 });
 

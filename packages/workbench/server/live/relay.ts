@@ -1,5 +1,6 @@
 /** Reads the `/events` of each node and forwards them while a page shows the cluster. */
 import { setTimeout } from 'node:timers/promises';
+import { readEvents } from '../http/read-events.ts';
 import type { NodeState } from '../http-types.ts';
 
 /** The time until the connection to a node is retried, in milliseconds. */
@@ -38,25 +39,11 @@ export class Relay {
     while (!signal.aborted) {
       try {
         const answer = await fetch(`${url}/events`, { signal });
-        for await (const state of statesIn(answer.body as ReadableStream<Uint8Array>)) this.#heard(id, state);
+        for await (const { name, data } of readEvents(answer)) if (name === 'state') this.#heard(id, JSON.parse(data));
       } catch {
         // Ignores the error: the node is stopped or starting, or `signal` was aborted.
       }
       await setTimeout(again, undefined, { signal, ref: false }).catch(() => {});
-    }
-  }
-}
-
-async function* statesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<NodeState> {
-  const decoder = new TextDecoder();
-  let text = '';
-  for await (const bytes of body) {
-    text += decoder.decode(bytes, { stream: true });
-    const events = text.split('\n\n');
-    text = events.pop() as string;
-    for (const event of events) {
-      const data = /^event: state\ndata: (.*)$/m.exec(event)?.[1];
-      if (data !== undefined) yield JSON.parse(data) as NodeState;
     }
   }
 }

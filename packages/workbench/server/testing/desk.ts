@@ -92,7 +92,14 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
   /** Sends a request with the headers of the workbench's own pages. */
   const askInside = (path: string, { headers, ...asked }: Asked = {}) =>
     ask(path, { ...asked, headers: { cookie, origin: `http://${host}`, ...headers } });
-  return { root, write, ask, askInside, first, cookie, token, host, orders, link: bench.link };
+  /** Opens the link as a browser does. */
+  async function openAsBrowser() {
+    const page = await ask(`/?token=${token}`, { headers: { accept: 'text/html' } });
+    const key = /data-key="(.+?)"/.exec(page.text)?.[1] as string;
+    return { page, key, cookie: String(page.headers['set-cookie']?.[0]).split(';')[0] as string };
+  }
+  const { link, routes } = bench;
+  return { root, write, ask, askInside, openAsBrowser, first, cookie, token, host, orders, link, routes };
 }
 
 const stageCard = {

@@ -1,5 +1,5 @@
-/** Keeps the secret that allows writing files. The browser's storage belongs to one port, so other servers cannot read it. */
-import { readPreference, savePreference } from './preferences.ts';
+/** Keeps the secret that the API requires. The browser's storage belongs to one port, so other servers cannot read it. */
+import { readPreference, savePreference } from '../preferences.ts';
 
 const name = 'weekend-key';
 
@@ -15,4 +15,5 @@ export function acceptKey(): void {
   history.replaceState(history.state, '', url);
 }
 
-export const readKey = (): string => readPreference(name) ?? key ?? '';
+/** Prefers the stored key, because another tab may have opened the link of a restarted workbench. */
+export const keyHeaders = (): [string, string][] => [['Weekend-Key', readPreference(name) ?? key ?? '']];
