@@ -5,6 +5,7 @@ import { benchWatch } from '@weekend/cluster/bench/watch-bench';
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
+import { flagRules } from '../program/flag-rules.ts';
 import { parsePositiveNumber } from '../program/usage-error.ts';
 import { type BenchGradeOptions, benchGrade } from './grade-times.ts';
 
@@ -36,5 +37,6 @@ export function registerBench(program: Command, end: (code: ExitCode) => void): 
     .option('--no-etcd', t('opt-no-etcd'))
     .option('--http', t('opt-bench-http'))
     .option('--json', t('opt-json'))
+    .hook('preAction', flagRules({ '--fail-overs': { notWith: ['--http'] }, '--no-etcd': { notWith: ['--http'] } }))
     .action(async (options) => end(await bench(options)));
 }

@@ -8,6 +8,7 @@ import type { DiffOptions } from '../diff/command.ts';
 import type { HintOptions } from '../hint/command.ts';
 import type { UndoOptions } from '../undo/command.ts';
 import type { WatchOptions } from '../watch/command.ts';
+import { flagRules } from './flag-rules.ts';
 import { stageArgument } from './stage-argument.ts';
 
 /** Registers the commands. `end` receives the exit code. Each command is loaded when it is used. */
@@ -49,6 +50,7 @@ export function registerEditingCommands(program: Command, end: (code: ExitCode) 
     .option('--submission <file>', t('opt-diff-submission'))
     .option('--patch', t('opt-diff-patch'))
     .option('--json', t('opt-json'))
+    .hook('preAction', flagRules({ '--patch': { notWith: ['--json'] } }))
     .action(async (stage: string | undefined, options: Partial<DiffOptions>) =>
       end(await (await import('../diff/command.ts')).diffCommand(stage, options)),
     );

@@ -6,6 +6,7 @@ import { UserError } from '@weekend/workshop/errors';
 import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
 import type { KitOptions } from '../kit/command.ts';
+import { flagRules } from './flag-rules.ts';
 import { stageArgument } from './stage-argument.ts';
 
 type End = (code: ExitCode) => void;
@@ -40,6 +41,7 @@ export function registerFolderCommands(program: Command, end: End): void {
     .description(t('help-update'))
     .argument('[package]', t('arg-package'))
     .option('--undo', t('opt-update-undo'))
+    .hook('preAction', flagRules({ PACKAGE: { notWith: ['--undo'] } }))
     .action(async (source: string | undefined, options: { undo?: boolean }) =>
       end((await import('../update/command.ts')).update(source, options)),
     );

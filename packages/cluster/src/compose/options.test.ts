@@ -1,5 +1,5 @@
 /** Tests the options of generate-compose and the error messages for invalid ones. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ComposeOptions, parseOptions, type StackOptions } from './options.ts';
 
 const composeOptions = (args: readonly string[]) => parseOptions(args) as ComposeOptions;
@@ -58,4 +58,13 @@ test('a stack has its own file name, so that it does not replace a compose file'
 test('accepts the subnets that its error messages suggest', () => {
   expect(stackOptions(['253', '--subnet=10.77.0.0/22']).subnet?.size).toBe(1024);
   expect(stackOptions(['3', '--subnet=10.77.0.0/27']).subnet?.size).toBe(32);
+});
+
+test('warns that --use-docker has no effect with --machines', () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  stackOptions(['3', '--use-docker']);
+  expect(write).not.toHaveBeenCalled();
+  expect(stackOptions(['3', '--use-docker', '--machines=a']).machines).toEqual(['a']);
+  expect(write.mock.calls).toEqual([['Warning: --use-docker has no effect with --machines.\n']]);
 });

@@ -2,7 +2,8 @@
  * Describes the output of each command with --json, for docs/COMMANDS.md. For large results, names the source file of the type.
  */
 export const jsonOutput: Readonly<Record<string, string>> = {
-  status: '`{ stages: [{ stage, title, stub, passed, graded, points, milestones: [{ id, title, points, state }] }] }`',
+  status:
+    '`{ next, stages: [{ stage, title, core, stub, passed, graded, points, milestones: [{ id, title, points, state }] }] }`',
   grade: 'one `Grade` ([grade.ts](../packages/workshop/src/grade.ts)), or an array if you name several stages',
   replay: 'the `Grade` with `steps` in each failure, and `blame` with `--blame`',
   check: '`{ file, model, level, verdict: "ok" | "illegal" | "unknown", operations, steps, … }`',
