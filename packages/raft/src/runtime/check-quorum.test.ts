@@ -40,6 +40,16 @@ test.each([
   expect(state.quorumRepliedAt).not.toHaveProperty('n9');
 });
 
+test.each([
+  [4, 'follower'],
+  [5, 'leader'],
+])('if entry 5 leaves two voters and the commit index is %d, a cut-off leader is a %s', (commitIndex, role) => {
+  const fields = { role: leader(), ...withMembers(membersOf(['n1', 'n2']), 5), commitIndex };
+  const { state, run } = testNode(checkQuorumRules, { ...fields, quorumRepliedAt: { n2: -5_000 } });
+  run('fire', 'heartbeat');
+  expect(state.role.kind).toBe(role);
+});
+
 test('a reply counts for 2 s. Then the leader sends no heartbeat, and waits longer than the others', () => {
   expect(lead('n1 n2 n3', 'n2', 2_999).effects).toEqual([['fire', 'heartbeat']]);
   const { effects, state } = lead('n1 n2 n3', 'n2', 3_000);
