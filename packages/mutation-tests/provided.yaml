@@ -456,6 +456,9 @@ raft/src/membership/find-configurations.ts:
     "The condition only narrows a type: other values have no such field.":
       - "findConfigurations · clause · command?.kind === 'no-op' && command.members → command.members"
 
+raft/src/membership/fixed-members.ts:
+  tests: [raft/src/membership/fixed-members.test.ts]
+
 raft/src/membership/only-peer.ts:
   tests: [raft/src/membership/membership-rules.test.ts]
 
