@@ -62,6 +62,16 @@ test('the end of a session releases or deletes only its own keys, and delays the
   expect(lock('a', 'other')).toMatchObject({ results: [{ lock: { session: 'other', lockIndex: 2 } }], errors: [] });
 });
 
+test('a pause of the leader before the commit shortens a lock delay by only 250 ms', () => {
+  const { create, lock, request, commit, passTo, world } = startLeader();
+  create('s', { lockDelay: 1_000 });
+  lock('a', 's');
+  request({ kind: 'session-destroy', session: 's' });
+  world.now = 20_000;
+  commit();
+  expect([passTo(20_749), passTo(20_750)]).toEqual([0, 1]);
+});
+
 test('the end of a session leaves a key alone that was created again, and delays each of its other keys', () => {
   const { create, lock, ask, state } = startLeader();
   create('s', { lockDelay: 1, behavior: 'delete' });
