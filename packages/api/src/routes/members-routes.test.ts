@@ -1,20 +1,25 @@
-/** Tests a change of the members that other changes overtake between two of its checks. */
+/** Tests the responses to a change of the members that is lost, or that other changes overtake between two of its checks. */
 import { EventEmitter } from 'node:events';
 import type { NodeHandle, StateSummary } from '@weekend/process';
 import type { ChangeMembers, Raft } from '@weekend/raft';
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ApiRequest, Handler, Router } from '../router.ts';
 import { membersRoutes } from './members-routes.ts';
 
-/** A version of the configuration, and its learners. */
-type Step = [version: number, learners: string];
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
 
-/** Removes the learner n4. After each request to the leader, the node passes through the next list of steps. Returns the versions of the requests. */
-async function removeLearner(...afterRequests: Step[][]): Promise<number[]> {
-  let description: StateSummary = { leader: 'n1', voters: 'n1', learners: 'n4', members: 1 };
+/**
+ * Sends a request about n4 to the node `id`, whose state is `first`. After each request to the leader, the node passes through the
+ * next list of states. Returns the response and the versions of the requests.
+ */
+async function ask(method: string, id: string, first: StateSummary, ...afterRequests: StateSummary[][]) {
+  let description = first;
   const [events, versions] = [new EventEmitter(), [] as number[]];
   const handle = {
-    id: 'n1',
+    id,
+    nodes: () => [['n4', {}]],
+    isConnected: () => true,
     description: () => description,
     onChange(listener: () => void) {
       events.on('change', listener);
@@ -22,28 +27,64 @@ async function removeLearner(...afterRequests: Step[][]): Promise<number[]> {
     },
     post(_client: string, _to: string, { version }: ChangeMembers) {
       versions.push(version);
-      for (const [members, learners] of afterRequests.shift() ?? []) {
-        description = { ...description, members, learners };
-        events.emit('change');
-      }
+      for (description of afterRequests.shift() ?? []) events.emit('change');
     },
   };
-  let remove: Handler | undefined;
-  const routes = { add: (_path: string, { DELETE }: { DELETE: Handler }) => (remove = DELETE) };
+  let handlers: Record<string, Handler> = {};
+  const routes = { add: (_path: string, added: typeof handlers) => (handlers = added) };
   membersRoutes(routes as unknown as Router, handle as unknown as NodeHandle<Raft>, 3_000);
-  const request = { parameters: new URLSearchParams('id=n4'), outgoing: new EventEmitter() };
-  expect(await remove?.(request as unknown as ApiRequest)).toMatchObject({ json: true });
+  const request = { parameters: new URLSearchParams('id=n4'), outgoing: new EventEmitter() } as unknown as ApiRequest;
+  const response = Promise.resolve(handlers[method]?.(request)).then(
+    (sent) => (sent as { json: boolean }).json,
+    (error) => error.message,
+  );
+  await vi.runAllTimersAsync();
   expect(events.listenerCount('change')).toBe(0);
-  return versions;
+  return [await response, versions];
 }
 
-const removedIn = (version: number): Step => [version, ''];
-const listedIn = (version: number): Step => [version, 'n4'];
+const stateWith = (learners: string) => (version: number) => ({
+  leader: 'n1',
+  voters: 'n1',
+  learners,
+  members: version,
+  membersIndex: version,
+  commitIndex: version,
+});
+const [absentIn, listedIn] = [stateWith(''), stateWith('n4')];
+const pending = (state: StateSummary) => ({ ...state, commitIndex: Number(state.membersIndex) - 1 });
+const unknown = expect.stringMatching(/^Cannot tell whether n4 was/);
 
-test('a removal is not repeated after another client has added the node again', async () => {
-  expect(await removeLearner([removedIn(2), listedIn(3)], [removedIn(4)])).toEqual([1]);
+const changes = [
+  { method: 'PUT', before: absentIn, after: listedIn },
+  { method: 'DELETE', before: listedIn, after: absentIn },
+];
+
+test.for(changes)('$method returns true only after the commit', async ({ method, before, after }) => {
+  for (const id of ['n1', 'n4']) {
+    expect(await ask(method, id, before(1), [pending(after(2))])).toEqual([unknown, [1]]);
+    expect(await ask(method, id, before(1), [pending(after(2)), after(2)])).toEqual([true, [1]]);
+  }
 });
 
-test('a removal is repeated if a new leader has deleted its entry, and has made other changes', async () => {
-  expect(await removeLearner([removedIn(2), listedIn(1), listedIn(3)], [removedIn(4)])).toEqual([1, 3]);
+test.for(changes)('$method is not repeated after another client has undone it', async ({ method, before, after }) => {
+  expect(await ask(method, 'n1', before(1), [after(2), before(3)])).toEqual([true, [1]]);
+  // Version 3 can also follow the version 2 of another leader.
+  expect(await ask(method, 'n1', before(1), [pending(after(2)), before(3)])).toEqual([unknown, [1]]);
+});
+
+test.for(changes)('$method is repeated if a new leader has deleted its entry', async ({ method, before, after }) => {
+  const lost = [pending(after(2)), before(1), before(3)];
+  expect(await ask(method, 'n1', before(1), lost, [after(4)])).toEqual([true, [1, 3]]);
+});
+
+test.for(changes)('$method does not rely on an earlier change that is not committed', async ({ method, after }) => {
+  expect(await ask(method, 'n1', pending(after(2)))).toEqual([expect.stringContaining('an earlier change'), []]);
+});
+
+test('a follower that removes itself believes only the notice of a later removal', async () => {
+  const notified = (removedInVersion: number) => [{ ...pending(absentIn(2)), removedInVersion }];
+  expect(await ask('DELETE', 'n4', listedIn(1), notified(2))).toEqual([true, [1]]);
+  expect(await ask('DELETE', 'n4', listedIn(1), notified(1))).toEqual([unknown, [1]]);
+  expect(await ask('DELETE', 'n2', listedIn(1), notified(2))).toEqual([unknown, [1]]);
 });

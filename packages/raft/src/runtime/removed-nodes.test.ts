@@ -58,13 +58,15 @@ test.each<[string, object, Partial<State>, string]>([
   expect(nodeWith({ role: leader(), ...fields }).run('receive', from, message)).toEqual(effects);
 });
 
-test('the leader notifies the removed voters when it applies their removal, but not itself', () => {
+test('the leader notifies a removed voter or learner when it applies the removal, but not itself', () => {
   const entry = { term: 2, command: { kind: 'no-op', members } };
   const apply = (fields: Partial<State>, applied: object = entry) => nodeWith(fields).run('apply', applied, 5);
   expect(apply({ role: leader() })).toEqual([
     ['apply', entry, 5],
     ['send', 'n3', notice(1)],
   ]);
+  const withLearner = configurations.with(1, { index: 4, members: membersOf(['n1', 'n2'], ['n4', 'n5']) });
+  expect(apply({ role: leader(), configurations: withLearner }).slice(1)).toEqual([['send', 'n5', notice(1)]]);
   expect(apply({})).toHaveLength(1);
   for (const command of [{ kind: 'no-op' }, put('x')])
     expect(apply({ role: leader() }, { term: 2, command })).toHaveLength(1);
