@@ -24,13 +24,14 @@ async function setUp(...codes: number[]) {
   });
   const at = { host: '127.0.0.1', port: (seed.address() as AddressInfo).port };
   const status = () => ({ state: { member: 'none', leader: 'n1', lastIndex: 7 }, peers: { n1: { connected: true } } });
+  const prepare = () => prepareJoin(at, { id: 'n2', data, advertised: undefined });
   /** Returns the number of all requests so far. */
   async function start() {
-    const task = await prepareJoin(at, { id: 'n2', data, advertised: undefined });
+    const task = await prepare();
     await task.run({ id: 'n2', listen: at, status } as unknown as RunningNode);
     return requests;
   }
-  return { data, start };
+  return { data, prepare, start };
 }
 
 test('a node with the name of a removed one asks until it is added, and not again after a restart', async () => {
@@ -42,6 +43,13 @@ test('a node that stopped before it was added asks again', async () => {
   const { start } = await setUp(409, 200);
   await expect(start()).rejects.toThrow('the reply');
   expect(await start()).toBe(2);
+});
+
+test('a node joins although its first start has failed after it created the database', async () => {
+  const { data, prepare, start } = await setUp();
+  await prepare();
+  writeFileSync(join(data, 'CURRENT'), '');
+  expect(await start()).toBe(1);
 });
 
 test('a removed node with the file JOIN of release 0.5.0 stays removed', async () => {

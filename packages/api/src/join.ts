@@ -3,7 +3,7 @@
  * it was added once, so a removed node stays removed.
  */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import {
@@ -38,17 +38,19 @@ export async function prepareJoin(seed: HostPort, options: JoinOptions): Promise
     const reason = describeSystemError((error.cause ?? error) as Error);
     throw new StartError(`Cannot join through ${formatHostPort(seed)}: ${reason}`);
   }
-  const isNew = !existsSync(file);
-  const { isPending, ...settings } = await (isNew ? fetchSettings(url, options) : readSettings(file)).catch(refuse);
+  const { isPending, ...settings } = await (existsSync(file)
+    ? readSettings(file)
+    : createSettings(file, url, options)
+  ).catch(refuse);
   async function run(node: RunningNode): Promise<undefined> {
-    if (isNew) await saveSettings(file, { ...settings, isPending: true });
     await askUntilAdded(url, node, options.advertised ?? node.listen, isPending === true);
     if (isPending) await saveSettings(file, settings);
   }
   return { settings: structuredClone(settings), run: (node) => run(node).catch(refuse) };
 }
 
-async function fetchSettings(url: string, { id, data }: JoinOptions): Promise<Settings> {
+/** Writes the file before the database exists. Otherwise, a first start that fails would leave a folder that `--join` refuses. */
+async function createSettings(file: string, url: string, { id, data }: JoinOptions): Promise<Settings> {
   if (existsSync(join(data, 'CURRENT')))
     throw new Error(`${data} already contains data. Use --peers, or an empty folder.`);
   const servers = await readServers(url);
@@ -58,7 +60,10 @@ async function fetchSettings(url: string, { id, data }: JoinOptions): Promise<Se
     );
   const peers = Object.fromEntries(servers.map(({ ID, Address }) => [ID, parseHostPort(Address) as HostPort]));
   const voters = servers.filter(({ Voter }) => Voter).map(({ ID }) => ID);
-  return { peers, voters, isPending: true };
+  const settings: Settings = { peers, voters, isPending: true };
+  await mkdir(data, { recursive: true });
+  await saveSettings(file, settings);
+  return settings;
 }
 
 async function readServers(url: string): Promise<{ ID: string; Address: string; Voter: boolean }[]> {
@@ -82,7 +87,8 @@ async function askUntilAdded(url: string, node: RunningNode, at: HostPort, isPen
     const { state, peers } = node.status();
     // A connection proves that this node has the right key. Without it, the node would stay a learner forever.
     if (state.lastIndex === undefined || !Object.values(peers).some(({ connected }) => connected)) continue;
-    const response = await fetch(request, { method: 'PUT', signal: AbortSignal.timeout(requestTimeout) });
+    // The seed can wait for a leader, and then for the commit.
+    const response = await fetch(request, { method: 'PUT', signal: AbortSignal.timeout(2 * requestTimeout) });
     const text = await response.text();
     if (!response.ok && response.status < 500) throw new Error(text);
     isAccepted ||= response.ok;
