@@ -2,10 +2,11 @@
  * Stores the chunks of a snapshot as files in the node's data folder. LevelDB would copy such large values several times while
  * it sorts them, and delay other writes meanwhile.
  */
-import { type FileHandle, mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { ChunkStore, ClearableStore } from '@weekend/log-store';
+import { syncFolder, withFile } from './open-file.ts';
 
 /** The length of the CRC-32 checksum at the beginning of each file. */
 const checksumLength = 4;
@@ -73,18 +74,4 @@ export async function moveChunksToFiles(store: ClearableStore, files: ChunkFiles
     count++;
   }
   if (count > 0) await store.clear(formerKeys);
-}
-
-/** Makes the names of new files durable. Windows does this by itself and cannot open a folder. */
-async function syncFolder(folder: string): Promise<void> {
-  if (process.platform !== 'win32') await withFile(folder, 'r', (handle) => handle.sync());
-}
-
-async function withFile(path: string, flags: string, use: (file: FileHandle) => Promise<void>): Promise<void> {
-  const file = await open(path, flags);
-  try {
-    await use(file);
-  } finally {
-    await file.close();
-  }
 }
