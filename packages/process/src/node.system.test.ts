@@ -1,7 +1,8 @@
 /** Tests one node from start to stop: what it restores, its error messages, and how it ends. */
 import { createServer } from 'node:net';
+import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { anyPort, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
+import { anyPort, logStore, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
 import { formatHostPort } from './index.ts';
 import { listen } from './network/listen.ts';
 
@@ -74,19 +75,30 @@ test('an async handler stops the node, because nothing would wait for its promis
 });
 
 test('a message that a node sends to itself arrives after the save of the same turn is on the disk', async () => {
+  let isSaved = false;
+  const slowStore: typeof logStore = {
+    async open(store) {
+      const log = await logStore.open(store);
+      async function save(changes: Parameters<typeof log.save>[0]) {
+        // A message that did not wait for this save would be handled in the first of these rounds.
+        for (let round = 0; round < 3; round++) await setImmediate();
+        await log.save(changes);
+        isSaved = true;
+      }
+      return { saved: log.saved, save, close: () => log.close() };
+    },
+  };
+  const heard = Promise.withResolvers();
   const protocol = probe({
     start(_me, _peers, _saved, world) {
       world.send('n1', { kind: 'note' });
       world.save({ term: 1 });
       return {};
     },
-    onMessage(state, from, message) {
-      state.heard = `${message.kind} from ${from}`;
-      return undefined;
-    },
+    onMessage: (_state, from, message) => void heard.resolve({ from, message, isSaved }),
   });
-  const node = await startNode({ protocol, describe: ({ heard }) => ({ heard: String(heard) }) });
-  await until(node, ({ state, counters }) => state.heard === 'note from n1' && counters.turnsSynced === 1);
+  await startNode({ protocol, logStore: slowStore });
+  expect(await heard.promise).toEqual({ from: 'n1', message: { kind: 'note' }, isSaved: true });
 });
 
 test('an error in `describe` does not stop the node', async () => {
