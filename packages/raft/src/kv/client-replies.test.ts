@@ -33,6 +33,11 @@ test('a read shows the locks of its keys, and the real time since the last conta
   expect(complete(read([pair('a')])).answer).toEqual(read([pair('a')]));
 });
 
+test('each key of a list counts 100 bytes more, also if the list has only names', () => {
+  const names = (count: number) => read(Array(count).fill(pair('k'.repeat(924))));
+  expect([8_192, 8_193].map((count) => complete(names(count)).answer.kind)).toEqual(['read', 'too-large']);
+});
+
 test('a result above the limit is replaced by its size', () => {
   const ofSize = (size: number) => read([pair('a', 'x'.repeat(size - sizeOfPairs([pair('a')])))]);
   expect(complete(ofSize(maxReplySize)).kind).toBe('Reply');
