@@ -5,7 +5,8 @@ import { PagesFirst } from './packages/tools/testing/pages-first.ts';
 
 export default {
   test: {
-    include: ['**/*.test.ts'],
+    // Leaves out the files `._NAME` that macOS writes beside other files.
+    include: ['**/[!.]*.test.ts'],
     tags: requirements.map(({ tag, isMet }) => ({ name: tag, ...(!isMet() && { skip: true }) })),
     sequence: { sequencer: PagesFirst },
     allowOnly: false,

@@ -1,8 +1,8 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { failureTrace, maxTraceLines } from '@weekend/grading';
 import { IsolatedGrader, type IsolatedOutcome } from '@weekend/grading/apart';
+import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -88,7 +88,7 @@ const proofOf = (file: string, milestone: string, seed: number) => ({
 });
 
 function variants(): string[] {
-  return readdirSync(join(import.meta.dirname, 'variants'))
+  return listFolder(join(import.meta.dirname, 'variants'))
     .map((file) => file.replace('.ts', ''))
     .sort();
 }

@@ -1,9 +1,9 @@
 /**
  * Tests that sessions, locks and transactions work with every correct key-value stage, always with the same results.
  */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { listFolder } from '@weekend/grading/list-folder';
 import { type Protocol, runHandler, Turn } from '@weekend/protocol';
 import {
   heartbeatOnlyReplication,
@@ -20,7 +20,7 @@ import { expect, test } from 'vitest';
 import { kvStore as reference } from './kv-store.ts';
 
 const folder = join(import.meta.dirname, 'variants');
-const variants = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+const variants = listFolder(folder).filter((name) => name.endsWith('.ts'));
 const files: [name: string, load: () => Promise<{ kvStore: KeyValue }>][] = [
   ['the reference', () => Promise.resolve({ kvStore: reference })],
   ...variants.map((name): [string, () => Promise<{ kvStore: KeyValue }>] => [

@@ -2,11 +2,11 @@
  * Tests the suite of stage 06 with correct and wrong solutions. Uses a separate thread, because some mutants cause
  * unhandled rejections.
  */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { failureTrace, maxTraceLines } from '@weekend/grading';
 import { IsolatedGrader, type IsolatedOutcome } from '@weekend/grading/apart';
+import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -61,7 +61,7 @@ function hasShortStory(outcome: IsolatedOutcome): void {
 const here = (path: string): string => join(import.meta.dirname, path);
 
 function variants(): string[] {
-  return readdirSync(here('variants'))
+  return listFolder(here('variants'))
     .map((file) => file.replace('.ts', ''))
     .sort();
 }

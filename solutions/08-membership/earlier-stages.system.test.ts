@@ -1,6 +1,6 @@
 /** The files of stages 03 to 05 run unchanged in a cluster that compacts its log and changes its members. */
-import { readdirSync } from 'node:fs';
 import { tryHistories, withOperator } from '@weekend/grading';
+import { listFolder } from '@weekend/grading/list-folder';
 import { raftNode, type Stages } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
 import { membership } from './membership.ts';
@@ -28,7 +28,7 @@ describe.each([
   ['replication', '04-log-replication', 'logReplication'],
   ['keyValue', '05-kv-store', 'kvStore'],
 ] as const)('%s', (stage, folder, name) => {
-  test.each(readdirSync(new URL(`${folder}/variants`, solutions)))('%s', async (file) => {
+  test.each(listFolder(new URL(`${folder}/variants`, solutions)))('%s', async (file) => {
     const stages = { ...reference, [stage]: await load(`${folder}/variants/${file}`, name) };
     const broken = tryHistories(() => withOperator(raftNode(stages, limits), nodes), { seed: 1, seeds: 4 });
     expect(broken).toBeUndefined();

@@ -1,6 +1,7 @@
 /** The pages of the book: their source files and their addresses on the site. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { type Language, languages } from './languages.ts';
 import { docs, root } from './paths.ts';
 
@@ -21,9 +22,7 @@ export const pages = (): Page[] => languages.flatMap(pagesIn);
 
 /** Returns the tasks of the stages, which the site shows beside the book. */
 export function taskPages(): Page[] {
-  const folders = readdirSync(join(root, 'exercises'))
-    .filter((name) => /^\d/.test(name))
-    .sort();
+  const folders = listFolder(join(root, 'exercises')).filter((name) => /^\d/.test(name));
   return languages.flatMap((language) => {
     const file = language === 'en' ? 'README.md' : `README.${language}.md`;
     return folders.map((folder) =>
@@ -54,11 +53,7 @@ const routeOf = (name: string): string => (name.startsWith('00-') ? 'index.md' :
 
 /** Sorts files by name. Numbered files come first, because digits sort before letters. */
 const filesIn = (folder: string): string[] =>
-  existsSync(join(docs, folder))
-    ? readdirSync(join(docs, folder))
-        .filter((name) => name.endsWith('.md'))
-        .sort()
-    : [];
+  existsSync(join(docs, folder)) ? listFolder(join(docs, folder)).filter((name) => name.endsWith('.md')) : [];
 
 /** Reads the title only when it is needed, because the renderer lists all pages for each link. */
 const page = (language: Language, part: Part, source: string, route: string): Page => ({

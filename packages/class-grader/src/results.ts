@@ -1,7 +1,8 @@
 /** Stores the results of a class on disk: one file per student and stage, written atomically. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { listEntries } from '@weekend/grading/list-folder';
 import type { Grade } from '@weekend/workshop/grade';
 import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
@@ -99,7 +100,7 @@ export function fingerprintOf(folders: readonly string[]): string {
 }
 
 const codeBelow = (folder: string): string[] =>
-  readdirSync(folder, { withFileTypes: true })
+  listEntries(folder)
     .flatMap((entry) => {
       const path = join(folder, entry.name);
       if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : codeBelow(path);

@@ -1,7 +1,8 @@
 /** Creates classes for tests and benchmarks, with one student per solution. */
 
-import { cpSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 import { findStage } from '@weekend/workshop/stages';
 import { referenceText } from '@weekend/workshop/testing/submissions';
@@ -16,7 +17,7 @@ export function handIn(folder: string, student: string, stageName: string, solut
   const parts = join(own, 'parts');
   mkdirSync(parts, { recursive: true });
   const from = join(root, 'solutions', stage.folder);
-  for (const name of readdirSync(from))
+  for (const name of listFolder(from))
     if (name.endsWith('.ts') && !name.endsWith('.test.ts')) cpSync(join(from, name), join(parts, name));
   for (const name of ['mutants', 'variants']) cpSync(join(from, name), join(parts, name), { recursive: true });
   const name = stage.name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());

@@ -5,11 +5,12 @@
  *
  *     node packages/class-grader/testing/same-results-main.ts [--log FILE] [--only PATTERN] [--seeds N] [FILE...]
  */
-import { appendFileSync, readdirSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { defaultRandomOptions } from '@weekend/grading';
+import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
 import { displayPath } from '@weekend/workshop/paths';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
@@ -43,7 +44,7 @@ function filesOf(stage: Stage): string[] {
   const mutants = findMutants(folder);
   return [
     referenceFile(stage),
-    ...readdirSync(join(folder, 'variants')).map((name) => join(folder, 'variants', name)),
+    ...listFolder(join(folder, 'variants')).map((name) => join(folder, 'variants', name)),
     ...stage.milestones.flatMap(({ id }) => mutants.find(({ milestone }) => milestone === id)?.file ?? []),
     ...positionals.filter((file) => basename(file).startsWith(stage.number)).map((file) => resolve(file)),
   ];

@@ -1,8 +1,9 @@
 /** Tests the catalogues of both languages, and how the language is chosen. */
 import { execFile } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';
 import { language, requestedLanguage } from '@weekend/messages/language';
@@ -34,7 +35,7 @@ test.each(['', 'C', 'C.UTF-8', 'POSIX'])(
 const englishParts = new URL('../../messages/src/en/', import.meta.url);
 
 test('no two parts of a catalogue have the same key', async () => {
-  const files = readdirSync(englishParts, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+  const files = listFilesBelow(fileURLToPath(englishParts)).filter((file) => file.endsWith('.ts'));
   const parts: Record<string, object>[] = await Promise.all(
     files.map((file) => import(new URL(file, englishParts).href)),
   );

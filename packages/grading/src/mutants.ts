@@ -1,6 +1,6 @@
 /** Finds the wrong solutions of a stage. Each one is in the folder of the milestone that must find it. */
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from './files/list-folder.ts';
 
 export interface Mutant {
   /** The name of the mutant's file, without the extension. */
@@ -15,15 +15,11 @@ const neverReturning: readonly string[] = ['mutex/asks-again-and-again.ts'];
 
 /** `solution`: the stage's folder in `solutions`, with files such as `mutants/majority/counts-refusals.ts`. */
 export const findMutants = (solution: string): Mutant[] =>
-  readdirSync(join(solution, 'mutants'))
-    .sort()
-    .flatMap((milestone) =>
-      readdirSync(join(solution, 'mutants', milestone))
-        .sort()
-        .map((file) => ({
-          name: file.replace('.ts', ''),
-          milestone,
-          file: join(solution, 'mutants', milestone, file),
-          neverReturns: neverReturning.includes(`${milestone}/${file}`),
-        })),
-    );
+  listFolder(join(solution, 'mutants')).flatMap((milestone) =>
+    listFolder(join(solution, 'mutants', milestone)).map((file) => ({
+      name: file.replace('.ts', ''),
+      milestone,
+      file: join(solution, 'mutants', milestone, file),
+      neverReturns: neverReturning.includes(`${milestone}/${file}`),
+    })),
+  );

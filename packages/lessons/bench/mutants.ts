@@ -2,8 +2,8 @@
  * Usage: node packages/lessons/bench/mutants.ts [PATTERN]. Searches for harm in each mutant of stages 03 to 05 that breaks a rule
  * for safety, and in each variant. Exits with 1 if it finds harm for a variant.
  */
-import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { listFolder } from '@weekend/grading/list-folder';
 import { defaultRandomOptions, runMilestoneSafely } from '@weekend/grading/milestones';
 import { findMutants } from '@weekend/grading/mutants';
 import type { Handlers } from '@weekend/grading/stages';
@@ -48,7 +48,7 @@ for (const stage of raftStages) {
     if (outcome.kind !== 'broken' || purposeOf(stage, milestone, outcome.broken.mistake) !== 'safety') continue;
     lengths.push((await search(stage, path))?.moves.length);
   }
-  for (const name of readdirSync(solutionUrl(stage, 'variants')))
+  for (const name of listFolder(solutionUrl(stage, 'variants')))
     if (pattern.test(`${stage}/variants/${name}`) && (await search(stage, `variants/${name}`))) accused += 1;
 }
 

@@ -1,5 +1,6 @@
 /** Plays the scenes of a stage with the files in `solutions/`. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { listFolder } from '@weekend/grading/list-folder';
 import { findStage } from '@weekend/grading/stages';
 import { notWritten, stageExportName } from '@weekend/protocol';
 import { playScenes } from '../src/scenes/play.ts';
@@ -16,13 +17,13 @@ export const load = async (stage: string, path: string): Promise<object> =>
   (await import(urlOf('solutions', stage, path).href))[stageExportName(stage)];
 
 export const variantsOf = (stage: string): string[] =>
-  readdirSync(urlOf('solutions', stage, 'variants')).map((name) => `variants/${name}`);
+  listFolder(urlOf('solutions', stage, 'variants')).map((name) => `variants/${name}`);
 
 /** Returns the mutants of the milestones whose steps have a checkpoint. */
 export const mainPathMutantsOf = (stage: string): string[] =>
   stepsOf(stage)
     .flatMap(({ milestones }) => milestones.map((id) => `mutants/${id}`))
-    .flatMap((folder) => readdirSync(urlOf('solutions', stage, folder)).map((name) => `${folder}/${name}`));
+    .flatMap((folder) => listFolder(urlOf('solutions', stage, folder)).map((name) => `${folder}/${name}`));
 
 export async function play(stage: string, handlers: object, passed?: string[]): Promise<PlayedScene[]> {
   const scenes: PlayedScene[] = [];

@@ -1,7 +1,8 @@
 /** Lists the reference solution, mutants and variants of each stage in `solutions/`. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { listFolder } from '@weekend/grading/list-folder';
 import { stages as gradedStages } from '@weekend/grading/stages';
 
 const root = join(import.meta.dirname, '../../../solutions');
@@ -48,7 +49,7 @@ export function filesOf(stage: Stage): string[] {
 }
 
 export const variantNames = ({ folder }: Stage): string[] =>
-  readdirSync(join(folder, 'variants'))
+  listFolder(join(folder, 'variants'))
     .map((file) => file.replace('.ts', ''))
     .sort();
 

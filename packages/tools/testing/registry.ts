@@ -1,11 +1,12 @@
 /** An npm registry on this computer that serves the packages in `node_modules`, so that tests of `npm install` need no network. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { createGzip } from 'node:zlib';
+import { listEntries, listFolder } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 
 export interface Registry {
@@ -49,7 +50,7 @@ type Folders = Map<string, string>;
 function installedPackages(): ReadonlyMap<string, Folders> {
   const found = new Map<string, Folders>();
   // pnpm installs some versions in the folder of the package that needs them.
-  const homes = [root, ...readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name))];
+  const homes = [root, ...listFolder(join(root, 'packages')).map((name) => join(root, 'packages', name))];
   for (const folder of homes.flatMap((home) => packageFolders(join(home, 'node_modules')))) {
     const { name, version } = manifestOf(folder);
     found.set(name, (found.get(name) ?? new Map()).set(version, folder));
@@ -60,7 +61,7 @@ function installedPackages(): ReadonlyMap<string, Folders> {
 /** Includes packages inside other packages. The packages of the workspace are links, and are left out. */
 function packageFolders(modules: string): string[] {
   if (!existsSync(modules)) return [];
-  return readdirSync(modules, { withFileTypes: true })
+  return listEntries(modules)
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
     .map(({ name }) => join(modules, name))
     .flatMap((folder) =>

@@ -1,19 +1,10 @@
 /** Runs the real command in a copy of the repository, so that no student's file or cluster is changed. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { pagesOf } from '../server/dist.ts';
 
 const repository = join(import.meta.dirname, '../../..');
@@ -41,7 +32,7 @@ export async function openWhole(): Promise<Whole> {
     root,
     link,
     save(stage, change = (text) => text) {
-      const folder = readdirSync(join(root, 'exercises')).find((name) => name.endsWith(`-${stage}`)) as string;
+      const folder = listFolder(join(root, 'exercises')).find((name) => name.endsWith(`-${stage}`)) as string;
       const text = readFileSync(join(root, 'solutions', folder, `${stage}.ts`), 'utf8');
       writeFileSync(join(root, 'exercises', folder, `${stage}.ts`), change(text));
     },
@@ -74,7 +65,7 @@ function copy(): string {
 function linkModules(root: string): void {
   linkInstalled(join(repository, 'node_modules'), join(root, 'node_modules'));
   mkdirSync(join(root, 'node_modules/@weekend'));
-  for (const name of readdirSync(join(root, 'packages')).filter((each) => each !== 'README.md')) {
+  for (const name of listFolder(join(root, 'packages')).filter((each) => each !== 'README.md')) {
     symlinkSync(join(root, 'packages', name), join(root, 'node_modules/@weekend', name));
     linkInstalled(join(repository, 'packages', name, 'node_modules'), join(root, 'packages', name, 'node_modules'));
   }
@@ -83,7 +74,7 @@ function linkModules(root: string): void {
 /** Links everything but the packages of the workspace, which would lead out of the copy. */
 function linkInstalled(from: string, to: string): void {
   mkdirSync(to);
-  const names = existsSync(from) ? readdirSync(from).filter((name) => name !== '@weekend') : [];
+  const names = existsSync(from) ? listFolder(from).filter((name) => name !== '@weekend') : [];
   for (const name of names) symlinkSync(join(from, name), join(to, name));
 }
 

@@ -1,6 +1,7 @@
 /** Writes the book, the tasks and the mentor's pages as plain HTML files. They contain no script, no suite and no solution. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { type Language, languages, siteMessages } from '../languages.ts';
 import { type Page, pages, readPage, taskPages } from '../pages.ts';
@@ -12,7 +13,7 @@ const marker = '.raft-weekend-book';
 /** Returns whether the folder is new or empty, or contains an earlier book. */
 export const isReplaceable = (folder: string): boolean =>
   !existsSync(folder) ||
-  readdirSync(folder).length === 0 ||
+  listFolder(folder).length === 0 ||
   [marker, 'hashmap.json'].some((name) => existsSync(join(folder, name)));
 
 /** Replaces the contents of the folder by the book. */

@@ -1,6 +1,7 @@
 /** The input of a swarm job: a submission and its grading options, in one file that Docker passes to the task. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import type { GradingJob } from '../sandbox/sandbox.ts';
 
 export interface SwarmJob extends Omit<GradingJob, 'stage' | 'file'> {
@@ -27,10 +28,7 @@ export function packJob({ stage, file, ...options }: GradingJob): SwarmJob {
 }
 
 export function readFilesBelow(folder: string): SwarmJob['files'] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .map((path) => ({ path: relative(folder, path), text: readFileSync(path, 'utf8') }));
+  return listFilesBelow(folder).map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
 }
 
 /** Writes the files into an existing empty folder. */

@@ -1,13 +1,14 @@
 /** Copies the third-party packages that a kit needs from the `node_modules` of this repository. Needs no network. */
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 import { readManifest } from '../student-folder/package-json.ts';
 
 /** Copies the packages to the same paths as in the repository. `kit`: the student's folder. */
 export function copyModules(kit: string): void {
   const copied = new Set<string>();
-  const queue = readdirSync(join(kit, 'packages')).map((name) => ({
+  const queue = listFolder(join(kit, 'packages')).map((name) => ({
     folder: join(root, 'packages', name),
     names: Object.keys(readManifest(join(kit, 'packages', name)).dependencies ?? {}),
   }));

@@ -1,6 +1,7 @@
 /** Encrypts the test suites and the reference solutions, so that students do not find a solution by accident. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
@@ -19,7 +20,7 @@ export async function sealSuites(targetFolder: string): Promise<void> {
   writeFileSync(join(targetFolder, 'packages/sealed/key.txt'), key);
   writeFileSync(join(targetFolder, fieldFile), await hideField(readFileSync(join(root, fieldFile), 'utf8')));
   const folder = join(targetFolder, 'packages/grading/src');
-  for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((each) => each.endsWith('.ts')))
+  for (const file of listFilesBelow(folder).filter((each) => each.endsWith('.ts')))
     await sealFile(join(folder, file), join(folder, file));
 }
 

@@ -1,6 +1,6 @@
 /** Tests that with exact clocks, a real cluster elects no leader while another one has a lease, and that this rule hides no mistake. */
-import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { type Raft, raftNode, type Stages } from '@weekend/raft';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
@@ -78,6 +78,6 @@ test('a real cluster whose followers ignore heartbeats fails the scenario steady
   for (const seed of seeds) expect(() => judgeQuietRun(stages, seed)).toThrow('Expected the leader to stay');
 });
 
-test.for(readdirSync(join(folder, 'variants')))('a real cluster with the variant %s keeps its leader', async (file) => {
+test.for(listFolder(join(folder, 'variants')))('a real cluster with the variant %s keeps its leader', async (file) => {
   expect(judgeQuietRun(await stagesWith(`variants/${file}`), 1)).toContain('remained leader');
 });

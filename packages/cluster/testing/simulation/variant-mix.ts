@@ -1,6 +1,6 @@
 /** Chooses a random correct file for each stage. */
-import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { listFolder } from '@weekend/grading/list-folder';
 import { Random } from '@weekend/simulator';
 import type { Lineup } from '@weekend/workshop/lineup';
 import { referenceLineup } from '../../src/simulation/reference-lineup.ts';
@@ -9,9 +9,7 @@ export function variantMix(seed: number): Lineup {
   const random = new Random(seed, 'variants');
   const files = Object.entries(referenceLineup).map(([stage, reference]) => {
     const folder = join(dirname(reference), 'variants');
-    const variants = readdirSync(folder)
-      .filter((name) => name.endsWith('.ts'))
-      .sort();
+    const variants = listFolder(folder);
     return [stage, random.pick([reference, ...variants.map((name) => join(folder, name))])];
   });
   return Object.fromEntries(files);

@@ -1,7 +1,8 @@
 /** Tests the text catalogues. Leaves out what the compiler checks: missing texts, ids and values. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { listFilesBelow } from '../files/list-folder.ts';
 import { stages } from '../stages.ts';
 import { formatMistake, milestoneText, mistakeText } from './index.ts';
 
@@ -10,7 +11,7 @@ const japanese = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Han}]/u;
 /** The code of all suites, and of the rules that hold in every run of Raft. */
 const checks = [join(import.meta.dirname, '..'), join(import.meta.dirname, '../../../raft/src')]
   .flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    listFilesBelow(folder)
       .filter((file) => file.endsWith('.ts') && !/(^|[/\\])texts[/\\]/.test(file))
       .map((file) => join(folder, file)),
   )

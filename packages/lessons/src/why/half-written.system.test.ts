@@ -1,5 +1,5 @@
 /** Tests `why` with files that are not finished, and with mistakes that once misled it. */
-import { readdirSync } from 'node:fs';
+import { listFolder } from '@weekend/grading/list-folder';
 import { type Election, type KeyValue, lastIndex, type Replication } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
@@ -66,7 +66,7 @@ test('the harm that a later step repairs does not count', async () => {
 
 test.each(raftStages)('the reference of %s does no harm, whichever checkpoint it is compared with', async (stage) => {
   const handlers = await loadHandlers(stage);
-  for (const name of readdirSync(solutionUrl(stage, 'checkpoints'))) {
+  for (const name of listFolder(solutionUrl(stage, 'checkpoints'))) {
     const checkpoint = await loadHandlers(stage, `checkpoints/${name}`);
     expect((await why({ stage, handlers, references, checkpoint, calls: 4000 })).run, name).toBeUndefined();
   }

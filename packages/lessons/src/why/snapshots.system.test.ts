@@ -1,5 +1,5 @@
 /** Tests `why` with the files of stage 07. */
-import { readdirSync } from 'node:fs';
+import { listFolder } from '@weekend/grading/list-folder';
 import { notWritten } from '@weekend/protocol';
 import type { Snapshots } from '@weekend/raft';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ const search = (handlers: object, checkpoint?: object): Promise<Why> =>
   why({ stage: 'snapshots', handlers, checkpoint, references: { ...references, snapshots }, calls: 3_000 });
 
 const filesIn = (folder: string): string[] =>
-  readdirSync(solutionUrl('snapshots', folder)).map((name) => `${folder}/${name}`);
+  listFolder(solutionUrl('snapshots', folder)).map((name) => `${folder}/${name}`);
 
 test.each(['snapshots.ts', ...filesIn('variants')])('%s does no harm', async (path) => {
   expect((await search(await loadHandlers('snapshots', path))).run?.moves).toBeUndefined();

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '@weekend/grading/list-folder';
 import { findStage } from '@weekend/grading/stages';
 import type { Mistake } from '@weekend/grading/texts';
 import { notWritten } from '@weekend/protocol';
@@ -126,7 +126,7 @@ describe.each(raftStages)('%s', (stage) => {
 
   // `bench/mutants.ts` searches with the whole budget.
   test('the variants do no harm in a short search', async () => {
-    for (const name of readdirSync(solutionUrl(stage, 'variants')))
+    for (const name of listFolder(solutionUrl(stage, 'variants')))
       expect(harmOf(await loadHandlers(stage, `variants/${name}`), 1500), name).toBeUndefined();
   });
 

@@ -1,7 +1,7 @@
 /** Compares the answer that a task states for each question with the run of that question. */
-import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { listFolder } from '@weekend/grading/list-folder';
 import { playAnswers } from '@weekend/lessons/play-scenes';
 import { findAnswerRun, type PlayedScene } from '@weekend/lessons/scenes';
 import { stageExportName } from '@weekend/protocol';
@@ -70,7 +70,7 @@ describe.for([...mainPathStages, ...storyStages])('$name', (stage) => {
   });
 
   test('correct variants show most answers', async () => {
-    const names = readdirSync(join(dirname(referenceFile(stage)), 'variants'));
+    const names = listFolder(join(dirname(referenceFile(stage)), 'variants'));
     let answered = 0;
     for (const name of names) answered += countAnswered(await play(stage, `variants/${name}`, all, 'all'));
     expect(answered / (names.length * asked.length)).toBeGreaterThan(0.85);

@@ -2,10 +2,11 @@
  * Builds `create-raft-weekend`: the script, and the student's folder as one JSON file. npm would omit `.gitignore` and lockfiles
  * from a normal folder.
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative, sep } from 'node:path';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 import { npm } from './npm.ts';
 
@@ -46,10 +47,5 @@ export async function buildStarter(into: string, { lockfile, writeFolder }: Star
  * identical.
  */
 function filesOf(folder: string): Record<string, string> {
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .sort();
-  const path = (file: string): string => relative(folder, file).split(sep).join('/');
-  return Object.fromEntries(files.map((file) => [path(file), readFileSync(file).toString('latin1')]));
+  return Object.fromEntries(listFilesBelow(folder).map((path) => [path, readFileSync(join(folder, path), 'latin1')]));
 }

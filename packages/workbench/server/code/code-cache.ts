@@ -3,8 +3,9 @@
  * of their content. Each file is converted when the browser requests it, because there are hundreds and a page runs only a few.
  */
 import { createHash } from 'node:crypto';
-import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { type Dirent, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { listEntries } from '@weekend/grading/list-folder';
 import { unseal } from '@weekend/sealed/file';
 import { type ImportRules, moduleOf } from './snapshot.ts';
 
@@ -75,8 +76,7 @@ function filesOf({ root, home }: ImportRules): string[] {
   );
 }
 
-const entriesOf = (folder: string): Dirent[] =>
-  existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [];
+const entriesOf = (folder: string): Dirent[] => (existsSync(folder) ? listEntries(folder) : []);
 
 const stampOf = (fence: ImportRules): string =>
   filesOf(fence)

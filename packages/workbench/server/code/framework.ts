@@ -3,8 +3,9 @@
  * `globalThis[Symbol.for('weekend')]`, so that the student's modules use the same copy.
  */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import { packages } from './packages.ts';
 import { redirected, strip } from './strip.ts';
 
@@ -58,7 +59,7 @@ function shared(name: string, own: string): string {
 }
 
 const sourcesOf = (root: string, name: string): string[] =>
-  readdirSync(join(root, 'packages', name, 'src'), { recursive: true, encoding: 'utf8' })
-    .map((path) => `packages/${name}/src/${path.replaceAll('\\', '/')}`)
+  listFilesBelow(join(root, 'packages', name, 'src'))
+    .map((path) => `packages/${name}/src/${path}`)
     .filter((path) => path.endsWith('.ts') && !/[.](test|suite)[.]ts$/.test(path))
     .sort();
