@@ -3,9 +3,9 @@ import { t } from '@weekend/messages/t';
 import { furtherHandlers } from '../main-path.ts';
 import { checkpointFiles, referenceFile, type Stage } from '../stages.ts';
 import { workspacePaths } from '../workspace/workspace-paths.ts';
-import { type ComparedLine, findMostSimilar, markLines } from './differences.ts';
+import { type Differences, findDifferences, findMostSimilar } from './differences.ts';
 import type { Reached } from './reached.ts';
-import { type Code, type Definition, readFunctions, tokensOf } from './read-functions.ts';
+import { type Code, type Definition, readFunctions, wordsOf } from './read-functions.ts';
 
 export type { ComparedLine } from './differences.ts';
 export type { CodeLine } from './read-functions.ts';
@@ -16,13 +16,9 @@ export interface Comparison {
   functions: ComparedFunction[];
 }
 
-export interface ComparedFunction {
+export interface ComparedFunction extends Differences {
   /** A helper that has another name in the solution has both: `yours / solution`. */
   name: string;
-  /** Whether both sides differ only in layout, comments, types and local names. */
-  same: boolean;
-  yours: ComparedLine[];
-  solution: ComparedLine[];
 }
 
 /** Returns undefined if the file cannot be split into functions, or the reference solution is locked. */
@@ -58,7 +54,7 @@ export function describeComparison({ step, functions }: Comparison): string[] {
 }
 
 const isSameIn = (a: Code, b: Code, name: string): boolean =>
-  a.handlers.get(name)?.shape === b.handlers.get(name)?.shape;
+  findDifferences(a.handlers.get(name), b.handlers.get(name)).same;
 
 /** Returns the step of the grade. Without a grade, or if the file is ahead of it, returns that of the most similar checkpoint. */
 function chooseStep(own: Code, checkpoints: Code[], writtenIn: (code: Code) => string[], graded?: number): number {
@@ -73,27 +69,34 @@ function chooseStep(own: Code, checkpoints: Code[], writtenIn: (code: Code) => s
   if (graded !== undefined && graded > first) return Math.min(graded, checkpoints.length);
   // The next steps can change functions without adding one.
   const candidates = checkpoints.filter((_, i) => sets[i]?.length === sets[first]?.length);
-  const tokensIn = ({ handlers, helpers }: Code): string[] =>
-    tokensOf([...handlers.values(), ...helpers].filter(({ isUnwritten }) => !isUnwritten));
-  return first + 1 + findMostSimilar(tokensIn(own), candidates.map(tokensIn));
+  const wordsIn = ({ handlers, helpers }: Code): string[] =>
+    wordsOf([...handlers.values(), ...helpers].filter(({ isUnwritten }) => !isUnwritten));
+  return first + 1 + findMostSimilar(wordsIn(own), candidates.map(wordsIn));
 }
+
+type Pair = [yours: Definition | undefined, solution: Definition | undefined];
 
 /** Returns the handlers, all helpers of the student, and those helpers of the solution that these handlers use. */
 function pairFunctions(own: Code, solutions: ReadonlyMap<string, Code>): ComparedFunction[] {
-  const handlers = [...solutions].map(([name, code]) => comparePair(own.handlers.get(name), code.handlers.get(name)));
+  const handlers = [...solutions].map(([name, code]): Pair => [own.handlers.get(name), code.handlers.get(name)]);
   const used = [...solutions].flatMap(([name, code]) => helpersOf(code, name));
   // A checkpoint and the reference solution can both have a helper of one name.
   const unpaired = new Map<string, Definition>();
   for (const each of used) if (!unpaired.has(each.name)) unpaired.set(each.name, each);
   const ownNames = new Set(own.helpers.map(({ name }) => name));
-  const helpers = own.helpers.map((helper) => {
+  const helpers = own.helpers.map((helper): Pair => {
     const renamed = [...unpaired.values()].filter(({ name }) => !ownNames.has(name));
-    const candidates = renamed.map((each) => tokensOf([each]));
-    const other = unpaired.get(helper.name) ?? renamed[findMostSimilar(tokensOf([helper]), candidates, 0.55)];
+    const candidates = renamed.map(({ words }) => words);
+    const other = unpaired.get(helper.name) ?? renamed[findMostSimilar(helper.words, candidates, 0.55)];
     if (other) unpaired.delete(other.name);
-    return comparePair(helper, other);
+    return [helper, other];
   });
-  return [...handlers, ...helpers, ...[...unpaired.values()].map((each) => comparePair(undefined, each))];
+  const helperNames = new Map(helpers.flatMap(([yours, other]) => (yours && other ? [[yours.name, other.name]] : [])));
+  const missing = [...unpaired.values()].map((each): Pair => [undefined, each]);
+  return [...handlers, ...helpers, ...missing].map(([yours, solution]) => ({
+    name: [...new Set([yours?.name, solution?.name])].filter(Boolean).join(' / '),
+    ...findDifferences(yours, solution, helperNames),
+  }));
 }
 
 function helpersOf({ handlers, helpers }: Code, handler: string): Definition[] {
@@ -103,9 +106,3 @@ function helpersOf({ handlers, helpers }: Code, handler: string): Definition[] {
   for (const user of found) for (const each of helpers) if (user && needs(user, each)) found.add(each);
   return helpers.filter((each) => found.has(each));
 }
-
-const comparePair = (yours: Definition | undefined, solution: Definition | undefined): ComparedFunction => ({
-  name: [...new Set([yours?.name, solution?.name])].filter(Boolean).join(' / '),
-  same: yours?.shape === solution?.shape,
-  ...markLines(yours?.lines, solution?.lines),
-});

@@ -16,18 +16,13 @@ export interface CodeLine {
   text: string;
 }
 
-export interface ParsedLine extends CodeLine {
-  /** The words and symbols of the line, without types, comments and optional punctuation. */
-  tokens: string[];
-}
-
 /** A function, a class, a constant or another top-level statement. */
 export interface Definition extends Shape {
   /** A statement, such as a loop that fills a table, is named `FILE:LINE`. */
   name: string;
   isStatement: boolean;
   isUnwritten: boolean;
-  lines: ParsedLine[];
+  lines: CodeLine[];
 }
 
 export interface Code {
@@ -47,12 +42,11 @@ export function readFunctions(stage: Stage, file: string, text = readText(file))
   );
   const handlers = new Map(found.map((each) => [each.name, each]));
   const helpers = all.filter((each) => !found.includes(each));
-  const isHidden = (name: string): boolean => !handlers.has(name) && tokensOf(helpers).includes(name);
+  const isHidden = (name: string): boolean => !handlers.has(name) && wordsOf(helpers).includes(name);
   return found.length === 0 || stage.handlers.some(isHidden) ? undefined : { handlers, helpers };
 }
 
-export const tokensOf = (definitions: readonly Definition[]): string[] =>
-  definitions.flatMap(({ lines }) => lines.flatMap(({ tokens }) => tokens));
+export const wordsOf = (definitions: readonly Definition[]): string[] => definitions.flatMap(({ words }) => words);
 
 /** Returns no definitions if one of the files cannot be split. */
 function readModules(stage: Stage, file: string, text: string): Definition[] {
@@ -149,15 +143,15 @@ function nameOf(node: AnyNode): string | undefined {
 }
 
 /** Returns the lines of a node, without other code on them. `code` is the source with spaces in place of types and comments. */
-function linesOf({ start, end, loc }: AnyNode, file: string, source: string, code: string): ParsedLine[] {
+function linesOf({ start, end, loc }: AnyNode, file: string, source: string, code: string): CodeLine[] {
   const lineStart = source.lastIndexOf('\n', start) + 1;
   const lineEnd = source.includes('\n', end) ? source.indexOf('\n', end) : source.length;
-  let offset = /^[\w\s]*$/.test(code.slice(lineStart, start)) ? lineStart : start;
+  const offset = /^[\w\s]*$/.test(code.slice(lineStart, start)) ? lineStart : start;
   const texts = source.slice(offset, /^[\s,;]*$/.test(code.slice(end, lineEnd)) ? lineEnd : end).split('\n');
   const margin = new RegExp(`^\\s{0,${texts[0]?.search(/\S/)}}`);
-  return texts.map((text, i) => {
-    const tokens = code.slice(offset, offset + text.length).match(/[^\W_]\w*|[^\s{};,'"_]/g) ?? [];
-    offset += text.length + 1;
-    return { file, line: (loc?.start.line ?? 1) + i, text: text.replace(margin, '').replaceAll('\t', '  '), tokens };
-  });
+  return texts.map((text, i) => ({
+    file,
+    line: (loc?.start.line ?? 1) + i,
+    text: text.replace(margin, '').replaceAll('\t', '  '),
+  }));
 }
