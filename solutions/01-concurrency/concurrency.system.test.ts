@@ -25,6 +25,7 @@ test('an untouched stub is reported as not written by every milestone', async ()
     expect(await prove(stub, id)).toEqual({
       kind: 'not-written',
       message: expect.stringMatching(/^not written yet: /),
+      handler: expect.any(String),
     });
 });
 

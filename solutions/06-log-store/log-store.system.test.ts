@@ -25,7 +25,11 @@ test('the reference passes every milestone', async () => {
 
 test('an untouched stub is reported as not written by every milestone', async () => {
   for (const outcome of Object.values(await proveAll(stub)))
-    expect(outcome).toEqual({ kind: 'not-written', message: expect.stringMatching(/^not written yet: open – /) });
+    expect(outcome).toEqual({
+      kind: 'not-written',
+      message: expect.stringMatching(/^not written yet: open – /),
+      handler: 'open',
+    });
 });
 
 describe('mutants', () => {

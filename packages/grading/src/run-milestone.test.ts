@@ -22,9 +22,10 @@ const throws = (cause: unknown) => (): never => {
 
 describe('the possible results of a milestone are distinguished', () => {
   test('a missing part of a stub is not a mistake, even if another copy of the class threw it', async () => {
-    expect(await prove(throws(new NotWritten('not written yet: it')))).toEqual({
+    expect(await prove(throws(new NotWritten('not written yet: it', { handler: 'it' })))).toEqual({
       kind: 'not-written',
       message: 'not written yet: it',
+      handler: 'it',
     });
     const other = Object.assign(new Error('not written yet: it'), { name: 'NotWritten' });
     expect(await prove(throws(other))).toMatchObject({ kind: 'not-written' });

@@ -4,7 +4,7 @@ import { callsOfRun } from '@weekend/protocol/execution';
 import type { FailureReport } from './suite.ts';
 
 /** Also checks the name of the error, because a submission may have loaded its own copy of the class `NotWritten`. */
-export function isNotWritten(error: unknown): error is Error {
+export function isNotWritten(error: unknown): error is NotWritten {
   return error instanceof NotWritten || (error instanceof Error && error.name === 'NotWritten');
 }
 

@@ -3,10 +3,10 @@ import { type ContractMistake, ContractViolation, NotWritten } from '@weekend/pr
 import type { ThrownError } from '../wire/wire-messages.ts';
 
 /** Returns the copy. The paths in its stack are those that the judge uses. */
-export function restoreError({ name, message, frames }: ThrownError, folders: Folders): unknown {
+export function restoreError({ name, message, frames, handler }: ThrownError, folders: Folders): unknown {
   const output = removeControlCharacters(message);
   if (name === '') return output;
-  if (name === 'NotWritten') return new NotWritten(output);
+  if (name === 'NotWritten') return new NotWritten(output, { handler });
   if (name === 'ContractViolation') return new ContractViolation(output);
   const stack = [`${removeControlCharacters(name)}: ${output}`, ...translateFrames(frames, folders)].join('\n');
   return Object.defineProperties(new Error(output), {

@@ -46,14 +46,21 @@ const maxTextLength = 10_000;
 
 /** Returns a received error. Throws a `ProtocolViolation` if its form is invalid. */
 export function parseError(value: unknown): ThrownError {
-  const { name, message, frames, code } = (
+  const { name, message, frames, code, handler } = (
     typeof value === 'object' && value !== null ? value : {}
   ) as Partial<ThrownError>;
   const areTexts = [name, message, ...listOf(frames)].every(
     (text) => typeof text === 'string' && text.length <= maxTextLength,
   );
   if (!areTexts || listOf(frames).length > 50) throw new ProtocolViolation('it sent an invalid error');
-  return { name, message, frames, ...(typeof code === 'string' && { code }) } as ThrownError;
+  const isName = typeof handler === 'string' && /^\w{1,100}$/.test(handler);
+  return {
+    name,
+    message,
+    frames,
+    ...(typeof code === 'string' && { code }),
+    ...(isName && { handler }),
+  } as ThrownError;
 }
 
 export const asObject = (error: unknown): object => (error instanceof Error ? error : new Error(String(error)));

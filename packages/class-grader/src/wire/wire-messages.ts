@@ -61,6 +61,8 @@ export interface ThrownError {
   message: string;
   /** The system's error code, such as `ENOSPC`. */
   code?: string;
+  /** The function that a `NotWritten` names. */
+  handler?: string;
   frames: readonly string[];
 }
 

@@ -67,10 +67,8 @@ function findLine(round: Round): number | undefined {
   const { stage, file } = round;
   if (syntaxErrors(round).length > 0) return findNamedLine(syntaxErrors(round).map(translate), file);
   const explanation = explainFailure(stage, resultsInOrder(round));
-  if (explanation?.kind === 'not-written') {
-    const words = explanation.found.split(/\W+/);
-    return findUnwritten(stage, readTextIfExists(file) ?? '').find(({ name }) => words.includes(name))?.line;
-  }
+  if (explanation?.kind === 'not-written')
+    return findUnwritten(stage, readTextIfExists(file) ?? '').find(({ name }) => name === explanation.handler)?.line;
   return (
     (explanation && findFailingLine(explanation, file)) ??
     warnings(round)?.find((each) => each.file === basename(file))?.line

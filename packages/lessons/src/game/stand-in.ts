@@ -12,7 +12,7 @@ export function withStandIn(own: object, other: object): Handlers {
     let isWritten = true;
     return (...args) => {
       const standIn = (error: unknown): unknown => {
-        if (!(error instanceof NotWritten && error.message.split(/[\s:]+/)[3] === name)) throw error;
+        if (!(error instanceof NotWritten && error.handler === name)) throw error;
         isWritten = false;
         return others[name]?.(...args);
       };

@@ -32,7 +32,7 @@ export function failureFrom(
     case 'passed':
       return undefined;
     case 'not-written':
-      return { kind: 'not-written', rule, message: outcome.message, story: [], replay, hint };
+      return { kind: 'not-written', rule, message: outcome.message, handler: outcome.handler, story: [], replay, hint };
     case 'not-tested': {
       const message = problemText('not-tested', { error: outcome.message });
       return {

@@ -24,11 +24,10 @@ export function translateFailure(stage: string, id: string, failure: Failure): F
 
 /** Translates the message of a failure. A stored failure without ids stays in English. */
 export function failureMessage(stage: string, failure: Pick<Failure, 'message'> & Partial<Failure>): string {
-  const { kind, message, mistake, encoded } = failure;
+  const { handler, message, mistake, encoded } = failure;
   if (language() === 'en') return message;
   // Keeps only the handler's name, because the stub's instruction after it is in English.
-  const what = kind === 'not-written' && /: (\w+)/.exec(message)?.[1];
-  if (what) return translate(problemText('not-written', { what }));
+  if (handler) return translate(problemText('not-written', { what: handler }));
   const text = mistake && mistakeText(stage, mistake, language());
   return text ? formatMistake(text, language()) : translate(encoded?.message ?? message);
 }

@@ -13,7 +13,13 @@ export function serializeError(error: unknown): ThrownError {
     if (!(error instanceof Error)) return { name: '', message: shorten(String(error)), frames: [] };
     const lines = String(error.stack ?? '').split('\n');
     const frames = lines.filter((line) => line.trim().startsWith('at ')).slice(0, maxFrames);
-    return { name: shorten(String(error.name)), message: shorten(String(error.message)), frames: frames.map(shorten) };
+    const handler: unknown = Reflect.get(error, 'handler');
+    return {
+      name: shorten(String(error.name)),
+      message: shorten(String(error.message)),
+      frames: frames.map(shorten),
+      ...(typeof handler === 'string' && { handler: shorten(handler) }),
+    };
   } catch {
     return { name: '', message: 'an error that cannot be displayed', frames: [] };
   }

@@ -40,7 +40,7 @@ import { logPairs } from './up-to-date-log.ts';
 
 export const preVoteFirst: MilestoneTest<Election> = (stage, randomOptions) => {
   if (!stage.onPreVote || !stage.onPreVoteReply)
-    throw new StageError(new NotWritten('not written yet: onPreVote, onPreVoteReply'));
+    throw new StageError(new NotWritten('not written yet: onPreVote, onPreVoteReply', { handler: 'onPreVote' }));
   return (
     runElectionScenarios(stage, [...handlers, 'onPreVote', 'onPreVoteReply'], scenes, []) ??
     trySeeds({ ...randomOptions, seeds: Math.ceil(randomOptions.seeds / 10) }, partlyCutOff(stage))

@@ -28,7 +28,8 @@ const needed = ['onProbe', 'onPing', 'onAck', 'onUpdate', 'onSuspicionTimeout', 
 export const lifeguard: MilestoneTest<Membership> = (stage) => {
   const parts = [doubtsItself, doubtsItselfWhenAccused, tellsTheSuspect, needsLessTimeWithMoreAccusers];
   const violations = parts.map((scenario) => runGossipScenarios(stage, needed, [scenario]));
-  if (!violations.includes(undefined)) throw new StageError(new NotWritten('not written yet: Lifeguard'));
+  if (!violations.includes(undefined))
+    throw new StageError(new NotWritten('not written yet: Lifeguard', { handler: 'Lifeguard' }));
   return (
     violations.find((violation) => violation !== undefined) ??
     runGossipScenarios(stage, needed, [countsEachAccuserOnce, forwardsFurtherAccusers])
