@@ -8,7 +8,11 @@ import { type Language, language } from './language.ts';
 
 const templates: Record<Language, Record<string, string>> = {
   en: { ...eventTexts.en, ...en },
-  ja: { ...eventTexts.ja, ...(ja satisfies Translation<typeof en, typeof ja>) },
+  ja: {
+    ...eventTexts.ja,
+    ...(ja satisfies Translation<Omit<typeof en, 'compiler-message'>, typeof ja>),
+    'compiler-message': '{japanese}',
+  },
 };
 
 export const translate = (text: string): string => decodeText(text, templates[language()]);

@@ -4,6 +4,7 @@ import { accessSync, constants, lstatSync, type Stats } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
+import { formatExcess } from './format-size.ts';
 import { stages, stubFile } from './stages.ts';
 import { weekendCommand } from './terminal/command-line.ts';
 
@@ -25,7 +26,7 @@ export function submissionFile(path: string, attempt: string): string {
   if (found.isSymbolicLink()) throw createError(t('file-link'));
   if (found.isDirectory()) throw createError(t('file-folder'));
   if (!found.isFile()) throw createError(t('file-not-plain'));
-  if (found.size > maxBytes) throw createError(t('file-large', { size: Math.round(found.size / 2 ** 20) }));
+  if (found.size > maxBytes) throw createError(t('file-large', formatExcess(found.size, maxBytes)));
   if (!extensions.includes(extname(file))) throw createError(t('file-no-module'));
   try {
     accessSync(file, constants.R_OK);

@@ -1,8 +1,8 @@
 /** Opens archives, and the archives inside them. The first bytes of a file decide how it is read, not its name. */
 import { t } from '@weekend/messages/t';
+import { formatExcess } from '@weekend/workshop/format-size';
 import {
   type Entry,
-  formatSize,
   maxArchiveBytes,
   maxEntries,
   maxSourceFiles,
@@ -65,7 +65,7 @@ async function openArchive(archive: Entry, depth: number, bytes: number): Promis
 }
 
 const tooLarge = (bytes: number): SubmissionError =>
-  new SubmissionError(t('hand-in-large-archive', { size: formatSize(bytes), most: formatSize(maxArchiveBytes) }));
+  new SubmissionError(t('hand-in-large-archive', formatExcess(bytes, maxArchiveBytes)));
 
 /** The first bytes of formats that this program cannot open. */
 const unsupported = [

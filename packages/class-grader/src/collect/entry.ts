@@ -52,14 +52,6 @@ export const outsidePath = (path: string): SubmissionError =>
 export const shorten = (path: string): string =>
   (path.length > 80 ? `${path.slice(0, 79)}…` : path).replaceAll(/[^\x20-\x7e\u00a1-\uffff]/g, '?');
 
-/** Formats 262144 as `256 kB`. */
-export function formatSize(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB'];
-  const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), units.length - 1);
-  const value = bytes / 2 ** (10 * unit);
-  return `${value >= 10 || unit === 0 ? Math.round(value) : value.toFixed(1)} ${units[unit]}`;
-}
-
 /** Describes an error for a student. A system error has only its code, because its message contains the mentor's path. */
 export function reasonOf(error: unknown): string {
   const { path, code, message } = error as NodeJS.ErrnoException;

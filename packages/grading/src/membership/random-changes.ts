@@ -159,7 +159,8 @@ function checkChange(what: 'add' | 'remove', member: string, before: Members, af
     [voters, learners].map((nodes) => nodes.filter((each) => each === node).length).join();
   const nodes = [...new Set([...all(before), ...all(after)])];
   const others = nodes.filter((each) => each !== member && roles(before, each) !== roles(after, each));
-  check(others.length === 0, 'others-changed', { node: 'n1', member, others });
+  const areLearners = others.every((each) => !before.voters.includes(each) && !after.voters.includes(each));
+  check(others.length === 0, 'others-changed', { node: 'n1', member, others, areLearners });
   const expected = before.version + 1;
   check(after.version === expected, 'wrong-version', { node: 'n1', found: after.version ?? null, expected });
 }

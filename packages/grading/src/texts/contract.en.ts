@@ -23,6 +23,12 @@ export const contract = {
     rule: 'State and messages are plain data',
     hint: 'A `Set` or a `Map` cannot be saved or sent. Which array or object can hold the same data?',
   }),
+  'array-hole': ({ path }: { path: string }) => ({
+    found: `Your code left a hole in an array: \`${path}\` is undefined.`,
+    expected: 'each index of an array in the state has a value.',
+    rule: 'State and messages are plain data',
+    hint: '`delete list[i]` does not make an array shorter. Use `splice`, `slice` or `filter` instead.',
+  }),
   'stored-twice': ({ first, second }: { first: string; second: string }) => ({
     found: `Your code stored the same object in \`${first}\` and in \`${second}\`.`,
     expected: 'each field has its own object. Otherwise, a change to one field also changes the other.',

@@ -22,6 +22,12 @@ export const contract: MistakesTranslation<typeof en> = {
     rule: '状態とメッセージはプレーンなデータ',
     hint: '`Set` や `Map` は保存も送信もできません。同じデータを、どんな配列やオブジェクトで表せますか。',
   }),
+  'array-hole': ({ path }) => ({
+    found: `配列に空の要素が残っています。\`${path}\` が undefined です。`,
+    expected: '状態の中の配列は、すべてのインデックスに値を持ちます。',
+    rule: '状態とメッセージはプレーンなデータ',
+    hint: '`delete list[i]` では配列は短くなりません。`splice`、`slice`、`filter` のどれかを使ってください。',
+  }),
   'stored-twice': ({ first, second }) => ({
     found: `\`${first}\` と \`${second}\` は同じオブジェクトです。`,
     expected: '別々のオブジェクトにします。そうしないと、一方を変えるともう一方も変わります。',

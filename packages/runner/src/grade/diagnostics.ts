@@ -9,6 +9,8 @@ export interface Diagnostic {
   readonly message: string;
   /** The lines that TypeScript prints below the message, from general to specific. */
   readonly details: readonly string[];
+  /** The compiler's own translation of `message` and `details`. */
+  readonly japanese?: Pick<Diagnostic, 'message' | 'details'> | undefined;
 }
 
 /** The code of the grader's own warning about `=` in a condition. The compiler has no such code. */

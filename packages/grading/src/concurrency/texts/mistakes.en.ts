@@ -204,6 +204,11 @@ export const mistakes = {
     expected: `\`${way}\` waits for the write, so that its caller finds the new value in the cell.`,
     hint: '`cell.write` returns a promise. Does your code `await` this promise?',
   }),
+  'finished-before-increment': ({ way }: Strings<'way'>) => ({
+    found: `\`${way}\` returned before it had changed the cell. Its work continued afterwards.`,
+    expected: `\`${way}\` waits for all its work, so that its caller finds the new value in the cell.`,
+    hint: `Is an \`await\` missing? ${way === 'incrementSafely' ? '`lock.run`, ' : ''}\`cell.read\` and \`cell.write\` return promises.`,
+  }),
   'not-incremented': ({ way, before, found }: Strings<'way' | 'found'> & { before: number }) => ({
     found: `The cell contained ${before}. After one call of \`${way}\`, the cell contained ${found}.`,
     expected: `the cell contains ${before + 1}, because each call adds 1 to the current value.`,

@@ -197,6 +197,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '呼び出し元がセルの新しい値を読めるように、書き込みが終わるまで待ちます。',
     hint: '`cell.write` はプロミスを返します。そのプロミスを `await` していますか。',
   }),
+  'finished-before-increment': ({ way }) => ({
+    found: `\`${way}\` は、セルの値を変える前に終了しました。処理はその後も続いていました。`,
+    expected: '呼び出し元がセルの新しい値を読めるように、すべての処理が終わるまで待ちます。',
+    hint: `\`await\` を忘れていませんか。${way === 'incrementSafely' ? '`lock.run`、' : ''}\`cell.read\`、\`cell.write\` はプロミスを返します。`,
+  }),
   'not-incremented': ({ way, before, found }) => ({
     found: `セルの値は ${before} でした。\`${way}\` を 1 回呼び出すと、${found} になりました。`,
     expected: `呼び出しのたびに現在の値に 1 を足すので、${before + 1} になります。`,

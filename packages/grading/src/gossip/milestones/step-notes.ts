@@ -66,6 +66,14 @@ export const storesUpdates: Instructions = [
     observe: (stage, world) => afterUpdates(stage, world, {}, { from: 'n1' }).members.n2?.accusers[0],
     expected: 'n3',
   },
+  {
+    id: 'unknown-member',
+    observe: (stage, world) =>
+      (['suspect', 'dead', 'left'] as const).filter(
+        (kind) => !afterUpdates(stage, world, { kind, member: 'n4' }).members.n4,
+      ),
+    expected: [],
+  },
 ];
 
 export const declaresDead: Instructions = [

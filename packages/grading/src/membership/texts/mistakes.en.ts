@@ -50,9 +50,9 @@ export const mistakes = {
     hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
     suspect: 'onChangeMembers',
   }),
-  'others-changed': ({ node, member, others }: Member & { others: Nodes }) => ({
+  'others-changed': ({ node, member, others, areLearners }: Member & { others: Nodes; areLearners?: boolean }) => ({
     found: `The leader ${node} appended a configuration to change ${member}. But this configuration also changes ${list(others)}.`,
-    expected: `the new configuration changes only ${member}. Otherwise, an old and a new majority may have no node in common.`,
+    expected: `the new configuration changes only ${member}. ${areLearners ? 'The other learners stay as they are, because the operator has not asked to change them.' : 'Otherwise, an old and a new majority may have no node in common.'}`,
     hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
   }),
   'wrong-version': ({ node, found, expected }: Values<'node', 'expected'> & { found: number | null }) => ({

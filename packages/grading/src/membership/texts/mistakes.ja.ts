@@ -28,9 +28,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。`,
     hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
   }),
-  'others-changed': ({ node, member, others }) => ({
+  'others-changed': ({ node, member, others, areLearners }) => ({
     found: `${node} が変更するのは ${member} だけのはずですが、${list(others)} も変更しました。`,
-    expected: '変えるノードは 1 つです。そうしないと、2 つの過半数に共通のノードがなくなることがあります。',
+    expected: `変えるノードは 1 つです。${areLearners ? 'ほかのラーナーの変更は依頼されていないので、そのまま残します。' : 'そうしないと、2 つの過半数に共通のノードがなくなることがあります。'}`,
     hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
   }),
   'wrong-version': ({ node, found, expected }) => ({
