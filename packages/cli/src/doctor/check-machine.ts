@@ -2,7 +2,7 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import type { Check } from './check.ts';
+import { type Check, orNoReply } from './check.ts';
 import { conflicts } from './conflicts.ts';
 import { clock, diskSpace, fileEvents, mayWrite, ports } from './machine.ts';
 import {
@@ -22,17 +22,17 @@ import {
 export async function checkMachine(): Promise<Check[]> {
   const checks = await Promise.all([
     node(),
-    compiler(),
+    orNoReply('TypeScript', compiler()),
     levelDb(),
-    process.platform === 'win32' ? powerShell() : [],
-    git(),
+    process.platform === 'win32' ? orNoReply('PowerShell', powerShell()) : [],
+    orNoReply('git', git()),
     conflicts(),
-    pnpm(),
-    docker(),
-    compose(),
+    orNoReply('pnpm', pnpm()),
+    orNoReply('Docker', docker()),
+    orNoReply('Docker Compose', compose()),
     volumes(),
     clusters(),
-    browser(),
+    orNoReply('browser', browser()),
     ports(),
     diskSpace(),
     clock(join(root, '.weekend')),

@@ -75,3 +75,9 @@ test('throws an error if .dockerignore has an unexpected format', () => {
   expect(() => readIgnore('node_modules\n')).toThrow('Cannot read .dockerignore');
   expect(() => readIgnore('*\n!a\nb\n!c\n')).toThrow('Cannot read .dockerignore');
 });
+
+test('the user of the image owns all copied files, whatever the umask of the clone was', () => {
+  const lines = readFileSync(join(root, 'packages/process/Dockerfile'), 'utf8');
+  const user = /^USER (.+)$/m.exec(lines)?.[1];
+  expect(new Set(lines.match(/^COPY \S+/gm))).toEqual(new Set([`COPY --chown=${user}`]));
+});

@@ -10,6 +10,8 @@ import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { dockerCluster } from './docker-cluster.ts';
 import { describeProblem, engine, findEngine } from './engine.ts';
+import { toDockerError } from './errors.ts';
+import { waitForDocker } from './progress.ts';
 
 let config: string;
 
@@ -129,4 +131,22 @@ test('`down` disconnects other containers from its networks, and names a contain
   users = [];
   await cluster.down();
   expect(requests).toContain('DELETE /volumes/data');
+});
+
+test.for(['{"errorDetail":{"message":"no space"}}', '{"error":"no space"}'])(
+  'a build that reports %s has failed',
+  async (report) => {
+    const path = join(temporaryFolder(), 'docker.sock');
+    await startEngine({ path }, (_, response) => response.end(`{"stream":"Step 1"}\n${report}\n`));
+    vi.stubEnv('DOCKER_HOST', `unix://${path}`);
+    const docker = await engine('test');
+    await expect(waitForDocker(docker, await docker.pull('base'))).rejects.toThrow('no space');
+  },
+);
+
+test('an engine without br_netfilter gets the command that loads it', () => {
+  const message = 'stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory';
+  expect(() => toDockerError('start')(Object.assign(new Error(message), { statusCode: 500 }))).toThrow(
+    'sudo modprobe br_netfilter',
+  );
 });

@@ -22,9 +22,11 @@ export function ignoreNotFound(error: EngineError): undefined {
 export const toDockerError =
   (attempt: string) =>
   (error: EngineError): never => {
-    if (error instanceof DockerOperationFailed || error.statusCode !== undefined)
-      throw new UserError(t('engine-says', { attempt, words: (error.json?.message ?? error.message).trim() }));
-    throw error;
+    if (!(error instanceof DockerOperationFailed) && error.statusCode === undefined) throw error;
+    const words = (error.json?.message ?? error.message).trim();
+    // Rootless Docker cannot load the kernel module that separates the containers of a network.
+    const needsModule = /br_netfilter|bridge-nf-call|restrict inter-container/.test(words);
+    throw new UserError(t(needsModule ? 'engine-needs-netfilter' : 'engine-says', { attempt, words }));
   };
 
 /** Thrown if a build or import started successfully but failed later. */

@@ -2,11 +2,17 @@
 import type Docker from 'dockerode';
 import { DockerOperationFailed } from './errors.ts';
 
+interface Report {
+  errorDetail?: { message?: string };
+  /** Deprecated since version 1.48 of the Engine API. */
+  error?: string;
+}
+
 /** Waits until the operation ends. Throws Docker's error message if it failed. */
 export async function waitForDocker(docker: Docker, stream: NodeJS.ReadableStream): Promise<void> {
-  const reports = await new Promise<{ error?: string }[]>((resolve, reject) => {
+  const reports = await new Promise<Report[]>((resolve, reject) => {
     docker.modem.followProgress(stream, (error, all) => (error ? reject(error) : resolve(all)));
   });
-  const failed = reports.find(({ error }) => error !== undefined);
-  if (failed) throw new DockerOperationFailed(failed.error);
+  const failed = reports.find(({ errorDetail, error }) => errorDetail ?? error);
+  if (failed) throw new DockerOperationFailed(failed.errorDetail?.message ?? failed.error);
 }

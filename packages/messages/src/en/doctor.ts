@@ -6,6 +6,8 @@ export const doctorWords = {
   'doctor-unhealthy': 'Something required is missing.',
   'doctor-optional': '(not needed for grading)',
   'doctor-not-installed': 'not installed',
+  'doctor-no-reply': '{program} did not reply within {seconds} seconds',
+  'doctor-mend-no-reply': 'run doctor again when the computer is less busy',
   'doctor-no-compiler': 'the compiler does not start',
   'doctor-mend-pnpm': 'use npx weekend instead of pnpm weekend',
   'doctor-engine': 'version {version}',

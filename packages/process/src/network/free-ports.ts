@@ -1,6 +1,6 @@
 /** Checks and finds free ports on the loopback address. */
 import { createSocket, type Socket } from 'node:dgram';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 
 /** Lies below the range from which systems choose ports automatically, so a port stays free until the caller uses it. */
 export const portRange = { lowest: 20_000, highest: 32_000 };
@@ -29,7 +29,23 @@ export const areFree = async (ports: readonly number[]): Promise<boolean> =>
   (await Promise.all(ports.map(checkPort))).every((problem) => problem === undefined);
 
 /** Returns the system's error code if the TCP port cannot be opened, otherwise `undefined`. */
-export const checkPort = (port: number): Promise<string | undefined> =>
+export async function checkPort(port: number): Promise<string | undefined> {
+  // macOS lets a program listen on 127.0.0.1 while another one listens on the same port of all addresses.
+  if (process.platform === 'darwin' && (await acceptsConnections(port))) return 'EADDRINUSE';
+  return tryToListen(port);
+}
+
+const acceptsConnections = (port: number): Promise<boolean> =>
+  new Promise((resolve) => {
+    const socket = connect({ port, host: '127.0.0.1', signal: AbortSignal.timeout(1000) });
+    socket.on('error', () => resolve(false));
+    socket.once('connect', () => {
+      socket.destroy();
+      resolve(true);
+    });
+  });
+
+const tryToListen = (port: number): Promise<string | undefined> =>
   new Promise((resolve) => {
     const server = createServer();
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));

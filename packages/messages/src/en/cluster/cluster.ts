@@ -51,6 +51,8 @@ export const clusterWords = {
   'cluster-expected-stopped': 'is stopped',
   'cluster-expected-running-or-paused': 'is running or paused',
   'engine-says': 'Cannot {attempt}: Docker reported "{words}"',
+  'engine-needs-netfilter':
+    'Cannot {attempt}: Docker needs the kernel module br_netfilter to separate the nodes. Run `sudo modprobe br_netfilter`, or use --runtime process. Docker reported "{words}"',
   'engine-no-base':
     'Cannot {attempt}: the image {base} is missing and cannot be pulled, and the Node.js of this machine ({here}) does not run in containers of {there}. Run "docker pull {base}" on a machine with a network.',
   'engine-own-base':

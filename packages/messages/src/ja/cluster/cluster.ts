@@ -53,6 +53,8 @@ export const clusterWords = {
   'cluster-expected-stopped': '停止している',
   'cluster-expected-running-or-paused': '稼働中か一時停止中の',
   'engine-says': '{attempt}できません：Docker のエラー："{words}"',
+  'engine-needs-netfilter':
+    '{attempt}できません：ノード間の通信を遮断するには、カーネルモジュール br_netfilter が必要です。`sudo modprobe br_netfilter` を実行するか、--runtime process を使ってください。Docker のエラー："{words}"',
   'engine-no-base':
     '{attempt}できません：イメージ {base} がなく、取得もできません。このマシンの Node.js（{here}）は {there} のコンテナーでは動きません。ネットワークのあるマシンで "docker pull {base}" を実行してください。',
   'engine-own-base': '{usual} を取得できないため、このマシンの Node.js から作った {own} を使います',
