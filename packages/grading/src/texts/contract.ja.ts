@@ -72,7 +72,7 @@ export const contract: MistakesTranslation<typeof en> = {
   }),
   threw: ({ error, place }) => ({
     found: `あなたのコードが「${error}」という例外を投げました${place === undefined ? '' : `（${place}）`}。`,
-    expected: 'この場合も、例外なしで処理します。',
+    expected: 'この場合も、例外を投げずに処理します。',
     hint: sendsToPosition(error)
       ? positionHint
       : 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',

@@ -11,8 +11,9 @@ export const gradeWords = {
   printed: 'あなたのコードの出力',
   'hint-step': 'ヒント {step}',
   'hint-all-hold': '{stage} の必須のマイルストーンはすべて合格です。それでもヒントを見るには：{command}',
-  'hint-more': 'まだ足りませんか。あと {left} つあります。いくつ見ても点は減りません：',
-  'hint-reference': 'これが最後のヒントです。模範解答を見るには、または代わりを務めさせて先に進むには：',
+  'hint-more': 'ヒントはあと {left} つあります。見ても減点されません：',
+  'hint-reference':
+    'これが最後のヒントです。模範解答を見ることも、このステージには模範解答を使って先に進むこともできます：',
   'no-milestone':
     'ヒントを出せません：{stage} に "{word}" というマイルストーンはありません{meant}。次のどれかを指定してください：{ids}',
   'letter-next-step': '次のステップ',
@@ -27,7 +28,7 @@ export const gradeWords = {
   'letter-rule': '規則',
   'letter-more-lines': '… あと {count} 行。--json ではすべて見られます',
   'letter-cluster-this': 'このコードが本物のクラスターのリーダーになるのを見ましょう：',
-  'letter-next': '次は {file} を編集して：',
+  'letter-next': '{file} を編集してから、次のコマンドを実行してください：',
   'letter-holds': 'すべて合格です。',
   'letter-one-milestone': 'このマイルストーンだけを実行しました。ステージ全体を採点するには：',
   'letter-required-passed': '必須のマイルストーンはすべて合格です。',

@@ -2,7 +2,7 @@
 
 export const statusWords = {
   title: 'Raft Weekend',
-  welcome: '複製されたキーバリューストアを、1 つの週末で、ファイルを 1 つずつ作ります。',
+  welcome: '週末の 2 日間で、複製されたキーバリューストアを 1 ファイルずつ作ります。',
   points: '{possible} 点中 {earned} 点',
   note: '注意',
   'first-weekend': '1 回目の週末：メインパス',
@@ -10,10 +10,11 @@ export const statusWords = {
   'main-path-count': 'メインパス {passed}/{all}',
   'main-path-steps': 'メインパス：{all} ステップ中 {passed}',
   'step-functions': '{written} を書きました。次は `{next}` です。',
-  'election-ending': '自分の選挙を 5 つのプロセスで動かし、リーダーを強制終了しましょう。表は Ctrl-C で閉じます。',
+  'election-ending':
+    '自分で書いたリーダー選挙のコードを 5 つのプロセスで動かし、リーダーを強制終了しましょう。表は Ctrl-C で閉じます。',
   'main-path-next': 'このステージのメインパスは完了です。次は {stage}',
   'further-title': '発展：{title}',
-  'further-next': '発展に進むには {file} を編集して：',
+  'further-next': '発展に進むには {file} を編集してから、次のコマンドを実行してください：',
   'second-weekend': '2 回目の週末：ゴシップから Vault まで',
   'side-trips': '寄り道',
   'story-start': '{task} から始めてください。',
@@ -24,10 +25,11 @@ export const statusWords = {
     'このステップはまだ完了していません。1 回の実行ではすべての規則を確認できず、今のファイルはテストに合格していません。`{command}` で合格してから、もう一度実行してください。',
   'vault-finished': 'Vault があなたのコードで動きました。2 回目の週末は完了です。寄り道は `{command}` で確認できます。',
   'vault-line': 'Vault があなたのコードで動きました',
-  'story-complete': '4 つのステージがそろいました。次は、本物の Vault が、あなたのクラスターに秘密を保存します。',
+  'story-complete':
+    '4 つのステージがそろいました。次は、本物の Vault が、あなたのクラスターにシークレットを保存します。',
   'all-done': 'すべてのステージが完了し、Vault があなたのコードで動きました。',
   'stage-ending': '{stage} のメインパスは完了です。自分のファイルを動かしましょう。',
-  'story-done': 'その後は最後のステップです。本物の Vault が、あなたのクラスターに秘密を保存します。',
+  'story-done': 'その後は最後のステップです。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   next: '次は',
   'label-read': '課題を読む',
   'label-write': 'ファイルを編集',

@@ -30,7 +30,7 @@ export const watchWords = {
   'watch-why-searching': '実害が出る実行例を探しています … w で中止します。',
   'watch-why-not-graded': 'ファイルを採点できないため、探索できません。w で原因を確認してください。',
   'watch-next': '○ 次は：{title}',
-  'watch-gone': '{file} がありません。もう一度保存されれば、続けます。',
+  'watch-gone': '{file} がありません。もう一度保存すると、採点を再開します。',
   'watch-step': 'ステップ {number} / {all}',
   'watch-step-fails': 'このステップにはまだ合格していません。s で理由を表示します。',
   'step-broken': '最近の変更により、合格していたステップ {number} が通らなくなりました。',

@@ -55,7 +55,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '候補者はどの返信を数えましたか。それはすべて、この選挙での、別々のノードからの票でしたか。',
         '返信は、拒否、重複、古いタームの票のこともあります。どれも新しい票ではありません。返信が届かなくても、候補者自身の票は数えます。',
-        'ノードが候補者で、賛成票で、`message.term` が現在のタームのとき以外は戻ります。`from` は `votes` に 1 回だけ追加します。`votes.length` が `state.peers.length + 1` の半分より多ければリーダーになります。`onElectionTimeout` でも同じ確認をします。',
+        '自分が候補者であること、賛成票であること、`message.term` が現在のタームであることを確認し、1 つでも満たさなければ return します。`from` は `votes` に 1 回だけ追加します。`votes.length` が `state.peers.length + 1` の半分より多ければリーダーになります。`onElectionTimeout` でも同じ確認をします。',
       ],
     },
     'yields-to-the-leader': {
@@ -64,7 +64,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '候補者に、同じタームのリーダーからハートビートが届きました。この候補者は、まだこのタームで当選できますか。',
         '1 つのタームのリーダーは 1 台までなので、そのハートビートが届けば、そのタームの選挙は終わりです。古いタームのハートビートからは、このタームについて何もわかりません。',
-        "`onLeaderHeard` では、`term` が `state.currentTerm` より小さいときだけ戻ります。それ以外は、候補者であっても役割を `{ kind: 'follower', leader }` にし、選挙タイマーをリセットします。",
+        "`onLeaderHeard` では、`term` が `state.currentTerm` より小さいときだけ、何もせずに return します。それ以外は、候補者であっても役割を `{ kind: 'follower', leader }` にし、選挙タイマーをリセットします。",
       ],
     },
     'election-timer': {

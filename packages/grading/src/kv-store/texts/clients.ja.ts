@@ -54,7 +54,7 @@ export const clients: MistakesTranslation<typeof en> = {
     expected: `${read.node} は、この書き込みの結果である${formatValue(read.expected)}を返信します。`,
     hint: read.hasSession
       ? 'この書き込みを再送と判断していませんか。`seq` を保存するのは `apply` だけで、セッションごとに別々です。'
-      : '書き込みを提案し、返信する前に `apply` で実行していますか。読み取りは正しいキーを探していますか。',
+      : '書き込みを `propose` でログに追加し、返信する前に `apply` で実行していますか。読み取りは正しいキーを探していますか。',
   }),
   'repetition-executed': (read) => ({
     found: `クライアントが \`${read.write}\` を 2 回送りました。その間に、別の書き込みがキーを変更しました。その後、${replied(read)}`,
@@ -82,7 +82,7 @@ export const clients: MistakesTranslation<typeof en> = {
   'index-not-higher': ({ request, index, before }) => ({
     found: `n1 はある書き込みに \`index\` ${before} で成功を返しました。次の書き込みは \`${request}\` でした。n1 はそれに \`index\` ${index} で返信しました。`,
     expected: `この書き込みはログの新しいエントリになるので、\`index\` は ${before} より大きくなります。`,
-    hint: '`onRequest` はすべての書き込みを提案していますか。`apply` は、この `index` を待つクライアントだけに返信していますか。',
+    hint: '`onRequest` はすべての書き込みを `propose` でログに追加していますか。`apply` は、この `index` を待つクライアントだけに返信していますか。',
   }),
   'not-refused': ({ node, role, request, reply }) => ({
     found: `${roles[role]}の ${node} は \`${request}\` を受け取り${reply === null ? 'ましたが、返信しませんでした' : `、${reply} を返信しました`}。`,
@@ -95,9 +95,9 @@ export const clients: MistakesTranslation<typeof en> = {
     hint: '`leader` には `state` のどのフィールドを入れていますか。フォロワーでは、リーダーは `state.role` にあります。',
   }),
   'write-without-client': ({ node, write }) => ({
-    found: `このタームではどのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` を提案しました。`,
+    found: `このタームではどのクライアントも書き込みを送っていないのに、新しいリーダー ${node} が \`${write}\` をログに追加しました。`,
     expected:
-      '書き込みは、リクエストがあったときだけ提案します。それ以外の書き込みは、クライアントのデータを壊すことがあります。',
+      '書き込みは、リクエストがあったときだけ `propose` でログに追加します。それ以外の書き込みは、クライアントのデータを壊すことがあります。',
     hint: 'どのキーも変更しないコマンドはどれですか。',
   }),
   'follower-appended': ({ node, role }) => ({
@@ -189,7 +189,7 @@ const missingReplies = {
   new: {
     expected:
       'リーダーは自分のタームのエントリをコミットしてから、読み取りに答えます。まだ 1 つもコミットしていません。',
-    hint: 'クライアントが書き込まない場合、このリーダーがコミットできる自分のタームのエントリはどれですか。コードはどこでそれを提案していますか。',
+    hint: 'クライアントが書き込まない場合、このリーダーがコミットできる自分のタームのエントリはどれですか。コードはどこでそれを `propose` でログに追加していますか。',
   },
   read: {
     expected: 'リーダーは過半数のノードと通信できるので、読み取りに答えます。',
@@ -197,11 +197,11 @@ const missingReplies = {
   },
   retry: {
     expected: '最初の返信がクライアントに届いていないかもしれないので、リーダーは再送にも返信します。',
-    hint: '再送だと分かったときも、セッションに保存した `answer` を返信していますか。`onRequest` は再送も提案していますか。',
+    hint: '再送だと分かったときも、セッションに保存した `answer` を返信していますか。`onRequest` は再送も `propose` でログに追加していますか。',
   },
   write: {
     expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',
-    hint: '`onRequest` はこの書き込みを提案していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
+    hint: '`onRequest` はこの書き込みを `propose` でログに追加していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
   },
 };
 

@@ -52,7 +52,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '2 回実行された、または実行されなかった書き込みを探してください。その `session` と `seq` について、状態機械は何を記録していましたか。記録したのはどのハンドラーですか。',
         'クライアントは書き込みを 1 つずつ送り、順に番号を付けるので、最後に適用した `seq` から再送を見分けられます。次のリーダーにもこの番号が必要なので、状態機械に入れます。',
-        '`apply` では、ストアを変更する前にセッションを調べます。`id.seq` が `latest.seq` 以下なら、`latest.answer` を返信して戻ります。それ以外のセッション付きの書き込みでは、`seq` と `answer` を `sessions` に保存します。',
+        '`apply` では、ストアを変更する前にセッションを調べます。`id.seq` が `latest.seq` 以下なら、`latest.answer` を返信して return します。それ以外のセッション付きの書き込みでは、`seq` と `answer` を `sessions` に保存します。',
       ],
     },
     'same-state-machine': {
@@ -78,7 +78,7 @@ export const ja: Translation<typeof en> = {
       rule: 'Consul：一貫性モード `stale`',
       hints: [
         'クライアントが put を送りました。キーは、どの 2 つのハンドラーを通ってストアに入りますか。',
-        '`onRequest` は書き込みを提案するだけです。保存するのは `apply` で、すべてのノードで実行されます。その後、`readKey` が `state.kv.machine.pairs` からキーを探します。',
+        '`onRequest` は書き込みを `propose` でログに追加するだけです。保存するのは `apply` で、すべてのノードで実行されます。その後、`readKey` が `state.kv.machine.pairs` からキーを探します。',
         '`onRequest` では、`write: ask` を付けて `propose` を呼び出します。`apply` では、put のたびに、`pairs` と、`write.key` と `write.value` を持つペアを `sorted.put` に渡します。ステップ 1 では、`readKey` の変更は不要です。',
       ],
     },
@@ -87,7 +87,7 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §8、博士論文 §6.4',
       hints: [
         'consistent 読み取りを 1 つ、ハンドラーの中で追ってください。どこに記録し、どのイベントで返信しますか。',
-        '読み取りが届いた後にリーダーが送ったメッセージを、過半数が確認する必要があります。読み取りが届いた後に提案した no-op がコミットされれば、そのことがわかります。',
+        '読み取りが届いた後にリーダーが送ったメッセージを、過半数が確認する必要があります。読み取りが届いた後にログに追加した no-op がコミットされれば、そのことがわかります。',
         'stale でない get には、`apply` でその `readIndex` に達したときに答えます。`propose` が `null` を返したときと `onDeposed` では拒否します。ステップ 11 のラウンドを使う場合は、読み取りの後に始まったラウンドを過半数が確認したときに答えます。その `term` と `round` の返信だけを、1 ノードにつき 1 回数えます。',
       ],
     },
@@ -96,8 +96,8 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §8',
       hints: [
         'あるノードの役割は `leader` です。それでも、成功した書き込みがストアに欠けていることがあります。それはどんな 2 つの状況ですか。',
-        'リーダーは、すでに交代させられているかもしれません。あるいは、当選したばかりで、何がコミット済みかを知らないかもしれません。読み取りが届いた後に提案したエントリを適用すれば、どちらの心配もなくなります。',
-        '`onElected` と、stale でない get のたびに no-op を提案します。そのインデックスを `readIndex` にして読み取りを記録し、`null` なら `not-leader` を返信します。`apply` では、`readIndex` が `index` と等しい読み取りに返信し、リストから取り除きます。',
+        'リーダーは、すでに交代させられているかもしれません。あるいは、当選したばかりで、何がコミット済みかを知らないかもしれません。読み取りが届いた後にログに追加したエントリを適用すれば、どちらの心配もなくなります。',
+        '`onElected` と、stale でない get のたびに no-op を `propose` でログに追加します。そのインデックスを `readIndex` にして読み取りを記録し、`null` なら `not-leader` を返信します。`apply` では、`readIndex` が `index` と等しい読み取りに返信し、リストから取り除きます。',
       ],
     },
     'default-reads': {
@@ -133,7 +133,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         '3 台が止まっている間に答えられるリクエストはどれですか。3 台が戻ったとき、待っていたクライアントはどうなりますか。',
         '過半数がなければ、書き込みと consistent 読み取りには結果を返せません。これらのリクエストにも、クライアントが先に進めるように、後で必ず返信します。',
-        'どのリクエストにも返信します。`propose` が `null` を返したら `not-leader` を、`apply` では結果を返し、残りには `onDeposed` で返信します。`onElected` では no-op を提案します。',
+        'どのリクエストにも返信します。`propose` が `null` を返したら `not-leader` を、`apply` では結果を返し、残りには `onDeposed` で返信します。`onElected` では no-op を `propose` でログに追加します。',
       ],
     },
     transactions: {

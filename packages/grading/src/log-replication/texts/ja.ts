@@ -26,7 +26,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         'ステップ 2 の例を順に見てください。拒否すべきフォロワーはどれで、それぞれ何からそれがわかりますか。',
         '拒否する理由は 2 つです。送信元が古いタームのリーダーであるときと、新しいエントリの直前のエントリをフォロワーが持っていないときです。`prevLogIndex` と `prevLogTerm` が、そのエントリを表します。',
-        '`message.term` が `state.currentTerm` より小さいか、`termAt(state.log, message.prevLogIndex)` が `message.prevLogTerm` と違えば、拒否して戻ります。それ以外は `prevLogIndex` の後にエントリを保存し、`matchIndex` を `prevLogIndex + entries.length` にして返信します。',
+        '`message.term` が `state.currentTerm` より小さいか、`termAt(state.log, message.prevLogIndex)` が `message.prevLogTerm` と違えば、拒否して return します。それ以外は `prevLogIndex` の後にエントリを保存し、`matchIndex` を `prevLogIndex + entries.length` にして返信します。',
       ],
     },
     'appends-what-is-new': {
@@ -106,7 +106,7 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §5.3',
       hints: [
         'イベントのメッセージを見てください。フォロワーに新しいものを何も届けていないのはどれですか。',
-        '確認応答を返したエントリは、フォロワーにはもう要りません。また、メッセージを送ると返信が届くので、返信のたびに送るリーダーは止まらなくなります。',
+        'フォロワーが保存して成功を返したエントリは、もう送る必要がありません。また、メッセージを送ると返信が届くので、返信のたびに送るリーダーは止まらなくなります。',
         '成功の返信のたびに `nextIndex` を上げ、`nextIndex` 以降のエントリだけを送ります。自分で `sendEntries` を呼び出すのは、拒否で `nextIndex` を下げたときだけにします。',
       ],
     },

@@ -25,7 +25,7 @@ export const runs: MistakesTranslation<typeof en> = {
   }),
   'too-many-entries': ({ size, entries, most }) => ({
     found: `${size} ノードのリーダーは、${most === 0 ? 'すべてのフォロワーにログ全体が届いた後で' : '重複を含めて'} ${entries} 個のエントリを送りました。`,
-    expected: `${most === 0 ? 'ハートビートだけを送ります' : `多くても ${most} 個です`}。確認応答のあったエントリを、もう一度送る必要はありません。`,
+    expected: `${most === 0 ? 'ハートビートだけを送ります' : `多くても ${most} 個です`}。フォロワーが成功を返したエントリを、もう一度送る必要はありません。`,
   }),
   'too-many-messages': ({ size, messages, most }) => ({
     found: `${size} ノードのリーダーは、AppendEntries を ${messages} 通送りました。`,
@@ -38,7 +38,7 @@ export const runs: MistakesTranslation<typeof en> = {
   }),
   'slow-backtracking': ({ behind, requests, index, most }) => ({
     found: `n2 は ${behind} エントリ遅れています。リーダーの n1 は AppendEntries を ${requests} 通送り、インデックス ${index} まで戻りました。`,
-    expected: `最後に一致するエントリを、多くても ${most} 通で見つけます。`,
+    expected: `n2 は \`prevLogIndex\` が 10 より大きいメッセージを拒否するので、${most} 通以内に 10 以下まで戻ります。`,
     hint: '拒否のたびに `nextIndex` はどれだけ戻り、何がそれを制限していますか。大きく戻る方法は §5.3 の最後にあります。',
   }),
   'entries-missing': ({ agreed, received, all }) => ({

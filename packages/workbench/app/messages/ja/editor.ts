@@ -9,7 +9,7 @@ export const editor: Words['editor'] = {
   menu: 'ファイル操作',
   versions: '以前のバージョン',
   version: 'バージョン',
-  stub: 'スタブ（最初からやり直す）',
+  stub: '最初のファイル（一からやり直す）',
   noVersions: 'このファイルには、まだ以前のバージョンがありません。',
   restore: 'このバージョンに戻す',
   currentIsKept: '現在の内容も以前のバージョンとして残るので、あとで戻せます。',
