@@ -6,6 +6,7 @@ import type { SimulatedNode } from './computer/simulated-node.ts';
 import { injectFault } from './inject-fault.ts';
 import { checkResponses } from './model/check-responses.ts';
 import { startCluster } from './operator/first-start.ts';
+import { checkMemberRequests } from './operator/member-requests.ts';
 import { Operator } from './operator/operator.ts';
 import { OperatorSteps } from './operator/operator-steps.ts';
 import { Probes } from './probes.ts';
@@ -44,6 +45,8 @@ export class Phases {
     if (run.plan.probes.includes('restart')) await probes.checkRestart();
     const withAll = await this.#measureCost(nodes);
     const withReaders = run.plan.probes.includes('readers') ? await probes.measureReaders() : undefined;
+    if (run.plan.hasMembership && run.plan.probes.includes('members'))
+      await checkMemberRequests(this.#cluster, this.clients);
     await this.#checkResponses();
     return withMajority ?? withAll ?? withReaders;
   }

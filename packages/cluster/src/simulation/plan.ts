@@ -33,7 +33,8 @@ export type MemberFault = (typeof memberFaults)[number];
 export type FaultKind = (typeof machineFaults)[number] | MemberFault;
 export type RequestKind = (typeof requestKinds)[number];
 
-type Probe = 'isolation' | 'restart' | 'expiry' | 'readers';
+/** `members` tests only the provided code. */
+type Probe = 'isolation' | 'restart' | 'expiry' | 'readers' | 'members';
 
 export interface Fault {
   kind: FaultKind;
@@ -111,7 +112,10 @@ export function planOf(seed: number): Plan {
     ...drawOperator(new Random(seed, 'operator'), hasMembership),
     firstIndex: hasSnapshots && random.happens(0.15) ? 100_000 : 0,
     keepsRemovedNodes: random.happens(0.5),
-    probes: (['isolation', 'restart', 'expiry', 'readers'] as const).filter((probe) => random.happens(chances[probe])),
+    probes: [
+      ...(['isolation', 'restart', 'expiry', 'readers'] as const).filter((probe) => random.happens(chances[probe])),
+      ...(new Random(seed, 'members').happens(0.5) ? (['members'] as const) : []),
+    ],
     limits: {
       compactAfter: random.pick([3, 10, 50]),
       chunkSize: random.pick([200, 1_000, 1_000_000]),

@@ -21,6 +21,18 @@ export const memberMistakes: [name: string, file: string, from: string, to: stri
     "message.kind === 'ConfirmLeaderReply'",
     'false',
   ],
+  [
+    'members: an uncommitted change keeps a replaced leader',
+    'raft/src/runtime/check-quorum.ts',
+    ' && index <= state.commitIndex',
+    '',
+  ],
+  [
+    'members: the route returns true before the commit',
+    'api/src/routes/members-routes.ts',
+    'isApplied() && !hasPendingChange(handle)',
+    'isApplied()',
+  ],
   // Each of these undoes one rule about the identity of a member.
   [
     'identity: a removed node counts its own vote',

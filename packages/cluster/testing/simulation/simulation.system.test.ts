@@ -314,3 +314,35 @@ test('finds a leader that commits an entry of an earlier term', async () => {
   });
   expect(await findOverlapProblem(software)).toBe('commit-of-earlier-term');
 });
+
+/** Returns the first problem of runs that end with requests for changes of the members. */
+async function findMemberProblem(change: NonNullable<Software['change']>) {
+  for (const seed of seeds(60)) {
+    const plan: Plan = { ...planWith(3), seed, duration: 1, probes: ['members'] };
+    const { problem } = await runPlan(plan, { ...references, change });
+    if (problem) return problem.kind;
+  }
+  return undefined;
+}
+
+test('finds a route that takes an uncommitted change of the members for a committed one', async () => {
+  const problem = await findMemberProblem(({ gateway }) => ({
+    gateway: (handle) =>
+      gateway?.({ ...handle, description: () => ({ ...handle.description(), membersIndex: 0 }) }) ??
+      expect.unreachable(),
+  }));
+  expect(problem).toBe('wrong-response');
+});
+
+test('finds a leader that stays for two voters that are not committed', async () => {
+  const problem = await findMemberProblem(({ protocol }) => ({
+    protocol: {
+      ...protocol,
+      onTimer(state, timer, world) {
+        if (state.peers.length === 1) state.quorumRepliedAt = {};
+        return protocol.onTimer(state, timer, world);
+      },
+    },
+  }));
+  expect(problem).toBe('majority-stuck');
+});

@@ -38,6 +38,9 @@ async function play(changes: Partial<Plan>, script: (scene: Scene) => Promise<vo
   expect(problem).toBeUndefined();
 }
 
+const membership = { ...references.stages.membership, onLearnerProgress() {} };
+const withoutPromotion = { ...references, stages: { ...references.stages, membership } } as typeof references;
+
 const put = async (node: SimulatedNode, path: string) =>
   (await node.request('PUT', `/v1/kv/${path}`, 'x'.repeat(100))).text === 'true';
 const createSession = async (node: SimulatedNode, body = '') =>
@@ -60,6 +63,42 @@ test('a leader that loses its power during two changes of the members does not s
     await time.pass(1_500);
     expect([await put(leader, 'a'), await put(one, 'b')]).toEqual([true, false]);
   }));
+
+test.for([
+  ['its log', 10_000],
+  ['a snapshot', 3],
+] as const)('a node without stage 08 stops before it saves other members from %s', async ([, compactAfter]) => {
+  const stops: unknown[] = [];
+  await play({ limits: { ...limits, compactAfter } }, async ({ cluster, time, leader, one }) => {
+    const { run } = cluster;
+    one.kill();
+    expect((await leader.request('PUT', '/v1/operator/raft/peer?id=n4&address=n4:1')).text).toBe('true');
+    for (let i = 0; i < 20; i++) await put(leader, 'a');
+    run.plan.hasMembership = false;
+    run.fail = (_kind, detail) => void stops.push([detail, one.state.members]);
+    one.start();
+    await time.pass(3_000);
+  });
+  const message = compactAfter === 3 ? 'InstallSnapshot' : 'AppendEntries';
+  expect(stops).toEqual([[expect.stringMatching(`${message} from .* the stage membership is missing`), 0]]);
+});
+
+test('a follower and a learner that remove themselves respond after the commit', () =>
+  play(
+    {},
+    async ({ cluster, time, leader, one }) => {
+      const peer = async (node: SimulatedNode, method: string, id: string) =>
+        (await node.request(method, `/v1/operator/raft/peer?id=${id}&address=${id}:1`)).text;
+      expect([await peer(one, 'DELETE', one.id), String(leader.state.voters).includes(one.id)]).toEqual([
+        'true',
+        false,
+      ]);
+      expect(await peer(leader, 'PUT', one.id)).toBe('true');
+      await time.until(() => one.state.member === 'learner', 1_000);
+      expect([await peer(one, 'DELETE', one.id), cluster.leader?.state.learners]).toEqual(['true', '']);
+    },
+    withoutPromotion,
+  ));
 
 test('a node notices a cut connection only after several pings', () =>
   play({}, async ({ cluster, time, one, other }) => {
