@@ -12,7 +12,7 @@ export function createTestWorkspace(): WorkspacePaths {
   const folder = temporaryFolder();
   const workspace: WorkspacePaths = {
     home: join(folder, '.weekend'),
-    studentFile: ({ name }) => join(folder, 'mine', `${name}.ts`),
+    studentFile: ({ name }) => join(folder, 'mine', name, `${name}.ts`),
     originalStub: () => freshText,
     reference: ({ name }) => join(folder, 'reference', `${name}.ts`),
   };

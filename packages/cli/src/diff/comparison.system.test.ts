@@ -50,7 +50,7 @@ function graded(stage: Stage, passedSteps: number) {
   const save = (code: string) => writeFileSync(at.studentFile(stage), code);
   save(text);
   saveStart(at, grade, text);
-  recordGrade(grade, progressFile(at.home), text);
+  recordGrade(grade, progressFile(at.home), { text });
   return {
     at,
     grade,

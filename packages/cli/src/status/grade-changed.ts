@@ -2,24 +2,20 @@
 
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
-import { type Stage, stages } from '@weekend/workshop/stages';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** Returns a note for each stage that still has no grade. */
-export async function gradeChanged(
-  at: WorkspacePaths = workspacePaths,
-  among: readonly Stage[] = stages,
-): Promise<string[]> {
+export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
   const notes: string[] = [];
-  for (const { stage, text } of findUngraded(at).filter((each) => among.includes(each.stage))) {
+  for (const { stage, files } of findUngraded(at)) {
     process.stderr.write(`${t('status-grading', { stage: stage.name })}\n`);
     // Loading the grader takes long, and most calls do not need it.
     const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
     const why = await gradeSubmission({ stage, file: at.studentFile(stage), randomOptions: {} }).then(
-      (grade) => saveGrade(grade, text, at),
+      (grade) => saveGrade(grade, files, at),
       (error: unknown) => {
         if (error instanceof UserError) return error.message;
         throw error;

@@ -15,9 +15,15 @@ function screenAfter(done: readonly Stage[], finished: readonly string[] = []): 
     const milestones = status.milestones.map((each) =>
       passed.includes(each.id) ? { ...each, state: 'passed' as const } : each,
     );
-    return { ...status, milestones, graded: passed.length > 0 };
+    return {
+      ...status,
+      milestones,
+      graded: passed.length > 0,
+      editedAt: done.indexOf(status.stage) + 1,
+      closedEndings: finished,
+    };
   });
-  return formatStatus(all, findNextStep(all, done.toReversed(), finished), undefined, {
+  return formatStatus(all, findNextStep(all), undefined, {
     hasRunVault: finished.includes('vault'),
   });
 }
@@ -27,10 +33,10 @@ test('the first weekend ends with the task that begins the story', () => {
 });
 
 test.for([
-  [1, /Step 8: Join real Serf agents.*gossip scenario pause.*watch secret-sharing$/s],
-  [2, /Step 6: Unseal your cluster.*try secret-sharing.*watch snapshots$/s],
-  [3, /Step 7: Catch up.*try snapshots.*watch membership$/s],
-  [4, /Step 8: Replace every node.*rolling-replacement.*13-real-programs\.md.*scenario vault --nodes 3$/s],
+  [1, /Step 8: Join real Serf agents.*gossip scenario pause.*watch secret-sharing\n\nTo skip/s],
+  [2, /Step 6: Unseal your cluster.*try secret-sharing.*watch snapshots\n\nTo skip/s],
+  [3, /Step 7: Catch up.*try snapshots.*watch membership\n\nTo skip/s],
+  [4, /Step 8: Replace every node.*rolling-replacement.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s],
 ] as const)('stage %i of the story shows its ending and what follows', ([count, expected]) => {
   const screen = screenAfter([...mainPathStages, ...storyStages.slice(0, count)]);
   expect(screen).toMatch(expected);
@@ -42,7 +48,7 @@ test('the first screen names the task with which the story begins', () => {
 
 test('after the last ending, only Vault is left', () => {
   const screen = screenAfter(storyStages, ['07', '08', '09', '11']);
-  expect(screen).toMatch(/four stages are ready.*13-real-programs\.md.*scenario vault --nodes 3$/s);
+  expect(screen).toMatch(/four stages are ready.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s);
   expect(screen).not.toContain('Step 8');
 });
 

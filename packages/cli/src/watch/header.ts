@@ -7,7 +7,7 @@ import { translate } from '@weekend/messages/translate';
 import { explainFailure } from '@weekend/runner/grade/explain-failure';
 import type { Result } from '@weekend/workshop/grade';
 import { findUnwritten, isGoingFurther, partOf } from '@weekend/workshop/main-path';
-import { stateOf } from '@weekend/workshop/next-step';
+import { isUntested, stateOf } from '@weekend/workshop/next-step';
 import { countMainSteps, mainSteps, markOfStep, type StepMark } from '@weekend/workshop/step-position';
 import { readTask } from '@weekend/workshop/task';
 import { colorize, displayWidth, truncate, wrapText } from '@weekend/workshop/terminal/text';
@@ -43,7 +43,8 @@ export function headerLines(round: Round, currentRound: Round, isWorking: boolea
 }
 
 function formatMarks(round: Round): string {
-  const standing = { milestones: hasRun(round) ? statesOf(resultsInOrder(round)) : [] };
+  const stored = round.grade && round.course?.standing;
+  const standing = stored ?? { milestones: statesOf(resultsInOrder(round).filter((each) => !isUntested(each))) };
   const position = stepOfRound(round);
   const steps = mainSteps(round.stage, readTask(round.stage).steps);
   return steps.map((step) => symbolOf(markOfStep(standing, step, position))).join(' ');
@@ -98,7 +99,9 @@ export function milestoneSection(round: Round, isRequested: boolean): Section {
 function countsOptionalSteps(round: Round): boolean {
   const { stage, course } = round;
   if (typeof stage.mainPath !== 'object') return false;
-  return course?.needsAllPoints || !countMainSteps(stage, readTask(stage).steps, statesOf(resultsInOrder(round)));
+  return (
+    course?.standing.needsAllPoints || !countMainSteps(stage, readTask(stage).steps, statesOf(resultsInOrder(round)))
+  );
 }
 
 function markOfMilestone(result: Result | undefined, isExpected: boolean): StepMark {

@@ -1,6 +1,7 @@
 /** Decides which screens follow a save. Enter leads from each of them to the next. */
 
 import { passesMainPath } from '@weekend/workshop/main-path';
+import { isEnding } from '@weekend/workshop/next-step';
 import { mainSteps } from '@weekend/workshop/step-position';
 import type { Step } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
@@ -19,13 +20,15 @@ export type Phase =
 
 export function phasesOf(round: Round, hasQuestion: boolean): Phase[] {
   if (round.graderProblem) return ['work'];
-  return [...(hasQuestion ? (['question'] as const) : []), ...phasesAfterQuestion(round)];
+  const ending = isEnding(round.next) ? (['ending'] as const) : [];
+  // The student has nothing to do in a skipped stage.
+  if (ending.length > 0 && round.course?.standing.caughtUp && !stepOfRound(round)?.isBegun) return ['ending'];
+  return [...(hasQuestion ? (['question'] as const) : []), ...phasesOfStage(round), ...ending];
 }
 
-function phasesAfterQuestion(round: Round): Phase[] {
-  const { stage, next, milestoneBefore = '' } = round;
-  const hasEnding = next !== undefined && next.kind !== 'milestone' && next.kind !== 'done';
-  if (isStageDone(round)) return hasEnding ? ['stage-done', 'ending'] : ['stage-done'];
+function phasesOfStage(round: Round): Phase[] {
+  const { stage, milestoneBefore = '' } = round;
+  if (isStageDone(round)) return ['stage-done'];
   const { step, isNew } = stepOfRound(round) ?? {};
   if (!step || !isNew || step.milestones.includes(milestoneBefore)) return ['work'];
   if (step.number === 1) return ['introduction', 'work'];
@@ -38,6 +41,10 @@ export function findPassedStep(round: Round): Step | undefined {
   const before = mainSteps(round.stage, readTask(round.stage).steps).findLast(({ number }) => number < current);
   return before?.milestones.every((id) => round.results.get(id)?.passed) ? before : undefined;
 }
+
+/** Returns whether the next step is an ending, or in another stage. */
+export const leadsOn = ({ stage, next }: Round): boolean =>
+  isEnding(next) || (next?.kind === 'milestone' && next.stage !== stage);
 
 /** Returns whether the main path has passed, the next step is elsewhere, and no optional step has a mistake. */
 export function isStageDone(round: Round): boolean {

@@ -3,10 +3,15 @@ import { t } from '@weekend/messages/t';
 import { colorize, width, wrapText } from '@weekend/workshop/terminal/text';
 import type { Round } from './round.ts';
 
-/** Receives the lines to show in place of the result, or undefined to show the result again. */
-type ShowLines = (lines: readonly string[] | undefined) => void;
+export type ReportKind = 'why' | 'compare' | 'stages';
 
-export type ReportKind = 'why' | 'compare';
+export interface Report {
+  kind: ReportKind;
+  lines: readonly string[];
+}
+
+/** Receives the report to show in place of the result, or undefined to show the result again. */
+type ShowLines = (report: Report | undefined) => void;
 
 export class RequestedReport {
   readonly #show: ShowLines;
@@ -18,17 +23,17 @@ export class RequestedReport {
   }
 
   /** Creates the report as soon as the round is graded. Closes it if it is open. */
-  toggle(kind: ReportKind, graded: Promise<Round>): void {
+  toggle(kind: 'why' | 'compare', graded: Promise<Round>): void {
     const wasOpen = this.#open?.kind === kind;
     this.close();
     if (wasOpen) return;
     this.#open = { kind, abort: new AbortController() };
     const { signal } = this.#open.abort;
-    this.#show(kind === 'why' ? [colorize('dim', t('watch-why-searching'))] : []);
+    this.#show({ kind, lines: kind === 'why' ? [colorize('dim', t('watch-why-searching'))] : [] });
     void graded
       .then((round) => (kind === 'why' ? explainRound(round, signal) : compareRound(round)))
       .catch((error: Error) => wrapText(error.message))
-      .then((lines) => signal.aborted || this.#show(lines));
+      .then((lines) => signal.aborted || this.#show({ kind, lines }));
   }
 
   /** Stops the search, and hides the report. */

@@ -13,7 +13,7 @@ import type { Round } from './round.ts';
 /** Returns no lines while the student works on this stage. */
 export function roundOffer(round: Round): string[] {
   const { stage, grade, next } = round;
-  const offer = offerLines(stage, next);
+  const offer = passesMainPath(stage, grade?.milestones ?? []) ? offerLines(stage, next) : [];
   if (!canCompare(round) || (offer.length === 0 && !grade?.passed)) return offer;
   return [...offer, ...compareOffer(round)];
 }

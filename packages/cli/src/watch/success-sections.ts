@@ -1,10 +1,8 @@
 /** Formats the screens between the student's work: an introduction, a passed step, a finished stage, and an ending. */
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
-import type { NextStep } from '@weekend/workshop/next-step';
-import { type Stage, storyStages } from '@weekend/workshop/stages';
-import { taskFile } from '@weekend/workshop/task';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
+import { isEnding } from '@weekend/workshop/next-step';
+import { alignRight, colorize, fitLine } from '@weekend/workshop/terminal/text';
 import { sceneSections } from '../grade/scene-sections.ts';
 import type { Section } from '../grade/sections.ts';
 import { describeNext } from '../status/next-report.ts';
@@ -14,10 +12,11 @@ import {
   greenLines,
   quizLines,
   tableLines,
+  titleOfNext,
   vaultLines,
 } from '../status/offer-lines.ts';
 import { introductionLines, markdownLines } from '../status/step-lines.ts';
-import { findPassedStep } from './phases.ts';
+import { findPassedStep, isStageDone, leadsOn } from './phases.ts';
 import { type Round, stepOfRound } from './round.ts';
 import { lockedCompareOffer } from './round-offer.ts';
 
@@ -34,9 +33,9 @@ export function stepPassedSections(round: Round): Section[] {
 
 export function stageDoneSections(round: Round): Section[] {
   const { stage, next, course, grade } = round;
-  const hasOpenPoints = course?.needsAllPoints && !grade?.passed;
+  const hasOpenPoints = course?.standing.needsAllPoints && !grade?.passed;
   const sentence = hasOpenPoints ? t('stage-done') : t('watch-stage-done', { number: stage.number });
-  const success = successSections(round, sentence, next && titleOf(next));
+  const success = successSections(round, sentence, next && titleOfNext(next));
   if (!next) return success;
   const commands = [...electionEndingLines(stage, next), ...quizLines(stage), ...lockedCompareOffer(round)];
   return [
@@ -46,15 +45,25 @@ export function stageDoneSections(round: Round): Section[] {
 }
 
 export function endingSections({ next }: Round): Section[] {
-  const step = next && describeNext(next)?.step;
-  if (next?.kind === 'vault') return [textSection(vaultLines(t('story-complete')))];
-  if (!next || !step) return [];
-  const story = t('story-alone', { task: taskFile(storyStages[0] as Stage) });
+  if (!isEnding(next)) return [];
+  if (next.kind === 'vault') return [textSection(vaultLines(t('story-complete')))];
+  const { heading = '', markdown = '' } = describeNext(next)?.step ?? {};
+  const stage = `${next.stage.number} · ${stageTitle(next.stage)}`;
   return [
-    textSection([colorize('bold', step.heading), '', ...markdownLines(step.markdown)]),
-    textSection(next.kind === 'ending' ? afterLines(next) : tableLines(next)),
-    { ...textSection(next.kind === 'cluster' ? wrapText(story) : []), isOptional: true },
+    textSection([
+      ...alignRight(heading, '', stage).map((line) => colorize('bold', line)),
+      '',
+      ...markdownLines(markdown),
+    ]),
+    textSection(tableLines(next)),
+    { ...textSection(afterLines(next)), isOptional: true },
   ];
+}
+
+/** Names the next step while the student is in a stage that the course no longer waits for. */
+export function wayOnLines(round: Round): string[] {
+  const title = round.next && leadsOn(round) && !isStageDone(round) && titleOfNext(round.next);
+  return title ? [colorize('bold', fitLine(t('watch-way-on', { title })))] : [];
 }
 
 const successSections = (round: Round, success: string, nextTitle: string | undefined): Section[] => [
@@ -62,10 +71,5 @@ const successSections = (round: Round, success: string, nextTitle: string | unde
   ...sceneSections(round.stage, round.grade, stepOfRound(round), { areShownTogether: false }).passed,
   textSection(nextTitle ? [colorize('bold', `${t('next')} ${nextTitle}`)] : []),
 ];
-
-function titleOf(next: NextStep<Stage>): string | undefined {
-  if (next.kind === 'milestone') return `${next.stage.number} · ${stageTitle(next.stage)}`;
-  return next.kind === 'vault' ? 'Vault' : describeNext(next)?.step?.title;
-}
 
 const textSection = (lines: readonly string[]): Section => ({ kind: 'summary', lines });

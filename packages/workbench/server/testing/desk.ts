@@ -58,6 +58,7 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
       translateGrade: (grade) => grade,
       told: (_stage, sentence) => sentence,
       stages: () => [stageCard],
+      closeEnding: async () => ({ ok: true, message: '' }),
       grade: async () => grade,
       hint: () => undefined,
       compare: () => undefined,

@@ -6,7 +6,7 @@ import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
 import { readPredictions, savePrediction } from '../work/predictions.ts';
-import { withProgress } from '../work/progress.ts';
+import { closeEnding, withProgress } from '../work/progress.ts';
 
 export const events: EventTarget = new EventTarget();
 
@@ -29,6 +29,10 @@ routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoa
 // This backend reads the language of the page directly.
 routes.post('/language/:language', (c) => c.body(null, 204));
 routes.get('/stages', async (c) => c.json((await loadData(`cards/${language.peek()}`)).map(withProgress)));
+routes.post('/endings/:name/:how', (c) => {
+  closeEnding(c.req.param('name'), c.req.param('how'));
+  return c.json({ ok: true, message: '' });
+});
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));
 routes.get('/ending/:language', async (c) => c.json(await loadData(`ending/${c.req.param('language')}`)));
 routes.get('/task/:stage/:language', async (c) =>

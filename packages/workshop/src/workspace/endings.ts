@@ -1,13 +1,13 @@
-/** Stores the endings that the student has finished, in `.weekend/endings.json`. */
+/** Stores the endings that the student has finished or skipped, in `.weekend/endings.json`. */
 import { join } from 'node:path';
 import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 type Home = Pick<WorkspacePaths, 'home'>;
 
-/** Returns the numbers of the stages whose ending is finished, and `vault`. A damaged file counts as empty. */
+/** Returns the names of the finished endings, and those of the skipped ones after `skipped-`. A damaged file counts as empty. */
 export function readEndings({ home }: Home): string[] {
-  const endings = tryReadJson(fileOf(home));
+  const endings = tryReadJson(endingsFile(home));
   return Array.isArray(endings) ? endings.map(String) : [];
 }
 
@@ -15,7 +15,7 @@ export function readEndings({ home }: Home): string[] {
 export function saveEnding(at: Home, ending: string): boolean {
   try {
     withLock(at.home, () =>
-      writeFileAtomic(fileOf(at.home), `${JSON.stringify([...new Set([...readEndings(at), ending])])}\n`),
+      writeFileAtomic(endingsFile(at.home), `${JSON.stringify([...new Set([...readEndings(at), ending])])}\n`),
     );
     return true;
   } catch {
@@ -23,4 +23,9 @@ export function saveEnding(at: Home, ending: string): boolean {
   }
 }
 
-const fileOf = (home: string): string => join(home, 'endings.json');
+export const skipEnding = (at: Home, ending: string): boolean => saveEnding(at, `skipped-${ending}`);
+
+/** Returns the names of the endings that are finished or skipped. */
+export const readClosedEndings = (at: Home): string[] => readEndings(at).map((each) => each.replace('skipped-', ''));
+
+export const endingsFile = (home: string): string => join(home, 'endings.json');

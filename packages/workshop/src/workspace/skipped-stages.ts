@@ -22,13 +22,13 @@ export function saveSkippedStages(
   whose: Whose,
 ): void {
   const lineup = { ...read(workspace.home), ...Object.fromEntries(names.map((name) => [name, whose])) };
-  recordStep(workspace, did, [{ file: fileOf(workspace.home), text: `${JSON.stringify(lineup, null, 2)}\n` }]);
+  recordStep(workspace, did, [{ file: lineupFile(workspace.home), text: `${JSON.stringify(lineup, null, 2)}\n` }]);
 }
 
-const fileOf = (home: string): string => join(home, 'lineup.json');
+export const lineupFile = (home: string): string => join(home, 'lineup.json');
 
 function read(home: string): Record<string, unknown> {
-  const lineup = tryReadJson(fileOf(home));
+  const lineup = tryReadJson(lineupFile(home));
   // If the file cannot be read, all stages use the student's own files.
   return isRecord(lineup) ? lineup : {};
 }

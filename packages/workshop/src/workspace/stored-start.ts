@@ -1,27 +1,17 @@
 /** Stores the start of the student's step in `.weekend/steps/STAGE.json`. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Grade } from '../grade.ts';
 import { isSameFile } from '../paths.ts';
 import { findStage, type Stage, stubFile } from '../stages.ts';
 import { parseStart, type StepStart, serializeNextStart } from '../step-start.ts';
 import { readTask } from '../task.ts';
-import { writeFileAtomic } from './atomic-file.ts';
+import { tryRead, writeFileAtomic } from './atomic-file.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 const fileOf = ({ home }: WorkspacePaths, { name }: Stage): string => join(home, 'steps', `${name}.json`);
 
 export function readStart(at: WorkspacePaths, stage: Stage, text: string): StepStart {
   return parseStart(stage, readTask(stage).steps, tryRead(fileOf(at, stage)), text);
-}
-
-/** Returns an empty text for a file that cannot be read, because a grade does not depend on the start. */
-function tryRead(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
 }
 
 /** Returns undefined for any file but the student's own. */

@@ -4,8 +4,7 @@ import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
-import { hashText, progressFile, readProgress } from '@weekend/workshop/workspace/progress';
+import { isGradeOf, progressFile, readGradedFiles, readProgress } from '@weekend/workshop/workspace/progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 export interface TableFile {
@@ -15,7 +14,7 @@ export interface TableFile {
   whyReplaced: string | undefined;
 }
 
-/** A student's file runs if exactly this text has passed the main path of its stage. */
+/** A student's file runs if exactly its current files have passed the main path of its stage. */
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
   const { progress } = readProgress(progressFile(at.home));
   return stages
@@ -24,7 +23,8 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       const grade = progress.stages[stage.name];
       const milestone = mainPathMilestones(stage).find((id) => grade?.milestones[id] !== 'passed');
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
-      const isChanged = grade && grade.hash !== hashText(readTextIfExists(at.studentFile(stage)) ?? '');
+      const files = readGradedFiles(at.studentFile(stage));
+      const isChanged = grade && !(grade.hash && files && isGradeOf(grade, files));
       const whyReplaced = isChanged
         ? t('seat-changed', { command: `${weekendCommand()} grade ${stage.number}` })
         : milestone && t('seat-not-passed', { step: step?.number ?? 1 });

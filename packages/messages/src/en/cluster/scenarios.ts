@@ -116,7 +116,7 @@ export const scenariosWords = {
   'vault-started': 'Vault runs at {url} and stores its data through {node}',
   'vault-unsealed': 'Vault is unsealed with {threshold} of {count} shares from {file}',
   'vault-wrote': 'Vault has stored {count} new secrets',
-  'vault-stored': 'Your store has {name} only in encrypted form: {key} = {bytes}…',
+  'vault-stored': 'The store has {name} only in encrypted form: {key} = {bytes}…',
   'vault-not-stored': 'Vault has stored {name}, but {node} does not return its key.',
   'vault-gossip': 'gossip on {node} shows: {members}',
   'vault-gossip-late': 'Gossip did not show {node} as {status} within {seconds} s. Check stage 09.',
