@@ -72,6 +72,14 @@ test('a pause of the leader before the commit shortens a lock delay by only 250 
   expect([passTo(20_749), passTo(20_750)]).toEqual([0, 1]);
 });
 
+test('a follower that applies a lock entry does not start the clock of a leader', () => {
+  const { create, state } = startLeader();
+  create('s');
+  const follower = startLeader({ role: { kind: 'follower', leader: 'n2' }, log: state.log });
+  follower.commit();
+  expect([follower.sessions(), follower.state.lockDuty]).toEqual(['s', undefined]);
+});
+
 test('the end of a session leaves a key alone that was created again, and delays each of its other keys', () => {
   const { create, lock, ask, state } = startLeader();
   create('s', { lockDelay: 1, behavior: 'delete' });
