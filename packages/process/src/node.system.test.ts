@@ -1,6 +1,5 @@
 /** Tests one node from start to stop: what it restores, its error messages, and how it ends. */
 import { createServer } from 'node:net';
-import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { anyPort, logStore, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
 import { formatHostPort } from './index.ts';
@@ -76,25 +75,27 @@ test('an async handler stops the node, because nothing would wait for its promis
 
 test('a message that a node sends to itself arrives after the save of the same turn is on the disk', async () => {
   let isSaved = false;
+  const [ticked, heard] = [Promise.withResolvers<void>(), Promise.withResolvers()];
   const slowStore: typeof logStore = {
     async open(store) {
       const log = await logStore.open(store);
       async function save(changes: Parameters<typeof log.save>[0]) {
-        // A message that did not wait for this save would be handled in the first of these rounds.
-        for (let round = 0; round < 3; round++) await setImmediate();
+        // A message that did not wait for this save would be handled before the timer.
+        await ticked.promise;
         await log.save(changes);
         isSaved = true;
       }
       return { saved: log.saved, save, close: () => log.close() };
     },
   };
-  const heard = Promise.withResolvers();
   const protocol = probe({
     start(_me, _peers, _saved, world) {
       world.send('n1', { kind: 'note' });
       world.save({ term: 1 });
+      world.setTimer('tick', 0);
       return {};
     },
+    onTimer: () => void ticked.resolve(),
     onMessage: (_state, from, message) => void heard.resolve({ from, message, isSaved }),
   });
   await startNode({ protocol, logStore: slowStore });
