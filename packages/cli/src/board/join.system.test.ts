@@ -1,6 +1,6 @@
-/** Tests the first report, which `weekend join` sends. */
+/** Tests the row and the first report that `weekend join` creates. */
 import { execFile } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { openBoard } from '@weekend/progress-board/server';
@@ -27,4 +27,31 @@ test('a student who joins in the middle of a later stage is reported in that sta
   const { stderr } = await promisify(execFile)(process.execPath, args, { cwd: folder });
   expect(stderr).not.toContain('not updated');
   expect(readMembership(join(folder, '.weekend/membership.json'))?.on?.stage).toBe('kv-store');
+});
+
+test('a student keeps one row, and a copy of their folder gets another', async () => {
+  const [folder, copy, boardFolder] = [copyRepository(), copyRepository(), temporaryFolder()];
+  const options = { folder: boardFolder, host: '127.0.0.1', port: 0, language: 'en' } as const;
+  const board = await openBoard({ ...options, curriculum: curriculum() });
+  onTestFinished(() => board.close());
+  const run = (cwd: string, ...args: string[]) =>
+    promisify(execFile)(process.execPath, ['packages/cli/bin/weekend.js', ...args], { cwd });
+  const joinAs = async (cwd: string, name: string) => {
+    await run(cwd, 'join', `127.0.0.1:${board.port}/${board.code}`, '--name', name);
+    const lines = readFileSync(join(boardFolder, 'journal'), 'utf8').trim().split('\n');
+    const joins = lines.map((line) => JSON.parse(line)).filter(({ kind }) => kind === 'joined');
+    return [...new Map(joins.map((each) => [each.publicKey, each.name])).values()];
+  };
+  const file = join(folder, '.weekend/membership.json');
+  await joinAs(folder, 'Aik');
+  await run(folder, 'leave');
+  expect(readMembership(file)).toBeUndefined();
+  expect(await joinAs(folder, 'Aki')).toEqual(['Aki']);
+
+  cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
+  expect(await joinAs(copy, 'Ben')).toEqual(['Aki', 'Ben']);
+
+  // A file of 0.6.0 has no `folderId`.
+  writeFileSync(file, JSON.stringify({ ...readMembership(file), folderId: undefined }));
+  expect(await joinAs(folder, 'aki')).toEqual(['aki', 'Ben']);
 });

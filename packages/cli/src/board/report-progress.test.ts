@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { afterEach, expect, test, vi } from 'vitest';
-import { deleteMembership, readMembership, saveMembership } from './membership.ts';
+import { endMembership, readMembership, saveMembership } from './membership.ts';
 import { BackgroundReporter, reportProgress } from './report-progress.ts';
 
 afterEach(() => {
@@ -39,7 +39,7 @@ test('a command that keeps running warns, and sends the report again until the b
 test('a student who leaves during a report is not joined again', async () => {
   const file = joinBoard();
   vi.stubGlobal('fetch', async () => {
-    deleteMembership(file);
+    endMembership(file);
     throw new Error('lost');
   });
   await reportProgress('election', file);

@@ -10,7 +10,7 @@ export const tableWords = {
   'seat-not-joined': 'the board does not know you. Run the "join" command that your mentor shows.',
   'seat-full': 'it has {count} students already. Choose another table.',
   'seat-replaced':
-    'a copy of your folder has joined with the same key. Run "{leave}" in one of the two folders, and join the board again there.',
+    'a copy of your folder has joined with the same key. In the copy, join the board again with another name.',
   'seat-earlier-release': 'the board is from an earlier release. Ask your mentor to update it.',
   'seat-other-release':
     'the board is from another release. The board and all laptops of a table need the same release. Ask your mentor which one to use.',
