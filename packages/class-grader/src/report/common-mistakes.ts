@@ -1,6 +1,7 @@
 /** Groups students by their mistakes. */
 import type { Failure } from '@weekend/workshop/grade';
 import type { CommonMistake, MistakeGroup, StudentRow } from './document.ts';
+import { findStanding } from './standing.ts';
 
 /** Groups students that fail exactly the same milestones, the largest group first. Leaves out groups of one student. */
 export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] {
@@ -8,10 +9,12 @@ export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] 
   for (const { student, stages } of students)
     for (const result of stages) {
       if (result.kind !== 'graded' || result.grade.problem !== undefined) continue;
-      const failed = result.grade.milestones.filter(({ failure }) => failure && failure.kind !== 'not-written');
-      const [first] = failed;
-      if (!first?.failure) continue;
-      const milestones = failed.map(({ id }) => id);
+      const { mistakes, unwritten } = findStanding(result.grade);
+      const [first] = mistakes;
+      if (!first) continue;
+      const milestones = result.grade.milestones.flatMap(({ id, failure }) =>
+        failure && !unwritten.includes(id) ? id : [],
+      );
       const key = JSON.stringify([result.stage, milestones]);
       const group = groups.get(key) ?? { stage: result.stage, milestones, students: [], failures: [] };
       group.students.push(student);
@@ -34,15 +37,16 @@ function mostFrequent(failures: readonly Failure[]): Pick<MistakeGroup, 'message
 
 const maxCommonMistakes = 10;
 
-/** Counts each kind of mistake once per student, in whichever milestones it appears. */
+/** Counts each kind of mistake once per student, in whichever milestones up to their step it appears. */
 export function findCommonMistakes(students: readonly StudentRow[]): CommonMistake[] {
   const failures = students.flatMap(({ student, stages }) =>
     stages.flatMap((result) =>
-      (result.kind === 'graded' ? result.grade.milestones : []).flatMap(({ id, failure }) =>
-        failure?.kind === 'broken' || failure?.kind === 'threw'
-          ? [{ student, stage: result.stage, milestone: id, failure }]
-          : [],
-      ),
+      (result.kind === 'graded' ? findStanding(result.grade).mistakes : []).map(({ id, failure }) => ({
+        student,
+        stage: result.stage,
+        milestone: id,
+        failure,
+      })),
     ),
   );
   const groups = Map.groupBy(failures, ({ stage, failure }) => `${stage} ${failure.mistake?.id ?? failure.rule}`);

@@ -1,18 +1,18 @@
-/** Creates the mentor's page about one student: the failures, and the code beside the solution, function by function. */
+/** Creates the mentor's page about one student: for each stage the first mistake, and the code beside the solution. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { translateGrade } from '@weekend/runner/grade/translate-grade';
 import { isSealed } from '@weekend/sealed/file';
-import { type ComparedLine, type Comparison, compareFunctions } from '@weekend/workshop/comparison';
+import { type CodeLine, type ComparedLine, type Comparison, compareFunctions } from '@weekend/workshop/comparison';
 import { reachedInGrade } from '@weekend/workshop/comparison/reached';
-import type { Grade } from '@weekend/workshop/grade';
+import { type Grade, summarize } from '@weekend/workshop/grade';
 import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import { comparisonTable } from './comparison-table.ts';
 import type { StageRow, StudentRow } from './document.ts';
 import { type Html, html, page } from './html.ts';
-import { stageSection, summarySection } from './student-page.ts';
+import { findStanding } from './standing.ts';
+import { gradeDetails, stageSection, summarySection } from './student-page.ts';
 
 /** `copies`: the folder with the student's graded files. */
 export function mentorPage(
@@ -23,8 +23,9 @@ export function mentorPage(
 ): string {
   const sections = stages.map((stage) => {
     const result = row.stages.find((each) => each.stage === stage.stage);
-    const code = result?.kind === 'graded' && comparison(row.student, translateGrade(result.grade), copies);
-    return html`${stageSection(stage, result, (command) => command)}${code}`;
+    const details = (grade: Grade): Html => html`${comparison(row.student, grade, copies)}
+<details><summary>${t('class-all-milestones')}</summary>${gradeDetails(grade, (command) => command)}</details>`;
+    return stageSection(stage, result, details);
   });
   return page(
     `Raft Weekend · ${row.student}`,
@@ -39,9 +40,14 @@ function comparison(student: string, grade: Grade, copies: string): Html {
   const files = readFilesBelow(folder);
   const text = files.find(({ path }) => path === mainFile)?.text ?? '';
   const compared = compareFunctions(stage, join(folder, mainFile), text, reachedInGrade(stage, grade));
-  const failed = grade.milestones.find(({ failure }) => failure?.executed?.length);
-  return html`${failed && html`<p><mark>${t('class-marked-lines', { title: failed.title })}</mark></p>`}
-${comparisonTable(stage, compared ?? wholeFiles(stage, files), student, failed?.failure?.executed?.[0]?.lines)}`;
+  const { title = '', failure } = findStanding(grade).first ?? {};
+  const [heading, ...details] =
+    failure?.explanation && failure.kind !== 'problem' ? summarize(failure.explanation) : [];
+  const executed = failure?.executed?.[0]?.lines;
+  return html`${heading && html`<p><b class="bad">${heading}</b> ${details.join(' ')}</p>`}
+${executed && html`<p><mark>${t('class-marked-lines', { title })}</mark></p>`}
+${!compared && html`<p>${t('class-not-compared')}</p>`}
+${comparisonTable(stage, compared ?? wholeFiles(stage, files), student, executed ?? problemLines(grade))}`;
 }
 
 /** Returns one row with all code, for files that cannot be compared by function. */
@@ -54,3 +60,11 @@ function wholeFiles(stage: Stage, files: readonly { path: string; text: string }
   const solution = isSealed(reference) ? [] : linesOf(name, reference);
   return { step: null, functions: [{ name, same: false, yours, solution }] };
 }
+
+/** Returns the lines that the text of a problem names, such as `election.ts:30:18`. */
+const problemLines = ({ problem = '' }: Grade): CodeLine[] =>
+  [...problem.matchAll(/([^\s(]+\.[cm]?[jt]s):(\d+)/g)].map(([, file = '', line]) => ({
+    file,
+    line: Number(line),
+    text: '',
+  }));

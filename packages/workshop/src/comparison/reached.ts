@@ -2,8 +2,8 @@
 import type { Grade } from '../grade.ts';
 import { isGoingFurther, isMistakeBeforeStep } from '../main-path.ts';
 import type { Stage } from '../stages.ts';
-import { findPosition, mainSteps } from '../step-position.ts';
-import { functionsOf } from '../steps.ts';
+import { findPosition, hasFunctions, mainSteps, type StepPosition } from '../step-position.ts';
+import { functionsOf, type Step } from '../steps.ts';
 import { readTask } from '../task.ts';
 import { hasReadLastHint } from '../workspace/hint-steps.ts';
 import { hashText, progressFile, readProgress } from '../workspace/progress.ts';
@@ -21,13 +21,22 @@ export interface Reached {
   functions?: readonly string[];
 }
 
-export function reachedInGrade(stage: Stage, { milestones }: Pick<Grade, 'milestones'>): Reached {
-  const { steps } = readTask(stage);
-  const position = findPosition(stage, steps, milestones);
+type Results = Pick<Grade, 'milestones' | 'unwritten'>;
+
+/** Returns the step of a file whose earlier grades are unknown. */
+export function positionInGrade(stage: Stage, grade: Results): StepPosition<Step> | undefined {
+  const task = readTask(stage);
+  const hasCode = (step: Step): boolean => hasFunctions(grade, functionsOf(task, step, stage.handlers));
+  return findPosition(stage, task.steps, grade.milestones, undefined, hasCode);
+}
+
+export function reachedInGrade(stage: Stage, grade: Results): Reached {
+  const { milestones } = grade;
+  const position = positionInGrade(stage, grade);
   const isPassed = (id: string): boolean => milestones.some((each) => each.id === id && each.passed);
   const usesReference = passesFurtherSteps(stage, isPassed);
   if (position) return { step: position.step.number - (position.isBegun ? 0 : 1), usesReference };
-  return milestones.some(({ passed }) => passed) ? { step: steps.length, usesReference } : {};
+  return milestones.some(({ passed }) => passed) ? { step: readTask(stage).steps.length, usesReference } : {};
 }
 
 /** Reads the progress of the student's own file, which now contains `text`. */

@@ -1,0 +1,64 @@
+/** Tests the mentor's pages with real grades of finished, half-written, wrong and unparsable files. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { checkpointFile, findStage } from '@weekend/workshop/stages';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { readClassFolder } from '../collect/students.ts';
+import { collectClass } from '../collect/submission.ts';
+import { gradeClass } from '../grade-class.ts';
+import { writeReports } from './write.ts';
+
+const stage = findStage('log-replication', 'test');
+const after = (step: number) => readFileSync(checkpointFile(stage, step), 'utf8');
+
+test('the pages name each step and its first mistake, and blame no unwritten step', async () => {
+  const [folder, out] = [temporaryFolder(), temporaryFolder()];
+  const files = {
+    ada: after(6),
+    ben: after(4),
+    cy: after(4),
+    dan: after(2),
+    eve: after(4).replace('Math.min(', 'Math.max('),
+    fay: `${after(4)}if (true) {\n`,
+  };
+  for (const [student, text] of Object.entries(files)) {
+    mkdirSync(join(folder, student));
+    writeFileSync(join(folder, student, 'log-replication.ts'), text);
+  }
+  const report = await gradeClass({
+    release: '1.0.0',
+    submissions: await collectClass((await readClassFolder(folder)).students, [stage], out),
+    out,
+    stages: [stage],
+    jobs: 1,
+    // These grades have lines for failures of unwritten steps too, like the stored grades of 0.6.0.
+    grader: ({ file }) => gradeSubmission({ stage, file, randomOptions: { seed: 1, seeds: 1 } }),
+    signal: new AbortController().signal,
+    printLine: () => {},
+  });
+  writeReports(report, 'class', { out });
+  const read = (file: string) => readFileSync(join(out, file), 'utf8');
+  const cells = read('class.html').match(/(?<=\.html#log-replication">).*?(?=<\/a>)/g) ?? [];
+  expect(cells.map((cell) => cell.replaceAll(/<.*?>/g, ''))).toEqual([
+    '100',
+    expect.stringMatching(/^60 Step 5: .*Not written yet: onAppendEntriesReply$/),
+    cells[1]?.replaceAll(/<.*?>/g, ''),
+    expect.stringMatching(/^20 Step 3: .*Not written yet\.$/),
+    expect.stringMatching(/ Step 3: .*commitIndex/),
+    expect.stringMatching(/^0 .*does not compile/),
+  ]);
+  expect([
+    report.clusters,
+    report.mistakes.flatMap(({ students }) => students).filter((each) => each !== 'eve'),
+  ]).toEqual([[], []]);
+  expect(report.mistakes).not.toEqual([]);
+
+  for (const page of ['comparisons/2-ben', 'comparisons/4-dan', 'students/2-ben'].map((each) => read(`${each}.html`))) {
+    expect(page).toContain('Not written yet');
+    expect(page).not.toMatch(/<mark>|✘/);
+  }
+  expect(read('comparisons/5-eve.html')).toMatch(/id="log-replication".*class="differs".*?max.*<details>/s);
+  expect(read('comparisons/6-fay.html')).toMatch(/<mark><span class="tok-keyword">if/);
+});

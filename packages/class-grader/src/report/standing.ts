@@ -1,0 +1,53 @@
+/** Finds a student's step in a grade, and tells mistakes from code that is not written yet. All reports of a class use this file. */
+import { t } from '@weekend/messages/t';
+import { explainResult } from '@weekend/runner/grade/explain-failure';
+import { positionInGrade } from '@weekend/workshop/comparison/reached';
+import { chooseFailure, type Failure, type Grade, type Result } from '@weekend/workshop/grade';
+import { passesMainPath } from '@weekend/workshop/main-path';
+import { findStage } from '@weekend/workshop/stages';
+import { functionsOf, stepOf } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+
+type Failed = Result & { failure: Failure };
+
+export interface Standing {
+  /** The failure that `grade` shows to the student. Missing if the student has not begun its step. */
+  first: Failed | undefined;
+  /** The broken rules and exceptions up to the student's step, beginning with `first`. */
+  mistakes: Failed[];
+  /** The ids of the milestones that fail because code is not written yet. */
+  unwritten: string[];
+}
+
+export function findStanding(grade: Grade): Standing {
+  const stage = findStage(grade.stage, t('do-grade-class'));
+  const position = positionInGrade(stage, grade);
+  const ahead = position?.ahead ?? [];
+  const notBegun = position?.isBegun === false ? [...position.step.milestones, ...ahead] : [];
+  const failed = grade.milestones.filter((each): each is Failed => each.failure !== undefined);
+  const unwritten = failed.filter(({ id, failure }) => failure.kind === 'not-written' || notBegun.includes(id));
+  const written = failed.filter((each) => !unwritten.includes(each));
+  const chosen = chooseFailure(stage, failed);
+  const first = written.find((each) => each === chosen);
+  const mistakes = [...new Set([first ?? [], written].flat())].filter(
+    ({ id, failure }) => /^(broken|threw)$/.test(failure.kind) && !ahead.includes(id),
+  );
+  return { first, mistakes, unwritten: unwritten.map(({ id }) => id) };
+}
+
+/** Returns the student's step, and the first mistake or what is not written. Both are empty for a finished stage. */
+export function describeStanding(grade: Grade): { step: string; state: string; isMistake: boolean } {
+  const stage = findStage(grade.stage, t('do-grade-class'));
+  const task = readTask(stage);
+  const { first } = findStanding(grade);
+  // A file that does not load has a problem in every milestone, and thus no step.
+  const hasRun = grade.milestones.some(({ failure }) => failure?.kind !== 'problem');
+  const current = hasRun ? stepOf(task, chooseFailure(stage, grade.milestones)?.id ?? '') : undefined;
+  const step = current ? t('class-step', { number: current.number, title: current.title }) : '';
+  if (first) return { step, state: explainResult(stage.name, first, grade.milestones)?.found ?? '', isMistake: true };
+  if (!current) return { step, state: '', isMistake: false };
+  const names = functionsOf(task, current, stage.handlers).filter((name) => grade.unwritten?.includes(name));
+  const missing = names.length > 0 ? t('class-unwritten-names', { names: names.join(', ') }) : t('class-unwritten');
+  const state = passesMainPath(stage, grade.milestones) ? `${t('class-main-path-passed')} ${missing}` : missing;
+  return { step, state, isMistake: false };
+}
