@@ -141,6 +141,32 @@ test('push/pull recovers missed events, but not those from before the join', asy
   expect((await exchange(member.listen, {})).events).toEqual(events.slice(1));
 });
 
+test('a member announces its join, refutes each later force-leave once, and leaves with a later time', async () => {
+  const seed = new Transport(undefined);
+  onTestFinished(() => seed.close());
+  const at = await seed.listen({ host: '127.0.0.1', port: await freePort() });
+  const members = [
+    { name: 'seed', status: 'alive' as const, incarnation: 1, contact: { ...at, meta: new Uint8Array(), versions } },
+  ];
+  const intents: string[] = [];
+  seed.deliverTo({
+    onPacket: (_, parts) =>
+      intents.push(...parts.flatMap((part) => ('time' in part ? `${part.kind} ${part.time}` : []))),
+    onPushPull: (_, reply) => reply({ isJoin: false, members, memberTime: 7, eventTime: 1, events: [] }),
+    onRefused() {},
+  });
+  const { member } = await start({ name: 'student', seeds: [at] });
+  await expect.poll(() => intents, { timeout: 30_000 }).toEqual(['join-intent 7']);
+  // An agent whose clock shows 9 gives this time to its next intent.
+  await exchange(member.listen, { memberTime: 9 });
+  expect((await exchange(member.listen, {})).memberTime).toBe(9);
+  const leaves = (name: string, time: number) => ({ kind: 'leave-intent' as const, member: name, time });
+  seed.send(member.listen, [leaves('student', 6), leaves('other', 9), leaves('student', 9), leaves('student', 9)]);
+  await expect.poll(() => intents, { timeout: 30_000 }).toContain('join-intent 10');
+  await member.leave();
+  expect(intents).toEqual(['join-intent 7', 'join-intent 10', 'leave-intent 11']);
+});
+
 test('a real agent can have a Japanese name, and recovers an event', { tags: ['serf'] }, async () => {
   const [host, port] = ['127.0.0.1', await freePort(2)];
   const agent = await SerfAgent.start({ name: '田中', listen: { host, port }, rpc: { host, port: port + 1 } });

@@ -36,6 +36,19 @@ const state: PushPull = {
   events: [{ kind: 'event', time: 33, name: 'deploy', payload: 'v2' }],
 };
 
+test.each([
+  { vector: [Number.NaN, 0] },
+  { vector: [null] },
+  { vector: undefined },
+  { height: Number.POSITIVE_INFINITY },
+  { error: 'text' },
+])('an ack with the coordinate %o counts, and so does the rest of its packet', (mistake) => {
+  const coordinate = { vector: [1, 2], height: 1, error: 1, adjustment: 0, ...mistake } as never;
+  const update = { kind: 'suspect', member: 's3', incarnation: 3, from: 's1' } as const;
+  const packets = encodePackets([encodeMessage({ kind: 'ack', sequence: 1, coordinate }), encodeMessage(update)]);
+  expect(packets.flatMap((packet) => decodePacket(packet))).toEqual([{ kind: 'ack', sequence: 1 }, update]);
+});
+
 describe('packets of real agents', () => {
   test('a ping', () => {
     expect(decodePacket(recordedPackets.ping)).toEqual([{ kind: 'ping', sequence: 4, target: 'student' }]);

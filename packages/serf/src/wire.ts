@@ -186,11 +186,16 @@ function encodeCoordinate({ vector, error, adjustment, height }: Coordinate): Ui
   );
 }
 
+/** As in Serf, an ack with an invalid coordinate still proves that its sender is alive. Only the coordinate is dropped. */
 function decodeCoordinate(payload: Uint8Array): { coordinate?: Coordinate } {
   if (payload[0] !== coordinateVersion) return {};
-  const fields = fieldsAfter(payload, 1);
-  const [error, adjustment, height] = [fields.float('Error'), fields.float('Adjustment'), fields.float('Height')];
-  return { coordinate: { vector: fields.floats('Vec'), error, adjustment, height } };
+  try {
+    const fields = fieldsAfter(payload, 1);
+    const [error, adjustment, height] = [fields.float('Error'), fields.float('Adjustment'), fields.float('Height')];
+    return { coordinate: { vector: fields.floats('Vec'), error, adjustment, height } };
+  } catch {
+    return {};
+  }
 }
 
 /** Reads the map after the type. */

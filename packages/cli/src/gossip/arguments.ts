@@ -20,6 +20,11 @@ export function parseListen(text: string, attempt: string): HostPort {
   return listen;
 }
 
+/** Returns whether the seed can be on another computer, although only this computer can reach the member. */
+export const isHiddenFrom = (seed: HostPort, listen: HostPort): boolean => isLoopback(listen) && !isLoopback(seed);
+
+const isLoopback = ({ host }: HostPort): boolean => /^(127\.[\d.]+|localhost|::1)$/i.test(host);
+
 export function parseName(text: string, attempt: string): string {
   // The name becomes part of a file name.
   if (!isUsableName(text) || !/^[\p{L}\p{M}\p{N}_.-]{1,128}$/u.test(text))

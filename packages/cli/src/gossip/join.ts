@@ -6,9 +6,9 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
-import { print } from '@weekend/workshop/terminal/output';
+import { print, printWarning } from '@weekend/workshop/terminal/output';
 import { colorize, stripControlCharacters } from '@weekend/workshop/terminal/text';
-import { parseListen, parseName, parseSeed, readKey } from './arguments.ts';
+import { isHiddenFrom, parseListen, parseName, parseSeed, readKey } from './arguments.ts';
 import { type ControlRequest, isRunning, serveControl } from './control.ts';
 import { type LoadedStages, loadGossip } from './load-protocol.ts';
 
@@ -24,6 +24,7 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
   const name = parseName(options.name, attempt);
   const listen = parseListen(options.listen, attempt);
   const seeds = seed === undefined ? [] : [parseSeed(seed, attempt)];
+  if (seeds.some((each) => isHiddenFrom(each, listen))) printWarning(t('gossip-only-loopback', { ...listen }));
   const key = options.keyFile === undefined ? undefined : readKey(options.keyFile, attempt);
   if (await isRunning(name)) {
     const leave = `${weekendCommand()} gossip leave --name ${name}`;
