@@ -83,10 +83,11 @@ test.each(['submissions', '.'])(
   },
 );
 
-test('without Docker, a warning says that the code must be trusted', async () => {
+test('warnings say that the code must be trusted without Docker, and that a flag needs a roster', async () => {
   const folder = classFolder();
   mkdirSync(folder);
   handInLink(folder, 'eve');
-  const { stderr } = await gradedClass(folder, '--no-docker');
+  const { stderr } = await gradedClass(folder, '--no-docker', '--replace-grades');
   expect(stderr).toContain('Do this only with code that you trust.');
+  expect(stderr).toContain('--replace-grades has no effect without --roster.');
 });

@@ -38,11 +38,20 @@ export function interpolate(points: readonly Point[], x: Byte): Byte {
 
 export const xOf = (share: Share): Byte => share.at(-1) as Byte;
 
-export const combine = (shares: readonly Share[]): Byte[] =>
+export const combine = (shares: readonly Share[]): Byte[] => bytesAt(shares, 0);
+
+/** Returns whether each share after the first `threshold` lies on the polynomials through those. */
+export const areConsistent = (shares: readonly Share[], threshold: number): boolean =>
+  shares
+    .slice(threshold)
+    .every((share) => bytesAt(shares.slice(0, threshold), xOf(share)).every((y, i) => y === share[i]));
+
+/** Returns the value at `x` of each byte's polynomial. */
+const bytesAt = (shares: readonly Share[], x: Byte): Byte[] =>
   (shares[0] ?? []).slice(0, -1).map((_, i) =>
     interpolate(
       shares.map((share) => ({ x: xOf(share), y: share[i] as Byte })),
-      0,
+      x,
     ),
   );
 

@@ -1,9 +1,11 @@
 /** Runs `weekend secret combine`: recovers a secret from shares and writes it to standard output without changes. */
 import { t } from '@weekend/messages/t';
+import { areConsistent } from '@weekend/secret-sharing/field';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
 import { StudentSecretSharing } from '@weekend/workshop/secret-sharing';
+import { printWarning } from '@weekend/workshop/terminal/output';
 import { findShares } from './find-shares.ts';
 import { readInput } from './read-input.ts';
 import type { ParsedShare } from './share-file.ts';
@@ -18,10 +20,10 @@ export async function combineShareFiles(files: readonly string[], { lineup }: { 
   const attempt = t('do-combine-shares');
   const foundShares = files.length === 0 ? await sharesIn(undefined, attempt) : await sharesInAll(files, attempt);
   checkShares(foundShares, attempt);
+  const warnings = checkThreshold(foundShares, attempt);
   const sharing = await StudentSecretSharing.load(secretSharingFile(lineup, attempt), attempt);
   const secret = sharing.combine(foundShares.map(({ share }) => share));
-  if (foundShares.every(({ threshold }) => threshold === undefined))
-    process.stderr.write(`${t('share-threshold-unknown', { given: foundShares.length })}\n`);
+  for (const warning of warnings) printWarning(warning);
   process.stdout.write(secret);
   if (process.stdout.isTTY && secret.at(-1) !== newLine) process.stdout.write('\n');
   return exitCodes.passed;
@@ -54,15 +56,32 @@ function checkShares(foundShares: readonly FoundShare[], attempt: string): void 
   if (changed) throw new UserError(t('share-changed', { attempt, source: changed.source }));
   const [first] = foundShares;
   if (!first) return;
+  const named = foundShares.find(({ secret }) => secret);
   for (const [i, { share, secret, source }] of foundShares.entries()) {
-    if (secret && first.secret && secret !== first.secret)
-      throw new UserError(t('share-other-secret', { attempt, source: first.source, other: source }));
+    if (secret && named && secret !== named.secret)
+      throw new UserError(t('share-other-secret', { attempt, source: named.source, other: source }));
     if (share.length !== first.share.length)
       throw new UserError(t('share-length-differs', { attempt, source: first.source, other: source }));
     const duplicate = foundShares.slice(0, i).find((earlier) => earlier.share.at(-1) === share.at(-1));
     if (duplicate) throw new UserError(t('share-twice', { attempt, source: duplicate.source, other: source }));
   }
-  const threshold = foundShares.find((each) => each.threshold)?.threshold ?? 2;
-  if (foundShares.length < threshold)
-    throw new UserError(t('share-too-few', { attempt, threshold, given: foundShares.length }));
+}
+
+/** Throws if the shares are too few, or contradict each other. Returns a warning for each mistake that the input cannot rule out. */
+function checkThreshold(foundShares: readonly FoundShare[], attempt: string): string[] {
+  const given = foundShares.length;
+  const stated = foundShares.reduce((most, { threshold = 0 }) => Math.max(most, threshold), 0);
+  const threshold = Math.max(2, stated);
+  if (given < threshold) throw new UserError(t('share-too-few', { attempt, threshold, given }));
+  const unchecked = foundShares.filter(({ secret }) => !secret);
+  const sources = [...new Set((unchecked.length > 0 ? unchecked : foundShares).map(({ source }) => source))].join(', ');
+  if (!stated) return [t('share-threshold-unknown', { given }), t('share-unchecked', { sources })];
+  if (
+    !areConsistent(
+      foundShares.map(({ share }) => share),
+      threshold,
+    )
+  )
+    throw new UserError(t('share-inconsistent', { attempt, sources }));
+  return given === threshold && unchecked.length > 0 ? [t('share-unchecked', { sources })] : [];
 }

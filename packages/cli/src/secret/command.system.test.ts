@@ -4,8 +4,9 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { split } from '@weekend/secret-sharing/field';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runInProcess } from '../../testing/run-in-process.ts';
 import { combineShareFiles } from './combine.ts';
@@ -90,6 +91,20 @@ test.each<[string, () => string[], RegExp]>([
     /belong to different secrets/,
   ],
   [
+    'shares of two secrets after a share without a header',
+    () => [
+      ...shareFiles(withoutHeader).slice(0, 1),
+      ...shareFiles().slice(1, 2),
+      ...shareFiles(undefined, 'ffff0000').slice(2),
+    ],
+    /share-2\.txt and .*share-3\.txt belong to different secrets/,
+  ],
+  [
+    'a lowered threshold',
+    () => shareFiles((text, i) => (i === 0 ? text.replace('Any 3', 'Any 2') : text)).slice(0, 2),
+    /3 shares are needed/,
+  ],
+  [
     'a mistyped share',
     () => shareFiles((text, i) => (i === 2 ? text.replace(/: ./, ': Z') : text)),
     /share-3\.txt was changed/,
@@ -108,4 +123,39 @@ test.each<[string, () => string[], RegExp]>([
   ['a folder', () => [tmpdir()], /cannot be read \(EISDIR\)/],
 ])('combine refuses %s', async (_, files, reason) => {
   await expect(combineShareFiles(files(), byReference)).rejects.toThrow(reason);
+});
+
+const combine = (...files: string[]) => runInProcess('secret', 'combine', ...files, '--lineup', byReference.lineup);
+
+test('combine warns exactly if it cannot check the shares', async () => {
+  const oneBare = shareFiles((text, i) => (i === 0 ? withoutHeader(text) : text));
+  expect(await combine(...oneBare)).toMatchObject({ code: 0, stdout: '\x07\x08', stderr: '' });
+  expect(await combine(...oneBare.slice(1))).toMatchObject({ code: 0, stdout: '\x07\x08', stderr: '' });
+  expect((await combine(...oneBare.slice(0, 3))).stderr).toMatch(/^Warning: no checksum .*share-1\.txt\. If/);
+});
+
+test('a changed byte never gives a wrong secret without a message, in any order and with any headers', async () => {
+  const byte = fc.record({ file: fc.nat(3), at: fc.nat(2), bits: fc.integer({ min: 1, max: 255 }) });
+  const order = fc.shuffledSubarray([0, 1, 2, 3], { minLength: 2 });
+  await fc.assert(
+    fc.asyncProperty(byte, order, fc.subarray([0, 1, 2, 3]), async ({ file, at, bits }, given, bare) => {
+      const mistype = (_: string, base64: string) =>
+        `: ${Buffer.from(Buffer.from(base64, 'base64').map((each, i) => (i === at ? each ^ bits : each))).toString('base64')}`;
+      const files = shareFiles((text, i) => {
+        const changed = i === file ? text.replace(/: (.*)/, mistype) : text;
+        return bare.includes(i) ? withoutHeader(changed) : changed;
+      });
+      const { code, stdout, stderr } = await combine(...given.map((i) => files[i] as string));
+      if (stdout !== '\x07\x08') expect(stderr).not.toBe('');
+      if (given.length === 4 && bare.length < 4) expect([code, stdout]).toEqual([2, '']);
+    }),
+    { seed: 1 },
+  );
+});
+
+test('combine prints nothing if the student’s function returns other bytes', async () => {
+  const file = submission('export const secretSharing = { combine: () => [7, 9] };');
+  await expect(combineShareFiles(shareFiles(), { lineup: `secret-sharing=${file}` })).rejects.toThrow(
+    /your `combine` failed/,
+  );
 });

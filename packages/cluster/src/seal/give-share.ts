@@ -42,6 +42,7 @@ export interface GivenShare {
  */
 export async function giveShare(sealed: readonly SealedNode[], text: string): Promise<GivenShare> {
   const share = text.trim().replace(/^Unseal Key \d+:\s*/i, '');
+  if (share.length > maxShareLength) return { isAccepted: false, message: t('unseal-too-long') };
   const results = await Promise.all(sealed.map(({ config }) => sendShare(config, share)));
   // Nodes can respond differently: after a restart, a node accepts a share that the others already have.
   const [furthest] = results
@@ -50,6 +51,9 @@ export async function giveShare(sealed: readonly SealedNode[], text: string): Pr
   if (!furthest) return { isAccepted: false, message: t('unseal-no-answer') };
   return { isAccepted: furthest.kind === 'accepted' || furthest.kind === 'open', message: describe(furthest) };
 }
+
+/** A node refuses a long request without a `ShareResult`. */
+const maxShareLength = 150;
 
 const order: readonly ShareResult['kind'][] = [
   'wrong-key',

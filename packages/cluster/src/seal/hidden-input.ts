@@ -1,4 +1,5 @@
-/** Reads secret lines. In a terminal, shows a dot for each character. From a pipe, reads line by line. */
+/** Reads secret lines. In a terminal, shows a dot for each character. From a pipe, reads each line that is not empty. */
+import { on } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ReadStream } from 'node:tty';
 
@@ -18,48 +19,44 @@ function pipedInput(): HiddenInput {
   const lines = reader[Symbol.asyncIterator]();
   return {
     async readSecret() {
-      const { value, done } = await lines.next();
-      return done ? undefined : value;
+      for (;;) {
+        const { value, done } = await lines.next();
+        if (done || value.trim()) return value;
+      }
     },
     close: () => reader.close(),
   };
 }
 
-const terminalInput = (terminal: ReadStream): HiddenInput => ({
-  async readSecret(question) {
-    process.stdout.write(question);
-    terminal.setRawMode(true);
-    terminal.setEncoding('utf8');
-    terminal.resume();
-    try {
-      return await readLine(terminal);
-    } finally {
-      terminal.setRawMode(false);
-      terminal.pause();
+/** Stays in raw mode between two questions, so that the terminal does not show the rest of a pasted text. */
+function terminalInput(terminal: ReadStream): HiddenInput {
+  const keys = readKeys(terminal);
+  return {
+    async readSecret(question) {
+      terminal.setRawMode(true);
+      process.stdout.write(question);
+      const line = await readLine(keys);
       process.stdout.write('\n');
-    }
-  },
-  close: () => terminal.pause(),
-});
+      return line;
+    },
+    close: () => terminal.setRawMode(false).pause(),
+  };
+}
 
-function readLine(terminal: ReadStream): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    let text = '';
-    const end = (line: string | undefined) => {
-      terminal.off('data', onData);
-      resolve(line);
-    };
-    // A pasted line arrives in one piece.
-    const onData = (data: string) => {
-      for (const key of data) {
-        if (endKeys.includes(key)) return end(undefined);
-        if (key === '\r' || key === '\n') return end(text);
-        text = applyKey(text, key);
-      }
-      return undefined;
-    };
-    terminal.on('data', onData);
-  });
+/** Returns each typed or pasted key. In a pasted text, CRLF and empty lines count as one Enter. */
+async function* readKeys(terminal: ReadStream): AsyncGenerator<string> {
+  for await (const [text] of on(terminal.setEncoding('utf8').resume(), 'data', { close: ['end'] }))
+    yield* text.replaceAll(/[\r\n]\s*/g, '\n');
+}
+
+async function readLine(keys: AsyncIterator<string>): Promise<string | undefined> {
+  let text = '';
+  for (;;) {
+    const { value: key, done } = await keys.next();
+    if (done || endKeys.includes(key)) return undefined;
+    if (key === '\n') return text;
+    text = applyKey(text, key);
+  }
 }
 
 /** Ctrl-C and Ctrl-D. */

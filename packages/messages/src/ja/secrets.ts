@@ -54,6 +54,10 @@ export const secretsWords = {
   'share-too-few': '{attempt}できません：シェアが {threshold} 個必要ですが、{given} 個しかありません。',
   'share-threshold-unknown':
     '警告：これらのシェアには、必要な個数が書かれていません。{given} 個より多く必要な場合、結果は正しくありません。',
+  'share-inconsistent':
+    '{attempt}できません：シェアが互いに矛盾しています。打ち間違いがあるか、別の秘密のシェアが混ざっています。{sources} を確認してください。',
+  'share-unchecked':
+    '警告：{sources} のシェアにはチェックサムがありません。打ち間違いがあるか、別の秘密のシェアが混ざっている場合、結果は正しくありません。',
   'share-standard-input': '標準入力',
   'share-type-them': 'シェアを 1 行に 1 つずつ入力し、最後に Ctrl-D を押してください。',
 
@@ -61,11 +65,20 @@ export const secretsWords = {
     '鍵を 1 つずつ別の人に渡してください。表示されるのは今回だけです。{count} 個のうち {threshold} 個でクラスターが開きます。',
   'sealed-next': 'クラスターは封印されています。封印を解くコマンド：{command}',
   'sealed-crash': '{attempt}できません：{node} がすぐに終了しました："{reason}"',
+  'sealed-interrupted':
+    '{attempt}できません：`cluster up --sealed` が鍵を表示する前に中断されたため、このクラスターは開けません。`{cluster} down` で削除してから、新しく起動してください。',
+  'sealed-newcomer':
+    '{attempt}できません：{node} は封印されたままで、まだ投票に加わっていません。先に `{cluster} unseal {node}` を実行してください。',
   'sealed-again': '鍵はメモリーにしかなかったので、{node} は再び封印されました。封印を解くコマンド：{command}',
   'table-sealed': '封印中、シェア {given} / {threshold}',
   'unseal-no-seal':
     '{attempt}できません：このクラスターは封印なしで起動されました。封印するには `{command}` で起動してください。',
   'unseal-none-running': '{attempt}できません：動いているノードがありません。',
+  'unseal-stopped': '{node} は停止しているため、シェアを受け取れません。`{cluster} start {node}` で起動してください。',
+  'unseal-paused':
+    '{node} は一時停止しているため、シェアを受け取れません。`{cluster} resume {node}` で再開してください。',
+  'unseal-others-sealed': '{node} は開きました。{nodes} はまだ封印されています。`{cluster} unseal` で続けてください。',
+  'unseal-too-long': '入力された文字列は、シェアとしては長すぎます。',
   'unseal-ask': 'シェア {number} / {threshold}：',
   'unseal-accepted': '{threshold} 個のうち {given} 個のシェアがそろいました。',
   'unseal-complete': '鍵がそろいました。',
