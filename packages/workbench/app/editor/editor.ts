@@ -4,16 +4,16 @@ import { acceptCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { syntaxHighlighting } from '@codemirror/language';
-import { EditorSelection, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
-import { Decoration, type DecorationSet, EditorView, keymap, type ViewUpdate } from '@codemirror/view';
+import { Compartment, EditorSelection, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
+import { Decoration, type DecorationSet, EditorView, keymap, scrollPastEnd, type ViewUpdate } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
-import { computed } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { basicSetup } from 'codemirror';
 import { findChange } from '../../server/editor/versions.ts';
 import { type Marks, markedLines } from '../pages/grade/marks.ts';
 import type { EditorStage } from './data.ts';
 import { findFunction } from './find-function.ts';
-import { typeScriptSupport } from './typescript-support.ts';
+import { enterAfterWholeWord, typeScriptSupport } from './typescript-support.ts';
 import { workspace } from './workspace.tsx';
 
 export interface Editor {
@@ -27,6 +27,8 @@ export interface Editor {
 /** The state of each closed editor, by its file. It contains the cursor and the undo history. */
 const closedStates = new Map<string, EditorState>();
 
+const readOnly = new Compartment();
+
 export function createEditor(parent: HTMLElement, stage: EditorStage, file: string): Editor {
   const state = closedStates.get(file) ?? createState(stage, file);
   const view = new EditorView({ parent, state, scrollTo: EditorView.scrollIntoView(state.selection.main) });
@@ -38,12 +40,18 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
     // The grade of another program's save can arrive before its text.
     drawMarks(view, file, marks);
   });
+  const stopLocking = effect(() => {
+    view.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(workspace.isReadOnly())) });
+  });
+  const isTyping = (): boolean => view.hasFocus && !workspace.isSaved(stage);
+  // A picture or a notice that appears must not cover the cursor.
+  const resizes = new ResizeObserver(() => isTyping() && view.dispatch({ scrollIntoView: true }));
+  resizes.observe(parent);
   return {
     mark(next) {
       marks = next;
       const starts = drawMarks(view, file, marks);
-      const isTyping = view.hasFocus && !workspace.isSaved(stage);
-      if (starts.length === 0 || isTyping) return;
+      if (starts.length === 0 || isTyping()) return;
       const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
       view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
     },
@@ -62,6 +70,8 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
     destroy() {
       closedStates.set(file, view.state);
       unsubscribe();
+      stopLocking();
+      resizes.disconnect();
       view.destroy();
     },
   };
@@ -75,7 +85,11 @@ function createState(stage: EditorStage, file: string): EditorState {
   return EditorState.create({
     doc: workspace.filesOf(stage)[file] ?? '',
     extensions: [
+      enterAfterWholeWord,
       basicSetup,
+      readOnly.of([]),
+      // Without this, the text at the end of a file moves when the editor gets more room.
+      scrollPastEnd(),
       // After Escape, CodeMirror leaves Tab to the browser.
       keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
       javascript({ typescript: true }),

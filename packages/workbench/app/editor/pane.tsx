@@ -7,6 +7,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { isSourcePath } from '../../server/editor/source-path.ts';
 import { words } from '../messages/words.ts';
 import { isInFile, type Marks, position, tab } from '../pages/grade/marks.ts';
+import { shortcutKey } from '../shortcut-key.ts';
 import { type EditorStage, loadEditorData } from './data.ts';
 import { createEditor, type Editor } from './editor.ts';
 import { VersionsDialog } from './versions-dialog.tsx';
@@ -102,11 +103,12 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
           {workspace.isSaved(stage) ? words.value.grade.now : w.saveAndGrade}
         </button>
       </div>
+      <div class="editor" ref={parent} />
+      {/* Notices are below the editor, so that they do not move its text. */}
       <workspace.Notices {...open} />
       <p class="editor-notice" role="status">
         {notice.value}
       </p>
-      <div class="editor" ref={parent} />
       <VersionsDialog
         open={versionsOpen}
         file={file}
@@ -120,7 +122,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
 /** Saves and grades on Ctrl+S or ⌘S, wherever the focus is. Returns a function that removes the listener. */
 function listenForSaveKey(stage: EditorStage): () => void {
   const listener = (event: KeyboardEvent): void => {
-    if (!/^s$/i.test(event.key) || event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
+    if (!/^s$/i.test(shortcutKey(event)) || event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     void workspace.saveAndGrade(stage);
   };

@@ -1,5 +1,5 @@
 /** Runs the code of two tabs against the code of the server, on a real disk. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
@@ -18,23 +18,30 @@ function createWorkbench() {
   writeFileSync(file, 'stub');
   const start = () => new StudentFiles(root, [{ name: 'election', folder: '03-election' }]);
   const server = { files: start(), state: 'up' as 'up' | 'stopping' | 'down' };
-  async function openTab() {
-    const tab = new TabFiles({
-      list: async () => server.files.list(),
-      async write(path, request) {
-        if (server.state === 'up') return server.files.write(path, request);
-        // A server that stops can still do a write, but sends no response.
-        if (server.state === 'stopping') server.files.write(path, request);
-        server.state = 'down';
-        return { error: 'offline' };
+  const requests: string[] = [];
+  async function openTab(pause?: () => Promise<void>) {
+    const tab = new TabFiles(
+      {
+        list: async () => server.files.list(),
+        async write(path, request) {
+          requests.push(`${request.kind} ${request.text}`);
+          if (server.state === 'up') return server.files.write(path, request);
+          // A server that stops can still do a write, but sends no response.
+          if (server.state === 'stopping') server.files.write(path, request);
+          server.state = 'down';
+          return { error: 'offline' };
+        },
       },
-    });
+      pause,
+    );
     await tab.load(true);
     return tab;
   }
   return {
     server,
     openTab,
+    requests,
+    file,
     restart: () => Object.assign(server, { files: start(), state: 'up' }),
     read: () => readFileSync(file, 'utf8'),
     write: (text: string) => writeFileSync(file, text),
@@ -134,6 +141,36 @@ test('keys that are typed during a save stay a draft, without a conflict', async
   await Promise.resolve();
   await Promise.all([saving, tab.edit(path, 'ab')]);
   expect([bench.read(), draftOf(tab), tab.hasConflict(path)]).toEqual(['a', 'ab', false]);
+});
+
+test('the edits of one pause share a request, and a save does not wait for the pause', async () => {
+  const bench = createWorkbench();
+  let pause = Promise.withResolvers<void>();
+  const tab = await bench.openTab(() => pause.promise);
+  const edits = ['a', 'ab', 'abc'].map((text) => tab.edit(path, text));
+  await new Promise(setImmediate);
+  expect(bench.requests).toEqual([]);
+  pause.resolve();
+  await Promise.all(edits);
+  pause = Promise.withResolvers();
+  void tab.edit(path, 'saved');
+  await tab.save(path);
+  expect(bench.requests).toEqual(['store abc', 'save saved']);
+});
+
+test('the reason for a refused save stays until a save succeeds, but a lost connection does not', async () => {
+  const bench = createWorkbench();
+  const tab = await bench.openTab();
+  const errorAfter = (request: Promise<void>) => request.then(() => tab.drafts.value[path]?.error);
+  bench.server.state = 'down';
+  expect(await errorAfter(tab.edit(path, 'a'))).toBe('offline');
+  bench.restart();
+  expect(await errorAfter(tab.edit(path, 'ab'))).toBeUndefined();
+  chmodSync(bench.file, 0o444);
+  await tab.save(path);
+  expect(await errorAfter(tab.edit(path, 'abc'))).toBe('read-only');
+  chmodSync(bench.file, 0o644);
+  expect([await errorAfter(tab.save(path)), bench.read()]).toEqual([undefined, 'abc']);
 });
 
 test('a tab that only shows the draft of another tab follows it, and a second writer keeps it', async () => {

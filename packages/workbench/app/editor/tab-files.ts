@@ -21,7 +21,7 @@ export interface FileServer {
 export interface TabDraft extends Draft {
   /** Whether the server has a copy of the text. */
   isStored: boolean;
-  /** Why the last request failed. A conflict is no error. */
+  /** Why the last request or the last save failed. A conflict is no error. */
   error?: Exclude<RequestError, 'changed'> | undefined;
 }
 
@@ -30,10 +30,14 @@ export class TabFiles {
   readonly drafts: Signal<Readonly<Record<string, TabDraft>>> = signal({});
   readonly #tab: string = crypto.randomUUID();
   readonly #server: FileServer;
+  readonly #pause: () => Promise<void>;
+  readonly #pausedStores: Map<string, Promise<void>> = new Map();
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(server: FileServer) {
+  /** `pause` waits between an edit and its request. All edits of a file in this time share the request. */
+  constructor(server: FileServer, pause: () => Promise<void> = async () => {}) {
     this.#server = server;
+    this.#pause = pause;
   }
 
   /**
@@ -62,7 +66,14 @@ export class TabFiles {
     base: string = this.drafts.value[path]?.base ?? this.#versionOf(path),
   ): Promise<void> {
     this.#setDraft(path, { ...this.drafts.value[path], text, base, tab: this.#tab, isStored: false });
-    return this.#enqueue(() => this.#store(path));
+    const stored =
+      this.#pausedStores.get(path) ??
+      this.#pause().then(() => {
+        this.#pausedStores.delete(path);
+        return this.#enqueue(() => this.#store(path));
+      });
+    this.#pausedStores.set(path, stored);
+    return stored;
   }
 
   hasConflict(path: string): boolean {
@@ -112,11 +123,14 @@ export class TabFiles {
     const isSaved = holdsText(file, sent.text);
     const failure = error === 'changed' ? undefined : error;
     const isStored = draft === sent && !failure;
+    // A stored draft shows that the server is reachable, but not that it can write the file.
+    const isStillRefused = action.kind === 'store' && draft.error !== 'offline' && draft.error !== 'forbidden';
+    const shownError = failure ?? (isStillRefused ? draft.error : undefined);
     batch(() => {
       if (file) this.files.value = { ...this.files.value, [path]: file };
       const base = isSaved ? this.#versionOf(path) : draft.base;
       const isDone = isStored && (isSaved || action.kind === 'discard');
-      this.#setDraft(path, isDone ? undefined : { ...draft, base, tab: this.#tab, isStored, error: failure });
+      this.#setDraft(path, isDone ? undefined : { ...draft, base, tab: this.#tab, isStored, error: shownError });
     });
   }
 

@@ -1,20 +1,41 @@
 /** Connects the files of this tab to the server, and protects the drafts that the server has not received. */
-import { effect } from '@preact/signals';
+import { effect, type Signal, signal } from '@preact/signals';
+import type { WriteRequest } from '../../server/editor/types.ts';
 import { getJson } from '../pages/server.ts';
-import { type TabDraft, TabFiles } from './tab-files.ts';
+import { type FileServer, type TabDraft, TabFiles } from './tab-files.ts';
 
-export const thisTab: TabFiles = new TabFiles({
-  list: () => getJson('/api/files'),
-  async write(path, request) {
-    try {
-      const headers = { 'Content-Type': 'application/json' };
-      const response = await fetch(`/api/files/${path}`, { method: 'PUT', headers, body: JSON.stringify(request) });
-      return response.status === 403 ? { error: 'forbidden' } : await response.json();
-    } catch {
-      return { error: 'offline' };
-    }
+/** The shortest time between two requests that store a draft. The server syncs each draft to the disk. */
+const draftPauseMs = 1000;
+const overdueMs = 3000;
+
+/** Whether a request has waited too long. It is not aborted, because it could still arrive after a newer one. */
+export const isOverdue: Signal<boolean> = signal(false);
+
+export const thisTab: TabFiles = new TabFiles(
+  {
+    list: () => watchDuration(getJson('/api/files')),
+    write: (path, request) => watchDuration(write(path, request)),
   },
-});
+  () => new Promise((resolve) => setTimeout(resolve, draftPauseMs)),
+);
+
+async function write(path: string, request: WriteRequest): ReturnType<FileServer['write']> {
+  try {
+    const headers = { 'Content-Type': 'application/json' };
+    const response = await fetch(`/api/files/${path}`, { method: 'PUT', headers, body: JSON.stringify(request) });
+    return response.status === 403 ? { error: 'forbidden' } : await response.json();
+  } catch {
+    return { error: 'offline' };
+  }
+}
+
+function watchDuration<Result>(request: Promise<Result>): Promise<Result> {
+  const timer = setTimeout(() => (isOverdue.value = true), overdueMs);
+  return request.finally(() => {
+    clearTimeout(timer);
+    isOverdue.value = false;
+  });
+}
 
 const unsentDrafts = (): [string, TabDraft][] =>
   Object.entries(thisTab.drafts.value).filter(([, { isStored }]) => !isStored);

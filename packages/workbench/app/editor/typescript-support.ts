@@ -1,9 +1,16 @@
 /** Shows TypeScript's errors, completions and descriptions in the editor. */
 
-import { autocompletion, type Completion, type CompletionSource, insertCompletionText } from '@codemirror/autocomplete';
+import {
+  acceptCompletion,
+  autocompletion,
+  type Completion,
+  type CompletionSource,
+  insertCompletionText,
+  selectedCompletion,
+} from '@codemirror/autocomplete';
 import { type LintSource, linter } from '@codemirror/lint';
-import type { Extension } from '@codemirror/state';
-import { type EditorView, type HoverTooltipSource, hoverTooltip } from '@codemirror/view';
+import { type Extension, Prec } from '@codemirror/state';
+import { type EditorView, type HoverTooltipSource, hoverTooltip, keymap } from '@codemirror/view';
 import { callCompiler } from '../compiler/client.ts';
 import type { EditorStage } from './data.ts';
 import { workspace } from './workspace.tsx';
@@ -41,3 +48,20 @@ export function typeScriptSupport(stage: EditorStage, file: string): Extension {
   };
   return [linter(check), autocompletion({ override: [complete] }), hoverTooltip(describe)];
 }
+
+/** Lets Enter start a new line after a word that is already complete. Must come before the keys of the completions. */
+export const enterAfterWholeWord: Extension = Prec.highest(
+  keymap.of([
+    {
+      key: 'Enter',
+      run(view) {
+        const { state } = view;
+        const { head } = state.selection.main;
+        const label = selectedCompletion(state)?.label;
+        // Accepting closes the list, and adds a missing import.
+        if (label && state.sliceDoc(0, head).endsWith(label)) acceptCompletion(view);
+        return false;
+      },
+    },
+  ]),
+);

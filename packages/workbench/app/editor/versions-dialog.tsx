@@ -2,8 +2,8 @@
 
 import { type Signal, useSignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
-import { useEffect } from 'preact/hooks';
-import type { Version } from '../../server/editor/versions.ts';
+import { useEffect, useRef } from 'preact/hooks';
+import { findChange, type Version } from '../../server/editor/versions.ts';
 import { language, words } from '../messages/words.ts';
 import { Dialog } from '../pages/parts/dialog.tsx';
 import { Scroller } from '../scroller.tsx';
@@ -38,8 +38,11 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) 
   if (versions.value === 'failed') return <p role="alert">{words.value.shell.noAnswer}</p>;
   const choices = versions.value
     .filter((version, i, all) => all.findIndex((each) => each.text === version.text) === i)
+    .map((version, i, all) => ({
+      text: version.text,
+      label: `${formatVersion(version)} · ${formatChange(all[i + 1]?.text ?? stub ?? '', version.text)}`,
+    }))
     .filter((version) => version.text !== text && version.text !== stub)
-    .map((version) => ({ text: version.text, label: formatVersion(version) }))
     .concat(stub === undefined ? [] : [{ text: stub, label: w.stub }]);
   const choice = choices[selected.value];
   if (!choice) return <p>{w.noVersions}</p>;
@@ -61,11 +64,38 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) 
       </div>
       <p class="quiet">{w.currentIsKept}</p>
       <Scroller class="scroll" label={choice.label}>
-        <pre>{choice.text}</pre>
+        <Preview text={choice.text} current={text} />
       </Scroller>
     </div>
   );
 };
+
+/** Marks the lines from the first to the last difference, and scrolls to them. */
+const Preview: FunctionComponent<{ text: string; current: string }> = ({ text, current }) => {
+  const mark = useRef<HTMLElement>(null);
+  useEffect(() => mark.current?.scrollIntoView({ block: 'nearest' }), [text]);
+  const { from, insert } = findChange(current, text);
+  const start = text.slice(0, from).lastIndexOf('\n') + 1;
+  const end = `${text}\n`.indexOf('\n', from + insert.length);
+  return (
+    <pre>
+      {text.slice(0, start)}
+      <mark ref={mark}>{text.slice(start, end)}</mark>
+      {text.slice(end)}
+    </pre>
+  );
+};
+
+const maxLineCharacters = 40;
+
+/** Returns the first line that a version has changed. */
+function formatChange(before: string, after: string): string {
+  const { from, insert } = findChange(before, after);
+  const { changedLine, removedAt } = words.value.editor;
+  const number = after.slice(0, from + Math.max(0, insert.search(/\S/))).split('\n').length;
+  const line = after.split('\n')[number - 1]?.trim() ?? '';
+  return insert ? changedLine(number, line.slice(0, maxLineCharacters)) : removedAt(number);
+}
 
 function formatVersion({ at, points, reason }: Version): string {
   const { grade, editor } = words.value;

@@ -17,6 +17,8 @@ export interface Workspace {
   open(): Promise<void>;
   /** Returns the stage's own file first, then its helper files. */
   filesOf(stage: EditorStage): SourceFiles;
+  /** Returns whether new text could be lost, so that the editor must take none. */
+  isReadOnly(): boolean;
   edit(file: string, text: string): void;
   /** Returns the earlier versions, newest first. */
   versionsOf(file: string): Promise<Version[]>;

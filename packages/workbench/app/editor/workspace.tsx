@@ -3,10 +3,12 @@ import { basename, dirname } from 'pathe';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { words } from '../messages/words.ts';
-import { code, gradeNow } from '../pages/grade/grades.ts';
+import { code, gradeNow, isThere } from '../pages/grade/grades.ts';
+import { download } from '../pages/parts/download.ts';
 import { getJson } from '../pages/server.ts';
 import type { EditorStage } from './data.ts';
-import { openFiles, thisTab } from './this-tab.ts';
+import type { TabDraft } from './tab-files.ts';
+import { isOverdue, openFiles, thisTab } from './this-tab.ts';
 import type { Workspace } from './workspace-type.ts';
 
 export const workspace: Workspace = {
@@ -16,6 +18,8 @@ export const workspace: Workspace = {
     const entries = [...existing, ...Object.entries(thisTab.drafts.value)].filter(([path]) => isInStage(path, stage));
     return { [stage.file]: '', ...Object.fromEntries(entries.map(([path, { text }]) => [path, text])) };
   },
+  // The next workbench has another port, so its pages cannot read what this tab has stored.
+  isReadOnly: () => !isThere.value,
   edit: (file, text) => void thisTab.edit(file, text),
   versionsOf: (file) => getJson(`/api/versions/${file}`),
   restore: (file, text) => void thisTab.restore(file, text),
@@ -31,14 +35,30 @@ export const workspace: Workspace = {
     const w = words.value.editor;
     return (
       <>
-        <strong>{workspace.isSaved(stage) ? w.saved : w.notSaved}</strong> {w.keys}
+        <strong>{workspace.isSaved(stage) && !isMissing(stage) ? w.saved : w.notSaved}</strong> {w.keys}
       </>
     );
   },
   Notices({ stage }) {
     // Shows the saves of other programs. The page itself reports a server that does not respond.
     useEffect(() => code.subscribe(() => void thisTab.load(false).catch(() => {})), []);
-    return draftsOf(stage).map((path) => <DraftNotice key={path} path={path} />);
+    const w = words.value.editor;
+    // The text of another stage must not be lost either.
+    const drafts = Object.entries(thisTab.drafts.value).filter(
+      ([path, { isStored }]) => !isStored || isInStage(path, stage),
+    );
+    return (
+      <>
+        {drafts.map(([path, draft]) => (
+          <DraftNotice key={path} path={path} draft={draft} />
+        ))}
+        {isMissing(stage) && (
+          <div class="notice bad" role="alert">
+            <p>{w.missing(basename(stage.file))}</p>
+          </div>
+        )}
+      </>
+    );
   },
 };
 
@@ -47,14 +67,22 @@ const isInStage = (path: string, { file }: EditorStage): boolean => path.startsW
 const draftsOf = (stage: EditorStage): string[] =>
   Object.keys(thisTab.drafts.value).filter((path) => isInStage(path, stage));
 
-const DraftNotice: FunctionComponent<{ path: string }> = ({ path }) => {
-  const error = thisTab.drafts.value[path]?.error;
+const isMissing = ({ file }: EditorStage): boolean =>
+  !thisTab.files.value[file]?.version && !thisTab.drafts.value[file];
+
+const DraftNotice: FunctionComponent<{ path: string; draft: TabDraft }> = ({ path, draft }) => {
+  const error = isOverdue.value ? 'overdue' : draft.error;
   const hasConflict = thisTab.hasConflict(path);
   const w = words.value.editor;
   if (!error && !hasConflict) return null;
   return (
     <div class="notice bad" role="alert">
       <p>{error ? w.cannotSave(basename(path), w.errors[error]) : w.conflict(basename(path))}</p>
+      {error && (
+        <button type="button" onClick={() => download(basename(path), new Blob([draft.text]))}>
+          {w.download}
+        </button>
+      )}
       {hasConflict && (
         <>
           <button type="button" onClick={() => thisTab.overwrite(path)}>

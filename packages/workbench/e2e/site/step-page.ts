@@ -12,11 +12,14 @@ export async function checkQuestion({ server, page }: Visitor): Promise<void> {
   await page.clock.install();
   await page.goto(`${server.url}#/grade/election`);
   await type(page, readFileSync(checkpointFile(findStage('election', 'test'), 1), 'utf8'));
+  const editorTop = async () => (await page.locator('.editor').boundingBox())?.y;
+  const top = await editorTop();
   await page.keyboard.press('ControlOrMeta+s');
   const [place, reason] = [page.locator('.scene-place'), page.locator('.question .reason')];
   await place.getByText('Predict first.').waitFor();
   await page.locator('.spinner').waitFor({ state: 'detached' });
   expect(await place.locator('.cluster-picture').count()).toBe(0);
+  expect(await editorTop()).toBe(top);
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await place.locator('.cluster-picture').waitFor();
   expect(await reason.count()).toBe(0);
@@ -46,15 +49,15 @@ export async function checkEditorRoom({ server, page }: Visitor): Promise<void> 
   const editor = await boxOf('.editor');
   expect(editor.height / blamed.height).toBeGreaterThanOrEqual(16);
   expect(blamed.y).toBeGreaterThanOrEqual(editor.y);
-  expect(blamed.y + blamed.height).toBeLessThanOrEqual(650);
+  expect(blamed.y + blamed.height).toBeLessThanOrEqual(editor.y + editor.height);
 
   const growth = async () => (await boxOf('.editor')).height - editor.height;
-  await page.getByRole('separator', { name: 'Height of the picture' }).press('ArrowUp');
+  await page.getByRole('separator', { name: 'Height of the picture' }).press('ArrowDown');
   await expect.poll(growth).toBe(20);
   const { y } = await boxOf('.divider');
   await page.mouse.move(900, y + 3);
   await page.mouse.down();
-  await page.mouse.move(900, y + 73);
+  await page.mouse.move(900, y - 67);
   await page.mouse.up();
   await expect.poll(growth).toBe(-50);
 }

@@ -14,6 +14,7 @@ const picker: RefObject<HTMLInputElement | null> = createRef();
 export const workspace: Workspace = {
   open: async () => {},
   filesOf,
+  isReadOnly: () => false,
   edit: (file, text) => store({ [file]: text }),
   versionsOf: async (file) => readVersions(file),
   restore(file, text, current) {

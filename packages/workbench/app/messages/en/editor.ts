@@ -10,8 +10,11 @@ export const editor = {
   version: 'Version',
   stub: 'The stub (start again)',
   noVersions: 'This file has no earlier version yet.',
+  changedLine: (line: number, text: string) => `line ${line}: ${text}`,
+  removedAt: (line: number) => `text removed at line ${line}`,
   restore: 'Restore this version',
-  currentIsKept: 'Your current text becomes an earlier version, so you can return to it.',
+  currentIsKept:
+    'The marked part differs from your current text. Your current text becomes an earlier version, so you can return to it.',
   loading: 'Loading the editor …',
   notLoaded: 'The editor did not load. Check your connection and reload the page.',
   saved: 'Saved.',
@@ -26,6 +29,10 @@ export const editor = {
   reasons: { unsaved: 'not saved', replaced: 'replaced in a conflict' },
   hasDraft: 'The cluster runs your saved files. You have unsaved changes in:',
   cannotSave: (name: string, why: string) => `${name} is not saved. ${why}`,
+  download: 'Download my text',
+  missing: (name: string) =>
+    `${name} does not exist. Restore a version or the stub under Files → Earlier versions, and save.`,
+  locked: 'Until then, the editor takes no text.',
   errors: {
     path: 'The page writes only source files in the folder of the stage, and follows no symbolic link.',
     'too-large': 'The limit is 1 MB per file.',
@@ -34,6 +41,7 @@ export const editor = {
     'disk-full': 'The disk is full. Keep this tab open, free some space, and save again.',
     failed: 'The workbench could not write it. The terminal shows the cause.',
     forbidden: 'Open the link from the terminal in a new tab. Then save here again.',
-    offline: 'Only this tab has your latest changes, so copy your text before you close it.',
+    offline: 'Only this tab has your latest changes, so download your text before you close it.',
+    overdue: 'The workbench has not responded yet. Check its terminal, or download your text.',
   },
 };

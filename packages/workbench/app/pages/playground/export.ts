@@ -1,20 +1,22 @@
 /** Exports a run as data, as a picture, or as a page that works without a server. */
+
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { drawLayout, lanesStyle } from '@weekend/trace-view/diagram';
 import { language, words } from '../../messages/words.ts';
 import { linkTo } from '../../router.ts';
 import { toCanvas } from '../frame/to-canvas.ts';
+import { download } from '../parts/download.ts';
 import { request, scene } from './model.ts';
 
 export async function saveJson(): Promise<void> {
   const answer = await request({ kind: 'export' });
-  if (answer?.kind === 'exported') save('run.json', new Blob([answer.json], { type: 'application/json' }));
+  if (answer?.kind === 'exported') download('run.json', new Blob([answer.json], { type: 'application/json' }));
 }
 
 export async function savePng(): Promise<void> {
   const picture = await pictureOf();
   const blob = picture && (await new Promise<Blob | null>((resolve) => picture.toBlob(resolve, 'image/png')));
-  if (blob) save('run.png', blob);
+  if (blob) download('run.png', blob);
 }
 
 /** Writes one file with the picture, the diagram, the events and the link to the run. */
@@ -28,7 +30,7 @@ export async function saveHtml(): Promise<void> {
     json: exported.json,
     address: linkTo('playground', scene.peek()?.query),
   });
-  save('run.html', new Blob([html], { type: 'text/html' }));
+  download('run.html', new Blob([html], { type: 'text/html' }));
 }
 
 interface Parts {
@@ -55,12 +57,4 @@ ${diagram}
 async function pictureOf(): Promise<HTMLCanvasElement | undefined> {
   const ring = document.querySelector<SVGSVGElement>('.live-ring svg');
   return ring ? toCanvas(ring) : undefined;
-}
-
-function save(name: string, blob: Blob): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(blob);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }

@@ -17,7 +17,7 @@ const chosenHeight: Signal<number> = signal(Number(readPreference(heightKey)));
 const maxHeight = (): number => Math.max(minHeight, innerHeight - minRest);
 const limit = (height: number): number => Math.round(Math.max(minHeight, Math.min(height, maxHeight())));
 
-/** Returns the height that the student has chosen, or else one that leaves enough room for the code. */
+/** Returns the picture's maximum height: the one that the student has chosen, or else one that leaves enough room for the code. */
 export function usePictureHeight(): number {
   const windowHeight = useSignal(innerHeight);
   useEffect(() => {
@@ -36,7 +36,7 @@ export const Divider: FunctionComponent<{ height: number }> = ({ height }) => {
     savePreference(heightKey, `${chosenHeight.value}`);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    const to = { ArrowUp: height - 20, ArrowDown: height + 20, Home: minHeight, End: maxHeight() }[event.key];
+    const to = { ArrowUp: height + 20, ArrowDown: height - 20, Home: minHeight, End: maxHeight() }[event.key];
     if (to === undefined) return;
     event.preventDefault();
     resize(to);
@@ -52,10 +52,10 @@ export const Divider: FunctionComponent<{ height: number }> = ({ height }) => {
       onKeyDown={onKeyDown}
       onPointerDown={({ currentTarget, pointerId, clientY }) => {
         currentTarget.setPointerCapture(pointerId);
-        offset.current = clientY - height;
+        offset.current = clientY + height;
       }}
       onPointerMove={({ currentTarget, pointerId, clientY }) => {
-        if (currentTarget.hasPointerCapture(pointerId)) resize(clientY - offset.current);
+        if (currentTarget.hasPointerCapture(pointerId)) resize(offset.current - clientY);
       }}
     />
   );

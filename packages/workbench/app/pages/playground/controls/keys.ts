@@ -1,5 +1,6 @@
 /** Handles the playground's keys. Ignores them in text fields and in controls that use the same keys. */
 
+import { shortcutKey } from '../../../shortcut-key.ts';
 import { back, length, play, scene, seek, selected, speed, step, toNews } from '../model.ts';
 import { speeds } from '../words.ts';
 import { helpOpen } from './help.tsx';
@@ -42,7 +43,8 @@ function keepFocus(event: MouseEvent): void {
 
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || isTaken(event)) return;
-  const deed = deeds[event.key] ?? ofNode(event.key);
+  const key = shortcutKey(event);
+  const deed = deeds[key] ?? ofNode(key);
   if (!deed) return;
   event.preventDefault();
   deed();

@@ -1,5 +1,6 @@
 /** The actions of a node, shared by buttons and keys. */
 import type { NodeView } from '../../../../run/index.ts';
+import { shortcutKey } from '../../../shortcut-key.ts';
 import { act, scene, select } from '../model.ts';
 
 /** The keys for the selected node. The help dialog lists them. */
@@ -19,7 +20,7 @@ export function nodeMenu(event: KeyboardEvent, place: number, count: number): vo
     focusNode((place + step + count) % count);
     return;
   }
-  const deed = nodeKeys[event.key];
+  const deed = nodeKeys[shortcutKey(event)];
   const node = scene.peek()?.view.nodes[place];
   if (!deed || !node) return;
   event.preventDefault();

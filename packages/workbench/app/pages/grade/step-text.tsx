@@ -1,0 +1,67 @@
+/** The text of a step and of its stage. The window always shows the step's first instruction, or a sentence that leads to it. */
+import { useSignal } from '@preact/signals';
+import type { FunctionComponent } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { TaskStep } from '../../../server/http-types.ts';
+import { words } from '../../messages/words.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { linkBookHere } from './book-column.tsx';
+
+/** This HTML is safe: the server creates it from Markdown and escapes all HTML in it. */
+export const Prose: FunctionComponent<{ html: string }> = ({ html }) =>
+  html ? <div class="prose task" dangerouslySetInnerHTML={{ __html: linkBookHere(html) }} /> : null;
+
+/** Shows the goal of the stage. The rest is folded if it would push the first instruction out of the window. */
+export const Introduction: FunctionComponent<{ html: string; step: TaskStep }> = ({ html, step }) => {
+  const fold = useRef<HTMLDetailsElement>(null);
+  const [, goal = html, rest] = /^(<p>.*?<\/p>)\s*(.*)$/s.exec(html) ?? [];
+  useLayoutEffect(() => {
+    if (!fold.current) return;
+    fold.current.open = true;
+    if (isInstructionHidden(step)) fold.current.open = false;
+  }, [html]);
+  return (
+    <>
+      <Prose html={goal} />
+      {rest && (
+        <details ref={fold}>
+          <summary>{words.value.grade.aboutStage}</summary>
+          <Prose html={rest} />
+        </details>
+      )}
+    </>
+  );
+};
+
+/** Names the function first if the step begins with a long explanation. */
+export const StepText: FunctionComponent<{ step: TaskStep }> = ({ step }) => {
+  const isHidden = useSignal(false);
+  useLayoutEffect(() => {
+    isHidden.value = isInstructionHidden(step);
+  }, [step.html]);
+  return (
+    <div class="step-text">
+      {isHidden.value && (
+        <p class="notice">
+          <span>
+            <InlineCode text={words.value.grade.readThenWrite(`\`${step.firstFunction}\``)} />
+          </span>
+        </p>
+      )}
+      <Prose html={step.html} />
+    </div>
+  );
+};
+
+/** The height of the rest of an instruction after its function's name, in pixels: about one line. */
+const restHeight = 24;
+
+/** Returns whether the student must scroll to the sentence that first names a function of theirs. */
+function isInstructionHidden({ firstFunction }: TaskStep): boolean {
+  const name = [...document.querySelectorAll('.step-text .task code')].find(
+    (each) => each.textContent === firstFunction,
+  );
+  const column = name?.closest('.step-column');
+  if (!name || !column?.clientHeight) return false;
+  return name.getBoundingClientRect().bottom + restHeight + column.scrollTop > column.getBoundingClientRect().bottom;
+}
