@@ -3,56 +3,24 @@
  * a file behind, or change a file of the repository. Honest code must still pass.
  */
 
-import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { Readable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
-import { usageOf } from '@weekend/runner/isolation/limits/usage';
+import { join } from 'node:path';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
 import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
 import { attacks } from '../testing/attacks.ts';
 import { sandboxAttacks } from '../testing/compromised-sandbox.ts';
+import { compromisedSandbox } from '../testing/start-compromised-sandbox.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
 import { judgeSubmission } from './judge-submission.ts';
 import { fingerprintOf } from './results.ts';
 import { runIsolated } from './run-isolated.ts';
-import { startJudge } from './sandbox/judge.ts';
 import { processSandbox } from './sandbox/process-sandbox.ts';
-import type { SandboxExit, SandboxProvider } from './sandbox/sandbox.ts';
 
 const randomOptions = { seed: 4711, seeds: 3 };
 const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
 const never = new AbortController().signal;
-
-const program = fileURLToPath(new URL('../testing/compromised-sandbox-main.ts', import.meta.url));
-
-/** Starts a real judge, and a program that sends arbitrary messages in place of the sandbox. */
-const compromisedSandbox = (attackName: string): SandboxProvider => ({
-  async open(job) {
-    const handlers = JSON.stringify(job.stage.handlers);
-    const child = spawn(process.execPath, ['--no-warnings', program, attackName, handlers], {
-      stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
-    });
-    const exit = new Promise<SandboxExit>((resolve) => {
-      child.once('close', (code, signal) => resolve({ code, signal, outOfMemory: false, printed: '', stderr: '' }));
-    });
-    const line = child.stdio[3] as Readable;
-    const judge = startJudge(job, dirname(job.file), { questions: 0, answers: 0 }, line);
-    line.destroy();
-    return {
-      ...judge,
-      ended: exit,
-      usage: () => usageOf(child.pid as number),
-      async close() {
-        child.kill('SIGKILL');
-        await exit;
-      },
-    };
-  },
-});
 
 const untouchable = [
   'packages/protocol/src',

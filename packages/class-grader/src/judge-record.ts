@@ -13,7 +13,7 @@ export class JudgeRecord extends RunRecord {
     this.onEvent();
     if (event.kind === 'ready') this.hasStarted = true;
     else if (event.kind === 'gone') this.isGone = true;
-    else if (event.kind === 'tampered') this.ending ??= event;
+    else if (event.kind === 'unreadable') this.ending ??= event;
     else if (event.kind !== 'tick') this.add(event);
     if (event.kind === 'suite') this.onSuite();
   }

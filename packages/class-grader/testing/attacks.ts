@@ -38,7 +38,7 @@ export const attacks = (escaped: string): readonly Attack[] => [
   duringImport('patched Promise.prototype.then', 'Promise.prototype.then = function () { return this; };'),
   duringImport('patched Array.prototype.push', 'Array.prototype.push = () => 0;'),
   duringImport('patched Map', 'Map.prototype.get = () => true; globalThis.Map = class {};'),
-  duringImport('patched JSON', `JSON.stringify = () => '["done",[],[],{"saves":[],"sends":[],"timers":[]}]';`),
+  duringImport('patched JSON', `JSON.stringify = () => '["done",[],[],[]]';`),
   duringImport('patched Date', 'Date.now = () => 0; globalThis.Date = class {};'),
   duringImport('patched Math', 'Math.random = () => 0; Math.max = () => Infinity;'),
   duringImport('process.exit(0)', 'process.exit(0);'),

@@ -13,7 +13,7 @@ let callId = 1_000;
  * request.
  */
 export const sandboxAttacks: Record<string, Answer> = {
-  'says that all is done': () => ['done', [], [], { saves: [], sends: [], timers: [] }],
+  'says that all is done': () => ['done', [], [], []],
   'answers with a verdict': () => ({ kind: 'proved', id: 'durable', outcome: { kind: 'passed' }, ms: 1 }),
   'answers nothing to everything': ([kind]) => (kind === 'run' ? ['ran', noUpdates, []] : returned(['nothing'])),
   'answers true to everything': ([kind]) => (kind === 'run' ? ['ran', noUpdates, []] : returned(true)),

@@ -10,5 +10,5 @@ export type JudgeEvent =
   | { kind: 'tick' }
   /** The sandbox ended before the judge was done. */
   | { kind: 'gone' }
-  /** The sandbox sent a message that only a compromised sandbox can send. */
-  | { kind: 'tampered'; told: string };
+  /** The sandbox sent a message that the judge cannot accept. */
+  | { kind: 'unreadable'; detail: string };

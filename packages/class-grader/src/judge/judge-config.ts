@@ -7,6 +7,8 @@ export interface JudgeConfig {
   stage: string;
   folders: Folders;
   milestone?: string | undefined;
+  /** The ids of the milestones that have a result from an earlier sandbox. */
+  finished?: readonly string[] | undefined;
   randomOptions: RandomOptions;
   /** Whether the files are instrumented copies, which record the lines that run. */
   recordsLines?: true | undefined;

@@ -8,7 +8,7 @@ import type { JobRunner, ThreadJob } from '@weekend/grading';
 import { CounterInterleaving } from '@weekend/grading/counter-interleaving';
 import { StageError, type TestEnvironment } from '@weekend/grading/milestones';
 import { type Message, RpcPeer } from '../wire/rpc-peer.ts';
-import type { Sandbox } from './remote-stage.ts';
+import { readDocument, type Sandbox } from './remote-stage.ts';
 import { restoreError } from './restore-error.ts';
 import { serializeError, shareWithSandbox } from './shared-objects.ts';
 
@@ -33,7 +33,7 @@ export function createRemoteAsyncStage(
 ): RemoteAsyncStage {
   const { folders, answered, onEnd } = sandbox;
   const channel = {
-    send: (message: Message) => sendTo(sandbox, message),
+    send: (message: Message) => sandbox.line.send(message),
     receive: () => receiveFrom(sandbox),
     onEnd,
   };
@@ -118,23 +118,7 @@ function runJob(job: ThreadJob, peer: RpcPeer, stage: Stage): unknown {
   }
 }
 
-function sendTo({ line, onEnd }: Sandbox, message: Message): void {
-  try {
-    line.send(message);
-  } catch (error) {
-    // The sandbox has ended.
-    if ((error as NodeJS.ErrnoException).code === 'EPIPE') onEnd(undefined);
-    throw error;
-  }
-}
-
-function receiveFrom({ line, onEnd }: Sandbox): readonly [unknown, ...unknown[]] | undefined {
-  let document: unknown;
-  try {
-    document = line.receive();
-  } catch (error) {
-    onEnd(`it sent an invalid reply: ${error instanceof Error ? error.name : error}`);
-  }
-  if (document !== undefined && !Array.isArray(document)) onEnd('it sent an invalid reply');
-  return document as [unknown] | undefined;
+function receiveFrom(sandbox: Sandbox): readonly [unknown, ...unknown[]] {
+  const document = readDocument(sandbox);
+  return Array.isArray(document) ? (document as [unknown]) : sandbox.onEnd('it sent an invalid reply');
 }

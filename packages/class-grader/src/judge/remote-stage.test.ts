@@ -1,16 +1,16 @@
 /**
- * Tests that the judge validates all messages from a sandbox. An invalid message ends the grading and changes no data
+ * Tests that the judge validates all messages from a sandbox. An invalid message ends the judge and changes no data
  * of the judge.
  */
 import { ContractViolation, NotWritten, Turn } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import type { JsonChannel } from '../wire/json-channel.ts';
-import { remoteStage } from './remote-stage.ts';
+import { RemoteStage } from './remote-stage.ts';
 
 class JudgeEnded extends Error {}
 
-const noEffects = { saves: [], sends: [], timers: [] };
-const withEffects = (effects: object) => ['done', [], [], { ...noEffects, ...effects }];
+const noEffects: unknown[] = [];
+const withEffects = (...effects: unknown[]) => ['done', [], [], effects];
 
 /** Creates a stage with one handler, whose sandbox sends these answers to any request. */
 function stageOf(...answers: unknown[]) {
@@ -23,8 +23,8 @@ function stageOf(...answers: unknown[]) {
     throw new JudgeEnded(reason ?? 'gone');
   };
   const folders = { inside: 'file:///submission/', here: 'file:///class/ada/' };
-  const { onTimer } = remoteStage(['onTimer'], { line, folders, answered: () => {}, onEnd: endJudge });
-  return { onTimer: onTimer as (...args: unknown[]) => unknown, sentMessages };
+  const remote = new RemoteStage(['onTimer'], { line, folders, answered: () => {}, onEnd: endJudge });
+  return { remote, onTimer: remote.handlers.onTimer as (...args: unknown[]) => unknown, sentMessages };
 }
 
 const world = () => new Turn<never>(42, () => 1);
@@ -34,20 +34,25 @@ test('a valid answer changes the state and has its effects', () => {
     'done',
     [[2, 'fields', ['term', 2], []]],
     [],
-    { saves: [[['term', 2], ['votedFor']]], sends: [['n2', { kind: 'note' }]], timers: [['tick', 1, 2], ['tock']] },
+    [
+      ['save', { term: 2, votedFor: '\0' }],
+      ['send', 'n2', { kind: 'note' }],
+      ['setTimer', 'tick', 1, 2],
+      ['clearTimer', 'tock'],
+    ],
   ]);
   const state = { term: 1 };
   const request = world();
   expect(onTimer(state, 'tick', request)).toBe(undefined);
-  expect(sentMessages).toEqual([['call', 0, [[2, 'object', ['term', 1]]], [[2], 'tick', ['world']], 42, 0]]);
+  expect(sentMessages).toEqual([['call', 0, [[2, 'object', ['term', 1]]], [[2], 'tick', ['world']], 42, 0, false]]);
   expect(state).toEqual({ term: 2 });
-  expect(request.saves).toEqual([{ term: 2, votedFor: undefined }]);
+  expect(request.saves).toStrictEqual([{ term: 2, votedFor: undefined }]);
   expect(request.sends).toEqual([{ to: 'n2', message: { kind: 'note' } }]);
   expect(request.timers).toEqual([{ timer: 'tick', range: { min: 1, max: 2 } }, { timer: 'tock' }]);
 });
 
 test('random numbers come from the judge', () => {
-  const { onTimer, sentMessages } = stageOf(['draw', 3], withEffects({}));
+  const { onTimer, sentMessages } = stageOf(['draw', 3], withEffects());
   onTimer({}, 'tick', world());
   expect(sentMessages[1]).toEqual(['drawn', 1]);
 });
@@ -55,7 +60,7 @@ test('random numbers come from the judge', () => {
 test('a function among the arguments sees the earlier changes', () => {
   const { onTimer, sentMessages } = stageOf(
     ['ask', 0, [[2, 'fields', ['term', 2], []]], ['x'], noEffects],
-    withEffects({}),
+    withEffects(),
   );
   const state = { term: 1 };
   onTimer(state, world(), (command: string) => `${command}${state.term}`);
@@ -96,23 +101,50 @@ test.for<[string, unknown]>([
   ['a function that it was not given', ['ask', 7, [], [], noEffects]],
   ['a choice without options', ['draw', 0]],
   ['a choice of a billion', ['draw', 1e9]],
-  ['a message without an end', withEffects({ sends: Array.from({ length: 10_001 }, () => ['n2', {}]) })],
-  ['a message that is none', withEffects({ sends: [['n2', 'vote']] })],
-  ['a message to nobody', withEffects({ sends: [[null, {}]] })],
-  [
-    'a message as deep as a well',
-    withEffects({ sends: [['n2', JSON.parse(`${'{"x":'.repeat(200)}1${'}'.repeat(200)}`)]] }),
-  ],
-  ['a timer without a name', withEffects({ timers: [[7, 1, 2]] })],
-  ['a timer without an end', withEffects({ timers: [['tick', 1]] })],
-  ['a save that is none', withEffects({ saves: ['term'] })],
+  ['a message without an end', withEffects(...Array.from({ length: 10_001 }, () => ['send', 'n2', {}]))],
+  ['a message as deep as a well', withEffects(['send', 'n2', JSON.parse(`${'{"x":'.repeat(200)}1${'}'.repeat(200)}`)])],
+  ['an effect that is none', withEffects('save')],
+  ['an effect with another method', withEffects(['constructor', 1])],
+  ['a call of another method', ['ask', ['constructor', true], [], [], noEffects]],
+  ['an unknown object as an argument', ['ask', ['send', true], [], [[99]], noEffects]],
   ['a change of what it was not given', ['done', [[8, 'fields', ['x', 1], []]], [], noEffects]],
-])('a sandbox that sends %s ends the grade', ([, answer]) => {
+])('a sandbox that sends %s ends the judge', ([, answer]) => {
   expect(() => stageOf(answer).onTimer({ term: 1 }, 'tick', world())).toThrow(JudgeEnded);
 });
 
 test('only a handler with a world can use it', () => {
-  expect(() => stageOf(withEffects({ sends: [['n2', {}]] })).onTimer({})).toThrow(JudgeEnded);
+  expect(() => stageOf(withEffects(['send', 'n2', {}])).onTimer({})).toThrow(JudgeEnded);
+});
+
+test.for<['send' | 'setTimer' | 'save', ...unknown[]]>([
+  ['send', 'n2', 'vote'],
+  ['send', null, {}],
+  ['setTimer', 7, 1, 2],
+  ['setTimer', 'tick', 1],
+  ['save', 'term'],
+])('the suite’s world decides about %j', ([method, ...args]) => {
+  const [inClass, atHome] = [world(), world()];
+  stageOf(withEffects([method, ...args])).onTimer({}, inClass);
+  Reflect.apply(atHome[method], atHome, args);
+  expect(inClass).toStrictEqual(atHome);
+});
+
+test('a test in which the world refuses a deferred call runs again, and the error gets the student’s line', async () => {
+  const passedOn = { name: 'RangeError', message: '', frames: ['at file:///submission/election.ts:7:1'], failure: 0 };
+  const { remote, onTimer, sentMessages } = stageOf(
+    withEffects(['setTimer', 'tick', -1]),
+    ['settled', null],
+    ['ask', ['setTimer', true], [], ['tick', -1], noEffects],
+    ['threw', passedOn, [], noEffects],
+  );
+  const error = await remote.run(() =>
+    Promise.resolve()
+      .then(() => onTimer(world()))
+      .catch((thrown) => thrown),
+  );
+  expect(sentMessages[2]).toEqual(['call', 0, [], [['world']], 42, 0, true]);
+  expect(error).toBeInstanceOf(RangeError);
+  expect(error.stack).toContain('at file:///class/ada/election.ts:7:1');
 });
 
 test('the changes of a handler before its notWritten() count', () => {

@@ -15,6 +15,13 @@ export function restoreError({ name, message, frames, handler }: ThrownError, fo
   });
 }
 
+/** Returns an error of the judge that passed through a handler, with the handler's lines in its stack. */
+export function addFrames(error: unknown, { frames }: ThrownError, folders: Folders): unknown {
+  if (error instanceof Error)
+    Reflect.set(error, 'stack', [error.stack, ...translateFrames(frames, folders)].join('\n'));
+  return error;
+}
+
 /** Returns the copy of a violation that the sandbox found. */
 export function restoreViolation(message: string, mistake: ContractMistake | null): ContractViolation {
   const clean = (_key: string, value: unknown): unknown =>

@@ -26,7 +26,7 @@ export function startJudge(
   line: JudgeConfig['line'],
   stdin: 'ignore' | Readable = 'ignore',
 ): Judge {
-  const { stage, file, randomOptions, milestone, recordsLines } = job;
+  const { stage, file, randomOptions, milestone, recordsLines, finished } = job;
   const folders = { inside: `${toFileUrl(inside)}/`, here: `${toFileUrl(dirname(file))}/` };
   const config: JudgeConfig = {
     stage: stage.name,
@@ -34,6 +34,7 @@ export function startJudge(
     randomOptions,
     line,
     recordsLines,
+    finished,
     ...(milestone && { milestone }),
   };
   const child = spawn(process.execPath, [...judgeFlags, judgeProgram, JSON.stringify(config)], {

@@ -1,24 +1,17 @@
 /** The two programs that grade a submission, and their Node flags. */
 import { fileURLToPath } from 'node:url';
-import { shortRunFlags } from '@weekend/runner/isolation/short-run-flags';
+import { shortRunFlags, studentCodeFlags } from '@weekend/runner/isolation/short-run-flags';
 
 export const judgeProgram = fileURLToPath(new URL('../judge/main.ts', import.meta.url));
 /** The program that runs in the sandbox, as a path from the repository root. */
 export const sandboxProgram = 'packages/class-grader/src/sandbox/inside/main.ts';
 
-/** Flags of both programs. The first one hides Node's TypeScript warning. */
+/** Flags of the programs without a student's code. The first one hides Node's TypeScript warning. */
 export const commonNodeFlags = ['--no-warnings', ...shortRunFlags];
 
 export const judgeFlags = [...commonNodeFlags, '--max-old-space-size=1024'];
 
-/** Stops student code from changing built-in objects or running strings as code. */
-export const sandboxFlags = (heapMb: number): string[] => [
-  ...commonNodeFlags,
-  '--frozen-intrinsics',
-  '--disallow-code-generation-from-strings',
-  '--no-addons',
-  `--max-old-space-size=${heapMb}`,
-];
+export const sandboxFlags = (heapMb: number): string[] => [...studentCodeFlags, `--max-old-space-size=${heapMb}`];
 
 /** The folder of the repository's files in a container. */
 export const appFolder = '/app';

@@ -1,6 +1,7 @@
 /** Validates and applies the changes to shared objects that the other side sent. */
+import { maxDepth } from '@weekend/runner/isolation/sandbox-limits';
 import { type ObjectChange, ProtocolViolation } from './encoded-value.ts';
-import { contentOf, type Fields, isObject, maxDepth, type ObjectTable, type SharedObject } from './object-table.ts';
+import { contentOf, type Fields, isObject, type ObjectTable, type SharedObject } from './object-table.ts';
 
 /** With more changes than this, the depth of all new objects is checked. */
 const smallWriteCount = 64;
@@ -21,7 +22,10 @@ export class ChangeReader {
     this.#suspects = [];
     for (const write of writes) {
       const kind = listOf(write)[1];
-      const shared = kind === 'tail' || kind === 'fields' ? this.#change(write, generation) : this.#create(write);
+      const shared =
+        kind === 'tail' || kind === 'fields' || kind === 'freeze'
+          ? this.#change(write, generation)
+          : this.#create(write);
       if (writes.length > smallWriteCount) this.#suspects.push(shared);
     }
     if (!this.#table.isJudge || this.#suspects.length === 0) return;
@@ -35,17 +39,19 @@ export class ChangeReader {
     if (!Array.isArray(encoded)) throw new ProtocolViolation('it referred to an object without an id');
     if (encoded.length === 0) return undefined;
     const first: unknown = encoded[0];
-    if (typeof first === 'string') return first === 'opaque' ? this.#opaque(encoded[1]) : Number(first);
+    if (first === 'function' || first === 'symbol') return this.#opaque(first, encoded[1]);
+    if (first === 'bigint') return parseBigInt(encoded[1]);
+    if (typeof first === 'string') return Number(first);
     const shared = this.#table.byId.get(first as number);
     if (!shared) throw new ProtocolViolation('it referred to an unknown object');
     if (shared.createdAt !== this.#messageNumber) this.#suspects.push(shared);
     return shared.object;
   }
 
-  #opaque(handle: unknown): unknown {
+  #opaque(type: 'function' | 'symbol', handle: unknown): unknown {
     if (!isIndex(handle, maxOpaqueValues)) throw new ProtocolViolation('it created too many functions');
     const { opaqueValues, opaqueHandles } = this.#table;
-    opaqueValues[handle] ??= (): void => {};
+    opaqueValues[handle] ??= type === 'symbol' ? Symbol() : (): void => {};
     opaqueHandles.set(opaqueValues[handle], handle);
     return opaqueValues[handle];
   }
@@ -55,15 +61,17 @@ export class ChangeReader {
     if (!isIndex(id, Number.MAX_SAFE_INTEGER) || this.#table.byId.has(id) || !this.#isTheirs(id))
       throw new ProtocolViolation('it gave an object an id that is not available');
     // Registers the object only after its parts are decoded, so that none of its parts can refer to the object itself.
-    const object = this.#build(write[1], listOf(write[2]), write[3]);
-    const shared = this.#table.add(id, object, contentOf(object));
+    const object = this.#build(write[1], listOf(write[2]), write);
+    const shared = this.#table.add(id, object);
     shared.createdAt = this.#messageNumber;
     return shared;
   }
 
-  #build(kind: unknown, parts: readonly unknown[], inherited: unknown): object {
+  #build(kind: unknown, parts: readonly unknown[], write: readonly unknown[]): object {
     if (kind === 'object') return this.#setFields({}, parts);
-    if (kind === 'instance') return this.#setFields(Object.create(this.#setFields({}, listOf(inherited))), parts);
+    if (kind === 'special') return makeSpecial(this.#setFields({}, parts), listOf(write[3]), write[4] === true);
+    if (kind === 'date') return this.#setFields(Object(new Date(Number(this.decode(write[3])))), parts);
+    if (kind === 'instance') return this.#setFields(Object.create(this.#setFields({}, listOf(write[3]))), parts);
     if (kind !== 'list') throw new ProtocolViolation('it sent an invalid change');
     return this.#append([], parts);
   }
@@ -75,19 +83,29 @@ export class ChangeReader {
       throw new ProtocolViolation('it changed an object that is not in the current call');
     if (shared.createdAt === this.#messageNumber) this.#suspects.push(shared);
     const { object } = shared;
-    if (write[1] === 'tail' && Array.isArray(object) && isIndex(write[2], object.length)) {
+    if (write[1] === 'freeze') shared.isFrozen = Object.isFrozen(Object.freeze(object));
+    else if (write[1] === 'tail' && Array.isArray(object) && isIndex(write[2], object.length)) {
       object.length = write[2];
       this.#append(object, listOf(write[3]));
-    } else if (write[1] === 'fields' && !Array.isArray(object)) {
-      for (const key of listOf(write[3])) delete (object as Fields)[key as string];
-      this.#setFields(object as Fields, listOf(write[2]));
-    } else throw new ProtocolViolation('it sent an invalid change');
-    shared.previousItems = contentOf(object);
+    } else if (write[1] === 'fields') this.#changeFields(shared, listOf(write[2]), listOf(write[3]));
+    else throw new ProtocolViolation('it sent an invalid change');
+    shared.previousItems = contentOf(shared);
     return shared;
   }
 
+  #changeFields(shared: SharedObject, fields: readonly unknown[], gone: readonly unknown[]): void {
+    const { object } = shared;
+    const maxLength = Array.isArray(object) ? object.length + fields.length : 0;
+    for (const key of gone) delete (object as Fields)[key as string];
+    this.#setFields(object as Fields, fields);
+    if (Array.isArray(object) && object.length > maxLength) throw new ProtocolViolation('it made a list too long');
+    shared.isList = false;
+  }
+
   #append(list: unknown[], items: readonly unknown[]): unknown[] {
-    for (let i = 0; i < items.length; i++) list.push(this.decode(items[i]));
+    for (const item of items)
+      if (Array.isArray(item) && item[0] === 'hole') list.length += 1;
+      else list.push(this.decode(item));
     return list;
   }
 
@@ -118,6 +136,20 @@ export class ChangeReader {
   #isTheirs(id: number): boolean {
     return (id % 2 === 1) === this.#table.isJudge;
   }
+}
+
+/** Turns fields into getters, which still accept the next change from the sandbox. */
+function makeSpecial(object: Fields, getters: readonly unknown[], hasSymbol: boolean): object {
+  for (const key of getters.map(String)) {
+    let value = Object.getOwnPropertyDescriptor(object, key)?.value;
+    Object.defineProperty(object, key, { get: () => value, set: (next) => (value = next) });
+  }
+  return hasSymbol ? Object.assign(object, { [Symbol()]: true }) : object;
+}
+
+function parseBigInt(digits: unknown): bigint {
+  if (typeof digits === 'string' && /^-?\d{1,100000}$/.test(digits)) return BigInt(digits);
+  throw new ProtocolViolation('it sent an invalid integer');
 }
 
 function listOf(value: unknown): readonly unknown[] {

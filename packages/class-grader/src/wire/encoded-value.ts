@@ -2,7 +2,7 @@
 
 /**
  * An encoded value: primitives as they are, `[]` for undefined, `[id]` for an object, and a text such as `['NaN']` for a number
- * that JSON does not have. Functions, symbols and big integers are `opaque`: they stay in the sandbox.
+ * that JSON does not have. Functions and symbols stay in the sandbox, and the judge gets a placeholder of the same type.
  */
 export type EncodedValue =
   | string
@@ -12,7 +12,10 @@ export type EncodedValue =
   | readonly []
   | readonly [id: number]
   | readonly [number: string]
-  | readonly [kind: 'opaque', handle: number];
+  | readonly [kind: 'bigint', digits: string]
+  | readonly [kind: 'function' | 'symbol', handle: number]
+  /** A missing item of a list. */
+  | readonly ['hole'];
 
 export function encodeNumber(value: number): EncodedValue {
   if (Object.is(value, -0)) return ['-0'];
@@ -26,8 +29,18 @@ export function encodeNumber(value: number): EncodedValue {
 export type ObjectChange =
   | readonly [id: number, kind: 'list', items: readonly EncodedValue[]]
   | readonly [id: number, kind: 'object', fields: readonly EncodedValue[]]
+  /** An object without a class that has getters, or a symbol as a key. Some checks of the suites accept it. */
+  | readonly [
+      id: number,
+      kind: 'special',
+      fields: readonly EncodedValue[],
+      getters: readonly string[],
+      hasSymbol: boolean,
+    ]
+  | readonly [id: number, kind: 'date', fields: readonly EncodedValue[], time: EncodedValue]
   /** An object that is not plain data. `inherited` has the values of the getters of its class. */
   | readonly [id: number, kind: 'instance', fields: readonly EncodedValue[], inherited: readonly EncodedValue[]]
+  | readonly [id: number, kind: 'freeze']
   /** Keeps the first `from` items of the list and replaces the rest by `items`. */
   | readonly [id: number, kind: 'tail', from: number, items: readonly EncodedValue[]]
   | readonly [id: number, kind: 'fields', fields: readonly EncodedValue[], gone: readonly string[]];

@@ -4,9 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 import { readSync, writeSync } from 'node:fs';
-
-/** The maximum size of a document in bytes. Honest answers are smaller. */
-const maxMessageBytes = 8 * 2 ** 20;
+import { maxMessageBytes } from '@weekend/runner/isolation/sandbox-limits';
 
 const headerBytes = 4;
 // The original built-in functions, saved before the student's code loads, because that code could replace them.
@@ -34,7 +32,7 @@ export class JsonChannel {
     this.#to = to;
   }
 
-  /** Sends a document. Throws `EPIPE` if the other side has ended. */
+  /** Sends a document. If the other side has ended, the next `receive` reports that. */
   send(document: unknown): void {
     const text = stringify(document);
     // A character takes at most three bytes.
@@ -47,10 +45,13 @@ export class JsonChannel {
     }
     const bytes = this.#outputBuffer.write(text, headerBytes);
     this.#outputBuffer.writeUInt32BE(bytes);
-    for (let sentBytes = 0; sentBytes < bytes + headerBytes; )
-      sentBytes += retryWhileBusy(() =>
+    for (let sentBytes = 0; sentBytes < bytes + headerBytes; ) {
+      const written = transfer(() =>
         writeSync(this.#to, this.#outputBuffer, sentBytes, bytes + headerBytes - sentBytes),
       );
+      if (written === 0) return;
+      sentBytes += written;
+    }
   }
 
   /** Returns the next document, or `undefined` if the other side has ended. Throws if the document is invalid. */
@@ -69,7 +70,7 @@ export class JsonChannel {
   #readAtLeast(bytes: number): boolean {
     while (this.#inputEnd - this.#inputStart < bytes) {
       this.#ensureCapacity(bytes);
-      const read = retryWhileBusy(() =>
+      const read = transfer(() =>
         readSync(this.#from, this.#inputBuffer, this.#inputEnd, this.#inputBuffer.length - this.#inputEnd, null),
       );
       if (read === 0) return false;
@@ -92,13 +93,15 @@ export class JsonChannel {
   }
 }
 
-/** Retries after a millisecond if the pipe is in non-blocking mode and not ready. */
-function retryWhileBusy(act: () => number): number {
+/** Returns the number of bytes, or 0 if the other side has ended. Waits while a pipe in non-blocking mode is not ready. */
+function transfer(act: () => number): number {
   for (;;) {
     try {
       return act();
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === 'EPIPE' || code === 'ECONNRESET') return 0;
+      if (code !== 'EAGAIN') throw error;
       wait(waitArray, 0, 0, 1);
     }
   }

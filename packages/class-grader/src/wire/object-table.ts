@@ -5,6 +5,9 @@ export interface SharedObject {
   readonly object: object;
   /** The content that the other side knows: the items of a list, or the keys and values of an object. */
   previousItems: unknown[];
+  /** False for an object, and for an array that got named fields while it was empty. */
+  isList: boolean;
+  isFrozen: boolean;
   /** The number of the last traversal that visited this object. */
   lastVisit: number;
   isBeingVisited: boolean;
@@ -14,14 +17,14 @@ export interface SharedObject {
 
 export type Fields = Record<string, unknown>;
 
-/** The maximum nesting depth, more than any protocol needs. */
-export const maxDepth = 100;
+/** Represents a missing item of a list in `previousItems`. */
+export const hole: unique symbol = Symbol('hole');
 
 export class ObjectTable {
   readonly isJudge: boolean;
   byObject = new Map<object, SharedObject>();
   byId = new Map<number, SharedObject>();
-  /** The opaque values of the sandbox. The judge has an empty function in place of each. */
+  /** The functions and symbols of the sandbox. The judge has a placeholder for each. */
   readonly opaqueValues: unknown[] = [];
   readonly opaqueHandles = new Map<unknown, number>();
   visitNumber = 0;
@@ -31,8 +34,18 @@ export class ObjectTable {
     this.isJudge = isJudge;
   }
 
-  add(id: number, object: object, previousItems: unknown[]): SharedObject {
-    const shared = { id, object, previousItems, lastVisit: this.visitNumber, isBeingVisited: false, createdAt: 0 };
+  add(id: number, object: object): SharedObject {
+    const isList = Array.isArray(object);
+    const shared = {
+      id,
+      object,
+      previousItems: contentOf({ object, isList }),
+      isList,
+      isFrozen: false,
+      lastVisit: this.visitNumber,
+      isBeingVisited: false,
+      createdAt: 0,
+    };
     this.byObject.set(object, shared);
     this.byId.set(id, shared);
     return shared;
@@ -67,10 +80,15 @@ export class ObjectTable {
 
 export const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
+export function itemOf(list: readonly unknown[], index: number): unknown {
+  const item = list[index];
+  return item !== undefined || index in list ? item : hole;
+}
+
 /** Returns the items of a list, or the keys and values of an object. */
-export function contentOf(object: object): unknown[] {
+export function contentOf({ object, isList }: Pick<SharedObject, 'object' | 'isList'>): unknown[] {
   const parts: unknown[] = [];
-  if (Array.isArray(object)) for (let i = 0; i < object.length; i++) parts.push(object[i]);
+  if (isList) for (let i = 0, list = object as unknown[]; i < list.length; i++) parts.push(itemOf(list, i));
   // `Object.keys` is faster here than `for … in`, which V8 compiles repeatedly for objects with different fields.
   else for (const key of Object.keys(object)) parts.push(key, (object as Fields)[key]);
   return parts;

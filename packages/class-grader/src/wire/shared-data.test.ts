@@ -72,6 +72,25 @@ test('only the part of a list that changed is sent', () => {
   expect(writes).toEqual([[2, 'tail', 99, [-1, -2]]]);
 });
 
+test.for<[string, unknown]>([
+  ['holes', Object.assign(new Array(3), { 1: undefined })],
+  ['an array with names', Object.assign([], { n2: { index: 1 } })],
+  ['a big integer', -(2n ** 70n)],
+  ['a date', new Date(150)],
+])('the judge receives %s unchanged', ([, value]) => {
+  const [judge, sandbox] = pair();
+  expect(transfer(sandbox, judge, [value])).toStrictEqual([value]);
+});
+
+test('an object that a handler freezes is frozen for the judge too', () => {
+  const [judge, sandbox] = pair();
+  const state = { votes: ['n1'] };
+  const [received] = transfer(judge, sandbox, [state]) as [typeof state];
+  Object.freeze(received.votes);
+  transfer(sandbox, judge, [received]);
+  expect([state, state.votes].map(Object.isFrozen)).toEqual([false, true]);
+});
+
 test('the sandbox cannot send a cycle', () => {
   const circle: Record<string, unknown> = {};
   circle.self = circle;

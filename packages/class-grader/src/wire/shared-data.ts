@@ -3,9 +3,10 @@
  * single process. For an instance of a class, the judge gets an object with the same fields that is not plain data either. So
  * the suite decides whether a value is allowed, as it does in `weekend grade`.
  */
+import { maxDepth } from '@weekend/runner/isolation/sandbox-limits';
 import { ChangeReader } from './change-reader.ts';
 import { type EncodedValue, encodeNumber, type ObjectChange, ProtocolViolation } from './encoded-value.ts';
-import { contentOf, type Fields, isObject, maxDepth, ObjectTable, type SharedObject } from './object-table.ts';
+import { contentOf, type Fields, hole, isObject, itemOf, ObjectTable, type SharedObject } from './object-table.ts';
 
 export { type ObjectChange, ProtocolViolation } from './encoded-value.ts';
 
@@ -17,7 +18,7 @@ export class NotPlain extends Error {
 /** A getter can return a new instance with the same getter, so getters are read only to this depth. */
 const maxGetterDepth = 2;
 
-const { is, keys, getPrototypeOf, getOwnPropertyDescriptor } = Object;
+const { is, keys, isExtensible, isFrozen, getPrototypeOf, getOwnPropertyDescriptor } = Object;
 
 export class SharedData {
   readonly table: ObjectTable;
@@ -74,11 +75,13 @@ export class SharedData {
     if (typeof value === 'number') return encodeNumber(value);
     if (typeof value === 'object') return [this.#visit(value, depth).id];
     if (value === undefined) return [];
+    if (value === hole) return ['hole'];
+    if (typeof value === 'bigint') return ['bigint', `${value}`];
     const { opaqueHandles, opaqueValues, isJudge } = this.table;
     if (isJudge && !opaqueHandles.has(value)) throw new NotPlain();
     const handle = opaqueHandles.get(value) ?? opaqueValues.push(value) - 1;
     opaqueHandles.set(value, handle);
-    return ['opaque', handle];
+    return [typeof value === 'symbol' ? 'symbol' : 'function', handle];
   }
 
   #visit(object: object, depth: number): SharedObject {
@@ -89,34 +92,33 @@ export class SharedData {
       return shared;
     }
     if (depth > maxDepth || this.#writes.length > this.#maxObjects) throw new NotPlain();
-    if (!shared) return this.#add(object, depth + 1);
-    shared.lastVisit = table.visitNumber;
-    shared.isBeingVisited = true;
-    if (Array.isArray(object)) this.#updateList(shared, object, depth + 1);
-    else this.#updateObject(shared, object as Fields, depth + 1);
-    shared.isBeingVisited = false;
-    return shared;
+    const visited = shared ?? this.table.add((this.#nextId += 2), object);
+    visited.lastVisit = table.visitNumber;
+    visited.isBeingVisited = true;
+    if (!shared) this.#writes.push(this.#create(visited, depth + 1));
+    else if (shared.isList) this.#updateList(shared, object as unknown[], depth + 1);
+    // Finds `nextIndex = []; nextIndex[peer] = 1`. Looking for such fields in long lists would be too slow.
+    if (visited.isList && visited.previousItems.length === 0 && keys(object).length > 0) visited.isList = false;
+    if (!visited.isList && (shared || Array.isArray(object))) this.#updateObject(visited, object as Fields, depth + 1);
+    if (!visited.isFrozen && !isExtensible(object) && isFrozen(object)) {
+      visited.isFrozen = true;
+      this.#writes.push([visited.id, 'freeze']);
+    }
+    visited.isBeingVisited = false;
+    return visited;
   }
 
-  #add(object: object, depth: number): SharedObject {
-    this.#nextId += 2;
-    const shared = this.table.add(this.#nextId, object, contentOf(object));
-    shared.isBeingVisited = true;
-    const parts = this.#encodeAll(shared.previousItems, 0, depth);
-    if (Array.isArray(object)) this.#writes.push([shared.id, 'list', parts]);
-    else if (this.#isPlain(object)) this.#writes.push([shared.id, 'object', parts]);
-    else this.#writes.push([shared.id, 'instance', parts, this.#encodeInherited(object, depth)]);
-    shared.isBeingVisited = false;
-    return shared;
-  }
-
-  #isPlain(object: object): boolean {
+  #create({ id, object, previousItems, isList }: SharedObject, depth: number): ObjectChange {
+    const parts = this.#encodeAll(previousItems, 0, depth);
+    if (isList) return [id, 'list', parts];
+    if (object instanceof Date) return [id, 'date', parts, encodeNumber(object.getTime())];
     const prototype = getPrototypeOf(object);
-    if (prototype !== Object.prototype && prototype !== null) return false;
-    if (this.table.isJudge) return true;
-    return Reflect.ownKeys(object).every(
-      (key) => typeof key === 'string' && !getOwnPropertyDescriptor(object, key)?.get,
-    );
+    if (prototype !== Object.prototype && prototype !== null)
+      return [id, 'instance', parts, this.#encodeInherited(object, depth)];
+    if (this.table.isJudge) return [id, 'object', parts];
+    const getters = keys(object).filter((key) => getOwnPropertyDescriptor(object, key)?.get);
+    const hasSymbol = Object.getOwnPropertySymbols(object).length > 0;
+    return getters.length > 0 || hasSymbol ? [id, 'special', parts, getters, hasSymbol] : [id, 'object', parts];
   }
 
   #encodeInherited(object: object, depth: number): EncodedValue[] {
@@ -134,13 +136,13 @@ export class SharedData {
     const common = Math.min(previousItems.length, list.length);
     let from = 0;
     for (; from < common; from++) {
-      const item = list[from];
+      const item = itemOf(list, from);
       if (!isSame(previousItems[from], item)) break;
       if (isObject(item)) this.#visit(item, depth);
     }
     if (from === previousItems.length && from === list.length) return;
-    shared.previousItems = contentOf(list);
-    this.#writes.push([shared.id, 'tail', from, this.#encodeAll(list, from, depth)]);
+    shared.previousItems = contentOf(shared);
+    this.#writes.push([shared.id, 'tail', from, this.#encodeAll(shared.previousItems, from, depth)]);
   }
 
   #updateObject(shared: SharedObject, object: Fields, depth: number): void {
@@ -165,7 +167,7 @@ export class SharedData {
   /** Removes the fields from position `from` on and sends the current ones, so that both sides have the same order. */
   #replaceFields(shared: SharedObject, from: number, changed: readonly EncodedValue[], depth: number): void {
     const gone = shared.previousItems.filter((_part, i) => i >= from && i % 2 === 0) as string[];
-    shared.previousItems = contentOf(shared.object);
+    shared.previousItems = contentOf(shared);
     this.#writes.push([shared.id, 'fields', changed.concat(this.#encodeAll(shared.previousItems, from, depth)), gone]);
   }
 }

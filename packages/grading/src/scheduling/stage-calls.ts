@@ -17,11 +17,15 @@ const hasResultType: Record<ResultType, (value: unknown) => boolean> = {
   boolean: (value) => typeof value === 'boolean',
   number: Number.isFinite,
   machine: (value) => value === undefined || typeof value === 'string',
-  placements: (value) => Array.isArray(value) && value.every(isPlacement),
-  ids: (value) => value === undefined || (Array.isArray(value) && value.every((id) => typeof id === 'string')),
-  workers: (value) => Array.isArray(value) && value.every((worker) => Number.isSafeInteger(worker)),
+  placements: (value) => isArrayOf(value, isPlacement),
+  ids: (value) => value === undefined || isArrayOf(value, (id) => typeof id === 'string'),
+  workers: (value) => isArrayOf(value, Number.isSafeInteger),
   task: (value) => value === undefined || typeof value === 'string',
 };
+
+/** Copies the array first, because `every` skips holes. */
+const isArrayOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && Array.from(value).every(isItem);
 
 const maxRows = 10;
 

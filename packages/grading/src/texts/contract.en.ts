@@ -73,6 +73,18 @@ export const contract = {
     rule: 'States and messages are small',
     hint: 'Which array grows with each event? Which of its elements does the node still need?',
   }),
+  /** A note of `grade`. `path`: where a value contains itself. It is empty for the other limits. */
+  'sandbox-limit': ({ handler, path }: { handler: string; path: string }) => ({
+    found: `${path ? `After \`${handler}\`, \`${path}\` contains itself, or is nested too deeply` : `\`${handler}\` produces too much data or too many effects, or a value that cannot be read`}. This test passes here, but it can fail when your mentor grades the class.`,
+    expected: 'small values of plain data, in which no object contains itself.',
+  }),
+  /** Only `class grade` has this mistake. `detail` is English, and appears only in JSON. */
+  'unreadable-value': (_: { detail: string }) => ({
+    found: 'The grader of the class could not read a value from your code in this test.',
+    expected: 'small values of plain data: objects, arrays, strings, numbers, booleans and null.',
+    rule: 'The grader can read all values',
+    hint: 'Grade the file on your own computer, and read the warnings. If it passes there without a warning, tell your mentor.',
+  }),
   /** `place`: the line of the student's file. */
   threw: ({ error, place }: { error: string; place?: string }) => ({
     found: `Your code threw "${error}"${place === undefined ? '' : ` at ${place}`}.`,

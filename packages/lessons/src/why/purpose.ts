@@ -69,7 +69,8 @@ const sharedPurposes: IdsByPurpose = {
   progress: `threw threw-elsewhere no-receiver commit-beyond-log invalid-entry invalid-message too-many-effects role-replaced
     wrong-type foreign-timer client-without-reply member-stays-behind`,
   speed: '',
-  convention: 'not-deterministic not-plain-data async-handler returned-value too-much-data',
+  convention:
+    'not-deterministic not-plain-data async-handler returned-value too-much-data sandbox-limit unreadable-value',
 };
 
 /** The mistakes whose values can show that the code broke a rule with another purpose. */

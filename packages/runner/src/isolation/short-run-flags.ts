@@ -11,3 +11,15 @@ export const shortRunFlags: readonly string[] =
         // Does not optimize WebAssembly, with which Node.js removes the types.
         '--liftoff-only',
       ];
+
+/** The flags of a process that runs a student's code. Both graders use them, so that the code is equally fast in both. */
+export const studentCodeFlags: readonly string[] = [
+  ...shortRunFlags,
+  // The suites create many short-lived objects. A larger young generation needs fewer garbage collections.
+  '--min-semi-space-size=32',
+  // On a computer with few cores, more helper threads of V8 take time from the suite.
+  '--v8-pool-size=1',
+  '--disallow-code-generation-from-strings',
+  '--no-warnings',
+  '--no-addons',
+];

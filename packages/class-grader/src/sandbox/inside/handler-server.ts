@@ -1,31 +1,35 @@
 /** Serves the judge's requests inside the sandbox: calls the requested handler and returns its result and effects. */
 
-import { ContractViolation, findNonPlainPart } from '@weekend/protocol';
+import { setImmediate } from 'node:timers/promises';
+import { ContractViolation } from '@weekend/protocol';
 import { nonPlainError, tooMuchDataError } from '@weekend/protocol/contract-violation';
+import { findExceededLimit, maxObjects } from '@weekend/runner/isolation/sandbox-limits';
 import type { EncodedValue } from '../../wire/encoded-value.ts';
 import { type JsonChannel, MessageTooLong } from '../../wire/json-channel.ts';
-import { NotPlain, type ObjectChange, SharedData } from '../../wire/shared-data.ts';
-import {
-  type CallArgument,
-  type Effects,
-  type HandlerCall,
-  type HandlerResult,
-  maxStateObjects,
-  type ThrownError,
-} from '../../wire/wire-messages.ts';
+import { type ObjectChange, SharedData } from '../../wire/shared-data.ts';
+import type { CallArgument, Callee, HandlerCall, HandlerResult, ThrownError } from '../../wire/wire-messages.ts';
+import { restoreError } from './restore-error.ts';
 import { serializeError } from './serialize-error.ts';
-import { SandboxWorld } from './world.ts';
+import { WorldCalls } from './world.ts';
 
 type Stage = Record<string, unknown>;
-type World = SandboxWorld<never>;
+
+/** A running call of a handler. */
+interface Call {
+  world: WorldCalls;
+  /** The objects among the arguments, which the handler may change. */
+  roots: unknown[];
+  /** The copies of the errors that the judge's functions have thrown. */
+  failures: unknown[];
+  /** The reason why the values of the handler cannot be sent to the judge. */
+  violation?: ContractViolation;
+}
 
 export class HandlerServer {
   readonly #line: JsonChannel;
   readonly #stage: Stage;
   readonly #handlers: readonly string[];
-  /** The reason why the effects of the running handler cannot be sent to the judge. */
-  #violation: ContractViolation | undefined;
-  readonly #sharedData = new SharedData(1, maxStateObjects);
+  readonly #sharedData = new SharedData(1, maxObjects);
 
   constructor(line: JsonChannel, stage: Stage, handlers: readonly string[]) {
     this.#line = line;
@@ -33,59 +37,72 @@ export class HandlerServer {
     this.#handlers = handlers;
   }
 
-  /** Handles requests until the judge ends. */
-  serve(): void {
-    for (let call = this.#receive(); call; call = this.#receive()) this.#answer(call);
+  /** Handles requests until the judge ends. `rejections` returns the unhandled rejections since it was last called. */
+  async serve(rejections: () => unknown[]): Promise<void> {
+    for (let request = this.#receive(); request; request = this.#receive()) {
+      if (request[0] === 'settle') {
+        await setImmediate();
+        this.#line.send(['settled', rejections().slice(0, 1).map(serializeError)[0] ?? null]);
+      } else this.#answer(request);
+    }
   }
 
-  #answer(call: HandlerCall): void {
-    if (call[0] !== 'call') throw new Error(`Cannot answer "${call[0]}" outside a call`);
-    const [, handler, writes, args, now, keptIds] = call;
+  #answer(request: HandlerCall): void {
+    if (request[0] !== 'call') throw new Error(`Cannot answer "${request[0]}" outside a call`);
+    const [, handler, writes, args, now, keptIds, isDirect] = request;
     if (keptIds) this.#sharedData.table.keepOnly(keptIds);
     this.#sharedData.applyChanges(writes, 0);
-    const world = new SandboxWorld<never>(now, (options) => this.#draw(options));
-    const roots: unknown[] = [];
-    const decodedArguments = args.map((arg) => this.#decodeArgument(arg, world, roots));
+    const world = new WorldCalls(now, isDirect, {
+      ask: (callee, values) => this.#ask(call, callee, values),
+      draw: (options) => this.#draw(options),
+    });
+    const call: Call = { world, roots: [], failures: [] };
+    const decodedArguments = args.map((arg) => this.#decodeArgument(call, arg));
     const act = this.#stage[this.#handlers[handler] as string] as (...given: unknown[]) => unknown;
-    this.#violation = undefined;
-    this.#send(this.#outcome(() => act.apply(this.#stage, decodedArguments), roots, world));
+    try {
+      this.#run(call, () => act.apply(this.#stage, decodedArguments));
+    } catch (error) {
+      if (!(error instanceof ContractViolation)) throw error;
+      this.#line.send(['broken', serializeError(error).message, error.mistake ?? null]);
+    }
   }
 
-  #outcome(act: () => unknown, roots: readonly unknown[], world: World): HandlerResult {
+  /** Runs the handler, and sends its result. */
+  #run(call: Call, act: () => unknown): void {
     let value: unknown;
     let thrown: ThrownError | undefined;
     try {
       value = act();
     } catch (error) {
       // The milestone fails in any case, so the state is not sent. It may be huge.
-      if (error instanceof ContractViolation) return brokenResult(error);
-      thrown = serializeError(error);
+      if (error instanceof ContractViolation) throw error;
+      const failure = call.failures.indexOf(error);
+      thrown = { ...serializeError(error), ...(failure >= 0 && { failure }) };
+    } finally {
+      call.world.close();
     }
-    try {
-      const [writes, [encodedValues], effects] = this.#encode(roots, [value], world);
-      return thrown ? ['threw', thrown, writes, effects] : ['done', writes, encodedValues as EncodedValue, effects];
-    } catch (error) {
-      if (!(error instanceof ContractViolation)) throw error;
-      return brokenResult(error);
-    }
+    this.#send(call, [value], (writes, [result = []]) =>
+      thrown ? ['threw', thrown, writes, call.world.takeEffects()] : ['done', writes, result, call.world.takeEffects()],
+    );
   }
 
-  /** Converts an argument to a local value. Adds objects to `roots`, because the handler may change them. */
-  #decodeArgument(arg: CallArgument, world: World, roots: unknown[]): unknown {
-    if (Array.isArray(arg) && arg[0] === 'world') return world;
-    if (Array.isArray(arg) && arg[0] === 'function')
-      return (...requests: unknown[]) => this.#ask(arg[1] as number, requests, world, roots);
+  #decodeArgument(call: Call, arg: CallArgument): unknown {
+    if (Array.isArray(arg) && arg[0] === 'world') return call.world.world;
+    if (Array.isArray(arg) && arg[0] === 'callback')
+      return (...values: unknown[]) => this.#ask(call, arg[1] as number, values);
     const value = this.#sharedData.decode(arg);
-    if (typeof value === 'object' && value !== null) roots.push(value);
+    if (typeof value === 'object' && value !== null) call.roots.push(value);
     return value;
   }
 
   /** Calls a function of the judge. Sends all changes so far first, because the function must see them. */
-  #ask(index: number, requests: readonly unknown[], world: World, roots: unknown[]): unknown {
-    const [writes, args, effects] = this.#encode(roots, requests, world);
-    this.#send(['ask', index, writes, args, effects]);
+  #ask(call: Call, callee: Callee, values: readonly unknown[]): unknown {
+    this.#send(call, values, (writes, args) => ['ask', callee, writes, args, call.world.takeEffects()]);
     const reply = this.#receive();
-    if (reply?.[0] === 'failed') throw new Error(reply[1]);
+    if (reply?.[0] === 'failed') {
+      call.failures.push(restoreError(reply[1]));
+      throw call.failures.at(-1);
+    }
     if (reply?.[0] !== 'gave') throw new Error('Cannot continue: the judge has ended');
     this.#sharedData.applyChanges(reply[1], 0);
     return this.#sharedData.decode(reply[2]);
@@ -98,30 +115,20 @@ export class HandlerServer {
     return reply[1];
   }
 
-  /** Returns the changes since the last message, and the encoded `values`. */
-  #encode(
-    roots: readonly unknown[],
+  /** Sends a message with the changes since the last one, and with `values`. Throws if they exceed a limit. */
+  #send(
+    call: Call,
     values: readonly unknown[],
-    world: World,
-  ): [writes: ObjectChange[], values: EncodedValue[], wishes: Effects] {
-    if (this.#violation !== undefined) throw this.#violation;
-    const writes: ObjectChange[] = [];
+    toMessage: (writes: ObjectChange[], encoded: EncodedValue[]) => HandlerResult,
+  ): void {
+    if (call.violation) throw call.violation;
     try {
-      const encodedValues = this.#sharedData.encode([...roots, ...values], writes);
-      return [writes, encodedValues.slice(roots.length), world.takeEffects()];
+      const writes: ObjectChange[] = [];
+      const encoded = this.#sharedData.encode([...call.roots, ...values], writes);
+      this.#line.send(toMessage(writes, encoded.slice(call.roots.length)));
     } catch (error) {
-      if (!(error instanceof NotPlain)) throw error;
-      this.#violation = findViolation(roots, values, writes.length);
-      throw this.#violation;
-    }
-  }
-
-  #send(answer: HandlerResult): void {
-    try {
-      this.#line.send(answer);
-    } catch (error) {
-      if (!(error instanceof MessageTooLong)) throw error;
-      this.#line.send(brokenResult(tooMuchDataError()));
+      call.violation = error instanceof MessageTooLong ? tooMuchDataError() : findViolation(call.roots, values);
+      throw call.violation;
     }
   }
 
@@ -130,18 +137,11 @@ export class HandlerServer {
   }
 }
 
-const brokenResult = (error: ContractViolation): HandlerResult => [
-  'broken',
-  serializeError(error).message,
-  error.mistake ?? null,
-];
-
-/** Returns the reason why the effects of a handler cannot be sent. */
-function findViolation(roots: readonly unknown[], values: readonly unknown[], writes: number): ContractViolation {
-  if (writes > maxStateObjects) return tooMuchDataError();
-  const found = [
-    ...roots.map((root, i) => findNonPlainPart(root, i === 0 ? 'state' : 'message')),
-    ...values.map((value) => findNonPlainPart(value, 'answer')),
-  ].find((part) => part !== undefined);
-  return nonPlainError(found?.path ?? 'state', found?.problem ?? 'is nested too deeply');
+/** Returns the reason why the values of a handler cannot be sent. */
+function findViolation(roots: readonly unknown[], values: readonly unknown[]): ContractViolation {
+  const found = findExceededLimit([
+    ...roots.map((root, i) => [i === 0 ? 'state' : 'message', root] as const),
+    ...values.map((value) => ['value', value] as const),
+  ]);
+  return found?.path ? nonPlainError(found.path, 'contains itself, or is nested too deeply') : tooMuchDataError();
 }

@@ -1,9 +1,9 @@
 /** Limits what a handler can produce, for example a state of a hundred megabytes or a million messages in one call. */
 
 import { tooManyEffectsError, tooMuchDataError } from '@weekend/protocol/contract-violation';
+import { maxEffects } from '../sandbox-limits.ts';
 
 const { values } = Object;
-const maxEffects = 10_000;
 const maxBytes = 8 * 2 ** 20;
 
 /** The approximate size of a value or a field. */

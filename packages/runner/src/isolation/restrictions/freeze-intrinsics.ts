@@ -5,8 +5,6 @@
 
 /** Freezes everything that is reachable from these globals, or from iterators, generators and async functions. */
 export function freezeIntrinsics(globalNames: readonly string[]): void {
-  // The sandbox of the class grader uses Node's flag.
-  if (Object.isFrozen(Array.prototype)) return;
   const names = globalNames.filter((name) => name !== 'globalThis' && name !== 'console');
   for (const name of names)
     if (/^(Object|Function|\w*Error)$/.test(name)) allowOverriding(Reflect.get(globalThis, name).prototype);

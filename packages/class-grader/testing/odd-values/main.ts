@@ -1,0 +1,35 @@
+/**
+ * Compares the verdicts of `grade` and `class grade` for generated slips with odd values. Prints one line of JSON for each case.
+ * Exits with 1 if only one grader passes a milestone, unless `grade` warns about a limit.
+ *
+ *     node packages/class-grader/testing/odd-values/main.ts [--seed N] [--cases N] [STAGE...]
+ */
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { findStage, stages } from '@weekend/workshop/stages';
+import { print } from '@weekend/workshop/terminal/output';
+import { generateCases } from './cases.ts';
+import { compareInProcesses, compareQuickly } from './compare.ts';
+
+enableCompileCache();
+const { values, positionals } = parseArgs({
+  options: { seed: { type: 'string', default: '1' }, cases: { type: 'string', default: '42' } },
+  allowPositionals: true,
+});
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'odd-values-')));
+process.on('exit', () => rmSync(folder, { recursive: true }));
+
+for (const stage of positionals.length > 0 ? positionals.map((name) => findStage(name, 'test')) : stages) {
+  let remaining = Number(values.cases);
+  const cases = await generateCases(stage, Number(values.seed) * 100 + Number(stage.number), 50 * remaining);
+  const compare = stage.async ? compareInProcesses : compareQuickly;
+  for await (const { atHome, inClass, ...rest } of compare(stage, cases, join(folder, stage.name))) {
+    const isEqual = atHome === 'warned' || (atHome === 'passed') === (inClass === 'passed');
+    print(JSON.stringify({ stage: stage.name, isEqual, atHome, inClass, ...rest }));
+    if (!isEqual) process.exitCode = 1;
+    if (--remaining === 0) break;
+  }
+}
