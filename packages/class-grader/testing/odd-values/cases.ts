@@ -18,7 +18,7 @@ export function generateCases({ handlers, milestones, async }: Stage, seed: numb
   // The slip of an async stage is in all functions, because each attempt needs new processes.
   const slip = fc.record({
     handler: fc.constantFrom(undefined, ...(async ? [] : handlers)),
-    place: fc.constantFrom(...places),
+    place: fc.constantFrom(...places.filter((place) => !async || place !== 'state')),
     method: fc.constantFrom(undefined, ...(async ? [] : methods)),
     path: fc.array(fc.nat(20), { minLength: 1, maxLength: 3 }),
     value: fc.constantFrom(...(Object.keys(oddValues) as Slip['value'][])),

@@ -22,13 +22,29 @@ import { sandboxFlags, sandboxProgram } from '../../src/sandbox/programs.ts';
 import { JsonChannel } from '../../src/wire/json-channel.ts';
 import { type OddCase, writeSubmission } from './cases.ts';
 
-/** The verdicts of both graders: `passed`, `warned` (passed, with a warning about a limit), or how the milestone failed. */
+/** The verdicts of both graders: `passed`, `warned` (passed, with a warning about a limit), `stopped` (no mistake in the allowed calls), or how the milestone failed. */
 export type Comparison = OddCase & { atHome: string; inClass: string };
 
 const randomOptions = { seed: 1, seeds: 2, turnsToTell: 0 };
 
+const noMoreCalls = 'no more calls';
+
+/** Returns a new stage with the slip. Its functions throw after `maxCalls` calls, which ends a long milestone early. */
+function prepareStage(stage: RemoteStage['handlers'], slip: OddCase['slip'], maxCalls: number): Handlers {
+  stage.selectSlip?.(slip);
+  let calls = 0;
+  const limited =
+    (handler: (...args: unknown[]) => unknown) =>
+    (...args: unknown[]) => {
+      if (++calls > maxCalls) throw new Error(noMoreCalls);
+      return handler(...args);
+    };
+  return Object.fromEntries(Object.entries(stage).map(([name, handler]) => [name, limited(handler)]));
+}
+
 function verdictOf(outcome: Outcome, rejections: readonly unknown[] = []): string {
   if (outcome.kind === 'broken') return outcome.broken.mistake?.id ?? outcome.kind;
+  if (outcome.kind === 'threw' && outcome.message.includes(noMoreCalls)) return 'stopped';
   if (outcome.kind !== 'passed') return outcome.kind;
   if (rejections.length > 0) return 'threw';
   return outcome.notes?.some(({ id }) => id === 'sandbox-limit') ? 'warned' : 'passed';
@@ -48,7 +64,7 @@ export async function* compareInProcesses(stage: Stage, cases: OddCase[], folder
 }
 
 /** Runs the suite in this process, with one sandbox for all cases. Skips a case whose slip does not happen. Not for async stages. */
-export async function* compareQuickly(stage: Stage, cases: OddCase[], folder: string): AsyncGenerator<Comparison> {
+export async function* compareQuickly(stage: Stage, cases: OddCase[], folder: string, maxCalls: number): AsyncGenerator<Comparison> {
   const file = writeSubmission(stage, folder);
   const suite = await loadOneSuite(stage.name);
   const hooks = registerHooks(restrictImports(file, stage.imports));
@@ -60,16 +76,12 @@ export async function* compareQuickly(stage: Stage, cases: OddCase[], folder: st
     for (const { slip, milestone } of cases) {
       const test = suite.milestones.find(({ id }) => id === milestone) as Milestone<Handlers>;
       const own = checkedStage({ report() {} }, suite, module) as RemoteStage['handlers'];
-      own.selectSlip?.(slip);
-      const outcome = await runMilestoneSafely(test, own, randomOptions);
+      const outcome = await runMilestoneSafely(test, prepareStage(own, slip, maxCalls), randomOptions);
       await setImmediate();
       const atHome = verdictOf(outcome, rejections.splice(0));
       if (!own.hasSlipHappened?.()) continue;
       const { remote } = sandbox;
-      // A new object, because a suite remembers the results of each stage.
-      const handlers = { ...remote.handlers };
-      handlers.selectSlip?.(slip);
-      const result = await remote.run(() => runMilestoneSafely(test, handlers, randomOptions));
+      const result = await remote.run(() => runMilestoneSafely(test, prepareStage(remote.handlers, slip, maxCalls), randomOptions));
       const { refusal } = sandbox;
       yield { slip, milestone, atHome, inClass: refusal ?? verdictOf(result, remote.settle()) };
       if (refusal === undefined) continue;
