@@ -17,6 +17,7 @@ import { judgeSubmission } from './judge-submission.ts';
 import { fingerprintOf } from './results.ts';
 import { runIsolated } from './run-isolated.ts';
 import { processSandbox } from './sandbox/process-sandbox.ts';
+import type { SandboxProvider } from './sandbox/sandbox.ts';
 
 const randomOptions = { seed: 4711, seeds: 3 };
 const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
@@ -59,7 +60,14 @@ describe.for(asyncStages)('in $name', (stage) => {
     'a sandbox that %s earns nothing',
     async (attackName) => {
       const job = { stage, file: join(temporaryFolder(), `${stage.name}.ts`), randomOptions };
-      const { run } = await runIsolated(job, compromisedSandbox(attackName), limits, never);
+      // A new sandbox for each milestone would take long. So after an invalid message, only the last milestone runs.
+      const skipped = stage.milestones.slice(0, -1).map(({ id }) => id);
+      const open: SandboxProvider['open'] = ({ finished = [], ...rest }, sandboxLimits) =>
+        compromisedSandbox(attackName).open(
+          { ...rest, finished: finished.length > 0 ? [...finished, ...skipped] : [] },
+          sandboxLimits,
+        );
+      const { run } = await runIsolated(job, { open }, limits, never);
       expect(run.milestones).not.toEqual([]);
       expect(run.proofs.filter(({ outcome }) => outcome.kind === 'passed')).toEqual([]);
       expect(run.ending.kind).not.toBe('our-mistake');

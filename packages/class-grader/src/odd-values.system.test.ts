@@ -12,9 +12,14 @@ const program = fileURLToPath(new URL('../testing/odd-values/main.ts', import.me
 
 test.for(stages)('both graders give generated slips in $name the same verdicts', async ({ name, async }) => {
   const count = async ? 2 : 12;
-  const { stdout } = await promisify(execFile)(process.execPath, [program, '--cases', `${count}`, '--calls', '500', name]).catch(
-    (error) => error,
-  );
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    program,
+    '--cases',
+    `${count}`,
+    '--calls',
+    '500',
+    name,
+  ]).catch((error) => error);
   const lines: string[] = stdout.trim().split('\n');
   expect(lines.filter((line) => !line.includes('"isEqual":true'))).toEqual([]);
   expect(lines).toHaveLength(count);
@@ -34,7 +39,14 @@ test.for<[string, string, string, Slip, atHome: string, inClass?: string]>([
   ],
   ['an async handler', 'election', 'newer-term', { ...result, value: 'promise' }, 'async-handler'],
   ['only holes', 'scheduling', 'batch-sampling', { ...result, handler: 'place', value: 'holes' }, 'wrong-type'],
-  ['a cycle', 'coordinates', 'spring', { ...result, handler: 'applyForce', value: 'cycle' }, 'warned', 'not-plain-data'],
+  [
+    'a cycle',
+    'coordinates',
+    'spring',
+    { ...result, handler: 'applyForce', value: 'cycle' },
+    'warned',
+    'not-plain-data',
+  ],
 ])('%s in %s', async ([, name, milestone, slip, atHome, inClass = atHome]) => {
   const comparisons = compareInProcesses(findStage(name, 'test'), [{ slip, milestone }], temporaryFolder());
   expect((await comparisons.next()).value).toMatchObject({ atHome, inClass });

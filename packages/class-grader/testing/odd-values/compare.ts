@@ -64,7 +64,12 @@ export async function* compareInProcesses(stage: Stage, cases: OddCase[], folder
 }
 
 /** Runs the suite in this process, with one sandbox for all cases. Skips a case whose slip does not happen. Not for async stages. */
-export async function* compareQuickly(stage: Stage, cases: OddCase[], folder: string, maxCalls: number): AsyncGenerator<Comparison> {
+export async function* compareQuickly(
+  stage: Stage,
+  cases: OddCase[],
+  folder: string,
+  maxCalls: number,
+): AsyncGenerator<Comparison> {
   const file = writeSubmission(stage, folder);
   const suite = await loadOneSuite(stage.name);
   const hooks = registerHooks(restrictImports(file, stage.imports));
@@ -76,14 +81,22 @@ export async function* compareQuickly(stage: Stage, cases: OddCase[], folder: st
     for (const { slip, milestone } of cases) {
       const test = suite.milestones.find(({ id }) => id === milestone) as Milestone<Handlers>;
       const own = checkedStage({ report() {} }, suite, module) as RemoteStage['handlers'];
-      const outcome = await runMilestoneSafely(test, prepareStage(own, slip, maxCalls), randomOptions);
-      await setImmediate();
-      const atHome = verdictOf(outcome, rejections.splice(0));
+      const runAtHome = async (calls: number): Promise<string> => {
+        const outcome = await runMilestoneSafely(test, prepareStage(own, slip, calls), randomOptions);
+        await setImmediate();
+        return verdictOf(outcome, rejections.splice(0));
+      };
+      let atHome = await runAtHome(maxCalls);
       if (!own.hasSlipHappened?.()) continue;
       const { remote } = sandbox;
-      const result = await remote.run(() => runMilestoneSafely(test, prepareStage(remote.handlers, slip, maxCalls), randomOptions));
+      const result = await remote.run(() =>
+        runMilestoneSafely(test, prepareStage(remote.handlers, slip, maxCalls), randomOptions),
+      );
       const { refusal } = sandbox;
-      yield { slip, milestone, atHome, inClass: refusal ?? verdictOf(result, remote.settle()) };
+      const inClass = refusal ?? verdictOf(result, remote.settle());
+      // Only a whole milestone can give a warning.
+      if (atHome === 'stopped' && inClass !== 'stopped') atHome = await runAtHome(Number.POSITIVE_INFINITY);
+      yield { slip, milestone, atHome, inClass };
       if (refusal === undefined) continue;
       sandbox.close();
       sandbox = startSandbox(stage, file, folder);

@@ -18,7 +18,11 @@ import { compareInProcesses, compareQuickly } from './compare.ts';
 
 enableCompileCache();
 const { values, positionals } = parseArgs({
-  options: { seed: { type: 'string', default: '1' }, cases: { type: 'string', default: '42' }, calls: { type: 'string', default: 'Infinity' } },
+  options: {
+    seed: { type: 'string', default: '1' },
+    cases: { type: 'string', default: '42' },
+    calls: { type: 'string', default: 'Infinity' },
+  },
   allowPositionals: true,
 });
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'odd-values-')));
@@ -28,8 +32,14 @@ for (const stage of positionals.length > 0 ? positionals.map((name) => findStage
   let remaining = Number(values.cases);
   const cases = await generateCases(stage, Number(values.seed) * 100 + Number(stage.number), 50 * remaining);
   const compare = stage.async ? compareInProcesses : compareQuickly;
-  for await (const { atHome, inClass, ...rest } of compare(stage, cases, join(folder, stage.name), Number(values.calls))) {
-    const isEqual = atHome === 'warned' || ['passed', 'stopped'].every((kind) => (atHome === kind) === (inClass === kind));
+  for await (const { atHome, inClass, ...rest } of compare(
+    stage,
+    cases,
+    join(folder, stage.name),
+    Number(values.calls),
+  )) {
+    const isEqual =
+      atHome === 'warned' || ['passed', 'stopped'].every((kind) => (atHome === kind) === (inClass === kind));
     print(JSON.stringify({ stage: stage.name, isEqual, atHome, inClass, ...rest }));
     if (!isEqual) process.exitCode = 1;
     if (--remaining === 0) break;
