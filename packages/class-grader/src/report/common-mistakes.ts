@@ -1,7 +1,7 @@
 /** Groups students by their mistakes. */
 import type { Failure } from '@weekend/workshop/grade';
 import type { CommonMistake, MistakeGroup, StudentRow } from './document.ts';
-import { findStanding } from './standing.ts';
+import { classifyFailures } from './failures.ts';
 
 /** Groups students that fail exactly the same milestones, the largest group first. Leaves out groups of one student. */
 export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] {
@@ -9,7 +9,7 @@ export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] 
   for (const { student, stages } of students)
     for (const result of stages) {
       if (result.kind !== 'graded' || result.grade.problem !== undefined) continue;
-      const { mistakes, unwritten } = findStanding(result.grade);
+      const { mistakes, unwritten } = classifyFailures(result.grade);
       const [first] = mistakes;
       if (!first) continue;
       const milestones = result.grade.milestones.flatMap(({ id, failure }) =>
@@ -41,7 +41,7 @@ const maxCommonMistakes = 10;
 export function findCommonMistakes(students: readonly StudentRow[]): CommonMistake[] {
   const failures = students.flatMap(({ student, stages }) =>
     stages.flatMap((result) =>
-      (result.kind === 'graded' ? findStanding(result.grade).mistakes : []).map(({ id, failure }) => ({
+      (result.kind === 'graded' ? classifyFailures(result.grade).mistakes : []).map(({ id, failure }) => ({
         student,
         stage: result.stage,
         milestone: id,

@@ -10,8 +10,8 @@ import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import { comparisonTable } from './comparison-table.ts';
 import type { StageRow, StudentRow } from './document.ts';
+import { classifyFailures } from './failures.ts';
 import { type Html, html, page } from './html.ts';
-import { findStanding } from './standing.ts';
 import { gradeDetails, stageSection, summarySection } from './student-page.ts';
 
 /** `copies`: the folder with the student's graded files. */
@@ -40,7 +40,7 @@ function comparison(student: string, grade: Grade, copies: string): Html {
   const files = readFilesBelow(folder);
   const text = files.find(({ path }) => path === mainFile)?.text ?? '';
   const compared = compareFunctions(stage, join(folder, mainFile), text, reachedInGrade(stage, grade));
-  const { title = '', failure } = findStanding(grade).first ?? {};
+  const { title = '', failure } = classifyFailures(grade).first ?? {};
   const [heading, ...details] =
     failure?.explanation && failure.kind !== 'problem' ? summarize(failure.explanation) : [];
   const executed = failure?.executed?.[0]?.lines;

@@ -45,7 +45,7 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
     '100',
     expect.stringMatching(/^60 Step 5: .*Not written yet: onAppendEntriesReply$/),
     cells[1]?.replaceAll(/<.*?>/g, ''),
-    expect.stringMatching(/^20 Step 3: .*Not written yet\.$/),
+    expect.stringMatching(/^20 Step 3: .*Not written yet, or without effect\.$/),
     expect.stringMatching(/ Step 3: .*commitIndex/),
     expect.stringMatching(/^0 .*does not compile/),
   ]);
@@ -57,8 +57,9 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
 
   for (const page of ['comparisons/2-ben', 'comparisons/4-dan', 'students/2-ben'].map((each) => read(`${each}.html`))) {
     expect(page).toContain('Not written yet');
-    expect(page).not.toMatch(/<mark>|✘/);
+    expect(page).not.toMatch(/<mark>|<td class="bad">/);
   }
+  expect(read('students/4-dan.html').match(/Expected:/g)).toHaveLength(1);
   expect(read('comparisons/5-eve.html')).toMatch(/id="log-replication".*class="differs".*?max.*<details>/s);
   expect(read('comparisons/6-fay.html')).toMatch(/<mark><span class="tok-keyword">if/);
 });

@@ -115,12 +115,12 @@ test.each([
   expect(graded(stageOf(word), passedSteps).compared().step).toBe(step);
 });
 
-test('finds handlers in a class and helpers in other files, and pairs a renamed helper', () => {
+test.each(['votes.ts', 'votes.mts'])('finds handlers in a class and a renamed helper in %s', (name) => {
   const { at, save, compared } = graded(election, 6);
   const [object = '', helper] = after(election, 6).replaceAll('checkMajority', 'count').split('\nfunction');
-  writeFileSync(join(dirname(at.studentFile(election)), 'votes.ts'), `\ufeffexport function${helper}`, 'utf16le');
+  writeFileSync(join(dirname(at.studentFile(election)), name), `\ufeffexport function${helper}`, 'utf16le');
   const asClass = object.replace(/export const .*/, 'class Mine {').replaceAll(/^ {2}\},/gm, '}');
-  save(`import { count } from './votes.ts';\n${asClass}\nexport const election = new Mine();`);
+  save(`import { count } from './${name}';\n${asClass}\nexport const election = new Mine();`);
   const { functions } = compared();
   expect(functions[0]).toMatchObject({ name: 'onNewerTerm', same: true });
   expect(functions.at(-1)).toMatchObject({ name: 'count / checkMajority', same: true });

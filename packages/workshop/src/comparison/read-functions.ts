@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import type { AnyNode, Comment } from 'acorn';
+import { listHelpers } from '../files/list-modules.ts';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
 import { parseSource, stripTypes } from '../parse-source.ts';
 import type { Stage } from '../stages.ts';
@@ -59,7 +60,9 @@ function readModules(stage: Stage, file: string, text: string): Definition[] {
       const module = length <= maxLength && readModule(stage, path, source.replaceAll(/\r\n?/g, '\n'));
       if (!module) return [];
       all.push(...module.definitions);
-      for (const each of module.imports) sources.set(each, sources.get(each) ?? readText(join(dirname(file), each)));
+      const helpers = module.imports.length > 0 ? listHelpers(file) : [];
+      for (const each of module.imports.filter((name) => helpers.includes(name)))
+        sources.set(each, sources.get(each) ?? readText(join(dirname(file), each)));
     }
     return all;
   } catch (error) {
@@ -104,9 +107,9 @@ function readModule(
     ...readShape(value, outerNames),
   }));
   const imports = body
-    .flatMap((node) => ('source' in node && `${node.source?.value}`.match(/^\.[^\\]*\.[jt]s$/)) || [])
+    .flatMap((node) => ('source' in node && `${node.source?.value}`.match(/^\..*/)) || [])
     .map((path) => posix.join(posix.dirname(file), path));
-  return { definitions, imports: imports.filter((path) => !path.startsWith('..')) };
+  return { definitions, imports };
 }
 
 function isEmptyFunction(node: AnyNode): boolean {

@@ -1,4 +1,4 @@
-/** Finds a student's step in a grade, and tells mistakes from code that is not written yet. All reports of a class use this file. */
+/** Finds a student's step in a grade, and separates mistakes from code that is not written yet. All reports of a class use this file. */
 import { t } from '@weekend/messages/t';
 import { explainResult } from '@weekend/runner/grade/explain-failure';
 import { positionInGrade } from '@weekend/workshop/comparison/reached';
@@ -10,8 +10,10 @@ import { readTask } from '@weekend/workshop/task';
 
 type Failed = Result & { failure: Failure };
 
-export interface Standing {
-  /** The failure that `grade` shows to the student. Missing if the student has not begun its step. */
+export interface Failures {
+  /** The failure that `grade` shows to the student. */
+  shown: Failed | undefined;
+  /** The same, unless its step is not written yet. */
   first: Failed | undefined;
   /** The broken rules and exceptions up to the student's step, beginning with `first`. */
   mistakes: Failed[];
@@ -19,7 +21,7 @@ export interface Standing {
   unwritten: string[];
 }
 
-export function findStanding(grade: Grade): Standing {
+export function classifyFailures(grade: Grade): Failures {
   const stage = findStage(grade.stage, t('do-grade-class'));
   const position = positionInGrade(stage, grade);
   const ahead = position?.ahead ?? [];
@@ -27,27 +29,29 @@ export function findStanding(grade: Grade): Standing {
   const failed = grade.milestones.filter((each): each is Failed => each.failure !== undefined);
   const unwritten = failed.filter(({ id, failure }) => failure.kind === 'not-written' || notBegun.includes(id));
   const written = failed.filter((each) => !unwritten.includes(each));
-  const chosen = chooseFailure(stage, failed);
-  const first = written.find((each) => each === chosen);
+  const shown = chooseFailure(stage, failed);
+  const first = written.find((each) => each === shown);
   const mistakes = [...new Set([first ?? [], written].flat())].filter(
     ({ id, failure }) => /^(broken|threw)$/.test(failure.kind) && !ahead.includes(id),
   );
-  return { first, mistakes, unwritten: unwritten.map(({ id }) => id) };
+  return { shown, first, mistakes, unwritten: unwritten.map(({ id }) => id) };
 }
 
 /** Returns the student's step, and the first mistake or what is not written. Both are empty for a finished stage. */
-export function describeStanding(grade: Grade): { step: string; state: string; isMistake: boolean } {
+export function describePosition(grade: Grade): { step: string; state: string; isMistake: boolean } {
   const stage = findStage(grade.stage, t('do-grade-class'));
   const task = readTask(stage);
-  const { first } = findStanding(grade);
+  const { shown, first } = classifyFailures(grade);
   // A file that does not load has a problem in every milestone, and thus no step.
   const hasRun = grade.milestones.some(({ failure }) => failure?.kind !== 'problem');
-  const current = hasRun ? stepOf(task, chooseFailure(stage, grade.milestones)?.id ?? '') : undefined;
+  const current = hasRun ? stepOf(task, shown?.id ?? '') : undefined;
   const step = current ? t('class-step', { number: current.number, title: current.title }) : '';
   if (first) return { step, state: explainResult(stage.name, first, grade.milestones)?.found ?? '', isMistake: true };
   if (!current) return { step, state: '', isMistake: false };
   const names = functionsOf(task, current, stage.handlers).filter((name) => grade.unwritten?.includes(name));
-  const missing = names.length > 0 ? t('class-unwritten-names', { names: names.join(', ') }) : t('class-unwritten');
+  // If a step only changes earlier functions, a wrong attempt can fail in the same way as no attempt.
+  const sentence = t(shown?.failure.kind === 'not-written' ? 'class-unwritten' : 'class-no-effect');
+  const missing = names.length > 0 ? t('class-unwritten-names', { names: names.join(', ') }) : sentence;
   const state = passesMainPath(stage, grade.milestones) ? `${t('class-main-path-passed')} ${missing}` : missing;
   return { step, state, isMistake: false };
 }
