@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { t } from '@weekend/messages/t';
 import { isSealed, unseal } from '@weekend/sealed/file';
+import type { SolutionLock } from '@weekend/workbench/server';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath, root } from '@weekend/workshop/paths';
@@ -22,7 +23,7 @@ export const readableReferences = 'solutions/.readable';
 export async function unlock(word: string, key: string | undefined, isConfirmed: boolean): Promise<ExitCode> {
   const stage = findStage(word, t('do-run', { command: 'unlock' }));
   const wasLocked = isLocked(stage);
-  if (wasLocked) await open(stage, key, isConfirmed);
+  if (wasLocked) await openLock(stage, key, isConfirmed);
   else openCheckpoints(stage);
   print(t(wasLocked ? 'unlocked' : 'unlocked-already', { stage: stage.name, file: displayPath(referenceFile(stage)) }));
   return exitCodes.passed;
@@ -31,10 +32,19 @@ export async function unlock(word: string, key: string | undefined, isConfirmed:
 /** Asks whether to open the reference solution, if it is locked. Throws if it stays locked. */
 export async function ensureUnlocked(word: string): Promise<void> {
   const stage = findStage(word, t('do-run', { command: 'diff' }));
-  if (isLocked(stage)) await open(stage, undefined, false);
+  await openLock(stage, undefined, false);
 }
 
 export const isLocked = (stage: Stage): boolean => !isReadable(referenceFile(stage));
+
+/** Returns what opens a locked solution: a key in a kit, a confirmation in a starter, and only the mentor in a template. */
+export function findLock(stage: Stage): SolutionLock | undefined {
+  if (!isLocked(stage)) return undefined;
+  if (existsSync(join(root, sealedReferences))) return 'key';
+  return existsSync(readableFile(stage)) ? 'confirmation' : 'mentor';
+}
+
+const readableFile = ({ name }: Stage): string => join(root, readableReferences, name);
 
 function isReadable(file: string): boolean {
   const text = readTextIfExists(file);
@@ -43,7 +53,7 @@ function isReadable(file: string): boolean {
 
 /** Completes an unlocked stage. Releases up to 0.5.0 opened only the reference solution. */
 export function openCheckpoints(stage: Stage): void {
-  const sealed = readTextIfExists(join(root, readableReferences, stage.name));
+  const sealed = readTextIfExists(readableFile(stage));
   if (sealed !== undefined) writeSolution(unseal(sealed));
 }
 
@@ -53,17 +63,19 @@ function writeSolution(json: string): void {
     if (!isReadable(join(root, path))) writeFileAtomic(join(root, path), text, 0o644);
 }
 
-async function open(stage: Stage, key: string | undefined, isConfirmed: boolean): Promise<void> {
+/** Opens a locked solution, for the terminal and the workbench. Throws if it stays locked. */
+export async function openLock(stage: Stage, key: string | undefined, isConfirmed: boolean): Promise<void> {
+  const lock = findLock(stage);
+  if (!lock) return;
   const values = { stage: stage.name, command: `${weekendCommand()} unlock ${stage.name}` };
-  if (existsSync(join(root, sealedReferences))) {
+  if (lock === 'key') {
     if (key === undefined) throw new UserError(t('unlock-needs-key', values));
     return openWithKey(stage, key);
   }
-  const sealed = readTextIfExists(join(root, readableReferences, stage.name));
-  if (sealed === undefined) throw new UserError(t('unlock-in-template', values));
+  if (lock === 'mentor') throw new UserError(t('unlock-in-template', values));
   if (!isConfirmed && !(await confirm(t('unlock-question', values))))
     throw new UserError(t('unlock-not-confirmed', values));
-  writeSolution(unseal(sealed));
+  openCheckpoints(stage);
 }
 
 function openWithKey(stage: Stage, key: string): void {

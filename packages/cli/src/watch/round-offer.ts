@@ -1,13 +1,10 @@
 /** Offers what follows a save in `watch`: the next stage, and the comparison with the reference solution. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { passesMainPath } from '@weekend/workshop/main-path';
-import { root } from '@weekend/workshop/paths';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { offerLines } from '../status/offer-lines.ts';
-import { isLocked, readableReferences } from '../unlock/command.ts';
+import { findLock, isLocked } from '../unlock/command.ts';
 import type { Round } from './round.ts';
 
 /** Returns no lines while the student works on this stage. */
@@ -20,7 +17,7 @@ export function roundOffer(round: Round): string[] {
 
 /** Offers the comparison with a locked solution that the student can open without a key. `diff` asks before it opens it. */
 export const lockedCompareOffer = (round: Round): string[] =>
-  isLocked(round.stage) && existsSync(join(root, readableReferences, round.stage.name)) ? compareOffer(round) : [];
+  findLock(round.stage) === 'confirmation' ? compareOffer(round) : [];
 
 function compareOffer({ stage }: Round): string[] {
   const command = `${weekendCommand()} diff ${stage.name} --against reference`;

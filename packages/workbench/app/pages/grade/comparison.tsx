@@ -1,30 +1,82 @@
-/** Offers the comparison of the student's file with the solution, if that is unlocked. */
+/** Offers the comparison of the student's file with the solution. A locked solution opens as in the terminal. */
 import { useSignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Answer, SolutionComparison, SolutionLock } from '../../../server/http-types.ts';
+import { isSite } from '../../is-site.ts';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { Dialog } from '../parts/dialog.tsx';
-import { useJson } from '../use-json.ts';
-import { code } from './grades.ts';
+import { InlineCode } from '../parts/inline-code.tsx';
+import { getJson, isAnswer, postCommand } from '../server.ts';
 
 const classes: Record<string, string> = { '+': 'added', '-': 'removed', '@': 'quiet' };
 
 export const Comparison: FunctionComponent<{ stage: string }> = ({ stage }) => {
   const open = useSignal(false);
-  // Loads it again when the dialog opens, because the step or the language may have changed.
-  const version = JSON.stringify([code.value, open.value]);
-  const { patch, html } = useJson<{ patch?: string; html?: string }>(`/api/comparison/${stage}`, version) ?? {};
   const w = words.value.grade;
-  if (patch === undefined) return null;
+  // The static site has the reference solutions only in minified form.
+  if (isSite) return null;
   return (
     <>
       <button type="button" onClick={() => (open.value = true)}>
         {w.compare}
       </button>
       <Dialog open={open} title={w.compare}>
-        {html ? <Scroller class="comparison" label={w.compare} drawing={html} /> : <Patch patch={patch} />}
+        <Content stage={stage} />
       </Dialog>
     </>
+  );
+};
+
+const Content: FunctionComponent<{ stage: string }> = ({ stage }) => {
+  const loaded = useSignal<SolutionComparison | Answer | undefined>(undefined);
+  const load = async (): Promise<void> => {
+    const request = getJson<SolutionComparison>(`/api/comparison/${stage}`);
+    loaded.value = await request.catch(({ message }: Error): Answer => ({ ok: false, message }));
+  };
+  useEffect(() => void load(), [stage]);
+  const result = loaded.value;
+  if (!result || isAnswer(result)) return <p role="status">{result?.message ?? '…'}</p>;
+  if ('lock' in result) return <Unlock stage={stage} lock={result.lock} onOpen={load} />;
+  const { html, patch } = result;
+  return html ? (
+    <Scroller class="comparison" label={words.value.grade.compare} drawing={html} />
+  ) : (
+    <Patch patch={patch} />
+  );
+};
+
+const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): void }> = ({ stage, lock, onOpen }) => {
+  const key = useSignal('');
+  const refusal = useSignal('');
+  const w = words.value.grade.unlock;
+  const submit = async (event: Event): Promise<void> => {
+    event.preventDefault();
+    const { ok, message } = await postCommand(`/api/unlock/${stage}`, { key: key.value });
+    if (ok) onOpen();
+    else refusal.value = message;
+  };
+  return (
+    <form onSubmit={submit}>
+      <p>
+        <InlineCode text={w.locks[lock](stage)} />
+      </p>
+      <p class="row">
+        {lock === 'key' && (
+          <label>
+            {w.key}{' '}
+            <input required maxLength={100} value={key} onInput={(event) => (key.value = event.currentTarget.value)} />
+          </label>
+        )}
+        {lock !== 'mentor' && <button type="submit">{w.open}</button>}
+      </p>
+      {refusal.value && (
+        <p class="notice bad" role="alert">
+          {refusal}
+        </p>
+      )}
+    </form>
   );
 };
 

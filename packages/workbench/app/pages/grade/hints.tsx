@@ -1,4 +1,4 @@
-/** The three hints of a milestone, shown one at a time. */
+/** The three hints of a milestone, shown one at a time. The comparison with the solution follows the last hint. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Hints as Told } from '../../../server/http-types.ts';
@@ -6,6 +6,7 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { isAnswer, post } from '../server.ts';
+import { Comparison } from './comparison.tsx';
 import { shown } from './grades.ts';
 
 /** The hints that the student has opened, by stage, milestone and first hint. */
@@ -43,7 +44,9 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
         </ol>
       )}
       <div class="row">
-        {left !== 0 && (
+        {left === 0 ? (
+          <Comparison stage={stage} />
+        ) : (
           <button type="button" disabled={isGrading} onClick={() => void oneMore(path, key)}>
             {isGrading ? w.hintsAfterGrade : label}
           </button>
