@@ -1,11 +1,21 @@
 /** Follows a student who runs `weekend workbench --open` in a starter, and then uses only the browser. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { checkpointFile, findStage } from '@weekend/workshop/stages';
+import { delimiter, dirname, join } from 'node:path';
+import { checkpointFile, findStage, referenceFile } from '@weekend/workshop/stages';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { encryptReference } from '../../cli/src/unlock/encrypted-reference.ts';
 import { launch } from '../../workbench/e2e/browser.ts';
 import { createFolder } from '../src/pages/reader-folder.ts';
 
@@ -40,6 +50,8 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.locator('.home').waitFor();
   }
 
+  const weekend = (...args: string[]) =>
+    execFileSync(process.execPath, ['packages/cli/bin/weekend.js', ...args], { cwd: folder, encoding: 'utf8' });
   const goTo = (route: string) => page.goto(new URL(`/#/${route}`, page.url()).href);
   const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
   const line = (hasText: string) => page.locator('.cm-line', { hasText });
@@ -78,7 +90,62 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     expect(response.status()).toBe(403);
   });
 
-  test('the student types the first step, saves stages 03 to 05, and gets a key after killing the leader', async () => {
+  test('after the last hint, a confirmation or the key of a kit opens the comparison of the step', async () => {
+    const dialog = page.getByRole('dialog');
+    async function readHints(stage: string) {
+      await goTo(`grade/${stage}`);
+      await page.locator(`.cm-content[aria-label$="/${stage}.ts"]`).waitFor();
+      for (const name of ['Show a hint', 'Next hint (2 left)']) await click(name);
+      await page.locator('.hint').nth(1).waitFor();
+      expect(await page.getByRole('button', { name: /^Compare/ }).count()).toBe(0);
+      for (const name of ['Next hint (1 left)', /^Compare/]) await click(name);
+    }
+
+    await readHints('election');
+    await dialog.getByText('You learn more').waitFor();
+    expect(readFileSync(join(folder, 'solutions/03-election/election.ts'), 'utf8')).toMatch(/^weekend-sealed:/);
+    await click('Open the solution');
+    await dialog.getByText('Compared with the solution after step 1').waitFor();
+    expect(await dialog.textContent()).not.toContain('onRequestVoteReply');
+    await click('Close');
+
+    // This file makes the folder a kit.
+    const references = join(folder, 'kit/references.json');
+    const solution = JSON.stringify([
+      ['solutions/05-kv-store/kv-store.ts', readFileSync(referenceFile(findStage('kv-store', 'test')), 'utf8')],
+    ]);
+    mkdirSync(dirname(references), { recursive: true });
+    writeFileSync(references, JSON.stringify({ 'kv-store': encryptReference(solution, 'K7QM-2XWT-9HJC') }));
+    await readHints('kv-store');
+    for (const [key, result] of Object.entries({ AAAA: 'is not the key', 'K7QM-2XWT-9HJC': 'after step 1' })) {
+      await dialog.getByLabel('Key').fill(key);
+      await click('Open the solution');
+      await dialog.getByText(result).waitFor();
+    }
+    await click('Close');
+    rmSync(references);
+  });
+
+  test('if the nodes crash at the start, the guide shows their error and offers the simulation', async () => {
+    const file = join(folder, 'exercises/03-election/election.ts');
+    const stub = readFileSync(file, 'utf8');
+    const election = readFileSync(checkpointFile(findStage('election', 'test'), 6), 'utf8');
+    writeFileSync(file, `${election}\nif ('process' in globalThis) throw new Error('my mistake');`);
+    await goTo('finish');
+    await page.getByRole('button', { name: 'Start the five nodes' }).waitFor();
+    await click('Start the five nodes');
+    await page.getByRole('alert').getByText('my mistake').waitFor();
+    await page.getByRole('link', { name: 'Use simulated nodes' }).click();
+    for (const name of ['Start the five nodes', 'Put the key', /^Kill the leader/, 'Get city']) await click(name);
+    await page.getByText('returned city = Kyoto').waitFor();
+    expect(await page.locator('.node.down').count()).toBe(1);
+    for (const name of [/^Optional/, 'Put the key', /^Start n\d/, 'Put the key']) await click(name);
+    await page.getByText('is confirmed').waitFor();
+    expect(await page.locator('.is-leader .entry.is-stored').count()).toBe(0);
+    writeFileSync(file, stub);
+  });
+
+  test('the student types the first step, saves stages 03 to 05, and follows the guide on real processes', async () => {
     await goTo('grade/concurrency');
     for (const [name, code] of Object.entries({
       oneAfterAnother: 'const all = []; for (const task of tasks) all.push(await task()); return all;',
@@ -100,22 +167,48 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
       await page.getByRole('heading', { name: `stage ${stage.number} is done` }).waitFor();
     }
 
+    for (const name of ['concurrency', 'consistency']) weekend('catch-up', name);
+
+    // A cluster of three is in the guide's way.
     await goTo('cluster');
+    await page.evaluate(() => {
+      const check = () => document.querySelector('.is-down') && sessionStorage.setItem('looked-crashed', 'yes');
+      new MutationObserver(check).observe(document, { subtree: true, childList: true, attributes: true });
+    });
     await click('Start the cluster');
-    const leader = page.locator('.member.is-leader').first();
-    await leader.waitFor();
-    expect(await page.locator('details pre').last().textContent()).toMatch(/exercises.03.*exercises.04.*exercises.05/s);
-    await click('Put');
-    await page.getByText('city was written at index').waitFor();
-    await leader.getByRole('button', { name: /^Kill/ }).click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^Kill n/ })
-      .click();
-    await page.locator('.member.is-stopped').waitFor();
-    await leader.waitFor();
-    await click('Get');
-    await page.getByText('city = Kyoto').waitFor();
+    await page.locator('.member.is-leader').first().waitFor();
+    expect(await page.evaluate(() => sessionStorage.getItem('looked-crashed'))).toBeNull();
+    await goTo('grade/kv-store');
+    await page.getByRole('link', { name: 'Run your own cluster' }).click();
+    await page.getByRole('alert').getByText('A cluster is already running').waitFor();
+    await click('Start the five nodes');
+    await click('Replace it');
+    await page.getByText('These five nodes run your code').waitFor();
+    await page.reload();
+
+    await page.getByLabel('city =').fill('Nara');
+    await click('Put the key');
+    await expect.poll(() => page.locator('.entry', { hasText: 'city=Nara' }).count(), { timeout: 120_000 }).toBe(5);
+    await click(/^Kill the leader/);
+    const ended = await page.getByText(/its process \d+ has ended/).textContent();
+    expect(() => process.kill(Number(/process (\d+)/.exec(ended ?? '')?.[1]), 0)).toThrow('ESRCH');
+    await page.reload();
+    await page.getByRole('button', { name: 'Get city' }).waitFor();
+    await click('Get city');
+    await page.getByText('returned city = Nara').waitFor();
+    await page.getByRole('link', { name: /^Next: 09/ }).waitFor();
+    expect(JSON.stringify(JSON.parse(weekend('status', '--json')).next)).toContain('gossip');
+
+    await click(/^Optional: kill two/);
+    await page.getByText('Only two of').waitFor();
+    await click('Put the key');
+    await page.getByText('got no confirmation').waitFor();
+    await click(/^Start n\d/);
+    await page.getByText('Three nodes are').waitFor();
+    await click('Put the key');
+    await page.getByText('is confirmed').waitFor();
+    await page.getByRole('link', { name: 'Experiment with this cluster' }).click();
+    await page.locator('.member.is-stopped').nth(1).waitFor();
   });
 
   test('a draft survives a stopped server, another port and `reset`', async () => {
@@ -139,7 +232,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await goTo('cluster');
     await page.getByText('You have unsaved changes').getByRole('link', { name: 'consistency.ts' }).click();
     await line('// my draft').waitFor();
-    execFileSync(process.execPath, ['packages/cli/bin/weekend.js', 'reset', 'consistency'], { cwd: folder });
+    weekend('reset', 'consistency');
     await click('Save my text');
     await expect.poll(() => readFileSync(file, 'utf8')).toBe('// my draft');
   });

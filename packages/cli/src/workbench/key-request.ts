@@ -3,6 +3,7 @@ import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weeke
 import type { RunningCluster } from '@weekend/cluster/running-cluster';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import type { WriteHistory } from './write-history.ts';
 
 /** The number of characters of a value that the page shows. */
 const maxShownCharacters = 2_000;
@@ -11,15 +12,21 @@ const maxShownCharacters = 2_000;
 export async function requestKey(
   { config }: RunningCluster,
   { key, value }: { key: string; value?: string },
+  history: WriteHistory,
 ): Promise<string> {
   let client: Client | undefined;
   try {
     client = await connect({ nodes: config.nodes.map(({ http }) => `127.0.0.1:${http}`), timeout: 5_000 });
-    if (value !== undefined) return t('page-key-written', { key, index: await client.put(key, value) });
+    if (value !== undefined) {
+      const index = await client.put(key, value);
+      history.recordWrite({ index, key, value });
+      return t('page-key-written', { key, index });
+    }
     const pair = await client.get(key, { mode: 'consistent' });
-    return pair
-      ? `${key} = ${Buffer.from(pair.value).toString().slice(0, maxShownCharacters)}`
-      : t('page-key-missing', { key });
+    if (!pair) return t('page-key-missing', { key });
+    const text = Buffer.from(pair.value).toString();
+    history.recordRead(key, text);
+    return `${key} = ${text.slice(0, maxShownCharacters)}`;
   } catch (error) {
     if (error instanceof WriteOutcomeUnknown) throw new UserError(t('page-key-unknown'));
     if (error instanceof RequestFailed) throw new UserError(t('page-not-sent', { why: error.message }));

@@ -4,6 +4,7 @@ export const cluster = {
   looking: 'Looking for a cluster …',
   leads: (node: string, term: number) => `${node} is the leader of term ${term}`,
   nobodyLeads: 'No leader',
+  startingTitle: 'The nodes are starting …',
   sealed: 'sealed',
   sealedTitle: 'The cluster is sealed',
   sealedText: (given: number, threshold: number) =>

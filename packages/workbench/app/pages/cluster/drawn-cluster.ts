@@ -1,15 +1,19 @@
 /** Turns what the real nodes report into the nodes, links and columns that the picture of a cluster draws. */
-import type { Link } from '@weekend/trace-view/film';
+import { formatWrite, type Link } from '@weekend/trace-view/film';
 import type { ClusterView, NodeState, NodeView } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import type { DrawnEntry, DrawnNode } from '../frame/drawn.ts';
 import { indexesOf } from '../frame/log-table.tsx';
 
-export function toDrawnNode({ id, life }: NodeView, state: NodeState | undefined, { sealed }: ClusterView): DrawnNode {
+export const toDrawnNodes = (view: ClusterView, states: Readonly<Record<string, NodeState>>): DrawnNode[] =>
+  view.nodes.map((node) => toDrawnNode(node, states[node.id], view));
+
+function toDrawnNode({ id, life }: NodeView, state: NodeState | undefined, view: ClusterView): DrawnNode {
+  const { sealed, isStarting, writes } = view;
   const { cluster: w, frame } = words.value;
   const isPaused = life === 'paused';
   const unknown = { name: id, isPaused, log: [], facts: {}, knownFrom: Number.POSITIVE_INFINITY };
-  if (life === 'stopped') return { ...unknown, role: 'down', note: w.stopped };
+  if (life === 'stopped' && !isStarting) return { ...unknown, role: 'down', note: w.stopped };
   if (!state) return { ...unknown, role: 'member', note: isPaused ? frame.paused : sealed ? w.sealed : w.starting };
   // A node reports only the terms of its last entries.
   const terms: readonly number[] = Array.isArray(state.lastTerms) ? state.lastTerms : [];
@@ -17,7 +21,10 @@ export function toDrawnNode({ id, life }: NodeView, state: NodeState | undefined
   const log = terms.map((term, i): DrawnEntry => {
     const index = knownFrom + i;
     if (index > Number(state.commitIndex)) return { index, term, kind: 'stored' };
-    return { index, term, kind: 'committed', isUnapplied: index > Number(state.lastApplied) };
+    // Only a committed entry is known to be the write that was confirmed with this index.
+    const write = writes.find((each) => each.index === index);
+    const text = write && { text: formatWrite({ kind: 'put', ...write }) };
+    return { index, term, kind: 'committed', isUnapplied: index > Number(state.lastApplied), ...text };
   });
   const role = state.role === 'leader' || state.role === 'candidate' ? state.role : 'follower';
   return { ...unknown, role, term: Number(state.term), note: isPaused ? frame.paused : undefined, log, knownFrom };

@@ -58,7 +58,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
     else refusal.value = message;
   };
   return (
-    <form onSubmit={submit}>
+    <form class="column" onSubmit={submit}>
       <p>
         <InlineCode text={w.locks[lock](stage)} />
       </p>

@@ -1,0 +1,25 @@
+/** Remembers the pages' confirmed writes to one cluster. The nodes report only the terms of their entries, and no keys. */
+import type { ConfirmedWrite } from '@weekend/workbench/server';
+
+/** More than the picture of the logs can show. */
+const maxWrites = 25;
+
+export class WriteHistory {
+  writes: ConfirmedWrite[] = [];
+
+  recordWrite(write: ConfirmedWrite): void {
+    this.writes = [...this.writes, write].slice(-maxWrites);
+  }
+
+  recordLeaderKill(node: string): void {
+    for (const write of this.writes) write.killedLeader ??= node;
+  }
+
+  /** Returns whether the value was written before a leader was killed. That completes "put, kill, get". */
+  recordRead(key: string, value: string): boolean {
+    const write = this.writes.findLast((each) => each.key === key);
+    if (!write?.killedLeader || write.value !== value) return false;
+    write.hasSurvived = true;
+    return true;
+  }
+}

@@ -1,0 +1,67 @@
+/** What the guide needs of five nodes. Real processes and the simulation both provide it. */
+import { effect } from '@preact/signals';
+import type { FunctionComponent } from 'preact';
+import type { StageName } from '../../../run/index.ts';
+
+export const key = 'city';
+export const nodeCount = 5;
+
+/** The phases after `done` are optional. They show that writes need a majority. */
+export type Phase = 'start' | 'put' | 'kill' | 'get' | 'done' | 'minority' | 'unconfirmed' | 'majority' | 'recovered';
+
+export interface Progress {
+  /** The action that the student can take next, or that is under way. */
+  phase: Phase;
+  value: string;
+  /** The leader that the student has killed. */
+  killed?: string | undefined;
+}
+
+/** An operation that fails rejects with a message for the student. */
+export interface GuidedCluster {
+  /** Returns how far the student has come with nodes that already run, or undefined if there are none. */
+  resume(): Promise<Progress | undefined>;
+  /** Starts the nodes, after it has removed earlier ones. */
+  start(): Promise<void>;
+  kill(node: string): Promise<void>;
+  restart(node: string): Promise<void>;
+  put(value: string): Promise<void>;
+  /** Rejects unless the key has this value. */
+  get(expected: string): Promise<void>;
+  /** Waits until all running nodes follow one leader, and returns it. */
+  waitForLeader(): Promise<string>;
+  nodes(): readonly GuidedNode[];
+  usesReference(stage: StageName): boolean;
+  close(): void;
+  Notices: FunctionComponent;
+  Logs: FunctionComponent;
+  Ring: FunctionComponent;
+}
+
+export interface GuidedNode {
+  name: string;
+  isDown: boolean;
+  /** The leader that the node knows. A leader names itself. */
+  leader: unknown;
+  /** The id of its process, also after that has ended. */
+  pid?: number | undefined;
+}
+
+export function findAgreedLeader(nodes: readonly GuidedNode[]): string | undefined {
+  const running = nodes.filter(({ isDown }) => !isDown);
+  return running.find(({ name }) => running.every(({ leader }) => leader === name))?.name;
+}
+
+/** Waits until `check`, which reads signals, returns a value or an error. Never settles after `closed` is aborted. */
+export async function waitFor<Value>(check: () => Value | Error | undefined, closed: AbortSignal): Promise<Value> {
+  let stop = (): void => {};
+  const result = await new Promise<Value | Error>((resolve) => {
+    stop = effect(() => {
+      const found = closed.aborted ? undefined : check();
+      if (found !== undefined) resolve(found);
+    });
+  });
+  stop();
+  if (result instanceof Error) throw result;
+  return result;
+}

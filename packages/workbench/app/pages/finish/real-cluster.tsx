@@ -1,0 +1,155 @@
+/** Runs the guide's nodes as real processes. The dashboard shows the same cluster. */
+import { signal } from '@preact/signals';
+import type { FunctionComponent } from 'preact';
+import type { ClusterCommand, ClusterView, ConfirmedWrite } from '../../../server/http-types.ts';
+import { words } from '../../messages/words.ts';
+import { DraftsNotice } from '../cluster/drafts-notice.tsx';
+import { listColumns, listCutLinks, toDrawnNodes } from '../cluster/drawn-cluster.ts';
+import { cluster, isThere, states, watchCluster } from '../cluster/state.ts';
+import type { DrawnNode } from '../frame/drawn.ts';
+import { layOutRing } from '../frame/geometry.ts';
+import { LegendLine } from '../frame/legend.tsx';
+import { LogTable } from '../frame/log-table.tsx';
+import { Ring } from '../frame/ring.tsx';
+import { postCommand } from '../server.ts';
+import {
+  findAgreedLeader,
+  type GuidedCluster,
+  type GuidedNode,
+  key,
+  nodeCount,
+  type Phase,
+  type Progress,
+  waitFor,
+} from './guided-cluster.ts';
+
+/** In milliseconds. */
+const electionTimeout = 15_000;
+
+export function realCluster(): GuidedCluster {
+  const closed = new AbortController();
+  // The state of an earlier visit may be outdated.
+  cluster.value = undefined;
+  const stopWatching = watchCluster();
+
+  async function waitForLeader(findError?: () => Error | undefined): Promise<string> {
+    const isLate = signal(false);
+    setTimeout(() => (isLate.value = true), electionTimeout);
+    const check = () =>
+      findError?.() ??
+      findAgreedLeader(nodes()) ??
+      (isLate.value ? new Error(words.peek().finish.noLeader) : undefined);
+    return waitFor(check, closed.signal);
+  }
+
+  return {
+    async resume() {
+      const view = await waitFor(() => (cluster.value?.isStarting ? undefined : cluster.value), closed.signal);
+      return view ? findProgress(view) : undefined;
+    },
+    async start() {
+      if (cluster.peek()) await send({ kind: 'down' });
+      const message = await send({ kind: 'up', nodes: nodeCount, runtime: 'process', lineup: 'mine' });
+      const hasCrashed = () => cluster.value?.isStarting === false && nodes().some(({ isDown }) => isDown);
+      // The server's message names the error of the crashed node.
+      await waitForLeader(() => (hasCrashed() ? new Error(message) : undefined));
+    },
+    async kill(node) {
+      await send({ kind: 'kill', node });
+      // The response can arrive before the event that shows the stopped node.
+      await waitFor(() => !nodes().some(({ name, isDown }) => name === node && !isDown) || undefined, closed.signal);
+    },
+    restart: async (node) => void (await send({ kind: 'start', node })),
+    put: async (value) => void (await send({ kind: 'put', key, value })),
+    async get(expected) {
+      const reply = await send({ kind: 'get', key });
+      if (reply !== `${key} = ${expected}`) throw new Error(words.peek().finish.wrongReply(reply));
+    },
+    waitForLeader,
+    nodes,
+    usesReference: (stage) => cluster.value?.references.includes(stage) === true,
+    close() {
+      closed.abort();
+      stopWatching();
+    },
+    Notices,
+    Logs,
+    Ring: RingCard,
+  };
+}
+
+async function send(command: ClusterCommand): Promise<string> {
+  const { ok, message } = await postCommand('/api/cluster', command);
+  if (!ok) throw new Error(message);
+  return message;
+}
+
+/** Reads the progress from the cluster itself, so that it survives a reload. Throws if the guide cannot continue with this cluster. */
+function findProgress({ nodes, writes, sealed, groups }: ClusterView): Progress {
+  const running = nodes.filter(({ life }) => life === 'running').length;
+  const own = writes.filter((write) => write.key === key);
+  const write = own.findLast(({ hasSurvived }) => hasSurvived) ?? own.at(-1);
+  const phase = findPhase(write, running);
+  if (!phase || nodes.length !== nodeCount || sealed || groups.length > 0)
+    throw new Error(words.peek().finish.otherCluster);
+  return { phase, value: write?.value ?? '', killed: write?.killedLeader };
+}
+
+function findPhase(write: ConfirmedWrite | undefined, running: number): Phase | undefined {
+  if (running <= nodeCount / 2) return write?.hasSurvived && running === 2 ? 'minority' : undefined;
+  if (write?.killedLeader) return write.hasSurvived ? 'done' : 'get';
+  if (running < nodeCount) return undefined;
+  return write ? 'kill' : 'put';
+}
+
+const nodes = (): GuidedNode[] =>
+  (cluster.value?.nodes ?? []).map(({ id, life, pid }) => ({
+    name: id,
+    isDown: life !== 'running',
+    leader: states.value[id]?.leader,
+    pid,
+  }));
+
+/** Before the start, returns five nodes without a role. */
+const drawNodes = (): DrawnNode[] =>
+  cluster.value
+    ? toDrawnNodes(cluster.value, states.value)
+    : Array.from({ length: nodeCount }, (_, i) => ({
+        name: `n${i + 1}`,
+        role: 'member',
+        note: words.value.finish.notStarted,
+        isPaused: false,
+        log: [],
+        facts: {},
+      }));
+
+const Notices: FunctionComponent = () => (
+  <>
+    {!isThere.value && (
+      <p class="notice bad" role="alert">
+        {words.value.shell.gone}
+      </p>
+    )}
+    <DraftsNotice />
+  </>
+);
+
+const Logs: FunctionComponent = () => {
+  const drawn = drawNodes();
+  return (
+    <section class="card logs" aria-label={words.value.playground.logs}>
+      <LogTable nodes={drawn} columns={listColumns(drawn)} />
+      <LegendLine hasLog />
+    </section>
+  );
+};
+
+const RingCard: FunctionComponent = () => {
+  const drawn = drawNodes();
+  const ids = drawn.map(({ name }) => name);
+  return (
+    <section class="card" aria-label={words.value.playground.cluster}>
+      <Ring layout={layOutRing(ids, false)} nodes={drawn} cut={listCutLinks(ids, cluster.value?.groups ?? [])} />
+    </section>
+  );
+};

@@ -1,0 +1,85 @@
+/** Runs the guide's nodes in the playground's simulation. Its time passes only while the guide waits for a result. */
+import type { Answer, ClientOperation } from '@weekend/raft';
+import { words } from '../../messages/words.ts';
+import { act, close, open, play, scene, select, setup, speed, told, trouble } from '../playground/model.ts';
+import { Logs, RingCard } from '../playground/panels/cluster.tsx';
+import { Notices } from '../playground/panels/notices.tsx';
+import { valueText } from '../playground/words.ts';
+import { findAgreedLeader, type GuidedCluster, type GuidedNode, key, nodeCount, waitFor } from './guided-cluster.ts';
+import '../playground/style.css';
+
+/** In simulated milliseconds. A correct cluster needs less than one second for an election, and much less for a request. */
+const timeouts = { election: 5000, request: 1000 };
+
+/** `isElectionOnly`: whether only the election is the student's code. */
+export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
+  const closed = new AbortController();
+  const speedBefore = speed.peek();
+
+  async function runUntil<Value>(check: () => Value | undefined, timeout: number): Promise<Value> {
+    const deadline = now() + timeout;
+    const w = words.peek().finish;
+    play(true);
+    return waitFor(() => {
+      if (trouble.value ?? scene.value?.broken ?? scene.value?.thrown) return new Error(w.hasStopped);
+      return check() ?? (now() > deadline ? new Error(w.timeout) : undefined);
+    }, closed.signal).finally(() => play(false));
+  }
+
+  async function request(ask: ClientOperation, isExpected: (answer: Answer) => boolean): Promise<void> {
+    const since = scene.peek()?.index ?? 0;
+    const node = findAgreedLeader(nodes()) ?? 'n1';
+    const logLength = scene.peek()?.view.nodes.find(({ address }) => address === node)?.log.length ?? 0;
+    await act({ kind: 'ask', node, ask });
+    // The write that found no majority can be confirmed now.
+    const isLate = (answer: Answer): boolean => answer.kind === 'written' && answer.index <= logLength;
+    const findAnswer = () =>
+      told.value.find(({ index, reply }) => reply && index > since && !isLate(reply.answer))?.reply?.answer;
+    const answer = await runUntil(findAnswer, timeouts.request);
+    if (!isExpected(answer)) throw new Error(words.peek().finish.wrongReply(valueText(answer)));
+  }
+
+  const openRun = (): Promise<void> =>
+    open(new URLSearchParams({ nodes: `${nodeCount}`, seed: '1', ...(isElectionOnly && { who: 'mrr' }) }));
+
+  return {
+    async resume() {
+      speed.value = 0.2;
+      await openRun();
+      return undefined;
+    },
+    start: async () => (now() > 0 || trouble.peek() ? openRun() : undefined),
+    kill: (node) => act({ kind: 'crash', node }),
+    restart: (node) => act({ kind: 'restart', node }),
+    put: (value) => request({ kind: 'put', key, value, flags: 0 }, ({ kind }) => kind === 'written'),
+    get: (expected) =>
+      request(
+        { kind: 'get', key, mode: 'consistent' },
+        (answer) => answer.kind === 'read' && answer.pairs[0]?.value === expected,
+      ),
+    async waitForLeader() {
+      const leader = await runUntil(() => findAgreedLeader(nodes()), timeouts.election);
+      await select(leader);
+      return leader;
+    },
+    nodes,
+    usesReference: (stage) => setup.value.lineups[0]?.[stage] === 'reference',
+    close() {
+      closed.abort();
+      close();
+      speed.value = speedBefore;
+    },
+    Notices: () => <Notices hasButtons={false} />,
+    Logs: isElectionOnly ? () => null : Logs,
+    Ring: () => <RingCard hasClient={!isElectionOnly} />,
+  };
+}
+
+const now = (): number => scene.value?.view.at ?? 0;
+
+const nodes = (): GuidedNode[] =>
+  (scene.value?.view.nodes ?? []).map(({ address, condition, leader }) => ({
+    name: address,
+    isDown: condition === 'down',
+    leader,
+  }));

@@ -1,0 +1,41 @@
+/** Records the finished ending, and leads to the next step of the course. */
+import { useSignal } from '@preact/signals';
+import { partOf } from '@weekend/workshop/main-path';
+import { clusterEnding } from '@weekend/workshop/next-step';
+import type { FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { StageCard } from '../../../server/http-types.ts';
+import { isSite } from '../../is-site.ts';
+import { language, words } from '../../messages/words.ts';
+import { SkipEnding } from '../parts/skip-ending.tsx';
+import { closeEnding, describeStep, nextStep, progressVersion } from '../progress.ts';
+import { useJson } from '../use-json.ts';
+
+/** `canFinish`: whether this run counts as "put, kill, get". In the workbench, a simulation does not count. */
+export const WayOn: FunctionComponent<{ canFinish: boolean }> = ({ canFinish }) => {
+  const isRefused = useSignal(!canFinish);
+  const cards = useJson<StageCard[]>('/api/stages', `${language.value} ${progressVersion.value}`);
+  const next = cards && nextStep(cards);
+  // The server checks the files that ran. The static site relies on the next step, which needs the student's passing files.
+  const finishes = canFinish && (!isSite || next?.kind === 'cluster');
+  useEffect(() => {
+    if (finishes) void closeEnding(clusterEnding, 'finish').then(({ ok }) => (isRefused.value = !ok));
+  }, [finishes]);
+  const { finish, grade, home } = words.value;
+  if (!next || next.kind === 'done') return null;
+  if (next.kind === 'cluster')
+    return isRefused.value ? (
+      <p class="row">
+        {finish.stillOpen} <SkipEnding next={next} />
+      </p>
+    ) : null;
+  const { title, href } = describeStep(next);
+  return (
+    <p class="row">
+      {partOf(next.stage) === 'story' && <strong>{home.story}</strong>}
+      <a class="button primary" href={href}>
+        {grade.next(title)}
+      </a>
+    </p>
+  );
+};
