@@ -12,8 +12,15 @@ export function taskFile({ folder }: Stage, expected: Language = language()): st
   return expected !== 'en' && existsSync(join(root, translated)) ? translated : `exercises/${folder}/README.md`;
 }
 
+/** The last text of each README, because one screen of `watch` reads its task many times. */
+const parsed = new Map<string, { text: string; task: Task }>();
+
 /** Returns the task in its parts. If the student has deleted the README, the task is empty. */
 export function readTask(stage: Stage, expected: Language = language()): Task {
   const file = join(root, taskFile(stage, expected));
-  return parseTask(existsSync(file) ? readFileSync(file, 'utf8') : '');
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  const known = parsed.get(file);
+  const task = known?.text === text ? known.task : parseTask(text);
+  parsed.set(file, { text, task });
+  return task;
 }

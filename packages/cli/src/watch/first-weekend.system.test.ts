@@ -1,4 +1,4 @@
-/** Follows the first weekend in a real terminal, with one `watch` and no other keys than Enter and a digit. */
+/** Follows the first weekend in a real terminal, and continues into the second one, with one `watch` and only the keys that it offers. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkpointFiles, mainPathStages } from '@weekend/workshop/stages';
@@ -23,7 +23,10 @@ async function readScreens(terminal: Terminal, number: string, passed: number, l
   return screens.join('');
 }
 
-test('21 saves lead from the introduction to "Put, kill, get"', { tags: ['tmux'], timeout: 900_000 }, async () => {
+test('21 saves lead from the introduction through "Put, kill, get" to stage 09', {
+  tags: ['tmux'],
+  timeout: 900_000,
+}, async () => {
   const folder = copyRepository();
   const terminal = openTerminal(['watch', '--lang', 'en'], { columns: 80, rows: 24 }, folder);
   let passed = 0;
@@ -39,10 +42,27 @@ test('21 saves lead from the introduction to "Put, kill, get"', { tags: ['tmux']
     const screens = await readScreens(terminal, stage.number, passed, /Enter (next stage|quit)/);
     expect(screens).toContain(`✔ Stage ${stage.number} is done.`);
     expect(screens).toContain('c compare');
-    terminal.press('Enter');
+    if (stage.number === '01')
+      await failOptionalStep(terminal, join(folder, 'exercises', stage.folder, `${stage.name}.ts`));
+    terminal.press(stage.number === '01' || stage.number === '05' ? 'n' : 'Enter');
+    if (stage.number === '05')
+      expect(screens).toMatch(
+        /Put, kill, get +05 · .*cluster up 5.*curl -X PUT.*cluster kill leader.*\?raw.*cluster down.*n skip to the next stage/s,
+      );
   }
   expect(passed).toBe(21);
-  await expect.poll(terminal.hasEnded).toBe(true);
-  expect(terminal.scrollback() + terminal.window()).toContain('Put, kill, get');
-  expect(terminal.window()).toMatch(/cluster up 5.*curl -X PUT.*cluster kill leader.*\?raw.*cluster down/s);
+  await expect.poll(terminal.window, { timeout: 240_000 }).toMatch(/^09 · .*Second weekend: 0 of.*Goal\..*q quit\s*$/s);
+
+  terminal.press('l');
+  await expect.poll(terminal.window).toMatch(/✔ 05 · [^\n]*\n▸ +09 · .*Enter open · l close/s);
+  terminal.press('Down');
+  terminal.press('Enter');
+  await expect.poll(terminal.window, { timeout: 240_000 }).toMatch(/^11 · /);
 });
+
+async function failOptionalStep(terminal: Terminal, file: string): Promise<void> {
+  const wrong = 'atMost: (_limit, tasks) => Promise.all(tasks.map((task) => task())),';
+  replaceFile(file, readFileSync(file, 'utf8').replace(/atMost: \(\) =>\s+notWritten\(.*/, wrong));
+  const screen = /Going further: step 3.* · [\d:]{8}\n.*continues with 02 · .*\n✘ .*n next stage/s;
+  await expect.poll(terminal.window, { timeout: 240_000 }).toMatch(screen);
+}

@@ -52,6 +52,12 @@ export const kvStore = {
     handlers: ['onRequest', 'apply', 'onElected', 'onDeposed'],
   },
   beforeStep: { 'answered-when-applied': 'no-reply', 'exactly-once': 'repetition-executed' },
+  parts: {
+    'new-leader-reads'(code, failure) {
+      if (/\breads\b/.test(code)) return failure === 'not-written' ? 'onElected' : undefined;
+      return failure === 'outdated-value' ? 'state.kv.reads' : undefined;
+    },
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<KeyValue, typeof en>;

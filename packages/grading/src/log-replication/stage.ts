@@ -29,6 +29,10 @@ export const logReplication = {
   oldIds: { storms: 'random-faults', thrift: 'message-overhead', 'any-conversation': 'unordered-messages' },
   mainPath: 'whole-stage',
   beforeStep: { 'appends-what-is-new': 'wrong-log', 'commits-by-majority': 'majority-not-committed' },
+  parts: {
+    'follower-commits': (code, failure) =>
+      failure === 'wrong-commit-index' && !/commitIndex|leaderCommit/.test(code) ? 'commitIndex' : undefined,
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Replication, typeof en>;

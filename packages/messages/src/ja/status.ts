@@ -9,6 +9,9 @@ export const statusWords = {
   'going-further': '発展',
   'main-path-count': 'メインパス {passed}/{all}',
   'main-path-steps': 'メインパス：{all} ステップ中 {passed}',
+  'part-passed': 'このステップの前半は合格です。',
+  'part-written': 'このステップの 2 つの部分のうち、1 つを書きました。',
+  'part-next': '次は `{next}` です。',
   'step-functions': '{written} を書きました。次は `{next}` です。',
   'election-ending':
     '自分で書いたリーダー選挙のコードを 5 つのプロセスで動かし、リーダーを強制終了しましょう。表は Ctrl-C で閉じます。',
