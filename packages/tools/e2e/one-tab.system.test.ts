@@ -216,10 +216,13 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await goTo('grade/consistency');
     writeFileSync(file, '// outside');
     await line('// outside').waitFor();
-    await server.stop();
-    expect(existsSync(new URL(server.address))).toBe(false);
+    // The server stops before the last keys arrive.
+    await page.route('**/api/files/**', (route) => route.abort());
     await replaceText('consistency', '// my draft');
     await page.getByRole('alert').getByText('consistency.ts is not saved').waitFor();
+    await server.stop();
+    expect(existsSync(new URL(server.address))).toBe(false);
+    await page.unrouteAll();
 
     page.on('dialog', (dialog) => dialog.accept());
     server = await startWorkbench('--port', new URL(page.url()).port);
