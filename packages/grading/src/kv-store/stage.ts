@@ -54,7 +54,7 @@ export const kvStore = {
   beforeStep: { 'answered-when-applied': 'no-reply', 'exactly-once': 'repetition-executed' },
   parts: {
     'new-leader-reads'(code, failure) {
-      if (/\breads\b/.test(code)) return failure === 'not-written' ? 'onElected' : undefined;
+      if (/\.reads\b|\breads\s*[,}]/.test(code)) return failure === 'not-written' ? 'onElected' : undefined;
       return failure === 'outdated-value' ? 'state.kv.reads' : undefined;
     },
   },
