@@ -144,7 +144,7 @@ test('a test in which the world refuses a deferred call runs again, and the erro
   );
   expect(sentMessages[2]).toEqual(['call', 0, [], [['world']], 42, 0, true]);
   expect(error).toBeInstanceOf(RangeError);
-  expect(error.stack).toContain('at file:///class/ada/election.ts:7:1');
+  expect((error as Error).stack).toContain('at file:///class/ada/election.ts:7:1');
 });
 
 test('the changes of a handler before its notWritten() count', () => {

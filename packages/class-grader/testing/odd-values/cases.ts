@@ -25,7 +25,7 @@ export function generateCases({ handlers, milestones, async }: Stage, seed: numb
     isCaught: fc.constantFrom(false, false, true),
   });
   const milestone = fc.constantFrom(...milestones.filter(({ points }) => points > 0).map(({ id }) => id));
-  return fc.sample(fc.record({ slip, milestone }), { seed, numRuns: count, unbiased: true });
+  return fc.sample(fc.record({ slip, milestone }), { seed, numRuns: count });
 }
 
 /** Writes the reference solution with `withSlips` into the folder, and returns the path of the stage's file. */

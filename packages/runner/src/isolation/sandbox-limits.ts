@@ -20,7 +20,7 @@ export function findExceededLimit(values: readonly (readonly [string, unknown])[
   let bytes = 0;
   const visit = (key: string, value: unknown): ExceededLimit | undefined => {
     bytes += typeof value === 'string' ? value.length : bytesOfValue;
-    if (bytes > maxMessageBytes || isOpen.size > maxObjects) return {};
+    if (bytes > maxMessageBytes || isOpen.size > maxObjects || isTooLong(value)) return {};
     if (typeof value !== 'object' || value === null || isOpen.get(value) === false) return undefined;
     if (isOpen.has(value) || keys.length > maxDepth) return { path: [...keys, key].slice(0, maxShownKeys).join('.') };
     isOpen.set(value, true);
@@ -44,6 +44,10 @@ export function findExceededLimit(values: readonly (readonly [string, unknown])[
     return {};
   }
 }
+
+/** Checks the length of an array before its content, because listing a huge array would fill the memory. */
+const isTooLong = (value: unknown): boolean =>
+  (Array.isArray(value) || ArrayBuffer.isView(value)) && Object(value).length * bytesOfValue > maxMessageBytes;
 
 /** The approximate size of a field with a number or a reference. */
 const bytesOfValue = 16;
