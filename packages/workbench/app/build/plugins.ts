@@ -49,3 +49,9 @@ export function writeEditorData(): Plugin {
     },
   };
 }
+
+/** WebKit runs the entry of a worker again if a chunk imports it. This option moves the shared code to a chunk of its own. */
+export const separateWorkerEntry: Plugin = {
+  name: 'separate-worker-entry',
+  options: (options) => ({ ...options, preserveEntrySignatures: 'strict' }),
+};

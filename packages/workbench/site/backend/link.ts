@@ -10,6 +10,9 @@ import { type CompiledFile, type CompiledFiles, dataUrl } from '../../app/editor
 /** The address of each module, by its text. Unchanged code keeps its address, so the playground does not restart. */
 const addresses = new Map<string, string>();
 
+/** The file of each address. */
+const filesByAddress = new Map<string, string>();
+
 /** Returns the address of `entry`. Throws a `RestrictionError` for a forbidden import. */
 export function linkModules(
   entry: string,
@@ -41,6 +44,7 @@ export function linkModules(
     const module = `${transform(text, file)}\n//# sourceURL=${fileUrl(file)}`;
     const address = addresses.get(module) ?? URL.createObjectURL(new Blob([module], { type: 'text/javascript' }));
     addresses.set(module, address);
+    filesByAddress.set(address, file);
     linked.set(file, address);
     return address;
   }
@@ -50,3 +54,7 @@ export function linkModules(
 
 /** Returns the name of a file in stack traces. */
 export const fileUrl = (file: string): string => pathToFileURL(join(root, file)).href;
+
+/** Replaces the addresses of linked modules by their files. WebKit ignores `sourceURL`, so its stack traces have addresses. */
+export const withFileUrls = (text: string): string =>
+  [...filesByAddress].reduce((result, [address, file]) => result.replaceAll(address, fileUrl(file)), text);

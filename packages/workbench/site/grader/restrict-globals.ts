@@ -5,7 +5,6 @@ import { removeGlobals } from '@weekend/runner/isolation/restrictions/globals';
 declare const LANGUAGE_GLOBALS: readonly string[];
 
 export function restrictGlobals(write: (text: string) => void): void {
-  convertFirefoxStacks();
   // A worker inherits globals such as `fetch`, but `removeGlobals` sees only own properties.
   for (let scope = Object.getPrototypeOf(globalThis); scope !== Object.prototype; scope = Object.getPrototypeOf(scope))
     for (const name of Object.getOwnPropertyNames(scope)) {
@@ -16,18 +15,6 @@ export function restrictGlobals(write: (text: string) => void): void {
     LANGUAGE_GLOBALS.filter((name) => name in globalThis),
     { format: (...values) => values.map(formatValue).join(' '), write },
   );
-}
-
-/** Changes frames from `name@place` to `at name (place)`, the format that the grader reads. */
-function convertFirefoxStacks(): void {
-  const readStack = Object.getOwnPropertyDescriptor(Error.prototype, 'stack')?.get;
-  if (!readStack) return;
-  const convert = (_: string, name: string, place: string): string => (name ? `at ${name} (${place})` : `at ${place}`);
-  Object.defineProperty(Error.prototype, 'stack', {
-    get(this: Error): string {
-      return String(readStack.call(this)).replaceAll(/^(\S*?)@(.*)$/gm, convert);
-    },
-  });
 }
 
 function formatValue(value: unknown): string {

@@ -11,6 +11,9 @@ import { downloadAll, uploadFiles } from '../work/transfer.ts';
 
 const picker: RefObject<HTMLInputElement | null> = createRef();
 
+/** All browsers on an iPad have this vendor too, and the same policy. */
+const isSafari: boolean = navigator.vendor.startsWith('Apple');
+
 export const workspace: Workspace = {
   open: async () => {},
   filesOf,
@@ -45,6 +48,14 @@ export const workspace: Workspace = {
         {Object.keys(unsaved.value).length > 0 && (
           <p class="notice bad" role="alert">
             {texts.value.notSaved}
+          </p>
+        )}
+        {isSafari && (
+          <p class="notice">
+            {texts.value.safari}
+            <button type="button" onClick={() => downloadAll(stages, stage)}>
+              {texts.value.download}
+            </button>
           </p>
         )}
         <p class="editor-notice" role="status">

@@ -16,6 +16,7 @@ import {
 } from '../../../../run/index.ts';
 import { draw } from '../draw.ts';
 import type { Answer, CodeUrls, Command, NotLoadedWhy, Scene, Upcoming } from './messages.ts';
+import { stageIn } from './stage-in.ts';
 
 export interface SimulationHost {
   load(url: string): Promise<Record<string, unknown>>;
@@ -37,6 +38,8 @@ class NotLoaded extends Error {
 
 export class SimulationControls {
   readonly #machine: SimulationHost;
+  /** The stage of each loaded module, by its address. */
+  readonly #stages = new Map<string, string>();
   #run: Session | undefined;
   #selected: string | undefined;
   /** The last event that was sent to the page. */
@@ -100,6 +103,7 @@ export class SimulationControls {
       const key = keyOf(each);
       const url = code[key];
       if (!url) throw new NotLoaded(key, { kind: 'no-file' });
+      this.#stages.set(url, each.stage);
       this.#machine.about(0, { kind: 'load' }, key);
       const module = await this.#machine.load(url).catch((error: unknown) => {
         throw new NotLoaded(key, { kind: 'failed', message: error instanceof Error ? error.message : String(error) });
@@ -128,7 +132,7 @@ export class SimulationControls {
       told,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
-      ...(thrown === undefined ? {} : { thrown: failureOf(thrown) }),
+      ...(thrown === undefined ? {} : { thrown: failureOf(thrown, this.#stages) }),
       ...(this.#selected === undefined || !state ? {} : { selected: { node: this.#selected, state: shown(state) } }),
       next: upcoming(run.sim),
     };
@@ -192,16 +196,16 @@ function upcoming(sim: Frame['sim']): Upcoming {
     : { kind: 'timer', timer: next.timer, node: next.node };
 }
 
-const failureOf = ({ node, error }: { node: string; error: unknown }): Scene['thrown'] => ({
+const failureOf = (
+  { node, error }: { node: string; error: unknown },
+  stages: ReadonlyMap<string, string>,
+): Scene['thrown'] => ({
   node,
   message: error instanceof Error ? error.message : String(error),
   ...(error instanceof ContractViolation &&
     error.mistake && { encoded: encodeText(error.mistake.id, error.mistake.values) }),
-  ...(error instanceof Error && error.name === 'NotWritten' && { notWritten: stageIn(error.stack) }),
+  ...(error instanceof Error && error.name === 'NotWritten' && { notWritten: stageIn(error.stack ?? '', stages) }),
 });
-
-/** Finds the first file of the student in a stack trace, such as `…/exercises/03-election/election.ts`, and returns its stage. */
-const stageIn = (stack = ''): string => /\/exercises\/\d+-([\w-]+)\//.exec(stack)?.[1] ?? 'election';
 
 /** Shortens long arrays to their first and last items, because the state is sent for every frame. */
 function shown(state: State): unknown {
