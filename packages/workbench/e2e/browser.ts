@@ -35,6 +35,8 @@ const playwrightFeatures = [
 
 const disableFeatures = `--disable-features=${[...addressBarFeatures, ...playwrightFeatures].join()}`;
 
+export const chromiumFlags: readonly string[] = [...flags, disableFeatures];
+
 /** `more`: additional flags. */
 export const launch = (executablePath = browserPath ?? '', more: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath, args: [...flags, disableFeatures, ...more] });
+  chromium.launch({ executablePath, args: [...chromiumFlags, ...more] });
