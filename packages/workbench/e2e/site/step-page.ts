@@ -61,3 +61,13 @@ export async function checkEditorRoom({ server, page }: Visitor): Promise<void> 
   await page.mouse.up();
   await expect.poll(growth).toBe(-50);
 }
+
+export async function checkErrorOnPhone({ page }: Pick<Visitor, 'page'>): Promise<void> {
+  await page.setViewportSize({ width: 390, height: 780 });
+  await page.getByRole('button', { name: 'Your code', exact: true }).click();
+  await type(page, '\n\nconst = 1;\n');
+  await page.getByRole('button', { name: 'Grade now' }).click();
+  await page.locator('.tabs button', { hasText: '✘' }).click();
+  await page.locator('.failure').getByRole('button', { name: 'election.ts:3' }).first().click();
+  await page.locator('.cm-focused .cm-activeLine', { hasText: 'const = 1' }).waitFor();
+}
