@@ -1,2 +1,2 @@
-// The configuration for your own tests in `exercises`.
-export default { test: { testTimeout: 60_000 } };
+// The configuration for your own tests in `exercises`. macOS can write a file `._NAME` beside each test.
+export default { test: { testTimeout: 60_000, exclude: ['**/node_modules/**', '**/.git/**', '**/._*'] } };
