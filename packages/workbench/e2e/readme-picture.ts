@@ -64,10 +64,7 @@ try {
   whole.save('election', attempt);
   for (const selector of ['.lanes-deciding', '.ran']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
-  await page.screenshot({
-    path: join(root, 'docs/figures/workbench.png'),
-    clip: { x: 0, y: 0, width: 1280, height: 788 },
-  });
+  await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
 } finally {
   await browser.close();
   await whole.stop();
