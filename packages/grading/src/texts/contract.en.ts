@@ -83,7 +83,7 @@ export const contract = {
     found: 'The grader of the class could not read a value from your code in this test.',
     expected: 'small values of plain data: objects, arrays, strings, numbers, booleans and null.',
     rule: 'The grader can read all values',
-    hint: 'Grade the file on your own computer, and read the warnings. If it passes there without a warning, tell your mentor.',
+    hint: 'Grade the file on your own computer, and read the warnings. If it passes there without a warning, ask your mentor.',
   }),
   /** `place`: the line of the student's file. */
   threw: ({ error, place }: { error: string; place?: string }) => ({
