@@ -28,13 +28,8 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
 
   async function request(ask: ClientOperation, isExpected: (answer: Answer) => boolean): Promise<void> {
     const since = scene.peek()?.index ?? 0;
-    const node = findAgreedLeader(nodes()) ?? 'n1';
-    const logLength = scene.peek()?.view.nodes.find(({ address }) => address === node)?.log.length ?? 0;
-    await act({ kind: 'ask', node, ask });
-    // The write that found no majority can be confirmed now.
-    const isLate = (answer: Answer): boolean => answer.kind === 'written' && answer.index <= logLength;
-    const findAnswer = () =>
-      told.value.find(({ index, reply }) => reply && index > since && !isLate(reply.answer))?.reply?.answer;
+    await act({ kind: 'ask', node: findAgreedLeader(nodes()) ?? 'n1', ask });
+    const findAnswer = () => told.value.find(({ index, reply }) => reply && index > since)?.reply?.answer;
     const answer = await runUntil(findAnswer, timeouts.request);
     if (!isExpected(answer)) throw new Error(words.peek().finish.wrongReply(valueText(answer)));
   }
@@ -50,7 +45,13 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
     },
     start: async () => (now() > 0 || trouble.peek() ? openRun() : undefined),
     kill: (node) => act({ kind: 'crash', node }),
-    restart: (node) => act({ kind: 'restart', node }),
+    async restart(node) {
+      await act({ kind: 'restart', node });
+      // The write that found no majority is confirmed now. Its reply must not count for the next write.
+      const findIdleLeader = () =>
+        scene.value?.view.nodes.find(({ role, log, lastApplied }) => role === 'leader' && lastApplied === log.length);
+      await runUntil(findIdleLeader, timeouts.election);
+    },
     put: (value) => request({ kind: 'put', key, value, flags: 0 }, ({ kind }) => kind === 'written'),
     get: (expected) =>
       request(
