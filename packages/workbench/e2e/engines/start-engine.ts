@@ -1,14 +1,16 @@
 /** Starts the installed Chromium, Firefox or WebKit through WebDriver. Playwright can drive only its own builds of the last two. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { Builder, type WebDriver } from 'selenium-webdriver';
 import { ServiceBuilder } from 'selenium-webdriver/chrome.js';
 import { onTestFinished } from 'vitest';
 import { browserPath, chromiumFlags } from '../browser.ts';
 import { patience } from '../visit.ts';
+
+/** With a pipe, Chromium ends with its driver. The driver's signal reaches only the script that Debian starts it with. */
+const chromiumArguments = ['--headless', '--remote-debugging-pipe', ...chromiumFlags];
 
 /** geckodriver turns off updates and telemetry. Without DNS, no other service of Firefox reaches the network either. */
 const firefoxPreferences = { 'network.dns.disabled': true, 'intl.accept_languages': 'en' };
@@ -21,7 +23,7 @@ export const engines = [
     driver: 'chromedriver',
     capabilities: {
       browserName: 'chrome',
-      'goog:chromeOptions': { binary: browserPath, args: ['--headless', ...chromiumFlags] },
+      'goog:chromeOptions': { binary: browserPath, args: chromiumArguments },
     },
   },
   {
@@ -33,10 +35,12 @@ export const engines = [
   { name: 'WebKit', tag: 'webkit', driver: 'WebKitWebDriver', capabilities: { browserName: 'MiniBrowser' } },
 ] as const;
 
-/** Returns a browser without stored data. It ends with the test. */
-export async function startEngine({ name, driver, capabilities }: (typeof engines)[number]): Promise<WebDriver> {
-  const home = mkdtempSync(join(tmpdir(), 'weekend-engine-'));
-  onTestFinished(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
+/** Returns a browser without stored data. It ends with the test, and may still write to `folder` while it ends. */
+export async function startEngine(
+  { name, driver, capabilities }: (typeof engines)[number],
+  folder: string,
+): Promise<WebDriver> {
+  const home = mkdtempSync(join(folder, 'home-'));
   const display = name === 'WebKit' && { DISPLAY: await startDisplay(), WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
   const env = { PATH: process.env.PATH ?? '', HOME: home, TMPDIR: home, LANG: 'C.UTF-8', ...display };
   // All three drivers take the option `--port`, which is all that this class needs.

@@ -20,17 +20,17 @@ const addedLine = firstStep.slice(0, firstStep.search(handler)).split('\n').leng
 /** The loop needs 6 seconds of CPU time, which takes the grader up to two minutes on a busy computer. */
 const gradeTimeoutMs = 2 * patience;
 
-const folder = mkdtempSync(join(tmpdir(), 'weekend-site-'));
+const folder = mkdtempSync(join(tmpdir(), 'weekend-engines-'));
 const site = join(folder, 'site');
 let building: ReturnType<typeof weekend> | undefined;
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
 
 for (const engine of engines)
   describe(engine.name, { timeout: 900_000, tags: [engine.tag] }, () => {
     test('the workbench grades a stub, an error, a loop and a correct step, and saves the file', async () => {
       const workbench = await openWhole();
       onTestFinished(async () => void (await workbench.stop()));
-      const browser = await startEngine(engine);
+      const browser = await startEngine(engine, folder);
       await browser.get(workbench.link);
       await walk(browser);
       expect(readFileSync(join(workbench.root, file), 'utf8')).toBe(`${firstStep}// typed`);
@@ -41,7 +41,7 @@ for (const engine of engines)
       expect(await building).toMatchObject({ code: 0, stderr: '' });
       const server = await serveFolder(site);
       onTestFinished(server.close);
-      const browser = await startEngine(engine);
+      const browser = await startEngine(engine, folder);
       await browser.get(server.url);
       await walk(browser);
       expect((await textOf(browser, 'main')).includes('Safari can delete your work')).toBe(engine.name === 'WebKit');
