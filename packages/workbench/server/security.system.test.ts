@@ -49,10 +49,12 @@ test('each route of the API refuses the browser’s cookie alone', async () => {
 test('a program that opens the link needs only its cookie, which no browser receives', async () => {
   const { ask, askInside, cookie, token } = await openDesk();
   expect((await askInside('/api/files')).status).toBe(200);
-  for (const headers of [{ accept: 'text/html' }, { accept: '*/*', 'sec-fetch-site': 'none' }] as Record<
-    string,
-    string
-  >[])
+  const asJava = await ask(`/?token=${token}`, { headers: { accept: 'text/html', 'user-agent': 'Java/17' } });
+  expect(asJava.headers['set-cookie']?.[0]).toContain(cookie);
+  for (const headers of [
+    { accept: 'text/html', 'user-agent': 'Mozilla/5.0' },
+    { accept: '*/*', 'sec-fetch-site': 'none' },
+  ] as Record<string, string>[])
     for (const path of ['/', '/api/files'])
       expect(JSON.stringify(await ask(`${path}?token=${token}`, { headers }))).not.toContain(cookie);
 });

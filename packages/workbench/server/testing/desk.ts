@@ -96,7 +96,7 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
     ask(path, { ...asked, headers: { cookie, origin: `http://${host}`, ...headers } });
   /** Opens the link as a browser does. */
   async function openAsBrowser() {
-    const page = await ask(`/?token=${token}`, { headers: { accept: 'text/html' } });
+    const page = await ask(`/?token=${token}`, { headers: { accept: 'text/html', 'user-agent': 'Mozilla/5.0' } });
     const key = /data-key="(.+?)"/.exec(page.text)?.[1] as string;
     return { page, key, cookie: String(page.headers['set-cookie']?.[0]).split(';')[0] as string };
   }
