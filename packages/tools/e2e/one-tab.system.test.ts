@@ -171,10 +171,9 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
 
     // A cluster of three is in the guide's way.
     await goTo('cluster');
-    await page.evaluate(() => {
-      const check = () => document.querySelector('.is-down') && sessionStorage.setItem('looked-crashed', 'yes');
-      new MutationObserver(check).observe(document, { subtree: true, childList: true, attributes: true });
-    });
+    await page.evaluate(`
+      new MutationObserver(() => document.querySelector('.is-down') && sessionStorage.setItem('looked-crashed', 'yes'))
+        .observe(document, { subtree: true, childList: true, attributes: true })`);
     await click('Start the cluster');
     await page.locator('.member.is-leader').first().waitFor();
     expect(await page.evaluate(() => sessionStorage.getItem('looked-crashed'))).toBeNull();

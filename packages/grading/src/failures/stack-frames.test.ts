@@ -9,7 +9,7 @@ const frame = fc.record({
     .map((parts) => parts.join(':')),
 });
 
-test('the stacks of V8, Firefox and Safari give the same frames', () => {
+test('the stacks of V8, Firefox and Safari give the same frames', async () => {
   const property = fc.property(fc.array(frame), (frames) => {
     const expected = frames.map(({ name, place }) => (name ? `at ${name} (${place})` : `at ${place}`));
     const others = frames.map(({ name, place }) => `${name}@${place}`);
@@ -20,5 +20,5 @@ test('the stacks of V8, Firefox and Safari give the same frames', () => {
     ])
       expect(stackFrames(Object.assign(new Error('thrown'), { stack: lines.join('\n') }))).toEqual(expected);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
