@@ -1,0 +1,13 @@
+import { stages } from '@weekend/workshop/stages';
+import { displayWidth } from '@weekend/workshop/terminal/text';
+import { expect, test } from 'vitest';
+import { stageListLines } from './stage-list.ts';
+
+test('in a narrow and low window, each stage takes one row, and the chosen one is in the list', () => {
+  for (const stage of stages) {
+    const lines = stageListLines(stage, undefined, { rows: 12, columns: 50 });
+    expect(lines).toHaveLength(7);
+    expect(Math.max(...lines.map((line) => displayWidth(line)))).toBeLessThanOrEqual(50);
+    expect(lines.find((line) => line.includes('▸'))).toContain(`${stage.number} · `);
+  }
+});
