@@ -6,7 +6,7 @@ import type { ThrownError } from '../wire/wire-messages.ts';
 export function restoreError({ name, message, frames, handler }: ThrownError, folders: Folders): unknown {
   const output = removeControlCharacters(message);
   if (name === '') return output;
-  if (name === 'NotWritten') return new NotWritten(output, { handler });
+  if (name === 'NotWritten') return new NotWritten(output, { handler: isName(handler) ? handler : undefined });
   if (name === 'ContractViolation') return new ContractViolation(output);
   const stack = [`${removeControlCharacters(name)}: ${output}`, ...translateFrames(frames, folders)].join('\n');
   return Object.defineProperties(new Error(output), {
@@ -55,3 +55,5 @@ const framePattern =
 
 /** Replaces control characters, so that a message cannot move the cursor, change colours or reverse the text direction. */
 const removeControlCharacters = (text: string): string => text.replaceAll(/[^\P{C}\n\t]/gu, '\ufffd');
+
+const isName = (value: unknown): boolean => typeof value === 'string' && /^\w{1,100}$/.test(value);

@@ -53,13 +53,12 @@ export function parseError(value: unknown): ThrownError {
     (text) => typeof text === 'string' && text.length <= maxTextLength,
   );
   if (!areTexts || listOf(frames).length > 50) throw new ProtocolViolation('it sent an invalid error');
-  const isName = typeof handler === 'string' && /^\w{1,100}$/.test(handler);
   return {
     name,
     message,
     frames,
     ...(typeof code === 'string' && { code }),
-    ...(isName && { handler }),
+    ...(typeof handler === 'string' && { handler }),
   } as ThrownError;
 }
 
