@@ -11,6 +11,8 @@ const lookAlikes: Readonly<Record<string, string>> = {
   '。': '.',
   '「': '[',
   '」': ']',
+  '・': '/',
+  ー: '-',
   '−': '-',
   '–': '-',
   '—': '-',
@@ -25,7 +27,7 @@ export function explainCharacter(text: string): string | undefined {
   const found = /^\w*(\P{ASCII})/u.exec(text)?.[1];
   if (found === undefined) return undefined;
   const code = `U+${found.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
-  if (/[\p{Z}\p{Cf}]/u.test(found)) return problemText('compile-invisible', { code });
+  if (/\p{Cf}/u.test(found)) return problemText('compile-invisible', { code });
   const meant = lookAlikes[found] ?? found.normalize('NFKC');
   return /^[!-~]+$/.test(meant) ? problemText('compile-character', { found, code, meant }) : undefined;
 }
