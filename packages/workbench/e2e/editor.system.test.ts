@@ -252,7 +252,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await type(page, '// unsent');
     isStopped = true;
     await whole.stop();
-    await page.getByRole('alert').getByText('the editor takes no text').waitFor();
+    await page.getByRole('alert').getByText('you cannot type in the editor').waitFor();
     await page.keyboard.type('more');
     const [download] = await Promise.all([page.waitForEvent('download'), click('Download my text')]);
     expect([download.suggestedFilename(), readFileSync(await download.path(), 'utf8')]).toEqual([

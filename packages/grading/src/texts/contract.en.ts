@@ -75,7 +75,7 @@ export const contract = {
   }),
   /** A note of `grade`. `path`: where a value contains itself. It is empty for the other limits. */
   'sandbox-limit': ({ handler, path }: { handler: string; path: string }) => ({
-    found: `${path ? `After \`${handler}\`, \`${path}\` contains itself, or is nested too deeply` : `\`${handler}\` produces too much data or too many effects, or a value that cannot be read`}. This test passes here, but it can fail when your mentor grades the class.`,
+    found: `${path ? `After \`${handler}\`, \`${path}\` contains itself, or is nested too deeply` : `\`${handler}\` calls \`world\` too often, or produces a value that is too large or cannot be read`}. This test passes here, but it can fail when your mentor grades the class.`,
     expected: 'small values of plain data, in which no object contains itself.',
   }),
   /** Only `class grade` has this mistake. `detail` is English, and appears only in JSON. */

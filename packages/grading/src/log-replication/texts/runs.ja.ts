@@ -38,7 +38,7 @@ export const runs: MistakesTranslation<typeof en> = {
   }),
   'slow-backtracking': ({ behind, requests, index, most }) => ({
     found: `n2 は ${behind} エントリ遅れています。リーダーの n1 は AppendEntries を ${requests} 通送り、インデックス ${index} まで戻りました。`,
-    expected: `n2 は \`prevLogIndex\` が 10 より大きいメッセージを拒否するので、${most} 通以内に 10 以下まで戻ります。`,
+    expected: `n2 は \`prevLogIndex\` が 10 より大きいメッセージを拒否するので、n1 は ${most} 通以内に 10 以下まで戻ります。`,
     hint: '拒否のたびに `nextIndex` はどれだけ戻り、何がそれを制限していますか。大きく戻る方法は §5.3 の最後にあります。',
   }),
   'entries-missing': ({ agreed, received, all }) => ({

@@ -32,7 +32,7 @@ export const editor = {
   download: 'Download my text',
   missing: (name: string) =>
     `${name} does not exist. Restore a version or the stub under Files → Earlier versions, and save.`,
-  locked: 'Until then, the editor takes no text.',
+  locked: 'Until then, you cannot type in the editor.',
   errors: {
     path: 'The page writes only source files in the folder of the stage, and follows no symbolic link.',
     'too-large': 'The limit is 1 MB per file.',

@@ -9,7 +9,7 @@ export const home = {
   firstPuzzle: 'Play the first puzzle',
   startCoding: 'Start with the code',
   resume: (stage: string) => `Continue: ${stage}`,
-  ending: (stage: string) => `Run your file of ${stage}`,
+  ending: (stage: string) => `Run your file for ${stage}`,
   skip: 'Skip this step',
   wayOn: 'The course continues with',
   mainPath: 'The first weekend',
