@@ -7,7 +7,7 @@ export const doctorWords = {
   'doctor-optional': '（採点には不要です）',
   'doctor-not-installed': 'インストールされていません',
   'doctor-no-reply': '{program} が {seconds} 秒以内に応答しませんでした',
-  'doctor-mend-no-reply': 'コンピューターの負荷が下がってから、もう一度 doctor を実行してください',
+  'doctor-mend-no-reply': '負荷が下がってから、doctor を再実行してください',
   'doctor-no-compiler': 'コンパイラーが動きません',
   'doctor-mend-pnpm': 'npx weekend は pnpm weekend と同じ働きをします',
   'doctor-engine': 'エンジン {version}',
