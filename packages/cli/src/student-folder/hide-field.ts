@@ -13,6 +13,7 @@ const signatures = {
   interpolate: '(points: readonly Point[], x: Byte): Byte',
   xOf: '(share: Share): Byte',
   combine: '(shares: readonly Share[]): Byte[]',
+  areConsistent: '(shares: readonly Share[], threshold: number): boolean',
   split: '(secret: readonly Byte[], coefficients: readonly (readonly Byte[])[], xs: readonly Byte[]): Share[]',
 };
 
