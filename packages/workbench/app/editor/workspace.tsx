@@ -1,9 +1,9 @@
 /** Edits the files on the student's disk. The static site replaces this module. */
 import { basename, dirname } from 'pathe';
 import type { FunctionComponent } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { words } from '../messages/words.ts';
-import { code, gradeNow, isThere } from '../pages/grade/grades.ts';
+import { code, gradeNow, isFileMissing, isThere } from '../pages/grade/grades.ts';
 import { download } from '../pages/parts/download.ts';
 import { getJson } from '../pages/server.ts';
 import type { EditorStage } from './data.ts';
@@ -42,6 +42,12 @@ export const workspace: Workspace = {
   Notices({ stage }) {
     // Shows the saves of other programs. The page itself reports a server that does not respond.
     useEffect(() => code.subscribe(() => void thisTab.load(false).catch(() => {})), []);
+    useLayoutEffect(() => {
+      isFileMissing.value = isMissing(stage);
+      return () => {
+        isFileMissing.value = false;
+      };
+    }, [isMissing(stage)]);
     const w = words.value.editor;
     // The text of another stage must not be lost either.
     const drafts = Object.entries(thisTab.drafts.value).filter(
