@@ -125,6 +125,30 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await walk.page.locator('.cm-activeLine', { hasText: 'onAppendEntriesReply(' }).waitFor();
   });
 
+  test('appears only with the text of its step, so it does not jump under a click', async () => {
+    const { page } = walk;
+    const release = Promise.withResolvers<void>();
+    await page.route('**/api/task/**', (route) => release.promise.then(() => route.continue()));
+    const files = page.waitForResponse('**/api/files');
+    await page.goto(`${walk.origin}/#/grade/concurrency`);
+    await (await files).finished();
+    // The page receives this response after the files.
+    await page.evaluate(() => fetch('/api/stages').then(() => new Promise(requestAnimationFrame)));
+    const earlyEditors = await page.locator('.cm-content').count();
+    release.resolve();
+    await page.locator('.cm-activeLine', { hasText: 'async oneAfterAnother' }).waitFor();
+    await page.unrouteAll();
+    expect(earlyEditors).toBe(0);
+  });
+
+  test('appears also if the text of its step does not load', async () => {
+    const { page } = walk;
+    await page.route('**/api/task/**', (route) => route.fulfill({ body: 'no JSON' }));
+    await open('membership');
+    await page.unrouteAll();
+    expect([await page.locator('.cm-content').count(), await page.locator('.step-text').count()]).toEqual([1, 0]);
+  });
+
   test('a grade does not scroll away from a student who has typed since the save', async () => {
     const { page, origin } = walk;
     await page.goto(`${origin}/#/grade/kv-store`);
