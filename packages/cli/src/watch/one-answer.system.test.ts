@@ -127,11 +127,8 @@ class Walk {
     const status = nameOf(nextStepOf(all, { course: this.course }));
     const cards = JSON.parse(JSON.stringify(applyCourse(all, this.course).map(cardOf)));
     expect(nameOf(nextStep(cards))).toBe(status);
-    // `watch` stays in an unfinished stage that it has opened, for example after `reset`, although the student has not saved there.
-    const [next, { stage }] = [this.watch.next(), this.watch.session];
-    const last = all.filter(({ editedAt }) => editedAt).sort((a, b) => (b.editedAt ?? 0) - (a.editedAt ?? 0))[0];
-    const isOnlyOpened = last?.stage !== stage && next?.kind === 'milestone' && next.stage === stage;
-    if (!isOnlyOpened) expect(nameOf(next)).toBe(status);
+    expect(nameOf(this.watch.next())).toBe(status);
+    const { stage } = this.watch.session;
     for (const each of all.filter(({ editedAt }) => editedAt))
       if (each.stage === stage) expect(each.points.earned).toBe(this.student.grade(stage).points.earned);
   }
