@@ -49,9 +49,18 @@ test('a student keeps one row, and a copy of their folder gets another', async (
   expect(await joinAs(folder, 'Aki')).toEqual(['Aki']);
 
   cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
+  const journal = readFileSync(join(boardFolder, 'journal'), 'utf8');
+  const graded = await run(copy, 'grade', 'consistency').catch((failed) => failed);
+  expect(`${graded.stdout}${graded.stderr}`).toMatch(/Aki\shas\sjoined\sit\sfrom\sanother\sfolder/);
+  expect(readFileSync(join(boardFolder, 'journal'), 'utf8')).toBe(journal);
   expect(await joinAs(copy, 'Ben')).toEqual(['Aki', 'Ben']);
 
   // A file of 0.6.0 has no `folderId`.
   writeFileSync(file, JSON.stringify({ ...readMembership(file), folderId: undefined }));
   expect(await joinAs(folder, 'aki')).toEqual(['aki', 'Ben']);
+
+  // A student who moves their folder to another disk joins again.
+  cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
+  expect(await joinAs(copy, 'Aki')).toEqual(['Aki', 'Ben']);
+  expect(await run(copy, 'grade', 'consistency').catch((failed) => failed)).toMatchObject({ stderr: '' });
 });
