@@ -1,7 +1,7 @@
 /** Tests the row and the first report that `weekend join` creates. */
 import { execFile } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { openBoard } from '@weekend/progress-board/server';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
@@ -10,7 +10,7 @@ import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { progressFile } from '@weekend/workshop/workspace/progress';
 import { expect, onTestFinished, test } from 'vitest';
 import { curriculum } from './curriculum.ts';
-import { readMembership } from './membership.ts';
+import { identifyFolder, isCopied, readMembership } from './membership.ts';
 
 test('a student who joins in the middle of a later stage is reported in that stage', async () => {
   const folder = copyRepository();
@@ -50,8 +50,8 @@ test('a student keeps one row, and a copy of their folder gets another', async (
 
   cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
   const journal = readFileSync(join(boardFolder, 'journal'), 'utf8');
-  const graded = await run(copy, 'grade', 'consistency').catch((failed) => failed);
-  expect(`${graded.stdout}${graded.stderr}`).toMatch(/Aki\shas\sjoined\sit\sfrom\sanother\sfolder/);
+  for (const command of ['grade consistency', 'cluster join 1'])
+    await expect(run(copy, ...command.split(' '))).rejects.toThrow(/copied\sor\smoved\safter\sAki/);
   expect(readFileSync(join(boardFolder, 'journal'), 'utf8')).toBe(journal);
   expect(await joinAs(copy, 'Ben')).toEqual(['Aki', 'Ben']);
 
@@ -62,5 +62,15 @@ test('a student keeps one row, and a copy of their folder gets another', async (
   // A student who moves their folder to another disk joins again.
   cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
   expect(await joinAs(copy, 'Aki')).toEqual(['Aki', 'Ben']);
-  expect(await run(copy, 'grade', 'consistency').catch((failed) => failed)).toMatchObject({ stderr: '' });
+  const { folderId, folderPlace } = readMembership(join(copy, '.weekend/membership.json')) ?? {};
+  expect([folderId === readMembership(file)?.folderId, folderPlace?.endsWith(basename(copy))]).toEqual([false, true]);
+});
+
+test.each([
+  ['on a file system without stable ids', { folderId: 'other' }, false],
+  ['after it was renamed', { folderPlace: 'other' }, false],
+  ['with a file of 0.6.0', { folderId: undefined, folderPlace: undefined }, false],
+  ['with another id and place', { folderId: 'other', folderPlace: 'other' }, true],
+])('whether the folder counts as a copy %s', (_, stored, expected) => {
+  expect(isCopied({ ...identifyFolder(), ...stored })).toBe(expected);
 });

@@ -14,7 +14,7 @@ export const boardWords = {
   'board-none': 'You have not joined a board.',
   'board-not-updated': 'The board was not updated: {why}. To stop sharing your progress, run "{command}".',
   'board-copied':
-    'The board was not updated, because {name} has joined it from another folder. To share the progress of this folder, run the "join" command that your mentor shows, with your own name. Otherwise, run "{command}".',
+    'This folder cannot use the board, because it was copied or moved after {name} joined. To use the board, run the "join" command that your mentor shows, with your own name. To work without the board, run "{command}".',
   'board-silent':
     'The board does not respond, so it does not show your latest grade yet. If it has a new address, run the "join" command that your mentor shows. If your class is over, run "{command}".',
 } as const;
