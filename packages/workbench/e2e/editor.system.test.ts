@@ -242,6 +242,10 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     }
     rmSync(fileOf('log-store'));
     await page.getByRole('alert').getByText('log-store.ts does not exist').waitFor();
+    await page.setViewportSize({ width: 683, height: 650 });
+    await page.locator('.tabs button').first().click();
+    await page.locator('.grade > [role=alert]', { hasText: 'log-store.ts' }).waitFor();
+    await page.setViewportSize({ width: 1280, height: 800 });
     await page.reload();
     await page.getByText('● Not saved.').waitFor();
     expect(await page.getByRole('alert').allTextContents()).toEqual([expect.stringContaining('does not exist')]);
