@@ -10,7 +10,7 @@ import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { progressFile } from '@weekend/workshop/workspace/progress';
 import { expect, onTestFinished, test } from 'vitest';
 import { curriculum } from './curriculum.ts';
-import { identifyFolder, isCopied, readMembership } from './membership.ts';
+import { identifyFolder, isCopied, readMembership, type SavedMembership } from './membership.ts';
 
 test('a student who joins in the middle of a later stage is reported in that stage', async () => {
   const folder = copyRepository();
@@ -72,5 +72,5 @@ test.each([
   ['with a file of 0.6.0', { folderId: undefined, folderPlace: undefined }, false],
   ['with another id and place', { folderId: 'other', folderPlace: 'other' }, true],
 ])('whether the folder counts as a copy %s', (_, stored, expected) => {
-  expect(isCopied({ ...identifyFolder(), ...stored })).toBe(expected);
+  expect(isCopied({ ...identifyFolder(), ...stored } as SavedMembership)).toBe(expected);
 });
