@@ -239,6 +239,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
       await type(page, text);
       await click('Save and grade');
       await savedText('log-store').toBe(text);
+      await page.getByText('Saved.', { exact: true }).waitFor();
     }
     rmSync(fileOf('log-store'));
     await page.getByRole('alert').getByText('log-store.ts does not exist').waitFor();

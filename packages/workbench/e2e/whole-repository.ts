@@ -26,6 +26,7 @@ export async function openWhole(): Promise<Whole> {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
+  const ended = once(child, 'close');
   const printed = heard(child);
   const link = await printed.until(/http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/);
   return {
@@ -37,10 +38,10 @@ export async function openWhole(): Promise<Whole> {
       writeFileSync(join(root, 'exercises', folder, `${stage}.ts`), change(text));
     },
     async stop() {
-      const ended = once(child, 'close');
-      child.kill('SIGINT');
+      const wasRunning = child.kill('SIGINT');
       await ended;
       rmSync(root, { recursive: true, force: true });
+      if (!wasRunning) throw new Error(`The workbench ended before the test stopped it:\n${printed.text()}`);
       return printed.text();
     },
   };
