@@ -1,16 +1,14 @@
 /** Finds a stage by its name or number, and its files. The list of stages is in `packages/grading/src/stages.ts`. */
+
 import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
+import { stagesIn } from './course-table.ts';
 import { UserError } from './errors.ts';
-import { stagesIn } from './main-path.ts';
 import { displayPath } from './paths.ts';
 
 export { type Stage, stages } from '@weekend/grading/stages';
 export { checkpointFile, checkpointFiles, referenceFile, stubFile } from './stage-files.ts';
-
-/** Returns whether the stage belongs to the first weekend. Stages from 07 on are optional. */
-export const isCore = ({ number }: Stage): boolean => Number(number) <= 6;
 
 /** The stages that lead to a working cluster in the first weekend. */
 export const mainPathStages: readonly Stage[] = stagesIn('first-weekend', stages);

@@ -1,12 +1,14 @@
 /** Formats the top of `watch`: the stage, its steps and the weekend's progress, the place in the file, and the milestones. */
+
 import { basename } from 'node:path';
 import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { translate } from '@weekend/messages/translate';
 import { explainFailure } from '@weekend/runner/grade/explain-failure';
+import { partOf } from '@weekend/workshop/course-table';
 import type { Result } from '@weekend/workshop/grade';
-import { findUnwritten, isGoingFurther, partOf } from '@weekend/workshop/main-path';
+import { findUnwritten, isGoingFurther } from '@weekend/workshop/main-path';
 import { isUntested, stateOf } from '@weekend/workshop/next-step';
 import { countMainSteps, mainSteps, markOfStep, type StepMark } from '@weekend/workshop/step-position';
 import { readTask } from '@weekend/workshop/task';

@@ -1,6 +1,7 @@
 /** The list of all stages in `watch`, in which the student chooses the stage to open. */
+
 import { t } from '@weekend/messages/t';
-import { byCourseOrder } from '@weekend/workshop/main-path';
+import { byCourseOrder } from '@weekend/workshop/course-table';
 import type { Course } from '@weekend/workshop/marks/course';
 import { type Stage, stages } from '@weekend/workshop/stages';
 import { colorize, truncate } from '@weekend/workshop/terminal/text';

@@ -1,7 +1,8 @@
 /** Finds the move of a card's run in which the changed line matters. */
+import { raftSlots } from '@weekend/grading/raft-slots';
 import type { Stages } from '@weekend/raft';
 import { replay } from '../game/game.ts';
-import { boundHandlers, type RaftStage, slots, withHandlers } from '../game/stages.ts';
+import { boundHandlers, type RaftStage, withHandlers } from '../game/stages.ts';
 import type { Found } from '../search/shorten.ts';
 
 /**
@@ -14,7 +15,7 @@ export function findDecidingMove(
   original: Stages,
   { setup, moves }: Omit<Found, 'harm'>,
 ): number {
-  const [before, after] = [boundHandlers(changed[slots[stage]]), boundHandlers(original[slots[stage]])];
+  const [before, after] = [boundHandlers(changed[raftSlots[stage]]), boundHandlers(original[raftSlots[stage]])];
   const preventsHarm = (first: number): boolean => {
     let current = before;
     const handlers = Object.keys(before).map((name) => [name, (...args: unknown[]) => current[name]?.(...args)]);

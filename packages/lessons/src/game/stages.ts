@@ -1,24 +1,21 @@
-/** The stages whose harm can be shown, and their names in `Stages`. */
+/** The stages whose harm can be shown. */
+import { raftSlots } from '@weekend/grading/raft-slots';
 import { stageExportName } from '@weekend/protocol';
 import type { Stages } from '@weekend/raft';
 
-export const slots = { election: 'election', 'log-replication': 'replication', 'kv-store': 'keyValue' } as const;
+export const raftStages = ['election', 'log-replication', 'kv-store'] as const;
 
-export type RaftStage = keyof typeof slots;
+export type RaftStage = (typeof raftStages)[number];
 
-export const raftStages = Object.keys(slots) as RaftStage[];
-
-export const isRaftStage = (name: string): name is RaftStage => Object.hasOwn(slots, name);
+export const isRaftStage = (name: string): name is RaftStage => raftStages.some((each) => each === name);
 
 /** The search also knows stage 07. The cards and the purposes do not. */
-export const searchedSlots = { ...slots, snapshots: 'snapshots' } as const;
-
-export type SearchedStage = keyof typeof searchedSlots;
+export type SearchedStage = RaftStage | 'snapshots';
 
 /** Loads the three reference solutions. `importReference` returns the module of one of them. */
 export async function loadReferences(importReference: (stage: RaftStage) => Promise<object>): Promise<Stages> {
   const load = async (stage: RaftStage): Promise<[string, unknown]> => [
-    slots[stage],
+    raftSlots[stage],
     Reflect.get(await importReference(stage), stageExportName(stage)),
   ];
   return Object.fromEntries(await Promise.all(raftStages.map(load))) as object as Stages;
@@ -27,7 +24,7 @@ export async function loadReferences(importReference: (stage: RaftStage) => Prom
 /** Returns the reference stages with the handlers of one file in place of its stage. */
 export const withHandlers = (references: Stages, stage: SearchedStage, handlers: object): Stages => ({
   ...references,
-  [searchedSlots[stage]]: boundHandlers(handlers),
+  [raftSlots[stage]]: boundHandlers(handlers),
 });
 
 export type Handlers = Readonly<Record<string, (...args: unknown[]) => unknown>>;

@@ -10,7 +10,7 @@ import { loadSuite } from '@weekend/grading/suites';
 import type { Snapshots } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
-import { type SearchedStage, searchedSlots, withHandlers } from '../game/stages.ts';
+import { raftStages, type SearchedStage, withHandlers } from '../game/stages.ts';
 import { findHarm } from '../search/search.ts';
 import { purposeOf } from './purpose.ts';
 
@@ -22,7 +22,7 @@ const sideStepsInEachRun: readonly string[] = ['pre-vote', 'small-saves', 'fast-
 
 const snapshots = (await loadHandlers('snapshots')) as Snapshots;
 
-describe.each(Object.keys(searchedSlots) as SearchedStage[])('%s', (stage) => {
+describe.each<SearchedStage>([...raftStages, 'snapshots'])('%s', (stage) => {
   const readTable = (name: string): string => readFileSync(solutionUrl(stage, name), 'utf8');
   const rows = readTable('points.txt')
     .trim()

@@ -1,4 +1,5 @@
 import { listFolder } from '@weekend/grading/list-folder';
+import { raftSlots } from '@weekend/grading/raft-slots';
 import { findStage } from '@weekend/grading/stages';
 import type { Mistake } from '@weekend/grading/texts';
 import { notWritten } from '@weekend/protocol';
@@ -7,7 +8,7 @@ import { filmTable } from '@weekend/trace-view/film';
 import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
-import { boundHandlers, raftStages, slots, withHandlers } from '../game/stages.ts';
+import { boundHandlers, raftStages, withHandlers } from '../game/stages.ts';
 import { ignoresLogs, votesAgain } from '../puzzles/missing-rules.ts';
 import { findHarm } from '../search/search.ts';
 import { storedRuns } from '../search/stored-runs.ts';
@@ -131,7 +132,7 @@ describe.each(raftStages)('%s', (stage) => {
   });
 
   test('a correct file with an unwritten handler does no harm', () => {
-    const reference = boundHandlers(references[slots[stage]]);
+    const reference = boundHandlers(references[raftSlots[stage]]);
     for (const name of Object.keys(reference))
       expect(harmOf({ ...reference, [name]: () => notWritten(name) }, 2000), name).toBeUndefined();
   });

@@ -1,9 +1,10 @@
 /** `why`: searches for a run in which a student's file does harm, and puts the result into words. */
+import { raftSlots } from '@weekend/grading/raft-slots';
 import type { Language, Mistake } from '@weekend/grading/texts';
 import type { Stages, State } from '@weekend/raft';
 import { replay } from '../game/game.ts';
 import { describeHarm, harmTitle } from '../game/harm.ts';
-import { type SearchedStage, searchedSlots, withHandlers } from '../game/stages.ts';
+import { type SearchedStage, withHandlers } from '../game/stages.ts';
 import { observed, withStandIn } from '../game/stand-in.ts';
 import { defaultCalls, findHarm, playCalmly, type SearchOptions } from '../search/search.ts';
 import { runsOfMistakes, storedRuns } from '../search/stored-runs.ts';
@@ -60,7 +61,7 @@ export interface Why {
 
 export async function why(request: WhyRequest): Promise<Why> {
   const { stage, handlers, references, checkpoint, milestone, mistake, calls = defaultCalls } = request;
-  const reference = references[searchedSlots[stage]] ?? {};
+  const reference = references[raftSlots[stage]] ?? {};
   const completed = (each: object, other: object = reference): object => (checkpoint ? withStandIn(each, other) : each);
   const plainStages = (each: object): Stages => withHandlers(references, stage, completed(each));
   const hasLaterRule = checkpoint !== undefined && playCalmly(plainStages(checkpoint)).harm?.text === 'no-write';

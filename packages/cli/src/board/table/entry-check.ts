@@ -1,5 +1,7 @@
 /** Chooses the files that a student's node runs at a table. One wrong file could stop the others' nodes or change their data. */
+
 import { t } from '@weekend/messages/t';
+import { courseRowOf } from '@weekend/workshop/course-table';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
@@ -18,7 +20,7 @@ export interface TableFile {
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
   const { progress } = readProgress(progressFile(at.home));
   return stages
-    .filter(({ number }) => ['03', '04', '05'].includes(number))
+    .filter((stage) => courseRowOf(stage).runsInSharedCluster)
     .map((stage) => {
       const grade = progress.stages[stage.name];
       const milestone = mainPathMilestones(stage).find((id) => grade?.milestones[id] !== 'passed');

@@ -1,15 +1,6 @@
 /** The owners of each field of a Raft node's state. The checks of a handler call and the reports both read this table. */
 import type { KvState, Role, Stages, State } from '@weekend/raft';
 
-/** The names under which `raftNode` expects the stages. */
-export const raftSlots: Readonly<Record<string, keyof Stages>> = {
-  election: 'election',
-  'log-replication': 'replication',
-  'kv-store': 'keyValue',
-  snapshots: 'snapshots',
-  membership: 'membership',
-};
-
 type KeysOfEach<Union> = Union extends unknown ? keyof Union : never;
 
 export type StateField = Exclude<keyof State, 'kv'> | `kv.${keyof KvState}` | `role.${KeysOfEach<Role>}`;

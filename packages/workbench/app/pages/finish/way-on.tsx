@@ -1,7 +1,7 @@
 /** Records the finished ending, and leads to the next step of the course. */
+
 import { useSignal } from '@preact/signals';
-import { partOf } from '@weekend/workshop/main-path';
-import { clusterEnding } from '@weekend/workshop/next-step';
+import { clusterEnding, partOf } from '@weekend/workshop/course-table';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
