@@ -62,6 +62,7 @@ function proseLines(paragraph: string): string[] {
     .replace(/\[(.*)\]\(.*break-raft\.md#.*\)$/, (_, title: string) =>
       t('step-puzzle', { title, command: weekendCommand() }),
     )
+    .replace(/\[([^\]]*)\]\([./]*(docs\/book\/\w+\/typescript\.md)\)/, '$1 ($2)')
     .replaceAll(/(`[^`]*`)|\[([^\]]*)\]\([^)]*\)|\*/g, (_, code?: string, label?: string) => code ?? label ?? '')
     .split(/\n(?=- |\d\. )/)
     .flatMap((item) => {

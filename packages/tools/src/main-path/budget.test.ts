@@ -45,6 +45,10 @@ test('a student reads at most 10,000 words on the way to Vault: the tasks, the l
   expect(wordsToRead(storyStages, [])).toBeLessThanOrEqual(10_000);
 });
 
+test('the page about TypeScript has at most 600 words', () => {
+  expect(countWords(readBook('typescript.md'))).toBeLessThanOrEqual(600);
+});
+
 /** Counts the words of a main path. The puzzles and the chapter about Vault are activities, so they do not count. */
 function wordsToRead(path: readonly Stage[], chapters: readonly string[]): number {
   const tasks = path.map(mainPartOfTask);
