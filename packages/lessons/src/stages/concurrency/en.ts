@@ -5,7 +5,8 @@ export const en = {
     'one-after-another': {
       before: 'Three tasks are ready to run, but none of them starts.',
       serial: 'Three tasks need 900 ms, one after another. `allAtOnce` does not start them yet.',
-      after: 'Three tasks need 900 ms one after another, but only 400 ms all at once.',
+      after:
+        'Three tasks wait instead of calculating. They need 900 ms one after another, but only 400 ms all at once.',
     },
     'lost-update': {
       before: 'Two callers should each add 1 to a cell, but the cell stays at 5.',
