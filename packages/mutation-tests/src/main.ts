@@ -1,11 +1,11 @@
 /** Runs `npm run mutants`: checks that the suites fail all known wrong solutions and pass all correct ones. */
 import { parseArgs } from 'node:util';
 import { runGeneratedMutants } from './generated-mutants.ts';
-import { handWritten, passesSuite } from './hand-written.ts';
+import { passesSuite, testKnownSolutions } from './known-solutions.ts';
 import { formatMixedClusters, runMixedClusters } from './mixed-clusters.ts';
 import { writePoints } from './points.ts';
 import { Pool } from './pool.ts';
-import { formatGenerated, formatHandWritten, rowsOf } from './report.ts';
+import { formatGenerated, formatKnownSolutions, rowsOf } from './report.ts';
 import { findStage, type Stage, stages } from './stages.ts';
 
 const usage = `Usage: npm run mutants -- [STAGE]… [--whole] [--machine] [--lineups] [--points [--new]] [--seed N] [--seeds N] [--json]
@@ -61,7 +61,7 @@ async function run(chosen: readonly Stage[]): Promise<boolean> {
     return results.every(({ broken }) => broken === undefined);
   }
   const pool = new Pool();
-  const passed = await (flags.points ? runPoints : flags.machine ? runMachine : runHandWritten)(pool);
+  const passed = await (flags.points ? runPoints : flags.machine ? runMachine : runKnownSolutions)(pool);
   await pool.end();
   return passed;
 
@@ -76,12 +76,12 @@ async function run(chosen: readonly Stage[]): Promise<boolean> {
     return results.every(({ unexplained, stale }) => unexplained.length === 0 && stale.length === 0);
   }
 
-  async function runHandWritten(pool: Pool): Promise<boolean> {
+  async function runKnownSolutions(pool: Pool): Promise<boolean> {
     const prove = async (stage: Stage) => {
-      const result = await handWritten(stage, pool, { seed: Number(flags.seed), seeds, whole: flags.whole });
+      const result = await testKnownSolutions(stage, pool, { seed: Number(flags.seed), seeds, whole: flags.whole });
       return { ...result, milestones: rowsOf(result, stage.milestones, flags.whole) };
     };
-    const results = await oneAfterAnother(prove, (result, ms) => formatHandWritten(result, result.milestones, ms));
+    const results = await oneAfterAnother(prove, (result, ms) => formatKnownSolutions(result, result.milestones, ms));
     return results.every(passesSuite);
   }
 

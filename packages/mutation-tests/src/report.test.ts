@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describeThrown } from '@weekend/grading';
 import { expect, test } from 'vitest';
-import type { HandWritten, MutantRun } from './hand-written.ts';
 import type { ProofOutcome } from './job.ts';
-import { formatHandWritten, rowsOf } from './report.ts';
+import type { KnownSolutions, MutantRun } from './known-solutions.ts';
+import { formatKnownSolutions, rowsOf } from './report.ts';
 
 const broken = (told: { seed?: number; states?: number }): ProofOutcome => ({
   kind: 'broken',
@@ -20,7 +20,7 @@ const mutant = (name: string, ms: number, home: ProofOutcome, elsewhere: ProofOu
   ],
 });
 
-const run: HandWritten = {
+const run: KnownSolutions = {
   stage: 'election',
   mutants: [
     mutant('votes-twice', 10, broken({})),
@@ -62,7 +62,7 @@ test('omits the number of states if the explorer was not used', () => {
 
 test('the table has a column for each method and fits into 80 columns', () => {
   const rows = rowsOf(run, ['one-vote-a-term', 'answered-when-applied'], true);
-  const [head, ...table] = stripVTControlCharacters(formatHandWritten(run, rows, 1234)).split('\n');
+  const [head, ...table] = stripVTControlCharacters(formatKnownSolutions(run, rows, 1234)).split('\n');
   expect(head).toBe('election: 5 of 5 mutants die, none of 3 right ones fail (1.2 s)');
   expect(table.slice(0, 2)).toEqual([
     '  milestone              dead  scenes  seeds  orders  states  ms  finds  alone',

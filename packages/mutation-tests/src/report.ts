@@ -2,8 +2,8 @@
 import { styleText } from 'node:util';
 import type { FailureReport } from '@weekend/grading';
 import type { GeneratedMutantsReport } from './generated-mutants.ts';
-import { findKillingFailure, formatReason, type HandWritten, type MutantRun } from './hand-written.ts';
 import { isFound, type ProofOutcome } from './job.ts';
+import { findKillingFailure, formatReason, type KnownSolutions, type MutantRun } from './known-solutions.ts';
 
 export interface MilestoneRow {
   milestone: string;
@@ -23,7 +23,7 @@ export interface MilestoneRow {
   findsAlone?: number;
 }
 
-export function rowsOf({ mutants }: HandWritten, milestones: readonly string[], whole: boolean): MilestoneRow[] {
+export function rowsOf({ mutants }: KnownSolutions, milestones: readonly string[], whole: boolean): MilestoneRow[] {
   return milestones.map((milestone) => {
     const claimed = mutants.filter((mutant) => mutant.milestone === milestone);
     const deaths = claimed.flatMap((mutant) => findKillingFailure(mutant) ?? []);
@@ -45,7 +45,7 @@ export function rowsOf({ mutants }: HandWritten, milestones: readonly string[], 
   });
 }
 
-export function formatHandWritten(result: HandWritten, rows: readonly MilestoneRow[], ms: number): string {
+export function formatKnownSolutions(result: KnownSolutions, rows: readonly MilestoneRow[], ms: number): string {
   const { mutants, accused, variants } = result;
   const dead = mutants.filter((mutant) => findKillingFailure(mutant));
   const head = `${result.stage}: ${dead.length} of ${mutants.length} mutants die, ${accused.length === 0 ? 'none' : accused.length} of ${variants} right ones fail (${(ms / 1000).toFixed(1)} s)`;

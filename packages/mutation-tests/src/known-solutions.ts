@@ -17,7 +17,7 @@ export interface MutantRun {
   verdicts: readonly Verdict[];
 }
 
-export interface HandWritten {
+export interface KnownSolutions {
   stage: string;
   mutants: readonly MutantRun[];
   /** Correct solutions that failed, including the reference if it did. */
@@ -32,7 +32,7 @@ export interface Options {
   whole?: boolean;
 }
 
-export async function handWritten(
+export async function testKnownSolutions(
   stage: Stage,
   pool: Pool,
   { seed = defaultRandomOptions.seed, seeds = defaultRandomOptions.seeds, whole }: Options = {},
@@ -67,7 +67,7 @@ export async function handWritten(
     return failed.map(({ milestone, outcome }) => ({ name, milestone, why: formatReason(outcome) }));
   });
 
-  const result: HandWritten = {
+  const result: KnownSolutions = {
     stage: stage.name,
     mutants: await Promise.all(mutants),
     accused: (await Promise.all(accused)).flat(),
@@ -81,7 +81,7 @@ export function findKillingFailure({ milestone, verdicts }: MutantRun): Verdict 
   return verdicts.find((verdict) => verdict.milestone === milestone && isFound(verdict.outcome));
 }
 
-export const passesSuite = ({ mutants, accused }: HandWritten): boolean =>
+export const passesSuite = ({ mutants, accused }: KnownSolutions): boolean =>
   mutants.every((mutant) => findKillingFailure(mutant)) && accused.length === 0;
 
 /** Returns why the milestone failed, in one line. */
