@@ -1,6 +1,6 @@
 /** The pages of the book: their source files and their addresses on the site. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
 import { type Language, languages } from './languages.ts';
 import { docs, root } from './paths.ts';
@@ -31,7 +31,21 @@ export function taskPages(): Page[] {
   });
 }
 
-export const readPage = ({ source }: Pick<Page, 'source'>): string => readFileSync(join(docs, source), 'utf8');
+/** Returns the pages in the folder of this page, in reading order: the book or the mentor's guide. */
+export const pagesBeside = ({ language, source }: Page): Page[] =>
+  pagesIn(language).filter((each) => dirname(each.source) === dirname(source));
+
+/** Returns the next page in the same folder. The book does not lead to the mentor's guide, which students do not receive. */
+export function findNextPage(current: Page): Page | undefined {
+  const all = pagesBeside(current);
+  return all[all.findIndex(({ source }) => source === current.source) + 1];
+}
+
+const navigation = /^<!-- (contents|next): .*?<!-- \/\1 -->$/gms;
+
+/** Returns a page without the contents and the link to the next page, because the workbench and the static book have their own. */
+export const readPage = ({ source }: Pick<Page, 'source'>): string =>
+  readFileSync(join(docs, source), 'utf8').replaceAll(navigation, '');
 
 function pagesIn(language: Language): Page[] {
   const book = filesIn(`book/${language}`).map((name) =>

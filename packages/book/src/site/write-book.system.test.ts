@@ -46,6 +46,13 @@ test.each(taskPages())('$route and a chapter link to each other', (page) => {
   expect(chapters.flatMap(linksInText)).toContain(pathOf(page));
 });
 
+test('a page has the contents once, and one more link to the next page', () => {
+  const count = (page: string, target: string) => linksOf(page).filter(({ file }) => file === target).length;
+  expect(count('en/index.html', 'en/12-scheduling.html')).toBe(1);
+  expect(count('en/index.html', 'en/01-concurrency.html')).toBe(2);
+  expect(count('ja/mentor/06-site.html', 'ja/mentor/07-assistants.html')).toBe(2);
+});
+
 test('no page depends on its folder, or loads anything from another server', () => {
   for (const [path, text] of files)
     expect(text.match(/(?:href|src)="\/|(?:<link[^>]*href|<script[^>]*src|<img[^>]*src)="https?:/), path).toBeNull();

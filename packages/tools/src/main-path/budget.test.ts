@@ -1,11 +1,9 @@
 /** Tests that the main path stays small enough for a weekend. */
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
+import { readPage } from '@weekend/book/pages';
 import { slug } from '@weekend/book/slug';
 import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
-import { root } from '@weekend/workshop/paths';
 import { findStage, mainPathStages, type Stage, stages, storyStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -57,8 +55,6 @@ function wordsToRead(path: readonly Stage[], chapters: readonly string[]): numbe
   return countWords([...[...chapters, ...links].map(readBook), ...tasks, ...path.map(mainComments)].join('\n'));
 }
 
-const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
-
 /** Counts lines of code. An import is one line, however it is wrapped. */
 const countLines = (code: string): number =>
   withoutComments(code)
@@ -89,7 +85,7 @@ function mainPartOfTask(stage: Stage): string {
 /** Returns the section that a link names, or the whole chapter. */
 function readBook(link: string): string {
   const [file = '', anchor] = link.split('#');
-  const chapter = read('docs/book/en', file);
+  const chapter = readPage({ source: `book/en/${file}` });
   if (anchor === undefined) return chapter;
   const heading = [...chapter.matchAll(/^(#+) (.*)/gm)].find(([, , title = '']) => slug(title) === anchor);
   if (!heading) throw new Error(`Cannot count the words of ${link}: the section does not exist`);

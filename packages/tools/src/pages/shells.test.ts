@@ -71,3 +71,11 @@ test.each([
 ])('finds the trap in the %s block %s', (language, line) => {
   expect(findTraps(`\`\`\`${language}\n${line}\n\`\`\`\n`)).toHaveLength(1);
 });
+
+test('a block that generates a compose file also works after the block of another page', () => {
+  const commands = pages
+    .flatMap(({ text }) => commandsIn(text))
+    .filter(({ block, line }) => block && line.includes('generate-compose.ts'));
+  expect(commands).not.toEqual([]);
+  expect(commands.filter(({ line }) => !line.includes('--force'))).toEqual([]);
+});

@@ -1,0 +1,43 @@
+/** Follows the links of the Markdown files, as a reader on GitHub does. */
+import { posix } from 'node:path';
+import { pages } from '@weekend/book/pages';
+import { describe, expect, test } from 'vitest';
+import { documents } from './documents.ts';
+
+const texts = new Map(
+  documents.map(({ path, text }) => [path, text.replaceAll(/^ *```.*?^ *```$|^<!--.*?-->/gms, '')]),
+);
+
+const linksOf = (page: string) =>
+  [...(texts.get(page) ?? '').replaceAll(/`[^`\n]+`/g, '').matchAll(/\]\((?!\w+:)([^)#\s]*)(?:#([^)]+))?\)/g)].map(
+    ([, path, anchor]) => ({ page, file: path ? posix.join(posix.dirname(page), path) : page, anchor }),
+  );
+
+const languageOf = (path: string) => (/\bja\b/.test(path) ? 'ja' : 'en');
+
+describe.each([
+  ['README.md', 'en'],
+  ['README.ja.md', 'ja'],
+])('from %s', (readme, language) => {
+  const isInLanguage = (path: string) => languageOf(path) === language;
+  const click = (page: string) =>
+    linksOf(page)
+      .map(({ file }) => file)
+      .filter(isInLanguage);
+
+  test('two clicks reach every page of its language', () => {
+    const reached = [readme, ...click(readme), ...click(readme).flatMap(click)];
+    const all = [...texts.keys()].filter(isInLanguage);
+    expect(all).toContain(`docs/mentor/${language}/06-site.md`);
+    expect(all.filter((page) => !reached.includes(page))).toEqual([]);
+  });
+
+  test.each(['book', 'mentor'])('the links to the next page lead through docs/%s, and end there', (folder) => {
+    const order = pages().flatMap(({ source }) =>
+      source.startsWith(`${folder}/${language}/`) ? `docs/${source}` : [],
+    );
+    const next = order.map((page) => texts.get(page)?.match(/^(?:Next page: |次のページ：)\[.*?\]\((.*?)\)/m)?.[1]);
+    expect(click(readme)).toContain(order[0]);
+    expect(next).toEqual([...order.slice(1).map((page) => posix.basename(page)), undefined]);
+  });
+});
