@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import { siteMessages } from '@weekend/book/languages';
 import { findNextPage, type Page, pagesBeside } from '@weekend/book/pages';
+import { slug } from '@weekend/book/slug';
 import type { Language } from '@weekend/messages/language';
 import { type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
@@ -16,7 +17,7 @@ export function withNavigation(text: string, page: Page): string {
   let body = text.replace(/^<!-- next: .*<!-- \/next -->$/ms, '').trimEnd();
   if (page.source === first.source)
     body = withGeneratedPart(body, 'contents', `## ${labels.contents}\n\n${formatContents(page)}`);
-  else links.push(`[${labels.contents}](${basename(first.source)}#${labels.contents.toLowerCase()})`);
+  else links.push(`[${labels.contents}](${basename(first.source)}#${slug(labels.contents)})`);
   return `${body}\n\n<!-- next: npm run manual -->\n\n---\n\n${links.join(' · ')}\n\n<!-- /next -->\n`;
 }
 

@@ -1,6 +1,10 @@
 /** Follows the links of the Markdown files, as a reader on GitHub does. */
-import { posix } from 'node:path';
+
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { pages } from '@weekend/book/pages';
+import { slug } from '@weekend/book/slug';
+import { root } from '@weekend/workshop/paths';
 import { describe, expect, test } from 'vitest';
 import { documents } from './documents.ts';
 
@@ -40,4 +44,15 @@ describe.each([
     expect(click(readme)).toContain(order[0]);
     expect(next).toEqual([...order.slice(1).map((page) => posix.basename(page)), undefined]);
   });
+});
+
+test('each link leads to a file, and each anchor to a heading', () => {
+  const links = [...texts.keys()].flatMap(linksOf);
+  const anchorsOf = (page: string) =>
+    texts
+      .get(page)
+      ?.match(/(?<=^#+ ).*/gm)
+      ?.map(slug);
+  expect(links.filter(({ file }) => !existsSync(join(root, file)))).toEqual([]);
+  expect(links.filter(({ file, anchor }) => anchor && anchorsOf(file)?.includes(anchor) === false)).toEqual([]);
 });
