@@ -12,11 +12,10 @@ export type Change = readonly [which: number, value: TransferredValue];
 interface Entry {
   number: number;
   data: object;
-  /**
-   * The object's content in the last message, as JSON. `undefined` if the sandbox changed data of the judge. The judge
-   * ignores this change, so the copies in judge and sandbox differ, and the object is no longer synchronized.
-   */
-  previous: string | undefined;
+  /** The object's content in the last message, as JSON. Empty if the next message must contain it again. */
+  previous: string;
+  /** Whether the sandbox has changed its copy of the judge's data. The judge restores the copy when it passes the data again. */
+  needsRestore?: boolean;
   isOwn: boolean;
 }
 
@@ -40,6 +39,7 @@ export class MutableArguments {
 
   encode(value: unknown): TransferredValue {
     const known = this.#entries.find(({ data }) => data === value);
+    if (known?.needsRestore) Object.assign(known, { previous: '', needsRestore: false });
     if (known) return ['same', known.number];
     const encoded = typeof value === 'object' && value !== null ? this.#encodeData(value) : undefined;
     if (encoded === undefined || !isChangeable(value, encoded)) return this.#transfer.encode(value);
@@ -53,7 +53,7 @@ export class MutableArguments {
     const [kind, first] = Array.isArray(encoded) ? (encoded as unknown[]) : [];
     if (kind === 'same') return this.#entry(first).data;
     if (kind !== 'shared') return this.#transfer.decode(encoded);
-    const value = this.#transfer.decode(first);
+    const value = this.#transfer.decodeData(first);
     if (!isChangeable(value, first)) throw new ProtocolViolation('it shared a value that is not plain data');
     this.#addEntry(value as object, stringify(first), false);
     return value;
@@ -62,7 +62,6 @@ export class MutableArguments {
   /** Returns the changes since the last message. */
   changes(): Change[] {
     return this.#entries.flatMap((entry) => {
-      if (entry.previous === undefined) return [];
       const encoded = this.#encodeData(entry.data);
       if (encoded === undefined) return [];
       const current = stringify(encoded);
@@ -77,8 +76,11 @@ export class MutableArguments {
       const [number, encoded] = Array.isArray(change) ? (change as unknown[]) : [];
       const entry = this.#entry(number);
       const isFixed = this.#isJudge && entry.isOwn && !(entry.data instanceof Int32Array);
-      entry.previous = isFixed ? undefined : stringify(encoded);
-      if (!isFixed) copyInto(entry.data, this.#transfer.decode(encoded));
+      if (isFixed) entry.needsRestore = true;
+      else {
+        entry.previous = stringify(encoded);
+        copyInto(entry.data, this.#transfer.decodeData(encoded));
+      }
     }
   }
 
@@ -130,7 +132,8 @@ function copyList(list: unknown[], other: readonly unknown[]): void {
 function copyFields(fields: Record<string, unknown>, other: Record<string, unknown>): void {
   for (const key of Object.keys(fields)) if (!Object.hasOwn(other, key)) delete fields[key];
   for (const [key, current] of Object.entries(other)) {
-    const value = appendedItems(fields[key], current);
+    // An inherited field, such as `__proto__`, belongs to all objects of this process.
+    const value = Object.hasOwn(fields, key) ? appendedItems(fields[key], current) : current;
     Object.defineProperty(fields, key, { value, writable: true, enumerable: true, configurable: true });
   }
 }

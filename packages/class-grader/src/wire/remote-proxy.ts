@@ -63,7 +63,7 @@ export function memberNames(object: object): DescribedObject {
   const methods = new Set<string>();
   const fields = new Set<string>();
   for (let each = object; each !== null && each !== Object.prototype; each = getPrototypeOf(each)) {
-    const symbols = Object.keys(namedSymbols).filter((name) => Object.hasOwn(each, symbolNamed(name)));
+    const symbols = [...namedSymbols.keys()].filter((name) => Object.hasOwn(each, symbolNamed(name)));
     for (const name of [...getOwnPropertyNames(each), ...symbols]) {
       if (name === 'constructor' || name === '__proto__' || methods.has(name) || fields.has(name)) continue;
       const isMethod = typeof getOwnPropertyDescriptor(each, symbolNamed(name))?.value === 'function';
@@ -84,10 +84,13 @@ export function isPlainObject(object: object): boolean {
   });
 }
 
-const namedSymbols: Record<string, symbol> = { '@@asyncIterator': Symbol.asyncIterator, '@@iterator': Symbol.iterator };
+const namedSymbols: ReadonlyMap<string, symbol> = new Map<string, symbol>([
+  ['@@asyncIterator', Symbol.asyncIterator],
+  ['@@iterator', Symbol.iterator],
+]);
 
 /** Returns the symbol for a name such as `@@iterator`, otherwise the name itself. */
-export const symbolNamed = (name: string): PropertyKey => namedSymbols[name] ?? name;
+export const symbolNamed = (name: string): PropertyKey => namedSymbols.get(name) ?? name;
 
 function classOf(object: object): string {
   const prototype = getPrototypeOf(object);

@@ -10,6 +10,8 @@ export interface ExportedObjects {
   /** Returns the object's class name and the members that the other side may use. Throws if the other side may use no member. */
   describe(object: object): DescribedObject;
   error(error: Error): ThrownError;
+  /** The judge's frozen objects are frozen in the sandbox too, so that a suite can detect an attempt to change them. */
+  isJudge?: boolean;
 }
 
 export interface DescribedObject {

@@ -133,3 +133,29 @@ test('the sandbox cannot change an object that the judge passed on', () => {
   judge.applyChanges(JSON.parse(JSON.stringify(sandbox.changes())));
   expect([script.term, counter[0]]).toEqual([1, 5]);
 });
+
+test('the judge restores a changed copy when it passes the object again', () => {
+  const [here, there] = pair();
+  const [judge, sandbox] = [new MutableArguments(here, true), new MutableArguments(there, false)];
+  const changes = { term: 1 };
+  Object.assign(sandbox.decode(judge.encode(changes)) as object, { term: 99 });
+  judge.applyChanges(sandbox.changes());
+  expect(judge.changes()).toEqual([]);
+  const again = judge.encode(changes);
+  sandbox.applyChanges(judge.changes());
+  expect(sandbox.decode(again)).toEqual({ term: 1 });
+});
+
+test('shared data cannot contain an object of the judge', () => {
+  const [here] = pair();
+  const judge = new MutableArguments(here, true);
+  const data = ['data', ['store', ['yours', here.exportObject({ syncs: 0 })]]];
+  expect(() => judge.decode(['shared', data])).toThrow(ProtocolViolation);
+  judge.decode(['shared', ['data', []]]);
+  expect(() => judge.applyChanges([[1, data]])).toThrow(ProtocolViolation);
+});
+
+test('a method keeps a name that all objects inherit', () => {
+  const methods = Object.getOwnPropertyNames(Object.prototype);
+  expect(Object.keys(pair()[0].decode(['object', 1, '', methods, [], []]) as object)).toEqual(methods);
+});

@@ -138,6 +138,16 @@ export class ValueTransfer {
     return this.#decode(encoded, 0);
   }
 
+  /** Decodes plain data. Refuses references, because a later change of the data would change the object behind them. */
+  decodeData(encoded: unknown): unknown {
+    this.#isDataOnly = true;
+    try {
+      return this.decode(encoded);
+    } finally {
+      this.#isDataOnly = false;
+    }
+  }
+
   /**
    * Settles a local promise when the other side reports its result. `owner` names the side that assigned the promise's
    * id. The other side sends this value, so `yours` means this side.
@@ -218,7 +228,7 @@ export class ValueTransfer {
       const fields: TransferredValue[] = [];
       for (const [key, value] of Object.entries(object))
         fields.push(this.#encode(key, depth), this.#encode(value, depth + 1));
-      return ['data', fields];
+      return ['data', fields, this.#exporter.isJudge === true && isFrozen(object)];
     }
     const described = this.#exporter.describe(object);
     const id = this.exportObject(object);
@@ -278,8 +288,18 @@ export class ValueTransfer {
         const items = listOf(first).map((item) => this.#decode(item, depth + 1));
         return rest[0] === 1 ? freeze(items) : items;
       }
-      case 'data':
-        return this.#decodeData(listOf(first), depth);
+      case 'data': {
+        const data = this.#decodeFields(listOf(first), depth);
+        return rest[0] === true ? freeze(data) : data;
+      }
+      default:
+        return this.#decodeReference(kind, first, rest);
+    }
+  }
+
+  #decodeReference(kind: unknown, first: unknown, rest: readonly unknown[]): object {
+    if (this.#isDataOnly) throw new ProtocolViolation('it shared a value that is not plain data');
+    switch (kind) {
       case 'yours':
         return this.#findObject(this.#exported, first);
       case 'mine':
@@ -303,7 +323,7 @@ export class ValueTransfer {
     }
   }
 
-  #decodeData(fields: readonly unknown[], depth: number): object {
+  #decodeFields(fields: readonly unknown[], depth: number): object {
     const data = {};
     for (let i = 0; i < fields.length; i += 2) {
       const key = fields[i];
