@@ -35,7 +35,7 @@ export const concurrency: Concurrency = {
    * Starts all tasks before it waits for any of them. Returns their results in the order of the tasks. If tasks fail, fails with
    * the error that occurred first. Here, tasks fail only by rejecting.
    */
-  allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
+  async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // stub: start all tasks at once, and wait for their results
     return Promise.all(tasks.map((task) => task()));
   },

@@ -1,12 +1,15 @@
 /** Tests with a sample that `grade` and `class grade` agree. `testing/same-results-main.ts` compares all files. */
+import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { findMutants, type Mutant } from '@weekend/grading/mutants';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { asyncStages } from '../testing/async-attacks.ts';
 import { gradeTwice } from '../testing/same-results.ts';
 import { stagesWithUnusualValues, withUnusualValues } from '../testing/unusual-values.ts';
+import { gradeInProcesses } from './graders.ts';
 
 test.for(stagesWithUnusualValues)('%s with class instances passes with both graders', async (name) => {
   const stage = findStage(name, 'test');
@@ -21,6 +24,35 @@ test('a variant that imports other files and leaves an iterator early passes wit
   const milestone = 'damaged-middle';
   const results = await gradeTwice(stage, `${dirname(referenceFile(stage))}/variants/reads-by-get.ts`, { milestone });
   expect(results).toEqual({ atHome: { [milestone]: true }, inClass: { [milestone]: true } });
+});
+
+test.each([
+  ['concurrency', 'at-most/keeps-only-the-winner-of-a-race', 'at-most', false],
+  ['log-store', 'save-and-restore/writes-a-marker-into-its-argument', 'list-tails', true],
+])('%s: the mutant %s has one result in %s', async (name, mutant, milestone, passed) => {
+  const stage = findStage(name, 'test');
+  const file = `${dirname(referenceFile(stage))}/mutants/${mutant}.ts`;
+  const expected = { [milestone]: passed };
+  expect(await gradeTwice(stage, file, { milestone, seeds: 2 })).toEqual({ atHome: expected, inClass: expected });
+});
+
+test('a save that empties its argument passes with both graders, and gets a note', async () => {
+  const stage = findStage('log-store', 'test');
+  const file =
+    submission(`${readFileSync(referenceFile(stage), 'utf8').replace('export const logStore', 'const reference')}
+export const logStore: LogStore = {
+  async open(store) {
+    const log = await reference.open(store);
+    return { ...log, save(changes) {
+      const done = log.save(changes);
+      for (const key of Object.keys(changes)) delete changes[key];
+      return done;
+    } };
+  },
+};`);
+  const job = { stage, file, milestone: 'save-and-restore', randomOptions: { seed: 1, seeds: 2 } };
+  for (const grade of [await gradeSubmission(job), await gradeInProcesses(job, new AbortController().signal)])
+    expect(grade.milestones).toMatchObject([{ passed: true, notes: [{ mistake: { id: 'argument-changed' } }] }]);
 });
 
 test.for(asyncStages)('a mutant of $name fails with both graders', async (stage) => {

@@ -22,7 +22,7 @@ export const concurrency: Concurrency = {
     return results;
   },
 
-  allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
+  async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     return Promise.all(tasks.map((task) => task()));
   },
 

@@ -14,6 +14,8 @@ export interface Plan {
   value?: unknown;
   /** Whether the task fails, and when: at its end or as soon as it is called. */
   fails?: 'at its end' | 'at once';
+  /** Whether the task shares its timer with the others that end at the same time. Otherwise, the student's code runs between their ends. */
+  sharesTimer?: boolean;
 }
 
 export interface TaskRunner {
@@ -45,6 +47,8 @@ export const commonPlans: readonly Plan[][] = [
 ];
 
 export const manyTasks: readonly Plan[] = waits(...Array.from({ length: 130 }, (_each, index) => 3 - (index % 3)));
+
+export const simultaneousTasks: readonly Plan[] = Array.from({ length: 7 }, () => ({ takes: 1000, sharesTimer: true }));
 
 export const randomPlans = ({ seed, seeds }: RandomOptions): Plan[][] =>
   Array.from({ length: seeds }, (_each, index) => {
@@ -94,8 +98,9 @@ async function checkRun(timed: Timed, runner: TaskRunner, plans: readonly Plan[]
   if (unfinished >= 0 && tasks.started.size === 0) throw failure('task-never-called', { way }).at(call.end);
   if (unfinished >= 0) throw failure('returned-before-task', { way, task: unfinished + 1 }).at(call.end);
   const expected = plans.map(outcomeOf);
+  const mistake = plans.some(({ sharesTimer }) => sharesTimer) ? 'simultaneous-results-lost' : 'wrong-task-results';
   if (!isList(value, expected))
-    throw failure('wrong-task-results', { way, found: shown(value), expected: shown(expected) }).at(call.end);
+    throw failure(mistake, { way, found: shown(value), expected: shown(expected) }).at(call.end);
 }
 
 /** Tests concurrent calls. Only the second call has a task that fails. */
@@ -135,6 +140,8 @@ class Tasks {
   /** The numbers of the tasks that were called, from 1. */
   readonly started = new Set<number>();
   readonly #timed: Timed;
+  /** The shared timers, by the time at which they fire. */
+  readonly #timers = new Map<number, Promise<void>>();
 
   constructor(timed: Timed, runner: TaskRunner, plans: readonly Plan[]) {
     this.#timed = timed;
@@ -142,8 +149,17 @@ class Tasks {
     this.list = plans.map((plan, index) => () => {
       this.#start(runner, index + 1, times[index] ?? 0);
       if (plan.fails === 'at once') this.#end(plan, index);
-      return timed.world.wait(plan.takes).then(() => this.#end(plan, index));
+      return this.#wait(plan).then(() => this.#end(plan, index));
     });
+  }
+
+  #wait({ takes, sharesTimer }: Plan): Promise<void> {
+    const { world } = this.#timed;
+    if (!sharesTimer) return world.wait(takes);
+    const end = world.now + takes;
+    const timer = this.#timers.get(end) ?? world.wait(takes);
+    this.#timers.set(end, timer);
+    return timer;
   }
 
   #start({ way, limit }: TaskRunner, task: number, expected: number): void {

@@ -3,7 +3,7 @@ import { type Check, type CreateFailure, createCheck, createFailure } from '../c
 import { createEvent } from '../texts/events.ts';
 import { en } from './texts/en.ts';
 
-export const check: Check<typeof en> = createCheck(en);
+export const check: Check<typeof en> = createCheck(en, { 'argument-changed': () => ({ isNote: true }) });
 
 export const failure: CreateFailure<typeof en> = createFailure(en);
 

@@ -105,6 +105,16 @@ export const scenarios = (steps: () => readonly ScenarioStep[]): MilestoneTest<L
     }),
   );
 
+/** Returns whether the scenarios pass, and reports no failure. */
+export const passes = (
+  steps: readonly ScenarioStep[],
+  ...given: Parameters<MilestoneTest<LogStore>>
+): Promise<boolean> =>
+  Promise.resolve(scenarios(() => steps)(...given)).then(
+    (violation) => !violation,
+    () => false,
+  );
+
 /** Returns a step that does one random run for every `seedsPerRun` seeds. `pick` continues the batches in random order. */
 export const randomRuns =
   (stream: string, seedsPerRun: number, stepOf: (random: Random, pick: Pick) => ScenarioStep): ScenarioStep =>

@@ -5,6 +5,7 @@ import { applyChanges, type Changes, copyPlainData, findNonPlainPart } from '@we
 import { recordCalls } from '@weekend/protocol/execution';
 import { type CallStatus, type Settled, watchCall } from '../async-scenario.ts';
 import { isNotWritten, StageError } from '../stage-errors.ts';
+import { ArgumentCopies } from './argument-copies.ts';
 import { check, event, failure } from './check.ts';
 import { shown } from './shown.ts';
 import { SimulatedStore, type StoreAfterCrash } from './simulated-store.ts';
@@ -24,6 +25,7 @@ export class Session {
   readonly earlierSaves: number;
   readonly #stage: LogStore;
   readonly #pick: Pick;
+  readonly #arguments = new ArgumentCopies();
   #log: OpenedLog | undefined;
   /** Records each call of the log, so that a report can show the lines of `save` and `close`. */
   readonly #calls = recordCalls({
@@ -76,7 +78,7 @@ export class Session {
     this.store.tape.push({ kind: 'called', save: number, changes: copyPlainData(changes) });
     this.saves.push({ kind: 'running' });
     watchCall(
-      () => this.#calls.save(changes),
+      () => this.#calls.save(this.#arguments.update(changes)),
       (status) => {
         this.saves[number] = status;
         this.store.tape.push({ kind: status.kind === 'done' ? 'done' : 'rejected', save: number });
@@ -87,9 +89,15 @@ export class Session {
   /** Calls `save`, lets `change` modify its argument at once, and waits for the save. */
   async saveAndChange(changes: Changes<Saved>, change: () => void): Promise<void> {
     this.save(changes);
-    change();
+    this.changeArgument(changes, change);
     this.note(event('arguments-changed', { changes: shown(changes) }));
     await this.finishSaves();
+  }
+
+  /** Lets `change` modify the argument of an earlier save, and makes the same change in the student's copy. */
+  changeArgument(changes: Changes<Saved>, change: () => void): void {
+    change();
+    this.#arguments.update(changes);
   }
 
   /** Adds a sentence to the events. */
@@ -156,7 +164,7 @@ export class Session {
     let done = 0;
     const saveAll = async () => {
       for (; done < count; done += 1) {
-        await this.#openLog.save(changesOf(done));
+        await this.#openLog.save(copyPlainData(changesOf(done)));
         tape.length = length;
       }
     };
@@ -239,5 +247,9 @@ const saveFailed = (number: number, error: unknown): Error =>
 /** Returns whether the student's code threw this error on purpose. A `TypeError`, for example, is a mistake in the code. */
 export function isOwnError(error: unknown): error is Error {
   if (isNotWritten(error) || !(error instanceof Error)) return false;
+  if (error.name === 'RangeError' && engineLimit.test(error.message)) return false;
   return !['SyntaxError', 'TypeError', 'ReferenceError', 'InternalError'].includes(error.name);
 }
+
+/** Where Firefox throws an `InternalError`, other engines throw a `RangeError`. A student can throw that class on purpose too. */
+const engineLimit = /^(Maximum call stack size exceeded|Invalid string length|Out of memory)\.?$/;

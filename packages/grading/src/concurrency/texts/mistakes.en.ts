@@ -85,6 +85,11 @@ export const mistakes = {
     expected: `\`${way}\` returns ${expected}. The array has one result for each task, unchanged and in the order of the tasks.`,
     hint: 'Where does your code put each result? Check a result that arrives early, that is `undefined`, or that is an array.',
   }),
+  'simultaneous-results-lost': ({ way, found, expected }: Strings<'way' | 'found' | 'expected'>) => ({
+    found: `Several tasks finished at the same moment, and \`${way}\` returned ${found}.`,
+    expected: `\`${way}\` returns ${expected}, with one result for each task.`,
+    hint: '`Promise.race` returns only one result, even if several tasks have finished. Where does your code store the other results?',
+  }),
   'task-started-twice': ({ task }: Numbers<'task'>) => ({
     found: `Your code started task ${task} twice.`,
     expected: 'your code starts each task once.',

@@ -77,6 +77,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `${expected} を返します。配列には、各タスクの結果がそのまま、タスクの順番で入ります。`,
     hint: 'それぞれの結果をどこに入れていますか。早く届いた結果、`undefined` の結果、配列の結果を確認してください。',
   }),
+  'simultaneous-results-lost': ({ way, found, expected }) => ({
+    found: `複数のタスクが同時に終わり、\`${way}\` が ${found} を返しました。`,
+    expected: `すべてのタスクの結果が入った ${expected} を返します。`,
+    hint: '複数のタスクが終わっていても、`Promise.race` が返す結果は 1 つだけです。ほかの結果はどこに保存していますか。',
+  }),
   'task-started-twice': ({ task }) => ({
     found: `あなたのコードがタスク ${task} を 2 回開始しました。`,
     expected: 'どのタスクも 1 回だけ開始します。',

@@ -114,6 +114,11 @@ export const mistakes = {
     expected: `save ${save} resolves.`,
     hint: 'Search for this error in your code. Which save does your code refuse there, and why?',
   }),
+  'argument-changed': () => ({
+    found: '`save` changes the object that it receives as its argument.',
+    expected: '`save` only reads its argument, because the caller still uses this data.',
+    hint: 'Where does your code assign to a field of the argument, or change one of its lists? Change a copy instead.',
+  }),
   'save-hangs': ({ save, hasFailed }: { save: number; hasFailed?: boolean }) => ({
     found: `${hasFailed ? 'A call of `store.batch` failed' : 'The store had finished all its work'}. Save ${save} never resolved and never failed.`,
     expected: `save ${save} ${hasFailed ? 'fails if its data cannot be written' : 'resolves as soon as its data is durable'}. Otherwise, its caller waits forever.`,

@@ -106,6 +106,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'save は成功します。',
     hint: 'このエラーをコードの中から探してください。どんな save を、なぜ拒否していますか。',
   }),
+  'argument-changed': () => ({
+    found: '`save` が、引数として受け取ったオブジェクトを書き換えています。',
+    expected: '呼び出し元がこのデータを使い続けるので、`save` は引数を読むだけにします。',
+    hint: '引数のフィールドに代入したり、そのリストを変更したりしているのはどこですか。代わりにコピーを変更してください。',
+  }),
   'save-hangs': ({ save, hasFailed }) => ({
     found: `${hasFailed ? '`store.batch` の呼び出しが失敗しました' : 'ストアの処理はすべて終わりました'}。save ${save} は成功も失敗もしませんでした。`,
     expected: `save ${save} は、${hasFailed ? 'データを書けなければ失敗します' : 'データが永続化されたら成功します'}。そうしないと、呼び出し元が待ち続けます。`,
