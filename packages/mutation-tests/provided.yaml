@@ -543,13 +543,20 @@ raft/src/runtime/lease.ts:
     A comparison with undefined is false.:
       - "receive · clause · 'term' in message && message.term < node.state.currentTerm → message.term < node.state.currentTerm"
 
+raft/src/runtime/conflict.ts:
+  tests: [raft/src/runtime/long-log-repair.test.ts, raft/src/runtime/quick-repair.test.ts]
+  harmless:
+    The value before `??` is never 0 or empty, or it then equals the default.:
+      - "findConflict · clause · termAt(log, prevLogIndex) ?? null → (termAt(log, prevLogIndex)) || (null)"
+    The search continues down to the same first index of the term.:
+      - "findConflict · off by one · prevLogIndex → prevLogIndex + 1 (2)"
+
 raft/src/runtime/long-log-repair.ts:
   tests: [raft/src/runtime/long-log-repair.test.ts]
   harmless:
     The value before `??` is never 0 or empty, or it then equals the default.:
       - "deliver · clause · state.snapshot?.lastIndex ?? 0 → (state.snapshot?.lastIndex) || (0)"
       - "fire · clause · snapshot?.lastIndex ?? 0 → (snapshot?.lastIndex) || (0)"
-      - "refuse · clause · termAt(log, prevLogIndex) ?? null → (termAt(log, prevLogIndex)) || (null)"
     A node without a snapshot has no compacted entry to search for, whichever rule handles the message.:
       - "deliver · clause · state.snapshot?.lastIndex ?? 0 → state.snapshot?.lastIndex"
       - "deliver · off by one · 0 → 1"
@@ -558,9 +565,7 @@ raft/src/runtime/long-log-repair.ts:
       - "fire · off by one · 0 → 1"
       - "fire · off by one · 0 → (-1)"
     "The condition only narrows a type: other values have no such field.":
-      - "deliver · clause · message.kind === 'AppendEntries' && hasConflict(state, message, compacted) → hasConflict(state, message, compacted)"
-    The search continues down to the same first index of the term.:
-      - "refuse · off by one · prevLogIndex → prevLogIndex + 1 (2)"
+      - "deliver · clause · message.kind === 'AppendEntries' && hasConflict(state, message) → hasConflict(state, message)"
     The mutant does the same as the original.:
       - "skipCompacted · operator · next < compacted → next <= compacted"
 

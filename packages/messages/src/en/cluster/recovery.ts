@@ -20,6 +20,8 @@ export const recoveryWords = {
   'diagnosis-invalid-messages': '{node} refuses messages as invalid. See "{cluster} logs {node}".',
   'diagnosis-needs-snapshot':
     '{node} is behind: it waits for the snapshot of {leader}. If this does not end, see "{cluster} logs {leader}".',
+  'diagnosis-repairing':
+    '{leader} is repairing the log of {node}, which is at entry {index} of {last}. Wait a moment. If this number does not grow, check the log replication.',
   'diagnosis-behind':
     '{node} is stuck at entry {index}, although it is connected and {leader} has committed entry {last}. If its folder is an old copy, run "{cluster} replace {node}". Otherwise, check the log replication.',
   'cluster-change-refused': 'Cannot {attempt}: the leader replied "{reason}"',

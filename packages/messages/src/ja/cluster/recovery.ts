@@ -21,6 +21,8 @@ export const recoveryWords = {
     '{node} がメッセージを不正なものとして拒否しています。"{cluster} logs {node}" を確認してください。',
   'diagnosis-needs-snapshot':
     '{node} は遅れていて、{leader} のスナップショットを待っています。終わらない場合は "{cluster} logs {leader}" を確認してください。',
+  'diagnosis-repairing':
+    '{leader} が {node} のログを修復しています（エントリー {index} / {last}）。少し待ってください。この数が増えない場合は、ログ複製を確認してください。',
   'diagnosis-behind':
     '{node} は接続されていますが、エントリー {index} で止まっています。{leader} はエントリー {last} までコミットしています。フォルダーが古いコピーなら "{cluster} replace {node}" を実行してください。そうでなければ、ログ複製を確認してください。',
   'cluster-change-refused': '{attempt}できません。リーダーの応答："{reason}"',
