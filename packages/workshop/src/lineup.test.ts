@@ -2,10 +2,11 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { election, submission, temporaryFolder } from '../testing/submissions.ts';
-import { findSubmission, parseLineup } from './lineup.ts';
-import { referenceFile, stubFile } from './stages.ts';
+import { chooseLineup, findSubmission } from './lineup.ts';
+import { referenceFile, stages, stubFile } from './stages.ts';
 
-const lineup = (text?: string) => parseLineup(text, 'reference', 'start the cluster');
+const lineup = (text?: string, defaultOwner: 'mine' | 'reference' = 'reference') =>
+  chooseLineup(stages, text, 'start the cluster', { defaultOwner, runsUnfinished: true }).lineup;
 
 test('a lineup accepts `mine`, `reference` and a file', () => {
   const file = submission('');
@@ -16,7 +17,7 @@ test('a lineup accepts `mine`, `reference` and a file', () => {
 
 test('`mine` or `reference` alone applies to all stages that are not named', () => {
   expect(lineup('mine').election).toBe(stubFile(election));
-  expect(parseLineup('reference,election=mine', 'mine', 'grade')).toEqual(lineup('election=mine'));
+  expect(lineup('reference,election=mine', 'mine')).toEqual(lineup('election=mine'));
   expect(findSubmission(election, { lineup: 'reference' }, 'grade')).toBe(referenceFile(election));
 });
 
@@ -26,7 +27,7 @@ test('stages can be named by folder and number', () => {
 
 test('stages that are not named use the caller’s default', () => {
   expect(lineup().election).toBe(referenceFile(election));
-  expect(parseLineup(undefined, 'mine', 'grade').election).toBe(stubFile(election));
+  expect(lineup(undefined, 'mine').election).toBe(stubFile(election));
 });
 
 test('the name of a file can contain an equals sign', () => {

@@ -3,12 +3,15 @@
  * alone applies to all stages that the lineup does not name.
  */
 
+import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from './errors.ts';
-import { findStage, referenceFile, type Stage, stages, stubFile } from './stages.ts';
+import { findUnwritten } from './main-path.ts';
+import { findStage, referenceFile, type Stage, stubFile } from './stages.ts';
 import { submissionFile } from './submission-file.ts';
+import { tryRead } from './workspace/atomic-file.ts';
 import { readSkippedStages } from './workspace/skipped-stages.ts';
-import { workspacePaths } from './workspace/workspace-paths.ts';
+import { type WorkspacePaths, workspacePaths } from './workspace/workspace-paths.ts';
 
 /** The absolute path of each stage's file, by the stage's name. */
 export type Lineup = Record<string, string>;
@@ -16,19 +19,66 @@ export type Lineup = Record<string, string>;
 /** The file to use for stages that the lineup does not name. */
 export type DefaultOwner = 'mine' | 'reference';
 
-/**
- * Parses the value of `--lineup`. `text` is undefined if the flag is missing. If the default is `mine`, stages that the
- * student has skipped with `catch-up` use the reference solution. Checks that every file exists.
- */
-export function parseLineup(text: string | undefined, defaultOwner: DefaultOwner, attempt: string): Lineup {
-  const { named, others = defaultOwner } = parseChoices(text, attempt);
-  const standIns = others === 'mine' ? readSkippedStages(workspacePaths) : [];
-  const files: Lineup = {};
-  for (const stage of stages) {
-    const owner = standIns.includes(stage.name) ? 'reference' : others;
-    files[stage.name] = submissionFile(named[stage.name] ?? fileOf(stage, owner), attempt);
+/** Why a stage runs its file. `chosen`: by `--lineup`, or by the default of the command. */
+export const allReasons = ['yours', 'unfinished', 'skipped', 'chosen'] as const;
+
+type Reason = (typeof allReasons)[number];
+
+export interface ExplainedLineup {
+  lineup: Lineup;
+  /** By the stage's name. Missing for a cluster of an earlier release. */
+  reasons?: Readonly<Record<string, Reason>> | undefined;
+}
+
+interface LineupRules {
+  defaultOwner?: DefaultOwner;
+  /** Whether the student's file runs although it is unfinished. Otherwise, it runs only if `--lineup` names its stage. */
+  runsUnfinished?: boolean;
+  at?: WorkspacePaths;
+}
+
+/** Returns the lineup of a command that runs these stages. `text`: the value of `--lineup`. Throws if a file cannot be used. */
+export function chooseLineup(
+  selected: readonly Stage[],
+  text: string | undefined,
+  attempt: string,
+  rules: LineupRules = {},
+): ExplainedLineup {
+  const { named, others } = parseChoices(text, attempt);
+  const chosen = decideLineup(selected, { ...rules, ...(others && { defaultOwner: others }) }, named);
+  for (const file of Object.values({ ...named, ...chosen.lineup })) submissionFile(file, attempt);
+  return chosen;
+}
+
+/** Decides whose code runs for each of these stages, and why. `named`: the files that `--lineup` names. */
+export function decideLineup(
+  selected: readonly Stage[],
+  { defaultOwner = 'mine', runsUnfinished = false, at = workspacePaths }: LineupRules = {},
+  named: Lineup = {},
+): ExplainedLineup {
+  const skipped = readSkippedStages(at);
+
+  function choose(stage: Stage): [file: string, reason: Reason] {
+    const chosen = named[stage.name] ?? (defaultOwner === 'reference' ? at.reference(stage) : undefined);
+    if (chosen !== undefined) return [chosen, 'chosen'];
+    if (skipped.includes(stage.name)) return [at.reference(stage), 'skipped'];
+    const own = at.studentFile(stage);
+    if (listUnwritten(stage, own).length === 0) return [own, 'yours'];
+    return [runsUnfinished ? own : at.reference(stage), 'unfinished'];
   }
-  return files;
+
+  const choices = selected.map((stage) => [stage.name, ...choose(stage)] as const);
+  return {
+    lineup: Object.fromEntries(choices.map(([name, file]) => [name, resolve(file)])),
+    reasons: Object.fromEntries(choices.map(([name, , reason]) => [name, reason])),
+  };
+}
+
+/** Returns the functions of the main path for which a file still calls `notWritten`. */
+export function listUnwritten(stage: Stage, file: string): string[] {
+  // A file in UTF-16 has a zero byte beside each letter.
+  const text = tryRead(file).replaceAll('\0', '');
+  return findUnwritten(stage, text).flatMap(({ name, isGoingFurther }) => (isGoingFurther ? [] : name));
 }
 
 /** The options that choose a submission: a file, or a lineup. */

@@ -1,7 +1,9 @@
 /** Runs `weekend gossip join`: runs the student's member until it leaves, and prints changes of the cluster. */
+
 import { t } from '@weekend/messages/t';
 import { formatHostPort, StartError } from '@weekend/process';
 import { type ClusterView, type MemberOptions, SerfMember } from '@weekend/serf';
+import { formatLineup } from '@weekend/workshop/describe-lineup';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
@@ -10,7 +12,7 @@ import { print, printWarning } from '@weekend/workshop/terminal/output';
 import { colorize, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { isHiddenFrom, parseListen, parseName, parseSeed, readKey } from './arguments.ts';
 import { type ControlRequest, isRunning, serveControl } from './control.ts';
-import { type LoadedStages, loadGossip } from './load-protocol.ts';
+import { gossipLineup, type LoadedStages, loadGossip } from './load-protocol.ts';
 
 export interface JoinOptions {
   name: string;
@@ -30,7 +32,8 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
     const leave = `${weekendCommand()} gossip leave --name ${name}`;
     throw new UserError(t('gossip-already', { attempt, name, leave }));
   }
-  const stages = await loadGossip(options.lineup, attempt, (what) => print(t('gossip-unwritten', { what })));
+  const chosen = gossipLineup(options.lineup, attempt);
+  const stages = await loadGossip(chosen.lineup, (what) => print(t('gossip-unwritten', { what })));
 
   const unreachable = new Set<string>();
   const conflicts = new Set<string>();
@@ -52,6 +55,7 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
     },
   });
   const control = await serveControl(name, (request) => replyTo(member, stages, request));
+  print(formatLineup(chosen));
   greet(name, member, seed);
   try {
     return await interruptible('', (signal) => untilStopped(member, signal));

@@ -5,7 +5,7 @@
 import { t } from '@weekend/messages/t';
 import type { HostPort } from '@weekend/process';
 import { SerfAgent, SerfMember } from '@weekend/serf';
-import { loadGossip } from './load-protocol.ts';
+import { gossipLineup, loadGossip } from './load-protocol.ts';
 
 export interface Peer {
   name: string;
@@ -61,7 +61,7 @@ interface ListedMember {
 }
 
 async function startMember(name: string, listen: HostPort, seed: HostPort | undefined): Promise<Peer> {
-  const { protocol } = await loadGossip('gossip=reference', t('do-gossip-join'), () => {});
+  const { protocol } = await loadGossip(gossipLineup('gossip=reference', t('do-gossip-join')).lineup, () => {});
   const suspected = new Set<string>();
   const member = await SerfMember.start({
     protocol,

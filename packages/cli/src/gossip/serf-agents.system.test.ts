@@ -8,7 +8,7 @@ import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 import { askMember } from './control.ts';
-import { loadGossip } from './load-protocol.ts';
+import { gossipLineup, loadGossip } from './load-protocol.ts';
 
 /**
  * Starts a member that reports which members are suspected. Serf's agents do not report this: they list a suspected
@@ -16,7 +16,7 @@ import { loadGossip } from './load-protocol.ts';
  */
 async function startObserver(seed: { host: string; port: number }) {
   const watchers = new Set<(view: ClusterView) => void>();
-  const { protocol } = await loadGossip('gossip=reference', 'observe', () => {});
+  const { protocol } = await loadGossip(gossipLineup('gossip=reference', 'observe').lineup, () => {});
   const member = await SerfMember.start({
     protocol,
     name: 'observer',

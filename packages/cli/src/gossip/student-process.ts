@@ -19,6 +19,7 @@ const folder = join(workspacePaths.home, 'gossip', `student-${process.pid}`);
 
 export class StudentProcess extends ControlledProcess {
   readonly name: string;
+  #isLeaving = false;
 
   constructor(name: string) {
     super(folder);
@@ -39,7 +40,12 @@ export class StudentProcess extends ControlledProcess {
   }
 
   async ask(request: ControlRequest): Promise<void> {
+    this.#isLeaving ||= request.kind === 'leave';
     await askMember(this.name, request);
+  }
+
+  hasCrashed(): boolean {
+    return !this.#isLeaving && this.state() === 'stopped';
   }
 
   async end(): Promise<void> {

@@ -1,15 +1,15 @@
 /** Runs `weekend secret combine`: recovers a secret from shares and writes it to standard output without changes. */
 import { t } from '@weekend/messages/t';
 import { areConsistent } from '@weekend/secret-sharing/field';
+import { formatLineup } from '@weekend/workshop/describe-lineup';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
-import { StudentSecretSharing } from '@weekend/workshop/secret-sharing';
+import { chooseSecretSharing, StudentSecretSharing } from '@weekend/workshop/secret-sharing';
 import { printWarning } from '@weekend/workshop/terminal/output';
 import { findShares } from './find-shares.ts';
 import { readInput } from './read-input.ts';
 import type { ParsedShare } from './share-file.ts';
-import { secretSharingFile } from './stage-file.ts';
 
 /** The maximum size of all shares together. */
 const maxBytes = 10_000_000;
@@ -21,9 +21,11 @@ export async function combineShareFiles(files: readonly string[], { lineup }: { 
   const foundShares = files.length === 0 ? await sharesIn(undefined, attempt) : await sharesInAll(files, attempt);
   checkShares(foundShares, attempt);
   const warnings = checkThreshold(foundShares, attempt);
-  const sharing = await StudentSecretSharing.load(secretSharingFile(lineup, attempt), attempt);
+  const chosen = chooseSecretSharing(lineup, attempt);
+  const sharing = await StudentSecretSharing.load(chosen.file, attempt);
   const secret = sharing.combine(foundShares.map(({ share }) => share));
-  for (const warning of warnings) printWarning(warning);
+  // Standard output contains only the secret.
+  for (const warning of [...warnings, formatLineup(chosen)]) printWarning(warning);
   process.stdout.write(secret);
   if (process.stdout.isTTY && secret.at(-1) !== newLine) process.stdout.write('\n');
   return exitCodes.passed;

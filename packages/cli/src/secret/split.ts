@@ -4,15 +4,15 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseNumber } from '@weekend/cluster/parse-arguments';
 import { t } from '@weekend/messages/t';
+import { formatLineup } from '@weekend/workshop/describe-lineup';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { displayPath } from '@weekend/workshop/paths';
-import { StudentSecretSharing } from '@weekend/workshop/secret-sharing';
+import { chooseSecretSharing, StudentSecretSharing } from '@weekend/workshop/secret-sharing';
 import { quoteArgument, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print } from '@weekend/workshop/terminal/output';
 import { readInput } from './read-input.ts';
 import { formatShare } from './share-file.ts';
-import { secretSharingFile } from './stage-file.ts';
 
 export interface SplitOptions {
   shares: string;
@@ -41,7 +41,8 @@ export async function splitSecretFile(paths: readonly string[], options: SplitOp
     noFile: t('secret-no-file', { attempt }),
   });
   if (secret.length === 0) throw new UserError(t('secret-empty', { attempt }));
-  const sharing = await StudentSecretSharing.load(secretSharingFile(options.lineup, attempt), attempt);
+  const chosen = chooseSecretSharing(options.lineup, attempt);
+  const sharing = await StudentSecretSharing.load(chosen.file, attempt);
   const { shares, isBuiltIn } = sharing.split(secret, count, threshold);
   const info = { secret: randomBytes(4).toString('hex'), threshold };
   writeAllOrRemove(
@@ -50,6 +51,7 @@ export async function splitSecretFile(paths: readonly string[], options: SplitOp
     attempt,
   );
 
+  print(formatLineup(chosen));
   if (isBuiltIn) print(t('sharing-built-in'));
   print(t('secret-split', { count, threshold, folder: displayPath(folder) }));
   const exampleFiles = files.slice(0, threshold).map((path) => quoteArgument(displayPath(path)));

@@ -4,10 +4,11 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
+import { describeReturn } from '@weekend/workshop/workspace/skip-note';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
-/** Returns a note for each stage that still has no grade. */
+/** Returns a note for each stage that still has no grade, or is no longer skipped. */
 export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
   const notes: string[] = [];
   for (const { stage, files } of findUngraded(at)) {
@@ -22,6 +23,8 @@ export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise
       },
     );
     if (why) notes.push(`${t('status-not-graded', { stage: stage.name, command: weekendCommand() })} ${why}`);
+    const returnNote = describeReturn(stage, at);
+    if (returnNote) notes.push(returnNote);
   }
   return notes;
 }

@@ -2,12 +2,13 @@
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { isEnding } from '@weekend/workshop/next-step';
-import { alignRight, colorize, fitLine } from '@weekend/workshop/terminal/text';
+import { alignRight, colorize, fitLine, wrapText } from '@weekend/workshop/terminal/text';
 import { sceneSections } from '../grade/scene-sections.ts';
 import type { Section } from '../grade/sections.ts';
 import { describeNext } from '../status/next-report.ts';
 import {
   afterLines,
+  clusterEndingLines,
   electionEndingLines,
   greenLines,
   quizLines,
@@ -55,7 +56,7 @@ export function endingSections({ next }: Round): Section[] {
       '',
       ...markdownLines(markdown),
     ]),
-    textSection(tableLines(next)),
+    textSection([...clusterEndingLines(next), ...tableLines(next)]),
     { ...textSection(afterLines(next)), isOptional: true },
   ];
 }
@@ -67,7 +68,7 @@ export function wayOnLines(round: Round): string[] {
 }
 
 const successSections = (round: Round, success: string, nextTitle: string | undefined): Section[] => [
-  textSection(greenLines(`✔ ${success}`)),
+  textSection([...greenLines(`✔ ${success}`), ...(round.skipNote ? wrapText(round.skipNote) : [])]),
   ...sceneSections(round.stage, round.grade, stepOfRound(round), { areShownTogether: false }).passed,
   textSection(nextTitle ? [colorize('bold', `${t('next')} ${nextTitle}`)] : []),
 ];

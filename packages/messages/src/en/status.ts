@@ -25,6 +25,7 @@ export const statusWords = {
   'status-optional-fails': 'An optional step of {stage} fails. You can skip it, or work on it with `{command}`.',
   'status-untested': 'Your file for {stage} cannot be tested now. `{command}` shows why.',
   'ending-skip': 'To skip this step, run `{command}` and press n.',
+  'ending-docker': 'The same in Docker (optional): {command}',
   'ending-finished': 'You have finished this step. `{command}` shows the next one.',
   'ending-needs-grade':
     'This step is not finished yet. One run does not test every rule, and this version of your file has not passed the tests. Run `{command}`, and then repeat this command.',

@@ -28,9 +28,20 @@ export const studentFilesWords = {
   'undo-kept': 'You changed {file} after the command that was undone. Your version is saved as {as}.',
   'undo-next': 'The next undo reverts: {did} ({at}).',
   'undo-nothing': 'There is nothing to undo.',
+  'lineup-sentence': 'Code in use: {sources}.',
+  'lineup-source': '{source} ({stages})',
+  'lineup-yours': 'yours',
+  'lineup-unfinished': 'not finished: {numbers}',
+  'lineup-skipped': 'skipped: {numbers}',
+  'lineup-chosen': 'chosen: {numbers}',
+  'lineup-comma': ', ',
+  'lineup-semicolon': '; ',
+  'skip-ended': 'Stage {number} is no longer skipped: your own file counts again.',
+  'skip-stays':
+    'You have skipped {numbers}, so the reference solution replaces your code, although it passes. To use your code, run `{command}`.',
   'lineup-now': 'Your cluster now uses:',
   'whose-mine': 'your file',
   'whose-reference': 'the reference solution',
   'catch-up-untouched':
-    'Your own files did not change, and they are graded as before. To use your files in the cluster again, or to write the stage yourself later:',
+    'Your own files did not change, and they are graded as before. If you edit a skipped stage and it passes its main path, your file counts again. To undo this command:',
 } as const;

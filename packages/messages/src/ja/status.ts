@@ -27,6 +27,7 @@ export const statusWords = {
     '{stage} の発展ステップが不合格です。そのまま先へ進んでも、`{command}` で続けてもかまいません。',
   'status-untested': '{stage} のファイルは、今はテストできません。理由は `{command}` で確認できます。',
   'ending-skip': 'このステップをスキップするには、`{command}` を実行して n を押します。',
+  'ending-docker': 'Docker でも試せます（任意）：{command}',
   'ending-finished': 'このステップは完了です。次のステップは `{command}` で確認できます。',
   'ending-needs-grade':
     'このステップはまだ完了していません。1 回の実行ではすべての規則を確認できず、今のファイルはテストに合格していません。`{command}` で合格してから、もう一度実行してください。',

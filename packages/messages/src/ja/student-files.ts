@@ -29,9 +29,20 @@ export const studentFilesWords = {
   'undo-kept': 'その後 {file} は変更されていました。その内容は {as} に残してあります。',
   'undo-next': 'もう一度実行すると取り消されるもの：{did}（{at}）',
   'undo-nothing': '取り消すものはありません。',
+  'lineup-sentence': '使用するコード：{sources}。',
+  'lineup-source': '{source}（{stages}）',
+  'lineup-yours': 'あなたのファイル',
+  'lineup-unfinished': '未完成：{numbers}',
+  'lineup-skipped': 'スキップ：{numbers}',
+  'lineup-chosen': '指定：{numbers}',
+  'lineup-comma': '、',
+  'lineup-semicolon': '／',
+  'skip-ended': 'ステージ {number} のスキップを解除しました。これからは、あなたのファイルを使います。',
+  'skip-stays':
+    '{numbers} はスキップ中です。あなたのコードは合格していますが、代わりに模範解答を使います。自分のコードに戻すには、`{command}` を実行してください。',
   'lineup-now': 'これからのクラスターのラインナップ：',
   'whose-mine': 'あなたのコード',
   'whose-reference': '模範解答',
   'catch-up-untouched':
-    'あなたのファイルは変わっていません。採点も今までどおりです。クラスターで自分のファイルを使う状態に戻すには、またはあとで自分で書くには：',
+    'あなたのファイルは変わっていません。採点も今までどおりです。スキップしたステージを編集してメインパスに合格すると、再びあなたのファイルを使います。このコマンドを取り消すには：',
 } as const;

@@ -1,8 +1,12 @@
-/** Stores for which stages the student uses the reference solution, in `.weekend/lineup.json`. */
+/**
+ * Stores for which stages the student uses the reference solution. `catch-up` and `undo` change `.weekend/lineup.json`. A grade
+ * can end a skip. It records this in `returns.json`, so that undoing another `catch-up` does not skip the stage again.
+ */
 import { join } from 'node:path';
 import { isRecord } from '@weekend/protocol/json';
-import { stages } from '../stages.ts';
-import { tryReadJson } from './atomic-file.ts';
+import { type Stage, stages } from '../stages.ts';
+import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
+import { type GradedFiles, hashText, isGradeOf, readGradedFiles, type StageProgress } from './progress.ts';
 import { recordStep } from './undo-history.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
@@ -10,25 +14,66 @@ type Whose = 'mine' | 'reference';
 
 /** Returns the names of the stages that use the reference solution, in the order of the stages. */
 export function readSkippedStages({ home }: Pick<WorkspacePaths, 'home'>): readonly string[] {
-  const lineup = read(home);
-  return stages.flatMap(({ name }) => (lineup[name] === 'reference' ? [name] : []));
+  return stages.flatMap((stage) => (readSkip(home, stage)?.hasEnded === false ? stage.name : []));
 }
 
 /** Saves whether these stages use the reference solution or the student's files. The files themselves do not change. */
-export function saveSkippedStages(
-  workspace: WorkspacePaths,
-  did: string,
-  names: readonly string[],
-  whose: Whose,
+export function saveSkippedStages(at: WorkspacePaths, did: string, names: readonly string[], whose: Whose): void {
+  const lineup = readRecord(lineupFile(at.home));
+  const skips = toRecord(lineup.skips);
+  for (const stage of stages.filter(({ name }) => names.includes(name))) {
+    lineup[stage.name] = whose;
+    skips[stage.name] = { id: crypto.randomUUID(), hash: hashFiles(readGradedFiles(at.studentFile(stage))) };
+  }
+  recordStep(at, did, [{ file: lineupFile(at.home), text: toJson({ ...lineup, skips }) }]);
+}
+
+/** Ends the skip of a stage if the student has edited it since. `files` have just passed, and `last` is the grade before. */
+export function endSkipIfEdited(
+  { home }: WorkspacePaths,
+  stage: Stage,
+  files: GradedFiles,
+  last: StageProgress | undefined,
 ): void {
-  const lineup = { ...read(workspace.home), ...Object.fromEntries(names.map((name) => [name, whose])) };
-  recordStep(workspace, did, [{ file: lineupFile(workspace.home), text: `${JSON.stringify(lineup, null, 2)}\n` }]);
+  const skip = readSkip(home, stage);
+  if (!skip || skip.hasEnded) return;
+  // An earlier release has not stored the hash of the skipped files. The last grade then shows whether they have changed.
+  const isUnchanged = skip.hash ? skip.hash === hashFiles(files) : last && isGradeOf(last, files);
+  if (isUnchanged) return;
+  const own = { [stage.name]: { id: skip.id, hash: hashFiles(files) } };
+  withLock(home, () => writeFileAtomic(returnsFile(home), toJson({ ...readRecord(returnsFile(home)), ...own })));
+}
+
+/** Returns whether the student's current files are those that have ended the skip of their stage. */
+export function hasJustReturned(at: WorkspacePaths, stage: Stage): boolean {
+  const skip = readSkip(at.home, stage);
+  return skip?.hasEnded === true && skip.hash === hashFiles(readGradedFiles(at.studentFile(stage)));
 }
 
 export const lineupFile = (home: string): string => join(home, 'lineup.json');
 
-function read(home: string): Record<string, unknown> {
-  const lineup = tryReadJson(lineupFile(home));
-  // If the file cannot be read, all stages use the student's own files.
-  return isRecord(lineup) ? lineup : {};
+const returnsFile = (home: string): string => join(home, 'returns.json');
+
+interface Skip {
+  id: unknown;
+  hasEnded: boolean;
+  /** The hash of the student's files when the skip began or, after its end, when it ended. */
+  hash: unknown;
 }
+
+function readSkip(home: string, { name }: Stage): Skip | undefined {
+  const lineup = readRecord(lineupFile(home));
+  if (lineup[name] !== 'reference') return undefined;
+  const { id = '', hash } = toRecord(toRecord(lineup.skips)[name]);
+  const end = toRecord(readRecord(returnsFile(home))[name]);
+  return end.id === id ? { id, hasEnded: true, hash: end.hash } : { id, hasEnded: false, hash };
+}
+
+const hashFiles = (files: GradedFiles | undefined): string => hashText(`${files?.text}\0${files?.helpersHash}`);
+
+/** A file that cannot be read counts as empty. */
+const readRecord = (file: string): Record<string, unknown> => toRecord(tryReadJson(file));
+
+const toRecord = (value: unknown): Record<string, unknown> => (isRecord(value) ? value : {});
+
+const toJson = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;

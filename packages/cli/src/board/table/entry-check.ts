@@ -7,6 +7,7 @@ import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { isGradeOf, progressFile, readGradedFiles, readProgress } from '@weekend/workshop/workspace/progress';
+import { readSkippedStages } from '@weekend/workshop/workspace/skipped-stages';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 export interface TableFile {
@@ -16,12 +17,14 @@ export interface TableFile {
   whyReplaced: string | undefined;
 }
 
-/** A student's file runs if exactly its current files have passed the main path of its stage. */
+/** A student's file runs if exactly its current files have passed the main path of its stage, and it is not skipped. */
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
   const { progress } = readProgress(progressFile(at.home));
   return stages
     .filter((stage) => courseRowOf(stage).runsInSharedCluster)
     .map((stage) => {
+      if (readSkippedStages(at).includes(stage.name))
+        return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
       const grade = progress.stages[stage.name];
       const milestone = mainPathMilestones(stage).find((id) => grade?.milestones[id] !== 'passed');
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));

@@ -19,6 +19,7 @@ export const tableWords = {
     'Your name, your node’s messages and role, and the lines that you type go through the board without encryption. The projector shows your lines. No code is sent. Press Ctrl-C to leave.',
   'seat-own-file': 'your file',
   'seat-not-passed': 'reference solution: your file has not passed step {step} yet',
+  'seat-skipped': 'reference solution: you have skipped this stage',
   'seat-changed': 'reference solution: your file has changed. Run "{command}"',
   'seat-waiting': 'Waiting for your mentor to start table {table}.',
   'seat-late': 'Table {table} runs without you. Ask your mentor to click "Start again".',

@@ -1,0 +1,77 @@
+/** Tests when a skipped stage becomes the student's own again. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { election, unwritten } from '../../testing/submissions.ts';
+import { createTestWorkspace } from '../../testing/test-workspace.ts';
+import type { Grade } from '../grade.ts';
+import { decideLineup } from '../lineup.ts';
+import { readGradedFiles } from './progress.ts';
+import { saveGrade } from './save-grade.ts';
+import { findSkipNote } from './skip-note.ts';
+import { lineupFile, saveSkippedStages } from './skipped-stages.ts';
+import { undo } from './undo-history.ts';
+
+function createStudent() {
+  const at = createTestWorkspace();
+  return {
+    at,
+    edit: (text: string, encoding?: BufferEncoding) => writeFileSync(at.studentFile(election), text, encoding),
+    skip: (name = 'election') => saveSkippedStages(at, 'catch-up', [name], 'reference'),
+    reason: () => decideLineup([election], { at }).reasons?.election,
+    grade(passed: boolean) {
+      const milestones = election.milestones.map(({ id }) => ({ id, passed }));
+      const grade = { stage: 'election', passed, points: { earned: 0, possible: 100 }, milestones } as unknown as Grade;
+      expect(saveGrade(grade, readGradedFiles(at.studentFile(election)), at)).toBeUndefined();
+      return findSkipNote(election, grade, at);
+    },
+  };
+}
+
+test('an edited stage counts again when it passes, and a later mistake does not skip it again', () => {
+  const { edit, skip, reason, grade } = createStudent();
+  skip();
+  edit('// wrong');
+  expect([grade(false), reason()]).toEqual([undefined, 'skipped']);
+  edit('// right');
+  expect([grade(true), reason()]).toEqual([expect.stringContaining('no longer skipped'), 'yours']);
+  edit('// wrong');
+  expect([grade(false), reason()]).toEqual([undefined, 'yours']);
+});
+
+test('a file that already passes stays skipped, also if its first grade comes later', () => {
+  const { edit, skip, reason, grade } = createStudent();
+  edit('// right');
+  skip();
+  expect([grade(true), reason()]).toEqual([expect.stringContaining('catch-up 03 --mine'), 'skipped']);
+});
+
+test('a return survives the undo of another skip, but not a new skip of its stage', () => {
+  const { at, edit, skip, reason, grade } = createStudent();
+  skip();
+  skip('kv-store');
+  edit('// right');
+  grade(true);
+  expect([undo(at)?.kept, reason()]).toEqual([[], 'yours']);
+  skip();
+  expect(reason()).toBe('skipped');
+  undo(at);
+  expect(reason()).toBe('yours');
+});
+
+test('a skip of an earlier release ends only after an edit', () => {
+  const { at, edit, reason, grade } = createStudent();
+  grade(true);
+  mkdirSync(at.home, { recursive: true });
+  writeFileSync(lineupFile(at.home), '{"election": "reference"}');
+  grade(true);
+  expect(reason()).toBe('skipped');
+  edit('// right');
+  grade(true);
+  expect(reason()).toBe('yours');
+});
+
+test.for(['utf8', 'utf16le'] as const)('a half-written file in %s is not finished', (encoding) => {
+  const { edit, reason } = createStudent();
+  edit(`\uFEFF${unwritten}`, encoding);
+  expect(reason()).toBe('unfinished');
+});
