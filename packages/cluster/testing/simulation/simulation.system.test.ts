@@ -1,7 +1,9 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
+
 import { dirname, join } from 'node:path';
 import { type Message, raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
+import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
 import { type Fault, type Plan, planOf } from '../../src/simulation/plan.ts';
@@ -71,9 +73,8 @@ test('tables on which each node has other correct files are safe and make progre
     expect((await runPlan(tablePlan(seed), await tableMix(seed))).problem, `seed ${seed}`).toBeUndefined();
 });
 
-test('a key-value store with only its main path passes', async () => {
-  const file = join(dirname(referenceLineup['kv-store'] ?? ''), 'main-path.ts');
-  const software = await loadSoftware({ ...referenceLineup, 'kv-store': file });
+test('the files of the main path pass', async () => {
+  const software = await loadSoftware({ ...referenceLineup, ...mainPathFiles });
   for (const seed of seeds(4)) expect((await runPlan(planOf(seed), software)).problem, `seed ${seed}`).toBeUndefined();
 });
 

@@ -51,7 +51,7 @@ test('files that solve only the main path pass the hands-on scenarios', {
   const inCluster = mainPathStages.filter(({ runsInCluster }) => runsInCluster);
   const lineup = Object.fromEntries(inCluster.map((stage) => [stage.name, fileOf(stage)]));
   for (const scenario of ['steady', 'leader-down', 'majority-down']) {
-    // On a busy computer, extra elections would make the simple leader repair logs one entry at a time.
+    // On a busy computer, the usual timeouts would cause extra elections.
     const output = await weekend(`cluster scenario ${scenario} --runtime docker --timeout-factor 3 --json`);
     expect(JSON.parse(output), output).toMatchObject({ passed: true, lineup });
     expect(JSON.parse(output).nodes).toHaveLength(5);
