@@ -26,18 +26,15 @@ export async function post<Told>(path: string, body: object = {}): Promise<Told 
 export const isAnswer = (told: object): told is Answer => 'ok' in told;
 
 /**
- * Subscribes to the server's events by name. Returns a function that unsubscribes. `onLine` is called when the connection is
- * lost or restored.
+ * Subscribes to the server's events by name. Returns a function that unsubscribes. `onLine` is called when the connection
+ * opens or is lost. Each time that it opens, the first events give the current state.
  */
 export function listen<Events extends object>(
   path: string,
   ears: { [Name in keyof Events]: (event: Events[Name]) => void },
   onLine: (isThere: boolean) => void,
 ): () => void {
-  const stream = streams.get(path) ?? { source: new EventSource(path), users: 0 };
-  streams.set(path, stream);
-  stream.users++;
-  const { source } = stream;
+  const source = new EventSource(path);
   const subscription = new AbortController();
   const { signal } = subscription;
   for (const [name, ear] of Object.entries(ears) as [string, (event: unknown) => void][])
@@ -47,11 +44,6 @@ export function listen<Events extends object>(
   if (source.readyState === EventSource.OPEN) onLine(true);
   return () => {
     subscription.abort();
-    if (--stream.users > 0) return;
     source.close();
-    streams.delete(path);
   };
 }
-
-/** The parts of a page share one connection per path. */
-const streams = new Map<string, { source: EventSource; users: number }>();

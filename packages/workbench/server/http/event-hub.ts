@@ -2,6 +2,7 @@
  * Sends server-sent events to all connected pages. Disconnects pages that do not read them; their browsers reconnect
  * automatically.
  */
+import { type NamedEvent, StreamState } from '../live/stream-state.ts';
 
 const maxUnreadBytes = 1024 * 1024;
 const heartbeatMs = 15_000;
@@ -10,6 +11,7 @@ type Reader = ReadableStreamDefaultController<Uint8Array>;
 
 export class EventHub {
   readonly #readers = new Set<Reader>();
+  readonly #state: StreamState = new StreamState();
   readonly #encoder = new TextEncoder();
   readonly #heartbeat = setInterval(() => this.#write(': still here\n\n'), heartbeatMs).unref();
   readonly #onCount: (readers: number) => void;
@@ -19,8 +21,9 @@ export class EventHub {
     this.#onCount = onCount;
   }
 
-  /** Connects a page. `greeting` contains its first events. */
-  open(greeting: readonly [name: string, data: unknown][] = []): Response {
+  /** Connects a page, and sends it the current state. `latest` is a part of the state that the caller has just read. */
+  open(latest?: NamedEvent): Response {
+    if (latest) this.#state.update(...latest);
     let own: Reader | undefined;
     const stream = new ReadableStream<Uint8Array>(
       {
@@ -28,7 +31,7 @@ export class EventHub {
           own = reader;
           this.#readers.add(reader);
           reader.enqueue(this.#encoder.encode(': welcome\n\n'));
-          for (const [name, data] of greeting) reader.enqueue(this.#encoder.encode(event(name, data)));
+          for (const [name, data] of this.#state.replay()) reader.enqueue(this.#encoder.encode(event(name, data)));
         },
         cancel: () => {
           if (own) this.#forget(own);
@@ -41,6 +44,7 @@ export class EventHub {
   }
 
   tell(name: string, data: unknown): void {
+    this.#state.update(name, data);
     this.#write(event(name, data));
   }
 

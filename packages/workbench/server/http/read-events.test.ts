@@ -8,7 +8,8 @@ test('reads the events of a hub, however the network splits their bytes', async 
   const events = fc.array(fc.tuple(fc.constantFrom('code', 'grade'), data));
   const property = fc.asyncProperty(events, fc.integer({ min: 1, max: 50 }), async (sent, size) => {
     const hub = new EventHub();
-    const response = hub.open(sent);
+    const response = hub.open();
+    for (const [name, data] of sent) hub.tell(name, data);
     hub.close();
     const bytes = new Uint8Array(await response.arrayBuffer());
     const body = new ReadableStream({

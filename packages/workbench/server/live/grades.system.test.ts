@@ -45,5 +45,5 @@ test('reports an error of the grader as such', async () => {
   waiting[0]?.reject(new Error('no memory'));
   await run;
   expect(told).toEqual(['1 began', '1 could-not']);
-  expect(grades.standing('election').running).toBe(false);
+  expect(grades.standing('election')).toMatchObject({ running: false, error: expect.stringContaining('no memory') });
 });

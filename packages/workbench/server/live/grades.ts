@@ -1,16 +1,19 @@
 /** Runs at most one grade per stage. A newer one cancels the older one. */
+import { isUntested } from '@weekend/workshop/next-step';
 import { isRefusal, type WorkbenchBackend } from '../backend.ts';
 import type { GradeEvent, GradeStanding, WireGrade } from '../http-types.ts';
 import { wordsOf } from '../words.ts';
 
 type Untagged<Event> = Event extends unknown ? Omit<Event, 'stage' | 'run'> : never;
 
+type Run = Pick<GradeStanding, 'run' | 'earlier' | 'error'>;
+
 export class Grades {
   readonly #hands: Pick<WorkbenchBackend, 'grade' | 'language'>;
   readonly #tell: (event: GradeEvent) => void;
   readonly #underWay = new Map<string, AbortController>();
   readonly #last = new Map<string, WireGrade>();
-  readonly #newest = new Map<string, number>();
+  readonly #newest = new Map<string, Run>();
   #runs = 0;
 
   constructor(backend: Pick<WorkbenchBackend, 'grade' | 'language'>, report: (event: GradeEvent) => void) {
@@ -26,7 +29,9 @@ export class Grades {
     const own = new AbortController();
     this.#underWay.set(stage, own);
     const run = ++this.#runs;
-    this.#newest.set(stage, run);
+    const { grade: last, earlier } = this.standing(stage);
+    const newest: Run = { run, earlier: last && !last.milestones.some(isUntested) ? last.milestones : earlier };
+    this.#newest.set(stage, newest);
     const report = (event: Untagged<GradeEvent>) => this.#tell({ stage, run, ...event } as GradeEvent);
     report({ kind: 'began', why });
     try {
@@ -35,12 +40,9 @@ export class Grades {
       this.#last.set(stage, grade);
       report({ kind: 'graded', grade });
     } catch (error) {
-      if (own.signal.aborted) report({ kind: 'called-off' });
-      else
-        report({
-          kind: 'could-not',
-          message: isRefusal(error) ? error.message : wordsOf(this.#hands.language()).graderBroke(String(error)),
-        });
+      if (own.signal.aborted) return report({ kind: 'called-off' });
+      newest.error = isRefusal(error) ? error.message : wordsOf(this.#hands.language()).graderBroke(String(error));
+      report({ kind: 'could-not', message: newest.error });
     } finally {
       if (this.#underWay.get(stage) === own) this.#underWay.delete(stage);
     }
@@ -49,7 +51,7 @@ export class Grades {
   /** Returns the state of a stage, for a page that connects later. */
   standing(stage: string): GradeStanding {
     const running = this.#underWay.has(stage);
-    return { run: this.#newest.get(stage) ?? 0, running, grade: this.#last.get(stage) ?? null };
+    return { run: 0, ...this.#newest.get(stage), running, grade: this.#last.get(stage) ?? null };
   }
 
   close(): void {

@@ -9,6 +9,7 @@ import type {
   NodeState,
   ScenarioCard,
 } from '../../../server/http-types.ts';
+import { addSample } from '../../../server/live/stream-state.ts';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
 import { getJson, listen, postCommand } from '../server.ts';
@@ -39,10 +40,11 @@ export interface StoryLine {
 }
 
 const maxLines = 200;
-/** The maximum number of samples in the charts, enough for one minute. */
-const maxSamples = 240;
 
 export function watchCluster(): () => void {
+  // The state of an earlier visit may be outdated.
+  cluster.value = undefined;
+  answer.value = undefined;
   // Loads the scenarios again in the new language.
   const stop = language.subscribe(look);
   const deafen = hearCluster();
@@ -71,8 +73,7 @@ function hearCluster(): () => void {
       cluster: (event) => see(event.cluster),
       node: (event) => hear(event.id, event.state),
       load: ({ sample }) => {
-        const isNew = sample.at < (samples.value.at(-1)?.at ?? 0);
-        samples.value = [...(isNew ? [] : samples.value), sample].slice(-maxSamples);
+        samples.value = addSample(samples.value, sample);
       },
       line: ({ line, at }) => {
         if (playing.value === undefined) return say(line);
@@ -92,6 +93,10 @@ function hearCluster(): () => void {
     },
     (there) => {
       isThere.value = there;
+      if (!there) return;
+      // The stream now sends these again.
+      states.value = {};
+      samples.value = [];
     },
   );
 }

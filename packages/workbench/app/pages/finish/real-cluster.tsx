@@ -28,8 +28,6 @@ const electionTimeout = 15_000;
 
 export function realCluster(): GuidedCluster {
   const closed = new AbortController();
-  // The state of an earlier visit may be outdated.
-  cluster.value = undefined;
   const stopWatching = watchCluster();
 
   async function waitForLeader(findError?: () => Error | undefined): Promise<string> {
