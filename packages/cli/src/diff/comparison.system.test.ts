@@ -20,6 +20,7 @@ import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
 import { progressFile, recordGrade } from '@weekend/workshop/workspace/progress';
 import { saveStart } from '@weekend/workshop/workspace/stored-start';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare } from './command.ts';
@@ -98,13 +99,32 @@ test('the next step appears after an edit, or after its last hint', () => {
   expect([compared().step, differing(compared())]).toEqual([3, ['onRequestVote']]);
 });
 
+test('a step that is not reached appears after its last hint, unless another step is open', () => {
+  const { at, compared } = graded(election, 1);
+  nextHint(at, 'election', 'one-vote-a-term', undefined, maxHints);
+  expect([compared().step, differing(compared())[0]]).toEqual([3, 'onRequestVote']);
+  expect(compare('03', { against: 'reference', milestone: 'stand-for-election' }, at).byFunction?.step).toBe(2);
+});
+
+test.each(checkpoints)(
+  '$stage.name: the stub is compared with the open step $step, and with no later one',
+  ({ stage, step }) => {
+    const at = createTestWorkspace();
+    writeFileSync(at.studentFile(stage), workspacePaths.originalStub(stage));
+    const milestone = readTask(stage).steps[step - 1]?.milestones[0];
+    const comparison = compare(stage.name, { against: 'reference', milestone }, at).byFunction as Comparison;
+    expect(comparison.step).toBe(step);
+    expect(solutionOf(comparison).filter((line) => !after(stage, step).includes(line))).toEqual([]);
+  },
+);
+
 test('a function that goes further appears when it is written, or after its last hint', () => {
   const stage = stageOf('01');
   const { at, save, compared } = graded(stage, 2);
   save(after(stage, 2).replace(/countPrimes: .*/, 'countPrimes: () => 0,'));
   expect(differing(compared())).toEqual(['countPrimes', 'isPrime']);
   nextHint(at, stage.name, 'at-most', undefined, maxHints);
-  expect(differing(compared())).toEqual(['countPrimes', 'atMost', 'isPrime']);
+  expect(differing(compared())).toEqual(['atMost', 'countPrimes', 'isPrime']);
 });
 
 test.each([

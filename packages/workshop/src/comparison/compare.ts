@@ -39,7 +39,7 @@ export function compareFunctions(stage: Stage, file: string, text: string, reach
   const followsReference = countSame(reference) > Math.max(stage.handlers.length / 2, ...checkpoints.map(countSame));
   const usesReference = !checkpoint || reached.usesReference || hasAllFurther || followsReference;
   const later = usesReference ? [] : checkpoints.slice(step - 1);
-  const names = new Set([...written, ...writtenIn(checkpoint ?? stub), ...(reached.functions ?? [])]);
+  const names = new Set([...(reached.functions ?? []), ...written, ...writtenIn(checkpoint ?? stub)]);
   const solutions = new Map(
     [...names].map((name) => [name, later.find((each) => writtenIn(each).includes(name)) ?? reference]),
   );

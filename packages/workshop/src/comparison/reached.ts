@@ -17,7 +17,7 @@ export interface Reached {
   step?: number;
   /** Whether to compare with the reference solution instead of a checkpoint. */
   usesReference?: boolean;
-  /** The functions to show even if the student has not written them. */
+  /** The functions to show first, even if the student has not written them. */
   functions?: readonly string[];
 }
 
@@ -39,27 +39,27 @@ export function reachedInGrade(stage: Stage, grade: Results): Reached {
   return milestones.some(({ passed }) => passed) ? { step: readTask(stage).steps.length, usesReference } : {};
 }
 
-/** Reads the progress of the student's own file, which now contains `text`. */
-export function readReached(at: WorkspacePaths, stage: Stage, text: string): Reached {
+/** Reads the progress of the student's own file, which now contains `text`. `open` is a milestone of the step on their screen. */
+export function readReached(at: WorkspacePaths, stage: Stage, text: string, open = ''): Reached {
   if (readSkippedStages(at).includes(stage.name)) return { usesReference: true, functions: stage.handlers };
   const start = readStart(at, stage, text);
-  if (start.step === 0) return {};
   const task = readTask(stage);
   const { milestones, mistakes, shown } = readProgress(progressFile(at.home)).progress.stages[stage.name] ?? {};
   const isPassed = (id: string): boolean => milestones?.[id] === 'passed';
   // The last hint recommends the comparison, so the student must find the code of that step in it.
-  const stuck = task.steps.filter((step) =>
-    step.milestones.some((id) => !isPassed(id) && hasReadLastHint(at, stage.name, id)),
-  );
+  const needsCode = (id: string): boolean =>
+    open ? id === open : !isPassed(id) && hasReadLastHint(at, stage.name, id);
+  const stuck = task.steps.filter((step) => step.milestones.some(needsCode));
+  if (start.step === 0 && stuck.length === 0) return {};
   const further = stuck
     .filter((step) => mainSteps(stage, [step]).length === 0)
     .map((step) => functionsOf(task, step, stage.handlers));
   const fails = shown && shown.kind !== 'not-written' && !isMistakeBeforeStep(stage, shown.id, mistakes?.[shown.id]);
   const isBegun = fails || hashText(text) !== hashText(start.text) || stuck.some(({ number }) => number === start.step);
   return {
-    step: start.step - (isBegun ? 0 : 1),
+    step: Math.max(start.step - (isBegun ? 0 : 1), ...mainSteps(stage, stuck).map(({ number }) => number)),
     usesReference: passesFurtherSteps(stage, isPassed) || further.some((names) => names.length === 0),
-    functions: further.flat(),
+    functions: stuck.flatMap((step) => functionsOf(task, step, stage.handlers)),
   };
 }
 

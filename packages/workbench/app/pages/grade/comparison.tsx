@@ -12,30 +12,36 @@ import { getJson, isAnswer, postCommand } from '../server.ts';
 
 const classes: Record<string, string> = { '+': 'added', '-': 'removed', '@': 'quiet' };
 
-export const Comparison: FunctionComponent<{ stage: string }> = ({ stage }) => {
+interface ComparisonProps {
+  stage: string;
+  /** A milestone of the step to show. Default: the step that the student has reached. */
+  milestone?: string;
+}
+
+export const Comparison: FunctionComponent<ComparisonProps & { class?: string }> = (props) => {
   const open = useSignal(false);
   const w = words.value.grade;
   // The static site has the reference solutions only in minified form.
   if (isSite) return null;
   return (
     <>
-      <button type="button" onClick={() => (open.value = true)}>
+      <button type="button" class={props.class} onClick={() => (open.value = true)}>
         {w.compare}
       </button>
       <Dialog open={open} title={w.compare}>
-        <Content stage={stage} />
+        <Content {...props} />
       </Dialog>
     </>
   );
 };
 
-const Content: FunctionComponent<{ stage: string }> = ({ stage }) => {
+const Content: FunctionComponent<ComparisonProps> = ({ stage, milestone = '' }) => {
   const loaded = useSignal<SolutionComparison | Answer | undefined>(undefined);
   const load = async (): Promise<void> => {
-    const request = getJson<SolutionComparison>(`/api/comparison/${stage}`);
+    const request = getJson<SolutionComparison>(`/api/comparison/${stage}?milestone=${milestone}`);
     loaded.value = await request.catch(({ message }: Error): Answer => ({ ok: false, message }));
   };
-  useEffect(() => void load(), [stage]);
+  useEffect(() => void load(), [stage, milestone]);
   const result = loaded.value;
   if (!result || isAnswer(result)) return <p role="status">{result?.message ?? '…'}</p>;
   if ('lock' in result) return <Unlock stage={stage} lock={result.lock} onOpen={load} />;
