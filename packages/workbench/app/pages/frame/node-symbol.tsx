@@ -6,6 +6,9 @@ import { classes, type DrawnNode, isOutdated, termStyle } from './drawn.ts';
 import { type Point, ringWidth } from './geometry.ts';
 import './symbols.css';
 
+/** A node on the ring is larger than its icon, so that it has room for a term of this width. */
+const [ringScale, maxTermWidth] = [1.12, 46];
+
 interface NodeProps {
   node: DrawnNode;
   /** All nodes of the cluster. */
@@ -31,9 +34,13 @@ const classOf = ({ node, nodes }: NodeProps): string =>
     'has-restarted': node.hasRestarted,
   });
 
-const Shape: FunctionComponent<{ node: DrawnNode }> = ({ node: { role, isPaused } }) => (
+const Shape: FunctionComponent<{ node: DrawnNode; scale?: number }> = ({ node: { role, isPaused }, scale = 1 }) => (
   <g key={role} class="node-shape">
-    <path class="node-body" d={nodeShapes[role === 'leader' || role === 'candidate' ? role : 'follower']} />
+    <path
+      class="node-body"
+      transform={`scale(${scale})`}
+      d={nodeShapes[role === 'leader' || role === 'candidate' ? role : 'follower']}
+    />
     {role === 'leader' && <path class="node-crown" fill={crownColour} d={nodeShapes.crown} />}
     {(role === 'down' || isPaused) && <path class="node-fault" d={isPaused ? nodeShapes.pause : nodeShapes.cross} />}
   </g>
@@ -60,12 +67,12 @@ export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; isFiring:
   return (
     <g class={classOf(props)} style={termStyle(term ?? 1)} transform={`translate(${place})`}>
       {timerShare !== undefined && <TimerArc share={timerShare} isUrgent={timerShare < 0.2 && role !== 'leader'} />}
-      <Shape node={node} />
-      <text class="node-name" y={term === undefined ? 5 : -1}>
+      <Shape node={node} scale={ringScale} />
+      <text class="node-name" y={term === undefined ? 5 : -3}>
         {name}
       </text>
       {term !== undefined && (
-        <text class="node-term" y="12">
+        <text class="node-term" y="11" textLength={term > 9 ? maxTermWidth : undefined} lengthAdjust="spacingAndGlyphs">
           {words.value.frame.term(term)}
         </text>
       )}

@@ -73,7 +73,7 @@ const Ring: FunctionComponent<{ memberCount: number; periods: readonly RumourPer
       {Array.from({ length: memberCount }, (_, i) => (
         <g key={i} class={informed.includes(i) ? 'informed' : undefined} transform={`translate(${placeOf(i)})`}>
           <circle r={9.5} />
-          <text y={3.5}>{i + 1}</text>
+          <text y={4.5}>{i + 1}</text>
         </g>
       ))}
     </svg>
