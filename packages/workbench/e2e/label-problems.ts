@@ -26,3 +26,17 @@ export const labelProblems = (elements: Locator): Promise<string[]> =>
       ]);
     });
   });
+
+/** Returns the visible texts that have less than 10 pixels on the screen, after all zooming and scaling. */
+export const smallLabels = (root: Locator): Promise<string[]> =>
+  root.locator(':visible:not(.visually-hidden)').evaluateAll((elements) =>
+    elements.flatMap((element) => {
+      if (![...element.childNodes].some((node) => node instanceof Text && node.data.trim())) return [];
+      const scale =
+        element instanceof SVGGraphicsElement
+          ? element.getBoundingClientRect().height / element.getBBox().height
+          : element.currentCSSZoom;
+      const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
+      return size < 10 ? `"${element.textContent}" has ${size.toFixed(1)} pixels` : [];
+    }),
+  );

@@ -20,7 +20,7 @@ export async function checkQuestion({ server, page }: Visitor): Promise<void> {
   await page.locator('.spinner').waitFor({ state: 'detached' });
   expect(await place.locator('.cluster-picture').count()).toBe(0);
   expect(await editorTop()).toBe(top);
-  await page.getByRole('button', { name: 'Skip', exact: true }).click();
+  await page.getByRole('button', { name: 'Show the picture without predicting' }).click();
   await place.locator('.cluster-picture').waitFor();
   expect(await reason.count()).toBe(0);
   await page.clock.pauseAt(Date.now() + 3_600_000);

@@ -10,7 +10,11 @@ export const home = {
   startCoding: 'Start with the code',
   resume: (stage: string) => `Continue: ${stage}`,
   ending: (stage: string) => `Run your file for ${stage}`,
-  skip: 'Skip this step',
+  skip: {
+    ending: 'Continue without running your file',
+    cluster: 'Continue without running a cluster',
+    vault: 'Continue without running Vault',
+  },
   wayOn: 'The course continues with',
   mainPath: 'The first weekend',
   story: 'The second weekend: from gossip to Vault',

@@ -11,7 +11,11 @@ export const home: Words['home'] = {
   startCoding: 'コードから始める',
   resume: (stage) => `続きから：${stage}`,
   ending: (stage) => `${stage} のファイルを動かす`,
-  skip: 'このステップをスキップ',
+  skip: {
+    ending: 'ファイルを動かさずに先へ進む',
+    cluster: 'クラスターを動かさずに先へ進む',
+    vault: 'Vault を動かさずに先へ進む',
+  },
   wayOn: 'コースの続き：',
   mainPath: '最初の週末',
   story: '2 回目の週末：ゴシップから Vault まで',

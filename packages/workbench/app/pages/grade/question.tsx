@@ -109,7 +109,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
       {choice && !isRevealed ? (
         <p>
           {w.playing}{' '}
-          <button type="button" class="small" onClick={reveal}>
+          <button type="button" class="link" onClick={reveal}>
             {w.reveal}
           </button>
         </p>
@@ -125,8 +125,8 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
             <Sentence text={reason} />
           </p>
           {run && !played && (
-            <button type="button" onClick={() => watch(choice)}>
-              <span aria-hidden="true">▶</span> {w.watch}
+            <button type="button" class="link" onClick={() => watch(choice)}>
+              {w.watch}
             </button>
           )}
         </>
@@ -149,7 +149,7 @@ const SkipButton: FunctionComponent<{ question: string }> = ({ question }) => {
     skipped.value = [...skipped.value, question];
   };
   return (
-    <button type="button" class="skip-question" aria-disabled={!isOpen} onClick={skip}>
+    <button type="button" class="link skip-question" aria-disabled={!isOpen} onClick={skip}>
       {words.value.grade.question.skip}
     </button>
   );

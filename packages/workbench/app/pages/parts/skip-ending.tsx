@@ -7,7 +7,7 @@ import { closeEnding } from '../progress.ts';
 
 export const SkipEnding: FunctionComponent<{ next: NextStep<StageCard> }> = ({ next }) =>
   isEnding(next) ? (
-    <button type="button" onClick={() => closeEnding(endingName(next), 'skip')}>
-      {words.value.home.skip}
+    <button type="button" class="link" onClick={() => closeEnding(endingName(next), 'skip')}>
+      {words.value.home.skip[next.kind]}
     </button>
   ) : null;

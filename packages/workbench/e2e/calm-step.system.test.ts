@@ -1,0 +1,107 @@
+/** Tests the page of a step on a laptop's screen: its signs, its controls, and the labels of its films. */
+import { readFileSync } from 'node:fs';
+import { checkpointFile, findStage } from '@weekend/workshop/stages';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { smallLabels } from './label-problems.ts';
+import { axeFinds, startVisit, type Visit } from './visit.ts';
+import { openWhole, type Whole } from './whole-repository.ts';
+
+describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
+  let whole: Whole;
+  let walk: Visit;
+  beforeAll(async () => {
+    whole = await openWhole();
+    walk = await startVisit(whole.link);
+    await walk.page.setViewportSize({ width: 1366, height: 650 });
+  }, 300_000);
+  afterAll(async () => {
+    await walk?.browser.close();
+    await whole?.stop();
+  });
+
+  async function open(stage: string, milestone = '') {
+    await walk.page.goto(`${walk.origin}/#/grade/${stage}/${milestone}`);
+    await walk.page.locator(`.cm-content[aria-label$="/${stage}.ts"]`).waitFor();
+  }
+
+  async function inBothLanguages(check: () => Promise<void>) {
+    for (const next of ['ja', 'en']) {
+      await check();
+      await walk.page.locator('button.language').click();
+      await walk.page.locator(`html[lang=${next}]`).waitFor();
+    }
+  }
+
+  const concurrency = findStage('concurrency', 'test');
+
+  test('a right half of a step gets no ✘', async () => {
+    await open('concurrency');
+    const half = 'const all = []; for (const task of tasks) all.push(await task()); return all;';
+    whole.save('concurrency', () =>
+      workspacePaths.originalStub(concurrency).replace(/notWritten\('oneAfterAnother.*/, half),
+    );
+    await walk.page.locator('.scene-place', { hasText: 'does not start them yet' }).waitFor();
+    expect(await walk.page.locator('main').textContent()).not.toContain('✘');
+  });
+
+  test('a finished stage has one main button, and its other actions look like links', async () => {
+    await open('concurrency', concurrency.milestones[0]?.id);
+    whole.save('concurrency', () => readFileSync(checkpointFile(concurrency, 2), 'utf8'));
+    const card = walk.page.locator('.success', { hasText: 'is done' });
+    await card.waitFor();
+    await walk.page.locator('.spinner').waitFor({ state: 'detached' });
+    const buttons = await card
+      .locator('a, button:not([aria-pressed])')
+      .evaluateAll((all) =>
+        all.flatMap((each) => (getComputedStyle(each).textDecorationLine === 'underline' ? [] : each.textContent)),
+      );
+    expect(buttons).toEqual([expect.stringMatching(/^Next: 02/)]);
+    expect(await axeFinds(walk)).toEqual([]);
+  });
+
+  test('the comparison shows the open step, although the student has not reached it', async () => {
+    const { page } = walk;
+    await open('election', 'one-vote-a-term');
+    for (const name of ['Show a hint', '2 left', '1 left', 'Compare with'])
+      await page.getByRole('button', { name }).click();
+    const text = await page.locator('dialog[open] .comparison').textContent();
+    expect(text).toContain('onRequestVote(');
+    expect(text).not.toContain('onRequestVoteReply(');
+    await page.keyboard.press('Escape');
+  });
+
+  // Figure 8, and the films with the widest tables.
+  test.for([
+    ['log-replication', 'commits-by-majority'],
+    ['kv-store', 'exactly-once'],
+    ['snapshots', 'install'],
+    ['gossip', 'refutation'],
+  ] as const)('the labels of the film of %s, %s have at least 10 pixels', async ([stage, milestone]) => {
+    await open(stage, milestone);
+    const film = walk.page.locator('.film');
+    await film.waitFor();
+    await inBothLanguages(async () => expect(await smallLabels(film)).toEqual([]));
+  });
+
+  test('a term of two digits fits into its node', async () => {
+    const { page, origin } = walk;
+    const timeouts = Array.from({ length: 14 }, (_, i) => `f1-0!0${i > 0 ? `_${i.toString(36)}` : ''}`).join('~');
+    await page.goto(`${origin}/#/playground?nodes=3&seed=7&net=quick&who=rrr&do=${timeouts}&at=255s`);
+    const terms = page.locator('.cluster-ring .node-term');
+    await terms.filter({ hasText: /\d\d/ }).first().waitFor();
+    const findOutside = () =>
+      terms.evaluateAll((all) =>
+        (all as SVGTextElement[]).flatMap((term) => {
+          const body = term.parentElement?.querySelector('.node-body') as SVGPathElement;
+          const toBody = body
+            .getCTM()
+            ?.inverse()
+            .multiply(term.getCTM() as DOMMatrix);
+          const ends = [term.getStartPositionOfChar(0), term.getEndPositionOfChar(term.getNumberOfChars() - 1)];
+          return ends.every((end) => body.isPointInFill(end.matrixTransform(toBody))) ? [] : term.textContent;
+        }),
+      );
+    await inBothLanguages(async () => expect(await findOutside()).toEqual([]));
+  });
+});
