@@ -83,20 +83,24 @@ test('as a picture: contains every point and no invalid number', () => {
   expect(asSvg([{ workers: 1, ms: 10 }], 1)).not.toMatch(/NaN|Infinity|undefined/);
 });
 
-/** Returns a submission that counts no primes and records where it was called. */
+/** Returns a submission that counts no primes. `threads` has the number of different results in each of its runs. */
 const submission = (countPrimes: string) =>
-  `data:text/javascript,${encodeURIComponent(`export const concurrency = {
+  `data:text/javascript,${encodeURIComponent(`import { threadId } from 'node:worker_threads';
+  export const threads = [];
+  export const concurrency = {
     countPrimes(from, to) { ${countPrimes} },
     async countPrimesOn(workers, from, to) {
       const part = Math.ceil((to - from) / 5);
       const parts = [0, 1, 2, 3, 4].map((index) => workers.run(index * part, (index + 1) * part));
-      return (await Promise.all(parts)).length;
+      return threads.push(new Set(await Promise.all(parts)).size);
     },
   };`)}`;
 
 describe('measuring', () => {
   test('runs the submission with one, two and three threads', async () => {
-    const measured = await measure(submission('return to - from'), { most: 3, below: 100 });
+    const file = submission('return threadId');
+    const measured = await measure(file, { most: 3, below: 100 });
+    expect((await import(file)).threads).toEqual([1, 1, 1, 2, 2, 2, 3, 3, 3]);
     expect(measured.map(({ workers }) => workers)).toEqual([1, 2, 3]);
     for (const { ms } of measured) expect(ms).toBeGreaterThan(0);
   });
