@@ -1,5 +1,6 @@
-import { ContractViolation, NotWritten } from '@weekend/protocol';
+import { ContractViolation, NotWritten, notWritten } from '@weekend/protocol';
 import { describe, expect, test } from 'vitest';
+import { type Check, createCheck } from './check.ts';
 import { runMilestone } from './run-milestone.ts';
 import { StageError } from './stage-errors.ts';
 import { defaultRandomOptions, type Milestone, type MilestoneTest } from './suite.ts';
@@ -73,5 +74,26 @@ describe('the possible results of a milestone are distinguished', () => {
       throw new RangeError('a mistake of ours');
     };
     await expect(prove(ours)).rejects.toThrow('a mistake of ours');
+  });
+});
+
+describe('a test that calls the stage without a wrapper', () => {
+  const texts = { mistakes: { still: () => ({ found: 'It stands still.', expected: 'it advances.' }) } };
+  const check: Check<typeof texts> = createCheck(texts);
+  const milestone: Milestone<{ tick(): number | Promise<number> }> = {
+    ...ending(() => undefined),
+    async prove(stage): Promise<undefined> {
+      check((await stage.tick()) > 0, 'still');
+    },
+  };
+
+  test.each([
+    ['a correct function', () => 1, { kind: 'passed' }],
+    ['a failed check', () => 0, { kind: 'broken', broken: { mistake: { id: 'still' } } }],
+    ['an unwritten function', () => notWritten('tick'), { kind: 'not-written', handler: 'tick' }],
+    ['an error', () => JSON.parse('{'), { kind: 'threw' }],
+    ['a rejected promise', () => Promise.reject('no'), { kind: 'threw' }],
+  ])('reports %s', async (_, tick, outcome) => {
+    expect(await runMilestone(milestone, { tick }, defaultRandomOptions)).toMatchObject(outcome);
   });
 });

@@ -8,7 +8,7 @@ export function isNotWritten(error: unknown): error is NotWritten {
   return error instanceof NotWritten || (error instanceof Error && error.name === 'NotWritten');
 }
 
-/** An error that the stage threw (`cause`). Any other error in a milestone is a mistake in our test. */
+/** An error that the stage threw (`cause`), with the events that lead to it. */
 export class StageError extends Error {
   override name = 'StageError';
   readonly report: FailureReport;
