@@ -24,9 +24,9 @@ export const countSteps = (source: string): number =>
 export const fileAfterStep = (source: string, step: number): string =>
   removeUnused(removeLaterSteps(removeUnmarked(source), step));
 
-/** Returns the object that a reference solution exports. */
+/** Returns the stage, which is the last object that a solution exports. */
 export function exported({ body }: Program, file: string): { whole: ExportNamedDeclaration; object: ObjectExpression } {
-  for (const whole of body) {
+  for (const whole of body.toReversed()) {
     if (whole.type !== 'ExportNamedDeclaration' || whole.declaration?.type !== 'VariableDeclaration') continue;
     const init = whole.declaration.declarations[0]?.init;
     if (init?.type === 'ObjectExpression') return { whole, object: init };
@@ -72,7 +72,7 @@ export function removeUnused(code: string): string {
   return code;
 }
 
-function declaredNames(statement: Statement): string[] {
+export function declaredNames(statement: Statement): string[] {
   if (statement.type === 'ImportDeclaration') return statement.specifiers.map(({ local }) => local.name);
   if (statement.type === 'VariableDeclaration')
     return statement.declarations.flatMap(({ id }) => (id.type === 'Identifier' ? [id.name] : []));

@@ -1,19 +1,40 @@
-/** Runs `npm run stubs`: writes the stubs and checkpoints from the solutions. With `--check`, only reports differences. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+/**
+ * Runs `npm run stubs -- [STAGE]…`: writes the stubs and checkpoints from the solutions. With `--check`, only reports
+ * differences.
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { parseArgs } from 'node:util';
+import { displayPath } from '@weekend/workshop/paths';
+import { checkpointFiles, findStages, type Stage } from '@weekend/workshop/stages';
 import { absolute, checkpoints, found, stubs } from './stubs.ts';
 
-const check = process.argv.includes('--check');
-const copies = stubs().flatMap(({ file, fresh, text }) => [file, fresh].map((each) => ({ file: each, text })));
-
-for (const { file, text } of [...copies, ...checkpoints()]) {
-  if (found(file) === text) continue;
-  if (check) {
-    console.log(`${file} does not match its reference solution. Update it with "npm run stubs".`);
-    process.exitCode = 1;
-  } else {
-    mkdirSync(dirname(absolute(file)), { recursive: true });
-    writeFileSync(absolute(file), text);
-    console.log(file);
+try {
+  const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });
+  for (const [file, text] of expectedTexts(findStages(positionals, 'write the stubs'))) {
+    if (found(file) === text) continue;
+    if (values.check) {
+      console.log(`${file} does not match its reference solution. Update it with "npm run stubs".`);
+      process.exitCode = 1;
+    } else update(file, text);
   }
+} catch (error) {
+  console.error((error as Error).message);
+  process.exitCode = 1;
+}
+
+/** Returns the text of each generated file. The checkpoint of a step that no longer exists has none. */
+function expectedTexts(stages: readonly Stage[]): Map<string, string | undefined> {
+  const texts = new Map<string, string | undefined>();
+  for (const { file, fresh, text } of stubs(stages)) texts.set(file, text).set(fresh, text);
+  for (const file of stages.flatMap(checkpointFiles)) texts.set(displayPath(file), undefined);
+  for (const { file, text } of checkpoints(stages)) texts.set(file, text);
+  return texts;
+}
+
+function update(file: string, text: string | undefined): void {
+  mkdirSync(dirname(absolute(file)), { recursive: true });
+  if (text === undefined) rmSync(absolute(file));
+  else writeFileSync(absolute(file), text);
+  console.log(file);
 }
