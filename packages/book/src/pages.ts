@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
+import { taskFile } from '@weekend/workshop/task';
 import { type Language, languages } from './languages.ts';
 import { docs, root } from './paths.ts';
 
@@ -23,12 +24,11 @@ export const pages = (): Page[] => languages.flatMap(pagesIn);
 /** Returns the tasks of the stages, which the site shows beside the book. */
 export function taskPages(): Page[] {
   const folders = listFolder(join(root, 'exercises')).filter((name) => /^\d/.test(name));
-  return languages.flatMap((language) => {
-    const file = language === 'en' ? 'README.md' : `README.${language}.md`;
-    return folders.map((folder) =>
-      page(language, 'task', `../exercises/${folder}/${file}`, `${language}/tasks/${folder}.md`),
-    );
-  });
+  return languages.flatMap((language) =>
+    folders.map((folder) =>
+      page(language, 'task', `../${taskFile({ folder }, language)}`, `${language}/tasks/${folder}.md`),
+    ),
+  );
 }
 
 /** Returns the pages in the folder of this page, in reading order: the book or the mentor's guide. */

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { findStage, stages } from '@weekend/workshop/stages';
+import { builtInStages, findStage } from '@weekend/workshop/stages';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { compareInProcesses } from '../testing/odd-values/compare.ts';
@@ -10,7 +10,7 @@ import type { Slip } from '../testing/odd-values/slip.ts';
 
 const program = fileURLToPath(new URL('../testing/odd-values/main.ts', import.meta.url));
 
-test.for(stages)('both graders give generated slips in $name the same verdicts', async ({ name, async }) => {
+test.for(builtInStages)('both graders give generated slips in $name the same verdicts', async ({ name, async }) => {
   const count = async ? 2 : 12;
   const { stdout } = await promisify(execFile)(process.execPath, [
     program,

@@ -1,4 +1,5 @@
 /** Finds the wrong solutions of a stage. Each one is in the folder of the milestone that must find it. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFolder } from './files/list-folder.ts';
 
@@ -15,7 +16,7 @@ const neverReturning: readonly string[] = ['mutex/asks-again-and-again.ts'];
 
 /** `solution`: the stage's folder in `solutions`, with files such as `mutants/majority/counts-refusals.ts`. */
 export const findMutants = (solution: string): Mutant[] =>
-  listFolder(join(solution, 'mutants')).flatMap((milestone) =>
+  (existsSync(join(solution, 'mutants')) ? listFolder(join(solution, 'mutants')) : []).flatMap((milestone) =>
     listFolder(join(solution, 'mutants', milestone)).map((file) => ({
       name: file.replace('.ts', ''),
       milestone,

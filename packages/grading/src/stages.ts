@@ -21,8 +21,7 @@ import {
 
 export type { Handlers, Stage };
 
-/** To add a stage, add its definition here. The number in its folder's name decides its place in the list. */
-const definitions: unknown[] = [
+const builtInDefinitions: unknown[] = [
   concurrency,
   consistency,
   election,
@@ -37,9 +36,24 @@ const definitions: unknown[] = [
   scheduling,
 ];
 
-export const stages: readonly Stage[] = (definitions as StageDefinition<Handlers>[])
-  .map(describeStage)
-  .sort((a, b) => Number(a.number) - Number(b.number));
+/** `npm run new-stage` adds a stage here. */
+const addedDefinitions: unknown[] = [];
+
+const describeAll = (definitions: unknown[]): Stage[] =>
+  (definitions as StageDefinition<Handlers>[]).map(describeStage);
+
+/**
+ * Our tests require the optional parts only of these stages: Japanese, scenes, an ending, a chapter, slides, the tables of
+ * points and reports, and our style of tasks and hints.
+ */
+export const builtInStages: readonly Stage[] = describeAll(builtInDefinitions);
+
+export const addedStages: readonly Stage[] = describeAll(addedDefinitions);
+
+/** All stages, in the order of their numbers. */
+export const stages: readonly Stage[] = [...builtInStages, ...addedStages].sort(
+  (a, b) => Number(a.number) - Number(b.number),
+);
 
 const byName = new Map(stages.map((stage) => [stage.name, stage]));
 

@@ -2,14 +2,18 @@
 import { afterAll, expect, test } from 'vitest';
 import { runGeneratedMutants } from './generated-mutants.ts';
 import { Pool } from './pool.ts';
-import { stages } from './stages.ts';
+import { builtInStages } from './stages.ts';
 
 /** This test runs one in 96 generated mutants. `npm run mutants -- --machine` runs all of them. */
 const oneOf = 96;
 const pool = new Pool(1);
 afterAll(() => pool.end());
 
-test.for(stages)('survivors.json of $name explains each mutant that passes', { timeout: 600_000 }, async (stage) => {
-  const { unexplained, stale } = await runGeneratedMutants(stage, pool, oneOf);
-  expect({ unexplained, stale }).toEqual({ unexplained: [], stale: [] });
-});
+test.for(builtInStages)(
+  'survivors.json of $name explains each mutant that passes',
+  { timeout: 600_000 },
+  async (stage) => {
+    const { unexplained, stale } = await runGeneratedMutants(stage, pool, oneOf);
+    expect({ unexplained, stale }).toEqual({ unexplained: [], stale: [] });
+  },
+);

@@ -3,13 +3,13 @@ import { Random } from '@weekend/simulator';
 import { afterAll, describe, expect, test } from 'vitest';
 import { gradeLine, readPoints } from './points.ts';
 import { Pool } from './pool.ts';
-import { stages } from './stages.ts';
+import { builtInStages } from './stages.ts';
 
 const sampleSize = 3;
 const pool = new Pool(1);
 afterAll(() => pool.end());
 
-describe.each(stages)('points.txt of $name', (stage) => {
+describe.each(builtInStages)('points.txt of $name', (stage) => {
   // Other tests grade each variant.
   const mutants = [...readPoints(stage)].filter(([file]) => file.startsWith('mutants/'));
   const random = new Random(1, stage.name);

@@ -2,9 +2,9 @@
 import { findStage } from '@weekend/grading/stages';
 import { describe, expect, test } from 'vitest';
 import { gradedFiles, type PointsRow, parseLine, readPoints } from './points.ts';
-import { stages } from './stages.ts';
+import { builtInStages, stages } from './stages.ts';
 
-describe.each(stages)('points.txt of $name', (stage) => {
+describe.each(builtInStages)('points.txt of $name', (stage) => {
   const rows = [...readPoints(stage).values()].map(parseLine);
 
   test('has a line for each file. `npm run mutants -- STAGE --points --new` adds the missing ones', () => {

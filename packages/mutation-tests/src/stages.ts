@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { listFolder } from '@weekend/grading/list-folder';
-import { stages as gradedStages } from '@weekend/grading/stages';
+import * as grading from '@weekend/grading/stages';
 
 const root = join(import.meta.dirname, '../../../solutions');
 
@@ -16,11 +16,13 @@ export interface Stage {
   milestones: readonly string[];
 }
 
-export const stages: readonly Stage[] = gradedStages.map(({ name, folder, milestones }) => ({
+export const stages: readonly Stage[] = grading.stages.map(({ name, folder, milestones }) => ({
   name,
   folder: join(root, folder),
   milestones: milestones.map(({ id }) => id),
 }));
+
+export const builtInStages: readonly Stage[] = grading.builtInStages.map(({ name }) => findStage(name));
 
 /** Finds a stage by its name, folder or number. */
 export function findStage(word: string): Stage {
@@ -49,7 +51,7 @@ export function filesOf(stage: Stage): string[] {
 }
 
 export const variantNames = ({ folder }: Stage): string[] =>
-  listFolder(join(folder, 'variants'))
+  (existsSync(join(folder, 'variants')) ? listFolder(join(folder, 'variants')) : [])
     .map((file) => file.replace('.ts', ''))
     .sort();
 

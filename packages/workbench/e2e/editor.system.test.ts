@@ -1,7 +1,7 @@
 /** Tests the editor of the local workbench in a real browser, with the real command. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkpointFile, findStage, stages } from '@weekend/workshop/stages';
+import { builtInStages, checkpointFile, findStage } from '@weekend/workshop/stages';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TaskPage, TaskStep } from '../server/http-types.ts';
 import { type } from './site/learner.ts';
@@ -54,7 +54,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.setViewportSize({ width: 1366, height: 650 });
     await page.locator(`html[lang=${language}]`).waitFor();
     const tops = new Set();
-    for (const { name } of stages) {
+    for (const { name } of builtInStages) {
       const url = `/api/task/${name}/${language}`;
       const task: TaskPage = await page.evaluate(async (path) => (await fetch(path)).json(), url);
       for (const step of task.steps) {
@@ -261,6 +261,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
 
   test('a save without a response is shown until it arrives', async () => {
     const { page } = walk;
+    await open('log-store');
     const top = await editorTop();
     const release = Promise.withResolvers<void>();
     await page.route('**/api/files/**', (route) => release.promise.then(() => route.continue()));
@@ -276,6 +277,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
 
   test('without the server, the editor takes no text, and offers the unsent text as a download', async () => {
     const { page } = walk;
+    await open('log-store');
     const top = await editorTop();
     await page.route('**/api/files/**', (route) => route.abort());
     await type(page, '// unsent');

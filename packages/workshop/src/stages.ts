@@ -7,7 +7,7 @@ import { stagesIn } from './course-table.ts';
 import { UserError } from './errors.ts';
 import { displayPath } from './paths.ts';
 
-export { type Stage, stages } from '@weekend/grading/stages';
+export { builtInStages, type Stage, stages } from '@weekend/grading/stages';
 export { checkpointFile, checkpointFiles, referenceFile, stubFile } from './stage-files.ts';
 
 /** The stages that lead to a working cluster in the first weekend. */

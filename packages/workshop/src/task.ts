@@ -7,7 +7,7 @@ import type { Stage } from './stages.ts';
 import { parseTask, type Task } from './steps.ts';
 
 /** Returns a path relative to the root. */
-export function taskFile({ folder }: Stage, expected: Language = language()): string {
+export function taskFile({ folder }: { folder: string }, expected: Language = language()): string {
   const translated = `exercises/${folder}/README.${expected}.md`;
   return expected !== 'en' && existsSync(join(root, translated)) ? translated : `exercises/${folder}/README.md`;
 }

@@ -1,7 +1,9 @@
 /** Tests the static book. It has all pages, so these tests also check the links of the workbench's book. */
+
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import { builtInStages } from '@weekend/workshop/stages';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pages, taskPages } from '../pages.ts';
 import { root } from '../paths.ts';
@@ -39,7 +41,9 @@ test('every link and anchor works', () => {
   expect(links.filter((link) => !works(link))).toEqual([]);
 });
 
-test.each(taskPages())('$route and a chapter link to each other', (page) => {
+const builtInTasks = taskPages().filter(({ source }) => builtInStages.some(({ folder }) => source.includes(folder)));
+
+test.each(builtInTasks)('$route and a chapter link to each other', (page) => {
   const linksInText = (path: string) =>
     linksOf(path, /<main.*<\/main>/s.exec(files.get(path) ?? '')?.[0]).map(({ file }) => file);
   const chapters = linksInText(pathOf(page)).filter((file) => /^\w+\/\d/.test(file));

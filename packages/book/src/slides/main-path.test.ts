@@ -1,4 +1,4 @@
-import { stages } from '@weekend/workshop/stages';
+import { builtInStages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { languages } from '../languages.ts';
 import { pages, readPage } from '../pages.ts';
@@ -13,7 +13,7 @@ test.for(languages)(
       .flatMap((page) =>
         mainSlides(page, createDeck(readPage(page)).slides).map(({ anchor }) => `../../docs/${page.source}#${anchor}`),
       );
-    const linked = stages.flatMap((stage) => mainSteps(stage, language).flatMap(({ book }) => book?.href ?? []));
+    const linked = builtInStages.flatMap((stage) => mainSteps(stage, language).flatMap(({ book }) => book?.href ?? []));
     expect(linked.filter((href) => href.includes('#') && !shown.includes(href))).toEqual([]);
     expect(shown.filter((href) => href.includes('01-concurrency'))).toHaveLength(2);
   },

@@ -7,6 +7,7 @@ import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
 import { findUnwritten } from '@weekend/workshop/main-path';
 import {
+  builtInStages,
   checkpointFile,
   checkpointFiles,
   findStage,
@@ -60,7 +61,7 @@ function graded(stage: Stage, passedSteps: number) {
   };
 }
 
-const checkpoints = stages.flatMap((stage) => checkpointFiles(stage).map((_, i) => ({ stage, step: i + 1 })));
+const checkpoints = builtInStages.flatMap((stage) => checkpointFiles(stage).map((_, i) => ({ stage, step: i + 1 })));
 
 test.each(checkpoints)(
   '$stage.name, step $step: the checkpoint gets a few lines, and other code no later step',

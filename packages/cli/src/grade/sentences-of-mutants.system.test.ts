@@ -11,10 +11,10 @@ vi.stubEnv('WEEKEND_LANG', 'ja');
 const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
 const { translateGrade } = await import('@weekend/runner/grade/translate-grade');
 const { root } = await import('@weekend/workshop/paths');
-const { stages } = await import('@weekend/workshop/stages');
+const { builtInStages } = await import('@weekend/workshop/stages');
 
 /** One mutant of each stage. The tests in `solutions` check the Japanese text of every mistake. */
-const mutants = stages.flatMap((stage) => {
+const mutants = builtInStages.flatMap((stage) => {
   const [first] = findMutants(join(root, 'solutions', stage.folder));
   return first ? [{ stage, name: first.name, file: first.file, milestone: first.milestone }] : [];
 });

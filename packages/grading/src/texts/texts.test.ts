@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { listFilesBelow } from '../files/list-folder.ts';
-import { stages } from '../stages.ts';
+import { builtInStages, stages } from '../stages.ts';
 import { formatMistake, milestoneText, mistakeText } from './index.ts';
 
 const japanese = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Han}]/u;
@@ -23,13 +23,6 @@ describe.each(stages)('$name', ({ points, texts: { en, ja } }) => {
     expect(Object.values(points).reduce((sum, each) => sum + each, 0)).toBe(100);
   });
 
-  test.each(Object.keys(en.milestones))('%s has three different hints in each language', (id) => {
-    const [english, translated] = [en.milestones[id], ja.milestones[id]];
-    expect([new Set(english?.hints).size, new Set(translated?.hints).size]).toEqual([3, 3]);
-    for (const text of english?.hints ?? []) expect(text).not.toMatch(japanese);
-    for (const text of [translated?.title, ...(translated?.hints ?? [])]) expect(text).toMatch(japanese);
-  });
-
   test('each text of a mistake or an event is used by a check', () => {
     const ids = [...Object.keys(en.mistakes), ...Object.keys(en.events ?? {})];
     expect(ids.filter((id) => !checks.includes(`'${id}'`))).toEqual([]);
@@ -39,6 +32,15 @@ describe.each(stages)('$name', ({ points, texts: { en, ja } }) => {
     const placeholders = (text = '') => (text.match(/\{\w+\}/g) ?? []).sort();
     for (const [id, text] of Object.entries(en.events ?? {}))
       expect(placeholders(ja.events?.[id]), id).toEqual(placeholders(text));
+  });
+});
+
+describe.each(builtInStages)('$name', ({ texts: { en, ja } }) => {
+  test.each(Object.keys(en.milestones))('%s has three different hints in each language', (id) => {
+    const [english, translated] = [en.milestones[id], ja.milestones[id]];
+    expect([new Set(english?.hints).size, new Set(translated?.hints).size]).toEqual([3, 3]);
+    for (const text of english?.hints ?? []) expect(text).not.toMatch(japanese);
+    for (const text of [translated?.title, ...(translated?.hints ?? [])]) expect(text).toMatch(japanese);
   });
 });
 
@@ -61,7 +63,7 @@ test('the text of a mistake has one sentence about the code and one about the ru
   expect(formatMistake(text, 'en')).toBe('n1 is a follower. Expected: a leader.');
 });
 
-test.each(stages)('the hints of $name end with an instruction, and need no paper', ({ texts }) => {
+test.each(builtInStages)('the hints of $name end with an instruction, and need no paper', ({ texts }) => {
   const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
   for (const { hints } of required) {
     expect(hints[2]).not.toContain('?');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { type Stage, stages, stubFile } from '@weekend/workshop/stages';
+import { builtInStages, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
 import ts from 'typescript-oldest';
 import { expect, test } from 'vitest';
@@ -36,7 +36,7 @@ test(`the solutions compile with TypeScript ${ts.version}`, () => {
   );
 });
 
-test.for(stages)('each field and function that the task of $name names has a hover text', (stage) => {
+test.for(builtInStages)('each field and function that the task of $name names has a hover text', (stage) => {
   const task = (['en', 'ja'] as const)
     .map((each) => readFileSync(join(root, taskFile(stage, each)), 'utf8'))
     .join('\n');

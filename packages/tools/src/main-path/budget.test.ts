@@ -4,7 +4,7 @@ import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { readPage } from '@weekend/book/pages';
 import { slug } from '@weekend/book/slug';
 import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
-import { findStage, mainPathStages, type Stage, stages, storyStages } from '@weekend/workshop/stages';
+import { builtInStages, findStage, mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
@@ -23,12 +23,12 @@ test('a student adds at most 220 lines in the four stages that lead to Vault', (
   expect(storyStages.reduce((sum, stage) => sum + addedLines(stage), 0)).toBeLessThanOrEqual(220);
 });
 
-test.for(stages)('a student reads at most 400 words before the first line of code in $name', (stage) => {
+test.for(builtInStages)('a student reads at most 400 words before the first line of code in $name', (stage) => {
   const { introduction, steps } = readTask(stage, 'en');
   expect(countWords(`${introduction}\n${steps[0]?.markdown}`)).toBeLessThanOrEqual(400);
 });
 
-test.for(stages)('each step of $name fits on two screens, and its code fits into a terminal', (stage) => {
+test.for(builtInStages)('each step of $name fits on two screens, and its code fits into a terminal', (stage) => {
   for (const { heading, markdown } of readTask(stage, 'en').steps) {
     expect(countWords(markdown), heading).toBeLessThanOrEqual(380);
     for (const { code } of findCodeBlocks(markdown)) expect(code, heading).not.toMatch(/.{77}/);

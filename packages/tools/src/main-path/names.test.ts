@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { slug } from '@weekend/book/slug';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
-import { mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
+import { builtInStages, mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -28,7 +28,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
       .map((each) => textUpTo(each, mainSteps(each)))
       .join('\n');
 
-  test.for(stages)('the steps of $name explain the names of each function by its last step', (stage) => {
+  test.for(builtInStages)('the steps of $name explain the names of each function by its last step', (stage) => {
     const steps = mainSteps(stage);
     const missing = [...namesByHandler(stage)].flatMap(([handler, names]) => {
       const count = 1 + steps.findLastIndex(({ markdown }) => markdown.includes(`\`${handler}\``));
@@ -38,30 +38,33 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(missing).toEqual([]);
   });
 
-  test.for(stages)('each milestone of $name has one step, and each step a section of the book', (stage) => {
+  test.for(stages)('each milestone of $name has one step', (stage) => {
     const { steps } = readTask(stage, language);
     expect(steps.flatMap(({ milestones }) => milestones).sort()).toEqual(stage.milestones.map(({ id }) => id).sort());
     expect(steps.map(({ milestones }) => milestones)).toEqual(
       readTask(stage, 'en').steps.map(({ milestones }) => milestones),
     );
-    for (const { heading, number, book } of steps) {
-      expect(heading).toMatch(new RegExp(`^\\S+ ${number}[:：]`));
-      const [file = '', anchor] = book?.href.split('#') ?? [];
-      const headings = readFileSync(join(root, 'exercises', stage.folder, file), 'utf8').match(/(?<=^#+ ).*/gm);
-      expect(headings?.map(slug), heading).toContain(anchor);
-    }
     // The grader reaches the milestones of the main path in the order of the steps.
     const order = stage.milestones.map(({ id }) => id).filter((id) => !isGoingFurther(stage, id));
     expect(mainSteps(stage).flatMap(({ milestones }) => milestones)).toEqual(order);
   });
 
-  test.for(stages)('the task of $name links its translation, outside its introduction', (stage) => {
+  test.for(builtInStages)('each step of $name has its number, and a section of the book', (stage) => {
+    for (const { heading, number, book } of readTask(stage, language).steps) {
+      expect(heading).toMatch(new RegExp(`^\\S+ ${number}[:：]`));
+      const [file = '', anchor] = book?.href.split('#') ?? [];
+      const headings = readFileSync(join(root, 'exercises', stage.folder, file), 'utf8').match(/(?<=^#+ ).*/gm);
+      expect(headings?.map(slug), heading).toContain(anchor);
+    }
+  });
+
+  test.for(builtInStages)('the task of $name links its translation, outside its introduction', (stage) => {
     const link = `](${basename(taskFile(stage, language === 'en' ? 'ja' : 'en'))})`;
     expect(textOf(stage)).toContain(link);
     expect(readTask(stage, language).introduction).not.toContain(link);
   });
 
-  test.for(stages)('the task of $name ends with folded rules, and marks its commands', (stage) => {
+  test.for(builtInStages)('the task of $name ends with folded rules, and marks its commands', (stage) => {
     expect(textOf(stage)).toMatch(/<\/details>\n$/);
     expect(readTask(stage, language).rules?.markdown).toBeTruthy();
     expect(withoutTerminal(textOf(stage))).not.toMatch(/\b(npx|npm|curl) /);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { typeCheck } from '@weekend/runner/grade/type-check';
 import { root } from '@weekend/workshop/paths';
-import { type Stage, stages } from '@weekend/workshop/stages';
+import { builtInStages, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask, taskFile } from '@weekend/workshop/task';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -68,7 +68,7 @@ test.for(stages.filter(hasSkeleton))('the samples of $name fit into its skeleton
     await expectToCompile(stage, text);
 });
 
-test.for(stages)('the samples of $name compile, in both languages', async (stage) => {
+test.for(builtInStages)('the samples of $name compile, in both languages', async (stage) => {
   const found = (['en', 'ja'] as const).flatMap((language) => [
     ...samplesIn(stage, readFileSync(join(root, taskFile(stage, language)), 'utf8'), false),
     ...readTask(stage, language)

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pages } from '@weekend/book/pages';
 import { slug } from '@weekend/book/slug';
+import { addedStages } from '@weekend/grading/stages';
 import { root } from '@weekend/workshop/paths';
 import { describe, expect, test } from 'vitest';
 import { documents } from './documents.ts';
@@ -19,6 +20,8 @@ const linksOf = (page: string) =>
 
 const languageOf = (path: string) => (/\bja\b/.test(path) ? 'ja' : 'en');
 
+const isAddedTask = (path: string) => addedStages.some(({ folder }) => path.startsWith(`exercises/${folder}/`));
+
 describe.each([
   ['README.md', 'en'],
   ['README.ja.md', 'ja'],
@@ -33,7 +36,7 @@ describe.each([
     const reached = [readme, ...click(readme), ...click(readme).flatMap(click)];
     const all = [...texts.keys()].filter(isInLanguage);
     expect(all).toContain(`docs/mentor/${language}/06-site.md`);
-    expect(all.filter((page) => !reached.includes(page))).toEqual([]);
+    expect(all.filter((page) => !reached.includes(page) && !isAddedTask(page))).toEqual([]);
   });
 
   test.each(['book', 'mentor'])('the links to the next page lead through docs/%s, and end there', (folder) => {

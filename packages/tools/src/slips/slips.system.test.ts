@@ -1,5 +1,5 @@
 /** Tests a seeded sample of slips. `npm run slips` tests all of them. */
-import { mainPathStages, stages } from '@weekend/workshop/stages';
+import { builtInStages, mainPathStages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { listSlips } from './list-slips.ts';
 import { checkTargets, findMisses, measureSlips, type SlipResult } from './measure-slips.ts';
@@ -19,7 +19,7 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
-const later = stages.filter((stage) => !mainPathStages.includes(stage));
+const later = builtInStages.filter((stage) => !mainPathStages.includes(stage));
 
 test('a slip in each later stage is reported in its step, with its line', { timeout: 600_000 }, async () => {
   const results: SlipResult[] = [];

@@ -1,7 +1,7 @@
 /** Shows a run as text: one event per line, or step by step. */
 export { type Change, changes } from './changes.ts';
 export { type Line, lines, safeFormatter } from './lines.ts';
-export type { MessageFormatter } from './message-formatter.ts';
+export { defaultFormatter, type MessageFormatter } from './message-formatter.ts';
 export { findRepeatedRounds, type RepeatedRounds } from './repeated-rounds.ts';
 export { type Step, steps } from './steps.ts';
 export { formatTranscript, type TranscriptOptions } from './transcript.ts';

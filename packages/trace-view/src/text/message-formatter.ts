@@ -13,3 +13,11 @@ export interface MessageFormatter<S extends Shape> {
   /** Returns true for events of normal operation. They can be left out. */
   isRoutine?(event: { kind: 'message'; message: S['Message'] } | { kind: 'timer'; timer: S['Timer'] }): boolean;
 }
+
+/** Shows the kind and the fields of any message. */
+export const defaultFormatter: MessageFormatter<Shape> = {
+  message({ kind, ...rest }) {
+    const fields = Object.entries(rest).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    return [kind, ...fields].join(' ');
+  },
+};

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeOperators, moveStatements, restyle } from '../../testing/code-edits.ts';
 import { stripTypes } from '../parse-source.ts';
-import { findStage, referenceFile, type Stage, stages } from '../stages.ts';
+import { builtInStages, findStage, referenceFile, type Stage } from '../stages.ts';
 import { type ComparedLine, compareFunctions } from './compare.ts';
 import { findDifferences } from './differences.ts';
 import { readFunctions } from './read-functions.ts';
@@ -48,7 +48,7 @@ function checkEdits(stage: Stage, file: string, numRuns: number) {
   );
 }
 
-test.each(stages)(
+test.each(builtInStages)(
   '$name: moves and operators are marked, but no names, line breaks or unused parameters',
   async (stage) => {
     await checkEdits(stage, referenceFile(stage), 6);

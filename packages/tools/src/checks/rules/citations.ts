@@ -1,4 +1,5 @@
 /** Checks that the texts of a stage cite only steps of its task, and only rules and sections that a paper has. */
+import { addedStages } from '@weekend/grading/stages';
 import type { File, Rule } from '../rule.ts';
 
 export const citations: Rule = {
@@ -33,6 +34,8 @@ const entryStart = /^ {2,4}'?([\w-]+)'?: [{(]/;
 function checkFile({ path, text }: File, files: readonly File[]): string[] {
   const stageOfFile = stageText.exec(path)?.[1];
   if (!stageOfFile && !stepNotes.test(path)) return [];
+  // An added stage cites other papers.
+  if (addedStages.some(({ name }) => name === stageOfFile)) return [];
   let id = '';
   return text.split('\n').flatMap((line, index) => {
     id = entryStart.exec(line)?.[1] ?? id;

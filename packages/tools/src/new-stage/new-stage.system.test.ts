@@ -1,0 +1,50 @@
+/** Runs `npm run new-stage` in a copy of the repository with its own installation, and uses the new stage. */
+import { spawnSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { createGitRepository } from '../../testing/git-repository.ts';
+
+const solution = 'solutions/99-unused-name/unused-name.ts';
+
+test('a new stage works without an edit', () => {
+  const cwd = join(temporaryFolder(), 'repository');
+  createGitRepository(cwd);
+  const env = { ...process.env, CI: 'true', WEEKEND_LANG: 'en', INIT_CWD: undefined };
+  const run = (program: string, ...args: string[]) => spawnSync(program, args, { cwd, env, encoding: 'utf8' });
+  const newStage = () => run('npm', 'run', 'new-stage', '--', '99-unused-name');
+  const weekend = (...args: string[]) => run(process.execPath, 'packages/cli/bin/weekend.js', ...args).stdout;
+
+  expect(newStage()).toMatchObject({ status: 0, stdout: expect.stringContaining(solution) });
+  expect(run('git', 'diff', '--name-only').stdout).toBe('packages/grading/src/stages.ts\npnpm-lock.yaml\n');
+
+  run('git', 'add', '.');
+  const before = run('git', 'status', '--short').stdout;
+  expect(newStage()).toMatchObject({ status: 2, stderr: expect.stringContaining('already exists') });
+  expect(run('git', 'status', '--short').stdout).toBe(before);
+
+  const unwritten = { failure: { kind: 'not-written' } };
+  expect(JSON.parse(weekend('grade', '99', '--json'))).toMatchObject({ milestones: [unwritten, unwritten] });
+
+  const mutant = 'solutions/99-unused-name/mutants/retries/only-once.ts';
+  expect(weekend('grade', '99', '--submission', mutant, '--lang', 'ja')).toMatch(
+    /100 点中 50 点.*still waits for n\d.*`Ping`/s,
+  );
+
+  cpSync(join(cwd, solution), join(cwd, 'exercises/99-unused-name/unused-name.ts'));
+  expect(weekend('grade', '99')).toMatch(/100 of 100 points.*Next: 01/s);
+  expect(weekend('status')).toMatch(/99 · Unused name.*100 of 100 points/);
+
+  cpSync(join(cwd, solution), join(cwd, 'submissions/anna/unused-name.ts'));
+  expect(weekend('class', 'grade', 'submissions', '--stage', '99', '--no-docker')).toMatch(/anna +100\b/);
+
+  const ownTests = run(
+    process.execPath,
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    '99-unused-name',
+    '--experimental.viteModuleRunner=false',
+  );
+  expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('4 passed') });
+});
