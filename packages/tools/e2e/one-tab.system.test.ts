@@ -159,6 +159,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByRole('link', { name: /^Next: Lose an update/ }).click();
     await page.locator('.cm-activeLine', { hasText: 'async incrementUnsafely' }).waitFor();
 
+    weekend('catch-up', 'kv-store');
     for (const [name, step] of Object.entries({ election: 6, 'log-replication': 6, 'kv-store': 5 })) {
       const stage = findStage(name, 'test');
       await goTo(`grade/${name}`);
@@ -166,6 +167,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
       await click('Save and grade');
       await page.getByRole('heading', { name: `stage ${stage.number} is done` }).waitFor();
     }
+    await page.getByText('Stage 05 is no longer skipped').waitFor();
 
     for (const name of ['concurrency', 'consistency']) weekend('catch-up', name);
 
@@ -182,7 +184,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByRole('alert').getByText('A cluster is already running').waitFor();
     await click('Start the five nodes');
     await click('Replace it');
-    await page.getByText('These five nodes run your code').waitFor();
+    await page.getByText('Code in use: yours (03, 04, 05)').waitFor();
     await page.reload();
 
     await page.getByLabel('city =').fill('Nara');
@@ -206,6 +208,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByText('Three nodes are').waitFor();
     await click('Put the key');
     await page.getByText('is confirmed').waitFor();
+    await page.getByText('The same in Docker (optional)').waitFor();
     await page.getByRole('link', { name: 'Experiment with this cluster' }).click();
     await page.locator('.member.is-stopped').nth(1).waitFor();
   });

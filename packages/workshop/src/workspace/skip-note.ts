@@ -1,6 +1,5 @@
 /** Says whose code runs for a stage that the student has skipped, if their own file passes. */
 import { t } from '@weekend/messages/t';
-import type { Grade } from '../grade.ts';
 import { passesMainPath } from '../main-path.ts';
 import type { Stage } from '../stages.ts';
 import { weekendCommand } from '../terminal/command-line.ts';
@@ -8,7 +7,11 @@ import { hasJustReturned, readSkippedStages } from './skipped-stages.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 /** Returns the note for a saved grade of the student's own file. */
-export function findSkipNote(stage: Stage, grade: Grade, at: WorkspacePaths = workspacePaths): string | undefined {
+export function findSkipNote(
+  stage: Stage,
+  grade: { milestones: readonly { id: string; passed: boolean }[] },
+  at: WorkspacePaths = workspacePaths,
+): string | undefined {
   if (!passesMainPath(stage, grade.milestones)) return undefined;
   return readSkippedStages(at).includes(stage.name) ? describeWayBack([stage]) : describeReturn(stage, at);
 }

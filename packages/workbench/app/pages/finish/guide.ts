@@ -1,6 +1,7 @@
 /** Leads through an ending: start five nodes, put a key, kill the leader, and get the key. */
 import { type Signal, signal } from '@preact/signals';
 import { words } from '../../messages/words.ts';
+import type { Runtime } from '../cluster/start-options.tsx';
 import type { GuidedCluster, Phase, Progress } from './guided-cluster.ts';
 
 export const phasesOf = {
@@ -22,6 +23,7 @@ export class Guide {
   readonly failure: Signal<string> = signal('');
   readonly cluster: GuidedCluster;
   readonly #phases: readonly Phase[];
+  #runtime: Runtime = 'process';
 
   constructor(cluster: GuidedCluster, phases: readonly Phase[]) {
     this.cluster = cluster;
@@ -33,7 +35,8 @@ export class Guide {
   }
 
   /** Takes the action of `phase`. After a failure, the student can repeat the action, or start again. */
-  act(phase: Phase): Promise<void> {
+  act(phase: Phase, runtime: Runtime = 'process'): Promise<void> {
+    this.#runtime = runtime;
     if (phase === 'start') this.progress.value = { phase, value: '' };
     const next = this.#phases[this.#phases.indexOf(phase) + 1] ?? phase;
     return this.#advance(async () => ({ ...this.progress.peek(), ...(await this.#actions[phase]?.()), phase: next }));
@@ -59,7 +62,7 @@ export class Guide {
 
   /** The action of each phase. It returns the facts that it has changed. */
   readonly #actions: Partial<Record<Phase, () => Promise<Partial<Progress>> | Promise<void>>> = {
-    start: () => this.cluster.start(),
+    start: () => this.cluster.start(this.#runtime),
     put: () => this.#put(),
     kill: () => this.#killLeader(),
     get: () => this.cluster.get(this.progress.peek().value),

@@ -1,7 +1,7 @@
 /** What the guide needs of five nodes. Real processes and the simulation both provide it. */
 import { effect } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
-import type { StageName } from '../../../run/index.ts';
+import type { Runtime } from '../cluster/start-options.tsx';
 
 export const key = 'city';
 export const nodeCount = 5;
@@ -22,7 +22,7 @@ export interface GuidedCluster {
   /** Returns how far the student has come with nodes that already run, or undefined if there are none. */
   resume(): Promise<Progress | undefined>;
   /** Starts the nodes, after it has removed earlier ones. */
-  start(): Promise<void>;
+  start(runtime: Runtime): Promise<void>;
   kill(node: string): Promise<void>;
   restart(node: string): Promise<void>;
   put(value: string): Promise<void>;
@@ -31,7 +31,8 @@ export interface GuidedCluster {
   /** Waits until all running nodes follow one leader, and returns it. */
   waitForLeader(): Promise<string>;
   nodes(): readonly GuidedNode[];
-  usesReference(stage: StageName): boolean;
+  /** Says what the nodes are, and whose code they run. */
+  describe(): string;
   close(): void;
   Notices: FunctionComponent;
   Logs: FunctionComponent;

@@ -45,9 +45,9 @@ export function realCluster(): GuidedCluster {
       const view = await waitFor(() => (cluster.value?.isStarting ? undefined : cluster.value), closed.signal);
       return view ? findProgress(view) : undefined;
     },
-    async start() {
+    async start(runtime) {
       if (cluster.peek()) await send({ kind: 'down' });
-      const message = await send({ kind: 'up', nodes: nodeCount, runtime: 'process', lineup: 'mine' });
+      const message = await send({ kind: 'up', nodes: nodeCount, runtime, lineup: 'mine' });
       const hasCrashed = () => cluster.value?.isStarting === false && nodes().some(({ isDown }) => isDown);
       // The server's message names the error of the crashed node.
       await waitForLeader(() => (hasCrashed() ? new Error(message) : undefined));
@@ -65,7 +65,10 @@ export function realCluster(): GuidedCluster {
     },
     waitForLeader,
     nodes,
-    usesReference: (stage) => cluster.value?.references.includes(stage) === true,
+    describe() {
+      const { areReal, areContainers } = words.value.finish;
+      return `${cluster.value?.runtime === 'docker' ? areContainers : areReal} ${cluster.value?.whoseCode ?? ''}`;
+    },
     close() {
       closed.abort();
       stopWatching();

@@ -1,5 +1,6 @@
 /** Runs the guide's nodes in the playground's simulation. Its time passes only while the guide waits for a result. */
 import type { Answer, ClientOperation } from '@weekend/raft';
+import { stageNames } from '../../../run/index.ts';
 import { words } from '../../messages/words.ts';
 import { act, close, open, play, scene, select, setup, speed, told, trouble } from '../playground/model.ts';
 import { Logs, RingCard } from '../playground/panels/cluster.tsx';
@@ -64,7 +65,8 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
       return leader;
     },
     nodes,
-    usesReference: (stage) => setup.value.lineups[0]?.[stage] === 'reference',
+    describe: () =>
+      `${words.value.finish.areSimulated} ${nodes().length === nodeCount ? describeCode(isElectionOnly) : ''}`,
     close() {
       closed.abort();
       close();
@@ -84,3 +86,11 @@ const nodes = (): GuidedNode[] =>
     isDown: condition === 'down',
     leader,
   }));
+
+function describeCode(isElection: boolean): string {
+  const { finish, beside } = words.value;
+  const references = stageNames.filter((stage) => setup.value.lineups[0]?.[stage] === 'reference');
+  if (references.length === 0) return finish.allYours;
+  if (isElection && !references.includes('election')) return finish.yourElection;
+  return finish.withReference(references.map((stage) => beside.stages[stage]));
+}
