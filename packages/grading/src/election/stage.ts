@@ -23,6 +23,7 @@ export const election = {
     'random-faults': 5,
     'pre-vote': 0,
   },
+  notInReference: ['pre-vote'],
   oldIds: { storms: 'random-faults' },
   mainPath: 'whole-stage',
   beforeStep: { 'up-to-date-log': 'vote-granted' },

@@ -45,7 +45,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
       )}
       <div class="row">
         {left === 0 ? (
-          <Comparison stage={stage} milestone={milestone} />
+          now?.hasReference && <Comparison stage={stage} milestone={milestone} />
         ) : (
           <button type="button" disabled={isGrading} onClick={() => void oneMore(path, key)}>
             {isGrading ? w.hintsAfterGrade : label}
