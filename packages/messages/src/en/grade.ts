@@ -5,6 +5,7 @@ export const gradeWords = {
   'whose-machine': 'A problem with this machine, not with your code',
   'whose-grader': 'A problem with the grader, not with your code',
   'types-errors': '✘ The file cannot run until you fix its syntax',
+  'types-cause': 'Fix this line first',
   'types-warnings': 'Warnings (they cost no points, but often show the mistake)',
   'types-unknown': 'The type check could not run: {why}.',
   more: '… and {count} more',

@@ -5,6 +5,7 @@ export const gradeWords = {
   'whose-machine': 'あなたのコードではなく、このマシンの問題です',
   'whose-grader': 'あなたのコードではなく、こちらの採点プログラムの問題です',
   'types-errors': '✘ 構文エラーを直すまで、ファイルを実行できません',
+  'types-cause': 'まず、この行を直してください',
   'types-warnings': '警告（減点はありませんが、間違いの原因であることがよくあります）',
   'types-unknown': 'コンパイルできるかどうかを確かめられませんでした：{why}',
   more: '… ほかに {count} 件',

@@ -1,7 +1,8 @@
 /** Divides the compiler's errors into those that stop a grade and warnings. Node.js and the browser share this rule. */
+import { parseText } from '@weekend/protocol/encoded-text';
 import type { Warning } from '@weekend/workshop/grade';
 import { inEnglish } from '../isolation/problem-text.ts';
-import { assignmentCode, type Diagnostic, isMissingImport } from './diagnostics.ts';
+import { type Diagnostic, type ExplainedDiagnostic, habitCode, isMissingImport } from './diagnostics.ts';
 
 /** The result of the compiler. Its strings can contain encoded texts. */
 export type TypeCheckResult =
@@ -30,24 +31,28 @@ export const isParseError = ({ code }: Diagnostic): boolean => parseCodes.has(co
 export const isSyntaxError = (error: Diagnostic): boolean => isParseError(error) || unsupportedCodes.has(error.code);
 
 /** Each `path` is relative to the folder of the submission. */
-export function toCheckResult(diagnostics: readonly (Diagnostic & { explanation: string })[]): TypeCheckResult {
+export function toCheckResult(diagnostics: readonly ExplainedDiagnostic[]): TypeCheckResult {
   const shown = diagnostics.filter((each) => !isMissingImport(each));
   const errors = shown
     .filter(isSyntaxError)
     .map(({ path, line, column, explanation }) => `${path}:${line}:${column} ${explanation}`);
   if (errors.length > 0) return { kind: 'errors', errors };
   const warnings = shown.map(
-    ({ path, line, column, code, explanation }): Warning => ({
-      kind: code === assignmentCode ? 'assignment' : 'type',
+    ({ path, line, column, code, explanation, functions }): Warning => ({
+      kind: code === habitCode ? kindOfHabit(explanation) : 'type',
       file: path,
       line,
       column,
       message: inEnglish(explanation),
       encodedMessage: explanation,
+      ...(functions && { functions }),
     }),
   );
   return { kind: 'compiles', ...(warnings.length > 0 && { warnings: warnings.slice(0, maxWarnings) }) };
 }
+
+const kindOfHabit = (explanation: string): Warning['kind'] =>
+  parseText(explanation)?.id === 'compile-assignment' ? 'assignment' : 'habit';
 
 /** Limits the size of a stored grade. */
 const maxWarnings = 50;

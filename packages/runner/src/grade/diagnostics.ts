@@ -13,8 +13,15 @@ export interface Diagnostic {
   readonly japanese?: Pick<Diagnostic, 'message' | 'details'> | undefined;
 }
 
-/** The code of the grader's own warning about `=` in a condition. The compiler has no such code. */
-export const assignmentCode = 0;
+export interface ExplainedDiagnostic extends Diagnostic {
+  /** The grader's message, as an encoded text. */
+  readonly explanation: string;
+  /** See `Warning`. */
+  readonly functions?: readonly string[];
+}
+
+/** The code of a habit from another language that the compiler accepts. The compiler has no such code. */
+export const habitCode = 0;
 
 const firstLine = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/;
 

@@ -1,11 +1,11 @@
 /** Removes types, and provides the errors, completions and descriptions of TypeScript's language service. */
 
 import ts from '@typescript/typescript6';
-import { findAssignments } from '@weekend/runner/grade/assignments';
 import { isParseError, isSyntaxError } from '@weekend/runner/grade/check-result';
 import { explainDiagnostic } from '@weekend/runner/grade/compiler-advice';
-import { type Diagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostics';
+import { type ExplainedDiagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostics';
 import { findSyntaxCause } from '@weekend/runner/grade/syntax-error';
+import { addHabits } from '@weekend/runner/habits/find-habits';
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFile, CompiledFiles, EditorData } from '../editor/data.ts';
@@ -21,11 +21,9 @@ export interface CompilerRequest {
   packages: readonly string[];
 }
 
-interface CompilerError extends Diagnostic {
+interface CompilerError extends ExplainedDiagnostic {
   from: number;
   to: number;
-  /** The grader's message, as an encoded text. */
-  explanation: string;
   severity: 'error' | 'warning';
 }
 
@@ -69,7 +67,10 @@ export function createCompiler(types: EditorData['types']): Compiler {
       const errors = helpfulErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
       const first = errors.find(isParseError);
       if (first) return [withCause(first, request.files[first.path] ?? '')];
-      return syntax.length > 0 ? errors : [...assignmentsIn(request), ...errors];
+      const sources = new Map(used.map((path) => [path.slice(1), readFile(path) ?? '']));
+      return addHabits(errors, sources, blankTypes).map((each) =>
+        'severity' in each ? each : { ...each, from: each.start, to: each.end, severity: 'warning' },
+      );
     },
     complete(request) {
       current = request;
@@ -115,15 +116,4 @@ function toError({ file, start = 0, length = 0, code, messageText }: ts.Diagnost
 function withCause(error: CompilerError, source: string): CompilerError {
   const cause = findSyntaxCause(source, error.line);
   return cause ? { ...error, ...cause, from: cause.start, to: cause.start + 1 } : error;
-}
-
-function assignmentsIn({ files, file }: CompilerRequest): CompilerError[] {
-  const source = files[file] ?? '';
-  return findAssignments(file, blankTypes(source)).map(({ start, end, ...diagnostic }) => ({
-    ...diagnostic,
-    from: start,
-    to: end,
-    severity: 'warning',
-    explanation: explainDiagnostic(diagnostic, source),
-  }));
 }

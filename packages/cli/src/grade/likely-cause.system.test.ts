@@ -1,0 +1,51 @@
+/** Tests that a student reads the advice for a habit before the failure that it causes. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { checkpointFile } from '@weekend/workshop/stages';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
+import { election, submission } from '@weekend/workshop/testing/submissions';
+import { afterEach, expect, test, vi } from 'vitest';
+import { firstScreen } from '../../testing/first-screen.ts';
+import { formatGrade } from './report.ts';
+
+afterEach(() => vi.unstubAllEnvs());
+
+const right = readFileSync(checkpointFile(election, 5), 'utf8');
+const advice = 'votes.includes(from)';
+
+/** The cause is in a helper, below three habits that no step runs. */
+const wrong = `${right.replace(`state.role.${advice}`, 'hasVoted(state.role.votes, from)')}
+export const unused = (all: number[]) => [all[-1], all[-2], all[-3]];
+const hasVoted = (votes: string[], from: string) => from in votes;`;
+
+test('the advice is in view at 80×24 and above the failure, and following it passes the step', async () => {
+  const file = submission(wrong);
+  const grade = await gradeSubmission({ stage: election, file });
+  expect(grade.compiles).toBe(true);
+  for (const language of ['en', 'ja']) {
+    vi.stubEnv('WEEKEND_LANG', language);
+    const aboveFailure = /votes\.includes\(from\).*\n✘ /s;
+    expect(firstScreen(election, file, grade, 'majority', 24).join('\n')).toMatch(aboveFailure);
+    const report = stripVTControlCharacters(formatGrade(grade, election, file));
+    expect(report).toMatch(aboveFailure);
+    expect(report.split('\n').slice(-12).join('\n')).toContain(advice);
+  }
+  writeFileSync(file, wrong.replace('from in votes', advice));
+  const after = await gradeSubmission({ stage: election, file, milestone: 'majority' });
+  expect([after.passed, after.warnings?.length]).toEqual([true, 3]);
+});
+
+test('`hint` begins with the advice until the line is corrected', () => {
+  const folder = copyRepository();
+  const hintFor = (text: string): string => {
+    writeFileSync(join(folder, 'exercises/03-election/election.ts'), text);
+    const args = ['packages/cli/bin/weekend.js', 'hint', 'election', 'majority', '--lang', 'en'];
+    return stripVTControlCharacters(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout);
+  };
+  expect(hintFor(wrong)).toMatch(/^Fix this line first.*votes\.includes\(from\).*A candidate becomes/s);
+  expect(hintFor(right.replace(' && ', ' and '))).toMatch(/^Fix this line first.*&&/s);
+  expect(hintFor(wrong.replace('from in votes', advice))).toMatch(/^A candidate becomes/);
+});
