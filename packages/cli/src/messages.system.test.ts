@@ -82,3 +82,11 @@ test.each(['en', 'ja'])('in %s, only commands are wider than 80 columns', async 
     for (const line of stdout.split('\n').filter((each) => !each.includes('weekend')))
       expect(displayWidth(line), line).toBeLessThanOrEqual(80);
 });
+
+test('the last hint offers the reference solution only if that has the milestone', async () => {
+  const copy = join(copyRepository(), 'packages/cli/bin/weekend.js');
+  const lastHint = async (milestone: string) =>
+    (await promisify(execFile)(process.execPath, [copy, 'hint', 'election', milestone, '--all'])).stdout;
+  expect(await lastHint('majority')).toContain('--against reference');
+  expect(await lastHint('pre-vote')).not.toMatch(/weekend (diff|catch-up|hint)/);
+});
