@@ -61,7 +61,8 @@ test('a student’s page contains no path, no other student and no reference sol
   const text = "export const election = { onNewerTerm() { return '</script><script>'; } };";
   const { out, grader, grade } = await classOf({ abe: `${text}\n`, adalbert: text, ben: text });
   grader.mockRejectedValueOnce(new Error(`${out} is full`));
-  writeReports(await grade(), 'class', { out });
+  const report = await grade();
+  writeReports(report, report, 'class', { out });
   const read = (file: string): string => readFileSync(join(out, file), 'utf8');
   for (const secret of [out, 'adalbert', 'leadIfElected', 'checkMajority', 'href'])
     expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);

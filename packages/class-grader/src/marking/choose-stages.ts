@@ -13,9 +13,7 @@ export interface StageChoice {
 
 export function chooseStages({ stages, roster, settings }: Plan, submissions: readonly Submission[]): StageChoice {
   if (stages.length > 0) return { stages, source: 'stated', warnings: [] };
-  const started = submissions
-    .map((each) => each.stages.filter(({ kind }) => kind !== 'missing').map(({ stage }) => stage))
-    .filter((own) => own.length > 0);
+  const started = startedStages(submissions);
   const stubs = submissions.flatMap((each) => each.stages.flatMap((own) => ('untouched' in own ? own.stage : [])));
   const submitted = allStages.filter((stage) => (started.length > 0 ? started.flat() : stubs).includes(stage));
   if (!roster) return { stages: submitted, source: 'submitted', warnings: [] };
@@ -37,3 +35,16 @@ export function chooseStages({ stages, roster, settings }: Plan, submissions: re
 }
 
 const namesOf = (stages: readonly Stage[]): string => stages.map(({ name }) => name).join(' ');
+
+/** Returns the stages that at least half of the students with any work have submitted. */
+export function findTaughtStages(submissions: readonly Submission[]): Stage[] {
+  const started = startedStages(submissions);
+  return allStages.filter(
+    (stage) => started.filter((own) => own.includes(stage)).length >= Math.max(1, started.length / 2),
+  );
+}
+
+const startedStages = (submissions: readonly Submission[]): Stage[][] =>
+  submissions
+    .map((each) => each.stages.filter(({ kind }) => kind !== 'missing').map(({ stage }) => stage))
+    .filter((own) => own.length > 0);

@@ -23,6 +23,10 @@ export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Ht
   return new Html(texts.reduce((all, text, i) => all + renderPart(parts[i - 1]) + text));
 }
 
+/** Escapes a message, and shows its names in backticks as code. */
+export const withCode = (text: string): Html =>
+  html`${text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part))}`;
+
 function renderPart(part: Part): string {
   if (part === undefined || part === false) return '';
   if (part instanceof Html) return part.text;
@@ -63,6 +67,7 @@ td.n, th.n { text-align: right; font-variant-numeric: tabular-nums; }
 .students td[title] a { display: block; text-decoration: none; font-size: .9rem; } .students b { margin-right: .4rem; text-decoration: underline; }
 .students small { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden; min-width: 14rem; max-width: 26rem; }
 summary { cursor: pointer; margin: 1rem 0; }
+code { background: var(--soft); padding: 0 .2em; border-radius: .2rem; font-size: .9em; }
 pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size: .85rem; border-radius: .3rem; }
 .good { color: var(--good); } .bad { color: var(--bad); } .dim { opacity: .7; }
 .bar { background: var(--soft); width: 8rem; height: .7rem; display: inline-block; border-radius: .2rem; overflow: hidden; }

@@ -9,9 +9,9 @@ import { type Grade, summarize } from '@weekend/workshop/grade';
 import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import { comparisonTable } from './comparison-table.ts';
-import type { StageRow, StudentRow } from './document.ts';
+import type { CountedGrade, StageRow, StudentRow } from './document.ts';
 import { classifyFailures } from './failures.ts';
-import { type Html, html, page } from './html.ts';
+import { type Html, html, page, withCode } from './html.ts';
 import { gradeDetails, stageSection, summarySection } from './student-page.ts';
 
 /** `copies`: the folder with the student's graded files. */
@@ -34,18 +34,26 @@ ${summarySection(row)}${sections}`,
   );
 }
 
-function comparison(student: string, grade: Grade, copies: string): Html {
+function comparison(student: string, grade: CountedGrade, copies: string): Html {
   const stage = findStage(grade.stage, t('do-grade-class'));
   const [folder, mainFile] = [join(copies, stage.folder), `${stage.name}.ts`];
   const files = readFilesBelow(folder);
   const text = files.find(({ path }) => path === mainFile)?.text ?? '';
-  const compared = compareFunctions(stage, join(folder, mainFile), text, reachedInGrade(stage, grade));
+  const milestones = [...grade.milestones, ...(grade.extra ?? [])];
+  const compared = compareFunctions(
+    stage,
+    join(folder, mainFile),
+    text,
+    reachedInGrade(stage, { ...grade, milestones }),
+  );
   const { title = '', failure } = classifyFailures(grade).first ?? {};
   const [heading, ...details] =
     failure?.explanation && failure.kind !== 'problem' ? summarize(failure.explanation) : [];
   const executed = failure?.executed?.[0]?.lines;
-  return html`${heading && html`<p><b class="bad">${heading}</b> ${details.join(' ')}</p>`}
-${executed && html`<p><mark>${t('class-marked-lines', { title })}</mark></p>`}
+  return html`${heading && html`<p><b class="bad">${withCode(heading)}</b> ${withCode(details.join(' '))}</p>`}
+${executed && html`<p><mark>${withCode(t('class-marked-lines', { title }))}</mark></p>`}
+${!executed && problemLines(grade).length > 0 && html`<p><mark>${t('class-problem-lines')}</mark></p>`}
+${compared?.functions.some(({ same }) => !same) && html`<p><span class="differs">${t('class-differing-lines')}</span></p>`}
 ${!compared && html`<p>${t('class-not-compared')}</p>`}
 ${comparisonTable(stage, compared ?? wholeFiles(stage, files), student, executed ?? problemLines(grade))}`;
 }

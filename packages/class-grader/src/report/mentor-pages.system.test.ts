@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { readClassFolder } from '../collect/students.ts';
 import { collectClass } from '../collect/submission.ts';
 import { gradeClass } from '../grade-class.ts';
+import { countReport } from './counted.ts';
 import { writeReports } from './write.ts';
 
 const stage = findStage('log-replication', 'test');
@@ -38,7 +39,12 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
     signal: new AbortController().signal,
     printLine: () => {},
   });
-  writeReports(report, 'class', { out });
+  writeReports(
+    report,
+    countReport(report, false, () => [stage.name]),
+    'class',
+    { out },
+  );
   const read = (file: string) => readFileSync(join(out, file), 'utf8');
   const cells = read('class.html').match(/(?<=\.html#log-replication">).*?(?=<\/a>)/g) ?? [];
   expect(cells.map((cell) => cell.replaceAll(/<.*?>/g, ''))).toEqual([
@@ -61,5 +67,6 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
   }
   expect(read('students/4-dan.html').match(/Expected:/g)).toHaveLength(1);
   expect(read('comparisons/5-eve.html')).toMatch(/id="log-replication".*class="differs".*?max.*<details>/s);
+  expect(read('comparisons/5-eve.html')).toMatch(/Yellow lines.*Blue lines/s);
   expect(read('comparisons/6-fay.html')).toMatch(/<mark><span class="tok-keyword">if/);
 });

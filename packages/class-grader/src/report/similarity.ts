@@ -1,28 +1,37 @@
 /**
- * Finds similar submissions of a stage. The similarity is the share of common fingerprints (Jaccard index). A fingerprint is a
- * sequence of consecutive nodes of the syntax tree, in any file of the stage. Comments, layout, types, imports, unwritten
- * functions and the names that a student chose do not count.
+ * Finds similar submissions of a stage. The similarity is the share of common fingerprints (Jaccard index), in any file of the
+ * stage. Between two students, the code of the stub, the task and the checkpoints does not count.
  */
 import { readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { parseSource } from '@weekend/workshop/parse-source';
-import { referenceFile, type Stage } from '@weekend/workshop/stages';
-import { isUnwrittenMethod } from '@weekend/workshop/untouched-stub';
+import { dirname, join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { checkpointFiles, referenceFile, type Stage } from '@weekend/workshop/stages';
+import { taskFile } from '@weekend/workshop/task';
+import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import type { AnyNode } from 'acorn';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import type { ClassReport, SimilarPair, Source } from './document.ts';
+import { fingerprints, sampleFingerprints } from './fingerprints.ts';
 
-const sequenceLength = 8;
+/** A match is listed from this similarity on, if both sides have at least `size` fingerprints. */
+interface Threshold {
+  similarity: number;
+  size: number;
+}
 
 /** Most pairs of independent solutions are less similar than this. */
-const minReportedSimilarity = 0.6;
+const ownCodeThreshold: Threshold = { similarity: 0.7, size: 50 };
+/** The task leads to the code of the last checkpoint, so only a long and almost exact copy of it means something. */
+const checkpointThreshold: Threshold = { similarity: 0.8, size: 200 };
 const maxPairsPerStage = 50;
+
+type Prints = ReadonlySet<string>;
+type Match = Pick<SimilarPair, 'similarity' | 'sizes'>;
 
 /** Students with equal code. */
 interface Group {
   students: readonly string[];
-  prints: ReadonlySet<string>;
+  prints: Prints;
 }
 
 /** Compares the submissions with each other and with the reference solutions. */
@@ -35,71 +44,82 @@ export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, '
 }
 
 function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
-  const referenceText = readFileSync(referenceFile(stage), 'utf8');
-  const knownNames = new Set(referenceText.split(/\W+/));
-  // The skeleton of a stub is in every file.
-  const given = new Set(fingerprints(workspacePaths.originalStub(stage), knownNames));
-  const ownPrints = (text: string): string[] => fingerprints(text, knownNames).filter((print) => !given.has(print));
-  const all = [...new Map(sources.map(({ student, file }) => [student, file]))].flatMap(([student, file]) => {
-    const prints = readFilesBelow(dirname(file)).flatMap(({ text }) => ownPrints(text));
-    return prints.length > 0 ? [{ student, prints: new Set(prints.sort()) }] : [];
+  const { printsOf, given, lastCheckpoint, reference } = readGivenCode(stage);
+  const all = [...new Map(sources.map(({ student, file }) => [student, file]))].map(([student, file]) => {
+    const written = printsOf(readFilesBelow(dirname(file)).map(({ text }) => text));
+    return { student, written, own: without(written, given) };
   });
-  const groups = [...Map.groupBy(all, ({ prints }) => [...prints].join()).values()].map(
-    (equal): Group => ({ students: equal.map(({ student }) => student), prints: equal[0]?.prints ?? new Set() }),
+  const groups = [...Map.groupBy(all, ({ own }) => [...own].sort().join()).values()].map(
+    (equal): Group => ({ students: equal.map(({ student }) => student), prints: equal[0]?.own ?? new Set() }),
   );
-  const compare = (a: Group, b: Group): SimilarPair => {
-    let shared = 0;
-    for (const print of a.prints) if (b.prints.has(print)) shared++;
+  const compare = (a: Group, b: Group): SimilarPair[] => {
     const lists = a === b ? [a.students] : [a.students, b.students];
-    const similarity = shared / (a.prints.size + b.prints.size - shared);
-    return {
-      stage: stage.name,
-      students: lists.flat(),
-      groups: lists,
-      similarity,
-      sizes: [a.prints.size, b.prints.size],
-    };
+    const match = findMatch(a.prints, b.prints, ownCodeThreshold);
+    return match ? [{ stage: stage.name, students: lists.flat(), groups: lists, ...match }] : [];
   };
-  const isSimilar = ({ similarity }: SimilarPair): boolean => similarity >= minReportedSimilarity;
-  const pairs = groups.flatMap((a, i) =>
-    groups
-      .slice(i + 1)
-      .map((b) => compare(a, b))
-      .filter(isSimilar),
-  );
-  const reference = { students: [], prints: new Set(ownPrints(referenceText)) };
+  const pairs = groups.flatMap((a, i) => groups.slice(i + 1).flatMap((b) => compare(a, b)));
   return {
     similar: [
-      ...groups.filter(({ students }) => students.length > 1).map((group) => compare(group, group)),
+      ...groups.filter(({ students }) => students.length > 1).flatMap((group) => compare(group, group)),
       ...pairs.sort(byEvidence).slice(0, maxPairsPerStage),
     ].sort(byEvidence),
-    likeReference: groups
-      .map((group) => compare(group, reference))
-      .filter(isSimilar)
-      .flatMap(({ students, groups: _, ...match }) => students.map((student) => ({ ...match, student }))),
+    likeReference: all.flatMap(({ student, written, own }) => {
+      const match =
+        findMatch(own, reference, ownCodeThreshold) ?? findMatch(written, lastCheckpoint, checkpointThreshold);
+      return match ? [{ stage: stage.name, ...match, student }] : [];
+    }),
   };
+}
+
+interface GivenCode {
+  /** Returns the fingerprints of files, without those of the stub and the task. */
+  printsOf(texts: readonly string[]): Prints;
+  /** The code of all checkpoints. */
+  given: Prints;
+  lastCheckpoint: Prints;
+  /** The code that only the reference solution has. */
+  reference: Prints;
+}
+
+const givenCode = new Map<Stage, GivenCode>();
+
+function readGivenCode(stage: Stage): GivenCode {
+  const known = givenCode.get(stage);
+  if (known) return known;
+  const referenceText = readFileSync(referenceFile(stage), 'utf8');
+  const knownNames = new Set(referenceText.split(/\W+/));
+  const inTask = new Set([
+    ...fingerprints(workspacePaths.originalStub(stage), knownNames),
+    ...sampleFingerprints(readTextIfExists(join(root, taskFile(stage, 'en'))) ?? '', knownNames),
+  ]);
+  const printsOf = (texts: readonly string[]): Prints =>
+    without(
+      texts.flatMap((text) => fingerprints(text, knownNames)),
+      inTask,
+    );
+  const checkpoints = checkpointFiles(stage).map((file) => readFileSync(file, 'utf8'));
+  const given = printsOf(checkpoints);
+  const code = {
+    printsOf,
+    given,
+    lastCheckpoint: printsOf(checkpoints.slice(-1)),
+    reference: without(printsOf([referenceText]), given),
+  };
+  givenCode.set(stage, code);
+  return code;
+}
+
+const without = (prints: Iterable<string>, others: Prints): Prints =>
+  new Set([...prints].filter((print) => !others.has(print)));
+
+function findMatch(a: Prints, b: Prints, threshold: Threshold): Match | undefined {
+  if (Math.min(a.size, b.size) < threshold.size) return undefined;
+  let shared = 0;
+  for (const print of a) if (b.has(print)) shared++;
+  const similarity = shared / (a.size + b.size - shared);
+  return similarity >= threshold.similarity ? { similarity, sizes: [a.size, b.size] } : undefined;
 }
 
 /** Sorts long, almost equal code first, because short files are often similar by chance. */
 const byEvidence = (a: SimilarPair, b: SimilarPair): number =>
   b.similarity ** 4 * Math.min(...b.sizes) - a.similarity ** 4 * Math.min(...a.sizes);
-
-/** Returns no fingerprints for a file with a syntax error. `knownNames`: the names of properties that keep their meaning. */
-function fingerprints(text: string, knownNames: ReadonlySet<string>): string[] {
-  const labels: string[] = [];
-  const pending: AnyNode[] = parseSource(text)?.body.toReversed() ?? [];
-  for (let node = pending.pop(); node; node = pending.pop()) {
-    if (/^Import|^ExportSpecifier/.test(node.type) || isUnwrittenMethod(node)) continue;
-    if (!/^(Block|Expression|Empty)Statement$|^Export/.test(node.type)) labels.push(labelOf(node, knownNames));
-    const children = Object.values(node).flatMap((value) => [value].flat().filter((each) => each?.type));
-    for (const child of children.sort((a, b) => b.start - a.start)) pending.push(child);
-  }
-  return labels.slice(sequenceLength - 1).map((_, i) => labels.slice(i, i + sequenceLength).join(' '));
-}
-
-function labelOf(node: AnyNode, knownNames: ReadonlySet<string>): string {
-  const property = node.type === 'MemberExpression' && !node.computed ? node.property : undefined;
-  if (property?.type === 'Identifier' && knownNames.has(property.name)) return `.${property.name}`;
-  if ('operator' in node) return node.operator;
-  return node.type.includes('Function') ? 'Function' : node.type;
-}

@@ -1,0 +1,110 @@
+/** Tests that the pages, the terminal and the advice describe the course that was taught. */
+import { mkdirSync, readFileSync } from 'node:fs';
+import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { expect, test } from 'vitest';
+import { createSmallClass } from '../../testing/small-class.ts';
+import type { SubmissionGrader } from '../graders.ts';
+import { markClass } from '../marking/mark-class.ts';
+import { type MarkingOptions, planRun } from '../marking/plan.ts';
+import { classTable } from './table.ts';
+import { writeReports } from './write.ts';
+
+/** Passes the milestones that a file names: `all`, `main` or none. With `endless`, the others do not end. */
+const grader: SubmissionGrader = async ({ stage, file }) => {
+  const text = readFileSync(file, 'utf8');
+  const kind = text.includes('endless') ? ('problem' as const) : ('broken' as const);
+  const failure = { kind, rule: '', message: '`it` is wrong', story: [], hint: '', replay: '' };
+  const milestones = stage.milestones.map(({ id, title, points }) => {
+    const passed = text.includes('all') || (text.includes('main') && mainPathMilestones(stage).includes(id));
+    return { id, title, points, passed, ms: 1, ...(!passed && { failure }) };
+  });
+  const earned = milestones.reduce((sum, { passed, points }) => sum + (passed ? points : 0), 0);
+  const grade = { stage: stage.name, submission: file, passed: earned === 100, compiles: true, milestones, ms: 1 };
+  return { ...grade, points: { earned, possible: 100 }, ...(kind === 'problem' && { problem: 'The loop is wrong' }) };
+};
+
+async function run(files: Record<string, string>, rules?: string, options: MarkingOptions = {}) {
+  const { write, result } = createSmallClass();
+  for (const [path, passes] of Object.entries(files)) write(`class/${path}.ts`, `export const passes = '${passes}';`);
+  const plan = await planRun(
+    result('../class'),
+    { ...options, ...(rules && { course: write('course.yaml', rules) }) },
+    '1.0.0',
+  );
+  mkdirSync(plan.out);
+  const lines: string[] = [];
+  const { signal } = new AbortController();
+  const { report, counted } = await markClass(plan, { jobs: 1, grader, signal, printLine: (line) => lines.push(line) });
+  writeReports(report, counted, 'class', plan);
+  const read = (file: string) => readFileSync(result(file), 'utf8');
+  return { report, read, table: classTable(counted), printed: lines.join('\n') };
+}
+
+const mainPath = 'milestones: main-path\nstages: [concurrency, election]\n';
+const ada = { 'ada/concurrency': 'main', 'ada/election': 'main' };
+
+test('a finished main path looks finished, and JSON and CSV keep all milestones', async () => {
+  const others = {
+    'ben/concurrency': 'all',
+    'ben/election': 'all',
+    'cy/concurrency': 'main endless',
+    'cy/election': 'main',
+  };
+  const { read, table, printed } = await run({ ...ada, ...others }, mainPath);
+  expect(table).toMatch(/ada +18 +100 +118 of 118 +100 of 100\nben +18 \(\+82\) +100 +118 of 118.*in brackets/s);
+  expect(printed).toContain('ada · concurrency: 18 of 18');
+  expect(read('class.html')).toMatch(/3 of them pass.*<b class="good">18</s);
+  for (const page of ['class', 'mistakes', 'students/1-ada', 'comparisons/1-ada', 'students/3-cy'])
+    expect(read(`${page}.html`)).not.toMatch(/is wrong|class="bad"|Not written/);
+  expect(read('students/2-ben.html')).toContain('Extra work');
+  expect(read('class.csv')).toContain('ada,118,200,100,100,');
+  expect(read('class.json')).not.toContain('"extra"');
+});
+
+test('one stage of a course is shown by its rules', async () => {
+  expect((await run(ada, mainPath, { stage: ['01'] })).table).toContain('18 of 18');
+});
+
+test('only the best stages of a student count', async () => {
+  const files = { 'ada/election': 'all', 'ada/gossip': 'all', 'ada/snapshots': 'none' };
+  const { table, read } = await run(files, 'stages: 3\nbest: { count: 1, of: 7-9 }');
+  expect(table).toMatch(/ada +100 +\(\+0\) +– +100 +200 of 200/);
+  expect(read('class.html')).toContain('1 of them pass');
+  expect(read('students/1-ada.html')).not.toContain('is wrong');
+});
+
+test('common mistakes follow the students, and only submitted stages have a table of milestones', async () => {
+  const page = (await run(ada, 'milestones: all\nstages: 1-3')).read('class.html');
+  expect(page.match(/(?<=<h2>)[^<]+/g)?.slice(0, 2)).toEqual(['Students', 'Most common mistakes']);
+  expect(page.match(/(?<=<details><summary>)\d+/g)).toEqual(['01', '03']);
+  expect(page).toMatch(/0 of them pass.*<code>it<\/code> is wrong/s);
+});
+
+test.each([undefined, 'scale: 100'])(
+  'the advice for the rules %s comes first, and leads to full marks',
+  async (rules) => {
+    const files = { ...ada, 'ben/concurrency': 'main', 'cy/election': 'main', 'cy/log-store': 'all' };
+    const [before = ''] = (await run(files, rules)).printed.split('[1/');
+    const advised = before.match(/(?<=")(milestones: main-path|stages: .*?)(?=")/g)?.join('\n');
+    const { report } = await run(files, advised);
+    expect([report.students[0]?.mark?.value, report.warnings]).toEqual([100, []]);
+  },
+);
+
+test('an empty submission is no failure of the grader', async () => {
+  const { report, read } = await run({ ...ada, 'ben/notes': '' }, mainPath);
+  expect(report.students[1]?.mark).toEqual({ scale: 100, steps: [expect.stringContaining('contains no file')] });
+  expect(read('class.html')).not.toContain('could not be graded');
+});
+
+test.each(['days-late: 1', 'days-late: 0', 'mark: 50'])(
+  'the override %s ends the notice about the time',
+  async (rule) => {
+    const late = 'deadline: 2026-12-01\ntimezone: UTC\nlate: { percent-per-day: 10 }';
+    const { printed } = await run(
+      { ...ada, 'ben/election': 'main' },
+      `${mainPath}${late}\noverrides: [{ student: ada, ${rule}, reason: mail }]`,
+    );
+    expect(printed).toContain('nothing is deducted for: ben.');
+  },
+);

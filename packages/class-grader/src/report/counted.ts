@@ -1,0 +1,61 @@
+/** Reduces a report to what the course counts, for the pages and the terminal. JSON and CSV keep all milestones. */
+import { t } from '@weekend/messages/t';
+import type { Grade, Result } from '@weekend/workshop/grade';
+import { countedMilestones } from '@weekend/workshop/marks/mark';
+import { findStage } from '@weekend/workshop/stages';
+import { findCommonMistakes, groupByMistake } from './common-mistakes.ts';
+import type { ClassReport, StageResult, StageRow, StudentRow } from './document.ts';
+
+/** `stagesOf` returns the names of the stages that count for a student. */
+export function countReport(
+  report: ClassReport,
+  isMainPathOnly: boolean,
+  stagesOf: (row: StudentRow) => readonly string[],
+): ClassReport {
+  const stages = report.stages.map((row): StageRow => {
+    const ids = countedIds(row.stage, isMainPathOnly);
+    const milestones = row.milestones.filter(({ id }) => ids.includes(id));
+    return { ...row, milestones, possible: sumPoints(milestones) };
+  });
+  const students = report.students.map((row): StudentRow => {
+    const names = stagesOf(row);
+    const counts = ({ stage }: { stage: string }): boolean => names.includes(stage);
+    const results = row.stages.map((each) =>
+      counts(each) ? countResult(each, isMainPathOnly) : keepMilestones(each, []),
+    );
+    const earned = earnedPoints(results.flatMap((each) => (each.kind === 'graded' ? each.grade.milestones : [])));
+    const possible = sumPoints(stages.filter(counts).flatMap(({ milestones }) => milestones));
+    return { ...row, stages: results, points: { earned, possible }, passed: possible > 0 && earned === possible };
+  });
+  return { ...report, stages, students, clusters: groupByMistake(students), mistakes: findCommonMistakes(students) };
+}
+
+export const countResult = (result: StageResult, isMainPathOnly: boolean): StageResult =>
+  keepMilestones(result, countedIds(result.stage, isMainPathOnly));
+
+export const earnedPoints = (results: readonly Result[] = []): number =>
+  sumPoints(results.filter(({ passed }) => passed));
+
+/** Moves all other milestones to `extra`. */
+function keepMilestones(result: StageResult, ids: readonly string[]): StageResult {
+  if (result.kind !== 'graded') return result;
+  const { milestones = [], extra = [] } = Object.groupBy(result.grade.milestones, ({ id }) =>
+    ids.includes(id) ? 'milestones' : 'extra',
+  );
+  const points = { earned: earnedPoints(milestones), possible: sumPoints(milestones) };
+  // An endless loop in further work is no problem of the milestones that count, unless it kept them from running.
+  const grade = extra.some(isStopped) && !milestones.some(isStopped) ? withoutProblem(result.grade) : result.grade;
+  return { ...result, grade: { ...grade, milestones, extra, points, passed: points.earned === points.possible } };
+}
+
+const isStopped = ({ failure }: Result): boolean => failure?.kind === 'problem' || failure?.kind === 'not-reached';
+
+const withoutProblem = ({ problem: _, encodedProblem: _encoded, ...grade }: Grade): Grade => grade;
+
+const countedIds = (stage: string, isMainPathOnly: boolean): string[] =>
+  countedMilestones(findStage(stage, t('do-grade-class')), isMainPathOnly).flatMap(({ id, points }) =>
+    points > 0 ? id : [],
+  );
+
+const sumPoints = (milestones: readonly { points: number }[]): number =>
+  milestones.reduce((sum, { points }) => sum + points, 0);

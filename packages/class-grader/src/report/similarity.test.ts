@@ -1,0 +1,46 @@
+/** Tests that following a task does not look like copying, and that copies are still found. */
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { checkpointFiles, findStage, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
+import { election, submission } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { findSimilarCode } from './similarity.ts';
+
+const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
+const written = (name: string) => read(import.meta.dirname, `../../testing/main-path-files/${name}.txt`);
+const disguise = (text: string) =>
+  text.replaceAll(/\b(state|message|peer|world)\b/g, 'my_$1').replaceAll(/^ +|;$/gm, '');
+const compare = (stage: Stage, ...texts: string[]) =>
+  findSimilarCode(texts.map((text, i) => ({ student: `s${i}`, stage, file: submission(text) })));
+const nothing = { similar: [], likeReference: [] };
+
+test('two students who follow the task are not listed', () => {
+  expect(compare(election, written('election-a'), written('election-b'))).toEqual(nothing);
+  const stage = findStage('concurrency', 'test');
+  const dictated = read(checkpointFiles(stage).at(-1) ?? '');
+  expect(compare(stage, dictated, dictated)).toEqual(nothing);
+});
+
+test('the samples of a task do not count', () => {
+  const stage = findStage('kv-store', 'test');
+  const samples = readTask(stage).steps.flatMap(({ markdown }) => markdown.match(/(?<=```ts\n)[^`]*(?=```)/g) ?? []);
+  const own = written('election-a');
+  const sizeOf = (text: string) => compare(stage, text, text).similar[0]?.sizes[0] ?? Number.NaN;
+  expect(samples.length).toBeGreaterThan(5);
+  // Only the sequences that cross the start of a sample are new.
+  for (const sample of samples) expect(sizeOf(`${own}\n${sample}`) - sizeOf(own), sample).toBeLessThan(8);
+});
+
+test.each(['election', 'log-replication'])('%s: a copy with other names and another layout is listed', (name) => {
+  const stage = findStage(name, 'test');
+  const [own, mainPath] = [written(`${name}-a`), read(dirname(referenceFile(stage)), 'main-path.ts')];
+  expect(compare(stage, own, disguise(own), mainPath, disguise(mainPath))).toMatchObject({
+    similar: [{ students: ['s0', 's1'], similarity: 1 }],
+    likeReference: [{ student: 's2' }, { student: 's3' }],
+  });
+});
+
+test.each(stages)('$name: a copy of the reference is listed', (stage) => {
+  expect(compare(stage, read(referenceFile(stage))).likeReference).toMatchObject([{ similarity: 1 }]);
+});
