@@ -3,9 +3,9 @@ import { t } from '@weekend/messages/t';
 import { furtherHandlers } from '../main-path.ts';
 import { checkpointFiles, referenceFile, type Stage } from '../stages.ts';
 import { workspacePaths } from '../workspace/workspace-paths.ts';
-import { type Differences, findDifferences, findMostSimilar } from './differences.ts';
+import { type ComparedLine, type Differences, findDifferences, findMostSimilar } from './differences.ts';
 import type { Reached } from './reached.ts';
-import { type Code, type Definition, readFunctions, wordsOf } from './read-functions.ts';
+import { type Code, type CodeLine, type Definition, readFunctions, wordsOf } from './read-functions.ts';
 
 export type { ComparedLine } from './differences.ts';
 export type { CodeLine } from './read-functions.ts';
@@ -43,7 +43,10 @@ export function compareFunctions(stage: Stage, file: string, text: string, reach
   const solutions = new Map(
     [...names].map((name) => [name, later.find((each) => writtenIn(each).includes(name)) ?? reference]),
   );
-  return { step: usesReference ? null : step, functions: pairFunctions(own, solutions) };
+  return {
+    step: usesReference ? null : step,
+    functions: pairFunctions(own, solutions).map((each) => unmarkStubLines(each, stub)),
+  };
 }
 
 /** Returns the sentences that stand above the functions. */
@@ -72,6 +75,21 @@ function chooseStep(own: Code, checkpoints: Code[], writtenIn: (code: Code) => s
   const wordsIn = ({ handlers, helpers }: Code): string[] =>
     wordsOf([...handlers.values(), ...helpers].filter(({ isUnwritten }) => !isUnwritten));
   return first + 1 + findMostSimilar(wordsIn(own), candidates.map(wordsIn));
+}
+
+/** Removes the marks from the lines that the stub gave, unless the student has deleted or repeated such a line. */
+function unmarkStubLines(compared: ComparedFunction, { handlers, helpers }: Code): ComparedFunction {
+  const given =
+    [...handlers.values(), ...helpers].find(({ name }) => name === compared.name.split(' / ')[0])?.lines ?? [];
+  const count = (lines: readonly CodeLine[], { text }: CodeLine): number =>
+    lines.filter((each) => each.text.trim() === text.trim()).length;
+  const unmark = (lines: ComparedLine[]): ComparedLine[] =>
+    lines.map((line) => {
+      const inStub = count(given, line);
+      const isGiven = inStub > 0 && count(lines, line) <= Math.min(inStub, count(compared.yours, line));
+      return isGiven ? { ...line, differs: false } : line;
+    });
+  return { ...compared, yours: unmark(compared.yours), solution: unmark(compared.solution) };
 }
 
 type Pair = [yours: Definition | undefined, solution: Definition | undefined];

@@ -5,7 +5,8 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeOperators, moveStatements, restyle } from '../../testing/code-edits.ts';
 import { stripTypes } from '../parse-source.ts';
-import { builtInStages, findStage, referenceFile, type Stage } from '../stages.ts';
+import { builtInStages, checkpointFiles, findStage, referenceFile, type Stage } from '../stages.ts';
+import { workspacePaths } from '../workspace/workspace-paths.ts';
 import { type ComparedLine, compareFunctions } from './compare.ts';
 import { findDifferences } from './differences.ts';
 import { readFunctions } from './read-functions.ts';
@@ -89,4 +90,20 @@ test('a renamed helper marks none of its calls', () => {
   expect(functions.filter(({ same, name }) => !same || name.includes('/'))).toMatchObject([
     { name: 'count / leadIfElected', same: true },
   ]);
+});
+
+test.each(builtInStages)('$name: no line of the stub is marked', (stage) => {
+  const stub = workspacePaths.originalStub(stage);
+  for (const reached of [{ step: checkpointFiles(stage).length }, { usesReference: true, functions: stage.handlers }]) {
+    const { functions = [] } = compareFunctions(stage, referenceFile(stage), stub, reached) ?? {};
+    expect(functions.some(({ same }) => !same)).toBe(true);
+    expect(functions.flatMap(({ yours }) => marksOf(yours))).toEqual([]);
+  }
+});
+
+test('`async` before a function marks none of its lines', () => {
+  const [own, other] = ['async ', ''].map(
+    (word) => definitionsOf(election, `${word}function onNewerTerm() { f(); }`)[0],
+  );
+  expect(findDifferences(own, other)).toMatchObject({ same: true, yours: [{ differs: false }] });
 });

@@ -24,8 +24,8 @@ export interface Shape {
 
 /** `outerNames`: the names that the file defines or imports. */
 export function readShape(root: AnyNode, outerNames: ReadonlySet<unknown>): Shape {
-  // A method, a declared function and an arrow function can be the same code.
-  const code = 'params' in root ? ({ ...root, type: 'FunctionExpression', id: null } as AnyNode) : root;
+  // A method, a declared function and an arrow function can be the same code. The stub decides whether it is `async`.
+  const code = 'params' in root ? ({ ...root, type: 'FunctionExpression', id: null, async: false } as AnyNode) : root;
   const variables = findVariables(code);
   const outside = [...variables.values()].flatMap(({ name, isLocal }) => (isLocal ? [] : name));
   const [words, uses] = [[...outside], new Set(outside)];
