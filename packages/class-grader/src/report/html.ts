@@ -63,7 +63,7 @@ th, td { border-bottom: 1px solid var(--line); padding: .3rem .7rem; text-align:
 td.n, th.n { text-align: right; font-variant-numeric: tabular-nums; }
 .wide { overflow-x: auto; }
 .students tr > :first-child { position: sticky; left: 0; z-index: 1; background: Canvas; }
-.students td.n { white-space: nowrap; }
+.students td.n, .students th:first-child { white-space: nowrap; }
 .students td[title] a { display: block; text-decoration: none; font-size: .9rem; } .students b { margin-right: .4rem; text-decoration: underline; }
 .students small { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden; min-width: 14rem; max-width: 26rem; }
 summary { cursor: pointer; margin: 1rem 0; }

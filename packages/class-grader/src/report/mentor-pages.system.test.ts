@@ -66,7 +66,7 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
     expect(page).not.toMatch(/<mark>|<td class="bad">/);
   }
   expect(read('students/4-dan.html').match(/Expected:/g)).toHaveLength(1);
-  expect(read('comparisons/5-eve.html')).toMatch(/id="log-replication".*class="differs".*?max.*<details>/s);
+  expect(read('comparisons/5-eve.html')).toMatch(/id="log-replication".*class="differs"><i>.*?max.*<details>/s);
   expect(read('comparisons/5-eve.html')).toMatch(/Yellow lines.*Blue lines/s);
   expect(read('comparisons/6-fay.html')).toMatch(/<mark><span class="tok-keyword">if/);
 });

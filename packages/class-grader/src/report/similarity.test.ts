@@ -1,7 +1,7 @@
 /** Tests that following a task does not look like copying, and that copies are still found. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { checkpointFiles, findStage, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
+import { builtInStages, checkpointFiles, findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { election, submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
@@ -41,6 +41,6 @@ test.each(['election', 'log-replication'])('%s: a copy with other names and anot
   });
 });
 
-test.each(stages)('$name: a copy of the reference is listed', (stage) => {
+test.each(builtInStages)('$name: a copy of the reference is listed', (stage) => {
   expect(compare(stage, read(referenceFile(stage))).likeReference).toMatchObject([{ similarity: 1 }]);
 });
