@@ -5,6 +5,7 @@
  */
 import { Buffer } from 'node:buffer';
 import { createDeferred, type Deferred } from './deferred.ts';
+import { encodePrimitive, primitiveDecoders } from './primitives.ts';
 import { createRemoteProxy, isPlainObject } from './remote-proxy.ts';
 import {
   asObject,
@@ -190,22 +191,12 @@ export class ValueTransfer {
       case 'string':
         this.#countBytes(value.length < maxShortText ? 6 * value.length : byteLength(stringify(value)));
         return value;
-      case 'boolean':
-        return value;
-      case 'number':
-        return Number.isFinite(value) && !Object.is(value, -0) ? value : ['number', odd(value)];
-      case 'bigint':
-        return ['bigint', `${value}`];
-      case 'symbol':
-        return ['symbol', value.description ?? ''];
-      case 'undefined':
-        return ['nothing'];
       case 'object':
         return value === null ? null : this.#encodeObject(value, depth);
       case 'function':
         return (this.#isDataOnly ? undefined : this.#known(value)) ?? ['function', this.exportObject(value)];
       default:
-        throw new MessageTooLarge('your code uses a value of an unknown type');
+        return encodePrimitive(value);
     }
   }
 
@@ -273,15 +264,9 @@ export class ValueTransfer {
     if (typeof encoded !== 'object' || encoded === null) return encoded;
     if (!Array.isArray(encoded) || depth > maxDepth + 1) throw new ProtocolViolation('it sent an invalid value');
     const [kind, first, ...rest] = encoded as unknown[];
+    const decodePrimitive = primitiveDecoders.get(kind);
+    if (decodePrimitive) return decodePrimitive(first);
     switch (kind) {
-      case 'nothing':
-        return undefined;
-      case 'number':
-        return Number(first);
-      case 'bigint':
-        return BigInt(/^-?\d{1,1000}$/.test(`${first}`) ? `${first}` : 0);
-      case 'symbol':
-        return Symbol(`${first}`);
       case 'integers':
         return Int32Array.from(listOf(first) as number[]);
       case 'list': {
@@ -361,5 +346,3 @@ export class ValueTransfer {
 }
 
 const nothing = (): void => {};
-
-const odd = (value: number): string => (Object.is(value, -0) ? '-0' : String(value));
