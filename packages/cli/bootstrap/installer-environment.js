@@ -2,7 +2,7 @@
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { root } from './places.js';
+import { dataFolder } from './places.js';
 
 const isWritable = (folder) => {
   try {
@@ -22,7 +22,7 @@ const retries = Object.fromEntries(
 );
 
 /** Returns the environment for npm and pnpm. If npm cannot write its cache, their caches are in `.weekend`. */
-export const installerEnvironment = (env, fallback = join(root, '.weekend', 'cache')) => {
+export const installerEnvironment = (env, fallback = join(dataFolder, 'cache')) => {
   const hasCache = isWritable(env.npm_config_cache ?? join(homedir(), '.npm')) || !isWritable(fallback);
   const caches = {
     npm_config_cache: join(fallback, 'npm'),

@@ -7,12 +7,15 @@ export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '.
 
 export const modules = join(root, 'node_modules');
 
+export const dataFolder = join(root, '.weekend');
+
 /** Only a student's folder has the key of the sealed files. */
 export const isStudentFolder = existsSync(join(root, 'packages/sealed/key.txt'));
 
 export const isKit = existsSync(join(root, 'kit/links.js'));
 
-export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
+/** Ignores a byte order mark, as npm does. */
+export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''));
 
 // The same folders as in pnpm-workspace.yaml. No YAML parser is installed yet when this runs.
 const homes = ['packages', 'exercises', 'solutions'];

@@ -1,0 +1,116 @@
+/** Tests the repair of an installation, in a tiny course whose package managers are shell scripts. */
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { describe, expect, test } from 'vitest';
+
+const compiler = `@typescript/typescript-${process.platform}-${process.arch}`;
+const manifest = { type: 'module', packageManager: 'pnpm@1.0.0' };
+
+const installation = {
+  'node_modules/.bin/weekend': {},
+  'node_modules/.bin/tool': {},
+  'node_modules/tool/package.json': {
+    name: 'tool',
+    bin: 'tool.js',
+    dependencies: { indirect: '1' },
+    optionalDependencies: { [compiler]: '1', 'other-platform': '1' },
+  },
+  'node_modules/tool/node_modules/indirect/package.json': {},
+  [`node_modules/${compiler}/package.json`]: {},
+  'packages/cli/node_modules/inner/package.json': {},
+};
+
+/** Trusts its own record, as pnpm does. */
+const healthy = '[ -e node_modules/.record ] || { cp -R registry/. . && touch node_modules/.record; }';
+
+function createCourse(kind: string) {
+  const folder = temporaryFolder();
+  const at = (path: string) => join(folder, path);
+  const write = (path: string, content: object | string) => {
+    mkdirSync(dirname(at(path)), { recursive: true });
+    writeFileSync(at(path), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o755 });
+  };
+  for (const path of ['packages/cli/bootstrap', 'packages/tools/scripts'])
+    cpSync(join(root, path), at(path), { recursive: true });
+  write('package.json', manifest);
+  write('packages/cli/package.json', { name: '@weekend/cli', type: 'module', dependencies: { tool: '1', inner: '1' } });
+  write('packages/cli/bin/weekend.js', 'console.log("started")');
+  write('.weekend/progress.json', {});
+  if (kind === 'starter') write('packages/sealed/key.txt', '');
+  for (const [path, content] of Object.entries(installation)) write(`registry/${path}`, content);
+
+  const run = (script: string, installer: string, env = {}) => {
+    for (const name of ['npm', 'npx']) write(`programs/${name}`, `#!/bin/sh\n${installer}`);
+    const { stdout, stderr } = spawnSync(process.execPath, [at(script)], {
+      env: { PATH: `${at('programs')}:/usr/bin:/bin`, HOME: folder, TMPDIR: folder, ...env },
+      encoding: 'utf8',
+    });
+    return stderr + stdout;
+  };
+  const start = (installer = healthy) => run('packages/cli/bootstrap/start.js', installer);
+  const missingFiles = () => Object.keys(installation).filter((path) => !existsSync(at(path)));
+  expect(start()).toContain('started');
+  return { at, write, run, start, missingFiles };
+}
+
+describe.for(['clone', 'starter'])('in a %s', (kind) => {
+  test('`npm start` restores each deleted package and command, and then installs nothing', () => {
+    const { at, start, missingFiles } = createCourse(kind);
+    for (const path of Object.keys(installation)) {
+      rmSync(at(path));
+      expect(start()).toContain('started');
+      expect(missingFiles()).toEqual([]);
+    }
+    expect(start()).toBe('started\n');
+    expect(readdirSync(at('.weekend'))).toEqual(['progress.json']);
+  });
+
+  test.for([
+    ['has no network', 'echo ECONNREFUSED; exit 1', /onnect to the internet/],
+    ['installs nothing', 'exit 0', /tool is still missing/],
+    ['is interrupted by Ctrl-C', 'kill -INT $PPID; exec tail -f /dev/null', /Installing[^\n]*\n$/],
+  ] as const)('the old packages stay if a fresh installation %s', ([, failure, message]) => {
+    const { at, start, missingFiles } = createCourse(kind);
+    rmSync(at('node_modules/.bin/tool'));
+    expect(start(`[ -e node_modules ] || { mkdir node_modules; ${failure}; }`)).toMatch(message);
+    expect(missingFiles()).toEqual(['node_modules/.bin/tool']);
+    expect(readdirSync(at('.weekend'))).toEqual(['progress.json']);
+  });
+});
+
+test('the start after a killed installation restores the old packages', () => {
+  const { at, start, missingFiles } = createCourse('clone');
+  rmSync(at('node_modules/.bin/tool'));
+  start('kill -KILL $PPID');
+  expect(start('exit 1')).toContain('pnpm failed');
+  expect(missingFiles()).toEqual(['node_modules/.bin/tool']);
+});
+
+test('a second start leaves a running installation alone', () => {
+  const { at, start, missingFiles } = createCourse('clone');
+  rmSync(at('node_modules/.bin/tool'));
+  const output = start(`${healthy}; "${process.execPath}" packages/cli/bootstrap/start.js; exit 0`);
+  expect(output).toMatch(/is already installing.*started/s);
+  expect(missingFiles()).toEqual([]);
+});
+
+test('if pnpm fails, the user’s own complete installation is used, but an outdated one is not', () => {
+  const { at, write, start } = createCourse('clone');
+  write('pnpm-lock.yaml', 'newer');
+  expect(start('exit 1')).not.toContain('started');
+  rmSync(at('node_modules/.raft-weekend'));
+  expect(start('exit 1')).toContain('started');
+});
+
+test.for(['npm', 'bun'])('`%s install` leaves a working clone, without Bun’s settings', (name) => {
+  const { at, write, run, missingFiles } = createCourse('clone');
+  write('release/.prepared', '');
+  write('package.json', { ...manifest, mine: 1, workspaces: { catalog: {} }, packageExtensions: {} });
+  rmSync(at('node_modules/tool'), { recursive: true });
+  run('packages/tools/scripts/prepare.js', healthy, { npm_config_user_agent: `${name}/1.0.0` });
+  expect(missingFiles()).toEqual([]);
+  expect(JSON.parse(readFileSync(at('package.json'), 'utf8'))).toEqual({ ...manifest, mine: 1 });
+});
