@@ -1,5 +1,8 @@
 /** Asks another program for the CPU time and memory of a process, on systems without /proc. */
-import { execFileSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 
 export interface Usage {
   cpuMs: number;
@@ -10,14 +13,20 @@ export interface Usage {
 }
 
 /** Returns undefined if the process no longer exists, or if the program fails. */
-export function queryUsage(pid: number): Usage | undefined {
+export async function queryUsage(pid: number): Promise<Usage | undefined> {
   const script = `$p = Get-Process -Id ${pid}; [int]$p.CPU; [int]($p.WorkingSet64 / 1024)`;
   const [program, args] =
     process.platform === 'win32'
       ? ['powershell', ['-NoProfile', '-Command', script]]
       : ['ps', ['-o', 'time=', '-o', 'rss=', '-o', 'state=', '-p', String(pid)]];
   try {
-    return parseUsage(execFileSync(program, args, { encoding: 'utf8', stdio: 'pipe', timeout: 10_000 }));
+    const signal = AbortSignal.timeout(10_000);
+    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'], windowsHide: true, signal });
+    // A finished grade exits without waiting for the program.
+    child.unref();
+    child.once('spawn', () => (child.stdout as Socket).unref());
+    const [[code], output] = await Promise.all([once(child, 'exit'), text(child.stdout)]);
+    return code === 0 ? parseUsage(output) : undefined;
   } catch {
     return undefined;
   }

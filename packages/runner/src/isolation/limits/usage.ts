@@ -6,20 +6,28 @@ import { queryUsage, type Usage } from './query-usage.ts';
 export type { Usage };
 
 /**
- * Returns undefined if the process no longer exists. Without /proc, a measurement starts a program. So the function
- * repeats its last result for a while, with the time `at` of the measurement, and its first results are undefined.
+ * Returns undefined if the process no longer exists. Without /proc, a measurement runs a program in the background. So the
+ * function returns the last finished measurement, with its time `at`, and its first results are undefined.
  */
 export function usageOf(pid: number): (Usage & { at?: number }) | undefined {
   if (process.platform === 'linux') return readProc(pid);
-  let last = queries.get(pid) ?? { at: performance.now(), usage: undefined };
   // PowerShell takes much longer to start than ps.
-  const maxAgeMs = process.platform === 'win32' ? 2000 : 500;
-  if (performance.now() - last.at >= maxAgeMs) last = { usage: queryUsage(pid), at: performance.now() };
-  queries.set(pid, last);
-  return last.usage && { ...last.usage, at: last.at };
+  const pauseMs = process.platform === 'win32' ? 2000 : 500;
+  const now = performance.now();
+  const query = queries.get(pid) ?? { nextAt: now + pauseMs, usage: undefined };
+  queries.set(pid, query);
+  if (now >= query.nextAt) {
+    query.nextAt = Number.POSITIVE_INFINITY;
+    void queryUsage(pid).then((usage) => {
+      // `at` is the start of the query, because the result may be older than progress that was reported in the meantime.
+      query.usage = usage && { ...usage, at: now };
+      query.nextAt = performance.now() + pauseMs;
+    });
+  }
+  return query.usage;
 }
 
-const queries = new Map<number, { at: number; usage: Usage | undefined }>();
+const queries = new Map<number, { nextAt: number; usage: (Usage & { at: number }) | undefined }>();
 
 function readProc(pid: number): Usage | undefined {
   try {
