@@ -56,7 +56,9 @@ export function formatKnownSolutions(result: KnownSolutions, rows: readonly Mile
       return `mutants/${name} does not die in ${milestone}: ${verdict ? formatReason(verdict.outcome) : 'no such milestone'}`;
     }),
     ...accused.map(({ name, milestone, why }) => `${name} is right and fails ${milestone}: ${why}`),
-    ...rows.filter(({ killed }) => killed === 0).map(({ milestone }) => `${milestone} kills nothing: it may go`),
+    ...rows
+      .filter(({ killed }) => killed === 0)
+      .map(({ milestone }) => `${milestone} finds no mutant: add one to mutants/${milestone}`),
   ];
   return [head, ...table(rows), ...wrong.map((line) => `  ${bad(line)}`)].join('\n');
 }

@@ -30,7 +30,7 @@ export function explainRules(stage: Stage, file: string, grade: Grade): WhyRepor
     ...paragraph(translateMilestone(stage.name, id, { title, rule: '' }).title, failed ? '✘ ' : '· ').map((line) =>
       colorize('bold', line),
     ),
-    ...paragraph(describePrevented(stage.name, id, language()) ?? ''),
+    ...paragraph(describePrevented(stage.name, id, language()) ?? stage.texts[language()].milestones[id]?.rule ?? ''),
   ];
   const rules = shown.map(({ id }) => ({ milestone: id, prevents: describePrevented(stage.name, id, 'en') }));
   const json = { milestone: failed?.id, mistake: failed?.failure?.mistake, rules };

@@ -31,6 +31,7 @@ test('a new stage works without an edit', () => {
   expect(weekend('grade', '99', '--submission', mutant, '--lang', 'ja')).toMatch(
     /100 点中 50 点.*still waits for n\d.*`Ping`/s,
   );
+  expect(weekend('why', '99', '--submission', mutant)).toContain('The network can lose any message');
 
   cpSync(join(cwd, solution), join(cwd, 'exercises/99-unused-name/unused-name.ts'));
   expect(weekend('grade', '99')).toMatch(/100 of 100 points.*Next: 01/s);
