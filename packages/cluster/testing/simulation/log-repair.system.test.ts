@@ -2,8 +2,8 @@
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { listFolder } from '@weekend/grading/list-folder';
-import { bootedState, type Entry, type Raft } from '@weekend/raft';
-import { deploy, describe } from '@weekend/raft/deploy';
+import { bootedState, type Entry, type Leader, type Raft, type Replication } from '@weekend/raft';
+import { deploy, deployStages, describe, loadStages } from '@weekend/raft/deploy';
 import { deploy as deployTable } from '@weekend/raft/deploy-table';
 import { type Simulation, simulate } from '@weekend/simulator';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
@@ -17,6 +17,9 @@ const chunks = [JSON.stringify(bootedState('n1', [], {}).kv.machine)];
 const entries = (count: number, term: number): Entry[] =>
   Array.from({ length: count }, () => ({ term, command: { kind: 'no-op' } }));
 
+const toUrls = (files: Record<string, string>) =>
+  Object.fromEntries(Object.entries(files).map(([stage, path]) => [stage, pathToFileURL(path).href]));
+
 /** The old leader n2 is down, so n1 can commit only after it has repaired n3. A client writes meanwhile. */
 async function repair({
   missed = 5_000,
@@ -28,8 +31,7 @@ async function repair({
   isTable = false,
 }) {
   const files = { ...referenceLineup, ...mainPathFiles, ...(file && { 'log-replication': join(variants, file) }) };
-  const urls = Object.fromEntries(Object.entries(files).map(([stage, path]) => [stage, pathToFileURL(path).href]));
-  const node = await (isTable ? deployTable : deploy)(urls, { compactAfter: 100_000 });
+  const node = await (isTable ? deployTable : deploy)(toUrls(files), { compactAfter: 100_000 });
   const log = [...entries(shared, 1), ...entries(missed, 3)];
   const terms = [
     { term: 1, lastIndex: Math.min(shared, compacted) },
@@ -106,4 +108,36 @@ test.for(listFolder(variants))('the variant %s catches up with 5,000 missed entr
 test('the status of a leader names a follower that is far behind', async () => {
   const { leader } = await repair({});
   expect(leader && describe(leader).lagging).toBe('n2=0');
+});
+
+type Pipelining = Leader & { unsent?: Record<string, number> };
+
+/** Sends each entry once, until a refusal arrives. It counts the sent entries in its own field, so `nextIndex` stays behind. */
+const withPipeline = (plain: Replication): Replication => ({
+  ...plain,
+  sendEntries(state, peer, world) {
+    const role = state.role as Pipelining;
+    plain.sendEntries({ ...state, role: { ...role, nextIndex: { ...role.nextIndex, ...role.unsent } } }, peer, world);
+    if (role.matchIndex[peer]) role.unsent = { ...role.unsent, [peer]: state.log.length + 1 };
+  },
+  onAppendEntriesReply(state, from, message, world) {
+    if (!message.success) delete (state.role as Pipelining).unsent?.[from];
+    plain.onAppendEntriesReply(state, from, message, world);
+  },
+});
+
+test('a leader that sends ahead of its nextIndex repairs a follower after a lost message', async () => {
+  const stages = await loadStages(toUrls({ ...referenceLineup, ...mainPathFiles }));
+  const node = deployStages({ ...stages, replication: withPipeline(stages.replication) });
+  const saved = { n1: { currentTerm: 1, log: entries(1, 1) }, n3: { currentTerm: 1 } };
+  const sim = simulate<Raft>({ seed: 1, nodes: { n1: node, n2: node, n3: node }, saved });
+  sim.crash('n2');
+  sim.run({ until: 3_000 });
+  sim.crash('n3');
+  const ask = { kind: 'put', key: 'k', value: 'v', flags: 0 } as const;
+  sim.inject('client', 'n1', { kind: 'Request', id: { session: null, seq: 1 }, ask });
+  sim.run({ until: 3_100 });
+  sim.restart('n3');
+  sim.run({ until: 5_000 });
+  expect(sim.state('n3')?.log.at(-1)?.command).toMatchObject({ write: ask });
 });

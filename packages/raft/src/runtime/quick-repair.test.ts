@@ -23,13 +23,10 @@ test.for([
   { what: 'an earlier release', expected: 7 },
   { what: 'an earlier term', term: 1, repairHint: { term: null, index: 2 }, expected: 7 },
   { what: 'a confirmed entry', matched: 2, repairHint: { term: null, index: 2 }, expected: 7 },
-  { what: 'an earlier message', repairHint: { term: null, index: 7 }, expected: 7, isDropped: true },
-])(
-  'after a refusal for $what, nextIndex is $expected',
-  ({ repairHint, term = 2, matched = 0, expected, isDropped }) => {
-    const role = { kind: 'leader' as const, nextIndex: { n2: 7 }, matchIndex: { n2: matched } };
-    const { run } = testNode(quickRepairRules, { role, log: logOf(1, 1, 2, 2, 2, 2) });
-    expect(run('deliver', 'n2', { ...refusal, term, repairHint })).toHaveLength(isDropped ? 0 : 1);
-    expect(role.nextIndex.n2).toBe(expected);
-  },
-);
+  { what: 'an earlier message', repairHint: { term: null, index: 7 }, expected: 7 },
+])('after a refusal for $what, nextIndex is $expected', ({ repairHint, term = 2, matched = 0, expected }) => {
+  const role = { kind: 'leader' as const, nextIndex: { n2: 7 }, matchIndex: { n2: matched } };
+  const { run } = testNode(quickRepairRules, { role, log: logOf(1, 1, 2, 2, 2, 2) });
+  expect(run('deliver', 'n2', { ...refusal, term, repairHint })).toHaveLength(1);
+  expect(role.nextIndex.n2).toBe(expected);
+});

@@ -26,12 +26,14 @@ export const quickRepairRules: Extension = (inner) => ({
 
     const target = resolveConflict(state, hint);
     if (target <= matchIndexOf(state, from)) return inner.deliver(node, from, message);
-    // This refusal answers an earlier message. The stage would go back too far, perhaps into the snapshot.
-    if (Number(state.role.nextIndex[from]) <= target) return;
+    const { nextIndex } = state.role;
+    // A late refusal must not move `nextIndex`. The stage still receives it, because it may send ahead of `nextIndex`.
+    const before = nextIndex[from] ?? target;
     // Leaves the last step to the stage, because it may send again only after it has lowered `nextIndex`.
-    state.role.nextIndex[from] = target + 1;
+    nextIndex[from] = Math.min(before, target) + 1;
     if (lastIndex(state.log) - target > maxShortRepair) startLargeSend(state, from, world.now);
     inner.deliver(node, from, message);
+    nextIndex[from] = Math.min(before, nextIndex[from]);
   },
 });
 
