@@ -78,7 +78,9 @@ test('the nodes of the puzzles contain no statement of a reference solution', ()
 // `vitest -u` writes the list of puzzles again.
 test.each(languages)('the book lists the puzzles (%s)', async (language) => {
   const path = fileURLToPath(new URL(`../../../../docs/book/${language}/break-raft.md`, import.meta.url));
-  const [introduction] = readFileSync(path, 'utf8').split('\n## ');
+  const page = readFileSync(path, 'utf8');
+  const [introduction] = page.split('\n## ');
+  const navigation = page.slice(page.indexOf('\n<!-- next:'));
   const sections = puzzles.map(({ id }) => {
     const { title, rule, missing, goal } = puzzleTexts(id, language);
     const labels = {
@@ -88,5 +90,5 @@ test.each(languages)('the book lists the puzzles (%s)', async (language) => {
     const items = [rule, missing, goal].map((text, i) => `- ${labels[language][i]}${text}\n`);
     return `\n## ${id}\n\n**${title}**\n\n${items.join('')}`;
   });
-  await expect(introduction + sections.join('')).toMatchFileSnapshot(path);
+  await expect(introduction + sections.join('') + navigation).toMatchFileSnapshot(path);
 });
