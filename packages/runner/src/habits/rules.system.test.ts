@@ -1,6 +1,7 @@
 /** Tests the rules with the real compiler: each slip gets its advice, and the advised code computes what the student meant. */
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { Task } from '@weekend/concurrency';
 import { parseText } from '@weekend/protocol/encoded-text';
 import { sorted } from '@weekend/raft';
 import { stripTypes } from '@weekend/workshop/parse-source';
@@ -47,7 +48,7 @@ const concurrency = {
     return [
       [async () => 1, async () => 2],
       { read: async () => value, write },
-      { run: (work: () => unknown) => work() },
+      { run: (work: Task<unknown>) => work() },
     ];
   },
 };
