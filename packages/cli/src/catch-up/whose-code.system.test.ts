@@ -97,4 +97,11 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   await expectSentence('cluster up', 'Your code for 03 is ready now');
   expect(await (await fetch(`${url}?raw`)).text()).toBe('kept');
   await expectSentence('cluster simulate --seeds 1', 'yours (03, 04)');
+
+  // The ending describes the existing cluster, because `cluster up` continues it.
+  await run('catch-up 01 02 03 04');
+  write('05', 'main-path.ts', '');
+  const { screen } = await run('status');
+  expect(screen).toContain('yours (04), the reference solution (skipped: 03; not finished: 05).');
+  expect(screen).toMatch(/Your code for 05 is ready now.*cluster down/);
 });

@@ -65,7 +65,8 @@ export const recoveryWords = {
   'cluster-stopped': 'The cluster is stopped, and its data is kept. Continue it with: {cluster} up',
   'cluster-node-stopped': '{node} is stopped, and its data is kept. Start it again with: {cluster} start {node}',
   'cluster-continues': 'continuing with the saved data of {nodes}',
-  'cluster-files-ready': 'Your code for {numbers} is ready now, but only a new cluster will use it.',
+  'cluster-files-ready':
+    'Your code for {numbers} is ready now, but only a new cluster will use it. "{cluster} down" deletes this cluster and its data.',
   'cluster-keeps-files': 'This cluster keeps the files with which it first started. Other files need a new cluster.',
   'cluster-other-options':
     'Cannot {attempt}: a cluster with {count} nodes exists, and it has other options. Continue it with "{cluster} up" without options. To start a new one, first delete this one and its data with "{cluster} down".',

@@ -71,7 +71,7 @@ export const recoveryWords = {
   'cluster-node-stopped': '{node} を停止しました。データは残っています。再起動するには：{cluster} start {node}',
   'cluster-continues': '{nodes} の保存済みデータで再開します',
   'cluster-files-ready':
-    '{numbers} のあなたのコードは使える状態になりましたが、使われるのは新しく作るクラスターからです。',
+    '{numbers} のあなたのコードは使える状態になりましたが、使われるのは新しく作るクラスターからです。今のクラスターとそのデータは "{cluster} down" で削除できます。',
   'cluster-keeps-files':
     'このクラスターは、最初の起動時に選んだファイルを使い続けます。別のファイルを使うには、新しいクラスターが必要です。',
   'cluster-other-options':
