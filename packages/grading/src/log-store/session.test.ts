@@ -4,16 +4,17 @@ import { isOwnError, Session } from './session.ts';
 
 const recurse = (): number => recurse() + 1;
 
-test.each([recurse, () => 'x'.repeat(2 ** 31)])('a limit of this engine is no deliberate error', async (act) => {
+test.each([recurse, () => 'x'.repeat(2 ** 31)])('a limit of this engine counts as a refusal', async (act) => {
   const error = await (async () => act())().catch((thrown) => thrown);
-  expect([error.name, isOwnError(error)]).toEqual(['RangeError', false]);
+  expect([error.name, isOwnError(error)]).toEqual(['RangeError', true]);
 });
 
 test.each([
-  ['InternalError', 'too much recursion', false],
-  ['RangeError', 'Maximum call stack size exceeded.', false],
-  ['RangeError', 'Out of memory', false],
+  ['InternalError', 'too much recursion', true],
   ['RangeError', 'Record 3 is damaged.', true],
+  ['TypeError', 'record is undefined', false],
+  ['SyntaxError', 'Unexpected end of JSON input', false],
+  ['ReferenceError', 'record is not defined', false],
 ])('%s: %s', (name, message, expected) => {
   expect(isOwnError(Object.assign(new Error(message), { name }))).toBe(expected);
 });

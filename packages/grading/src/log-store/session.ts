@@ -244,12 +244,11 @@ function openFailed(error: unknown): Error {
 const saveFailed = (number: number, error: unknown): Error =>
   isOwnError(error) ? failure('save-failed', { save: number + 1, error: error.message }) : new StageError(error);
 
-/** Returns whether the student's code threw this error on purpose. A `TypeError`, for example, is a mistake in the code. */
+/**
+ * Returns whether this error counts as thrown on purpose. A `TypeError`, for example, is a mistake in the code.
+ * A stack overflow counts in every engine: V8 throws a `RangeError`, as a student may, and Firefox an `InternalError`.
+ */
 export function isOwnError(error: unknown): error is Error {
   if (isNotWritten(error) || !(error instanceof Error)) return false;
-  if (error.name === 'RangeError' && engineLimit.test(error.message)) return false;
-  return !['SyntaxError', 'TypeError', 'ReferenceError', 'InternalError'].includes(error.name);
+  return !['SyntaxError', 'TypeError', 'ReferenceError'].includes(error.name);
 }
-
-/** Where Firefox throws an `InternalError`, other engines throw a `RangeError`. A student can throw that class on purpose too. */
-const engineLimit = /^(Maximum call stack size exceeded|Invalid string length|Out of memory)\.?$/;
