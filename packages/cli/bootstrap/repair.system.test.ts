@@ -89,6 +89,15 @@ test('the start after a killed installation restores the old packages', () => {
   expect(missingFiles()).toEqual(['node_modules/.bin/tool']);
 });
 
+test('a kit keeps its packages if it gets the `.weekend` of a killed installation', () => {
+  const { at, write, start, missingFiles } = createCourse('starter');
+  write('kit/links.js', '');
+  rmSync(at('node_modules/@weekend'), { recursive: true, force: true });
+  mkdirSync(at('.weekend/old-packages/node_modules'), { recursive: true });
+  expect(start('exit 1')).toBe('started\n');
+  expect(missingFiles()).toEqual([]);
+});
+
 test('a second start leaves a running installation alone', () => {
   const { at, start, missingFiles } = createCourse('clone');
   rmSync(at('node_modules/.bin/tool'));
