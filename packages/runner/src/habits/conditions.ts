@@ -124,6 +124,9 @@ export const callForFunction: Condition = (node, file, { $b }) =>
         contains(node, { start, end: start }) && /'(Promise<.*|void)' .* type '\(\) =>/.test(message),
     ));
 
+export const severalArguments: Condition = (node) =>
+  node.type === 'CallExpression' && (node.arguments.length > 1 || node.arguments[0]?.type === 'SpreadElement');
+
 export const taskList: Condition = (_node, file, { $a }) =>
   $a !== undefined && /\bTask<\w+>\[\]$/.test(file.annotation(file.declaration($a) ?? $a));
 

@@ -3,6 +3,7 @@ import { parseText } from '@weekend/protocol/encoded-text';
 import { type AnyNode, getLineInfo } from 'acorn';
 import { isSyntaxError } from '../grade/check-result.ts';
 import { type ExplainedDiagnostic, habitCode } from '../grade/diagnostics.ts';
+import { withAssignableList } from './assigned-list.ts';
 import { contains, lastName, ParsedFile, type PlacedError, type Range } from './parsed-file.ts';
 import { fillTemplate, hasKinds, matchPattern, parsePattern } from './pattern.ts';
 import { findCommentDivisions, findForeignSyntax } from './rewrite-line.ts';
@@ -66,7 +67,7 @@ export function findHabits(
       .filter((habit, index) => found.findIndex((other) => contains(other, habit)) === index)
       .sort((a, b) => a.start - b.start)
       .slice(0, maxHabits)
-      .map((habit) => ({ ...habit, functions: findCallers(habit, file) }));
+      .map((habit) => ({ ...withAssignableList(habit, file), functions: findCallers(habit, file) }));
   } catch {
     // The file has a syntax error that the compiler tolerates, or it exceeds a limit.
     const lines = new Set(errors.slice(0, 5).map(({ start }) => getLineInfo(source, start).line));

@@ -79,6 +79,7 @@ export const foreignSyntax: readonly (readonly [string, RegExp, Replacement])[] 
     /(?<=[\w)\]])\[(?![^\]]*\?)(ITEM)?: ?(ITEM)?\]/g,
     (_, from = '0', to = '') => `.slice(${from.trim()}${to && `, ${to}`})`,
   ],
+  ['*', /(?:Promise\.all|asyncio\.gather)\(\*/, 'Promise.all('],
   ['*', /(?<=[([{,] ?)\*\*?(?=[\w[])/g, '...'],
   ['list...', /([\w.]*\w)\.\.\.(?=\))/, '...$1'],
   ['make', /\bmake\((map)?\[\w*\][^()]*\)/, (_, map) => (map ? '{}' : '[]')],

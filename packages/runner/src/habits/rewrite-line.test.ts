@@ -53,6 +53,8 @@ const lines: [string, string][] = [
   ['role.next = {p: 0 for p in peers};', 'role.next = Object.fromEntries(peers.map((p) => [p, 0]));'],
   ['f(entries[first:], log[:n - 1]);', 'f(entries.slice(first), log.slice(0, n - 1));'],
   ['del log[n:]', 'log.splice(n)'],
+  ['await Promise.all(*all);', 'await Promise.all(all);'],
+  ['await asyncio.gather(*[t() for t in all]);', 'await Promise.all(all.map((t) => t()));'],
   ['f({ **a }, *b);', 'f({ ...a }, ...b);'],
   ['votes = []string{state.me}', 'votes = [state.me]'],
   ['f(Entry{term: 1});', 'f({term: 1});'],
@@ -73,6 +75,7 @@ test.for(lines)('%s becomes TypeScript', ([slip, right]) => {
 });
 
 test.for([
+  ['if (votes > nodes // 2) lead();', 'Math.floor(nodes / 2)'],
   ['if (votes > nodes // 2) {', 'Math.floor(nodes / 2)'],
   ['if (votes >= (peers.length + 1)//2 + 1) lead();', 'Math.floor((peers.length + 1) / 2)'],
   ['const index = held[held.length // 2];', 'Math.floor(held.length / 2)'],

@@ -73,12 +73,16 @@ function rewriteDivision({ start, code }: Line): Habit[] {
   // A real comment continues with words, or stands after a call or a number.
   const divisor = /^ ?(2(?=$| ?[-+*] ?\d+\b(?! \w)| ?[);\]:]| [<>=&|?{]|,$)|[\w.]+(?=[)\]]*;$))/.exec(unmask(comment));
   const dividend = divisor && /[=<>[:]|return /.test(before) && expand(/(?![\d[])(OPERAND) ?$/).exec(before);
-  if (!dividend) return [];
+  if (!dividend || isNumberedComment(before, unmask(comment))) return [];
   const instead = `Math.floor(${unmask(dividend[1] ?? '')} / ${divisor[1]})`;
   return [
     { id: 'habit-comment', start: start + dividend.index, end: start + before.length + 2 + divisor[0].length, instead },
   ];
 }
+
+/** Recognizes `// 2) save the term` after a complete statement. */
+const isNumberedComment = (before: string, comment: string): boolean =>
+  /^ ?2[):] ?\p{L}/u.test(comment) && expand(/^(?!(?:else )?if\b|elif\b|while\b)CODE$/).test(before);
 
 function splitLines(source: string): Line[] {
   return [...mask(source).matchAll(/([ \t]*)([^\r\n]*)(?:\r\n?|\n|$)/g)].map(

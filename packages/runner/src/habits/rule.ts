@@ -16,6 +16,8 @@ export interface Advice extends Range {
 
 export interface Habit extends Advice {
   id: HabitId;
+  /** The name of a constant to which the advice assigns. */
+  constant?: string;
 }
 
 export type Condition = (node: AnyNode, file: ParsedFile, captures: Captures) => boolean;
@@ -29,8 +31,12 @@ export type Rule = { id: HabitId } & (
 );
 
 /** Returns the encoded message. */
-export function explainHabit({ id, start, end, found, instead }: Habit, source: string): string {
-  return encodeText(id, { found: shorten(found ?? source.slice(start, end), 60), instead: shorten(instead, 240) });
+export function explainHabit({ id, start, end, found, instead, constant }: Habit, source: string): string {
+  const advice = encodeText(id, {
+    found: shorten(found ?? source.slice(start, end), 60),
+    instead: shorten(instead, 240),
+  });
+  return constant ? `${advice} ${encodeText('habit-constant', { name: constant })}` : advice;
 }
 
 /** Returns the code in one line, without the control characters that a terminal would obey. */

@@ -74,6 +74,7 @@ const lists: Slip[] = [
   ['list-condition', 'return «!state.log.slice(2)»;', true],
   ['negative-index', 'return «state.log[-1]».term;', 3],
   ['unused-copy', 'const { writes } = state.kv; «writes.filter((w) => w.index > 1)»; return state.kv.writes;', []],
+  ['foreign', 'const { writes } = state.kv; «writes.remove(writes[0])»; return state.kv.writes;', []],
   ['push-result', '«numbers = numbers.push(1)»; return numbers;', [10, 9, 2, 1]],
   ['push-list', '«numbers.push([1])»; return numbers;', [10, 9, 2, 1]],
   ['list-sum', 'return «numbers + [1]»;', [10, 9, 2, 1]],
@@ -112,6 +113,7 @@ const comparisons: Slip[] = [
 
 const statements: Slip[] = [
   ['no-result', 'return numbers.filter((n) => { «n > 9» });', [10]],
+  ['no-result', 'const isBig = (n) => { «n > 0 && n > 9» }; return isBig(10);', true],
   ['braces', 'if (!from)\n«  numbers.pop();\n  return 1;»\nreturn 2;', 2, '{ numbers.pop(); return 1; }'],
   [
     'for-each-exit',
@@ -168,6 +170,9 @@ const promises: Slip[] = [
   ['no-call', 'return «Promise.all(tasks)»;', [1, 2]],
   ['no-call', 'for (const task of tasks) return «await task»;', 1],
   ['no-await', '«cell.write(1);» return cell.read();', 1],
+  ['foreign', 'return «Promise.all(...tasks.map((task) => task()))»;', [1, 2]],
+  ['foreign', 'return «Promise.all(cell.read(), cell.read())»;', [0, 0]],
+  ['no-result', 'return await Promise.all(tasks.map(async (task) => { «await task();» }));', [1, 2]],
   ['await-list', 'return «await tasks.map((task) => task())»;', [1, 2]],
   ['no-result', 'return Promise.all(tasks.map((task) => { «task();» }));', [1, 2]],
   [
@@ -234,10 +239,23 @@ test('correct code that looks like a slip gets no warning', async () => {
     'const own = { equals: (n) => n }; return own.equals(1);',
     'return [[...state.peers].sort(), Object.keys(role.matchIndex).sort()];',
     'const count = numbers.length // 2 of them are peers\nreturn count // 3',
+    'const work = async () => {}; await Promise.all(numbers.map(async () => { await work(); }));',
+    'from && console.log(numbers.length > 1);',
+    'const term = state.currentTerm // 2) read the term\nreturn term // 2: reply',
     'numbers.map((n) => { console.log(n); });',
     'if (from)\nnumbers.pop();\nreturn 1;',
   ];
   expect(await warningsOf(fileOf(raft, bodies))).toEqual([]);
+});
+
+test('advice that assigns to a constant also asks for `let`', async () => {
+  const bodies = [
+    'const all = [1]; all.concat([2]);',
+    'const all = [1]; all.remove(1);',
+    'let all = [1]; all.slice(1);',
+  ];
+  const warnings = await warningsOf(fileOf(raft, bodies));
+  expect(warnings.map(({ message }) => message.includes('declare `all` with `let`'))).toEqual([true, true, false]);
 });
 
 test('a habit in a helper file has its place and its callers, also with CRLF and Japanese text', async () => {

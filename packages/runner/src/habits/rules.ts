@@ -132,6 +132,7 @@ export const rules: readonly Rule[] = [
   { id: 'habit-no-call', when: is.taskList, rewrite: { 'Promise.all($a)': 'Promise.all($a.map((task) => task()))' } },
   { id: 'habit-no-call', when: is.task, rewrite: { 'await $a': 'await $a()' } },
   { id: 'habit-no-await', when: is.inAsyncFunction, rewrite: { '$promise;': 'await $promise;' } },
+  { id: 'habit-foreign', when: is.severalArguments, rewrite: { 'Promise.all(...$a)': 'Promise.all([$a])' } },
   { id: 'habit-await-list', rewrite: { 'await $list': 'await Promise.all($list)' } },
   { id: 'habit-no-call', rewrite: { '$list.shift;': '$list.shift();', '$list.pop;': '$list.pop();' } },
   { id: 'habit-for-each-exit', find: statements.findReturnInForEach },

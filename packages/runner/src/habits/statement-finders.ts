@@ -1,7 +1,7 @@
 /** Finds the habits in statements and blocks that no pattern of `rules.ts` can describe. */
 import type { AnyNode } from 'acorn';
 import { methodOfCallback, predicateMethods } from './conditions.ts';
-import { contains, lastName, type ParsedFile } from './parsed-file.ts';
+import { lastName, type ParsedFile } from './parsed-file.ts';
 import type { Finder } from './rule.ts';
 
 /** Finds `list.filter(…);`. A callback with a block can be a loop in disguise. */
@@ -10,19 +10,9 @@ export const findUnusedCopy: Finder = (node, file) => {
   const isCopy = /^(filter|concat|slice|toSorted|toReversed|toSpliced)$/.test(lastName(node.callee));
   const statement = file.parent(node);
   if (!isCopy || statement?.type !== 'ExpressionStatement' || /\.(send|push)\(/.test(file.text(node))) return undefined;
-  const instead = `${pathOf(node.callee.object, file)} = ${file.text(node)}`;
+  const instead = `${file.text(node.callee.object)} = ${file.text(node)}`;
   return { start: node.start, end: node.end, found: lastName(node.callee), instead };
 };
-
-/** Returns the field behind an alias, because an assignment to the alias would not change the state. */
-function pathOf(node: AnyNode, file: ParsedFile): string {
-  const declared = file.declaration(node);
-  const owner = declared && file.closest(declared, /Declarator|Function/);
-  if (owner?.type !== 'VariableDeclarator' || !owner.init) return file.text(node);
-  if (owner.id.type !== 'ObjectPattern') return file.text(owner.init.type === 'MemberExpression' ? owner.init : node);
-  const field = owner.id.properties.find((each) => contains(each, declared ?? node));
-  return `${file.text(owner.init)}.${file.text(field).split(':')[0]}`;
-}
 
 /** Finds `list.filter((item) => { item > 0 })`, and a helper that ends with an unused comparison. */
 export const findCallbackWithoutResult: Finder = (node, file) => {
@@ -30,14 +20,28 @@ export const findCallbackWithoutResult: Finder = (node, file) => {
   const last = node.body.body.at(-1);
   if (last?.type !== 'ExpressionStatement') return undefined;
   const [method, code] = [methodOfCallback(node, file), file.text(last.expression)];
-  const isUsed = file.parent(file.parent(node))?.type !== 'ExpressionStatement' && !/\breturn\b/.test(file.text(node));
+  const isUsed = isResultUsed(node, file) && !/\breturn\b/.test(file.text(node));
   const isValue = !/Assignment|Update/.test(last.expression.type) && (!node.async || /^(await )?\w+\(\)$/.test(code));
   const needsResult = predicateMethods.test(method) || /^(map|reduce|sort|toSorted)$/.test(method);
   const dropsPromise = method === 'run' && !node.async && /incrementUnsafely\(/.test(code);
-  const dropsComparison = /Binary|Logical/.test(last.expression.type) && / [<>]=? [^&|]*$/.test(code);
-  const isSlip = (needsResult && isUsed && isValue) || dropsPromise || dropsComparison;
+  const isSlip = (needsResult && isUsed && isValue) || dropsPromise || endsWithComparison(last.expression);
   return isSlip ? { start: last.start, end: last.end, instead: `return ${code};` } : undefined;
 };
+
+/** The statement `await Promise.all(call);` only waits. An async callback needs no result for that. */
+function isResultUsed(callback: AnyNode, file: ParsedFile): boolean {
+  const user = file.parent(file.parent(callback));
+  const onlyWaits =
+    /^await Promise\.all/.test(file.text(file.parent(user))) &&
+    file.parent(file.parent(user))?.type === 'ExpressionStatement' &&
+    file.text(callback).includes('await ');
+  return user?.type !== 'ExpressionStatement' && !onlyWaits;
+}
+
+const endsWithComparison = (node: AnyNode): boolean =>
+  node.type === 'LogicalExpression'
+    ? endsWithComparison(node.right)
+    : node.type === 'BinaryExpression' && /^[<>]=?$/.test(node.operator);
 
 /** Finds `tasks.forEach(async …)` in a function that waits in no other way. */
 export const findAsyncForEach: Finder = (node, file) => {
