@@ -71,7 +71,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
   test('while the rest of a grade runs, a passed step shows no red scene and leads to the next step', async () => {
     const { page } = walk;
     await click('Grade now');
-    await page.locator('.scene-place.fails').waitFor();
+    await page.locator('.scene-place.unfinished').waitFor();
     await page.evaluate(() => {
       const seen = new Set<string>();
       Object.assign(globalThis, { seen });
@@ -79,7 +79,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
         const next = [...document.querySelectorAll('a')].find(({ text }) => text.startsWith('Next:'));
         if (next && document.querySelector('.spinner'))
           seen.add(
-            `${next.hash === location.hash ? 'same' : 'next'} step, ${document.querySelectorAll('.scene-place.fails').length} red`,
+            `${next.hash === location.hash ? 'same' : 'next'} step, ${document.querySelectorAll('.scene-place:is(.fails, .unfinished)').length} red`,
           );
       }).observe(document, { subtree: true, childList: true, attributes: true });
     });
