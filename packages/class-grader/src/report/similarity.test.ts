@@ -22,6 +22,19 @@ test('two students who follow the task are not listed', () => {
   expect(compare(stage, dictated, dictated)).toEqual(nothing);
 });
 
+test('where the task dictates most of the code, only a copy is listed', () => {
+  const [stage, own] = [findStage('kv-store', 'test'), written('kv-store-a')];
+  const other = own.replace('latest && id.seq <= latest.seq', 'latest) if (latest.seq >= id.seq');
+  expect(compare(stage, own, other)).toEqual(nothing);
+  expect(compare(stage, own, disguise(own)).similar).toMatchObject([{ similarity: 1 }]);
+});
+
+test('a copy of the election with an added helper is listed', () => {
+  const own = written('election-a');
+  const [pair] = compare(election, own, `${own}\nconst half = (count) => Math.floor(count / 2) + 1;`).similar;
+  expect(pair?.similarity).toBeLessThan(0.95);
+});
+
 test('the samples of a task do not count', () => {
   const stage = findStage('kv-store', 'test');
   const samples = readTask(stage).steps.flatMap(({ markdown }) => markdown.match(/(?<=```ts\n)[^`]*(?=```)/g) ?? []);

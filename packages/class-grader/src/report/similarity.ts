@@ -21,6 +21,8 @@ interface Threshold {
 
 /** Most pairs of independent solutions are less similar than this. */
 const ownCodeThreshold: Threshold = { similarity: 0.7, size: 50 };
+/** Students who only connect the samples of a task have few choices, so only an almost exact copy means something. */
+const dictatedThreshold: Threshold = { ...ownCodeThreshold, similarity: 0.95 };
 /** The task leads to the code of the last checkpoint, so only a long and almost exact copy of it means something. */
 const checkpointThreshold: Threshold = { similarity: 0.8, size: 200 };
 const maxPairsPerStage = 50;
@@ -44,7 +46,7 @@ export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, '
 }
 
 function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
-  const { printsOf, given, lastCheckpoint, reference } = readGivenCode(stage);
+  const { printsOf, taskSize, given, lastCheckpoint, reference } = readGivenCode(stage);
   const all = [...new Map(sources.map(({ student, file }) => [student, file]))].map(([student, file]) => {
     const written = printsOf(readFilesBelow(dirname(file)).map(({ text }) => text));
     return { student, written, own: without(written, given) };
@@ -54,7 +56,8 @@ function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassRepor
   );
   const compare = (a: Group, b: Group): SimilarPair[] => {
     const lists = a === b ? [a.students] : [a.students, b.students];
-    const match = findMatch(a.prints, b.prints, ownCodeThreshold);
+    const isDictated = Math.min(a.prints.size, b.prints.size) < taskSize / 2;
+    const match = findMatch(a.prints, b.prints, isDictated ? dictatedThreshold : ownCodeThreshold);
     return match ? [{ stage: stage.name, students: lists.flat(), groups: lists, ...match }] : [];
   };
   const pairs = groups.flatMap((a, i) => groups.slice(i + 1).flatMap((b) => compare(a, b)));
@@ -74,6 +77,8 @@ function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassRepor
 interface GivenCode {
   /** Returns the fingerprints of files, without those of the stub and the task. */
   printsOf(texts: readonly string[]): Prints;
+  /** The number of fingerprints in the stub and the task. */
+  taskSize: number;
   /** The code of all checkpoints. */
   given: Prints;
   lastCheckpoint: Prints;
@@ -101,6 +106,7 @@ function readGivenCode(stage: Stage): GivenCode {
   const given = printsOf(checkpoints);
   const code = {
     printsOf,
+    taskSize: inTask.size,
     given,
     lastCheckpoint: printsOf(checkpoints.slice(-1)),
     reference: without(printsOf([referenceText]), given),
