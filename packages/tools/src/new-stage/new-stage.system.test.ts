@@ -1,6 +1,6 @@
 /** Runs `npm run new-stage` in a copy of the repository with its own installation, and uses the new stage. */
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
@@ -23,6 +23,10 @@ test('a new stage works without an edit', () => {
   const before = run('git', 'status', '--short').stdout;
   expect(newStage()).toMatchObject({ status: 2, stderr: expect.stringContaining('already exists') });
   expect(run('git', 'status', '--short').stdout).toBe(before);
+
+  rmSync(join(cwd, 'exercises/99-unused-name/unused-name.ts'));
+  expect(newStage()).toMatchObject({ status: 2, stderr: expect.stringContaining('"npm run stubs -- unused-name"') });
+  run('npm', 'run', 'stubs', '--', 'unused-name');
 
   const unwritten = { failure: { kind: 'not-written' } };
   expect(JSON.parse(weekend('grade', '99', '--json'))).toMatchObject({ milestones: [unwritten, unwritten] });

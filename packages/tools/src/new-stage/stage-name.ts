@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { type Stage, stages } from '@weekend/workshop/stages';
+import { type Stage, stages, stubFile } from '@weekend/workshop/stages';
 
 export type StageName = Pick<Stage, 'folder' | 'number' | 'name'>;
 
@@ -26,6 +26,9 @@ export function parseStageName(text: string): StageName {
       `"${text}" is not a valid name. Expected two digits, a dash, and at most 40 characters of lowercase words with dashes between them:\n  ${exampleCommand}`,
     );
   const same = stages.find((each) => each.name === name) ?? stages.find((each) => each.number === number);
+  // An interrupted command leaves the stage without its stub.
+  if (same?.folder === text && !existsSync(stubFile(same)))
+    throw new Error(`the stage ${text} already exists, but its stub is missing. Run "npm run stubs -- ${name}".`);
   if (same) {
     const choice = same.name === name ? 'name' : `number, such as ${nextNumber}`;
     throw new Error(`the stage ${same.folder} already exists. Choose another ${choice}.`);
