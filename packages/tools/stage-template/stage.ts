@@ -10,6 +10,7 @@ export const myStage = {
   // Delete the next line if the stage has no simulated nodes.
   hasNodeHandlers: true,
   points: { replies: 50, retries: 50 },
+  // If a step adds no function, name the mistake that it fixes: `beforeStep: { MILESTONE: 'MISTAKE' }`.
   texts: { en },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Functions, typeof en>;

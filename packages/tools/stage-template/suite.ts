@@ -21,6 +21,7 @@ function testCluster(duration: Millis, faults: Pick<Options<Types>, 'network' | 
   return (stage, randomOptions) =>
     trySeeds<Types>(randomOptions, (seed, simulate) => {
       const node = checkHandlers(stage);
+      // To test a rule after each event, call `check` in the option `afterTurn`. A text that it returns fails no test.
       const sim = simulate({ seed, nodes: { n1: node, n2: node, n3: node }, ...faults });
       const act = (): void => {
         // `steps` ends a run in which the messages multiply.
