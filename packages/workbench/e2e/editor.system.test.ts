@@ -155,7 +155,7 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.locator('.cm-content[aria-label$="/kv-store.ts"]').press('ControlOrMeta+End');
     await page.keyboard.insertText(`${'\n'.repeat(100)}// still typing`);
     await page.evaluate(() => fetch('/api/grade/kv-store', { method: 'POST' }));
-    await page.locator('.scene-place.fails').waitFor();
+    await page.locator('.scene-place.unfinished').waitFor();
     await page.evaluate(() => new Promise(requestAnimationFrame));
     expect((await line('// still typing').boundingBox())?.y).toBeLessThan(await page.evaluate(() => innerHeight));
   });
