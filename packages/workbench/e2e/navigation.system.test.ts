@@ -133,4 +133,29 @@ describe('links, Back, Forward and a second tab', { timeout: 300_000, tags: ['br
       await compare(page, 'focus');
     },
   );
+
+  test('a grade that a restart of the workbench has interrupted is no longer shown as running', async () => {
+    let json = { run: 9, running: true, grade: null };
+    await second.route('**/api/grade/election', (route) => route.fulfill({ json }));
+    await load(second, step);
+    await second.locator('.spinner').waitFor();
+    json = { run: 0, running: false, grade: null };
+    await second.evaluate(() => dispatchEvent(new Event('focus')));
+    await expect.poll(() => second.locator('.spinner').count(), waiting).toBe(0);
+  });
+
+  test('a failure follows the language, also after a change of the language during its grade', async () => {
+    const { page } = walk;
+    await load(page, step);
+    await read(page);
+    await Promise.all([
+      page.waitForResponse((response) => response.url().endsWith('/grade/election') && response.status() === 202),
+      page.getByRole('button', { name: 'Grade now' }).click(),
+    ]);
+    await page.locator('button.language').click();
+    await page.locator('html[lang=ja]').waitFor();
+    await read(page);
+    await page.locator('button.language').click();
+    await expect.poll(() => page.locator('.failure > .sentence').getAttribute('lang'), waiting).toBe('en');
+  });
 });
