@@ -67,7 +67,9 @@ export function realCluster(): GuidedCluster {
     nodes,
     describe() {
       const { areReal, areContainers } = words.value.finish;
-      return `${cluster.value?.runtime === 'docker' ? areContainers : areReal} ${cluster.value?.whoseCode ?? ''}`;
+      // The guide replaces a cluster of another size.
+      if (cluster.value?.nodes.length !== nodeCount) return areReal;
+      return `${cluster.value.runtime === 'docker' ? areContainers : areReal} ${cluster.value.whoseCode}`;
     },
     close() {
       closed.abort();
