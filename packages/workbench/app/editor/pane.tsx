@@ -59,7 +59,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
     editor.current?.moveCursor(clicked.line, clicked.column);
     position.value = undefined;
   }, [file, clicked]);
-  useEffect(() => listenForSaveKey(stage), []);
+  useLayoutEffect(() => listenForSaveKey(stage), []);
 
   function addFile(): void {
     const name = prompt(w.askName)?.trim();

@@ -64,9 +64,8 @@ async function walk(browser: WebDriver): Promise<void> {
   }
 
   await shows('main', 'Leader election');
-  await browser.executeScript(() => location.assign('#/grade/election'));
+  expect(await browser.executeAsyncScript(openAndSaveAtOnce)).toBe(true);
   await shows('.cm-content', 'onNewerTerm');
-  await shortcut('s');
   await shows('main', 'not written');
 
   await replaceText(withLine('(state as any).nothing.here = 1;'));
@@ -99,4 +98,15 @@ function paste(text: string): void {
     clipboardData: { getData: () => text },
   });
   document.activeElement?.dispatchEvent(event);
+}
+
+/** Runs in the page. Presses Ctrl+S as soon as the editor appears, and reports whether the page has handled the key. */
+function openAndSaveAtOnce(report: (isHandled: boolean) => void): void {
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector('.cm-content')) return;
+    observer.disconnect();
+    const key = new KeyboardEvent('keydown', { key: 's', ctrlKey: true, bubbles: true, cancelable: true });
+    report(!document.body.dispatchEvent(key));
+  }).observe(document, { subtree: true, childList: true });
+  location.assign('#/grade/election');
 }
