@@ -23,3 +23,6 @@ export const leaderSilenceTimeout = 1_000;
 
 /** How long a lock entry waits for its commit before the time of sessions and lock delays stands still. */
 export const lateCommitTime = 250;
+
+/** The default number of applied entries after which a node compacts its log. */
+export const defaultCompactAfter = 10_000;

@@ -133,6 +133,7 @@ export const clusterWords = {
   'table-term': 'term',
   'table-leader': 'leader',
   'table-commit': 'commit',
+  'table-snapshot': 'snapshot',
   'table-hears': 'connected',
   'table-status': 'status page',
   'table-no-answer': 'no response',

@@ -79,6 +79,9 @@ export const recoveryWords = {
     '{node} is running, but it is not a member of the cluster. Stop it with "{cluster} remove {node}", or add it again with "{cluster} replace {node}".',
   'diagnosis-overloaded':
     'This computer is too busy: the nodes waited {count} times for more than 100 ms for a processor or the disk. Then even correct code loses its leader. Close other programs, or start the cluster or scenario with --timeout-factor {factor}.',
+  'opt-snapshot-threshold': 'Take a snapshot after about N log entries, and later in a large store (default: 10000)',
+  'snapshot-pending':
+    'Committed entries on {node} that are in no snapshot yet: {count}. A node waits for at least {threshold} entries (--snapshot-threshold), and longer if it has many keys. See docs/CLUSTERS.md#snapshots.',
   'opt-timeout-factor': 'Multiply all timeouts of Raft by N (1 to 10), for a slow or busy computer',
   'opt-compose': 'Use the cluster of the compose file in this folder',
   'help-cluster-restore': 'Writes a backup into the empty volumes of a Docker Compose cluster',

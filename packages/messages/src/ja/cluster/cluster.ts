@@ -135,6 +135,7 @@ export const clusterWords = {
   'table-term': 'ターム',
   'table-leader': 'リーダー',
   'table-commit': 'コミット',
+  'table-snapshot': 'スナップショット',
   'table-hears': '接続',
   'table-status': '状態のページ',
   'table-no-answer': '応答なし',

@@ -85,6 +85,10 @@ export const recoveryWords = {
     '{node} は動いていますが、クラスターのメンバーではありません。"{cluster} remove {node}" で停止するか、"{cluster} replace {node}" で追加し直してください。',
   'diagnosis-overloaded':
     'このコンピューターの負荷が高すぎます。ノードが CPU やディスクを 100 ミリ秒以上待ったことが {count} 回ありました。この状態では、正しいコードでもリーダーを失います。他のプログラムを終了するか、--timeout-factor {factor} を付けてクラスターやシナリオを起動してください。',
+  'opt-snapshot-threshold':
+    '約 N 個のエントリごとにスナップショットを作ります。大きなストアでは間隔が延びます（既定：10000）',
+  'snapshot-pending':
+    '{node} のコミット済みエントリのうち、{count} 個はまだスナップショットに入っていません。ノードは少なくとも {threshold} 個（--snapshot-threshold）を待ち、キーが多いときはさらに待ちます。docs/CLUSTERS.md#snapshots を参照してください。',
   'opt-timeout-factor':
     'Raft のすべてのタイムアウトを N 倍（1〜10）にします。遅い、または負荷の高いコンピューター向けです',
   'opt-compose': 'このフォルダーにある compose ファイルのクラスターを対象にします',
