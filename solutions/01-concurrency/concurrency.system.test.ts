@@ -22,7 +22,7 @@ test('the reference passes every milestone with every seed', async () => {
 test('an untouched stub is reported as not written by every milestone', async () => {
   const stub = '../../exercises/01-concurrency/concurrency.ts';
   for (const { id } of suite.milestones)
-    expect(await prove(stub, id)).toEqual({
+    expect(await grade(stub, id)).toEqual({
       kind: 'not-written',
       message: expect.stringMatching(/^not written yet: /),
       handler: expect.any(String),
@@ -41,12 +41,12 @@ describe('mutants', () => {
   test.each(rows.filter((_, i) => i % 8 === 0 && !mutants[i]?.neverReturns))(
     '%s has a short trace in every milestone that finds it',
     async (name, milestone) => {
-      for (const { id } of suite.milestones) hasShortStory(await prove(`mutants/${milestone}/${name}.ts`, id));
+      for (const { id } of suite.milestones) hasShortStory(await grade(`mutants/${milestone}/${name}.ts`, id));
     },
   );
 
   test('equal seeds give equal traces', async () => {
-    const tale = () => prove('mutants/mutex/lets-newcomers-slip-in.ts', 'mutex', 7);
+    const tale = () => grade('mutants/mutex/lets-newcomers-slip-in.ts', 'mutex', 7);
     expect(await tale()).toEqual(await tale());
   });
 });
@@ -59,7 +59,7 @@ describe('unusual but correct solutions', () => {
 
 test('a solution that blocks the thread forever is stopped', { timeout: 2 * patience }, async () => {
   for (const { name, milestone } of mutants.filter(({ neverReturns }) => neverReturns))
-    expect(await new IsolatedGrader(2000).prove(proofOf(`mutants/${milestone}/${name}.ts`, milestone, 1))).toEqual({
+    expect(await new IsolatedGrader(2000).run(proofOf(`mutants/${milestone}/${name}.ts`, milestone, 1))).toEqual({
       kind: 'never returned',
     });
 });
@@ -72,14 +72,14 @@ function hasShortStory(outcome: IsolatedOutcome): void {
 async function failures(file: string, seed: number): Promise<Record<string, IsolatedOutcome>> {
   const failed: Record<string, IsolatedOutcome> = {};
   for (const { id } of suite.milestones) {
-    const outcome = await prove(file, id, seed);
+    const outcome = await grade(file, id, seed);
     if (outcome.kind !== 'passed') failed[id] = outcome;
   }
   return failed;
 }
 
-const prove = (file: string, milestone: string, seed = 1): Promise<IsolatedOutcome> =>
-  apart.prove(proofOf(file, milestone, seed));
+const grade = (file: string, milestone: string, seed = 1): Promise<IsolatedOutcome> =>
+  apart.run(proofOf(file, milestone, seed));
 
 const proofOf = (file: string, milestone: string, seed: number) => ({
   stage: 'concurrency' as const,

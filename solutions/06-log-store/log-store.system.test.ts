@@ -24,7 +24,7 @@ test('the reference passes every milestone', async () => {
 });
 
 test('an untouched stub is reported as not written by every milestone', async () => {
-  for (const outcome of Object.values(await proveAll(stub)))
+  for (const outcome of Object.values(await gradeAll(stub)))
     expect(outcome).toEqual({
       kind: 'not-written',
       message: expect.stringMatching(/^not written yet: open – /),
@@ -42,13 +42,13 @@ describe('mutants', () => {
   test.each(mutants.filter((_, i) => i % 4 === 0))(
     '$name has a short trace in every milestone that finds it',
     async ({ file }) => {
-      for (const outcome of Object.values(await proveAll(file, 10))) hasShortStory(outcome);
+      for (const outcome of Object.values(await gradeAll(file, 10))) hasShortStory(outcome);
     },
   );
 
   test('equal seeds give equal traces', async () => {
     const mutant = here('mutants/save-order/takes-its-number-late.ts');
-    expect(await proveOne('save-order', mutant)).toEqual(await proveOne('save-order', mutant));
+    expect(await gradeOne('save-order', mutant)).toEqual(await gradeOne('save-order', mutant));
   });
 });
 
@@ -71,16 +71,16 @@ function variants(): string[] {
 }
 
 async function failures(file: string, seeds: number): Promise<Record<string, IsolatedOutcome>> {
-  const outcomes = Object.entries(await proveAll(file, seeds));
+  const outcomes = Object.entries(await gradeAll(file, seeds));
   return Object.fromEntries(outcomes.filter(([, { kind }]) => kind !== 'passed'));
 }
 
-async function proveAll(file: string, seeds?: number): Promise<Record<string, IsolatedOutcome>> {
+async function gradeAll(file: string, seeds?: number): Promise<Record<string, IsolatedOutcome>> {
   const outcomes: Record<string, IsolatedOutcome> = {};
-  for (const { id } of suite.milestones) outcomes[id] = await proveOne(id, file, seeds);
+  for (const { id } of suite.milestones) outcomes[id] = await gradeOne(id, file, seeds);
   return outcomes;
 }
 
-function proveOne(milestone: string, file: string, seeds = 100): Promise<IsolatedOutcome> {
-  return apart.prove({ stage: 'log-store', submission: pathToFileURL(file).href, milestone, randomOptions: { seeds } });
+function gradeOne(milestone: string, file: string, seeds = 100): Promise<IsolatedOutcome> {
+  return apart.run({ stage: 'log-store', submission: pathToFileURL(file).href, milestone, randomOptions: { seeds } });
 }

@@ -41,7 +41,7 @@ test.for(['SIGKILL', 'SIGQUIT'] as const)('a sandbox that ends by %s gives no gr
   const provider: SandboxProvider = {
     async open(...args) {
       const sandbox = await processSandbox().open(...args);
-      sandbox.told.on('data', (events) => `${events}`.includes('"ready"') && sandbox.close());
+      sandbox.events.on('data', (events) => `${events}`.includes('"ready"') && sandbox.close());
       return { ...sandbox, ended: sandbox.ended.then((exit) => ({ ...exit, signal })) };
     },
   };

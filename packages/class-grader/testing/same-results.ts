@@ -33,7 +33,7 @@ export async function gradeTwice(
       stage,
       milestone,
       file: copies.get(stage.name) as string,
-      randomOptions: { ...randomOptions, turnsToTell: maxReportedTurns },
+      randomOptions: { ...randomOptions, maxReportTurns: maxReportedTurns },
     };
     return { atHome: resultsOf(atHome), inClass: resultsOf(await gradeInProcesses(job, new AbortController().signal)) };
   } finally {

@@ -74,7 +74,10 @@ export class ConnectionPool {
     const reports = this.#connections.flatMap(({ leaderInfo }) =>
       leaderInfo && leaderInfo.leader !== null ? [leaderInfo] : [],
     );
-    const newest = reports.reduce((best, news) => (news.term > best.term ? news : best), { term: -1, leader: null } as {
+    const newest = reports.reduce((best, report) => (report.term > best.term ? report : best), {
+      term: -1,
+      leader: null,
+    } as {
       term: number;
       leader: string | null;
     });

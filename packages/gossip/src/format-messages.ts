@@ -4,8 +4,8 @@ import type { Gossip, State } from './state.ts';
 
 export const formatGossip = {
   message: ({ updates = [], ...command }: Message): string => {
-    const news = updates.length > shownUpdates ? `${updates.length} updates` : updates.map(formatUpdate).join(', ');
-    return updates.length === 0 ? formatCommand(command) : `${formatCommand(command)} [${news}]`;
+    const summary = updates.length > shownUpdates ? `${updates.length} updates` : updates.map(formatUpdate).join(', ');
+    return updates.length === 0 ? formatCommand(command) : `${formatCommand(command)} [${summary}]`;
   },
 
   /** Returns the member list, as in `lists n1 n3 as alive@1, n2 as suspect@1`. */

@@ -21,8 +21,8 @@ async function grade(wrong: readonly (keyof Stage)[], only?: string) {
   const handler = (name: keyof Stage) => () => (wrong.includes(name) ? 'wrong' : 'right');
   const stage = { first: handler('first'), second: handler('second'), third: handler('third') };
   const failed: Record<string, string> = {};
-  for (const [id, prove] of Object.entries(tests).filter(([id]) => (only ?? id) === id)) {
-    const violation = await prove(stage, defaultRandomOptions, { submission: '', fences: [], failures: () => [] });
+  for (const [id, run] of Object.entries(tests).filter(([id]) => (only ?? id) === id)) {
+    const violation = await run(stage, defaultRandomOptions, { submission: '', preloads: [], failures: () => [] });
     if (violation) failed[id] = violation.message;
   }
   return { failed, runs };

@@ -5,17 +5,17 @@ import { runMilestone } from './run-milestone.ts';
 import { StageError } from './stage-errors.ts';
 import { defaultRandomOptions, type Milestone, type MilestoneTest } from './suite.ts';
 
-/** Returns a milestone whose test is `prove`. */
-const ending = (prove: MilestoneTest<object>): Milestone<object> => ({
+/** Returns a milestone whose test is `run`. */
+const ending = (run: MilestoneTest<object>): Milestone<object> => ({
   id: 'any',
   title: '',
   points: 0,
   rule: 'Any rule (§0)',
   hint: '',
-  prove,
+  run,
 });
 
-const prove = (how: MilestoneTest<object>) => runMilestone(ending(how), {}, defaultRandomOptions);
+const run = (how: MilestoneTest<object>) => runMilestone(ending(how), {}, defaultRandomOptions);
 
 const throws = (cause: unknown) => (): never => {
   throw new StageError(cause, { story: ['timeout n1'], seed: 7 });
@@ -23,17 +23,17 @@ const throws = (cause: unknown) => (): never => {
 
 describe('the possible results of a milestone are distinguished', () => {
   test('a missing part of a stub is not a mistake, even if another copy of the class threw it', async () => {
-    expect(await prove(throws(new NotWritten('not written yet: it', { handler: 'it' })))).toEqual({
+    expect(await run(throws(new NotWritten('not written yet: it', { handler: 'it' })))).toEqual({
       kind: 'not-written',
       message: 'not written yet: it',
       handler: 'it',
     });
     const other = Object.assign(new Error('not written yet: it'), { name: 'NotWritten' });
-    expect(await prove(throws(other))).toMatchObject({ kind: 'not-written' });
+    expect(await run(throws(other))).toMatchObject({ kind: 'not-written' });
   });
 
   test('a contract violation is a broken rule, with the events that lead to it', async () => {
-    expect(await prove(throws(new ContractViolation('votes is a Set')))).toEqual({
+    expect(await run(throws(new ContractViolation('votes is a Set')))).toEqual({
       kind: 'broken',
       broken: { rule: 'The contract of a protocol', message: 'votes is a Set', story: ['timeout n1'], seed: 7 },
     });
@@ -47,7 +47,7 @@ describe('the possible results of a milestone are distinguished', () => {
       '    at onMessage (file:///somewhere/packages/raft/src/node.ts:30:3)',
       '    at node:internal/process/task_queues:95:5',
     ].join('\n');
-    expect(await prove(throws(error))).toEqual({
+    expect(await run(throws(error))).toEqual({
       kind: 'threw',
       message: expect.stringContaining('Your code threw "TypeError: x is undefined".'),
       mistake: { id: 'threw', values: { error: 'TypeError: x is undefined' } },
@@ -59,11 +59,11 @@ describe('the possible results of a milestone are distinguished', () => {
 
   test('a trace has at most twenty lines and ends with the broken rule', async () => {
     const story = Array.from({ length: 57 }, (_, i) => `event ${'abc'.repeat(i + 1)}`);
-    const broken = await prove(() => ({ message: 'it broke', story }));
+    const broken = await run(() => ({ message: 'it broke', story }));
     if (broken.kind !== 'broken') throw new Error('wanted a milestone that is broken');
     expect(broken.broken.story).toHaveLength(20);
     expect(broken.broken.story.slice(-2)).toEqual([story.at(-1), '✘ Any rule (§0)']);
-    const threw = await prove(() => {
+    const threw = await run(() => {
       throw new StageError(new TypeError('x is undefined'), { story });
     });
     expect(threw).toMatchObject({ kind: 'threw', story: expect.objectContaining({ length: 20 }) });
@@ -73,7 +73,7 @@ describe('the possible results of a milestone are distinguished', () => {
     const ours = () => {
       throw new RangeError('a mistake of ours');
     };
-    await expect(prove(ours)).rejects.toThrow('a mistake of ours');
+    await expect(run(ours)).rejects.toThrow('a mistake of ours');
   });
 });
 
@@ -82,7 +82,7 @@ describe('a test that calls the stage without a wrapper', () => {
   const check: Check<typeof texts> = createCheck(texts);
   const milestone: Milestone<{ tick(): number | Promise<number> }> = {
     ...ending(() => undefined),
-    async prove(stage): Promise<undefined> {
+    async run(stage): Promise<undefined> {
       check((await stage.tick()) > 0, 'still');
     },
   };

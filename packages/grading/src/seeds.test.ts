@@ -12,7 +12,7 @@ const milestone: Milestone<Protocol<Shape>> = {
   points: 100,
   rule: '',
   hint: '',
-  prove: (stage, randomOptions) =>
+  run: (stage, randomOptions) =>
     trySeeds(randomOptions, (seed, simulate) => {
       const sim = simulate({ seed, nodes: { n1: stage } });
       return { sim, act: () => (sim.state('n1') as { votes: string[] }).votes.length, story: formatAnyProtocol };

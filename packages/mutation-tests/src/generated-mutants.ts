@@ -31,7 +31,7 @@ export async function runGeneratedMutants(stage: Stage, pool: Pool, oneOf = 1): 
       stage: stage.name,
       submission,
       milestones: stage.milestones,
-      randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
+      randomOptions: { ...defaultRandomOptions, maxReportTurns: 0 },
       once: true,
       mayExhaustMemory: true,
     });

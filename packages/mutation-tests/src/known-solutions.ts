@@ -39,7 +39,7 @@ export async function testKnownSolutions(
 ) {
   const all = stage.milestones;
   const found = findMutants(stage.folder);
-  const prove = (file: string, milestones: readonly string[], neverReturnsIn?: string) =>
+  const grade = (file: string, milestones: readonly string[], neverReturnsIn?: string) =>
     pool.run({
       stage: stage.name,
       submission: urlOf(file),
@@ -50,7 +50,7 @@ export async function testKnownSolutions(
 
   const mutants = found.map(async ({ name, milestone, file, neverReturns }): Promise<MutantRun> => {
     const verdicts = all.includes(milestone)
-      ? await prove(file, whole ? all : [milestone], neverReturns ? milestone : undefined)
+      ? await grade(file, whole ? all : [milestone], neverReturns ? milestone : undefined)
       : [];
     return { name, milestone, verdicts };
   });
@@ -60,7 +60,7 @@ export async function testKnownSolutions(
     // A variant that fails an optional milestone is also a mutant of that milestone, with the same name.
     const optional = found.find(({ name }) => name === basename(file, '.ts'))?.milestone;
     const required = all.filter((id) => id !== optional);
-    const failed = (await prove(file, required)).filter(
+    const failed = (await grade(file, required)).filter(
       ({ outcome }) => outcome.kind !== 'passed' && outcome.kind !== 'not-written',
     );
     const name = file.slice(stage.folder.length + 1);

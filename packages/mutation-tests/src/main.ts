@@ -77,11 +77,11 @@ async function run(chosen: readonly Stage[]): Promise<boolean> {
   }
 
   async function runKnownSolutions(pool: Pool): Promise<boolean> {
-    const prove = async (stage: Stage) => {
+    const grade = async (stage: Stage) => {
       const result = await testKnownSolutions(stage, pool, { seed: Number(flags.seed), seeds, whole: flags.whole });
       return { ...result, milestones: rowsOf(result, stage.milestones, flags.whole) };
     };
-    const results = await oneAfterAnother(prove, (result, ms) => formatKnownSolutions(result, result.milestones, ms));
+    const results = await oneAfterAnother(grade, (result, ms) => formatKnownSolutions(result, result.milestones, ms));
     return results.every(passesSuite);
   }
 

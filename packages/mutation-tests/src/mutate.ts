@@ -22,7 +22,7 @@ export function generateMutants(path: string, text = readFileSync(path, 'utf8'))
   const seen = new Map<string, number>();
   const done = new Set<string>();
   walk(parse(path, text), (node, above) => {
-    if (isOnlyTold(node, above)) return;
+    if (isExempt(node, above)) return;
     for (const { name, start, end, text: changed } of changesAt(node, above, source)) {
       const key = `${start}-${end} ${changed}`;
       if (done.has(key) || text.slice(start, end) === changed) continue;
@@ -39,7 +39,7 @@ export function generateMutants(path: string, text = readFileSync(path, 'utf8'))
 }
 
 /** Returns whether a syntax node is part of a template string, a type or an import. Mutants do not change these. */
-const isOnlyTold = (node: Node, above: readonly Node[]): boolean =>
+const isExempt = (node: Node, above: readonly Node[]): boolean =>
   [node, ...above].some(
     ({ type }) => type === 'TemplateLiteral' || type.startsWith('TSType') || type === 'ImportDeclaration',
   );

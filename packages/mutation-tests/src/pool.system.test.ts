@@ -87,7 +87,7 @@ test('a run with thousands of elections gets its report', { timeout: 400_000 }, 
   const [verdict] = await pool.run({
     ...job(new URL(mutant, import.meta.url).href),
     milestones: ['elects-and-stays'],
-    randomOptions: { ...defaultRandomOptions, turnsToTell: 0 },
+    randomOptions: { ...defaultRandomOptions, maxReportTurns: 0 },
   });
   expect(verdict?.outcome).toMatchObject({ kind: 'broken', broken: { mistake: { id: 'no-leader' } } });
 });

@@ -25,7 +25,7 @@ export class Pool {
   async run(job: Job): Promise<Verdict[]> {
     await this.#enter();
     try {
-      return await this.#prove(job);
+      return await this.#runJob(job);
     } finally {
       this.#leave();
     }
@@ -35,25 +35,25 @@ export class Pool {
     await Promise.all(this.#idle.splice(0).map((thread) => thread.end()));
   }
 
-  async #prove(job: Job): Promise<Verdict[]> {
+  async #runJob(job: Job): Promise<Verdict[]> {
     const verdicts: Verdict[] = [];
     for (const milestone of job.milestones) {
-      const verdict = await this.#proveMilestone(job, milestone, this.#idle.pop());
+      const verdict = await this.#runMilestone(job, milestone, this.#idle.pop());
       verdicts.push({ milestone, ...verdict });
       if (job.once && verdict.outcome.kind !== 'passed') break;
     }
     return verdicts;
   }
 
-  async #proveMilestone(job: Job, milestone: string, used?: Thread): Promise<Proved> {
+  async #runMilestone(job: Job, milestone: string, used?: Thread): Promise<Proved> {
     const thread = used ?? new Thread();
     const blocks = job.neverReturnsIn === milestone;
-    const result = await thread.prove({ ...job, milestone }, blocks ? blockedMs : this.#timeoutMs);
+    const result = await thread.run({ ...job, milestone }, blocks ? blockedMs : this.#timeoutMs);
     if (typeof result === 'object' && result.outcome.kind !== 'ended') this.#idle.push(thread);
     else await thread.end();
     if (typeof result === 'object') return result;
     // A thread never unloads a module, so earlier submissions may have filled its memory.
-    if (result === 'out-of-memory' && used) return this.#proveMilestone(job, milestone);
+    if (result === 'out-of-memory' && used) return this.#runMilestone(job, milestone);
     if (blocks) return { outcome: { kind: 'ended', message: 'never returns' }, ms: blockedMs };
     if (result === 'out-of-memory' && job.mayExhaustMemory)
       return { outcome: { kind: 'ended', message: 'out of memory' }, ms: 0 };

@@ -5,9 +5,9 @@ import type { ProofOutcome } from './job.ts';
 import type { KnownSolutions, MutantRun } from './known-solutions.ts';
 import { formatKnownSolutions, rowsOf } from './report.ts';
 
-const broken = (told: { seed?: number; states?: number }): ProofOutcome => ({
+const broken = (report: { seed?: number; states?: number }): ProofOutcome => ({
   kind: 'broken',
-  broken: { message: 'two lead', story: [], ...told },
+  broken: { message: 'two lead', story: [], ...report },
 });
 const passed: ProofOutcome = { kind: 'passed' };
 

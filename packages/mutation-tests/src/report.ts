@@ -27,9 +27,9 @@ export function rowsOf({ mutants }: KnownSolutions, milestones: readonly string[
   return milestones.map((milestone) => {
     const claimed = mutants.filter((mutant) => mutant.milestone === milestone);
     const deaths = claimed.flatMap((mutant) => findKillingFailure(mutant) ?? []);
-    const told = deaths.map(({ outcome }) => toldOf(outcome));
-    const bySeeds = told.filter(({ seed }) => seed !== undefined).length;
-    const states = told.flatMap(({ states }) => states ?? []);
+    const reports = deaths.map(({ outcome }) => reportOf(outcome));
+    const bySeeds = reports.filter(({ seed }) => seed !== undefined).length;
+    const states = reports.flatMap(({ states }) => states ?? []);
     const found = mutants.filter((mutant) => diesIn(mutant).includes(milestone));
     return {
       milestone,
@@ -115,7 +115,7 @@ const bad = (text: string): string => styleText('red', text);
 const diesIn = ({ verdicts }: MutantRun): string[] =>
   verdicts.filter(({ outcome }) => isFound(outcome)).map(({ milestone }) => milestone);
 
-function toldOf(outcome: ProofOutcome): Partial<FailureReport> {
+function reportOf(outcome: ProofOutcome): Partial<FailureReport> {
   if (outcome.kind === 'broken') return outcome.broken;
   return outcome.kind === 'threw' ? outcome : {};
 }

@@ -16,13 +16,13 @@ process.on('unhandledRejection', (reason) => failed.push(reason));
  * If a suite starts threads, they import these modules before the submission. `edited-file.ts` lets them load edited
  * files.
  */
-const fences = [new URL('./edited-file.ts', import.meta.url).href];
+const preloads = [new URL('./edited-file.ts', import.meta.url).href];
 
 parentPort?.on('message', async (proof: Proof) => {
   limitTurns(proof.maxTurns);
   failed.length = 0;
   const startTime = performance.now();
-  const outcome = await prove(proof).catch(suiteThrew);
+  const outcome = await run(proof).catch(suiteThrew);
   parentPort?.postMessage({ outcome, ms: performance.now() - startTime });
 });
 
@@ -37,7 +37,7 @@ function seedMathRandom(): void {
   Math.random = () => random.below(2 ** 32) / 2 ** 32;
 }
 
-async function prove({ stage, submission, milestone: id, randomOptions }: Proof): Promise<Outcome> {
+async function run({ stage, submission, milestone: id, randomOptions }: Proof): Promise<Outcome> {
   const milestone = (await loadSuite(stage)).milestones.find((each) => each.id === id);
   if (!milestone) throw new Error(`Cannot run the milestone ${id}: ${stage} does not have it`);
   let module: Record<string, Handlers>;
@@ -49,6 +49,6 @@ async function prove({ stage, submission, milestone: id, randomOptions }: Proof)
   }
   // Only the first milestone of a submission loads it, and loading can draw numbers.
   seedMathRandom();
-  const bench = { submission, fences, failures: () => failed.splice(0) };
+  const bench = { submission, preloads, failures: () => failed.splice(0) };
   return runMilestone(milestone, module[stageExportName(stage)] as Handlers, randomOptions, bench);
 }

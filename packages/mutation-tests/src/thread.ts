@@ -26,7 +26,7 @@ export class Thread {
   }
 
   /** Runs one milestone. Call this only after the previous call has finished. */
-  async prove(proof: Proof, timeoutMs: number): Promise<ThreadResult> {
+  async run(proof: Proof, timeoutMs: number): Promise<ThreadResult> {
     const proved = new Promise<ThreadResult>((done) => {
       this.#done = done;
     });

@@ -102,10 +102,10 @@ const timers: Raft['Timer'][] = ['election', 'heartbeat', 'confirm'];
 const place = (node: string): string => node.slice(1);
 
 function encodeAction(action: Action): string {
-  return `${encodeDeed(action)}!${encodeMoment(action)}`;
+  return `${encodeUserAction(action)}!${encodeMoment(action)}`;
 }
 
-function encodeDeed(action: UserAction): string {
+function encodeUserAction(action: UserAction): string {
   switch (action.kind) {
     case 'crash':
       return `x${place(action.node)}`;
@@ -140,7 +140,7 @@ function encodeDeed(action: UserAction): string {
 
 function decodeAction(text: string, nodes: number): Action | undefined {
   const [what = '', when = ''] = text.split('!');
-  const action = decodeDeed(what[0] ?? '', what.slice(1), nodes);
+  const action = decodeUserAction(what[0] ?? '', what.slice(1), nodes);
   return action && when !== '' ? { ...decodeMoment(when), ...action } : undefined;
 }
 
@@ -153,21 +153,21 @@ function encodeAsk(ask: ClientOperation): string {
 const quoted = (text: string): string =>
   encodeURIComponent(text).replaceAll(/[~!*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 
-const nodeDeeds = { x: 'crash', r: 'restart', p: 'pause', u: 'resume' } as const;
-const linkDeeds = { c: 'cut', j: 'join' } as const;
-const messageDeeds = { d: 'drop', t: 'duplicate', g: 'deliver' } as const;
+const nodeActions = { x: 'crash', r: 'restart', p: 'pause', u: 'resume' } as const;
+const linkActions = { c: 'cut', j: 'join' } as const;
+const messageActions = { d: 'drop', t: 'duplicate', g: 'deliver' } as const;
 
-function decodeDeed(letter: string, subject: string, nodes: number): UserAction | undefined {
+function decodeUserAction(letter: string, subject: string, nodes: number): UserAction | undefined {
   const [first = '', ...more] = subject.split('-');
   const rest = more.join('-');
   const node = nodeOf(first, nodes);
   if (letter === 'h') return { kind: 'heal' };
-  if (isKey(messageDeeds, letter)) return { kind: messageDeeds[letter], id: Number(first) };
+  if (isKey(messageActions, letter)) return { kind: messageActions[letter], id: Number(first) };
   if (letter === 'w') return { kind: 'hold', id: Number(first), by: Number(rest) || 0 };
   if (node === undefined) return undefined;
-  if (isKey(nodeDeeds, letter)) return { kind: nodeDeeds[letter], node };
+  if (isKey(nodeActions, letter)) return { kind: nodeActions[letter], node };
   const to = nodeOf(rest, nodes);
-  if (isKey(linkDeeds, letter) && to !== undefined) return { kind: linkDeeds[letter], from: node, to };
+  if (isKey(linkActions, letter) && to !== undefined) return { kind: linkActions[letter], from: node, to };
   if (letter === 'f') return { kind: 'fire', node, timer: timers[Number(rest)] ?? 'election' };
   return letter === 'q' ? askOf(node, rest) : undefined;
 }

@@ -15,7 +15,7 @@ export class Branch {
   /** The number of events so far. */
   length: number;
   /** The positions of events that are manual actions. */
-  deeds: number[] = [];
+  actionIndexes: number[] = [];
   #keyframes: Frame[];
   #spacing = spacing;
 
@@ -35,7 +35,7 @@ export class Branch {
     fork.#keyframes = this.#keyframes.filter(({ index }) => index <= now.index);
     fork.#spacing = this.#spacing;
     fork.length = now.index;
-    fork.deeds = this.deeds.filter((index) => index <= now.index);
+    fork.actionIndexes = this.actionIndexes.filter((index) => index <= now.index);
     return fork;
   }
 
@@ -48,7 +48,7 @@ export class Branch {
 
   /** Records an event. Stores a copy of the state if enough events have passed since the last copy. */
   pass(frame: Frame, taken: Taken): void {
-    if (taken.kind === 'action' && frame.index > (this.deeds.at(-1) ?? 0)) this.deeds.push(frame.index);
+    if (taken.kind === 'action' && frame.index > (this.actionIndexes.at(-1) ?? 0)) this.actionIndexes.push(frame.index);
     this.length = Math.max(this.length, frame.index);
     const last = this.#keyframes.at(-1);
     if (last === undefined || frame.index < last.index + this.#spacing) return;
@@ -63,6 +63,6 @@ export class Branch {
     this.#keyframes = [first];
     this.#spacing = spacing;
     this.length = 0;
-    this.deeds = [];
+    this.actionIndexes = [];
   }
 }

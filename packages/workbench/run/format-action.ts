@@ -5,12 +5,12 @@ import type { UserAction } from './action.ts';
 
 /** An action of the user, its line in the transcript, and whether it was possible. */
 export interface ManualAction {
-  deed: UserAction;
+  action: UserAction;
   line: string;
   done: boolean;
 }
 
-export function formatManualAction({ deed: action, line, done }: ManualAction): string {
+export function formatManualAction({ action, line, done }: ManualAction): string {
   const own = formatAction(action);
   if (!done) return `By hand: ${own}, which was not possible`;
   return line === '' || line === own ? `By hand: ${own}` : `By hand: ${own}: ${line}`;

@@ -23,8 +23,8 @@ describe('a session', () => {
     session.advance(1000);
     expect(session.now).toBe(1000);
     expect(leaderOf(session)).toBeDefined();
-    const news = session.happenings.map(({ news: each }) => each);
-    expect(news).toContainEqual({ kind: 'leads', node: leaderOf(session), term: 1 });
+    const update = session.happenings.map(({ update: each }) => each);
+    expect(update).toContainEqual({ kind: 'leads', node: leaderOf(session), term: 1 });
   });
 
   test('steps back to exactly the same state, from any event', () => {
@@ -47,7 +47,7 @@ describe('a session', () => {
     expect(last).toMatchObject({
       byHand: { done: true },
       node: 'n2',
-      news: { kind: 'stands', node: 'n2', term: 1 },
+      update: { kind: 'stands', node: 'n2', term: 1 },
     });
   });
 
@@ -56,8 +56,8 @@ describe('a session', () => {
     session.advance(1000);
     const leader = leaderOf(session) ?? '';
     session.act({ kind: 'crash', node: leader });
-    session.stepToNews();
-    expect(session.happenings.at(-1)?.news).toMatchObject({ kind: 'stands', term: 2 });
+    session.stepToImportantEvent();
+    expect(session.happenings.at(-1)?.update).toMatchObject({ kind: 'stands', term: 2 });
   });
 
   test('serves a client', () => {

@@ -111,8 +111,8 @@ export class Session {
   }
 
   /** The positions of manual actions in this branch. */
-  get deeds(): number[] {
-    return this.#branch.deeds;
+  get actionIndexes(): number[] {
+    return this.#branch.actionIndexes;
   }
 
   state(node: string): State | undefined {
@@ -154,7 +154,7 @@ export class Session {
   }
 
   /** Continues to the next important event, but at most `most` events. */
-  stepToNews(most = maxStepsAtOnce): void {
+  stepToImportantEvent(most = maxStepsAtOnce): void {
     this.#begin();
     for (let events = 0; events < most; events++) {
       const runEvent = this.#take();
@@ -198,7 +198,7 @@ export class Session {
   // —— changing the run ——
 
   /** Runs an action now. In the past, this starts a new branch. Returns whether it was possible. */
-  act(deed: UserAction): boolean {
+  act(action: UserAction): boolean {
     if (this.broken !== undefined) return false;
     this.#begin();
     const isPast = this.index < this.#branch.length || this.#frame.acted < this.#branch.actions.length;
@@ -206,7 +206,7 @@ export class Session {
       this.#branch = this.#branch.fork(this.branches.length, this.#frame);
       this.branches.push(this.#branch);
     }
-    this.#branch.actions.push({ ...this.moment, ...deed });
+    this.#branch.actions.push({ ...this.moment, ...action });
     this.#take();
     return true;
   }

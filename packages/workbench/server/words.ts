@@ -8,14 +8,14 @@ const en = {
   mayNotWrite:
     'You have no write permission for packages/workbench, where the pages are stored. Ask the owner of this folder to open the workbench once.',
   inTheBook: 'Read more in the book: ',
-  broke: 'an internal error occurred in the workbench',
+  internalError: 'an internal error occurred in the workbench',
   noSuch: (path: string) => `${path} does not exist`,
   noLanguage: 'the language does not exist',
   noStage: 'the stage does not exist',
   noMilestone: 'the milestone does not exist',
   noStory: 'the run of this failure is not available',
   grading: (stage: string) => `grading ${stage}`,
-  graderBroke: (why: string) => `the grader failed. This is not caused by your code: ${why}`,
+  graderFailed: (why: string) => `the grader failed. This is not caused by your code: ${why}`,
   tooLong: 'the request is too long',
   noOrder: 'the cluster does not support this request',
   onlyLocalhost: (port: number) =>
@@ -34,14 +34,14 @@ const ja: ServerWords = {
   mayNotWrite:
     'ページを保存する packages/workbench への書き込み権限がありません。フォルダーの所有者に、ワークベンチを一度開いてもらってください。',
   inTheBook: '本で詳しく読む：',
-  broke: 'ワークベンチで内部エラーが起きました',
+  internalError: 'ワークベンチで内部エラーが起きました',
   noSuch: (path) => `${path} は存在しません`,
   noLanguage: 'その言語はありません',
   noStage: 'そのステージはありません',
   noMilestone: 'そのマイルストーンはありません',
   noStory: 'この失敗の実行は再生できません',
   grading: (stage) => `${stage} を採点しています`,
-  graderBroke: (why) => `採点プログラムが失敗しました。あなたのコードが原因ではありません：${why}`,
+  graderFailed: (why) => `採点プログラムが失敗しました。あなたのコードが原因ではありません：${why}`,
   tooLong: 'リクエストが長すぎます',
   noOrder: 'クラスターはこのリクエストに対応していません',
   onlyLocalhost: (port) =>

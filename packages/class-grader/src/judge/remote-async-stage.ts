@@ -52,7 +52,7 @@ export function createRemoteAsyncStage(
   );
   const environment = {
     submission: '',
-    fences: [],
+    preloads: [],
     failures: () => unhandledRejections.splice(0),
     instead: jobRunner(peer, stage),
   };

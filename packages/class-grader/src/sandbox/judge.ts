@@ -13,7 +13,7 @@ import { judgeFlags, judgeProgram } from './programs.ts';
 import type { GradingJob } from './sandbox.ts';
 
 export interface Judge {
-  told: Readable;
+  events: Readable;
   judged: Promise<string>;
   judgeUsage(): Usage | undefined;
   dismiss(): void;
@@ -44,7 +44,7 @@ export function startJudge(
   });
   const stderr = captureOutput(child.stderr as Readable);
   return {
-    told: child.stdio[eventChannel] as Readable,
+    events: child.stdio[eventChannel] as Readable,
     judged: ended(child).then(() => stderr.text()),
     judgeUsage: () => usageOf(child.pid as number),
     dismiss: () => child.kill('SIGKILL'),

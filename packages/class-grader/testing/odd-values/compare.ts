@@ -25,7 +25,7 @@ import { type OddCase, writeSubmission } from './cases.ts';
 /** The verdicts of both graders: `passed`, `warned` (passed, with a warning about a limit), `stopped` (no mistake in the allowed calls), or how the milestone failed. */
 export type Comparison = OddCase & { atHome: string; inClass: string };
 
-const randomOptions = { seed: 1, seeds: 2, turnsToTell: 0 };
+const randomOptions = { seed: 1, seeds: 2, maxReportTurns: 0 };
 
 const noMoreCalls = 'no more calls';
 

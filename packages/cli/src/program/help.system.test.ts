@@ -112,9 +112,9 @@ test.for([
     'bench cluster --nodes 99',
     'クラスターを計測できません：--nodes が "99" です。1 から 9 までの整数を指定してください。',
   ],
-])('weekend %s: %s', async ([words, told]) => {
+])('weekend %s: %s', async ([words, expected]) => {
   const { code, stdout, stderr } = await runInProcess(...(words as string).split(' '));
-  expect(stderr).toContain(told);
+  expect(stderr).toContain(expected);
   expect(stderr).toMatch(/^[^\n]+\n$/);
   expect([code, stdout]).toEqual([2, '']);
 });

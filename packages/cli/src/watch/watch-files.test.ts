@@ -31,7 +31,7 @@ function followed(everyMs: number) {
       if (text === undefined) waiting.push(resolve);
       else resolve(text);
     });
-  return { file, next, told: messages };
+  return { file, next, messages };
 }
 
 const hour = 3_600_000;
@@ -43,7 +43,7 @@ test.for([
 ] as const)(
   '%s: detects an overwritten file, a replaced file, and a file that is empty for a moment',
   async ([, everyMs]) => {
-    const { file, next, told: messages } = followed(everyMs);
+    const { file, next, messages } = followed(everyMs);
     writeFileSync(file, 'in place');
     // macOS sends no event for a save right after the start. The first event that it sends must reveal this save.
     const finder = setInterval(() => writeFileSync(join(file, '..', '.DS_Store'), ''), 5);

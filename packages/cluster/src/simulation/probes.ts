@@ -88,8 +88,8 @@ export class Probes {
     const victim = (random.happens(0.75) && this.#cluster.leader) || random.pick(nodes);
     const others = nodes.filter((node) => node !== victim);
     const kind = random.pick(['partition', 'partition', 'deaf', nodes.length > 3 ? 'partial-cut' : 'mute'] as const);
-    const isToldSoon = run.hasIndexes && run.plan.holdTimeout <= 1_000 && (kind === 'partition' || kind === 'deaf');
-    const watcher = isToldSoon && (await this.#watch(victim, read));
+    const isNotifiedSoon = run.hasIndexes && run.plan.holdTimeout <= 1_000 && (kind === 'partition' || kind === 'deaf');
+    const watcher = isNotifiedSoon && (await this.#watch(victim, read));
     await run.time.pass(100);
     // The victim receives a read, but not the replies that confirm it. They arrive later, and so does the read again.
     network.cuts.set(victim.id, cutOf('deaf', [victim.id], ''));

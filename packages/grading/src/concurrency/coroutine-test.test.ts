@@ -11,7 +11,7 @@ const environmentWith = (...rejections: unknown[]): TestEnvironment => {
   let calls = 0;
   return {
     submission: '',
-    fences: [],
+    preloads: [],
     failures() {
       calls += 1;
       return calls > 1 ? rejections.splice(0) : [];

@@ -6,7 +6,7 @@ import type { Test } from './coroutine-test.ts';
 import { everyInterleaving, manyInterleavings, type SchedulePoints } from './interleavings.ts';
 
 const run = (test: Test, seed = 1, seeds = 100) =>
-  test({} as Concurrency, { seed, seeds }, { submission: '', fences: [], failures: () => [] });
+  test({} as Concurrency, { seed, seeds }, { submission: '', preloads: [], failures: () => [] });
 
 const runEvery = (act: (schedule: SchedulePoints) => Promise<void>) => run(everyInterleaving(act));
 

@@ -3,7 +3,7 @@
 /** The data for a new thread. */
 export interface Start {
   submission: string;
-  fences: readonly string[];
+  preloads: readonly string[];
 }
 
 export type Job =

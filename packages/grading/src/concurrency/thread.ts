@@ -5,7 +5,7 @@ import { observeAtomics, runJob } from './run-job.ts';
 import type { Job, SerializedError, Start, ThreadRequest, ThreadResponse } from './thread-jobs.ts';
 
 const port = parentPort as NonNullable<typeof parentPort>;
-const { submission, fences }: Start = workerData;
+const { submission, preloads }: Start = workerData;
 // The original functions, saved before the submission loads. The submission gets functions that record each call instead.
 const { add, load, wait, notify } = Atomics;
 
@@ -14,7 +14,7 @@ observeAtomics();
 
 const say = (report: ThreadResponse): void => port.postMessage(report);
 
-for (const fence of fences) await import(fence);
+for (const preload of preloads) await import(preload);
 try {
   const { concurrency: stage } = await import(submission);
   port.on('message', (order: ThreadRequest) => take(stage, order));

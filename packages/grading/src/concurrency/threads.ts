@@ -39,8 +39,8 @@ class Thread implements JobRunner {
   /** The callbacks for the next message of the thread. */
   #waiting = { done: (_value: unknown) => {}, failed: (_error: Error) => {} };
 
-  constructor({ submission, fences }: TestEnvironment) {
-    const start: Start = { submission, fences };
+  constructor({ submission, preloads }: TestEnvironment) {
+    const start: Start = { submission, preloads };
     this.#worker = new workerThreads.Worker(entry, {
       workerData: start,
       execArgv: ['--no-warnings'],

@@ -57,7 +57,7 @@ export function selectSteps(trace: Trace<Shape>, focus: Focus): Step[] {
       Ordered: to === node,
       Replicated: to === node && (index > request || changes(step)),
     };
-    return byKind[kind] ?? (nodes.includes(to) && isNews(step, all));
+    return byKind[kind] ?? (nodes.includes(to) && isNewInformation(step, all));
   };
   const steps: Step[] = [];
   for (const step of all.toReversed()) {
@@ -106,7 +106,7 @@ function kindOfSent(earlier: Trace<Shape>, { to, message }: Omit<Step, 'kind'>):
 }
 
 /** Gossip that changes nothing is news only the first time that it brings another version. */
-function isNews(step: Step, all: readonly Step[]): boolean {
+function isNewInformation(step: Step, all: readonly Step[]): boolean {
   const { kind, to, carried, before } = step;
   if (changes(step) || kind !== 'Gossip') return true;
   const isSame = (other: Step) => other.to === to && isEqual([other.carried, other.before], [carried, before]);

@@ -19,7 +19,7 @@ export class OutgoingModel {
   /** Each event, and the newest update about each member, with the number of messages that contained it. */
   readonly #due = new Map<string, { update: string; times: number }>();
   /** All updates that the member may send. */
-  readonly #news = new Set<string>();
+  readonly #newUpdates = new Set<string>();
 
   constructor(node: Node) {
     this.#node = node;
@@ -61,7 +61,7 @@ export class OutgoingModel {
     for (let messages = 0; this.ping(); messages++) check(messages < maxMessages, 'never-silent', { node });
     for (const due of this.#due.values())
       check(due.times >= this.#minTimes, 'update-dropped', { node, ...due, limit: this.#limit });
-    this.#news.clear();
+    this.#newUpdates.clear();
   }
 
   /** Checks and counts the updates that the member sent in its last handler call. */
@@ -74,7 +74,7 @@ export class OutgoingModel {
       // A member may repeat its refutation at any time, and a suspicion in each message to the suspect.
       const isLimited = (text: string): boolean =>
         !text.startsWith(`${node} is alive`) && !text.startsWith(`${to} is suspect`);
-      for (const text of texts.filter(isLimited)) this.#checkNews(text);
+      for (const text of texts.filter(isLimited)) this.#checkIsNew(text);
       if (texts.length === updatesPerMessage && view(this.#node, to)?.status !== 'suspect') this.#checkOrder(texts);
       for (const due of this.#due.values()) {
         if (!texts.includes(due.update)) continue;
@@ -84,10 +84,10 @@ export class OutgoingModel {
     }
   }
 
-  #checkNews(text: string): void {
+  #checkIsNew(text: string): void {
     const [member = ''] = text.split(' ');
     const stored = view(this.#node, member) ? `${member} is ${entryOf(this.#node, member)}` : '';
-    check(this.#news.has(text), 'old-news-again', { node: this.#node.me, update: text, stored });
+    check(this.#newUpdates.has(text), 'old-news-again', { node: this.#node.me, update: text, stored });
   }
 
   /** Checks that a full message contains the updates that were sent least often. */
@@ -101,7 +101,7 @@ export class OutgoingModel {
   /** Allows the member to send its own entry again if the received update is outdated. */
   #allowCorrection(received: MemberUpdate): void {
     const known = `${received.member} is ${entryOf(this.#node, received.member)}`;
-    if (known !== formatUpdate(received)) this.#news.add(known);
+    if (known !== formatUpdate(received)) this.#newUpdates.add(known);
   }
 
   #expect(each: Update): void {
@@ -109,6 +109,6 @@ export class OutgoingModel {
     const key = each.kind === 'event' ? text : each.member;
     if (this.#due.get(key)?.update === text) return;
     this.#due.set(key, { update: text, times: 0 });
-    this.#news.add(text);
+    this.#newUpdates.add(text);
   }
 }

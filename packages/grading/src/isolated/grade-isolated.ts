@@ -28,7 +28,7 @@ export class IsolatedGrader {
   }
 
   /** Grades one submission at a time. */
-  async prove(proof: Proof): Promise<IsolatedOutcome> {
+  async run(proof: Proof): Promise<IsolatedOutcome> {
     const worker = this.#worker ?? this.#start();
     const proved = new Promise<IsolatedOutcome>((done, failed) => {
       this.#waiting = { done, failed };

@@ -14,7 +14,7 @@ parentPort?.on('message', async ({ stage, submission, milestone: id, randomOptio
   const milestone = suite.milestones.find((each) => each.id === id);
   if (!milestone) throw new Error(`Cannot run the milestone ${id}: ${stage} does not have it`);
   const module = await import(submission);
-  const environment = { submission, fences: [], failures: () => failed.splice(0) };
+  const environment = { submission, preloads: [], failures: () => failed.splice(0) };
   parentPort?.postMessage(
     await runMilestone(
       milestone,

@@ -147,18 +147,18 @@ export class StageCalls {
     else if (isPlacement(value)) this.#show(call, value.task);
     else if (isMachine(value)) {
       for (const item of [value, ...value.tasks]) this.#rows.set(item.id, rowOf(item));
-      for (const task of value.tasks) this.#tell(task.id, formatTask(task));
-      this.#tell(value.id, formatMachine(value));
+      for (const task of value.tasks) this.#addIfChanged(task.id, formatTask(task));
+      this.#addIfChanged(value.id, formatMachine(value));
       this.addEvent(...describeMachine(call, value));
     } else if (isTask(value)) {
       this.#rows.set(value.id, rowOf(value));
-      this.#tell(value.id, formatTask(value));
+      this.#addIfChanged(value.id, formatTask(value));
       this.addEvent(describeTask(call, value));
     } else if (typeof value === 'object' && value !== null)
       for (const item of Object.values(value)) this.#show(call, item);
   }
 
-  #tell(id: string, line: string): void {
+  #addIfChanged(id: string, line: string): void {
     if (this.#shown.get(id) === line) return;
     this.#shown.set(id, line);
     this.story.push(line);

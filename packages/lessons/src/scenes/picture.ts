@@ -45,7 +45,7 @@ export interface RumourPeriod {
   /** The members that know the news at the end of the period. */
   informed: readonly number[];
   /** The messages that brought the news to a member. */
-  news: readonly (readonly [from: number, to: number])[];
+  deliveries: readonly (readonly [from: number, to: number])[];
   /** The number of all messages. */
   sent: number;
 }

@@ -40,7 +40,7 @@ describe.each<SearchedStage>([...raftStages, 'snapshots'])('%s', (stage) => {
 
   async function isCalledConvention(file: string, milestone: Milestone<Handlers>): Promise<boolean> {
     const handlers = (await loadHandlers(stage, `${file}.ts`)) as Handlers;
-    const outcome = await runMilestoneSafely(milestone, handlers, { ...defaultRandomOptions, turnsToTell: 0 });
+    const outcome = await runMilestoneSafely(milestone, handlers, { ...defaultRandomOptions, maxReportTurns: 0 });
     const mistake = outcome.kind === 'broken' ? outcome.broken.mistake : undefined;
     return purposeOf(stage, milestone.id, mistake) === 'convention';
   }

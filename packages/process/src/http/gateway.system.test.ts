@@ -33,11 +33,11 @@ function createTestGateway() {
     };
   };
   const next = () => new Promise<void>((resolve) => waiting.push(resolve));
-  return { told: messages, open, next, door: () => nodeHandle as NodeHandle<Probe> };
+  return { messages, open, next, door: () => nodeHandle as NodeHandle<Probe> };
 }
 
 test('a client sends a request to its own node and to another one, and receives both answers', async () => {
-  const { told: messages, open, next, door: nodeHandle } = createTestGateway();
+  const { messages, open, next, door: nodeHandle } = createTestGateway();
   const [n1] = await startTwoNodes({ protocol: answering, gateway: open }, { protocol: answering });
   await until(n1, ({ peers }) => peers.n2?.connected === true);
   const client = clientAddress('n1', 'c7');
@@ -65,7 +65,7 @@ test('a message to an address outside the cluster still stops the sender', async
 });
 
 test('a peer can send only for its own clients', async () => {
-  const { told: messages, open, next } = createTestGateway();
+  const { messages, open, next } = createTestGateway();
   const unusedAddress = { host: '127.0.0.1', port: 0 };
   const node = await startNode({ protocol: answering, peers: { n2: unusedAddress, n3: unusedAddress }, gateway: open });
   const peer = new RawConnection(node.listen);

@@ -49,13 +49,13 @@ function describe(message: Message): string {
     case 'ConfirmLeaderReply':
       return `${message.kind} round=${message.round}`;
     case 'Request':
-      return `Request ${told(message.id)}${message.ask.kind} ${subject(message.ask)}`;
+      return `Request ${formatId(message.id)}${message.ask.kind} ${subject(message.ask)}`;
     case 'Reply':
-      return `Reply ${told(message.id)}${outcome(message.answer)}`;
+      return `Reply ${formatId(message.id)}${outcome(message.answer)}`;
     case 'LockRequest':
-      return `LockRequest ${told(message.id)}${message.ask.kind}`;
+      return `LockRequest ${formatId(message.id)}${message.ask.kind}`;
     case 'NodeReply':
-      return `NodeReply ${told(message.id)}${message.answer.kind}`;
+      return `NodeReply ${formatId(message.id)}${message.answer.kind}`;
     case 'LockSupport':
       return `LockSupport ${message.asks ? 'asked' : 'confirmed'}`;
     default:
@@ -64,7 +64,7 @@ function describe(message: Message): string {
   }
 }
 
-const told = ({ session, seq }: RequestId): string => (session === null ? '' : `${session}#${seq} `);
+const formatId = ({ session, seq }: RequestId): string => (session === null ? '' : `${session}#${seq} `);
 
 /** Returns the key of a request, and the value of a write. */
 function subject(ask: ClientOperation): string {

@@ -37,6 +37,6 @@ async function runTask(request: DebugRequest, debug: DebugTask, onEvent: (event:
   const { stage, file, milestone, randomOptions, otherStages, limits } = request;
   const job = { stage: stage.name, imports: stage.imports, file, milestone, randomOptions, otherStages, debug };
   const { ending } = await runSubmission(job, limits, { onEvent });
-  if (ending.kind === 'our-mistake') throw new Error(ending.told);
+  if (ending.kind === 'our-mistake') throw new Error(ending.message);
   if (ending.kind === 'refused') throw new UserError(t('debug-no-failure'));
 }

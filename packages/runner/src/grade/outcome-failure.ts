@@ -53,7 +53,7 @@ export function failureFrom(
         message: violation.message,
         ...(violation.mistake && { mistake: withFormerNames(stage.name, violation.mistake) }),
         story: violation.story,
-        ...furtherTold(violation),
+        ...failureDetails(violation),
         replay: replayCommand(request, id, violation.seed ?? seed),
         hint: violation.hint ?? hint,
       };
@@ -66,7 +66,7 @@ export function failureFrom(
         message: formatMistake(text, 'en'),
         mistake,
         story: outcome.story,
-        ...furtherTold(outcome),
+        ...failureDetails(outcome),
         replay: replayCommand(request, id, outcome.seed ?? seed),
         hint: text.hint ?? hint,
       };
@@ -85,7 +85,7 @@ function withSourceLocations(violation: RuleViolation, stage: string, file: stri
   return { ...violation, mistake, ...(text && { message: formatMistake(text, 'en') }) };
 }
 
-const furtherTold = ({
+const failureDetails = ({
   chance,
   seed,
   trace,

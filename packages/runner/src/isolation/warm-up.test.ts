@@ -12,7 +12,7 @@ async function warmUpWith(job: object, { savedAfter = Infinity, msPerCall = 0 } 
   onTestFinished(() => clock.mockRestore());
   const milestones = ['a', 'b'].map((id) => ({
     id,
-    prove(stage: { onRequestVoteReply(...args: unknown[]): void }) {
+    run(stage: { onRequestVoteReply(...args: unknown[]): void }) {
       for (const from of ['n2', 'n3']) {
         stage.onRequestVoteReply({ role: { kind: 'follower' } }, from, {}, {});
         calls.push(id);

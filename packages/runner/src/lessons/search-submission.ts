@@ -24,7 +24,7 @@ export async function searchSubmission<Task extends HarmTask>(
       if (event.kind === 'harm') result = event.result;
     },
   });
-  if (ending.kind === 'our-mistake') throw new Error(ending.told);
+  if (ending.kind === 'our-mistake') throw new Error(ending.message);
   if (!result) throw new UserError(t('why-stopped', { file: displayPath(file) }));
   return result as Results[Task['kind']];
 }

@@ -42,7 +42,7 @@ export function shrink<S extends Shape>(
   for (let size = Number.POSITIVE_INFINITY; best.deeds.length < size && budget.left > 0; ) {
     size = best.deeds.length;
     best = withFewerNodes(best, stillFails);
-    best = withFewerDeeds(best, stillFails, budget);
+    best = withFewerSteps(best, stillFails, budget);
   }
   return replayAsRecorded(best, stillFails);
 }
@@ -72,7 +72,7 @@ function withFewerNodes<S extends Shape>(script: Script<S>, stillFails: StillFai
   return best;
 }
 
-function withFewerDeeds<S extends Shape>(script: Script<S>, stillFails: StillFails<S>, budget: Budget): Script<S> {
+function withFewerSteps<S extends Shape>(script: Script<S>, stillFails: StillFails<S>, budget: Budget): Script<S> {
   const deeds = minimizeList<ScriptStep<S>>(
     script.deeds,
     (part) => stillFails({ ...script, deeds: part })?.deeds,

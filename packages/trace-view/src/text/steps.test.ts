@@ -55,11 +55,11 @@ test('a step contains its node’s state, the changes, and the effects', () => {
 });
 
 describe('rounds', () => {
-  const told = (lines: readonly string[]) => findRepeatedRounds(lines, (line) => line.replaceAll(/@\d+/g, '@'));
+  const findRounds = (lines: readonly string[]) => findRepeatedRounds(lines, (line) => line.replaceAll(/@\d+/g, '@'));
 
   test('that differ only in their numbers are shown once at the start and once at the end', () => {
     const lines = ['begin', 'ask @1', 'no @1', 'ask @2', 'no @2', 'ask @3', 'no @3', 'ask @4', 'no @4', 'end'];
-    expect(told(lines)).toEqual([
+    expect(findRounds(lines)).toEqual([
       'begin',
       { first: ['ask @1', 'no @1'], between: 2, last: ['ask @4', 'no @4'] },
       'end',
@@ -68,6 +68,6 @@ describe('rounds', () => {
 
   test('are not combined if there are only two, or if their words differ', () => {
     const lines = ['ask @1', 'no @1', 'ask @2', 'no @2', 'ask @3', 'yes @3'];
-    expect(told(lines)).toEqual(lines);
+    expect(findRounds(lines)).toEqual(lines);
   });
 });

@@ -94,11 +94,11 @@ function foldedFromTheStart(all: readonly Line[], maxLines: number): Part[] {
 }
 
 /** Replaces two or more neighbouring lines that can be left out by one line that says how many there were. */
-function fold(all: readonly Line[], needNotBeTold: (line: Line, place: number) => boolean, what: OmittedKind): Part[] {
+function fold(all: readonly Line[], canOmit: (line: Line, place: number) => boolean, what: OmittedKind): Part[] {
   const story: Part[] = [];
   let run: Line[] = [];
   for (const [i, line] of all.entries()) {
-    const folds = i < all.length - 1 && needNotBeTold(line, i);
+    const folds = i < all.length - 1 && canOmit(line, i);
     if (folds) run.push(line);
     if (folds) continue;
     story.push(...folded(run, what), whole(line));

@@ -44,9 +44,9 @@ export function encodeEvent<S extends Shape>(event: UntimedEvent<S>): string | u
 function withDetails(envelope: Envelope): string {
   const { sentence, details } = encodeMessage(envelope);
   if (details === '') return sentence;
-  const hasNews =
+  const hasUpdates =
     ['updates', 'members'].some((field) => field in envelope.message) || envelope.message.kind === 'Gossip';
-  return phrase(hasNews ? 'with-news' : 'with-details', { sentence, details });
+  return phrase(hasUpdates ? 'with-news' : 'with-details', { sentence, details });
 }
 
 const timer = (node: string, name: string): string =>

@@ -48,8 +48,8 @@ async function speak(chosen: Language): Promise<void> {
  */
 async function tellServer(chosen: Language): Promise<void> {
   if (chosen === (server ?? 'en')) return;
-  const told = await fetch(`/api/language/${chosen}`, { method: 'POST' }).catch(() => undefined);
-  if (told?.ok) server = chosen;
+  const response = await fetch(`/api/language/${chosen}`, { method: 'POST' }).catch(() => undefined);
+  if (response?.ok) server = chosen;
 }
 
 effect(() => {

@@ -2,7 +2,7 @@
 import type { Answer } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 
-export async function getJson<Told>(path: string): Promise<Told> {
+export async function getJson<Body>(path: string): Promise<Body> {
   const answer = await fetch(path);
   const { openTheLink, notRead } = words.peek().shell;
   if (!answer.ok) throw new Error(answer.status === 403 ? openTheLink : notRead(path, answer.status));
@@ -13,7 +13,7 @@ export async function getJson<Told>(path: string): Promise<Told> {
 export const postCommand = (path: string, body?: object): Promise<Answer> => post<Answer>(path, body);
 
 /** Returns the response, or the reason for a failure. Never throws, even if the server does not respond. */
-export async function post<Told>(path: string, body: object = {}): Promise<Told | Answer> {
+export async function post<Body>(path: string, body: object = {}): Promise<Body | Answer> {
   try {
     const headers = { 'Content-Type': 'application/json' };
     const answer = await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) });
@@ -23,7 +23,7 @@ export async function post<Told>(path: string, body: object = {}): Promise<Told 
   }
 }
 
-export const isAnswer = (told: object): told is Answer => 'ok' in told;
+export const isAnswer = (response: object): response is Answer => 'ok' in response;
 
 /**
  * Subscribes to the server's events by name. Returns a function that unsubscribes. `onLine` is called when the connection

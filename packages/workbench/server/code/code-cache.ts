@@ -13,29 +13,29 @@ export class CodeCache {
   readonly hash: string;
   /** A hash of all files. It changes when a file changes. */
   readonly stamp: string;
-  readonly #fence: ImportRules;
+  readonly #importRules: ImportRules;
   readonly #sources: ReadonlyMap<string, string>;
   readonly #ready = new Map<string, string | undefined>();
 
-  constructor(fence: ImportRules) {
-    this.#fence = fence;
-    this.stamp = stampOf(fence);
+  constructor(importRules: ImportRules) {
+    this.#importRules = importRules;
+    this.stamp = stampOf(importRules);
     this.#sources = new Map(
-      filesOf(fence).map((path) => [path, unseal(readFileSync(join(fence.root, path), 'utf8'))] as const),
+      filesOf(importRules).map((path) => [path, unseal(readFileSync(join(importRules.root, path), 'utf8'))] as const),
     );
     const hash = createHash('sha256');
-    for (const name of fence.framework) hash.update(`${fence.lead(name)}\0`);
+    for (const name of importRules.framework) hash.update(`${importRules.lead(name)}\0`);
     for (const [path, source] of this.#sources) hash.update(`${path}\0${source}\0`);
     this.hash = hash.digest('hex').slice(0, 16);
   }
 
   get isOld(): boolean {
-    return stampOf(this.#fence) !== this.stamp;
+    return stampOf(this.#importRules) !== this.stamp;
   }
 
   /** Returns the names of the files in `mutants`, `variants` or `checkpoints`. */
   names(part: string): string[] {
-    const home = `${this.#fence.home}/${part}/`;
+    const home = `${this.#importRules.home}/${part}/`;
     return [...this.#sources.keys()]
       .filter((path) => path.startsWith(home))
       .map((path) => path.slice(home.length).replace(/[.]ts$/, ''));
@@ -49,7 +49,7 @@ export class CodeCache {
     const source = this.#sources.get(path);
     if (source === undefined) return undefined;
     if (!this.#ready.has(path)) {
-      const module = moduleOf(path, source, this.#fence);
+      const module = moduleOf(path, source, this.#importRules);
       this.#ready.set(path, module.kind === 'module' ? module.text : undefined);
     }
     return this.#ready.get(path);
@@ -78,10 +78,10 @@ function filesOf({ root, home }: ImportRules): string[] {
 
 const entriesOf = (folder: string): Dirent[] => (existsSync(folder) ? listEntries(folder) : []);
 
-const stampOf = (fence: ImportRules): string =>
-  filesOf(fence)
+const stampOf = (importRules: ImportRules): string =>
+  filesOf(importRules)
     .map((path) => {
-      const { mtimeMs, size } = statSync(join(fence.root, path));
+      const { mtimeMs, size } = statSync(join(importRules.root, path));
       return `${path} ${mtimeMs} ${size}`;
     })
     .join('\n');

@@ -12,7 +12,7 @@ const flushEvery = 50;
 
 export class ClusterWatch {
   readonly #hand: ClusterController;
-  readonly #tell: (event: ClusterEvent) => void;
+  readonly #report: (event: ClusterEvent) => void;
   readonly #relay = new Relay((id, state) => this.#heard(id, state));
   readonly #states = new Map<string, NodeState>();
   readonly #fresh = new Set<string>();
@@ -21,7 +21,7 @@ export class ClusterWatch {
 
   constructor(hand: ClusterController, report: (event: ClusterEvent) => void) {
     this.#hand = hand;
-    this.#tell = report;
+    this.#report = report;
   }
 
   /** Starts or stops watching. `readers`: the number of pages that show the cluster. */
@@ -43,7 +43,7 @@ export class ClusterWatch {
       if (!seen?.nodes.some((node) => node.id === id && node.life !== 'stopped')) this.#states.delete(id);
     const shown = JSON.stringify(seen ?? null);
     const cluster = seen ? { ...seen, nodes: seen.nodes.map((node) => this.#withState(node)) } : null;
-    if (shown !== this.#shown) this.#tell({ kind: 'cluster', cluster });
+    if (shown !== this.#shown) this.#report({ kind: 'cluster', cluster });
     this.#shown = shown;
     return cluster;
   }
@@ -68,7 +68,7 @@ export class ClusterWatch {
   #flush(): void {
     for (const id of this.#fresh) {
       const state = this.#states.get(id);
-      if (state) this.#tell({ kind: 'node', id, state });
+      if (state) this.#report({ kind: 'node', id, state });
     }
     this.#fresh.clear();
   }

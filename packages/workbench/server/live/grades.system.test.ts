@@ -17,18 +17,18 @@ function bench() {
     },
     (event: GradeEvent) => messages.push(`${event.run} ${event.kind}`),
   );
-  return { grades, waiting, told: messages };
+  return { grades, waiting, messages };
 }
 
 test('a newer grade cancels the older one, which then sends no more events', async () => {
-  const { grades, waiting, told } = bench();
+  const { grades, waiting, messages } = bench();
   const first = grades.start('election', 'asked');
   const second = grades.start('election', 'saved');
   expect(waiting.map(({ signal }) => signal.aborted)).toEqual([true, false]);
   waiting[0]?.resolve(grade);
   waiting[1]?.resolve({ ...grade, ms: 2 });
   await Promise.all([first, second]);
-  expect(told).toEqual(['1 began', '2 began', '1 called-off', '2 graded']);
+  expect(messages).toEqual(['1 began', '2 began', '1 called-off', '2 graded']);
   expect(grades.standing('election').grade?.ms).toBe(2);
 });
 
@@ -40,10 +40,10 @@ test('grades of two stages run in parallel', () => {
 });
 
 test('reports an error of the grader as such', async () => {
-  const { grades, waiting, told } = bench();
+  const { grades, waiting, messages } = bench();
   const run = grades.start('election', 'asked');
   waiting[0]?.reject(new Error('no memory'));
   await run;
-  expect(told).toEqual(['1 began', '1 could-not']);
+  expect(messages).toEqual(['1 began', '1 could-not']);
   expect(grades.standing('election')).toMatchObject({ running: false, error: expect.stringContaining('no memory') });
 });

@@ -9,16 +9,16 @@ type Untagged<Event> = Event extends unknown ? Omit<Event, 'stage' | 'run'> : ne
 type Run = Pick<GradeStanding, 'run' | 'earlier' | 'error'>;
 
 export class Grades {
-  readonly #hands: Pick<WorkbenchBackend, 'grade' | 'language'>;
-  readonly #tell: (event: GradeEvent) => void;
+  readonly #backend: Pick<WorkbenchBackend, 'grade' | 'language'>;
+  readonly #report: (event: GradeEvent) => void;
   readonly #underWay = new Map<string, AbortController>();
   readonly #last = new Map<string, WireGrade>();
   readonly #newest = new Map<string, Run>();
   #runs = 0;
 
   constructor(backend: Pick<WorkbenchBackend, 'grade' | 'language'>, report: (event: GradeEvent) => void) {
-    this.#hands = backend;
-    this.#tell = report;
+    this.#backend = backend;
+    this.#report = report;
   }
 
   /**
@@ -32,16 +32,16 @@ export class Grades {
     const { grade: last, earlier } = this.standing(stage);
     const newest: Run = { run, earlier: last && !last.milestones.some(isUntested) ? last.milestones : earlier };
     this.#newest.set(stage, newest);
-    const report = (event: Untagged<GradeEvent>) => this.#tell({ stage, run, ...event } as GradeEvent);
+    const report = (event: Untagged<GradeEvent>) => this.#report({ stage, run, ...event } as GradeEvent);
     report({ kind: 'began', why });
     try {
-      const grade = await this.#hands.grade(stage, (step) => !own.signal.aborted && report(step), own.signal);
+      const grade = await this.#backend.grade(stage, (step) => !own.signal.aborted && report(step), own.signal);
       if (own.signal.aborted) return report({ kind: 'called-off' });
       this.#last.set(stage, grade);
       report({ kind: 'graded', grade });
     } catch (error) {
       if (own.signal.aborted) return report({ kind: 'called-off' });
-      newest.error = isRefusal(error) ? error.message : wordsOf(this.#hands.language()).graderBroke(String(error));
+      newest.error = isRefusal(error) ? error.message : wordsOf(this.#backend.language()).graderFailed(String(error));
       report({ kind: 'could-not', message: newest.error });
     } finally {
       if (this.#underWay.get(stage) === own) this.#underWay.delete(stage);

@@ -9,7 +9,7 @@ import { rumour } from './rumour.ts';
 const quiet = (stage: Membership, count: number): Membership[] =>
   Array(count).fill({ ...stage, selectUpdates: () => [] });
 
-const newsOfN3 = (kind: Status, from: Address): Message => ({
+const updateAboutN3 = (kind: Status, from: Address): Message => ({
   kind: 'gossip',
   updates: [{ kind, member: 'n3', incarnation: 1, from }],
 });
@@ -70,14 +70,14 @@ export const scenes: Scenes<Membership> = {
       const members = new Members([...quiet(stage, 1), ...quiet(reference, 2)]);
       const { sim } = members;
       members.beat();
-      const older = sim.inject('n3', 'n1', newsOfN3('alive', 'n3'));
+      const older = sim.inject('n3', 'n1', updateAboutN3('alive', 'n3'));
       sim.drop(older);
       members.beat();
       sim.crash('n3');
       members.probeUntil('n2', 'n3');
       members.endPeriod('n2');
       members.fire('n2', 'suspicion n3');
-      members.send('n2', 'n1', newsOfN3('dead', 'n2'));
+      members.send('n2', 'n1', updateAboutN3('dead', 'n2'));
       const first = members.status('n1', 'n3');
       members.beat();
       sim.deliver(sim.duplicate(older));

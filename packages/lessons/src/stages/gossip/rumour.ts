@@ -32,7 +32,7 @@ export const rumour: Scene<Membership> = {
 function spread(stage: Membership): RumourPeriod[] {
   const informed = new Set([0]);
   const senders = new Map<string, string>();
-  let [sent, news] = [0, [] as [number, number][]];
+  let [sent, deliveries] = [0, [] as [number, number][]];
   const node = withoutPushPull(knowingAll(gossipNode(stage)));
   const sim = simulate<Gossip>({
     seed: 1,
@@ -41,7 +41,7 @@ function spread(stage: Membership): RumourPeriod[] {
       const member = names.indexOf(name);
       if (running.state(name)?.members[subject]?.status === 'left' && !informed.has(member)) {
         informed.add(member);
-        news.push([names.indexOf(senders.get(name) ?? name), member]);
+        deliveries.push([names.indexOf(senders.get(name) ?? name), member]);
       }
       sent += sends.length;
       for (const { to, message } of sends)
@@ -52,12 +52,12 @@ function spread(stage: Membership): RumourPeriod[] {
   sim.crash(subject);
   const updates = [{ kind: 'left', member: subject, incarnation: 1, from: subject } as const];
   sim.deliver(sim.inject(subject, 'n1', { kind: 'gossip', updates }));
-  const periods: RumourPeriod[] = [{ informed: [0], news: [], sent: 0 }];
+  const periods: RumourPeriod[] = [{ informed: [0], deliveries: [], sent: 0 }];
   while (informed.size < memberCount && periods.length <= maxPeriods) {
     sim.run({ until: sim.now + probeInterval, steps: maxSteps });
     if (sim.failure) throw sim.failure.error;
-    periods.push({ informed: [...informed], news, sent });
-    [sent, news] = [0, []];
+    periods.push({ informed: [...informed], deliveries, sent });
+    [sent, deliveries] = [0, []];
   }
   return periods;
 }

@@ -5,24 +5,24 @@ import type { Upcoming } from '../../pages/playground/worker/messages.ts';
 
 export const run = {
   byHand: formatManualAction,
-  news(news: RunUpdate): string {
-    switch (news.kind) {
+  update(update: RunUpdate): string {
+    switch (update.kind) {
       case 'threw':
-        return `The code of ${news.node} threw an error, and the node is down.`;
+        return `The code of ${update.node} threw an error, and the node is down.`;
       case 'crashed':
-        return `${news.node} has crashed.`;
+        return `${update.node} has crashed.`;
       case 'started':
-        return `${news.node} has started again.`;
+        return `${update.node} has started again.`;
       case 'leads':
-        return `${news.node} is the leader of term ${news.term}.`;
+        return `${update.node} is the leader of term ${update.term}.`;
       case 'stands':
-        return `${news.node} starts an election in term ${news.term}.`;
+        return `${update.node} starts an election in term ${update.term}.`;
       case 'leads-no-longer':
-        return `${news.node} no longer leads.`;
+        return `${update.node} no longer leads.`;
       case 'commits':
-        return `${news.node} commits entry ${news.index}.`;
+        return `${update.node} commits entry ${update.index}.`;
       default:
-        return news satisfies never;
+        return update satisfies never;
     }
   },
   upcoming(next: Upcoming): string {

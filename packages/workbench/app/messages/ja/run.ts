@@ -4,30 +4,30 @@ import type { UserAction } from '../../../run/index.ts';
 import type { Words } from '../en.ts';
 
 export const run: Words['run'] = {
-  byHand({ deed, line, done }) {
-    const own = `手動：${deedInWords(deed)}`;
+  byHand({ action, line, done }) {
+    const own = `手動：${describeAction(action)}`;
     if (!done) return `${own}（できませんでした）`;
     // Omits the transcript's line if it only repeats the description of the action.
-    return line === '' || line === formatAction(deed) ? own : `${own}：${line}`;
+    return line === '' || line === formatAction(action) ? own : `${own}：${line}`;
   },
-  news(news) {
-    switch (news.kind) {
+  update(update) {
+    switch (update.kind) {
       case 'threw':
-        return `${news.node} のコードが例外を投げ、ノードは停止しました。`;
+        return `${update.node} のコードが例外を投げ、ノードは停止しました。`;
       case 'crashed':
-        return `${news.node} がクラッシュしました。`;
+        return `${update.node} がクラッシュしました。`;
       case 'started':
-        return `${news.node} が再び起動しました。`;
+        return `${update.node} が再び起動しました。`;
       case 'leads':
-        return `${news.node} がターム ${news.term} のリーダーになりました。`;
+        return `${update.node} がターム ${update.term} のリーダーになりました。`;
       case 'stands':
-        return `${news.node} がターム ${news.term} の候補者になりました。`;
+        return `${update.node} がターム ${update.term} の候補者になりました。`;
       case 'leads-no-longer':
-        return `${news.node} はもうリーダーではありません。`;
+        return `${update.node} はもうリーダーではありません。`;
       case 'commits':
-        return `${news.node} がエントリ ${news.index} をコミットしました。`;
+        return `${update.node} がエントリ ${update.index} をコミットしました。`;
       default:
-        return news satisfies never;
+        return update satisfies never;
     }
   },
   upcoming(next) {
@@ -60,37 +60,37 @@ const timers: Record<Fired, string> = {
   snapshot: 'スナップショット作成のタイマー',
 };
 
-function deedInWords(deed: UserAction): string {
-  switch (deed.kind) {
+function describeAction(action: UserAction): string {
+  switch (action.kind) {
     case 'crash':
-      return `${deed.node} をクラッシュ`;
+      return `${action.node} をクラッシュ`;
     case 'restart':
-      return `${deed.node} を再起動`;
+      return `${action.node} を再起動`;
     case 'pause':
-      return `${deed.node} を一時停止`;
+      return `${action.node} を一時停止`;
     case 'resume':
-      return `${deed.node} を再開`;
+      return `${action.node} を再開`;
     case 'cut':
-      return `${deed.from} → ${deed.to} を切断`;
+      return `${action.from} → ${action.to} を切断`;
     case 'join':
-      return `${deed.from} → ${deed.to} を再接続`;
+      return `${action.from} → ${action.to} を再接続`;
     case 'heal':
       return 'ネットワークを復旧';
     case 'drop':
-      return `メッセージ ${deed.id} を破棄`;
+      return `メッセージ ${action.id} を破棄`;
     case 'duplicate':
-      return `メッセージ ${deed.id} を複製`;
+      return `メッセージ ${action.id} を複製`;
     case 'deliver':
-      return `メッセージ ${deed.id} を配達`;
+      return `メッセージ ${action.id} を配達`;
     case 'hold':
-      return `メッセージ ${deed.id} を ${deed.by} ms 遅延`;
+      return `メッセージ ${action.id} を ${action.by} ms 遅延`;
     case 'fire':
-      return `${deed.node} の${timers[deed.timer]}を発生`;
+      return `${action.node} の${timers[action.timer]}を発生`;
     case 'ask':
-      return deed.ask.kind === 'put'
-        ? `${deed.node} に ${deed.ask.key}=${deed.ask.value} の書き込みをリクエスト`
-        : `${deed.node} に ${deed.ask.kind} をリクエスト`;
+      return action.ask.kind === 'put'
+        ? `${action.node} に ${action.ask.key}=${action.ask.value} の書き込みをリクエスト`
+        : `${action.node} に ${action.ask.kind} をリクエスト`;
     default:
-      return deed satisfies never;
+      return action satisfies never;
   }
 }

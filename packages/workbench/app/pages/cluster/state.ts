@@ -56,9 +56,9 @@ export function watchCluster(): () => void {
 
 function look(): void {
   getJson<{ cluster: ClusterView | null; scenarios: readonly ScenarioCard[]; docker: boolean }>('/api/cluster').then(
-    (told) => {
-      scenarios.value = told.scenarios;
-      docker.value = told.docker;
+    (response) => {
+      scenarios.value = response.scenarios;
+      docker.value = response.docker;
     },
     (error: Error) => {
       answer.value = { ok: false, message: error.message };
@@ -105,11 +105,11 @@ export async function tell(wish: ClusterCommand): Promise<void> {
   busy.value = wish.kind;
   answer.value = undefined;
   if (wish.kind === 'load' && wish.on) samples.value = [];
-  const told = await postCommand('/api/cluster', wish);
+  const response = await postCommand('/api/cluster', wish);
   busy.value = undefined;
-  answer.value = told;
-  if (told.ok) say(told.message);
-  else announce(told.message);
+  answer.value = response;
+  if (response.ok) say(response.message);
+  else announce(response.message);
 }
 
 function see(next: ClusterView | null): void {

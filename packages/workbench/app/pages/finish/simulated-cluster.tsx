@@ -2,7 +2,7 @@
 import type { Answer, ClientOperation } from '@weekend/raft';
 import { stageNames } from '../../../run/index.ts';
 import { words } from '../../messages/words.ts';
-import { act, close, open, play, scene, select, setup, speed, told, trouble } from '../playground/model.ts';
+import { act, close, listedEvents, open, play, scene, select, setup, speed, trouble } from '../playground/model.ts';
 import { Logs, RingCard } from '../playground/panels/cluster.tsx';
 import { Notices } from '../playground/panels/notices.tsx';
 import { valueText } from '../playground/words.ts';
@@ -30,7 +30,7 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
   async function request(ask: ClientOperation, isExpected: (answer: Answer) => boolean): Promise<void> {
     const since = scene.peek()?.index ?? 0;
     await act({ kind: 'ask', node: findAgreedLeader(nodes()) ?? 'n1', ask });
-    const findAnswer = () => told.value.find(({ index, reply }) => reply && index > since)?.reply?.answer;
+    const findAnswer = () => listedEvents.value.find(({ index, reply }) => reply && index > since)?.reply?.answer;
     const answer = await runUntil(findAnswer, timeouts.request);
     if (!isExpected(answer)) throw new Error(words.peek().finish.wrongReply(valueText(answer)));
   }

@@ -1,7 +1,7 @@
 /** The three hints of a milestone, shown one at a time. The comparison with the solution follows the last hint. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { Hints as Told } from '../../../server/http-types.ts';
+import type { Hints as ShownHints } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
@@ -10,7 +10,7 @@ import { Comparison } from './comparison.tsx';
 import { shown } from './grades.ts';
 
 /** The hints that the student has opened, by stage, milestone and first hint. */
-const told = signal<Readonly<Record<string, Told>>>({});
+const shownHints = signal<Readonly<Record<string, ShownHints>>>({});
 const trouble = signal('');
 
 interface HintsProps {
@@ -26,7 +26,7 @@ interface HintsProps {
 export const Hints = ({ stage, milestone, title, first, children }: HintsProps) => {
   const path = `${stage}/${milestone}`;
   const key = `${path}/${first}`;
-  const now = told.value[key];
+  const now = shownHints.value[key];
   const w = words.value.grade;
   const left = now ? now.most - now.hints.length : undefined;
   const label = left === undefined ? w.showHint : w.oneMore(left);
@@ -59,9 +59,9 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
 };
 
 async function oneMore(path: string, key: string): Promise<void> {
-  const given = await post<Told>(`/api/hint/${path}`);
+  const given = await post<ShownHints>(`/api/hint/${path}`);
   trouble.value = isAnswer(given) ? given.message : '';
   if (isAnswer(given)) return;
-  told.value = { ...told.value, [key]: given };
+  shownHints.value = { ...shownHints.value, [key]: given };
   announce(given.hints.at(-1) ?? '');
 }

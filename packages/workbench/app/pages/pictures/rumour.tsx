@@ -60,8 +60,8 @@ const Ring: FunctionComponent<{ memberCount: number; periods: readonly RumourPer
   const informed = periods.at(-1)?.informed ?? [];
   return (
     <svg viewBox="-112 -112 224 224" aria-hidden="true">
-      {periods.flatMap(({ news }, i) =>
-        news.map(([from, to]) => (
+      {periods.flatMap(({ deliveries }, i) =>
+        deliveries.map(([from, to]) => (
           <path
             key={to}
             class={i === periods.length - 1 ? 'latest' : undefined}

@@ -7,13 +7,13 @@ import { getJson } from '../server.ts';
 const stage = 'kv-store';
 
 /** The translations, by language and English sentence. */
-const told = signal<Readonly<Record<string, string>>>({});
+const translations = signal<Readonly<Record<string, string>>>({});
 const requests = new Map<string, Promise<string>>();
 
 /** Returns the English sentence until the translation has arrived. */
 export function formatEvent(sentence: string, encoded = sentence): string {
   void formatEvents(sentence, encoded);
-  return told.value[keyOf(sentence)] ?? sentence;
+  return translations.value[keyOf(sentence)] ?? sentence;
 }
 
 export function formatEvents(sentence: string, encoded = sentence): Promise<string> {
@@ -29,6 +29,6 @@ const keyOf = (sentence: string): string => `${language.value} ${sentence}`;
 async function fetched(key: string, sentence: string, encoded: string): Promise<string> {
   const path = `/api/told/${stage}?${new URLSearchParams({ sentence: encoded })}`;
   const answer = await getJson<{ sentence: string }>(path).catch(() => ({ sentence }));
-  told.value = { ...told.value, [key]: answer.sentence };
+  translations.value = { ...translations.value, [key]: answer.sentence };
   return answer.sentence;
 }

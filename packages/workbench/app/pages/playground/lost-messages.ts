@@ -21,13 +21,13 @@ export function forgetLost(): void {
 }
 
 /** Adds the lost messages of new events. Call this when the run has moved to event `index`. */
-export function addLostMessage(index: number, told: readonly RunEvent[], flows: boolean): void {
+export function addLostMessage(index: number, newEvents: readonly RunEvent[], flows: boolean): void {
   if (index === seen) return;
   seen = index;
-  const news = (flows ? told : told.filter((each) => each.index === index)).flatMap(({ lost }) => lost);
+  const newlyLost = (flows ? newEvents : newEvents.filter((each) => each.index === index)).flatMap(({ lost }) => lost);
   const since = flows ? performance.now() : undefined;
   const old = flows ? broken.filter((each) => each.since !== undefined) : [];
-  broken = [...old, ...news.map((each) => ({ ...each, since }))].slice(-most);
+  broken = [...old, ...newlyLost.map((each) => ({ ...each, since }))].slice(-most);
 }
 
 /** Returns the messages that are visible at the time `now` of the page's clock. */

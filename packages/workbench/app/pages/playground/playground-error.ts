@@ -13,10 +13,10 @@ export type PlaygroundError =
       kind: 'not-loaded';
       stage: string;
       who: string;
-      why: NotLoadedWhy | { kind: 'told'; message: string; encoded: string | undefined; place: string };
+      why: NotLoadedWhy | { kind: 'with-place'; message: string; encoded: string | undefined; place: string };
     }
   /** An internal error. */
-  | { kind: 'broke'; message: string };
+  | { kind: 'internal-error'; message: string };
 
 export function timeoutError({ index, what, loading }: WorkerTimeout): PlaygroundError {
   if (loading === undefined) return { kind: 'hung', index, what };
@@ -25,10 +25,10 @@ export function timeoutError({ index, what, loading }: WorkerTimeout): Playgroun
 }
 
 export function toPlaygroundError(
-  answer: Extract<Answer, { kind: 'not-loaded' | 'broke' }>,
+  answer: Extract<Answer, { kind: 'not-loaded' | 'internal-error' }>,
   code: Code | undefined,
 ): PlaygroundError {
-  if (answer.kind === 'broke') return answer;
+  if (answer.kind === 'internal-error') return answer;
   const [who = '', stage = ''] = answer.key.split(' ');
   const known = who === 'mine' ? code?.troubles.find((each) => each.stage === stage) : undefined;
   if (!known) return { kind: 'not-loaded', stage, who, why: answer.why };
@@ -37,6 +37,6 @@ export function toPlaygroundError(
     kind: 'not-loaded',
     stage,
     who,
-    why: { kind: 'told', message, encoded, place: `${file}:${line}:${column}` },
+    why: { kind: 'with-place', message, encoded, place: `${file}:${line}:${column}` },
   };
 }

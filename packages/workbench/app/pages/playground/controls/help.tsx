@@ -13,7 +13,7 @@ const space = 'Space';
 const keys: [keys: string, does: keyof Words['beside']['does']][] = [
   [space, 'play'],
   ['→  ←', 'step'],
-  ['N', 'news'],
+  ['N', 'importantEvent'],
   ['Home  End', 'ends'],
   ['+  −', 'speed'],
   ['1 … 9', 'choose'],

@@ -1,16 +1,16 @@
 /** Handles the playground's keys. Ignores them in text fields and in controls that use the same keys. */
 
 import { shortcutKey } from '../../../shortcut-key.ts';
-import { back, length, play, scene, seek, selected, speed, step, toNews } from '../model.ts';
+import { back, length, play, scene, seek, selected, speed, step, toImportantEvent } from '../model.ts';
 import { speeds } from '../words.ts';
 import { helpOpen } from './help.tsx';
 import { focusNode, nodeKeys } from './node-menu.ts';
 
-const deeds: Record<string, () => void> = {
+const keyActions: Record<string, () => void> = {
   ' ': () => play(),
   ArrowRight: () => void step(),
   ArrowLeft: () => void back(),
-  n: () => void toNews(),
+  n: () => void toImportantEvent(),
   Home: () => void seek(0),
   End: () => void seek(length.peek()),
   '+': () => faster(1),
@@ -44,18 +44,18 @@ function keepFocus(event: MouseEvent): void {
 function onKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || isTaken(event)) return;
   const key = shortcutKey(event);
-  const deed = deeds[key] ?? ofNode(key);
-  if (!deed) return;
+  const action = keyActions[key] ?? ofNode(key);
+  if (!action) return;
   event.preventDefault();
-  deed();
+  action();
 }
 
 function ofNode(key: string): (() => void) | undefined {
   const nodes = scene.peek()?.view.nodes ?? [];
   if (/^[1-9]$/.test(key)) return nodes[Number(key) - 1] ? () => focusNode(Number(key) - 1) : undefined;
   const node = nodes.find(({ address }) => address === selected.peek());
-  const deed = nodeKeys[key];
-  return node && deed ? () => deed(node) : undefined;
+  const action = nodeKeys[key];
+  return node && action ? () => action(node) : undefined;
 }
 
 function isTaken({ target, key }: KeyboardEvent): boolean {

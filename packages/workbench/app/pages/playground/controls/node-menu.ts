@@ -20,12 +20,12 @@ export function nodeMenu(event: KeyboardEvent, place: number, count: number): vo
     focusNode((place + step + count) % count);
     return;
   }
-  const deed = nodeKeys[shortcutKey(event)];
+  const action = nodeKeys[shortcutKey(event)];
   const node = scene.peek()?.view.nodes[place];
-  if (!deed || !node) return;
+  if (!action || !node) return;
   event.preventDefault();
   event.stopPropagation();
-  deed(node);
+  action(node);
 }
 
 export function focusNode(place: number): void {

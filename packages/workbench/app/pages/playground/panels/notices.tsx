@@ -5,7 +5,7 @@
 import { words } from '../../../messages/words.ts';
 import { InlineCode } from '../../parts/inline-code.tsx';
 import { formatEvent } from '../format-event.ts';
-import { again, back, busy, news, scene, trouble, useReference } from '../model.ts';
+import { again, back, busy, reloadMs, scene, trouble, useReference } from '../model.ts';
 import type { PlaygroundError } from '../playground-error.ts';
 
 interface Notice {
@@ -45,7 +45,7 @@ export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
 );
 
 const current = (): Notice[] =>
-  [ofTrouble(), ofBroken(), ofThrown(), ofNews(), ofBusy()].filter((notice) => notice !== undefined);
+  [ofTrouble(), ofBroken(), ofThrown(), ofReload(), ofBusy()].filter((notice) => notice !== undefined);
 
 function ofTrouble(): Notice | undefined {
   const now = trouble.value;
@@ -76,9 +76,9 @@ function ofTrouble(): Notice | undefined {
         lines: [words.value.shell.ended(whyNotLoaded(now.why)), w.loadedOnSave],
         button: toReference(now.stage, now.who),
       };
-    case 'broke':
+    case 'internal-error':
       return {
-        key: 'broke',
+        key: 'internal-error',
         tone: 'bad',
         title: w.cannotGoOn,
         lines: [now.message],
@@ -98,7 +98,7 @@ function whyNotLoaded(why: Extract<PlaygroundError, { kind: 'not-loaded' }>['why
       return w.loadFailed(formatEvent(why.message));
     case 'no-export':
       return w.noExport(why.name);
-    case 'told':
+    case 'with-place':
       return w.at(formatEvent(why.message, why.encoded), why.place);
     default:
       return why satisfies never;
@@ -133,15 +133,15 @@ function ofThrown(): Notice | undefined {
   };
 }
 
-function ofNews(): Notice | undefined {
-  if (news.value === undefined) return undefined;
+function ofReload(): Notice | undefined {
+  if (reloadMs.value === undefined) return undefined;
   const forget = (): void => {
-    news.value = undefined;
+    reloadMs.value = undefined;
   };
   return {
-    key: 'news',
+    key: 'reloaded',
     tone: 'good',
-    title: words.value.run.saved(news.value),
+    title: words.value.run.saved(reloadMs.value),
     lines: [],
     button: { text: words.value.beside.hide, press: forget },
   };

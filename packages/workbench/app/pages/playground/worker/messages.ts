@@ -15,10 +15,10 @@ export type Command =
   | { kind: 'open'; run: RunAddress; code: CodeUrls; index?: number }
   | { kind: 'reload'; code: CodeUrls }
   | { kind: 'advance'; until: Millis }
-  | { kind: 'step' | 'back' | 'news' }
+  | { kind: 'step' | 'back' | 'important-event' }
   | { kind: 'seek'; index: number }
   | { kind: 'switch'; branch: number }
-  | { kind: 'act'; deed: UserAction }
+  | { kind: 'act'; action: UserAction }
   | { kind: 'select'; node: string | undefined }
   /** `width`: the available width in pixels. `title`: the title of the drawing. */
   | { kind: 'draw' }
@@ -31,7 +31,7 @@ export type Answer =
   /** A module could not be loaded, or has the wrong exports. */
   | { kind: 'not-loaded'; key: string; why: NotLoadedWhy }
   /** An internal error. */
-  | { kind: 'broke'; message: string };
+  | { kind: 'internal-error'; message: string };
 
 export type FromWorker =
   | { kind: 'answer'; to: number; answer: Answer }
@@ -64,11 +64,11 @@ export interface Scene {
   branch: number;
   branches: BranchView[];
   /** The indexes of the events at which the user acted in this branch, for example stopped a node. */
-  deeds: number[];
+  actionIndexes: number[];
   /** The query part of the page's URL. */
   query: string;
   /** The new events, or all stored events if the page's last event no longer exists. */
-  told: RunEvent[];
+  newEvents: RunEvent[];
   isNewRun: boolean;
   /** The message of the broken invariant. */
   broken?: string;

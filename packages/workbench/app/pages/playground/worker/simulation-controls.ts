@@ -43,7 +43,7 @@ export class SimulationControls {
   #run: Session | undefined;
   #selected: string | undefined;
   /** The last event that was sent to the page. */
-  #told: RunEvent | undefined;
+  #lastReported: RunEvent | undefined;
 
   constructor(machine: SimulationHost) {
     this.#machine = machine;
@@ -89,7 +89,7 @@ export class SimulationControls {
     this.#machine.about(0, { kind: 'boot' });
     const session = new Session(run.setup, modules, run.actions, { about: (frame) => this.#about(frame) });
     this.#run = session;
-    this.#told = undefined;
+    this.#lastReported = undefined;
     if (index === undefined) session.goTo(run.moment);
     else session.seek(index);
   }
@@ -119,7 +119,7 @@ export class SimulationControls {
   #scene(): Scene {
     const run = this.#opened;
     const { thrown, broken } = run;
-    const { told, isNewRun } = this.#news(run.happenings);
+    const { newEvents, isNewRun } = this.#takeNewEvents(run.happenings);
     const state = this.#selected === undefined ? undefined : run.state(this.#selected);
     return {
       view: run.view(),
@@ -127,9 +127,9 @@ export class SimulationControls {
       moment: run.moment,
       branch: run.branch.id,
       branches: run.branches.map(({ id, length, origin }) => ({ id, length, ...(origin ? { origin } : {}) })),
-      deeds: run.deeds,
+      actionIndexes: run.actionIndexes,
       query: encode({ setup: run.setup, actions: run.branch.actions, moment: run.moment }),
-      told,
+      newEvents,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
       ...(thrown === undefined ? {} : { thrown: failureOf(thrown, this.#stages) }),
@@ -142,10 +142,10 @@ export class SimulationControls {
    * Returns the events that the page does not have yet. Returns all stored events if the run no longer contains the
    * last event that was sent.
    */
-  #news(happenings: readonly RunEvent[]): Pick<Scene, 'told' | 'isNewRun'> {
-    const known = this.#told === undefined ? -1 : happenings.lastIndexOf(this.#told);
-    this.#told = happenings.at(-1);
-    return { told: happenings.slice(known + 1), isNewRun: known < 0 };
+  #takeNewEvents(happenings: readonly RunEvent[]): Pick<Scene, 'newEvents' | 'isNewRun'> {
+    const known = this.#lastReported === undefined ? -1 : happenings.lastIndexOf(this.#lastReported);
+    this.#lastReported = happenings.at(-1);
+    return { newEvents: happenings.slice(known + 1), isNewRun: known < 0 };
   }
 
   #json(): string {
@@ -170,8 +170,8 @@ function move(
     case 'back':
       run.back();
       break;
-    case 'news':
-      run.stepToNews();
+    case 'important-event':
+      run.stepToImportantEvent();
       break;
     case 'seek':
       run.seek(command.index);
@@ -180,7 +180,7 @@ function move(
       run.switchTo(command.branch);
       break;
     case 'act':
-      run.act(command.deed);
+      run.act(command.action);
       break;
     default:
       command satisfies never;

@@ -24,7 +24,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
 async function obey({ id, command }: ToWorker): Promise<void> {
   const answer = await desk
     .obey(command)
-    .catch((error: unknown) => ({ kind: 'broke' as const, message: textOf(error) }));
+    .catch((error: unknown) => ({ kind: 'internal-error' as const, message: textOf(error) }));
   report({ kind: 'answer', to: id, answer });
 }
 
