@@ -218,6 +218,21 @@ test('a removed leader limits a commit of its heartbeat before it sends to the o
   expect(committed).toEqual([1]);
 });
 
+test.each([
+  ['is undone, and the follower has all entries', 0, 2, []],
+  ['is undone, and the follower needs entries', 0, 1, ['n2']],
+  ['stays', 2, 2, ['n2', 'n3', 'n2']],
+])('a removed leader broadcasts a commit that %s', (_, stored, matched, receivers) => {
+  const deliver: Rules['deliver'] = ({ state, world }) => {
+    state.commitIndex = 2;
+    for (const peer of ['n2', 'n3', 'n2']) world.send(peer, heartbeat({ entries: state.log, leaderCommit: 2 }));
+  };
+  const role = { ...leader(), matchIndex: { n2: matched } };
+  const fields = { ...withMembers(membersOf(['n2', 'n3'])), log: logOf(2, 2), role };
+  const effects = nodeWith(fields, { majorityIndex: () => stored }, { deliver }).run('deliver', 'n2', acknowledgement);
+  expect(effects.filter(([name]) => name === 'send').map(([, to]) => to)).toEqual(receivers);
+});
+
 /** Returns what a node does when its stage proposes these members. */
 function propose(members: Members, request: object, fields: Partial<State> = {}, handlers: Partial<Replication> = {}) {
   const onChangeMembers: Membership['onChangeMembers'] = (_state, from, message, world, append) =>
