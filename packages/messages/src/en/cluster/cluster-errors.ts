@@ -10,6 +10,15 @@ export const clusterErrors = {
   'cluster-data-missing':
     'Cannot start {node}: its data is missing. Without it, the cluster could lose acknowledged writes. Copy everything from the other nodes with "{command}".',
   'opt-bootstrap-expect': 'Start the cluster with the first N nodes, as in Consul. The others then join it',
+  'opt-protocol': 'Run the protocol that this file exports, instead of Raft',
+  'cluster-own-protocol': 'Code in use: {file}, instead of Raft.',
+  'cluster-own-routes': 'Send JSON to a node with POST {url}/message, and read its state with GET {url}/state.',
+  'cluster-not-connected': 'After {seconds} s, the nodes are not all connected to each other.',
+  'cluster-needs-raft': 'Cannot {attempt}: {feature} needs Raft, but the protocol of this cluster is {file}.',
+  'cluster-this-command': 'this command',
+  'cluster-unused-stage':
+    'Warning: --lineup names {stage}, but these nodes do not run that stage. To run a protocol of your own, use "cluster up --protocol FILE".',
+  'table-state': 'state',
   'cluster-joined': '{node} has joined the cluster',
   'cluster-bootstrap-sealed':
     'Cannot {attempt}: --bootstrap-expect does not work with --sealed. Leave out one of them.',

@@ -9,6 +9,15 @@ export const clusterErrors = {
   'cluster-data-missing':
     '{node} を起動できません：データがありません。このまま起動すると、クラスターが確定済みの書き込みを失うことがあります。"{command}" でほかのノードからすべてのデータを受け取ってください。',
   'opt-bootstrap-expect': 'Consul と同じく、最初の N ノードでクラスターを始めます。残りのノードはあとから参加します',
+  'opt-protocol': 'Raft の代わりに、このファイルがエクスポートするプロトコルを実行します',
+  'cluster-own-protocol': '使用中のコード：Raft の代わりに {file}。',
+  'cluster-own-routes': 'POST {url}/message でノードに JSON を送り、GET {url}/state でその状態を読めます。',
+  'cluster-not-connected': '{seconds} 秒たっても、互いに接続していないノードがあります。',
+  'cluster-needs-raft': '{attempt}できません：{feature}には Raft が必要ですが、このクラスターのプロトコルは {file} です。',
+  'cluster-this-command': 'このコマンド',
+  'cluster-unused-stage':
+    '警告：--lineup に {stage} がありますが、これらのノードはそのステージを実行しません。自作のプロトコルを実行するには、"cluster up --protocol FILE" を使ってください。',
+  'table-state': '状態',
   'cluster-joined': '{node} がクラスターに参加しました',
   'cluster-bootstrap-sealed':
     '{attempt}できません：--bootstrap-expect と --sealed は同時に使えません。どちらかを外してください。',
