@@ -57,3 +57,16 @@ test('a logged value cannot add a line to the log', () => {
   nodeLog.log('up', { data: 'a folder\nn1 down "really"' });
   expect(lines).toEqual(['1970-01-01T00:00:00.000Z n1 up data="a folder\\nn1 down \\"really\\""\n']);
 });
+
+test('the position of a lagging follower gets no line', () => {
+  const { lines, tell } = createNodeLog();
+  tell({ kind: 'changed', before: {}, after: { lagging: 'n2=1' } });
+  tell({ kind: 'changed', before: { lagging: 'n2=1' }, after: { lagging: 'n2=2' } });
+  expect(lines).toEqual([]);
+});
+
+test('each printed line begins with the time, also if it looks like an error', () => {
+  const { nodeLog, lines } = createNodeLog();
+  nodeLog.createConsole().error('Error: %d\nCannot vote', 1);
+  expect(lines).toEqual(['Error: 1', 'Cannot vote'].map((text) => `1970-01-01T00:00:00.000Z n1 print ${text}\n`));
+});

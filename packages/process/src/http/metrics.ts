@@ -24,6 +24,7 @@ export function metricsText({ uptimeMs, state, peers, counters }: Status): strin
       '1 for each peer that this node can send to.',
       Object.entries(peers).map(([peer, { connected }]) => [{ peer }, Number(connected)]),
     ),
+    formatMetric('peer_lag_entries', 'gauge', 'Committed entries that a lagging peer has not confirmed.', lagSamples(state)),
     formatMetric(
       'state',
       'gauge',
@@ -31,6 +32,11 @@ export function metricsText({ uptimeMs, state, peers, counters }: Status): strin
       stateSamples(state),
     ),
   ].join('');
+}
+
+function lagSamples({ lagging = '', commitIndex }: Status['state']): Sample[] {
+  const pairs = [...String(lagging).matchAll(/([^,]+)=(\d+)/g)];
+  return pairs.map(([, peer = '', confirmed]) => [{ peer }, Number(commitIndex) - Number(confirmed)]);
 }
 
 function stateSamples(state: Status['state']): Sample[] {
