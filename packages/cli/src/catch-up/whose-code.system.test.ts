@@ -80,7 +80,7 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   await expectSentence('secret split secret.txt --shares 2 --threshold 2 --out shares', 'yours (11)');
   write('09', 'checkpoints/step-1.ts');
   const gossip = `gossip scenario join --base-port ${port + 2}`;
-  expect((await run(gossip)).output).toMatch(/stage 09 is not finished.*onProbeTimeout/s);
+  expect((await run(gossip)).output).toMatch(/called \w+, which is not written yet/);
   write('09', 'main-path.ts', 'throw new Error("my mistake");');
   expect((await run(gossip)).output).toMatch(/has stopped.*my mistake/s);
   await run('catch-up 09 11');

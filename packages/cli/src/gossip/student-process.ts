@@ -1,8 +1,10 @@
 /** Runs the student's member as a separate process (`weekend gossip join`), so that a scenario can pause it. */
 
-import { rmSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControlledProcess } from '@weekend/cluster/process/controlled-process';
+import { language } from '@weekend/messages/language';
+import { t } from '@weekend/messages/t';
 import { formatHostPort, type HostPort } from '@weekend/process';
 import type { ClusterView } from '@weekend/serf';
 import { root } from '@weekend/workshop/paths';
@@ -17,6 +19,12 @@ export interface StudentOptions {
 
 const folder = join(workspacePaths.home, 'gossip', `student-${process.pid}`);
 
+/** The messages of the command. They would interrupt those of the scenario. */
+const outputFile = `${folder}.log`;
+
+/** Separates the student's `console.log` from these messages. */
+const consoleToStderr = 'data:text/javascript,globalThis.console=new console.Console(process.stderr)';
+
 export class StudentProcess extends ControlledProcess {
   readonly name: string;
   #isLeaving = false;
@@ -27,11 +35,18 @@ export class StudentProcess extends ControlledProcess {
   }
 
   async join({ listen, seed, lineup }: StudentOptions): Promise<void> {
-    const flags = ['--name', this.name, '--listen', formatHostPort(listen), ...(lineup ? ['--lineup', lineup] : [])];
+    const flags = ['--name', this.name, '--listen', formatHostPort(listen), '--lang', language()];
+    if (lineup) flags.push('--lineup', lineup);
     const weekend = join(root, 'packages', 'cli', 'bin', 'weekend.js');
-    await this.start([weekend, 'gossip', 'join', formatHostPort(seed), ...flags], {
-      stdio: ['ignore', 'ignore', 'inherit'],
-    });
+    const args = ['--import', consoleToStderr, weekend, 'gossip', 'join', formatHostPort(seed), ...flags];
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const output = openSync(outputFile, 'w');
+    await this.start(args, { stdio: ['ignore', output, 'inherit'] }).finally(() => closeSync(output));
+  }
+
+  /** Returns whether the member has called this function, which is not written yet. */
+  hasSkipped(what: string): boolean {
+    return readFileSync(outputFile, 'utf8').includes(t('gossip-unwritten', { what }));
   }
 
   /** Returns the list of members that the student's member knows, or `undefined` while the process starts. */
@@ -50,6 +65,6 @@ export class StudentProcess extends ControlledProcess {
 
   async end(): Promise<void> {
     await this.kill();
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    for (const path of [folder, outputFile]) rmSync(path, { recursive: true, force: true, maxRetries: 5 });
   }
 }
