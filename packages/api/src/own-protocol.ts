@@ -25,7 +25,7 @@ export async function deploy({ protocol: url = '' }: Record<string, string>): Pr
 
 /** Returns the beginning of each field, except the nodes' names. It is a list, so that the log and the metrics leave it out. */
 export const describe = (state: object): StateSummary => ({
-  summary: Object.entries(state)
+  summary: Object.entries({ ...state })
     .filter(([field]) => field !== 'me' && field !== 'peers')
     .map(([field, value]) => `${field}=${JSON.stringify(value)}`.slice(0, 100)),
 });
