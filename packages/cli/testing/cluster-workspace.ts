@@ -13,12 +13,12 @@ interface Result {
 }
 
 /** Copies the repository and returns a function that runs `weekend cluster …` in the copy, with these additional variables. */
-export async function startWorkspace(variables: Record<string, string> = {}) {
+export async function startWorkspace(variables: NodeJS.ProcessEnv = {}) {
   const folder = copyRepository();
   const bin = join(folder, 'packages/cli/bin/weekend.js');
   // If the configuration is damaged, `down` also looks for containers. This address has no Docker engine, so the test
   // cannot affect other containers.
-  const env = { ...process.env, ...variables, DOCKER_HOST: `unix://${join(folder, 'docker.sock')}` };
+  const env = { ...process.env, DOCKER_HOST: `unix://${join(folder, 'docker.sock')}`, ...variables };
   const weekend = (...args: string[]) =>
     new Promise<Result>((resolve) => {
       execFile(process.execPath, [bin, ...args], { cwd: folder, env }, (error, stdout, stderr) =>

@@ -1,7 +1,7 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 
 import { dirname, join } from 'node:path';
-import { type Message, raftNode, type Stages } from '@weekend/raft';
+import { type Message, membersAt, raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { describe, expect, test, vi } from 'vitest';
@@ -128,6 +128,35 @@ test('removed nodes that keep running cause no election', async () => {
   });
   const { nodes } = await expectPass({ ...plan, keepsRemovedNodes: true }, software);
   expect(nodes.n5).toMatchObject({ role: 'leader', term: 1, voters: 'n3,n4,n5' });
+});
+
+test('a leader that broadcasts each commit removes itself while two followers are down', async () => {
+  const { election, replication } = (await loadSoftware({ ...referenceLineup, ...mainPathFiles })).stages;
+  let broadcasts = 0;
+  const stages: Stages = {
+    ...references.stages,
+    election: {
+      ...election,
+      // Makes n5 the first leader, and leaves the later elections to all nodes.
+      onElectionTimeout(state, world) {
+        if (state.currentTerm > 0 || state.me === 'n5') election.onElectionTimeout(state, world);
+      },
+    },
+    replication: {
+      ...replication,
+      onAppendEntriesReply(state, from, message, world) {
+        const before = state.commitIndex;
+        replication.onAppendEntriesReply(state, from, message, world);
+        if (state.commitIndex === before) return;
+        if (!membersAt(state).members.voters.includes(state.me)) broadcasts++;
+        for (const peer of state.peers) replication.sendEntries(state, peer, world);
+      },
+    },
+  };
+  const crashes = [0, 1].map((node) => fault(900 + node, 'crash', node, 1_000));
+  await expectPass(planWith(5, ...crashes, fault(1_000, 'remove', 'leader')), { ...references, stages });
+  expect(broadcasts).toBeGreaterThan(0);
+  expect(broadcasts).toBeLessThan(1_000);
 });
 
 test('a removed node stops its elections, even if the leader joined after the removal', async () => {

@@ -24,7 +24,12 @@ export function metricsText({ uptimeMs, state, peers, counters }: Status): strin
       '1 for each peer that this node can send to.',
       Object.entries(peers).map(([peer, { connected }]) => [{ peer }, Number(connected)]),
     ),
-    formatMetric('peer_lag_entries', 'gauge', 'Committed entries that a lagging peer has not confirmed.', lagSamples(state)),
+    formatMetric(
+      'peer_lag_entries',
+      'gauge',
+      'Committed entries that a lagging peer has not confirmed.',
+      lagSamples(state),
+    ),
     formatMetric(
       'state',
       'gauge',

@@ -9,8 +9,15 @@ import type { Node } from '../rules.ts';
 import { matchIndexOf } from '../runtime/message-size.ts';
 import { StageWorld } from '../runtime/stage-world.ts';
 import { safeCommitIndex } from './change-members.ts';
+import { membersAt } from './members.ts';
 
-export class RemovedLeaderWorld extends StageWorld {
+/** Returns the node with this `World`, if it needs it for this message. */
+export function limitBroadcasts(node: Node, from: Address, { kind }: Message): Node {
+  const isNeeded = kind === 'AppendEntriesReply' && !membersAt(node.state).members.voters.includes(node.state.me);
+  return isNeeded ? { ...node, world: new RemovedLeaderWorld(node, from) } : node;
+}
+
+class RemovedLeaderWorld extends StageWorld {
   readonly #node: Node;
   /** The follower that has replied, until the stage has sent it entries. */
   #waiting: Address | undefined;

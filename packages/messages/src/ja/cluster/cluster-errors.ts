@@ -13,7 +13,8 @@ export const clusterErrors = {
   'cluster-own-protocol': '使用中のコード：Raft の代わりに {file}。',
   'cluster-own-routes': 'POST {url}/message でノードに JSON を送り、GET {url}/state でその状態を読めます。',
   'cluster-not-connected': '{seconds} 秒たっても、互いに接続していないノードがあります。',
-  'cluster-needs-raft': '{attempt}できません：{feature}には Raft が必要ですが、このクラスターのプロトコルは {file} です。',
+  'cluster-needs-raft':
+    '{attempt}できません：{feature}には Raft が必要ですが、このクラスターのプロトコルは {file} です。',
   'cluster-this-command': 'このコマンド',
   'cluster-unused-stage':
     '警告：--lineup に {stage} がありますが、これらのノードはそのステージを実行しません。自作のプロトコルを実行するには、"cluster up --protocol FILE" を使ってください。',

@@ -1,0 +1,47 @@
+/** Tests `cluster up --protocol` as processes: wrong files, both routes, and the commands with and without Raft. */
+import { expect, test } from 'vitest';
+import { startWorkspace } from '../../testing/cluster-workspace.ts';
+import {
+  expectExit,
+  post,
+  protocolFile,
+  readState,
+  startAndBreak,
+  writeProtocol,
+} from '../../testing/own-protocol-cluster.ts';
+
+test('a file runs as processes', { timeout: 300_000 }, async () => {
+  const workspace = await startWorkspace();
+  const { basePort } = workspace;
+  const succeed = (command: string): Promise<string> => expectExit(workspace, 0, command);
+  const refuse = (command: string): Promise<string> => expectExit(workspace, 2, command);
+  const up = `up 1 --protocol ${protocolFile} --base-port ${basePort}`;
+  expect(await refuse(up)).toMatch(/chain\.ts.*does not exist/);
+  writeProtocol(workspace, 'export const chain = { start() {}, onMessage() {} };');
+  expect(await refuse(up)).toContain('chain.ts exports 0 objects with all of the functions start, onMessage, onTimer');
+  writeProtocol(workspace, '\nexport const chain = {;');
+  expect(await refuse(up)).toContain('chain.ts:2');
+  expect(await refuse(`${up} --sealed`)).toContain('--sealed needs Raft');
+
+  await startAndBreak(workspace, 'process');
+  for (const body of ['{', '[]', '{"kind":1}', '']) expect((await post(basePort, body))[0]).toBe(400);
+  expect((await post(basePort, ' '.repeat(512 * 1024 + 1)))[0]).toBe(413);
+  expect((await post(basePort, '{"kind":"Other"}'))[0]).toBe(202);
+  const headers = { origin: 'http://example.invalid' };
+  expect((await post(basePort, '{"kind":"Put","value":"B"}', headers))[0]).toBe(403);
+  expect((await fetch(`http://127.0.0.1:${basePort}/state`, { headers })).status).toBe(403);
+  expect(await readState(basePort)).toMatchObject({ value: 'A' });
+  expect(await (await fetch(`http://127.0.0.1:${basePort}/metrics`)).text()).not.toContain('value=');
+
+  for (const command of ['add', 'backup keys.backup', 'kill leader', 'up --timeout-factor 2'])
+    expect(await refuse(command)).toContain('needs Raft');
+  await succeed('pause n1');
+  expect(await succeed('status')).toContain('n1 paused');
+  expect(await succeed('down')).toBe('The cluster was stopped and its data deleted. ');
+
+  const raft = await succeed(`up 1 --lineup reference,scheduling=mine --base-port ${basePort}`);
+  expect(raft).toContain('Warning: --lineup names scheduling');
+  await succeed('stop');
+  writeProtocol(workspace);
+  expect(await refuse(up)).toContain('it has other options');
+});
