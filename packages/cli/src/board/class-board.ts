@@ -6,6 +6,7 @@ import { t } from '@weekend/messages/t';
 import { type Board, openBoard } from '@weekend/progress-board/server';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { loadCourse } from '@weekend/workshop/marks/course';
 import { root } from '@weekend/workshop/paths';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
@@ -31,13 +32,14 @@ export async function classBoard({ port, lan = false }: BoardCommandOptions): Pr
 }
 
 async function opened(port: number, lan: boolean): Promise<Board> {
+  const course = await loadCourse();
   const folder = join(root, '.weekend', 'board');
   try {
     return await openBoard({
       folder,
       host: lan ? '0.0.0.0' : '127.0.0.1',
       port,
-      curriculum: curriculum(),
+      curriculum: curriculum(course),
       language: language(),
     });
   } catch (error) {

@@ -3,21 +3,32 @@
 import { translateMilestone } from '@weekend/messages/milestones';
 import type { Curriculum } from '@weekend/progress-board/server';
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { stages } from '@weekend/workshop/stages';
+import { type Course, courseSections } from '@weekend/workshop/marks/course';
+import { countsMainPathOnly } from '@weekend/workshop/marks/mark';
+import { type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 
-export const curriculum = (): Curriculum =>
-  stages.map((stage) => ({
-    stage: stage.name,
-    title: stage.title,
-    milestones: stage.milestones.map(({ id, title, rule }) => ({
-      id,
-      title: translateMilestone(stage.name, id, { title, rule }).title.replaceAll('`', ''),
-      goingFurther: isGoingFurther(stage, id),
+export function curriculum(course?: Course): Curriculum {
+  if (!course) return stages.map((stage) => describeStage(stage, true));
+  return courseSections(course).flatMap(({ role, stages: listed }) =>
+    listed.map((stage) => ({
+      ...describeStage(stage, countsMainPathOnly(stage, course.isMainPathOnly)),
+      isExtra: role === 'extra',
     })),
-    steps: readTask(stage).steps.map(({ number, title, milestones }) => ({
-      number,
-      title: title.replaceAll('`', ''),
-      milestones,
-    })),
-  }));
+  );
+}
+
+const describeStage = (stage: Stage, isMainPathEnough: boolean): Curriculum[number] => ({
+  stage: stage.name,
+  title: stage.title,
+  milestones: stage.milestones.map(({ id, title, rule, points }) => ({
+    id,
+    title: translateMilestone(stage.name, id, { title, rule }).title.replaceAll('`', ''),
+    goingFurther: isMainPathEnough ? isGoingFurther(stage, id) : points === 0,
+  })),
+  steps: readTask(stage).steps.map(({ number, title, milestones }) => ({
+    number,
+    title: title.replaceAll('`', ''),
+    milestones,
+  })),
+});

@@ -25,7 +25,7 @@ test('a command that keeps running warns, and sends the report again until the b
   const fetch = vi.fn().mockRejectedValue(new Error('lost'));
   vi.stubGlobal('fetch', fetch).useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const reporter = new BackgroundReporter();
-  reporter.report('election', joinBoard());
+  reporter.report({ kind: 'done' }, joinBoard());
   await expect.poll(() => reporter.warning).toContain('does not respond');
   expect(fetch).toHaveBeenCalledTimes(2);
 
@@ -42,6 +42,6 @@ test('a student who leaves during a report is not joined again', async () => {
     endMembership(file);
     throw new Error('lost');
   });
-  await reportProgress('election', file);
+  await reportProgress({ kind: 'done' }, file);
   expect(readMembership(file)).toBeUndefined();
 });

@@ -4,6 +4,7 @@ import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { loadCourse } from '@weekend/workshop/marks/course';
 import { print } from '@weekend/workshop/terminal/output';
 import { createWorkbenchBackend } from '../workbench/workbench-backend.ts';
 
@@ -12,7 +13,7 @@ export async function site(path: string): Promise<ExitCode> {
   if (hasSealedFiles) throw new UserError(t('site-needs-repository'));
   const { writeSite } = await import('@weekend/workbench/site');
   const folder = resolve(path);
-  await writeSite(folder, createWorkbenchBackend());
+  await writeSite(folder, createWorkbenchBackend(await loadCourse()));
   print(t('site-written', { folder }));
   return exitCodes.passed;
 }

@@ -4,7 +4,7 @@
  * solutions are encrypted.
  */
 
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { t } from '@weekend/messages/t';
@@ -14,6 +14,7 @@ import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { copyPackages } from './copy-packages.ts';
+import { withCourse } from './course-readme.ts';
 import { writeManifests } from './manifests.ts';
 import { removeDeadLinks } from './remove-dead-links.ts';
 import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
@@ -33,9 +34,10 @@ const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 
 /** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps. */
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
-  writeCourseFiles(targetFolder, await loadCourse());
+  const course = await loadCourse();
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
   cpSync(ownFiles, targetFolder, { recursive: true });
+  writeCourseFiles(targetFolder, course);
   copyFolder('exercises', targetFolder);
   // Writes the original stubs, because the files in this repository may have been edited.
   for (const stage of stages)
@@ -53,10 +55,16 @@ export async function writeStudentFolder(targetFolder: string, printLine: (line:
   removeDeadLinks(targetFolder);
 }
 
-/** Writes the rules for students, and the request to coding assistants if the course has one. */
+/** Writes the rules for students, their stages into the READMEs, and the request to coding assistants if the course has one. */
 export function writeCourseFiles(targetFolder: string, course: Course | undefined): void {
-  if (course) writeFileSync(join(targetFolder, courseFileName), course.publicText);
-  if (course?.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
+  if (!course) return;
+  writeFileSync(join(targetFolder, courseFileName), course.publicText);
+  for (const [name, language] of [
+    ['README.md', 'en'],
+    ['README.ja.md', 'ja'],
+  ] as const)
+    writeFileSync(join(targetFolder, name), withCourse(readFileSync(join(ownFiles, name), 'utf8'), course, language));
+  if (course.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
 }
 
 function copyFolder(name: string, targetFolder: string): void {

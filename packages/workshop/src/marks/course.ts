@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { byCourseOrder } from '../course-table.ts';
 import { UserError } from '../errors.ts';
 import { utf16Of } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
@@ -26,6 +27,30 @@ export async function loadCourse(given?: string): Promise<Course | undefined> {
 /** Returns the stages that can count, in their order. */
 export const courseStages = (course: Course): Stage[] =>
   stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));
+
+export interface CourseSection {
+  /** `choice`: a student's best stages of these count. `extra`: the stages do not count. */
+  role: 'required' | 'choice' | 'extra';
+  heading: string;
+  stages: Stage[];
+}
+
+/** Divides all stages as every screen shows the course: the required ones first, in the order in which students reach them. */
+export function courseSections(course: Course): CourseSection[] {
+  const { count = 0, of: choices = [] } = course.best ?? {};
+  const counted = courseStages(course);
+  const select = (isIn: (stage: Stage) => boolean): Stage[] => stages.filter(isIn).sort(byCourseOrder);
+  const sections: CourseSection[] = [
+    {
+      role: 'required',
+      heading: t('course-required'),
+      stages: select((each) => counted.includes(each) && !choices.includes(each)),
+    },
+    { role: 'choice', heading: t('course-choice', { count }), stages: select((each) => choices.includes(each)) },
+    { role: 'extra', heading: t('course-extras'), stages: select((each) => !counted.includes(each)) },
+  ];
+  return sections.filter((section) => section.stages.length > 0);
+}
 
 function readText(file: string): string {
   let bytes: Buffer;

@@ -1,0 +1,154 @@
+/** Gives generated courses and progress to the terminal, the first page and a real board, and compares what they show. */
+import { stripVTControlCharacters } from 'node:util';
+import { join, sendReport } from '@weekend/progress-board/member';
+import { openBoard } from '@weekend/progress-board/server';
+import { nextStep } from '@weekend/workbench/grades/next-step';
+import { stageLists } from '@weekend/workbench/grades/stage-lists';
+import { byCourseOrder } from '@weekend/workshop/course-table';
+import { type Course, loadCourse } from '@weekend/workshop/marks/course';
+import { endingName, isEnding, type NextStep } from '@weekend/workshop/next-step';
+import { findStage, type Stage, stages } from '@weekend/workshop/stages';
+import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { saveEnding } from '@weekend/workshop/workspace/endings';
+import type { Progress } from '@weekend/workshop/workspace/progress';
+import { saveGrade } from '@weekend/workshop/workspace/save-grade';
+import {
+  applyCourse,
+  findUngraded,
+  nextStepOf,
+  readCurrentProgress,
+  readStageStatuses,
+} from '@weekend/workshop/workspace/stage-progress';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { RecordedStudent, type Work } from '../../testing/recorded-student.ts';
+import { describeNext } from '../status/next-report.ts';
+import { formatStatus } from '../status/screen.ts';
+import { moveInList, stageListLines } from '../watch/stage-list.ts';
+import { cardOf } from '../workbench/workbench-backend.ts';
+import { createReport, currentMilestone } from './create-report.ts';
+import { curriculum } from './curriculum.ts';
+
+interface BoardRow {
+  on?: { stage: string; milestone: string; step?: { number: number }; goingFurther?: true };
+  stages: { stage: string; isExtra?: true }[];
+}
+
+async function readBoardRow(course: Course | undefined, progress: Progress, next: NextStep<Stage>): Promise<BoardRow> {
+  const options = { folder: temporaryFolder(), host: '127.0.0.1', port: 0, language: 'en' } as const;
+  const board = await openBoard({ ...options, curriculum: curriculum(course) });
+  try {
+    const url = `http://127.0.0.1:${board.port}`;
+    const membership = await join(url, board.code, 'Ada');
+    const saved = currentMilestone({ membership, number: 0 }, progress, next, 1);
+    await sendReport(membership, createReport(saved, progress, 1), [60_000]);
+    const { body } = await fetch(`${url}/events`, { headers: { cookie: `mentor=${board.mentorKey}` } });
+    let text = '';
+    for await (const part of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+      text += part;
+      if (/data: .*\n/.test(text)) break;
+    }
+    return JSON.parse(/data: (.*)/.exec(text)?.[1] ?? '').rows[0];
+  } finally {
+    await board.close();
+  }
+}
+
+function studentAfter(works: readonly (readonly [Stage, Work])[]): RecordedStudent {
+  const student = new RecordedStudent();
+  for (const [stage, work] of works) student.save(stage, work);
+  for (const { stage, files } of findUngraded(student.at)) saveGrade(student.grade(stage), files, student.at);
+  return student;
+}
+
+const numbersOf = (some: readonly { number: string }[]): string[] => some.map(({ number }) => number);
+const numbersIn = (text: string): string[] => text.match(/\b\d\d(?= · )/g) ?? [];
+
+const cases = fc.record({
+  listed: fc.shuffledSubarray([...stages], { minLength: 1, maxLength: 5 }),
+  choiceCount: fc.nat(2),
+  milestones: fc.constantFrom('main-path', 'all'),
+  // The index counts the listed stages first, so that most work is in the course.
+  works: fc.array(
+    fc.tuple(fc.nat(5), fc.constantFrom<Work>({ steps: 1 }, { steps: 99 }, { steps: 99, isComplete: true })),
+  ),
+  closesEnding: fc.boolean(),
+});
+
+/** Generated students rarely finish their course. */
+const finished = (number: string): typeof cases extends fc.Arbitrary<infer Case> ? Case : never => ({
+  listed: [findStage(number, 'test')],
+  choiceCount: 0,
+  milestones: 'all',
+  works: [[0, { steps: 99, isComplete: true }]],
+  closesEnding: false,
+});
+
+test('all screens show the stages of the course and the same next step', async () => {
+  const kinds = new Set<string>();
+  const property = fc.asyncProperty(cases, async ({ listed, choiceCount, milestones, works, closesEnding }) => {
+    const required = listed.slice(0, Math.max(1, listed.length - choiceCount));
+    const choices = listed.slice(required.length);
+    const extras = stages.filter((stage) => !listed.includes(stage));
+    const best = choices.length > 0 ? `best: { count: 1, of: [${numbersOf(choices)}] }` : '';
+    const rules = `milestones: ${milestones}\nstages: [${numbersOf(required)}]\n${best}`;
+    const course = await loadCourse(submission(rules, 'course.yaml'));
+    const expected = [required, choices, extras].map((some) => numbersOf(some.toSorted(byCourseOrder)));
+    const { at } = studentAfter(works.map(([index, work]) => [[...listed, ...extras][index] as Stage, work]));
+    const before = nextStepOf(readStageStatuses(at).all, { course });
+    if (closesEnding && isEnding(before)) saveEnding(at, endingName(before));
+
+    const { all } = readStageStatuses(at);
+    const next = nextStepOf(all, { course });
+    const [counted = ''] = stripVTControlCharacters(formatStatus(all, next, undefined, { course })).split(
+      /Extras|Mark:/,
+    );
+    expect(numbersIn(counted)).toEqual(expected.slice(0, 2).flat());
+    const inWatch = numbersIn(stageListLines(listed[0] as Stage, course, { rows: 40, columns: 100 }).join('\n'));
+    expect(inWatch).toEqual(expected.flat());
+    expect(inWatch.map((number) => moveInList(findStage(number, 'test'), 1, course).number)).toEqual([
+      ...inWatch.slice(1),
+      inWatch.at(-1),
+    ]);
+
+    const cards = JSON.parse(JSON.stringify(applyCourse(all, course).map(cardOf)));
+    const lists = stageLists(cards, { 'first-weekend': '', story: '', 'side-trips': '' });
+    expect(lists.map(([, some]) => numbersOf(some))).toEqual(expected.filter((some) => some.length > 0));
+    expect(lists[0]?.[0]).toBe('Required in this course');
+
+    const row = await readBoardRow(course, readCurrentProgress(at).progress, next);
+    const columns = row.stages.map(({ stage, isExtra }) => [findStage(stage, 'test').number, isExtra === true]);
+    expect(columns).toEqual(expected.flatMap((some, i) => some.map((number) => [number, i === 2])));
+
+    const inTerminal = describeNext(next);
+    const onPage = nextStep(cards);
+    const place = next.kind === 'done' ? [] : [next.stage.name, inTerminal?.milestone?.id ?? inTerminal?.kind];
+    expect(
+      onPage.kind === 'done' ? [] : [onPage.stage.stage, 'milestone' in onPage ? onPage.milestone : onPage.kind],
+    ).toEqual(place);
+    expect(row.on ? [row.on.stage, row.on.milestone] : []).toEqual(place);
+    expect(row.on?.step?.number).toBe(inTerminal?.step?.number);
+    kinds.add(next.kind);
+  });
+  await fc.assert(property, { seed: 1, numRuns: 40, examples: [[finished('05')], [finished('03')]] });
+  expect([...kinds].sort()).toEqual(['cluster', 'done', 'ending', 'milestone', 'vault']);
+});
+
+test.for([
+  ['no course', undefined, '01', 'consistency'],
+  ['the main path', 'milestones: main-path', '01', 'consistency'],
+  ['all points', 'milestones: all', '01', 'concurrency'],
+  ['a required stage after the choices', 'stages: [3, 12]\nbest: { count: 1, of: [7, 9] }', '03', 'scheduling'],
+] as const)(
+  'with %s, a student who has just passed a main path is not going further',
+  async ([, rules, passed, stage]) => {
+    const course = rules && (await loadCourse(submission(rules, 'course.yaml')));
+    const { at } = studentAfter([[findStage(passed, 'test'), { steps: 99 }]]);
+    const { on } = await readBoardRow(
+      course,
+      readCurrentProgress(at).progress,
+      nextStepOf(readStageStatuses(at).all, { course }),
+    );
+    expect([on?.stage, on?.goingFurther]).toEqual([stage, undefined]);
+  },
+);
