@@ -24,25 +24,15 @@ export function chooseStages({ stages, roster, settings }: Plan, submissions: re
   const withCounts = (some: readonly Stage[]): string =>
     some.map((stage) => `${stage.name} (${started.filter((own) => own.includes(stage)).length})`).join(', ');
   if (!counted) {
-    const example = namesOf(largest[0] ?? allStages.slice(0, 1));
-    const warning = t('class-stages-unclear', { stages: withCounts(submitted) || '–', example });
+    const warning = t('class-stages-unclear', { stages: withCounts(submitted) || '–' });
     return { stages: submitted, source: 'submitted', warnings: [warning] };
   }
   const others = submitted.filter((stage) => !counted.includes(stage));
-  const example = namesOf(allStages.filter((stage) => counted.includes(stage) || others.includes(stage)));
-  const warnings = others.length > 0 ? [t('class-stages-left-out', { stages: withCounts(others), example })] : [];
+  const warnings = others.length > 0 ? [t('class-stages-left-out', { stages: withCounts(others) })] : [];
   return { stages: counted, source: settings.usualStages ? 'earlier' : 'usual', warnings };
 }
 
 const namesOf = (stages: readonly Stage[]): string => stages.map(({ name }) => name).join(' ');
-
-/** Returns the stages that at least half of the students with any work have submitted. */
-export function findTaughtStages(submissions: readonly Submission[]): Stage[] {
-  const started = startedStages(submissions);
-  return allStages.filter(
-    (stage) => started.filter((own) => own.includes(stage)).length >= Math.max(1, started.length / 2),
-  );
-}
 
 const startedStages = (submissions: readonly Submission[]): Stage[][] =>
   submissions

@@ -83,7 +83,7 @@ test('later submissions do not change the stages of a gradebook', async () => {
   for (const student of ['ben', 'cy']) write(`class/${student}/gossip.ts`, 'export const gossip = {};');
   expect(await run()).toMatchObject({
     grade: '10',
-    text: expect.stringMatching(/gossip \(2\).*--stage election gossip/),
+    text: expect.stringMatching(/gossip \(2\).*all stages that you taught/),
   });
 });
 
@@ -206,7 +206,7 @@ test('settings of version 1 forget a --stage that left out stages of the course'
 });
 
 test.for<[string, RegExp | undefined, boolean]>([
-  ['# nothing', /no key "stages".*beyond the main path.*log-store.*is empty/s, false],
+  ['# nothing', /beyond the main path.*log-store.*key "stages".*is empty/s, false],
   ['stages: 1-3', /beyond the main path counts too, in: concurrency, consistency\./, true],
   ['stages: 1-3\nmilestones: all', undefined, true],
   ['stages: 3', undefined, true],

@@ -53,7 +53,7 @@ test('a finished main path looks finished, and JSON and CSV keep all milestones'
   const { read, table, printed } = await run({ ...ada, ...others }, mainPath);
   expect(table).toMatch(/ada +18 +100 +118 of 118 +100 of 100\nben +18 \(\+82\) +100 +118 of 118.*in brackets/s);
   expect(printed).toContain('ada · concurrency: 18 of 18');
-  expect(read('class.html')).toMatch(/3 of them pass.*<b class="good">18</s);
+  expect(read('class.html')).toMatch(/passes in 3 of them.*<b class="good">18</s);
   for (const page of ['class', 'mistakes', 'students/1-ada', 'comparisons/1-ada', 'students/3-cy'])
     expect(read(`${page}.html`)).not.toMatch(/is wrong|class="bad"|Not written/);
   expect(read('students/2-ben.html')).toContain('Extra work');
@@ -69,7 +69,7 @@ test('only the best stages of a student count', async () => {
   const files = { 'ada/election': 'all', 'ada/gossip': 'all', 'ada/snapshots': 'none' };
   const { table, read } = await run(files, 'stages: 3\nbest: { count: 1, of: 7-9 }');
   expect(table).toMatch(/ada +100 +\(\+0\) +– +100 +200 of 200/);
-  expect(read('class.html')).toContain('1 of them pass');
+  expect(read('class.html')).toContain('1 submission. It passes');
   expect(read('students/1-ada.html')).not.toContain('is wrong');
 });
 
@@ -77,19 +77,37 @@ test('common mistakes follow the students, and only submitted stages have a tabl
   const page = (await run(ada, 'milestones: all\nstages: 1-3')).read('class.html');
   expect(page.match(/(?<=<h2>)[^<]+/g)?.slice(0, 2)).toEqual(['Students', 'Most common mistakes']);
   expect(page.match(/(?<=<details><summary>)\d+/g)).toEqual(['01', '03']);
-  expect(page).toMatch(/0 of them pass.*<code>it<\/code> is wrong/s);
+  expect(page).toMatch(/1 submission. It does not pass.*<code>it<\/code> is wrong/s);
 });
 
+const firstWeekend = ['concurrency', 'consistency', 'election', 'log-replication', 'kv-store'];
+/** Most students have not come far. */
+const slowClass = {
+  ...Object.fromEntries(firstWeekend.map((stage) => [`ada/${stage}`, 'main'])),
+  'ben/concurrency': 'main',
+  'cy/concurrency': 'main',
+};
+
 test.each([undefined, 'scale: 100'])(
-  'the advice for the rules %s comes first, and leads to full marks',
+  'the advice for the rules %s comes first, and leads to full marks only for the whole main path',
   async (rules) => {
-    const files = { ...ada, 'ben/concurrency': 'main', 'cy/election': 'main', 'cy/log-store': 'all' };
-    const [before = ''] = (await run(files, rules)).printed.split('[1/');
+    const [before = ''] = (await run(slowClass, rules)).printed.split('[1/');
     const advised = before.match(/(?<=")(milestones: main-path|stages: .*?)(?=")/g)?.join('\n');
-    const { report } = await run(files, advised);
-    expect([report.students[0]?.mark?.value, report.warnings]).toEqual([100, []]);
+    const { report, read } = await run(slowClass, advised);
+    expect(advised).toBe('milestones: main-path');
+    expect([report.students.map(({ mark }) => mark?.value), report.warnings]).toEqual([[100, 20, 20], []]);
+    expect(read('class.html')).toContain('Each stage has the same weight');
   },
 );
+
+test('the mark follows the name, the weights are stated, and a mistake is short and not red', async () => {
+  const rules = 'stages: { 1: 2, 3: 1 }\nbest: { count: 1, of: 7-8 }\nmilestones: main-path';
+  const page = (await run({ 'ada/concurrency': 'main', 'ada/election': 'none' }, rules)).read('class.html');
+  const cells = page.match(/<td.*?<\/td>/gs)?.map((cell) => cell.replaceAll(/<.*?>/gs, ''));
+  expect(cells?.slice(0, 5)).toEqual(['ada', '50 of 100', '18 of 218', '18', '0 Step 1 mistake']);
+  expect(page).toContain('01 × 2; 03 × 1; each of the best 1 of 07, 08 × 1.');
+  expect(page).not.toContain('class="bad"');
+});
 
 test('an empty submission is no failure of the grader', async () => {
   const { report, read } = await run({ ...ada, 'ben/notes': '' }, mainPath);

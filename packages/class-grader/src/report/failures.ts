@@ -5,7 +5,7 @@ import { positionInGrade } from '@weekend/workshop/comparison/reached';
 import { chooseFailure, type Failure, type Grade, type Result } from '@weekend/workshop/grade';
 import { passesMainPath } from '@weekend/workshop/main-path';
 import { findStage } from '@weekend/workshop/stages';
-import { functionsOf, stepOf } from '@weekend/workshop/steps';
+import { functionsOf, type Step, stepOf, type Task } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 
 type Failed = Result & { failure: Failure };
@@ -42,9 +42,7 @@ export function describePosition(grade: Grade): { step: string; state: string; i
   const stage = findStage(grade.stage, t('do-grade-class'));
   const task = readTask(stage);
   const { shown, first } = classifyFailures(grade);
-  // A file that does not load has a problem in every milestone, and thus no step.
-  const hasRun = grade.milestones.some(({ failure }) => failure?.kind !== 'problem');
-  const current = hasRun ? stepOf(task, shown?.id ?? '') : undefined;
+  const current = findStep(task, grade, shown);
   const step = current ? t('class-step', { number: current.number, title: current.title }) : '';
   if (first) return { step, state: explainResult(stage.name, first, grade.milestones)?.found ?? '', isMistake: true };
   if (!current) return { step, state: '', isMistake: false };
@@ -55,3 +53,28 @@ export function describePosition(grade: Grade): { step: string; state: string; i
   const state = passesMainPath(stage, grade.milestones) ? `${t('class-main-path-passed')} ${missing}` : missing;
   return { step, state, isMistake: false };
 }
+
+/** Returns the number of the student's step and the kind of its failure, for a narrow cell. Returns nothing for a finished stage. */
+export function describeBriefly(grade: Grade): string[] {
+  const { shown, first } = classifyFailures(grade);
+  if (!shown) return [];
+  const step = findStep(readTask(findStage(grade.stage, t('do-grade-class'))), grade, shown);
+  return [
+    ...(step ? [t('class-cell-step', { number: step.number })] : []),
+    t(`class-cell-${causeOf(grade, shown, first)}`),
+  ];
+}
+
+function causeOf(
+  grade: Grade,
+  { failure }: Failed,
+  first: Failed | undefined,
+): 'unwritten' | 'not-passed' | 'mistake' | 'no-compile' | 'stopped' {
+  if (!first) return failure.kind === 'not-written' ? 'unwritten' : 'not-passed';
+  if (failure.kind === 'broken' || failure.kind === 'threw') return 'mistake';
+  return grade.compiles || grade.warnings ? 'stopped' : 'no-compile';
+}
+
+/** A file that does not load has a problem in every milestone, and thus no step. */
+const findStep = (task: Task, { milestones }: Grade, shown: Failed | undefined): Step | undefined =>
+  milestones.some(({ failure }) => failure?.kind !== 'problem') ? stepOf(task, shown?.id ?? '') : undefined;

@@ -63,9 +63,13 @@ th, td { border-bottom: 1px solid var(--line); padding: .3rem .7rem; text-align:
 td.n, th.n { text-align: right; font-variant-numeric: tabular-nums; }
 .wide { overflow-x: auto; }
 .students tr > :first-child { position: sticky; left: 0; z-index: 1; background: Canvas; }
-.students td.n, .students th:first-child { white-space: nowrap; }
-.students td[title] a { display: block; text-decoration: none; font-size: .9rem; } .students b { margin-right: .4rem; text-decoration: underline; }
-.students small { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden; min-width: 14rem; max-width: 26rem; }
+body:has(.students) { max-width: 82rem; } body:has(.students) p { max-width: 72rem; }
+.students th, .students td { padding: .3rem .35rem; }
+.students tr > :first-child { min-width: 7rem; max-width: 14rem; overflow-wrap: anywhere; }
+.students td.n, .students td b { white-space: nowrap; } .students tr > .n:not(:has(+ .n)) { padding-right: 1rem; }
+.students td[title] a { display: block; text-decoration: none; } .students a b { text-decoration: underline; }
+.students small { display: block; min-width: 4.2rem; font-size: .75rem; line-height: 1.3; font-weight: normal; overflow-wrap: anywhere; }
+.calm { --bad: currentColor; }
 summary { cursor: pointer; margin: 1rem 0; }
 code { background: var(--soft); padding: 0 .2em; border-radius: .2rem; font-size: .9em; }
 pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size: .85rem; border-radius: .3rem; }

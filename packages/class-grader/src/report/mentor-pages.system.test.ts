@@ -49,11 +49,20 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
   const cells = read('class.html').match(/(?<=\.html#log-replication">).*?(?=<\/a>)/g) ?? [];
   expect(cells.map((cell) => cell.replaceAll(/<.*?>/g, ''))).toEqual([
     '100',
-    expect.stringMatching(/^60 Step 5: .*Not written yet: onAppendEntriesReply$/),
-    cells[1]?.replaceAll(/<.*?>/g, ''),
-    expect.stringMatching(/^20 Step 3: .*Not written yet, or without effect\.$/),
-    expect.stringMatching(/ Step 3: .*commitIndex/),
-    expect.stringMatching(/^0 .*does not compile/),
+    '60 Step 5 not written',
+    '60 Step 5 not written',
+    '20 Step 3 not done',
+    expect.stringMatching(/ Step 3 mistake$/),
+    '0 does not compile',
+  ]);
+  expect(
+    read('class.html')
+      .match(/(?<=<td title=")[^"]*/g)
+      ?.slice(2, 5),
+  ).toEqual([
+    expect.stringMatching(/Step 5: .*Not written yet: onAppendEntriesReply$/s),
+    expect.stringMatching(/Step 3: .*Not written yet, or without effect\.$/s),
+    expect.stringMatching(/Step 3: .*commitIndex/s),
   ]);
   expect([
     report.clusters,

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { builtInStages, checkpointFiles, findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { election, submission } from '@weekend/workshop/testing/submissions';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 import { findSimilarCode } from './similarity.ts';
 
@@ -28,6 +29,25 @@ test('where the task dictates most of the code, only a copy is listed', () => {
   expect(compare(stage, own, other)).toEqual(nothing);
   expect(compare(stage, own, disguise(own)).similar).toMatchObject([{ similarity: 1 }]);
 });
+
+test.each(['election', 'kv-store'])(
+  '%s: identical files are listed, unless they are the stub or a checkpoint',
+  (name) => {
+    const stage = findStage(name, 'test');
+    const given = [
+      workspacePaths.originalStub(stage),
+      ...checkpointFiles(stage)
+        .slice(0, 1)
+        .map((file) => read(file)),
+    ];
+    for (const text of given) {
+      const [crlf, own] = [text.replaceAll('\n', '\r\n'), `${text}// mine\n`];
+      expect(compare(stage, text, crlf, crlf, own, own).similar).toMatchObject([
+        { students: ['s3', 's4'], similarity: 1 },
+      ]);
+    }
+  },
+);
 
 test('a copy of the election with an added helper is listed', () => {
   const own = written('election-a');

@@ -1,6 +1,7 @@
 /**
  * Finds similar submissions of a stage. The similarity is the share of common fingerprints (Jaccard index), in any file of the
- * stage. Between two students, the code of the stub, the task and the checkpoints does not count.
+ * stage. Between two students, the code of the stub, the task and the checkpoints does not count. Identical files are
+ * always listed, unless they equal the stub or a checkpoint.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -46,10 +47,11 @@ export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, '
 }
 
 function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
-  const { printsOf, taskSize, given, lastCheckpoint, reference } = readGivenCode(stage);
+  const { printsOf, taskSize, given, givenTexts, lastCheckpoint, reference } = readGivenCode(stage);
   const all = [...new Map(sources.map(({ student, file }) => [student, file]))].map(([student, file]) => {
-    const written = printsOf(readFilesBelow(dirname(file)).map(({ text }) => text));
-    return { student, written, own: without(written, given) };
+    const texts = readFilesBelow(dirname(file)).map(({ text }) => text);
+    const written = printsOf(texts);
+    return { student, text: withoutSpaces(texts.join('')), written, own: without(written, given) };
   });
   const groups = [...Map.groupBy(all, ({ own }) => [...own].sort().join()).values()].map(
     (equal): Group => ({ students: equal.map(({ student }) => student), prints: equal[0]?.own ?? new Set() }),
@@ -61,8 +63,17 @@ function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassRepor
     return match ? [{ stage: stage.name, students: lists.flat(), groups: lists, ...match }] : [];
   };
   const pairs = groups.flatMap((a, i) => groups.slice(i + 1).flatMap((b) => compare(a, b)));
+  // A group with enough code is listed as a whole.
+  const short = all.filter(({ text, own }) => own.size < ownCodeThreshold.size && !givenTexts.includes(text));
+  const identical = [...Map.groupBy(short, ({ text }) => text).values()].flatMap((equal): SimilarPair[] => {
+    const [students, size] = [equal.map(({ student }) => student), equal[0]?.own.size ?? 0];
+    return students.length > 1
+      ? [{ stage: stage.name, students, groups: [students], similarity: 1, sizes: [size, size] }]
+      : [];
+  });
   return {
     similar: [
+      ...identical,
       ...groups.filter(({ students }) => students.length > 1).flatMap((group) => compare(group, group)),
       ...pairs.sort(byEvidence).slice(0, maxPairsPerStage),
     ].sort(byEvidence),
@@ -81,6 +92,8 @@ interface GivenCode {
   taskSize: number;
   /** The code of all checkpoints. */
   given: Prints;
+  /** The stub and the checkpoints, without white space. */
+  givenTexts: readonly string[];
   lastCheckpoint: Prints;
   /** The code that only the reference solution has. */
   reference: Prints;
@@ -108,12 +121,16 @@ function readGivenCode(stage: Stage): GivenCode {
     printsOf,
     taskSize: inTask.size,
     given,
+    givenTexts: [workspacePaths.originalStub(stage), ...checkpoints].map(withoutSpaces),
     lastCheckpoint: printsOf(checkpoints.slice(-1)),
     reference: without(printsOf([referenceText]), given),
   };
   givenCode.set(stage, code);
   return code;
 }
+
+/** Editors change the ends of lines and the indentation. */
+const withoutSpaces = (text: string): string => text.replaceAll(/\s/g, '');
 
 const without = (prints: Iterable<string>, others: Prints): Prints =>
   new Set([...prints].filter((print) => !others.has(print)));

@@ -34,7 +34,7 @@ async function checkTerm(term: Term): Promise<void> {
 async function gradeFirst(teacher: Teacher): Promise<readonly string[] | undefined> {
   const { given } = teacher;
   const [first, stages] = [await teacher.grade(teacher.options()), stagesOf(given)];
-  if (!stages) return void expectRefusal(first, /--stage election/);
+  if (!stages) return void expectRefusal(first, /Name the stages that you taught/);
   expectGrades(given, first, { stages });
   teacher.upload(first);
   // The teacher adds a comment, and runs the command without options.

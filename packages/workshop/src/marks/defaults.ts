@@ -4,11 +4,8 @@ import { mainPathStages, type Stage } from '../stages.ts';
 import { type Course, courseStages } from './course.ts';
 import { countedMilestones } from './mark.ts';
 
-/**
- * Returns one sentence for each such default, and what to write instead. `stages`: the stages that count without a course.
- * `taught`: the stages that the class seems to have done.
- */
-export function describeDefaults(course: Course | undefined, stages: readonly Stage[], taught = stages): string[] {
+/** Returns the sentences about such defaults, and what to write instead. `stages`: the stages that count without a course. */
+export function describeDefaults(course: Course | undefined, stages: readonly Stage[]): string[] {
   const counted = course ? courseStages(course) : stages;
   const { hasDefaultStages = false, hasDefaultMilestones = true } = course?.defaults ?? {};
   const namesOf = (some: readonly Stage[]): string => some.map(({ name }) => name).join(', ');
@@ -17,14 +14,9 @@ export function describeDefaults(course: Course | undefined, stages: readonly St
   const isAdded = (stage: Stage): boolean =>
     hasDefaultStages && !mainPathStages.includes(stage) && !course?.best?.of.includes(stage);
   const further = hasDefaultMilestones ? counted.filter((stage) => goesFurther(stage) || isAdded(stage)) : [];
-  const required = taught.filter((stage) => !course?.best?.of.includes(stage));
-  // A new file without `stages` would count the default stages instead of those of this run.
-  const needsStages = course ? hasDefaultStages && taught.length < counted.length : further.length > 0;
+  if (further.length === 0) return [];
   return [
-    ...(course && hasDefaultStages
-      ? [t('course-default-stages', { file: course.file, stages: namesOf(counted) })]
-      : []),
-    ...(further.length > 0 ? [t('course-default-milestones', { stages: namesOf(further) })] : []),
-    ...(needsStages && required.length > 0 ? [t('course-state-stages', { stages: namesOf(required) })] : []),
+    t('course-default-milestones', { stages: namesOf(further) }),
+    ...(!course || hasDefaultStages ? [t('course-state-stages', { stages: namesOf(mainPathStages) })] : []),
   ];
 }
