@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { MilestoneState } from './next-step.ts';
 import { findStage } from './stages.ts';
-import { countMainSteps, findPosition, splitFunctions } from './step-position.ts';
+import { countMainSteps, findPosition, splitFunctions, stateOfStep } from './step-position.ts';
 import { functionsOf } from './steps.ts';
 import { readTask } from './task.ts';
 
@@ -31,6 +31,19 @@ test.for([
 test('the steps after the first failure are not reached, also if all functions are written', () => {
   const { ahead } = findPosition(election, steps, results(4, 'leader-too-early', 'broken')) ?? {};
   expect(ahead).toEqual(election.milestones.slice(5).map(({ id }) => id));
+});
+
+test('a step that goes further is not done while all its functions are unwritten', () => {
+  const stage = findStage('kv-store', 'test');
+  const task = readTask(stage, 'en');
+  const milestones = stage.milestones.map(({ id }) => ({ id, state: 'passed' as const }));
+  const openSteps = (unwritten: readonly string[]) =>
+    task.steps.flatMap((step) => {
+      const functions = functionsOf(task, step, stage.handlers);
+      return stateOfStep({ ...stage, milestones, unwritten }, { ...step, functions }) === 'passed' ? [] : step.number;
+    });
+  // A call of `notWritten` that never runs must not stop a student on the main path.
+  expect([openSteps(stage.handlers), openSteps(['onConfirmLeader', 'onConfirmTimeout'])]).toEqual([[11], []]);
 });
 
 test('steps replace the points until the student goes further', () => {

@@ -1,4 +1,4 @@
-/** Tests that a right half of a step is no mistake, and that a wrong second half is one. */
+/** Tests that a right half of a step, or a step that is not begun, is no mistake, and that a wrong attempt is one. */
 import { readFileSync } from 'node:fs';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { findNextPart } from '@weekend/workshop/main-path';
@@ -27,6 +27,31 @@ test.for([
   expect(position).toMatchObject({ step: { number: step }, isBegun });
   expect(partLines(position).join(' ')).toMatch(line);
 });
+
+test.for([
+  ['unchanged since its start', 5, '', '', true, false],
+  ['changed since its start', 5, /$/, 'export const tried = [];', true, true],
+  [
+    'without a start, and with the minimum for the median',
+    6,
+    /latencies\.toSorted.*/,
+    'Math.min(...latencies);',
+    false,
+    true,
+  ],
+] as const)(
+  'whether step 6 of stage 10 is begun in a file %s',
+  async ([, checkpoint, part, replacement, hasStart, isBegun]) => {
+    const stage = findStage('10', 'test');
+    const before = readFileSync(checkpointFile(stage, checkpoint), 'utf8');
+    const start = hasStart ? { steps: readTask(stage).steps, step: 6, text: before, latest: before } : undefined;
+    const file = submission(before.replace(part, replacement), 'a.ts');
+    const grade = await gradeSubmission({ stage, file, start, randomOptions: { seeds: 1 }, lines: false });
+    const position = positionInTask(stage, grade.milestones, hasStart ? 'latency-filter' : undefined, grade);
+    expect(position).toMatchObject({ step: { number: 6 }, isBegun });
+    expect(grade.milestones.find(({ id }) => id === 'latency-filter')?.failure?.mistake?.id).toBe('wrong-median');
+  },
+);
 
 test('the comments and messages of a stub are no part of a step', () => {
   const nextPart = (number: string, id: string, failure: string) => {

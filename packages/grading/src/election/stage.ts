@@ -27,6 +27,9 @@ export const election = {
   oldIds: { storms: 'random-faults' },
   mainPath: 'whole-stage',
   beforeStep: { 'up-to-date-log': 'vote-granted' },
+  looksUnchanged: {
+    'up-to-date-log': ({ term, reason }) => term === 7 && JSON.stringify(reason).includes('"lastLogIndex":0'),
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Election, typeof en>;

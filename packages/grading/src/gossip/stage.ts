@@ -34,6 +34,10 @@ export const gossip = {
   },
   mainPath: 'whole-stage',
   beforeStep: { 'round-robin': 'left-out', refutation: 'not-refuted' },
+  looksUnchanged: {
+    'round-robin': ({ longest }, code) => longest === 13 && !code.includes('probeOrder'),
+    refutation: ({ accused, status, incarnation }) => accused === 1 && status === 'suspect' && incarnation === 1,
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Membership, typeof en>;

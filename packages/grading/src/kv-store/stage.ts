@@ -52,6 +52,7 @@ export const kvStore = {
     handlers: ['onRequest', 'apply', 'onElected', 'onDeposed'],
   },
   beforeStep: { 'answered-when-applied': 'no-reply', 'exactly-once': 'repetition-executed' },
+  looksUnchanged: { 'answered-when-applied': ({ client, request }) => client === 'c1' && request === 'put x=a' },
   parts: {
     'new-leader-reads'(code, failure) {
       if (/\.reads\b|\breads\s*[,}]/.test(code)) return failure === 'not-written' ? 'onElected' : undefined;

@@ -34,6 +34,12 @@ export const logStore = {
     'damaged-middle': 'damage-accepted',
     'crash-again': 'opened-data-changed',
   },
+  looksUnchanged: {
+    durable: ({ path, save }) => path === 'saved.votedFor' && save === 1,
+    'group-commit': ({ calls, saves, syncs }) => calls === 'at-once' && syncs === saves,
+    'damaged-middle': ({ isMissing }) => isMissing === true,
+    'crash-again': ({ found }) => found === null,
+  },
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<LogStore, typeof en>;

@@ -55,7 +55,11 @@ export function readReached(at: WorkspacePaths, stage: Stage, text: string, open
     .filter((step) => mainSteps(stage, [step]).length === 0)
     .map((step) => functionsOf(task, step, stage.handlers));
   const fails = shown && shown.kind !== 'not-written' && !isMistakeBeforeStep(stage, shown.id, mistakes?.[shown.id]);
-  const isBegun = fails || hashText(text) !== hashText(start.text) || stuck.some(({ number }) => number === start.step);
+  const isBegun =
+    fails ||
+    shown?.isAttempted ||
+    hashText(text) !== hashText(start.text) ||
+    stuck.some(({ number }) => number === start.step);
   return {
     step: Math.max(start.step - (isBegun ? 0 : 1), ...mainSteps(stage, stuck).map(({ number }) => number)),
     usesReference: passesFurtherSteps(stage, isPassed) || further.some((names) => names.length === 0),
