@@ -16,12 +16,10 @@ export async function checkQuestion({ server, page }: Visitor): Promise<void> {
   const top = await editorTop();
   await page.keyboard.press('ControlOrMeta+s');
   const [place, reason] = [page.locator('.scene-place'), page.locator('.question .reason')];
-  await place.getByText('Predict first.').waitFor();
+  await page.locator('.scene-place.works.shows-mine').getByRole('button', { name: 'Pause' }).waitFor();
+  await page.getByText('Predict (no points)').waitFor();
   await page.locator('.spinner').waitFor({ state: 'detached' });
-  expect(await place.locator('.cluster-picture').count()).toBe(0);
   expect(await editorTop()).toBe(top);
-  await page.getByRole('button', { name: 'Show the picture without predicting' }).click();
-  await place.locator('.cluster-picture').waitFor();
   expect(await reason.count()).toBe(0);
   await page.clock.pauseAt(Date.now() + 3_600_000);
   await page.locator('.question').getByRole('button', { name: 'One', exact: true }).click();

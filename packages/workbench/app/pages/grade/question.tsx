@@ -1,15 +1,15 @@
 /** Asks the question of a passed step. After the prediction, the student's own file plays the answer, and its deciding beat reveals it. */
-import { type Signal, signal, useSignal } from '@preact/signals';
+import { useSignal } from '@preact/signals';
 import { findAnswerRun } from '@weekend/lessons/scenes';
 import { choiceId, type Question } from '@weekend/workshop/steps';
 import type { Predictions } from '@weekend/workshop/workspace/predictions';
 import type { FunctionComponent } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { TaskStep } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
-import { isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
+import { playScene, useExtraScene } from '../scene/requests.ts';
 import { post } from '../server.ts';
 import { useJson } from '../use-json.ts';
 import { shown } from './grades.ts';
@@ -24,9 +24,6 @@ interface QuestionProps {
 
 /** A narrow screen shows the film on another tab than the question. */
 const withoutWaiting = '(prefers-reduced-motion: reduce), (max-width: 899px)';
-
-/** The keys of the questions that the student has skipped since the page was loaded. They can still answer them. */
-const skipped: Signal<readonly string[]> = signal([]);
 
 export const StepQuestion: FunctionComponent<{ stage: string; step: TaskStep }> = ({ stage, step }) => {
   const { milestones, question } = step;
@@ -104,7 +101,6 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
             </span>
           </button>
         ))}
-        {choice === undefined && <SkipButton question={key} />}
       </div>
       {choice && !isRevealed ? (
         <p>
@@ -132,26 +128,6 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
         </>
       ) : null}
     </section>
-  );
-};
-
-/** Hides the scene while the question has no prediction, until the student skips it. */
-const SkipButton: FunctionComponent<{ question: string }> = ({ question }) => {
-  const isOpen = !skipped.value.includes(question);
-  useLayoutEffect(() => {
-    isQuestionOpen.value = isOpen;
-    return () => {
-      isQuestionOpen.value = false;
-    };
-  }, [isOpen]);
-  // The button stays after a skip, so that it keeps the keyboard's focus.
-  const skip = (): void => {
-    skipped.value = [...skipped.value, question];
-  };
-  return (
-    <button type="button" class="link skip-question" aria-disabled={!isOpen} onClick={skip}>
-      {words.value.grade.question.skip}
-    </button>
   );
 };
 

@@ -14,9 +14,6 @@ export interface ExtraScene extends Pick<ShownScene, 'works' | 'title' | 'text' 
 
 export const extraScene: Signal<ExtraScene | undefined> = signal(undefined);
 
-/** Whether a question waits for a prediction. The place then shows no picture, because it could give the answer away. */
-export const isQuestionOpen: Signal<boolean> = signal(false);
-
 /** A new object for each request to play the first scene of the place from its start. */
 export const playRequest: Signal<object | undefined> = signal(undefined);
 
