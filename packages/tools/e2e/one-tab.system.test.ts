@@ -138,6 +138,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByRole('link', { name: 'Use simulated nodes' }).click();
     for (const name of ['Start the five nodes', 'Put the key', /^Kill the leader/, 'Get city']) await click(name);
     await page.getByText('returned city = Kyoto').waitFor();
+    await page.locator('.recap', { hasText: /reference solution’s kv-store\.ts/ }).waitFor();
     expect(await page.locator('.node.down').count()).toBe(1);
     for (const name of [/^Optional/, 'Put the key', /^Start n\d/, 'Put the key']) await click(name);
     await page.getByText('is confirmed').waitFor();
@@ -197,6 +198,10 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByRole('button', { name: 'Get city' }).waitFor();
     await click('Get city');
     await page.getByText('returned city = Nara').waitFor();
+    const recap = await page.locator('.recap').textContent();
+    expect(recap).toMatch(/^What your three files just did.*Nara became entry \d+.* on (n\d, ){2,3}n\d\./);
+    await page.reload();
+    expect(await page.locator('.recap').textContent()).toBe(recap);
     await page.getByRole('link', { name: /^Next: 09/ }).waitFor();
     expect(JSON.stringify(JSON.parse(weekend('status', '--json')).next)).toContain('gossip');
 

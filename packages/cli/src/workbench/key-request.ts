@@ -1,6 +1,7 @@
 /** Writes or reads one key for the cluster page. */
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
 import type { RunningCluster } from '@weekend/cluster/running-cluster';
+import { readStatuses } from '@weekend/cluster/status/cluster-status';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import type { WriteHistory } from './write-history.ts';
@@ -10,13 +11,13 @@ const maxShownCharacters = 2_000;
 
 /** Writes `value`, or reads the key if there is no value. Returns a message for the user. */
 export async function requestKey(
-  { config }: RunningCluster,
+  fleet: RunningCluster,
   { key, value }: { key: string; value?: string },
   history: WriteHistory,
 ): Promise<string> {
   let client: Client | undefined;
   try {
-    client = await connect({ nodes: config.nodes.map(({ http }) => `127.0.0.1:${http}`), timeout: 5_000 });
+    client = await connect({ nodes: fleet.config.nodes.map(({ http }) => `127.0.0.1:${http}`), timeout: 5_000 });
     if (value !== undefined) {
       const index = await client.put(key, value);
       history.recordWrite({ index, key, value });
@@ -25,7 +26,7 @@ export async function requestKey(
     const pair = await client.get(key, { mode: 'consistent' });
     if (!pair) return t('page-key-missing', { key });
     const text = Buffer.from(pair.value).toString();
-    history.recordRead(key, text);
+    history.recordRead(key, text, await readStatuses(fleet));
     return `${key} = ${text.slice(0, maxShownCharacters)}`;
   } catch (error) {
     if (error instanceof WriteOutcomeUnknown) throw new UserError(t('page-key-unknown'));

@@ -1,4 +1,5 @@
 /** Remembers the pages' confirmed writes to one cluster. The nodes report only the terms of their entries, and no keys. */
+import { findLeader, type NodeObservation } from '@weekend/cluster/status/cluster-status';
 import type { ConfirmedWrite } from '@weekend/workbench/server';
 
 /** More than the picture of the logs can show. */
@@ -16,10 +17,14 @@ export class WriteHistory {
   }
 
   /** Returns whether the value was written before a leader was killed. That completes "put, kill, get". */
-  recordRead(key: string, value: string): boolean {
+  recordRead(key: string, value: string, nodes: readonly NodeObservation[]): boolean {
     const write = this.writes.findLast((each) => each.key === key);
     if (!write?.killedLeader || write.value !== value) return false;
     write.hasSurvived = true;
+    const { index } = write;
+    const leader = findLeader(nodes);
+    const holders = nodes.flatMap(({ id, view }) => (view && view.commitIndex >= index ? id : []));
+    write.survival ??= leader && { index, leader: leader.id, term: leader.view.term, holders };
     return true;
   }
 }

@@ -2,6 +2,7 @@
 import { Hono } from 'hono/tiny';
 import { language } from '../../app/messages/words.ts';
 import { parseStoryId } from '../../server/grades/story-id.ts';
+import type { StageCard } from '../../server/http-types.ts';
 import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
@@ -18,6 +19,8 @@ const grader = (): Promise<typeof import('./grades.ts')> => import('./grades.ts'
 
 const listCode = async (): Promise<object> => (await import('./list-code.ts')).listCode();
 
+const loadCards = async (): Promise<StageCard[]> => (await loadData(`cards/${language.peek()}`)).map(withProgress);
+
 const grades = new Grades(
   { language: () => language.peek(), grade: async (...args) => (await grader()).gradeStage(...args) },
   (event) => send('grade', event),
@@ -28,9 +31,9 @@ export const routes: Hono = new Hono().basePath('/api');
 routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoaded} (${error.message})` }, 500));
 // This backend reads the language of the page directly.
 routes.post('/language/:language', (c) => c.body(null, 204));
-routes.get('/stages', async (c) => c.json((await loadData(`cards/${language.peek()}`)).map(withProgress)));
-routes.post('/endings/:name/:how', (c) => {
-  closeEnding(c.req.param('name'), c.req.param('how'));
+routes.get('/stages', async (c) => c.json(await loadCards()));
+routes.post('/endings/:name/:how', async (c) => {
+  closeEnding(c.req.param('name'), c.req.param('how'), await loadCards());
   return c.json({ ok: true, message: '' });
 });
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));

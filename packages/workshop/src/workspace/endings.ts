@@ -1,5 +1,6 @@
 /** Stores the endings that the student has finished or skipped, in `.weekend/endings.json`. */
 import { join } from 'node:path';
+import { clusterEnding } from '../course-table.ts';
 import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
@@ -11,11 +12,23 @@ export function readEndings({ home }: Home): string[] {
   return Array.isArray(endings) ? endings.map(String) : [];
 }
 
-/** Returns false if the file cannot be written. The ending is then offered again. */
-export function saveEnding(at: Home, ending: string): boolean {
+/** `replaced`: the stages for which the reference solution ran. If the file cannot be written, the ending is offered again. */
+export const saveEnding = (at: Home, ending: string, replaced: readonly string[] = []): boolean =>
+  changeEndings(at, (all) => [...all, ending, ...replaced.map(replacedName)]);
+
+/** Offers the ending of the first weekend again if it ran without this stage, which the student has now finished. */
+export function reopenClusterEnding(at: Home, stage: string): void {
+  if (readEndings(at).includes(replacedName(stage)))
+    changeEndings(at, (all) => all.filter((each) => !each.includes(clusterEnding)));
+}
+
+const replacedName = (stage: string): string => `${clusterEnding}-without-${stage}`;
+
+/** Returns false if the file cannot be written. */
+function changeEndings(at: Home, change: (all: string[]) => string[]): boolean {
   try {
     withLock(at.home, () =>
-      writeFileAtomic(endingsFile(at.home), `${JSON.stringify([...new Set([...readEndings(at), ending])])}\n`),
+      writeFileAtomic(endingsFile(at.home), `${JSON.stringify([...new Set(change(readEndings(at)))])}\n`),
     );
     return true;
   } catch {

@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { words } from '../../messages/words.ts';
 import type { Runtime } from '../cluster/start-options.tsx';
-import type { GuidedCluster, Phase, Progress } from './guided-cluster.ts';
+import { findAgreedLeader, type GuidedCluster, type Phase, type Progress } from './guided-cluster.ts';
 
 export const phasesOf = {
   election: ['start', 'kill', 'done'],
@@ -16,7 +16,7 @@ export class Guide {
   readonly progress: Signal<Progress> = signal({ phase: 'start', value: '' });
   /** The value in the form. */
   readonly input: Signal<string> = signal('Kyoto');
-  /** The leader after the last action. */
+  /** The last leader that all running nodes followed. */
   readonly leader: Signal<string> = signal('');
   readonly isWaiting: Signal<boolean> = signal(true);
   /** Why the last action has failed. */
@@ -42,6 +42,12 @@ export class Guide {
     return this.#advance(async () => ({ ...this.progress.peek(), ...(await this.#actions[phase]?.()), phase: next }));
   }
 
+  /** Notices an election that no action has caused. An effect must call this method, because it reads signals. */
+  followLeader(): void {
+    const leader = findAgreedLeader(this.cluster.nodes());
+    if (leader && !this.isWaiting.value) this.leader.value = leader;
+  }
+
   /** Returns the stopped node that the optional part starts again. */
   stoppedNode(): string {
     return this.cluster.nodes().find(({ isDown }) => isDown)?.name ?? '';
@@ -65,7 +71,7 @@ export class Guide {
     start: () => this.cluster.start(this.#runtime),
     put: () => this.#put(),
     kill: () => this.#killLeader(),
-    get: () => this.cluster.get(this.progress.peek().value),
+    get: async () => ({ survival: await this.cluster.get(this.progress.peek().value) }),
     done: () => this.#killMajority(),
     minority: () => this.#putWithoutMajority(),
     unconfirmed: () => this.cluster.restart(this.stoppedNode()),

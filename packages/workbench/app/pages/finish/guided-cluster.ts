@@ -1,6 +1,7 @@
 /** What the guide needs of five nodes. Real processes and the simulation both provide it. */
 import { effect } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
+import type { Survival } from '../../../server/http-types.ts';
 import type { Runtime } from '../cluster/start-options.tsx';
 
 export const key = 'city';
@@ -15,6 +16,8 @@ export interface Progress {
   value: string;
   /** The leader that the student has killed. */
   killed?: string | undefined;
+  /** The cluster when the student read their key after the kill. */
+  survival?: Survival | undefined;
 }
 
 /** An operation that fails rejects with a message for the student. */
@@ -27,12 +30,14 @@ export interface GuidedCluster {
   restart(node: string): Promise<void>;
   put(value: string): Promise<void>;
   /** Rejects unless the key has this value. */
-  get(expected: string): Promise<void>;
+  get(expected: string): Promise<Survival | undefined>;
   /** Waits until all running nodes follow one leader, and returns it. */
   waitForLeader(): Promise<string>;
   nodes(): readonly GuidedNode[];
   /** Says what the nodes are, and whose code they run. */
   describe(): string;
+  /** Returns the stages for which the nodes do not run the student's file. */
+  references(): readonly string[];
   close(): void;
   Notices: FunctionComponent;
   Logs: FunctionComponent;

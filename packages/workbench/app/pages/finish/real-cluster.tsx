@@ -11,7 +11,7 @@ import { layOutRing } from '../frame/geometry.ts';
 import { LegendLine } from '../frame/legend.tsx';
 import { LogTable } from '../frame/log-table.tsx';
 import { Ring } from '../frame/ring.tsx';
-import { postCommand } from '../server.ts';
+import { getJson, postCommand } from '../server.ts';
 import {
   findAgreedLeader,
   type GuidedCluster,
@@ -62,6 +62,8 @@ export function realCluster(): GuidedCluster {
     async get(expected) {
       const reply = await send({ kind: 'get', key });
       if (reply !== `${key} = ${expected}`) throw new Error(words.peek().finish.wrongReply(reply));
+      const now = await getJson<{ cluster: ClusterView | null }>('/api/cluster');
+      return now.cluster?.writes.findLast((write) => write.key === key)?.survival;
     },
     waitForLeader,
     nodes,
@@ -71,6 +73,7 @@ export function realCluster(): GuidedCluster {
       if (cluster.value?.nodes.length !== nodeCount) return areReal;
       return `${cluster.value.runtime === 'docker' ? areContainers : areReal} ${cluster.value.whoseCode}`;
     },
+    references: () => cluster.value?.references ?? [],
     close() {
       closed.abort();
       stopWatching();
@@ -95,7 +98,7 @@ function findProgress({ nodes, writes, sealed, groups }: ClusterView): Progress 
   const phase = findPhase(write, running);
   if (!phase || nodes.length !== nodeCount || sealed || groups.length > 0)
     throw new Error(words.peek().finish.otherCluster);
-  return { phase, value: write?.value ?? '', killed: write?.killedLeader };
+  return { phase, value: write?.value ?? '', killed: write?.killedLeader, survival: write?.survival };
 }
 
 function findPhase(write: ConfirmedWrite | undefined, running: number): Phase | undefined {

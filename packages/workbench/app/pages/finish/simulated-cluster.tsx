@@ -1,6 +1,6 @@
 /** Runs the guide's nodes in the playground's simulation. Its time passes only while the guide waits for a result. */
 import type { Answer, ClientOperation } from '@weekend/raft';
-import { stageNames } from '../../../run/index.ts';
+import { type StageName, stageNames } from '../../../run/index.ts';
 import { words } from '../../messages/words.ts';
 import { act, close, listedEvents, open, play, scene, select, setup, speed, trouble } from '../playground/model.ts';
 import { Logs, RingCard } from '../playground/panels/cluster.tsx';
@@ -16,6 +16,7 @@ const timeouts = { election: 5000, request: 1000 };
 export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
   const closed = new AbortController();
   const speedBefore = speed.peek();
+  let index = 0;
 
   async function runUntil<Value>(check: () => Value | undefined, timeout: number): Promise<Value> {
     const deadline = now() + timeout;
@@ -27,12 +28,13 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
     }, closed.signal).finally(() => play(false));
   }
 
-  async function request(ask: ClientOperation, isExpected: (answer: Answer) => boolean): Promise<void> {
+  async function request(ask: ClientOperation, isExpected: (answer: Answer) => boolean): Promise<Answer> {
     const since = scene.peek()?.index ?? 0;
     await act({ kind: 'ask', node: findAgreedLeader(nodes()) ?? 'n1', ask });
     const findAnswer = () => listedEvents.value.find(({ index, reply }) => reply && index > since)?.reply?.answer;
     const answer = await runUntil(findAnswer, timeouts.request);
     if (!isExpected(answer)) throw new Error(words.peek().finish.wrongReply(valueText(answer)));
+    return answer;
   }
 
   const openRun = (): Promise<void> =>
@@ -53,12 +55,20 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
         scene.value?.view.nodes.find(({ role, log, lastApplied }) => role === 'leader' && lastApplied === log.length);
       await runUntil(findIdleLeader, timeouts.election);
     },
-    put: (value) => request({ kind: 'put', key, value, flags: 0 }, ({ kind }) => kind === 'written'),
-    get: (expected) =>
-      request(
+    async put(value) {
+      const answer = await request({ kind: 'put', key, value, flags: 0 }, ({ kind }) => kind === 'written');
+      if (answer.kind === 'written') index = answer.index;
+    },
+    async get(expected) {
+      await request(
         { kind: 'get', key, mode: 'consistent' },
         (answer) => answer.kind === 'read' && answer.pairs[0]?.value === expected,
-      ),
+      );
+      const running = scene.peek()?.view.nodes.filter(({ condition }) => condition !== 'down') ?? [];
+      const leader = running.find(({ role }) => role === 'leader');
+      const holders = running.flatMap(({ address, commitIndex }) => (commitIndex >= index ? address : []));
+      return leader && { index, leader: leader.address, term: leader.term, holders };
+    },
     async waitForLeader() {
       const leader = await runUntil(() => findAgreedLeader(nodes()), timeouts.election);
       await select(leader);
@@ -67,6 +77,7 @@ export function simulatedCluster(isElectionOnly: boolean): GuidedCluster {
     nodes,
     describe: () =>
       `${words.value.finish.areSimulated} ${nodes().length === nodeCount ? describeCode(isElectionOnly) : ''}`,
+    references: listReferences,
     close() {
       closed.abort();
       close();
@@ -87,9 +98,11 @@ const nodes = (): GuidedNode[] =>
     leader,
   }));
 
+const listReferences = (): StageName[] => stageNames.filter((stage) => setup.value.lineups[0]?.[stage] === 'reference');
+
 function describeCode(isElection: boolean): string {
   const { finish, beside } = words.value;
-  const references = stageNames.filter((stage) => setup.value.lineups[0]?.[stage] === 'reference');
+  const references = listReferences();
   if (references.length === 0) return finish.allYours;
   if (isElection && !references.includes('election')) return finish.yourElection;
   return finish.withReference(references.map((stage) => beside.stages[stage]));
