@@ -60,6 +60,14 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
     expect(await axeFinds(walk)).toEqual([]);
   });
 
+  test('at 1366×768, stage 03 opens with the definitions of its terms', async () => {
+    await walk.page.setViewportSize({ width: 1366, height: 768 });
+    await open('election', 'newer-term');
+    for (const name of ['leader', 'followers', 'handlers'])
+      await walk.page.locator('.step-column > .prose em').getByText(name, { exact: true }).waitFor();
+    await walk.page.setViewportSize({ width: 1366, height: 650 });
+  });
+
   test('the comparison shows the open step, although the student has not reached it', async () => {
     const { page } = walk;
     await open('election', 'one-vote-a-term');

@@ -96,6 +96,11 @@ describe('the editor', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.locator('.cm-lintRange', { hasText: 'count' }).waitFor();
     await page.keyboard.type('electionTimeo');
     await page.getByRole('option', { name: 'electionTimeout', selected: true }).waitFor();
+    await type(page, "import type { State } from '@weekend/raft';\ndeclare const state: State;\n");
+    await page.keyboard.type('state.');
+    await page.getByRole('option', { name: 'votedFor' }).waitFor();
+    const options = await page.getByRole('option').and(page.locator('li')).allTextContents();
+    expect(options.slice(0, 10)).toEqual(expect.arrayContaining(['currentTerm', 'role', 'votedFor']));
   });
 
   test('Enter accepts a completion, but starts a new line after a whole word', async () => {

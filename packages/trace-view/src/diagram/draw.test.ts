@@ -155,3 +155,8 @@ test.each([null, undefined, 7, -1.5, '<img src=x>', [null, '<img>'], { kind: '<i
     expect(html).not.toMatch(/<img|NaN/);
   },
 );
+
+test('backticks mark code, and the code stays text', () => {
+  const html = drawLayout(layOut(secondVote, {}), { language: 'en', verdict: 'Expected: `<b>`' });
+  expect(html).toContain('Expected: <code>&lt;b&gt;</code>');
+});

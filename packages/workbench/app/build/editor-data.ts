@@ -6,6 +6,7 @@ import { stageExportName } from '@weekend/protocol';
 import { submissionOptions } from '@weekend/runner/grade/type-check';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { stages, stubFile } from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { dirname, join } from 'pathe';
 import { minifySync } from 'vite';
@@ -22,7 +23,10 @@ export const collectStages = (): EditorData['stages'] =>
   stages.map((stage) => {
     const { name, imports } = stage;
     const [file, stub] = [displayPath(stubFile(stage)), workspacePaths.originalStub(stage)];
-    return { name, imports, exportName: stageExportName(name), file, stub, compiledStub: compile(file, stub) };
+    const fields = [
+      ...new Set(readTask(stage, 'en').steps.flatMap(({ markdown }) => markdown.match(/(?<=[.`])[a-z]\w+/g) ?? [])),
+    ];
+    return { name, imports, exportName: stageExportName(name), file, stub, compiledStub: compile(file, stub), fields };
   });
 
 /** Also minifies the file, so that a learner does not read a solution by accident. */

@@ -19,6 +19,8 @@ export interface EditorStage {
   file: string;
   stub: string;
   compiledStub: CompiledFile;
+  /** The fields that the task's code names. The editor offers them first. */
+  fields: readonly string[];
 }
 
 /** The content of each JSON file, by its name. */

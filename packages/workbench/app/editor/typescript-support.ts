@@ -38,7 +38,12 @@ export function typeScriptSupport(stage: EditorStage, file: string): Extension {
   const complete: CompletionSource = async (context) => {
     if (!context.explicit && !context.matchBefore(/[\w$.]/)) return null;
     const names = await callCompiler('complete', workspace.filesOf(stage), file, context.pos, stage.imports);
-    const options = names.map((name) => (name.detail ? { ...name, apply: applyWithImport, boost: -1 } : name));
+    const first = context.matchBefore(/\.[\w$]*/) ? stage.fields : [];
+    const options = names.map((name) =>
+      name.detail
+        ? { ...name, apply: applyWithImport, boost: -1 }
+        : { ...name, boost: first.includes(name.label) ? 1 : 0 },
+    );
     return { from: context.matchBefore(/[\w$]+/)?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
   const describe: HoverTooltipSource = async (_view, pos) => {

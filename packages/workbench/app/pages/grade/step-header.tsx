@@ -30,7 +30,7 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
         {now?.running && (
           <span class="status-line">
             <span class="spinner" aria-hidden="true" />
-            {w.underWay(now.done, card.milestones.length)}
+            {w.underWay}
           </span>
         )}
       </p>

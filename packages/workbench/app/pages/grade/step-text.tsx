@@ -1,7 +1,7 @@
 /** The text of a step and of its stage. The window always shows the step's first instruction, or a sentence that leads to it. */
 import { useSignal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { TaskStep } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
@@ -11,22 +11,22 @@ import { linkBookHere } from './book-column.tsx';
 export const Prose: FunctionComponent<{ html: string }> = ({ html }) =>
   html ? <div class="prose task" dangerouslySetInnerHTML={{ __html: linkBookHere(html) }} /> : null;
 
-/** Shows the goal of the stage. The rest is folded if it would push the first instruction out of the window. */
+/** Shows the goal of the stage, and each further paragraph that leaves the first instruction in the window. The rest is folded. */
 export const Introduction: FunctionComponent<{ html: string; step: TaskStep }> = ({ html, step }) => {
-  const fold = useRef<HTMLDetailsElement>(null);
-  const [, goal = html, rest] = /^(<p>.*?<\/p>)\s*(.*)$/s.exec(html) ?? [];
+  const paragraphs = html.split(/(?<=<\/p>)\s*(?=<\w)/);
+  const [{ count, isFull }, setShown] = useState({ count: 1, isFull: false });
   useLayoutEffect(() => {
-    if (!fold.current) return;
-    fold.current.open = true;
-    if (isInstructionHidden(step)) fold.current.open = false;
-  }, [html]);
+    if (isFull) return;
+    if (isInstructionHidden(step)) setShown({ count: Math.max(1, count - 1), isFull: true });
+    else if (count < paragraphs.length) setShown({ count: count + 1, isFull: false });
+  }, [count]);
   return (
     <>
-      <Prose html={goal} />
-      {rest && (
-        <details ref={fold}>
+      <Prose html={paragraphs.slice(0, count).join('')} />
+      {count < paragraphs.length && (
+        <details>
           <summary>{words.value.grade.aboutStage}</summary>
-          <Prose html={rest} />
+          <Prose html={paragraphs.slice(count).join('')} />
         </details>
       )}
     </>

@@ -1,4 +1,4 @@
-/** Answers "Why does this matter?": a run in which the student's file does harm, as a film. Its story shows only the wrong decision, except to screen readers. */
+/** Answers "Why does this matter?": a run in which the student's file does harm, as a film and as a story. */
 import type { FunctionComponent } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
@@ -61,7 +61,7 @@ const Story: FunctionComponent<WhyAnswer> = ({ run, picture, texts }) => {
       {story.length > 0 && (
         <ol>
           {story.map(({ text, results, isDecision }, i) => (
-            <li key={i} class={isDecision ? 'why-decision' : picture && 'visually-hidden'}>
+            <li key={i} class={isDecision ? 'why-decision' : undefined}>
               <InlineCode text={[text, ...results].join(language.value === 'ja' ? '' : ' ')} />
             </li>
           ))}
