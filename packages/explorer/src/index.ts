@@ -12,4 +12,6 @@ export type {
   Start,
   TurnObservation,
 } from './options.ts';
+export { defaultBudget } from './options.ts';
+export { countRandomRuns } from './random-runs.ts';
 export type { Found, Run, Verdict } from './verdict.ts';

@@ -19,6 +19,9 @@ async function listNames(root: string, withSlow: boolean): Promise<Names> {
   const groups: Group[] = [
     ['npm scripts', Object.keys(JSON.parse(read(root, 'package.json')).scripts)],
     ...packagesOf(root, libraries).flatMap(packageExports),
+    ...packagesOf(root, 'explorer')
+      .flatMap(packageExports)
+      .filter(([path]) => path.endsWith('/check-protocol')),
     [
       'sorted of @weekend/raft',
       Object.keys((await import(pathToFileURL(join(root, 'packages/raft/src/index.ts')).href)).sorted ?? {}),

@@ -33,7 +33,7 @@ export type LogPart = Box | string;
 
 export const topics = {
   role: /^(role|vote)$/,
-  data: /^(store|voters|learners|key .*|member .*)$/s,
+  data: /^(fields|store|voters|learners|key .*|member .*)$/s,
   /** What a node knows about the others. Only the deciding event shows it. */
   bookkeeping: /^(leader|commitIndex|matchIndex.*|nextIndex.*)$/,
 };

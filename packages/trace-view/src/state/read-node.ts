@@ -32,6 +32,8 @@ export interface NodeState {
   members: Readonly<Record<Address, { status: string; incarnation: number }>>;
   events: readonly { name: string }[];
   pings: number;
+  /** For any other protocol: the fields that the event has changed, as `toAnyProtocol` writes them. */
+  changedFields: string | undefined;
 }
 
 /** This package cannot import the stages, so this type repeats the fields that it reads. */
@@ -66,6 +68,7 @@ function readFields(state: Partial<Fields>): NodeState | undefined {
   );
   return {
     ...{ me, term, votedFor, peers, commitIndex, lastApplied, snapshot, versions, values, members, events, pings },
+    changedFields: state.changedFields,
     role: role?.kind,
     leader: role?.leader ?? null,
     votes: Symbol.iterator in Object(role?.votes) ? new Set(role?.votes).size : undefined,

@@ -1,4 +1,11 @@
 /** Shows a run as text: one event per line, or step by step. */
+export {
+  anyProtocolFormatter,
+  formatShortRun,
+  maxAnyProtocolEvents,
+  toAnyProtocol,
+  withoutUndelivered,
+} from './any-protocol.ts';
 export { type Change, changes } from './changes.ts';
 export { type Line, lines, safeFormatter } from './lines.ts';
 export { defaultFormatter, type MessageFormatter } from './message-formatter.ts';

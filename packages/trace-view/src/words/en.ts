@@ -51,6 +51,7 @@ export const messages = {
   'push-pull': ['{from} sends its list of members to {to}', 'list of members'],
   leave: ['{from} asks {to} to leave the cluster', 'leave'],
   'send-event': ['{from} asks {to} to send the event {name}', 'event {name}'],
+  any: ['{from} sends `{text}` to {to}', '{text}'],
   other: ['{from} sends the message {kind} to {to}', '{kind}'],
 } as const;
 
@@ -96,6 +97,7 @@ export const phrases = {
   'has-log': 'has the log terms {terms}',
   'has-long-log': 'has a log that ends at entry {last} of term {term}',
   'has-value': 'has {name} = {value}',
+  'has-fields': 'has `{fields}`',
   'has-voters': 'has the voters [{voters}]',
   'has-learners': 'has the voters [{voters}] with the learners [{learners}]',
   'sees-member': 'lists {member} as `{status}` with incarnation {incarnation}',

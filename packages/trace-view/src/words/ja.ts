@@ -57,6 +57,7 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
   'push-pull': ['{from} が {to} にメンバー一覧を送信', 'メンバー一覧'],
   leave: ['{from} が {to} にクラスターからの離脱を依頼', '離脱'],
   'send-event': ['{from} が {to} にイベント {name} の送信を依頼', 'イベント {name}'],
+  any: ['{from} が {to} に `{text}` を送信', '{text}'],
   other: ['{from} が {to} にメッセージ {kind} を送信', '{kind}'],
 };
 
@@ -99,6 +100,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   'has-log': 'ログは {terms}',
   'has-long-log': 'ログの最後はターム {term} のエントリ {last}',
   'has-value': '{name} = {value}',
+  'has-fields': '`{fields}`',
   'has-voters': '投票者は [{voters}]',
   'has-learners': '投票者は [{voters}]、ラーナーは [{learners}]',
   'sees-member': '{member} はインカーネーション {incarnation} で `{status}`',

@@ -90,7 +90,8 @@ function ofLog({ log, snapshot }: NodeState): string {
   return phrase('has-long-log', { last, term: String(log.at(-1)?.term) });
 }
 
-function* ofOthers({ members, versions, values, me }: NodeState): Generator<Wording> {
+function* ofOthers({ members, versions, values, me, changedFields }: NodeState): Generator<Wording> {
+  if (changedFields) yield ['fields', changedFields, phrase('has-fields', { fields: changedFields })];
   for (const [member, { status, incarnation }] of Object.entries(members)) {
     const item = { member, status, incarnation };
     yield [`member ${member}`, phrase('member', item), phrase(member === me ? 'sees-itself' : 'sees-member', item)];
