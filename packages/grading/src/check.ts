@@ -109,12 +109,22 @@ export function createCheck<Texts extends { mistakes: MistakeTexts }>(
   };
 }
 
-/** The milestone that is running, and its notes so far. */
-let running: { milestone: string; notes: Mistake[] } = { milestone: '', notes: [] };
+/** A search that stopped at its budget of `states`, and the number of random `runs` that followed. */
+export interface StoppedSearch {
+  states: number;
+  runs: number;
+}
+
+/** The milestone that is running, with its notes and its stopped searches so far. */
+let running = { milestone: '', notes: [] as Mistake[], stopped: [] as StoppedSearch[] };
+
+export const recordStoppedSearch = (search: StoppedSearch): void => void running.stopped.push(search);
+
+export const listStoppedSearches = (): readonly StoppedSearch[] => running.stopped;
 
 /** Returns the list that will receive the notes of this milestone. */
 export function beginMilestone(milestone: string): readonly Mistake[] {
-  running = { milestone, notes: [] };
+  running = { milestone, notes: [], stopped: [] };
   return running.notes;
 }
 

@@ -3,7 +3,7 @@
  * all milestones.
  */
 import { basename, join } from 'node:path';
-import { defaultRandomOptions } from '@weekend/grading';
+import { defaultRandomOptions, type StoppedSearch } from '@weekend/grading';
 import { findMutants } from '@weekend/grading/mutants';
 import { isFound, type ProofOutcome, type Verdict } from './job.ts';
 import type { Pool } from './pool.ts';
@@ -23,6 +23,8 @@ export interface KnownSolutions {
   /** Correct solutions that failed, including the reference if it did. */
   accused: readonly { name: string; milestone: string; why: string }[];
   variants: number;
+  /** The searches of the reference that stopped at their budget. */
+  stoppedSearches: readonly ({ milestone: string } & StoppedSearch)[];
 }
 
 export interface Options {
@@ -44,7 +46,7 @@ export async function testKnownSolutions(
       stage: stage.name,
       submission: urlOf(file),
       milestones,
-      randomOptions: { seed, seeds },
+      randomOptions: { seed, seeds, listsStoppedSearches: true },
       neverReturnsIn,
     });
 
@@ -56,22 +58,26 @@ export async function testKnownSolutions(
   });
   const variants = variantNames(stage);
   const right = [reference(stage), ...variants.map((name) => join(stage.folder, 'variants', `${name}.ts`))];
-  const accused = right.map(async (file) => {
+  const ofRight = right.map(async (file) => {
     // A variant that fails an optional milestone is also a mutant of that milestone, with the same name.
     const optional = found.find(({ name }) => name === basename(file, '.ts'))?.milestone;
     const required = all.filter((id) => id !== optional);
-    const failed = (await grade(file, required)).filter(
-      ({ outcome }) => outcome.kind !== 'passed' && outcome.kind !== 'not-written',
-    );
     const name = file.slice(stage.folder.length + 1);
-    return failed.map(({ milestone, outcome }) => ({ name, milestone, why: formatReason(outcome) }));
+    return (await grade(file, required)).map((verdict) => ({ name, ...verdict }));
   });
+  const [ofMutants, verdicts] = await Promise.all([Promise.all(mutants), Promise.all(ofRight)]);
 
   const result: KnownSolutions = {
     stage: stage.name,
-    mutants: await Promise.all(mutants),
-    accused: (await Promise.all(accused)).flat(),
+    mutants: ofMutants,
+    accused: verdicts
+      .flat()
+      .filter(({ outcome }) => outcome.kind !== 'passed' && outcome.kind !== 'not-written')
+      .map(({ name, milestone, outcome }) => ({ name, milestone, why: formatReason(outcome) })),
     variants: right.length,
+    stoppedSearches: (verdicts[0] ?? []).flatMap(({ milestone, outcome }) =>
+      outcome.kind === 'passed' ? (outcome.stoppedSearches ?? []).map((search) => ({ milestone, ...search })) : [],
+    ),
   };
   return result;
 }

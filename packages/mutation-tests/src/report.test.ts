@@ -37,6 +37,7 @@ const run: KnownSolutions = {
   ],
   accused: [],
   variants: 3,
+  stoppedSearches: [],
 };
 
 test('counts for each method how many mutants it finds, and how much it needs', () => {
@@ -69,4 +70,11 @@ test('the table has a column for each method and fits into 80 columns', () => {
     '  one-vote-a-term         5/5       2      1       2     900  30      5      4',
   ]);
   expect(Math.max(...table.slice(0, 3).map((line) => line.length))).toBeLessThanOrEqual(80);
+});
+
+test('names a search that stopped at its budget', () => {
+  const stoppedSearches = [{ milestone: 'storms', states: 1500, runs: 1000 }];
+  expect(formatKnownSolutions({ ...run, stoppedSearches }, [], 0)).toContain(
+    'storms: a search stopped at its budget of 1500 states, and 1000 random runs followed',
+  );
 });

@@ -60,7 +60,11 @@ export function formatKnownSolutions(result: KnownSolutions, rows: readonly Mile
       .filter(({ killed }) => killed === 0)
       .map(({ milestone }) => `${milestone} finds no mutant: add one to mutants/${milestone}`),
   ];
-  return [head, ...table(rows), ...wrong.map((line) => `  ${bad(line)}`)].join('\n');
+  const stopped = result.stoppedSearches.map(
+    ({ milestone, states, runs }) =>
+      `  ${milestone}: a search stopped at its budget of ${states} states, and ${runs} random runs followed`,
+  );
+  return [head, ...table(rows), ...new Set(stopped), ...wrong.map((line) => `  ${bad(line)}`)].join('\n');
 }
 
 /** Formats the table. It is at most 80 columns wide, including the columns of `--whole`. */

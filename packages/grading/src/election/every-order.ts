@@ -2,7 +2,7 @@
 
 import type { ExploreOptions } from '@weekend/explorer';
 import { type Election, electionSafety, noPast, type Past, type Raft, type Term } from '@weekend/raft';
-import { type ExploredRule, everyOrder } from '../exhaustive.ts';
+import { type ExploredRule, everyOrder, searchOnly } from '../exhaustive.ts';
 import { property } from '../raft/check.ts';
 import { formatElectionRun } from '../raft/format-run.ts';
 import { names } from '../raft/messages.ts';
@@ -32,7 +32,10 @@ export const byLogs = (stage: Election): RuleViolation | undefined => {
 function explore(stage: Election, lastTerm: Term, invariants: Rule[], options: Options): RuleViolation | undefined {
   const protocols = Object.fromEntries(nodes.map((node) => [node, electionNode(stage)]));
   const within = ({ currentTerm }: Raft['State']) => currentTerm <= lastTerm;
-  return everyOrder({ ...options, nodes: protocols, past: noPast(), within, invariants }, formatElectionRun);
+  return everyOrder(
+    { ...options, budget: searchOnly, nodes: protocols, past: noPast(), within, invariants },
+    formatElectionRun,
+  );
 }
 
 const safety = property(electionSafety);

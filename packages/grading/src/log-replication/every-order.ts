@@ -1,4 +1,4 @@
-/** Explores every order of events, starting with a dangerous state of a cluster. */
+/** Explores the shortest orders of events after a dangerous state of a cluster. The search stops at its budget, so longer orders stay unchecked. */
 import type { NodeStart } from '@weekend/explorer';
 import { ContractViolation, copyPlainData, type Protocol } from '@weekend/protocol';
 import {
@@ -10,7 +10,7 @@ import {
   type Replication,
   stateMachineSafety,
 } from '@weekend/raft';
-import { everyOrder } from '../exhaustive.ts';
+import { everyOrder, searchOnly } from '../exhaustive.ts';
 import { property } from '../raft/check.ts';
 import { formatRun } from '../raft/format-run.ts';
 import { StageError } from '../stage-errors.ts';
@@ -57,6 +57,7 @@ export const figure8 = (stage: Replication): RuleViolation | undefined => {
   };
   const search = (node: Protocol<Raft>) => {
     const question = {
+      budget: searchOnly,
       nodes: Object.fromEntries(nodes.map((each) => [each, node])),
       past: noPast(),
       invariants,

@@ -1,6 +1,6 @@
 /** Explores a follower and a leader's messages to it: the snapshot and the entries after it, in every order. */
 import type { Entry, Index, Message, Raft, Snapshots } from '@weekend/raft';
-import { type ExploredRule, everyOrder } from '../exhaustive.ts';
+import { type ExploredRule, everyOrder, searchOnly } from '../exhaustive.ts';
 import type { RuleViolation } from '../suite.ts';
 import { findWrongReply, findWrongState } from './check-node.ts';
 import { describeStep } from './describe-step.ts';
@@ -29,6 +29,7 @@ function explore(stage: Snapshots, log: readonly Entry[]): RuleViolation | undef
   const node = snapshotNode(stage);
   return everyOrder<Raft, Past>(
     {
+      budget: searchOnly,
       past: { committed: 0 },
       nodes: { n1: node, n2: node },
       start: {

@@ -94,6 +94,7 @@ const failureDetails = ({
   events,
   remark,
   input,
+  isAnyProtocol,
 }: FailureReport): Partial<Failure> => ({
   ...((encodedStory ?? events ?? remark) && {
     encoded: { ...(encodedStory && { story: encodedStory }), ...(events && { events }), ...(remark && { remark }) },
@@ -101,6 +102,7 @@ const failureDetails = ({
   ...(chance && seed !== undefined && { chance: { ...chance, first: seed } }),
   ...(trace && { trace }),
   ...(input && { input }),
+  ...(isAnyProtocol && { isAnyProtocol }),
   ...(typeof event === 'number' && { event }),
 });
 

@@ -46,6 +46,7 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
           <Lanes
             trace={trace}
             deciding={failure.event}
+            isAnyProtocol={failure.isAnyProtocol}
             verdict={expected && w.expected(expected)}
             keep={explanation.events.flatMap((line) => line.event ?? [])}
             selected={event}
