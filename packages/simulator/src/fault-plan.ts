@@ -20,7 +20,7 @@ export interface PlanOptions {
   every?: Millis;
   /** The longest duration of a fault. */
   longest?: Millis;
-  /** How the network behaves after the last fault has ended. Default: `calm`. */
+  /** How the network behaves after the last fault has ended. Default: `reliableNetwork`. */
   network?: Network;
 }
 

@@ -27,7 +27,7 @@ export interface Options<S extends Shape> {
   seed: number;
   /** The protocol of each node. The nodes can run different implementations of it. */
   nodes: Readonly<Record<Address, Protocol<S>>>;
-  /** The network. Default: `calm`. With `by hand`, a message waits until a script delivers it. */
+  /** The network. Default: `reliableNetwork`. With `by hand`, a message waits until a script delivers it. */
   network?: Network | 'by hand';
   /** How timers fire. With `by hand`, a timer runs until a script fires it. Default: the same as the network. */
   timers?: 'by clock' | 'by hand';

@@ -20,7 +20,6 @@ export type Command =
   | { kind: 'switch'; branch: number }
   | { kind: 'act'; action: UserAction }
   | { kind: 'select'; node: string | undefined }
-  /** `width`: the available width in pixels. `title`: the title of the drawing. */
   | { kind: 'draw' }
   | { kind: 'export' };
 
