@@ -1,43 +1,43 @@
 // Lets one process at a time change the installation. A second one would take the unfinished installation for a broken one.
-import { existsSync, mkdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
+// Each process first writes a file with its id, and then looks for the files of others. So of two processes, at least one sees the other.
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail } from './fail.js';
 import { dataFolder } from './places.js';
 
-const lock = join(dataFolder, 'install.lock');
+const folder = join(dataFolder, 'installers');
 
 /** Calls `install`, or ends the program with a message if another process is installing. */
 export const withInstallLock = async (install) => {
-  acquire();
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
   process.on('exit', release);
+  acquire();
   await install();
   process.off('exit', release);
   release();
 };
 
 const acquire = () => {
-  mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
-  try {
-    writeFileSync(lock, String(process.pid), { flag: 'wx' });
-  } catch (error) {
-    if (error.code !== 'EEXIST') throw error;
-    const pid = Number(readFileSync(lock, 'utf8'));
-    if (isOtherProcess(pid))
-      fail(
-        `Cannot install the packages: process ${pid} is already installing them. Wait for it, and run \`npm start\` again. If no installation is running, delete ${lock}.`,
-        `パッケージをインストールできません：プロセス ${pid} がインストール中です。終わってから、もう一度 \`npm start\` を実行してください。インストール中でなければ、${lock} を削除してください。`,
-      );
-    writeFileSync(lock, String(process.pid));
-  }
+  writeFileSync(fileOf(process.pid), '');
+  const others = readdirSync(folder)
+    .map(Number)
+    .filter((pid) => pid > 0 && pid !== process.pid);
+  const pid = others.find(isRunning);
+  if (pid)
+    fail(
+      `Cannot install the packages: process ${pid} is already installing them. Wait for it, and run \`npm start\` again. If no installation is running, delete ${fileOf(pid)}.`,
+      `パッケージをインストールできません：プロセス ${pid} がインストール中です。終わってから、もう一度 \`npm start\` を実行してください。インストール中でなければ、${fileOf(pid)} を削除してください。`,
+    );
+  for (const ended of others) rmSync(fileOf(ended), { force: true });
 };
 
-const release = () => {
-  if (existsSync(lock)) unlinkSync(lock);
-};
+const release = () => rmSync(fileOf(process.pid), { force: true });
 
-const isOtherProcess = (pid) => {
+const fileOf = (pid) => join(folder, String(pid));
+
+const isRunning = (pid) => {
   try {
-    return pid > 0 && pid !== process.pid && process.kill(pid, 0);
+    return process.kill(pid, 0);
   } catch {
     return false;
   }

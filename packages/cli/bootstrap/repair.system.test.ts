@@ -106,6 +106,29 @@ test('a second start leaves a running installation alone', () => {
   expect(missingFiles()).toEqual([]);
 });
 
+test('of two starts that find the lock of a killed installation, only one installs', () => {
+  const { at, write, run, start, missingFiles } = createCourse('clone');
+  rmSync(at('node_modules/.bin/tool'));
+  start('kill -KILL $PPID');
+  // Runs the second start at the moment when the first one checks the killed process.
+  write(
+    'interleave.js',
+    `import { spawnSync } from 'node:child_process';
+    const { kill } = process;
+    process.kill = (pid, signal) => {
+      process.kill = kill;
+      spawnSync(process.execPath, [${JSON.stringify(at('packages/cli/bootstrap/start.js'))}], { stdio: 'inherit' });
+      return kill(pid, signal);
+    };
+    await import('./packages/cli/bootstrap/start.js');`,
+  );
+  const output = run('interleave.js', healthy);
+  expect(output).toMatch(/is already installing.*started/s);
+  expect(output.match(/Installing the packages/g)).toHaveLength(1);
+  expect(missingFiles()).toEqual([]);
+  expect(readdirSync(at('.weekend/installers'))).toEqual([]);
+});
+
 test('if pnpm fails, the user’s own complete installation is used, but an outdated one is not', () => {
   const { at, write, start } = createCourse('clone');
   write('pnpm-lock.yaml', 'newer');
