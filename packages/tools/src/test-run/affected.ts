@@ -1,5 +1,6 @@
 /** Selects the test files for `npm test -- --changed`. Turbo finds the packages that a change affects. */
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { layers } from '../layers.ts';
@@ -10,6 +11,8 @@ export interface Change {
   readonly changed: readonly string[];
   /** The changed packages, and all packages that depend on them. */
   readonly affected: readonly string[];
+  /** Whether a page outside the packages has changed. Tests read the pages, but no package imports them. */
+  readonly hasChangedPage: boolean;
 }
 
 /** Compares the working tree with the commit at which it left `base`. A change outside the packages changes all of them. */
@@ -24,16 +27,13 @@ export function findChange(base: string): Change {
     ...git('ls-files', '-z', '--others', '--exclude-standard'),
   ];
   const all = listPackages([]);
-  // The tests of `book` and `tools` read the pages, and those of `mutation-tests` read the solutions.
-  const foldersOf = (file: string): readonly string[] => {
-    const folder = all.find((each) => file.startsWith(`${each}/`));
-    if (folder?.startsWith('solutions/')) return [folder, 'packages/mutation-tests'];
-    return folder ? [folder] : /^docs\/|[.]md$/.test(file) ? ['packages/book', 'packages/tools'] : all;
-  };
-  const changed = [...new Set(files.flatMap(foldersOf))];
+  const folderOf = (file: string): string | undefined => all.find((each) => file.startsWith(`${each}/`));
+  const isPage = (file: string): boolean => !folderOf(file) && /^docs\/|[.]md$/.test(file);
+  const changed = [...new Set(files.filter((file) => !isPage(file)).flatMap((file) => folderOf(file) ?? all))];
   return {
     changed,
     affected: changed.length > 0 ? listPackages(changed.map((folder) => `--filter=...{./${folder}}`)) : [],
+    hasChangedPage: files.some(isPage),
   };
 }
 
@@ -41,11 +41,13 @@ export function findChange(base: string): Change {
  * Returns whether a change selects a test file. Commands and tools depend on nearly every package indirectly, so their system tests run
  * only for a direct dependency. Tests with Docker or a browser run only if their own package has changed.
  */
-export function isSelected(file: string, { changed, affected }: Change): boolean {
+export function isSelected(file: string, { changed, affected, hasChangedPage }: Change): boolean {
   const folder = file.split('/', 2).join('/');
-  if (changed.includes(folder)) return true;
+  if (changed.includes(folder) || (hasChangedPage && pageReaders.includes(folder))) return true;
   const kind = kindOfTest(file);
-  if (!affected.includes(folder) || kind === 'docker' || kind === 'browser') return false;
+  if (kind === 'docker' || kind === 'browser') return false;
+  if (changed.some((each) => each.startsWith('solutions/')) && readsSolutions(file)) return true;
+  if (!affected.includes(folder)) return false;
   const upperLayers = layers.filter(({ name }) => name === 'commands' || name === 'tools');
   const command = upperLayers.flatMap(({ members }) => members).find(({ name }) => folder === `packages/${name}`);
   return (
@@ -55,6 +57,13 @@ export function isSelected(file: string, { changed, affected }: Change): boolean
     command.uses.some((name) => changed.includes(`packages/${name}`))
   );
 }
+
+const pageReaders: readonly string[] = ['packages/book', 'packages/tools'];
+
+/** Returns whether a test finds solutions by their path. Turbo does not see this dependency. */
+const readsSolutions = (file: string): boolean =>
+  file.startsWith('packages/mutation-tests/') ||
+  /\bsolutions['/]|findMutants|findVariants|referenceFile/.test(readFileSync(join(root, file), 'utf8'));
 
 function listPackages(filters: readonly string[]): string[] {
   const args = [join(root, 'node_modules/turbo/bin/turbo'), 'ls', '--output=json', ...filters];
