@@ -24,7 +24,7 @@ test.each([
   [['3', '--subnet', '10.0.0.1/24'], '--subnet is "10.0.0.1/24". Expected: an IPv4 subnet'],
   [['3', '--subnet', '127.0.0.0/24'], '--subnet is 127.0.0.0/24, which is reserved'],
   [['6', '--subnet', '10.0.0.0/29'], 'which has room for 5 nodes, not for 6'],
-  [['3', '--lineup', 'yours'], '--lineup is "yours". Expected: solutions, mine'],
+  [['3', '--lineup', 'yours'], '--lineup is "yours". Expected: reference, mine'],
   [['3', '--lineup', 'election=package.json'], 'is not a TypeScript or JavaScript file'],
   [
     ['3', '--lineup', `election=${import.meta.filename}`],

@@ -11,7 +11,7 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
                     image if node:24-slim cannot be pulled
   --base-port N     the port on 127.0.0.1 of the first node's status page; each other node uses the next port (8080)
   --subnet CIDR     the nodes' own network (10.77.0.0/24)
-  --lineup WHOSE    solutions, mine, or STAGE=mine|reference|FILE,… (solutions)
+  --lineup WHOSE    reference, mine, or STAGE=mine|reference|FILE,… (reference)
   --timeout-factor N
                     multiplies all timeouts of Raft by N (1 to 10), for a slow or busy computer
   --first-start all a new cluster starts only when all its nodes run (majority)
@@ -41,7 +41,7 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
   'compose-machines':
     'Cannot {attempt}: --machines is "{text}". Expected: hostnames as in "docker node ls", separated by commas.',
   'compose-lineup':
-    'Cannot {attempt}: --lineup is "{text}". Expected: solutions, mine, or STAGE=mine, STAGE=reference or STAGE=FILE, separated by commas.',
+    'Cannot {attempt}: --lineup is "{text}". Expected: reference, mine, or STAGE=mine, STAGE=reference or STAGE=FILE, separated by commas.',
   'compose-not-written': 'Cannot {attempt}: {file} cannot be written because {why}.',
   'compose-no-folder': 'its folder does not exist',
   'compose-folder-is-file': 'its folder is a file',

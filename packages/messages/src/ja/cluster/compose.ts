@@ -11,7 +11,7 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
                     node:24-slim を取得できない場合のベースイメージの準備
   --base-port N     最初のノードの状態のページの、127.0.0.1 でのポート。ほかのノードは続きの番号（8080）
   --subnet CIDR     ノードだけのネットワーク（10.77.0.0/24）
-  --lineup WHOSE    solutions、mine、または STAGE=mine|reference|FILE,…（solutions）
+  --lineup WHOSE    reference、mine、または STAGE=mine|reference|FILE,…（reference）
   --timeout-factor N
                     Raft のすべてのタイムアウトを N 倍（1〜10）にします。遅いコンピューター向けです
   --first-start all すべてのノードが起動してから、新しいクラスターを始めます（majority）
@@ -44,7 +44,7 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
   'compose-machines':
     '{attempt}できません：--machines が "{text}" です。"docker node ls" が示すホスト名を、コンマで区切って指定してください。',
   'compose-lineup':
-    '{attempt}できません：--lineup が "{text}" です。solutions、mine、または STAGE=mine、STAGE=reference、STAGE=FILE をコンマで区切って指定してください。',
+    '{attempt}できません：--lineup が "{text}" です。reference、mine、または STAGE=mine、STAGE=reference、STAGE=FILE をコンマで区切って指定してください。',
   'compose-not-written':
     '{attempt}できません：{file} に書き込めません：{why}。自分のフォルダーの中のファイルを指定してください。',
   'compose-no-folder': 'フォルダーがありません',
