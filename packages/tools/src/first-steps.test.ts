@@ -3,9 +3,9 @@ import { findStage } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { gradeReference, runWeekend } from '../testing/run-weekend.ts';
 
-// One stage with threads and one with nodes. `references.system.test.ts` grades all stages.
-test.each(['concurrency', 'election'])('the reference of %s gets 100 points', (name) => {
-  expect(gradeReference(findStage(name, 'test'))).toBe(100);
+// `references.system.test.ts` grades all stages.
+test('the reference of the election gets 100 points', () => {
+  expect(gradeReference(findStage('election', 'test'))).toBe(100);
 });
 
 test('a real cluster elects a new leader', () => {

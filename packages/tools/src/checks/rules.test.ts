@@ -3,9 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { repository } from './repository.ts';
 import { rules } from './rules/index.ts';
 
+const files = repository();
+
 for (const rule of rules) {
   describe(rule.name, () => {
-    it('the repository follows it', () => expect(rule.check(repository())).toEqual([]));
+    it('the repository follows it', () => expect(rule.check(files)).toEqual([]));
     it('detects a violation', () => expect(rule.check(rule.broken)).not.toEqual([]));
   });
 }
