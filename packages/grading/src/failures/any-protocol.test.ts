@@ -62,9 +62,9 @@ const checkEachTurn: MilestoneTest<object> = (_stage, options) =>
     return { sim, act: () => sim.run({ steps: 500 }), story: formatAnyProtocol };
   });
 
-const run = (runMilestone: MilestoneTest<object>, options?: Partial<RandomOptions>) =>
+const run = (suiteTest: MilestoneTest<object>, options?: Partial<RandomOptions>) =>
   runMilestone(
-    { id: 'small', title: '', points: 0, rule: '', hint: '', run: runMilestone },
+    { id: 'small', title: '', points: 0, rule: '', hint: '', run: suiteTest },
     {},
     { seed: 1, seeds: 1, ...options },
   );
@@ -72,8 +72,8 @@ const run = (runMilestone: MilestoneTest<object>, options?: Partial<RandomOption
 test.each([
   ['the random runs of `everyOrder`', search({ runs: 100 })],
   ['a check in `afterTurn`', checkEachTurn],
-])('a failure of %s shows each needed event with its fields, and marks the last one', async (_, runMilestone) => {
-  const outcome = await run(runMilestone);
+])('a failure of %s shows each needed event with its fields, and marks the last one', async (_, suiteTest) => {
+  const outcome = await run(suiteTest);
   if (outcome.kind !== 'broken') throw new Error(`Expected a failure, but the outcome is ${outcome.kind}`);
   const { events = [], trace = [], event, isAnyProtocol } = outcome.broken;
   const counts = Array.from({ length: 22 }, (_, i) => i + 1);
