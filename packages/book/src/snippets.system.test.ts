@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const sourcesWithCode = pages().map((page) => ({
   page,
   source: page.source,
-  pieces: findCodeBlocks(readPage(page)).filter(({ language }) => language === 'ts'),
+  pieces: findCodeBlocks(readPage(page)).filter(({ language, notRun }) => language === 'ts' && !notRun),
 }));
 
 describe.each(sourcesWithCode.filter(({ pieces: codeBlocks }) => codeBlocks.length > 0))(

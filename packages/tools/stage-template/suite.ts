@@ -12,17 +12,20 @@ const check: Check<typeof en> = createCheck(en);
 
 export const tests: MilestoneTests<Functions, typeof en> = {
   // This run ends before the first retry, so it passes without step 2.
-  replies: testCluster(50, { plan: [{ at: 0, kind: 'partition', groups: [['n1', 'n2'], ['n3']] }] }),
-  retries: testCluster(10_000, { network: { ...reliableNetwork, loss: 0.2 } }),
+  replies: testCluster(50, () => ({ plan: [{ at: 0, kind: 'partition', groups: [['n1', 'n2'], ['n3']] }] })),
+  retries: testCluster(10_000, () => ({ network: { ...reliableNetwork, loss: 0.2 } })),
 };
 
 /** Returns a test that runs three nodes with many seeds. `checkHandlers` finds clocks and variables outside the state. */
-function testCluster(duration: Millis, faults: Pick<Options<Types>, 'network' | 'plan'>): MilestoneTest<Functions> {
+function testCluster(
+  duration: Millis,
+  faultsOf: (seed: number) => Pick<Options<Types>, 'network' | 'plan'>,
+): MilestoneTest<Functions> {
   return (stage, randomOptions) =>
     trySeeds<Types>(randomOptions, (seed, simulate) => {
       const node = checkHandlers(stage);
       // To test a rule after each event, call `check` in the option `afterTurn`. A text that it returns fails no test.
-      const sim = simulate({ seed, nodes: { n1: node, n2: node, n3: node }, ...faults });
+      const sim = simulate({ seed, nodes: { n1: node, n2: node, n3: node }, ...faultsOf(seed) });
       const act = (): void => {
         // `steps` ends a run in which the messages multiply.
         sim.run({ until: duration, steps: 5_000 });

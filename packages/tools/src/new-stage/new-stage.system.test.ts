@@ -1,7 +1,8 @@
 /** Runs `npm run new-stage` in a copy of the repository with its own installation, and uses the new stage. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { createGitRepository } from '../../testing/git-repository.ts';
@@ -44,6 +45,14 @@ test('a new stage works without an edit', () => {
   cpSync(join(cwd, solution), join(cwd, 'submissions/anna/unused-name.ts'));
   expect(weekend('class', 'grade', 'submissions', '--stage', '99', '--no-docker')).toMatch(/anna +100\b/);
 
+  // From here on, the solution must also pass the three tests of the manual.
+  const example = findCodeBlocks(readFileSync(join(cwd, 'docs/ADDING-A-STAGE.md'), 'utf8')).find(({ code }) =>
+    code.includes('everyOrder'),
+  );
+  appendFileSync(
+    join(cwd, 'packages/grading/src/unused-name/suite.ts'),
+    `${example?.code}tests.replies = (...args) => afterCrash(...args) ?? withFaults(...args) ?? inEveryOrder(...args);`,
+  );
   const ownTests = run(
     process.execPath,
     'node_modules/vitest/vitest.mjs',

@@ -1,0 +1,47 @@
+/** Follows the book's chapter "Your own protocol" in a starter: saves its files, sees the bug, fixes it, and runs the cluster. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type CodeBlock, findCodeBlocks } from '@weekend/book/code-blocks';
+import { readPage } from '@weekend/book/pages';
+import { findFreePorts } from '@weekend/cluster/ports';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, onTestFinished, test } from 'vitest';
+import { commandsIn } from './documents.ts';
+import { createFolder } from './reader-folder.ts';
+import { ReaderShell } from './reader-shell.ts';
+
+const [chapter = '', japanese = ''] = ['en', 'ja'].map((language) =>
+  readPage({ source: `book/${language}/14-own-protocol.md` }),
+);
+const blocks = findCodeBlocks(chapter);
+
+test('the chapter has at most 900 words, and the same code in both languages', () => {
+  expect(chapter.match(/\S+/g)?.length).toBeLessThanOrEqual(900);
+  expect(findCodeBlocks(japanese).map(({ code }) => code)).toEqual(blocks.map(({ code }) => code));
+});
+
+test('the files and commands of the chapter work in a starter', async () => {
+  const folder = join(temporaryFolder(), 'starter');
+  await createFolder(folder, 'starter');
+  const shell = new ReaderShell(folder, await findFreePorts(6, 'test the chapter'));
+  const [protocol, check, command] = blocks as [CodeBlock, CodeBlock, CodeBlock];
+  // The first line of each file is a comment with its path.
+  const save = (code: string): void => writeFileSync(join(folder, code.slice('// '.length, code.indexOf('\n'))), code);
+  mkdirSync(join(folder, 'exercises/own'));
+  save(protocol.code);
+  save(check.code);
+  expect(await shell.run(command.code)).toEqual({
+    succeeded: false,
+    output: expect.stringContaining(`${command.output}`),
+  });
+
+  save(protocol.code.replace(/.*2000.*\n/, ''));
+  expect(await shell.run(command.code)).toEqual({ succeeded: true, output: expect.stringContaining('every state') });
+
+  onTestFinished(async () => void (await shell.run('npx weekend cluster down')));
+  for (const { line } of commandsIn(chapter).slice(1)) {
+    const { succeeded, output } = await shell.run(line);
+    expect(succeeded, `${line}\n${output}`).toBe(true);
+    if (line.endsWith('/state')) expect(output).toContain('"decision":"commit"');
+  }
+});
