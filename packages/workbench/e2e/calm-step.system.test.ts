@@ -68,6 +68,16 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
     await walk.page.setViewportSize({ width: 1366, height: 650 });
   });
 
+  test('at 390 pixels, the menu shows each link in full', async () => {
+    await walk.page.setViewportSize({ width: 390, height: 650 });
+    const findCut = () =>
+      walk.page
+        .locator('.topbar nav, .topbar nav a')
+        .evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));
+    await inBothLanguages(async () => expect(await findCut()).toEqual([]));
+    await walk.page.setViewportSize({ width: 1366, height: 650 });
+  });
+
   test('the comparison shows the open step, although the student has not reached it', async () => {
     const { page } = walk;
     await open('election', 'one-vote-a-term');
