@@ -1,15 +1,7 @@
 /** Helpers for the mutants and variants: copies of the handlers' `world` in which some functions are replaced. */
-import type { Shape, World } from '@weekend/protocol';
+import { type Shape, type World, withChanges } from '@weekend/protocol';
 
-export const withChanges = <S extends Shape>(world: World<S>, changes: Partial<World<S>>): World<S> => ({
-  now: world.now,
-  save: (saved) => world.save(saved),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...changes,
-});
+export { withChanges };
 
 /**
  * Returns a copy of `world` that passes each message to `change` and sends the result. Sends nothing if `change`

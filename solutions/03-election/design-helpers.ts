@@ -1,5 +1,5 @@
 /** Parts that several designs share. A design (`design-*.ts`) follows the decisions of a real implementation. */
-import type { Address, Millis, World } from '@weekend/protocol';
+import { type Address, type Millis, type World, withChanges } from '@weekend/protocol';
 import { type Election, electionTimeout, type Raft, type State } from '@weekend/raft';
 import { election as reference } from './election.ts';
 
@@ -12,14 +12,8 @@ export const knownLeader = ({ me, role }: State): Address | null =>
   role.kind === 'leader' ? me : role.kind === 'follower' ? role.leader : null;
 
 /** Returns a world that calls `restart` in place of `setTimer`. */
-export const withRestart = (world: World<Raft>, restart: () => void): World<Raft> => ({
-  now: world.now,
-  save: (changes) => world.save(changes),
-  send: (to, message) => world.send(to, message),
-  setTimer: restart,
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-});
+export const withRestart = (world: World<Raft>, restart: () => void): World<Raft> =>
+  withChanges(world, { setTimer: restart });
 
 const timeouts = Array.from({ length: 16 }, (_, i) => electionTimeout.min + i * 10);
 

@@ -3,16 +3,7 @@ import type { World } from '@weekend/protocol';
 import { type Election, type Index, lastIndex, lastTerm, type Raft, type Term } from '@weekend/raft';
 import { election as reference } from './election.ts';
 
-/** Returns a copy of `world` in which some functions are replaced. */
-export const withChanges = (world: World<Raft>, changes: Partial<World<Raft>>): World<Raft> => ({
-  now: world.now,
-  save: (saved) => world.save(saved),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...changes,
-});
+export { withChanges } from '@weekend/protocol';
 
 /** Returns the reference with another `world` for each handler call. */
 export const withWorld = (change: (world: World<Raft>) => World<Raft>): Election => ({

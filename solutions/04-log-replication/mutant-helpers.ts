@@ -2,7 +2,7 @@
  * Helpers for the mutants and variants: the reference with some rules of Figure 2 or some functions of `world`
  * replaced.
  */
-import type { Address, World } from '@weekend/protocol';
+import { type Address, type World, withChanges } from '@weekend/protocol';
 import {
   type AppendEntries,
   type Index,
@@ -16,16 +16,7 @@ import {
 } from '@weekend/raft';
 import { logReplication as reference } from './log-replication.ts';
 
-/** Returns a copy of `world` in which some functions are replaced. */
-export const withChanges = (world: World<Raft>, changes: Partial<World<Raft>>): World<Raft> => ({
-  now: world.now,
-  save: (saved) => world.save(saved),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...changes,
-});
+export { withChanges };
 
 /** Returns the reference with another `world` for each handler call. */
 export const withWorld = (change: (world: World<Raft>) => World<Raft>): Replication => ({

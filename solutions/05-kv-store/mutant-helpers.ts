@@ -2,20 +2,11 @@
  * Helpers for the mutants and variants: the reference with changed requests, replies or commands, or with some
  * functions of `world` replaced.
  */
-import { type Address, copyPlainData, type World } from '@weekend/protocol';
+import { type Address, copyPlainData, type World, withChanges } from '@weekend/protocol';
 import type { Answer, Command, Index, KeyValue, Raft, Read, Request, State, StateMachine, Write } from '@weekend/raft';
 import { kvStore as reference } from './kv-store.ts';
 
-/** Returns a copy of `world` in which some functions are replaced. */
-export const withChanges = (world: World<Raft>, changes: Partial<World<Raft>>): World<Raft> => ({
-  now: world.now,
-  save: (saved) => world.save(saved),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...changes,
-});
+export { withChanges };
 
 type InWorld = (world: World<Raft>, state: State) => World<Raft>;
 

@@ -100,16 +100,7 @@ export function broadcast(state: State, update: Update): void {
   state.outgoing.push({ update, sent: 0 });
 }
 
-/** Returns a copy of `world` in which some functions are replaced. */
-export const withChanges = (world: World<Gossip>, changes: Partial<World<Gossip>>): World<Gossip> => ({
-  now: world.now,
-  save: (saved) => world.save(saved),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...changes,
-});
+export { withChanges } from '@weekend/protocol';
 
 /** A `world` whose functions do nothing. Refuting an accusation needs none of them. */
 const silentWorld: World<Gossip> = {

@@ -2,7 +2,7 @@
  * One member of a gossip cluster with the student's stages. This file does what SWIM leaves to the implementation: it
  * calls the handler for each message and timer, adds updates to every message, and exchanges full state.
  */
-import type { Address, Protocol, World } from '@weekend/protocol';
+import { type Address, type Protocol, type World, withChanges } from '@weekend/protocol';
 import { type Coordinates, initialCoordinates } from './coordinates.ts';
 import { receiveEvent, sendEvent } from './events.ts';
 import type { Membership } from './membership.ts';
@@ -107,15 +107,12 @@ function addingUpdates(
   handle: (world: World<Gossip>) => void,
 ): undefined {
   const sends: { to: Address; message: Message }[] = [];
-  handle({
-    now: world.now,
-    save: (changes) => world.save(changes),
-    setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-    clearTimer: (timer) => world.clearTimer(timer),
-    choose: (options) => world.choose(options),
-    // Copies the message, because the handler may change it afterwards.
-    send: (to, message) => void sends.push({ to, message: { ...message } }),
-  });
+  handle(
+    withChanges(world, {
+      // Copies the message, because the handler may change it afterwards.
+      send: (to, message) => void sends.push({ to, message: { ...message } }),
+    }),
+  );
   for (const { to, message } of sends) {
     if (message.kind === 'ping') notePing(state, to, message.sequence, world.now);
     const updates = message.kind === 'push-pull' ? [] : selectedUpdates(membership, state, to);

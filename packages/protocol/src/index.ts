@@ -19,3 +19,4 @@ export type {
   UntimedEvent,
 } from './trace.ts';
 export { type Call, runHandler, type Sent, type TimerChange, Turn } from './turn.ts';
+export { withChanges } from './with-changes.ts';

@@ -1,6 +1,6 @@
 /** Faulty runtimes that send messages before the saves are durable. They show that the simulation detects such mistakes. */
-import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
-import type { Durable, Message, Raft } from '@weekend/raft';
+import { type Address, type Protocol, type World, withChanges } from '@weekend/protocol';
+import type { Message, Raft } from '@weekend/raft';
 import type { SendNow } from '../../src/simulation/run-context.ts';
 
 interface Turn {
@@ -39,9 +39,9 @@ export const withMistake =
   (mistake: Mistake) =>
   (protocol: Protocol<Raft>, sendNow: SendNow): Protocol<Raft> => {
     const runHandler = (runtime: World<Raft>, run: (world: World<Raft>) => undefined): undefined => {
-      const world = new ObservedWorld(runtime);
-      run(world);
-      for (const { to, message } of mistake(world)) sendNow(to, message);
+      const turn: Turn = { sends: [], saved: new Set() };
+      run(observedWorld(runtime, turn));
+      for (const { to, message } of mistake(turn)) sendNow(to, message);
     };
     return {
       ...protocol,
@@ -56,38 +56,14 @@ export const withMistake =
     };
   };
 
-class ObservedWorld implements World<Raft>, Turn {
-  readonly sends: Turn['sends'] = [];
-  readonly saved = new Set<string>();
-  readonly #world: World<Raft>;
-
-  constructor(world: World<Raft>) {
-    this.#world = world;
-  }
-
-  get now(): Millis {
-    return this.#world.now;
-  }
-
-  save(changes: Changes<Durable>): void {
-    for (const field of Object.keys(changes)) this.saved.add(field);
-    this.#world.save(changes);
-  }
-
-  send(to: Address, message: Message): void {
-    this.sends.push({ to, message: structuredClone(message) });
-    this.#world.send(to, message);
-  }
-
-  setTimer(timer: Raft['Timer'], min: Millis, max?: Millis): void {
-    this.#world.setTimer(timer, min, max);
-  }
-
-  clearTimer(timer: Raft['Timer']): void {
-    this.#world.clearTimer(timer);
-  }
-
-  choose<T>(options: readonly T[]): T {
-    return this.#world.choose(options);
-  }
-}
+const observedWorld = (world: World<Raft>, { sends, saved }: Turn): World<Raft> =>
+  withChanges(world, {
+    save(changes) {
+      for (const field of Object.keys(changes)) saved.add(field);
+      world.save(changes);
+    },
+    send(to, message) {
+      sends.push({ to, message: structuredClone(message) });
+      world.send(to, message);
+    },
+  });

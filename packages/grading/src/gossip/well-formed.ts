@@ -3,7 +3,7 @@
  * but not behind `any`.
  */
 import { type Gossip, type State, statuses, type Update } from '@weekend/gossip';
-import type { Address, Protocol, World } from '@weekend/protocol';
+import { type Address, type Protocol, type World, withChanges } from '@weekend/protocol';
 import { contractFailure } from '../failures/contract-violation.ts';
 
 export const wellFormed = (protocol: Protocol<Gossip>): Protocol<Gossip> => ({
@@ -19,17 +19,13 @@ export const wellFormed = (protocol: Protocol<Gossip>): Protocol<Gossip> => ({
   },
 });
 
-const checkingSends = (world: World<Gossip>): World<Gossip> => ({
-  now: world.now,
-  save: (changes) => world.save(changes),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  send(to, message) {
-    checkMessage(to, message);
-    world.send(to, message);
-  },
-});
+const checkingSends = (world: World<Gossip>): World<Gossip> =>
+  withChanges(world, {
+    send(to, message) {
+      checkMessage(to, message);
+      world.send(to, message);
+    },
+  });
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 

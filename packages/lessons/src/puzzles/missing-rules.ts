@@ -2,7 +2,7 @@
  * Nodes that break one rule. Each changes the input or the result of a reference handler, so this file shows no line of a
  * solution.
  */
-import type { World } from '@weekend/protocol';
+import { type World, withChanges } from '@weekend/protocol';
 import { type Raft, replaceAfter, type Stages, type State, termAt } from '@weekend/raft';
 
 /** Returns the reference stages with some handlers replaced. */
@@ -24,7 +24,7 @@ export const votesAgain = changing('election', (reference) => ({
 
 export const forgetsVote = changing('election', (reference) => ({
   onRequestVote: (state, from, message, world) =>
-    reference.onRequestVote(state, from, message, withEffects(world, { save: () => {} })),
+    reference.onRequestVote(state, from, message, withChanges(world, { save: () => {} })),
 }));
 
 export const countsLateVotes = changing('election', (reference) => ({
@@ -58,7 +58,7 @@ export const alwaysTruncates = changing('replication', (reference) => ({
         world.save({ log: replaceAfter(state.log, reply.matchIndex, []) });
       world.send(to, reply);
     };
-    reference.onAppendEntries(state, from, message, withEffects(world, { send }));
+    reference.onAppendEntries(state, from, message, withChanges(world, { send }));
   },
 }));
 
@@ -110,14 +110,3 @@ export const overlapsChanges = changingMembers(({ configurations }) => ({
 export const changesTooEarly = changingMembers(({ log, commitIndex }) => ({
   currentTerm: termAt(log, commitIndex) ?? 0,
 }));
-
-/** Returns a copy of `world` in which some functions are replaced. */
-export const withEffects = (world: World<Raft>, effects: Partial<World<Raft>>): World<Raft> => ({
-  now: world.now,
-  save: (changes) => world.save(changes),
-  send: (to, message) => world.send(to, message),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-  ...effects,
-});

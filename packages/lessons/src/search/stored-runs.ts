@@ -1,10 +1,11 @@
 /** For the rules of stages 03 to 05: a node without the rule, and a run in which it does harm. Most are the puzzles. */
+import { withChanges } from '@weekend/protocol';
 import { lastIndex } from '@weekend/raft';
 import type { Setup } from '../game/game.ts';
 import type { HarmKind } from '../game/harm.ts';
 import { type Move, parseMoves } from '../game/moves.ts';
 import type { RaftStage } from '../game/stages.ts';
-import { changing, type RemoveRule, withEffects } from '../puzzles/missing-rules.ts';
+import { changing, type RemoveRule } from '../puzzles/missing-rules.ts';
 import { setupOf } from '../puzzles/play.ts';
 import { type PuzzleId, puzzles } from '../puzzles/puzzles.ts';
 
@@ -54,7 +55,7 @@ export const storedRuns: readonly StoredRun[] = [
     milestones: ['election-timer', 'elects-and-stays'],
     removeRule: changing('election', (reference) => ({
       onLeaderHeard: (state, leader, term, world) =>
-        reference.onLeaderHeard(state, leader, term, withEffects(world, { setTimer: () => {} })),
+        reference.onLeaderHeard(state, leader, term, withChanges(world, { setTimer: () => {} })),
     })),
     setup: { ...threeNodes, hasNoOp: true, watchesLeader: true },
     moves: parseMoves('calm'),
@@ -64,7 +65,7 @@ export const storedRuns: readonly StoredRun[] = [
     stage: 'log-replication',
     milestones: ['leader-appends'],
     removeRule: changing('replication', (reference) => ({
-      onCommand: (state, command, world) => reference.onCommand(state, command, withEffects(world, { save: () => {} })),
+      onCommand: (state, command, world) => reference.onCommand(state, command, withChanges(world, { save: () => {} })),
     })),
     setup: threeNodes,
     moves: parseMoves('t1-c12-put1-c12-restart1-t1-c13-put1-c13'),

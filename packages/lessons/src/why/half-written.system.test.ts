@@ -1,12 +1,13 @@
 /** Tests `why` with files that are not finished, and with mistakes that once misled it. */
+
 import { listFolder } from '@weekend/grading/list-folder';
+import { withChanges } from '@weekend/protocol';
 import { type Election, type KeyValue, lastIndex, type Replication } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
 import { parseMoves } from '../game/moves.ts';
 import { type RaftStage, raftStages } from '../game/stages.ts';
-import { withEffects } from '../puzzles/missing-rules.ts';
 import { costOf } from '../search/shorten.ts';
 import { tellWhy, type Why, why } from './why.ts';
 
@@ -24,7 +25,7 @@ async function whyAfter<Stage>(stage: RaftStage, step: number, change: (own: Sta
 
 test('an election that is not saved leads to two leaders, before the votes are written', async () => {
   const result = await whyAfter<Election>('election', 2, (own) => ({
-    onElectionTimeout: (state, world) => own.onElectionTimeout(state, withEffects(world, { save: () => {} })),
+    onElectionTimeout: (state, world) => own.onElectionTimeout(state, withChanges(world, { save: () => {} })),
   }));
   expect(result.run).toMatchObject({ harm: { kind: 'two-leaders' }, decision: { handler: 'onElectionTimeout' } });
   expect(tellWhy(result, 'en').notes.join()).toContain('`onRequestVote` and `onRequestVoteReply`');
@@ -35,7 +36,7 @@ test.each([2, 6])('a follower that does not save its entries in step %i loses a 
   const handlers: Replication = {
     ...checkpoint,
     onAppendEntries: (state, from, message, world) =>
-      checkpoint.onAppendEntries(state, from, message, withEffects(world, { save: () => {} })),
+      checkpoint.onAppendEntries(state, from, message, withChanges(world, { save: () => {} })),
   };
   const mistake = { id: 'acknowledged-but-not-saved', values: {} };
   const request = { handlers, references, checkpoint, calls, milestone: 'consistency-check', mistake };

@@ -2,10 +2,9 @@
  * Two checkpoints never confirm a write, so no client could see their harm. The rule of their next step is added around the
  * file, because it belongs inside a function that the student has already written.
  */
-import type { World } from '@weekend/protocol';
+import { type World, withChanges } from '@weekend/protocol';
 import type { KeyValue, Raft, Replication, Stages, State } from '@weekend/raft';
 import type { SearchedStage } from '../game/stages.ts';
-import { withEffects } from '../puzzles/missing-rules.ts';
 
 /** Returns the stages with the rule that lets a write succeed. */
 export function withLaterRule(stage: SearchedStage, stages: Stages, references: Stages): Stages {
@@ -19,7 +18,7 @@ function withCommits(own: Replication, reference: Replication): Replication {
     if (state.role.kind !== 'leader') return;
     const copy = { ...state, role: structuredClone(state.role) };
     const reply = { kind: 'AppendEntriesReply', term: state.currentTerm, success: true, matchIndex: 0 } as const;
-    reference.onAppendEntriesReply(copy, state.peers[0] ?? state.me, reply, withEffects(world, { send: () => {} }));
+    reference.onAppendEntriesReply(copy, state.peers[0] ?? state.me, reply, withChanges(world, { send: () => {} }));
     state.commitIndex = copy.commitIndex;
   }
   return {

@@ -2,7 +2,7 @@
  * Makes the cost of a repair grow only with the missed entries. Stage 04 may lower `nextIndex` by 1 for each refusal, and send all
  * later entries again: n messages with n²/2 entries. So a follower adds its conflict to each refusal, and the leader goes there at once.
  */
-import type { World } from '@weekend/protocol';
+import { type World, withChanges } from '@weekend/protocol';
 import { lastIndex } from '../log.ts';
 import type { AppendEntriesReply, Message } from '../messages.ts';
 import type { Extension } from '../rules.ts';
@@ -39,11 +39,7 @@ export const quickRepairRules: Extension = (inner) => ({
 
 const isRefusal = (message: Message): message is Refusal => message.kind === 'AppendEntriesReply' && !message.success;
 
-const withHint = (world: World<Raft>, repairHint: Conflict): World<Raft> => ({
-  now: world.now,
-  send: (to, message) => world.send(to, { ...message, ...(isRefusal(message) && { repairHint }) }),
-  save: (changes) => world.save(changes),
-  setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-  clearTimer: (timer) => world.clearTimer(timer),
-  choose: (options) => world.choose(options),
-});
+const withHint = (world: World<Raft>, repairHint: Conflict): World<Raft> =>
+  withChanges(world, {
+    send: (to, message) => world.send(to, { ...message, ...(isRefusal(message) && { repairHint }) }),
+  });

@@ -1,16 +1,10 @@
 /** Installs the snapshot in memory only. */
+import { withChanges } from '@weekend/protocol';
 import type { Snapshots } from '@weekend/raft';
 import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
   ...reference,
   onInstallSnapshot: (state, from, message, world) =>
-    reference.onInstallSnapshot(state, from, message, {
-      now: world.now,
-      save() {},
-      send: (to, sent) => world.send(to, sent),
-      setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-      clearTimer: (timer) => world.clearTimer(timer),
-      choose: (options) => world.choose(options),
-    }),
+    reference.onInstallSnapshot(state, from, message, withChanges(world, { save() {} })),
 };

@@ -2,7 +2,7 @@
  * Checks why a leader may answer a read: a majority of its voters was still in its term after the read had arrived, or within the time
  * of a lease. Looks only at messages, so it works with each design of stage 05.
  */
-import type { Address, Millis, World } from '@weekend/protocol';
+import { type Address, type Millis, type World, withChanges } from '@weekend/protocol';
 import {
   electionTimeout,
   type Members,
@@ -63,17 +63,12 @@ export class ReadObserver {
   /** Returns a world that checks the replies of a leader. */
   observe(state: State, world: World<Raft>): World<Raft> {
     if (state.role.kind !== 'leader') return world;
-    return {
-      now: world.now,
-      save: (changes) => world.save(changes),
-      setTimer: (timer, min, max) => world.setTimer(timer, min, max),
-      clearTimer: (timer) => world.clearTimer(timer),
-      choose: (options) => world.choose(options),
+    return withChanges(world, {
       send: (to, message) => {
         if (message.kind === 'Reply' && message.answer.kind === 'read') this.#check(state, nameOf(to, message.id));
         world.send(to, message);
       },
-    };
+    });
   }
 
   #check(state: State, name: string): void {
