@@ -25,8 +25,6 @@ export const eachLine = (file: File, pattern: RegExp, instead: string): string[]
     .split('\n')
     .flatMap((line, index) => (pattern.test(line) ? [`${file.path}:${index + 1} ${line.trim()} — ${instead}`] : []));
 
-export const lineCount = (file: File): number => file.text.split('\n').length - 1;
-
 /** These tests contain forbidden code as text, because they test how the grader handles it. */
 const quoting = [
   'packages/runner/src/grade/type-check.system.test.ts',

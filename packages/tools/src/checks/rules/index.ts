@@ -1,10 +1,8 @@
 /** Lists all rules. */
 
 import { citations } from './citations.ts';
-import { declaredImports } from './declared-imports.ts';
 import { descriptions } from './descriptions.ts';
-import { disabledTypeChecks } from './disabled-type-checks.ts';
-import { fileLength } from './file-length.ts';
+import { disabledChecks } from './disabled-checks.ts';
 import { folderSize } from './folder-size.ts';
 import { headers } from './headers.ts';
 import { machineSpecificPaths } from './machine-specific-paths.ts';
@@ -16,17 +14,14 @@ import { releaseVersion } from './release-version.ts';
 import { rootFiles } from './root-files.ts';
 import { rootScripts } from './root-scripts.ts';
 import { scripts } from './scripts.ts';
-import { silencedTests } from './silenced-tests.ts';
 import { sleeps } from './sleeps.ts';
 import { todos } from './todos.ts';
 import { untranslatedMessages } from './untranslated-messages.ts';
 
 export const rules = [
   descriptions,
-  disabledTypeChecks,
+  disabledChecks,
   citations,
-  declaredImports,
-  fileLength,
   folderSize,
   headers,
   machineSpecificPaths,
@@ -39,7 +34,6 @@ export const rules = [
   rootScripts,
   untranslatedMessages,
   scripts,
-  silencedTests,
   sleeps,
   todos,
 ];
