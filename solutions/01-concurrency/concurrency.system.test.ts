@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { failureTrace, maxTraceLines } from '@weekend/grading';
-import { IsolatedGrader, type IsolatedOutcome } from '@weekend/grading/apart';
+import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
+import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
 import { loadSuite } from '@weekend/grading/suites';
@@ -9,8 +9,8 @@ import { afterAll, describe, expect, test } from 'vitest';
 
 /** The timeout in milliseconds. Correct submissions need a fraction of this time. */
 const patience = 15_000;
-const apart = new IsolatedGrader(patience);
-afterAll(() => apart.end());
+const thread = new GradingThread();
+afterAll(() => thread.end());
 
 const suite = await loadSuite('concurrency');
 const mutants = findMutants(import.meta.dirname);
@@ -59,18 +59,15 @@ describe('unusual but correct solutions', () => {
 
 test('a solution that blocks the thread forever is stopped', { timeout: 2 * patience }, async () => {
   for (const { name, milestone } of mutants.filter(({ neverReturns }) => neverReturns))
-    expect(await new IsolatedGrader(2000).run(proofOf(`mutants/${milestone}/${name}.ts`, milestone, 1))).toEqual({
-      kind: 'never returned',
-    });
+    expect(await thread.run(requestOf(`mutants/${milestone}/${name}.ts`, milestone, 1), 2000)).toBe('timeout');
 });
 
-function hasShortStory(outcome: IsolatedOutcome): void {
-  if (outcome.kind === 'never returned') throw new Error('The milestone never returned');
+function hasShortStory(outcome: Outcome): void {
   expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
 }
 
-async function failures(file: string, seed: number): Promise<Record<string, IsolatedOutcome>> {
-  const failed: Record<string, IsolatedOutcome> = {};
+async function failures(file: string, seed: number): Promise<Record<string, Outcome>> {
+  const failed: Record<string, Outcome> = {};
   for (const { id } of suite.milestones) {
     const outcome = await grade(file, id, seed);
     if (outcome.kind !== 'passed') failed[id] = outcome;
@@ -78,10 +75,10 @@ async function failures(file: string, seed: number): Promise<Record<string, Isol
   return failed;
 }
 
-const grade = (file: string, milestone: string, seed = 1): Promise<IsolatedOutcome> =>
-  apart.run(proofOf(file, milestone, seed));
+const grade = (file: string, milestone: string, seed = 1): Promise<Outcome> =>
+  thread.grade(requestOf(file, milestone, seed), patience);
 
-const proofOf = (file: string, milestone: string, seed: number) => ({
+const requestOf = (file: string, milestone: string, seed: number) => ({
   stage: 'concurrency' as const,
   submission: pathToFileURL(join(import.meta.dirname, file)).href,
   milestone,

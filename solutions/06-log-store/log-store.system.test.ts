@@ -4,15 +4,15 @@
  */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { failureTrace, maxTraceLines } from '@weekend/grading';
-import { IsolatedGrader, type IsolatedOutcome } from '@weekend/grading/apart';
+import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
+import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
 
-const apart = new IsolatedGrader(15_000);
-afterAll(() => apart.end());
+const thread = new GradingThread();
+afterAll(() => thread.end());
 
 const suite = await loadSuite('log-store');
 const mutants = findMutants(import.meta.dirname);
@@ -58,8 +58,8 @@ describe('unusual but correct solutions', () => {
   });
 });
 
-function hasShortStory(outcome: IsolatedOutcome): void {
-  if (outcome.kind !== 'never returned') expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
+function hasShortStory(outcome: Outcome): void {
+  expect(failureTrace(outcome).length).toBeLessThanOrEqual(maxTraceLines);
 }
 
 const here = (path: string): string => join(import.meta.dirname, path);
@@ -70,17 +70,18 @@ function variants(): string[] {
     .sort();
 }
 
-async function failures(file: string, seeds: number): Promise<Record<string, IsolatedOutcome>> {
+async function failures(file: string, seeds: number): Promise<Record<string, Outcome>> {
   const outcomes = Object.entries(await gradeAll(file, seeds));
   return Object.fromEntries(outcomes.filter(([, { kind }]) => kind !== 'passed'));
 }
 
-async function gradeAll(file: string, seeds?: number): Promise<Record<string, IsolatedOutcome>> {
-  const outcomes: Record<string, IsolatedOutcome> = {};
+async function gradeAll(file: string, seeds?: number): Promise<Record<string, Outcome>> {
+  const outcomes: Record<string, Outcome> = {};
   for (const { id } of suite.milestones) outcomes[id] = await gradeOne(id, file, seeds);
   return outcomes;
 }
 
-function gradeOne(milestone: string, file: string, seeds = 100): Promise<IsolatedOutcome> {
-  return apart.run({ stage: 'log-store', submission: pathToFileURL(file).href, milestone, randomOptions: { seeds } });
+function gradeOne(milestone: string, file: string, seeds = 100): Promise<Outcome> {
+  const submission = pathToFileURL(file).href;
+  return thread.grade({ stage: 'log-store', submission, milestone, randomOptions: { seeds } }, 15_000);
 }

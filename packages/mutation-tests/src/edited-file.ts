@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { registerHooks, stripTypeScriptTypes } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { Job } from './job.ts';
 import { countTurns } from './loops.ts';
 
 export interface Edit {
@@ -25,10 +26,10 @@ export function editedFileUrl(entry: string, file: string, { start, end, text }:
 const defaultMaxTurns = 3e5;
 let [turns, maxTurns] = [0, defaultMaxTurns];
 
-/** Starts a new count. After more iterations than `limit`, a loop counts as endless. */
-export const limitTurns = (limit = defaultMaxTurns): void => {
-  [turns, maxTurns] = [0, limit];
-};
+/** Starts a new count. After more iterations than `job.maxTurns`, a loop counts as endless. `GradingThread` calls this. */
+export function prepareMilestone(job: Job): void {
+  [turns, maxTurns] = [0, job.maxTurns ?? defaultMaxTurns];
+}
 
 Object.assign(globalThis, {
   countTurn: () => {

@@ -1,5 +1,6 @@
-/** The messages between the thread pool and its threads, which run the suites against mutants and other submissions. */
-import type { Outcome, RandomOptions } from '@weekend/grading';
+/** The jobs of the thread pool, which runs the suites against mutants and other submissions, and their results. */
+import type { RandomOptions } from '@weekend/grading';
+import type { ThreadOutcome } from '@weekend/grading/grading-thread';
 
 /** A job: runs milestones of a stage against one submission, one after another. */
 export interface Job {
@@ -18,22 +19,14 @@ export interface Job {
   maxTurns?: number | undefined;
 }
 
-/** A part of a job: one milestone and one submission. */
-export type Proof = Pick<Job, 'stage' | 'submission' | 'randomOptions' | 'maxTurns'> & { milestone: string };
-
-export interface Proved {
+export interface Verdict {
+  milestone: string;
   outcome: ProofOutcome;
   ms: number;
 }
 
-export type Verdict = Proved & { milestone: string };
-
-export type ProofOutcome =
-  | Outcome
-  /** The submission ended the thread, or blocked it in the milestone `neverReturnsIn`. */
-  | { kind: 'ended'; message: string }
-  /** The suite itself threw an error. This is always a bug in the suite. */
-  | { kind: 'suite-threw'; message: string };
+/** `ended` also stands for a limit that the job expects: `neverReturnsIn` or `mayExhaustMemory`. */
+export type ProofOutcome = ThreadOutcome;
 
 /** Returns whether the suite found a mistake in the submission. */
 export const isFound = ({ kind }: ProofOutcome): boolean => kind === 'broken' || kind === 'threw' || kind === 'ended';

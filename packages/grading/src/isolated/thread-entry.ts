@@ -1,32 +1,29 @@
-/** The code that runs in a `Thread`. */
-import { parentPort } from 'node:worker_threads';
-import { describeThrown, type Outcome, runMilestone } from '@weekend/grading';
-import type { Handlers } from '@weekend/grading/stages';
-import { loadSuite } from '@weekend/grading/suites';
+/** The code that runs in a `GradingThread`. */
+import { parentPort, workerData } from 'node:worker_threads';
 import { stageExportName } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
-import { limitTurns } from './edited-file.ts';
-import type { Proof, ProofOutcome } from './job.ts';
+import { describeThrown, type Outcome, runMilestone } from '../run-milestone.ts';
+import type { Handlers } from '../stage-definition.ts';
+import { defaultRandomOptions } from '../suite.ts';
+import { loadSuite } from '../suites.ts';
+import type { ThreadOutcome, ThreadRequest } from './grading-thread.ts';
 
 /** Rejected promises of the submission that were not handled. */
 const failed: unknown[] = [];
 process.on('unhandledRejection', (reason) => failed.push(reason));
 
-/**
- * If a suite starts threads, they import these modules before the submission. `edited-file.ts` lets them load edited
- * files.
- */
-const preloads = [new URL('./edited-file.ts', import.meta.url).href];
+const preloads: readonly string[] = workerData;
+const preloaded = await Promise.all(preloads.map((url) => import(url)));
 
-parentPort?.on('message', async (proof: Proof) => {
-  limitTurns(proof.maxTurns);
+parentPort?.on('message', async (request: ThreadRequest) => {
+  for (const { prepareMilestone } of preloaded) prepareMilestone?.(request);
   failed.length = 0;
   const startTime = performance.now();
-  const outcome = await run(proof).catch(suiteThrew);
+  const outcome = await run(request).catch(suiteThrew);
   parentPort?.postMessage({ outcome, ms: performance.now() - startTime });
 });
 
-const suiteThrew = (error: unknown): ProofOutcome => ({
+const suiteThrew = (error: unknown): ThreadOutcome => ({
   kind: 'suite-threw',
   message: error instanceof Error ? `${error.stack}` : String(error),
 });
@@ -37,7 +34,7 @@ function seedMathRandom(): void {
   Math.random = () => random.below(2 ** 32) / 2 ** 32;
 }
 
-async function run({ stage, submission, milestone: id, randomOptions }: Proof): Promise<Outcome> {
+async function run({ stage, submission, milestone: id, randomOptions }: ThreadRequest): Promise<Outcome> {
   const milestone = (await loadSuite(stage)).milestones.find((each) => each.id === id);
   if (!milestone) throw new Error(`Cannot run the milestone ${id}: ${stage} does not have it`);
   let module: Record<string, Handlers>;
@@ -49,6 +46,7 @@ async function run({ stage, submission, milestone: id, randomOptions }: Proof): 
   }
   // Only the first milestone of a submission loads it, and loading can draw numbers.
   seedMathRandom();
-  const bench = { submission, preloads, failures: () => failed.splice(0) };
-  return runMilestone(milestone, module[stageExportName(stage)] as Handlers, randomOptions, bench);
+  const environment = { submission, preloads, failures: () => failed.splice(0) };
+  const handlers = module[stageExportName(stage)] as Handlers;
+  return runMilestone(milestone, handlers, { ...defaultRandomOptions, ...randomOptions }, environment);
 }
