@@ -48,7 +48,7 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
     safety: 'wrong-sender wrong-previous-entry wrong-entries wrong-leader-commit entry-with-new-term',
     progress: `no-reply wrong-refusal entry-never-sent majority-not-committed commit-not-announced
       older-entries-not-committed no-leader too-many-steps not-committed-everywhere reply-to-wrong-node conflict-not-before
-      no-append-entries no-heartbeat-timer election-data-changed`,
+      no-append-entries no-heartbeat-timer election-data-changed refused-after-other-vote`,
     speed:
       'commit-delayed entries-sent-again too-many-entries too-many-messages conflict-with-wrong-term reply-with-wrong-term',
     convention: 'sent-to-no-peer',

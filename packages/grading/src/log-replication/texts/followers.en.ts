@@ -29,6 +29,13 @@ export const followers = {
     hintsOf: 'consistency-check',
     instead: `${node} accepts`,
   }),
+  'refused-after-other-vote': ({ node, votedFor, leader, term }: Values<'node' | 'votedFor' | 'leader', 'term'>) => ({
+    found: `${node} voted for ${votedFor} in term ${term}, but ${leader} won the election. ${leader} sent entries that fit the log of ${node}, and ${node} did not accept them.`,
+    expected: `${node} accepts. A leader needs only a majority of the votes. If the nodes that voted for another candidate refuse it, they get no entries for the whole term, and one crash can stop all commits.`,
+    hint: 'Does `onAppendEntries` read `state.votedFor`? A vote matters only in the election. Decide from the terms and the log.',
+    instead: `${node} accepts`,
+    suspect: 'onAppendEntries',
+  }),
   'refusal-changed-log': ({ node, append, before, after }: OnAppend<'before' | 'after'>) => ({
     found: `${had(node, before)} ${received(node, append)}, and had to refuse the message. But now ${node} has ${terms(after)}.`,
     expected:
