@@ -48,7 +48,7 @@ export const en = {
       rule: 'Raft §7; Figure 2, volatile state on all servers',
       hints: [
         'After a crash, a node has its snapshot and the entries after it. What must the node do with the snapshot, and what with the entries?',
-        'The data already contains the effect of the removed entries. Which entry does the node apply next?',
+        'The data already contains the effect of the removed entries. Which entry does the node apply next? Can the node know that this entry is committed?',
         'Set `state.kv.machine` from the chunks. Set both `state.lastApplied` and `state.commitIndex` to `snapshot.lastIndex`.',
       ],
     },
@@ -56,9 +56,9 @@ export const en = {
       title: 'A follower that is too far behind installs the leader’s snapshot',
       rule: 'Raft §7; Figure 13, InstallSnapshot RPC',
       hints: [
-        'A follower either replaces its log or keeps it. Which condition decides this?',
-        'A follower may have acknowledged entries after the snapshot. What happens to a committed entry if the follower removes it?',
-        'Keep your log if you have committed `lastIndex`, or if your entry there has the term `lastTerm`. Otherwise set `state.snapshot` and a log without further entries, save both, and restore as after a restart. In both cases, reply with success and `lastIndex`.',
+        'Go through the cases of step 4. Which followers already have everything that the snapshot replaces?',
+        'In stage 04, one comparison showed whether two logs are equal up to an index. Which entry can the follower compare here? If it differs, can the later entries be the leader’s?',
+        'Keep your log if `termAt(state.log, snapshot.lastIndex)` is `snapshot.lastTerm`. Otherwise, set `state.snapshot` and `logAfter(snapshot, [])`, save both, and restore as after a restart. In both cases, reply with success and `lastIndex`.',
       ],
     },
     'outdated-snapshot': {

@@ -53,6 +53,32 @@ const confirmed = (node: string, matched: number | null): string =>
 
 const snapshotUpTo = (index: number | null): string => (index ? `a snapshot up to entry ${index}` : 'no snapshot');
 
+const wrongRestarts = {
+  repeats: {
+    harm: 'Otherwise, the node tries to apply entries that its data already contains.',
+    hint: 'Which entry is the last one that has changed the data of the snapshot?',
+  },
+  skips: {
+    harm: 'Otherwise, the node skips a later entry, and its data misses that write.',
+    hint: 'Which entry is the last one that has changed the data of the snapshot?',
+  },
+  forgets: {
+    harm: 'Otherwise, the node treats entries as uncommitted although it has applied them.',
+    hint: 'A node applies only committed entries. What does the snapshot therefore prove about its entries?',
+  },
+  guesses: {
+    harm: 'The later entries may be uncommitted. If the node applies them and a new leader replaces them, its data stays wrong.',
+    hint: 'A follower saves an entry before it is committed. Which entries on the disk are certainly committed?',
+  },
+};
+
+/** Returns what a node does wrong if it restarts with this value of `lastApplied` or `commitIndex`. */
+export function wrongRestart(field: string, found: number | null, expected: number): keyof typeof wrongRestarts {
+  const isTooHigh = Number(found) > expected;
+  if (field === 'lastApplied') return isTooHigh ? 'skips' : 'repeats';
+  return isTooHigh ? 'guesses' : 'forgets';
+}
+
 export const mistakes = {
   'no-snapshot': ({ node, applied, limit }: Of<'applied' | 'limit'>) => ({
     found: `${node} applied ${applied} entries that are not in a snapshot yet. But \`take\` returned no snapshot.`,
@@ -138,8 +164,8 @@ export const mistakes = {
   }),
   'not-restored': ({ node, field, found, expected }: Values<'node' | 'field'> & Numbers) => ({
     found: `${node} restarted with a snapshot up to entry ${expected}. After \`onRestored\`, \`${field}\` ${is(found)}.`,
-    expected: `\`${field}\` is ${expected}, because the snapshot contains exactly the entries up to ${expected}.`,
-    hint: 'Which values does your code give to `lastApplied` and `commitIndex` after a restart?',
+    expected: `\`${field}\` is ${expected}, because the snapshot contains exactly the entries up to ${expected}. ${wrongRestarts[wrongRestart(field, found, expected)].harm}`,
+    hint: wrongRestarts[wrongRestart(field, found, expected)].hint,
     hintsOf: 'restart',
     suspect: 'onRestored',
   }),
@@ -170,7 +196,8 @@ export const mistakes = {
   }),
   'conflict-kept': ({ node, lastIndex, found }: Of<'lastIndex' | 'found'>) => ({
     found: `The old log of ${node} did not have entry ${lastIndex} with the leader’s term. ${node} installed a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,
-    expected: `the log ends at entry ${lastIndex}. This snapshot is newer than the committed entries of ${node} and does not match its log, so ${node} discards the whole log (Figure 13, rule 7).`,
+    expected: `the log ends at entry ${lastIndex}, because no old entry of ${node} followed the leader’s entry ${lastIndex} (Figure 13, rule 7). If one stays, ${node} has a log that no leader ever had, and the check of stage 04 can accept two different logs as equal.`,
+    hint: 'Which entries do you pass to `logAfter` when you install a snapshot? Can they be in the leader’s log?',
   }),
   'acknowledged-lost': ({ node, lastIndex, found, expected }: Of<'lastIndex' | 'found' | 'expected'>) => ({
     found: `${node} stored the leader’s entries up to ${expected}. Then ${node} received a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,

@@ -39,9 +39,9 @@ export const en = {
     'last-included':
       'With a wrong last entry, a node skips writes, applies them twice, or refuses the leader’s next entries.',
     compaction: 'Entries after the snapshot may be committed, so removing them can lose writes.',
-    restart: 'Without this rule, each restart loses the keys that only the snapshot contains.',
+    restart: 'Without this rule, a restarted node loses the keys of its snapshot, or applies the wrong entries.',
     install:
-      'Without this rule, a follower that was away never catches up, or drops entries that the leader has committed.',
+      'Without this rule, a follower that was away never catches up, drops committed entries, or keeps wrong ones.',
     'outdated-snapshot': 'An old snapshot would remove entries and data that the node has received since.',
     chunks: 'One repeated or missing part gives the follower other data than the leader has, or stops the transfer.',
     'random-faults': 'A mistake that needs several faults can still lose data in a cluster that runs for months.',
