@@ -61,18 +61,12 @@ export const gossip: Membership = {
     notWritten('onUpdate – decide whether to accept an update, and refute a false suspicion about this member');
   },
 
-  /**
-   * §4.2. The suspicion timer of `member` fired. The member may have refuted meanwhile, so check its
-   * status.
-   */
+  /** §4.2. The suspicion timer of `member` fired. */
   onSuspicionTimeout(state, member, world) {
-    notWritten('onSuspicionTimeout – declare a suspect dead if it has not refuted the suspicion');
+    notWritten('onSuspicionTimeout – decide whether to declare this member dead');
   },
 
-  /**
-   * §4.1. Return the updates for the next message, at most `limit`. Those that were sent least often
-   * come first. Each one is sent about log n times.
-   */
+  /** §4.1. Return the updates for the next message, at most `limit`. */
   selectUpdates(state, to, limit) {
     notWritten('selectUpdates – select the updates for the next message');
   },

@@ -86,16 +86,13 @@ export const gossip: Membership = {
     broadcast(state, update);
   },
 
-  /** §4.2. The suspicion timer of `member` fired. The member may have refuted meanwhile, so check its status. */
+  /** §4.2. The suspicion timer of `member` fired. */
   onSuspicionTimeout(state, member, world) {
-    // stub: declare a suspect dead if it has not refuted the suspicion
+    // stub: decide whether to declare this member dead
     if (state.members[member]?.status === 'suspect') accuse(state, member, 'dead', world);
   },
 
-  /**
-   * §4.1. Return the updates for the next message, at most `limit`. Those that were sent least often come first. Each
-   * one is sent about log n times.
-   */
+  /** §4.1. Return the updates for the next message, at most `limit`. */
   selectUpdates(state, to, limit) {
     // stub: select the updates for the next message
     const members = Object.keys(state.members).length;

@@ -38,8 +38,7 @@ export const gossip: Membership = {
   onIndirectPing: () => notWritten('onIndirectPing – ping the target for a member that cannot reach it'),
   onUpdate: () =>
     notWritten('onUpdate – decide whether to accept an update, and refute a false suspicion about this member'),
-  onSuspicionTimeout: () =>
-    notWritten('onSuspicionTimeout – declare a suspect dead if it has not refuted the suspicion'),
+  onSuspicionTimeout: () => notWritten('onSuspicionTimeout – decide whether to declare this member dead'),
   selectUpdates: () => notWritten('selectUpdates – select the updates for the next message'),
   onEvent: () => notWritten('onEvent – store an event and send it on, unless this member already has it'),
   onLeave: () => notWritten('onLeave – inform the other members that this member leaves'),

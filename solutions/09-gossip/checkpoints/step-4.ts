@@ -62,8 +62,7 @@ export const gossip: Membership = {
     state.members[member] = { status: kind, incarnation, accusers: [from] };
   },
 
-  onSuspicionTimeout: () =>
-    notWritten('onSuspicionTimeout – declare a suspect dead if it has not refuted the suspicion'),
+  onSuspicionTimeout: () => notWritten('onSuspicionTimeout – decide whether to declare this member dead'),
   selectUpdates: () => notWritten('selectUpdates – select the updates for the next message'),
   onEvent: () => notWritten('onEvent – store an event and send it on, unless this member already has it'),
   onLeave: () => notWritten('onLeave – inform the other members that this member leaves'),

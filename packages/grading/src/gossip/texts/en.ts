@@ -38,12 +38,12 @@ export const en = {
       ],
     },
     precedence: {
-      title: 'The higher incarnation counts. If both are equal: alive < suspect < dead < left',
-      rule: 'SWIM §4.2, but in this stage a higher incarnation also wins against dead',
+      title: 'Members agree on a status, in whatever order the updates arrive',
+      rule: 'SWIM §4.2, with memberlist’s rule for dead members',
       hints: [
         'Two messages contradict each other. The network can deliver them in any order, so how does the receiver know which one is newer?',
-        'First compare the incarnations. When does the status matter?',
-        'Accept an update with a higher incarnation. With the same incarnation, accept it only if its status has a higher position in `statuses`. Accept an update about an unknown member too.',
+        'Only the member itself raises its incarnation. Within one incarnation, in which order can the reports about this member be made?',
+        'Accept an update with a higher incarnation. With the same incarnation, accept it only if `statuses.indexOf` is higher for its `kind` than for your `status`. The order is `alive`, `suspect`, `dead`, `left`. Accept an update about an unknown member too.',
       ],
     },
     refutation: {
@@ -56,11 +56,11 @@ export const en = {
       ],
     },
     dissemination: {
-      title: 'A member sends each update about log n times, together with other messages',
+      title: 'A member spreads news on its pings and acks',
       rule: 'SWIM §4.1',
       hints: [
-        'Each message has room for a few updates. Which updates should be sent first?',
-        'Count in `state.outgoing` how often each update was sent. When has it been sent often enough?',
+        'Go through the cases of step 6. Which of the updates changes the list of n2?',
+        'If each member forwarded everything that it receives, when would an update stop travelling? And when has one member sent it often enough?',
         'Queue each update that you store, and your own refutation. It replaces the queued update about the same member. Return at most `limit` updates, those with the lowest `sent`. Add 1 to their `sent`, and remove those that reach `retransmitLimit`.',
       ],
     },

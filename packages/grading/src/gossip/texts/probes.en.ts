@@ -49,8 +49,8 @@ export const probeMistakes = {
   }),
   'wrong-accusation': ({ node, target, known, status, expected }: Accused & Values<'known' | 'expected'>) => ({
     found: `${node} listed ${target} as ${known}. Then the probe of ${target} failed. Now ${node} lists ${target} as ${status}.`,
-    expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and keeps the incarnation.`,
-    hint: 'Which status and incarnation can the target have at the end of the period?',
+    expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and keeps the incarnation. Otherwise, one lost ping overrides what ${target} itself reports, such as a refutation, or undoes its death.`,
+    hint: 'Which status and incarnation does `onProbe` give to a silent target? Only the member itself raises its incarnation.',
     hintsOf: 'precedence',
     suspect: 'onProbe',
   }),

@@ -40,8 +40,8 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'wrong-accusation': ({ node, target, known, status, expected }) => ({
     found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
-    expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、インカーネーションは変えません。`,
-    hint: '周期の終わりに、相手の状態とインカーネーションはどうなっている可能性がありますか。',
+    expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、インカーネーションは変えません。そうしないと、ping が 1 つ失われただけで、反論などの ${target} 自身の報告や、故障の判定が上書きされます。`,
+    hint: '`onProbe` は、返信しなかった相手に、どの状態とインカーネーションを付けていますか。インカーネーションを上げるのは本人だけです。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
     found: `${target} は応答していません。届いたのは別の ping への ack ${sequence} だけですが、${node} は ${target} を疑っていません。`,

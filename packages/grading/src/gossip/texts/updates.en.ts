@@ -1,6 +1,15 @@
 /** Mistakes with updates, suspicions, events and leaving, in English. */
 import type { Values } from '../../raft/texts/values.ts';
-import { type Listed, type Statement, stated, type Transmitted, type Waited } from './values.ts';
+import {
+  type Contest,
+  isMixed,
+  type Listed,
+  type Statement,
+  stated,
+  type Transmitted,
+  type Waited,
+  whyItWins,
+} from './values.ts';
 
 const lists = (member: string, entry: string): string =>
   entry === 'unknown' ? `has no entry for ${member}` : `lists ${member} as ${entry}`;
@@ -11,11 +20,36 @@ const fates: Readonly<Record<string, string>> = {
   left: 'left the cluster',
 };
 
+const contests = {
+  newer: {
+    reason:
+      'Only n2 raises its incarnation, so the update is newer. If newer updates can lose, a running member can stay dead forever, or a crashed one alive.',
+    hint: 'Which condition refuses this update? Does a status decide although the incarnations differ? Do you compare them as numbers?',
+  },
+  older: {
+    reason:
+      'n2 has raised its incarnation since this update. If old updates can win, a late message brings a crashed member back, or removes a running one.',
+    hint: 'Which condition accepts this update? Does a status decide although the incarnations differ? Do you compare them as numbers?',
+  },
+  later: {
+    reason:
+      'Within one incarnation, a member is first alive, then a suspect, and then dead. If the earlier status can win, a crashed member stays in the list.',
+    hint: 'The incarnations are equal here. Which of the two statuses can only have been reported after the other?',
+  },
+  left: {
+    reason:
+      '`left` is the last thing that n2 itself reports. If another status can win, a member that left on purpose looks crashed or running.',
+    hint: 'The incarnations are equal here. Where does your rule put `left` among the statuses?',
+  },
+};
+
 export const updateMistakes = {
-  'wrong-precedence': (values: { node: string } & Record<'known' | 'heard' | 'result' | 'expected', Statement>) => ({
+  'wrong-precedence': (values: { node: string } & Contest) => ({
     found: `${values.node} listed n2 as ${stated(values.known)}. Then an update said that n2 is ${stated(values.heard)}. Now ${values.node} ${lists('n2', stated(values.result))}.`,
-    expected: `${values.node} lists n2 as ${stated(values.expected)}, because ${values.known.incarnation === values.heard.incarnation ? 'the higher status wins if the incarnations are equal' : 'the higher incarnation wins'}.`,
-    hint: 'Does your code compare the incarnations first, as numbers, and then the statuses? If the update wins, do you store both fields?',
+    expected: `${values.node} lists n2 as ${stated(values.expected)}. ${contests[whyItWins(values)].reason}`,
+    hint: isMixed(values)
+      ? 'If an update wins, do you store both its status and its incarnation?'
+      : contests[whyItWins(values)].hint,
     suspect: 'onUpdate',
   }),
   'new-member-ignored': ({ node, member, status }: Listed) => ({
@@ -32,8 +66,11 @@ export const updateMistakes = {
 
   'not-refuted': (values: Statement & Values<'node' | 'kind', 'accused'>) => ({
     found: `${values.node} received an update about itself: ${values.node} is ${values.kind} (incarnation ${values.accused}). Now ${values.node} lists itself as ${stated(values)}.`,
-    expected: `${values.node} refutes the update: it stays alive, with an incarnation higher than ${values.accused}.`,
-    hint: 'A member refutes `suspect`, `dead` and `left` about itself. Does it stay `alive`, and is its new incarnation higher than that of the update?',
+    expected: `${values.node} stays alive, with an incarnation higher than ${values.accused}. Otherwise, the update wins at every other member, and they remove ${values.node} although it is running.`,
+    hint:
+      values.status === 'alive'
+        ? `Would “${stated(values)}” win against this update by your rule of step 4? Does your code refute \`${values.kind}\`, and from which number does it calculate the new incarnation?`
+        : `${values.node} is running, so this update is wrong. Does your code notice that a \`${values.kind}\` update is about \`state.me\`, before it stores the status?`,
     suspect: 'onUpdate',
   }),
   'refuted-again': ({ node, accused, before, after }: Values<'node', 'accused' | 'before' | 'after'>) => ({
@@ -66,7 +103,7 @@ export const updateMistakes = {
   }),
   'incarnation-raised-by-others': ({ node, member, known, ...entry }: Listed & Statement & { known: number }) => ({
     found: `An update said that ${member} is suspect (incarnation ${known}). ${member} sent no refutation. But now ${node} lists ${member} as ${stated(entry)}.`,
-    expected: `the incarnation stays ${known}, because only ${member} itself may raise it.`,
+    expected: `the incarnation stays ${known}, because only ${member} itself may raise it. Otherwise, the accusation also wins against the refutation of ${member}.`,
     hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',
     suspect: 'onSuspicionTimeout',
   }),
@@ -98,13 +135,14 @@ export const updateMistakes = {
   }),
   'update-waits': ({ node, update }: { node: string; update: string }) => ({
     found: `${node} had more updates than fit into one message. ${node} left out the update \`${update}\`. Instead, it sent another update that it had already sent more often.`,
-    expected: 'a full message contains the updates that were sent least often.',
+    expected:
+      'a full message contains the updates that were sent least often. Otherwise, a refutation can wait until its member is declared dead.',
     hint: 'Is this update in `state.outgoing`, with the right number in `sent`? In which order does `selectUpdates` choose?',
     suspect: 'selectUpdates',
   }),
   'old-news-again': ({ node, update, stored }: { node: string; update: string; stored?: string }) => ({
     found: `${node} sent the update \`${update}\`. ${!stored ? 'This update is neither a new event nor a new change in its member list.' : stored === update ? `${node} had already stored this, so its member list did not change.` : `But its own member list says \`${stored}\`.`}`,
-    expected: `${node} sends only new events and the changes of its own list, exactly as it stored them.`,
+    expected: `${node} sends only new events and the changes of its own list, exactly as it stored them. Otherwise, wrong or old updates keep travelling between the members, and take the room of the news.`,
     hint: 'Does your code forward an update that has changed nothing, or send a different update than it stored?',
   }),
 

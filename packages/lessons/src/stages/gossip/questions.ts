@@ -25,12 +25,12 @@ export const questions: Scenes<Membership> = {
   precedence: {
     play(stage) {
       const members = new Members([stage, stage, stage]);
-      const report = (kind: Status): void =>
-        members.send('n2', 'n1', { kind: 'gossip', updates: [{ kind, member: 'n3', incarnation: 1, from: 'n2' }] });
-      report('suspect');
-      report('alive');
-      const status = members.status('n1', 'n3');
-      return members.finish(() => ({ 1: status === 'alive', 2: status === 'suspect' }), ['n3']);
+      const report = (kind: Status, incarnation: number): void =>
+        members.send('n2', 'n1', { kind: 'gossip', updates: [{ kind, member: 'n3', incarnation, from: 'n2' }] });
+      report('dead', 1);
+      report('suspect', 2);
+      members.probeUntil('n1', 'n3');
+      return members.finish(() => ({ [members.targets.includes('n3') ? 2 : 1]: true }), ['n3']);
     },
   },
   refutation: {
