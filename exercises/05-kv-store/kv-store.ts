@@ -42,8 +42,8 @@ export const kvStore: KeyValue = {
     // Step 3: skip a repeated write.
 
     // Step 1: change the store.
-    notWritten('apply – apply a committed entry to the key-value store, and reply to its client');
-    // Step 2: delete a key, and reply.
+    notWritten('apply – apply a committed entry to the key-value store');
+    // Step 2: delete a key, and build the answer.
 
     // Step 3: remember the write.
   },

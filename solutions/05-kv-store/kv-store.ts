@@ -55,7 +55,7 @@ export const kvStore: KeyValue = {
 
   /** §5.3, §8. The entry at `index` is committed. Called in log order. */
   apply(state, entry, index, world) {
-    // stub: apply a committed entry to the key-value store, and reply to its client
+    // stub: apply a committed entry to the key-value store
     const { term, command } = entry;
     const answer = applyTo(state.kv.machine, command, index);
     const [waiting] = state.kv.writes;

@@ -80,7 +80,16 @@ export const clients = {
   }),
   'replied-before-commit': ({ write, reply }: Values<'write' | 'reply'>) => ({
     found: `A client sent \`${write}\` to n1. This write was not committed, but n1 replied with ${reply}.`,
-    expected: 'n1 replies only after the entry is committed and applied. Before that, the entry can still be lost.',
+    expected:
+      'n1 waits until the entry is committed and applied. If n1 crashes now, the next leader may not have this write, although its client relies on the reply.',
+    hint: 'Which line sends this reply? In which handler does a node know that an entry can no longer be lost?',
+  }),
+  'result-of-other-write': (values: Asked & Values<'client' | 'otherClient' | 'otherWrite', 'index'>) => ({
+    found: `${values.node} confirmed \`${values.request}\` to ${values.client} with the \`index\` ${values.index}. But entry ${values.index} is \`${values.otherWrite}\`, the write of ${values.otherClient}.`,
+    expected: `${values.client} gets the result of its own entry. An entry after entry ${values.index} can still be lost, so ${values.client} could get a success for a write that never happens.`,
+    hint: 'How does your code choose the client for a reply? What connects a waiting client with the entry that `apply` has received?',
+    hintsOf: 'answered-when-applied',
+    suspect: 'apply',
   }),
   'index-not-higher': ({ request, index, before }: Asked & Values<never, 'index' | 'before'>) => ({
     found: `n1 confirmed a write with the \`index\` ${before}. The next write was \`${request}\`. n1 replied to it with the \`index\` ${index}.`,

@@ -77,7 +77,14 @@ export const clients: MistakesTranslation<typeof en> = {
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` はコミットされていませんが、n1 はもう ${reply} を返信しました。`,
-    expected: 'エントリがコミットされて適用されるまで返信しません。それまでは失われることがあります。',
+    expected:
+      'エントリがコミットされて適用されるまで待ちます。今 n1 がクラッシュすると、クライアントは返信を信じているのに、次のリーダーにはこの書き込みがないかもしれません。',
+    hint: 'この返信を送っているのは、どの行ですか。エントリがもう失われないとノードに分かるのは、どのハンドラーですか。',
+  }),
+  'result-of-other-write': ({ node, request, client, index, otherClient, otherWrite }) => ({
+    found: `${node} は、${client} の \`${request}\` に \`index\` ${index} で成功を返しました。しかし、エントリ ${index} は ${otherClient} の書き込み \`${otherWrite}\` です。`,
+    expected: `${client} には、自分のエントリの結果を返します。エントリ ${index} より後のエントリはまだ失われることがあるので、実行されない書き込みに成功を返しかねません。`,
+    hint: '返信するクライアントを、どう選んでいますか。待っているクライアントと、`apply` に渡されたエントリを結び付けるものは何ですか。',
   }),
   'index-not-higher': ({ request, index, before }) => ({
     found: `n1 はある書き込みに \`index\` ${before} で成功を返しました。次の書き込みは \`${request}\` でした。n1 はそれに \`index\` ${index} で返信しました。`,

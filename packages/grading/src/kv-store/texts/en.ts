@@ -40,12 +40,12 @@ export const en = {
       ],
     },
     'answered-when-applied': {
-      title: 'The leader replies to a write after it has applied it',
+      title: 'A client can rely on the reply to its write',
       rule: 'Raft §5.3',
       hints: [
-        'An entry that is not committed can still be lost. In which handler does your code reply to a write?',
-        '`propose` returns the index of the entry, and `apply` later runs with the same index. While the node stays the leader, this index connects the waiting client with its result.',
-        'In `onRequest`, reply `not-leader` to a write if `propose` returned `null`. Otherwise, add the client to `state.kv.writes`. In `apply`, execute the put or the delete, and then call `replyToWriter`. Send the `Reply` there, with `writer.id`.',
+        'Go through the cases of step 2. From which moment on can Anna’s entry no longer be lost?',
+        'Which handler runs only for committed entries? Several clients can wait at once. Which value of a waiting client names its entry?',
+        'In `onRequest`, reply `not-leader` if `propose` returned `null`. Otherwise, only add the client to `state.kv.writes`. Call `replyToWriter` in `apply`, after the put or the delete. It replies only to the client whose `item.index` equals `index`.',
       ],
     },
     'exactly-once': {

@@ -38,12 +38,12 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'answered-when-applied': {
-      title: 'リーダーは、書き込みを適用してから返信する',
+      title: 'クライアントは、書き込みへの返信を信頼できる',
       rule: 'Raft §5.3',
       hints: [
-        'コミットされていないエントリは、まだ失われることがあります。コードはどのハンドラーで書き込みに返信していますか。',
-        '`propose` はエントリのインデックスを返し、後で同じインデックスの `apply` が呼ばれます。ノードがリーダーであり続ける間は、このインデックスが、待っているクライアントと結果を結び付けます。',
-        '`onRequest` では、`propose` が `null` を返したら書き込みに `not-leader` を返信し、それ以外はクライアントを `state.kv.writes` に追加します。`apply` では put や delete を実行してから `replyToWriter` を呼び出し、そこで `writer.id` を付けた `Reply` を送ります。',
+        'ステップ 2 の例を順に見てください。Anna のエントリがもう失われなくなるのは、どの時点からですか。',
+        'コミット済みのエントリのためだけに呼ばれるハンドラーはどれですか。複数のクライアントが同時に待つこともあります。待っているクライアントのどの値が、そのエントリを表していますか。',
+        '`onRequest` では、`propose` が `null` を返したら `not-leader` を返信し、それ以外はクライアントを `state.kv.writes` に追加するだけにします。`replyToWriter` は、`apply` で put や delete の後に呼び出します。返信する相手は、`item.index` が `index` と等しいクライアントだけです。',
       ],
     },
     'exactly-once': {
