@@ -20,10 +20,11 @@ export function isUntouched(stage: Stage, text: string): boolean {
 const statementsOf = (text: string): AnyNode[] | undefined =>
   parseSource(text)?.body.filter(({ type }) => type !== 'ImportDeclaration' && type !== 'EmptyStatement');
 
-/** Returns the syntax tree as a text, without its layout. */
+/** Returns the syntax tree as a text, without its layout and the messages of `notWritten`. */
 const codeOf = (body: readonly AnyNode[] | undefined): string =>
   JSON.stringify(body, (key, value: unknown) => {
     if (['start', 'end', 'loc', 'raw'].includes(key)) return undefined;
+    if (key === 'expression' && callsNotWritten(value as AnyNode)) return 'notWritten';
     return typeof value === 'bigint' ? `${value}n` : value;
   });
 
