@@ -1,6 +1,6 @@
 /** Says in one sentence whose code runs. All commands and pages that run a lineup use this sentence. */
 import { t } from '@weekend/messages/t';
-import type { ExplainedLineup } from './lineup.ts';
+import { type ExplainedLineup, howMuchIsWritten, type Reason } from './lineup.ts';
 import { displayPath } from './paths.ts';
 import { referenceFile, type Stage, stages, stubFile } from './stages.ts';
 import { wrapText } from './terminal/text.ts';
@@ -15,10 +15,20 @@ export function describeLineup({ lineup, reasons }: ExplainedLineup): string {
     return file === referenceFile(stage) ? t('whose-reference') : displayPath(file);
   }
 
+  /** Only a stage that the student is writing now is "not finished". The reason of an existing cluster can be outdated. */
+  function labelOf(stage: Stage): Exclude<Reason, 'yours'> | 'unwritten' | undefined {
+    const reason = reasons?.[stage.name];
+    if (reason !== 'unfinished') return reason === 'yours' ? undefined : reason;
+    const written = howMuchIsWritten(stage);
+    if (written === 'some') return reason;
+    return written === 'none' && isOwn(stage) ? 'unwritten' : undefined;
+  }
+
   function listStages(some: readonly Stage[]): string {
-    const groups = [...Map.groupBy(some, ({ name }) => reasons?.[name])].map(([reason, group]) => {
+    const labelled = [...Map.groupBy(some, labelOf)].sort(([a], [b]) => Number(Boolean(a)) - Number(Boolean(b)));
+    const groups = labelled.map(([label, group]) => {
       const numbers = group.map(({ number }) => number).join(t('lineup-comma'));
-      return reason === undefined || reason === 'yours' ? numbers : t(`lineup-${reason}`, { numbers });
+      return label ? t(`lineup-${label}`, { numbers }) : numbers;
     });
     return groups.join(t('lineup-semicolon'));
   }

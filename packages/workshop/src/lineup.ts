@@ -19,10 +19,10 @@ export type Lineup = Record<string, string>;
 /** The file to use for stages that the lineup does not name. */
 export type DefaultOwner = 'mine' | 'reference';
 
-/** Why a stage runs its file. `chosen`: by `--lineup`, or by the default of the command. */
-export const allReasons = ['yours', 'unfinished', 'skipped', 'chosen'] as const;
+/** Why a stage runs its file. `chosen`: by `--lineup`, or by the default of the command. `vault`: Vault cannot use the student's store. */
+export const allReasons = ['yours', 'unfinished', 'skipped', 'chosen', 'vault'] as const;
 
-type Reason = (typeof allReasons)[number];
+export type Reason = (typeof allReasons)[number];
 
 export interface ExplainedLineup {
   lineup: Lineup;
@@ -79,6 +79,15 @@ export function listUnwritten(stage: Stage, file: string): string[] {
   // A file in UTF-16 has a zero byte beside each letter.
   const text = tryRead(file).replaceAll('\0', '');
   return findUnwritten(stage, text).flatMap(({ name, isGoingFurther }) => (isGoingFurther ? [] : name));
+}
+
+/** Returns how many of the main path's functions the student has written: none, some or all. */
+export function howMuchIsWritten(stage: Stage, at: WorkspacePaths = workspacePaths): 'none' | 'some' | 'all' {
+  const open = listUnwritten(stage, at.studentFile(stage)).length;
+  if (open === 0) return 'all';
+  return open < findUnwritten(stage, at.originalStub(stage)).filter((each) => !each.isGoingFurther).length
+    ? 'some'
+    : 'none';
 }
 
 /** The options that choose a submission: a file, or a lineup. */

@@ -61,12 +61,12 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   write('04', 'main-path.ts');
   write('05', 'checkpoints/step-1.ts');
   await run('catch-up 03');
-  const mixed = 'yours (04), the reference solution (skipped: 03; not finished: 05, 06, 07, 08';
+  const mixed = 'yours (04), the reference solution (06, 07, 08';
   const port = await findFreePorts(9, 'test');
   await expectSentence('cluster simulate --seeds 1', mixed);
   await expectSentence('cluster scenario leader-down --nodes 3', mixed);
   await expectSentence(`cluster up 1 --base-port ${port}`, mixed);
-  expect((await run('cluster status')).screen).toContain(mixed);
+  expect((await run('cluster status')).screen).toContain(`${mixed}, 09, 10; skipped: 03; not finished: 05).`);
 
   for (const flags of ['-o compose.yml', '--swarm -o compose.yml --force']) {
     const { screen } = await run(`3 --lineup mine ${flags}`, 'generate-compose.ts');
@@ -85,7 +85,7 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   expect((await run(gossip)).output).toMatch(/has stopped.*my mistake/s);
   await run('catch-up 09 11');
   await expectSentence('secret combine shares/share-1.txt shares/share-2.txt', 'solution (skipped: 11)');
-  await expectSentence(gossip, 'yours (not finished: 10), the reference solution (skipped: 09)');
+  await expectSentence(gossip, 'yours (not written yet: 10), the reference solution (skipped: 09)');
 
   // The student returns to stage 03. The existing cluster keeps its files and its data.
   const url = `http://127.0.0.1:${port}/v1/kv/key`;
@@ -99,9 +99,11 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   await expectSentence('cluster simulate --seeds 1', 'yours (03, 04)');
 
   // The ending describes the existing cluster, because `cluster up` continues it.
-  await run('catch-up 01 02 03 04');
+  expect((await run('catch-up 01 02 03 04')).screen).toMatch(
+    /A new cluster uses.*existing cluster keeps.*yours \(04\)/,
+  );
   write('05', 'main-path.ts', '');
   const { screen } = await run('status');
-  expect(screen).toContain('yours (04), the reference solution (skipped: 03; not finished: 05).');
+  expect(screen).toContain('yours (04), the reference solution (05; skipped: 03).');
   expect(screen).toMatch(/Your code for 05 is ready now.*cluster down/);
 });

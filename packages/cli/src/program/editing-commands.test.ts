@@ -86,7 +86,7 @@ test('catch-up does not say that a cluster runs an unfinished file', () => {
   const desk = createTestWorkspace();
   writeFileSync(desk.studentFile(election), unwritten);
   catchUp(['kv-store'], {}, desk);
-  expect(printed).toMatch(/election +reference solution \(yours is not finished\)\n.*log-replication +your file/);
+  expect(printed).toMatch(/election +the reference solution\n.*log-replication +your file/);
 });
 
 test('catch-up changes only the named stages to the reference', () => {

@@ -32,6 +32,8 @@ export const studentFilesWords = {
   'lineup-source': '{source} ({stages})',
   'lineup-yours': 'yours',
   'lineup-unfinished': 'not finished: {numbers}',
+  'lineup-unwritten': 'not written yet: {numbers}',
+  'lineup-vault': 'for Vault’s flags and lists: {numbers}',
   'lineup-skipped': 'skipped: {numbers}',
   'lineup-chosen': 'chosen: {numbers}',
   'lineup-comma': ', ',
@@ -39,7 +41,8 @@ export const studentFilesWords = {
   'skip-ended': 'Stage {number} is no longer skipped: your own file counts again.',
   'skip-stays':
     'You have skipped {numbers}, so the reference solution replaces your code, although it passes. To use your code, run `{command}`.',
-  'lineup-now': 'Your cluster now uses:',
+  'lineup-now': 'A new cluster uses:',
+  'lineup-existing': 'Your existing cluster keeps its files. {code}',
   'whose-mine': 'your file',
   'whose-reference': 'the reference solution',
   'catch-up-untouched':

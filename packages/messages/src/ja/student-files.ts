@@ -33,6 +33,8 @@ export const studentFilesWords = {
   'lineup-source': '{source}（{stages}）',
   'lineup-yours': 'あなたのファイル',
   'lineup-unfinished': '未完成：{numbers}',
+  'lineup-unwritten': '未着手：{numbers}',
+  'lineup-vault': 'Vault のフラグと一覧のため：{numbers}',
   'lineup-skipped': 'スキップ：{numbers}',
   'lineup-chosen': '指定：{numbers}',
   'lineup-comma': '、',
@@ -40,7 +42,8 @@ export const studentFilesWords = {
   'skip-ended': 'ステージ {number} のスキップを解除しました。これからは、あなたのファイルを使います。',
   'skip-stays':
     '{numbers} はスキップ中です。あなたのコードは合格していますが、代わりに模範解答を使います。自分のコードに戻すには、`{command}` を実行してください。',
-  'lineup-now': 'これからのクラスターのラインナップ：',
+  'lineup-now': '新しいクラスターのラインナップ：',
+  'lineup-existing': '既存のクラスターのファイルは変わりません。{code}',
   'whose-mine': 'あなたのコード',
   'whose-reference': '模範解答',
   'catch-up-untouched':
