@@ -26,6 +26,13 @@ export const clusterEnding = '05';
 /** The name of the last ending of the story, which belongs to no stage. */
 export const vaultEnding = 'vault';
 
+/** The features of stage 05 that Vault needs beyond the main path, each with the milestone that tests it. */
+export const vaultFeatures: Readonly<Record<string, string>> = {
+  flags: 'indexes',
+  list: 'lists-and-deletes',
+  'delete-tree': 'lists-and-deletes',
+};
+
 /** Students are led through the stages in this order. */
 const rows: readonly Row[] = [
   { number: '01', part: 'first-weekend', isCore: true },
@@ -35,7 +42,7 @@ const rows: readonly Row[] = [
   { number: clusterEnding, part: 'first-weekend', isCore: true, runsInSharedCluster: true, ending: 'cluster down' },
   { number: '09', part: 'story', ending: 'gossip scenario pause' },
   { number: '11', part: 'story', ending: 'cluster unseal' },
-  { number: '07', part: 'story', ending: 'try snapshots' },
+  { number: '07', part: 'story', ending: 'cluster scenario snapshot-transfer' },
   { number: '08', part: 'story', ending: 'cluster scenario rolling-replacement' },
   { number: '06', part: 'side-trips', isCore: true, ending: 'try log-store' },
   { number: '10', part: 'side-trips', ending: 'try coordinates' },

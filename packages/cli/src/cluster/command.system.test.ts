@@ -15,7 +15,7 @@ test.for([
   [
     'scenario leader-up',
     'Cannot run the scenario "leader-up"',
-    'Scenarios: steady, leader-down, majority-down, partition, rolling-restart, rolling-replacement or vault',
+    'Scenarios: steady, leader-down, majority-down, partition, rolling-restart, snapshot-transfer, rolling-replacement or vault',
   ],
   ['scenario leader-down --nodes 2', 'the number of nodes is "2"', 'Expected: a whole number from 3 to 253'],
   ['scenario steady --base-port 0', '--base-port is "0"', 'Expected: a whole number from 1 to 65526'],

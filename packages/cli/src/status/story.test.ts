@@ -35,7 +35,7 @@ test('the first weekend ends with the task that begins the story', () => {
 test.for([
   [1, /Step 8: Join real Serf agents.*gossip scenario pause.*watch secret-sharing\n\nTo skip/s],
   [2, /Step 6: Unseal your cluster.*try secret-sharing.*watch snapshots\n\nTo skip/s],
-  [3, /Step 7: Catch up.*try snapshots.*watch membership\n\nTo skip/s],
+  [3, /Step 7: Catch up.*try snapshots.*scenario snapshot-transfer.*watch membership\n\nTo skip/s],
   [4, /Step 8: Replace every node.*rolling-replacement.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s],
 ] as const)('stage %i of the story shows its ending and what follows', ([count, expected]) => {
   const screen = screenAfter([...mainPathStages, ...storyStages.slice(0, count)]);
@@ -48,8 +48,14 @@ test('the first screen names the task with which the story begins', () => {
 
 test('after the last ending, only Vault is left', () => {
   const screen = screenAfter(storyStages, ['07', '08', '09', '11']);
-  expect(screen).toMatch(/four stages are ready.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s);
+  expect(screen).toMatch(/The last step.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s);
   expect(screen).not.toContain('Step 8');
+});
+
+test('before Vault, the screen leads to the steps of stage 05 that Vault needs, and offers to skip them', () => {
+  expect(screenAfter([...mainPathStages, ...storyStages], ['07', '08', '09', '11'])).toMatch(
+    /Vault needs flags and lists.*05-kv-store.README\.md.*watch kv-store\nOr skip.*scenario vault --nodes 3/s,
+  );
 });
 
 test('after Vault, the screen marks it and offers a side trip', () => {

@@ -47,7 +47,7 @@ export function stageDoneSections(round: Round): Section[] {
 
 export function endingSections({ next }: Round): Section[] {
   if (!isEnding(next)) return [];
-  if (next.kind === 'vault') return [textSection(vaultLines(t('story-complete')))];
+  if (next.kind === 'vault') return [textSection(vaultLines(next))];
   const { heading = '', markdown = '' } = describeNext(next)?.step ?? {};
   const stage = `${next.stage.number} · ${stageTitle(next.stage)}`;
   return [

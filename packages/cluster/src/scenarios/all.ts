@@ -5,6 +5,7 @@ import { partition } from './partition.ts';
 import { rollingReplacement } from './rolling-replacement.ts';
 import { rollingRestart } from './rolling-restart.ts';
 import type { Scenario } from './scenario-context.ts';
+import { snapshotTransfer } from './snapshot-transfer.ts';
 import { steady } from './steady.ts';
 
 /** The scenarios that need no other program. */
@@ -14,6 +15,7 @@ export const scenarios: readonly Scenario[] = [
   majorityDown,
   partition,
   rollingRestart,
+  snapshotTransfer,
   rollingReplacement,
 ];
 

@@ -5,6 +5,7 @@ export const scenarioNames = [
   'majority-down',
   'partition',
   'rolling-restart',
+  'snapshot-transfer',
   'rolling-replacement',
   'vault',
 ] as const;

@@ -31,8 +31,11 @@ export const statusWords = {
     'This step is not finished yet. One run does not test every rule, and this version of your file has not passed the tests. Run `{command}`, and then repeat this command.',
   'vault-finished': 'Vault has run on your code, so the second weekend is done. `{command}` shows the side trips.',
   'vault-line': 'Vault has run on your code',
-  'story-complete': 'Your four stages are ready. Next: a real Vault stores its secrets in your cluster.',
-  'all-done': 'You have finished all stages, and Vault has run on your code.',
+  'story-complete': 'The last step: a real Vault stores its secrets in your cluster.',
+  'vault-store-first':
+    'Vault needs flags and lists. To run it on your own store, first write steps 8 and 9 of stage 05 (about 30 lines):',
+  'vault-store-skip': 'Or skip these steps, and run Vault on the reference store:',
+  'all-done': 'You have reached the end of the course.',
   'stage-ending': 'The main path of {stage} is done. Now run your file.',
   'story-done': 'Then the last step: a real Vault stores its secrets in your cluster.',
   next: 'Next:',

@@ -108,11 +108,30 @@ export const scenariosWords = {
     "the checker could not decide whether the clients' history is linearizable, so the scenario fails: {words}",
   'history-no-answer': 'a client got no response at the end, so lost writes cannot be ruled out: {why}',
 
+  'scenario-snapshot-transfer': 'kills a follower, and restarts it when it needs a snapshot of several parts',
+  'snapshot-no-leader': 'Expected a leader among the running nodes, but there is none.',
+  'snapshot-taken':
+    'the other nodes have replaced entry {index} by snapshots (--snapshot-threshold {threshold}), so {node} cannot get it from a log',
+  'snapshot-not-taken':
+    'Expected each running node to have a snapshot with entry {index} in time. The table shows their snapshots. Check `take` and `onWritten` of stage 07.',
+  'snapshot-received': '{node} has received a snapshot up to entry {index} (parts: {parts})',
+  'snapshot-not-received':
+    'The other nodes have a snapshot with entry {index}, but {node} has not installed one in time. Check `sendSnapshot`, `onInstallSnapshot` and `onInstallSnapshotReply` of stage 07.',
+  'snapshot-value-not-stored': 'Expected the cluster to store the large value {key}, but it did not.',
+  'snapshot-values-found': '{node} has all {count} large values in its own store',
+  'snapshot-value-missing': '{node} does not return the value of {key} from its own store. {advice}',
+  'snapshot-not-installed':
+    'It has just received a snapshot: check `take`, `onInstallSnapshot` and `onRestored` of stage 07.',
+  'snapshot-not-restored':
+    'It had the value before its restart: check `onRestored` of stage 07, and what your handlers save.',
+  'snapshot-transferred': '{node} caught up with a snapshot of {parts} parts, and had its data after a restart',
+
   'scenario-vault': 'runs a real Vault on the cluster, unseals it with your shares, and kills the leader',
   'vault-missing':
     'Cannot {attempt}: the program "vault" was not found. Install it from https://developer.hashicorp.com/vault/install, or with "conda install -c conda-forge vault".',
   'vault-needs-store':
-    'Vault needs flags, lists and `cas`, so the reference solution replaces your stage 05. To run your own store, write steps 8 to 10 of that stage.',
+    'The reference store runs, because Vault needs flags and lists, and these steps of your stage 05 are missing or wrong: {steps}.',
+  'vault-step': 'step {number}',
   'vault-started': 'Vault runs at {url} and stores its data through {node}',
   'vault-unsealed': 'Vault is unsealed with {threshold} of {count} shares from {file}',
   'vault-wrote': 'Vault has stored {count} new secrets',

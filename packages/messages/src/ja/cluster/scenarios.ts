@@ -108,11 +108,32 @@ export const scenariosWords = {
   'history-unknown': 'クライアントの履歴が線形化可能かどうかを判定できなかったため、シナリオは失敗です：{words}',
   'history-no-answer': '最後にクライアントへの応答がなかったため、書き込みが失われた可能性があります：{why}',
 
+  'scenario-snapshot-transfer':
+    'フォロワーを強制終了し、複数のパートからなるスナップショットが必要になってから再起動します',
+  'snapshot-no-leader': '動いているノードの中にリーダーがいるはずですが、いません。',
+  'snapshot-taken':
+    'ほかのノードがエントリ {index} をスナップショットに置き換えたので（--snapshot-threshold {threshold}）、{node} はそれをログから受け取れません',
+  'snapshot-not-taken':
+    'エントリ {index} を含むスナップショットを、時間内に作らなかったノードがあります。各ノードのスナップショットは表にあります。ステージ 07 の `take` と `onWritten` を確認してください。',
+  'snapshot-received': '{node} がエントリ {index} までのスナップショットを受け取りました（パート数：{parts}）',
+  'snapshot-not-received':
+    'ほかのノードにはエントリ {index} を含むスナップショットがありますが、{node} は時間内にインストールしませんでした。ステージ 07 の `sendSnapshot`、`onInstallSnapshot`、`onInstallSnapshotReply` を確認してください。',
+  'snapshot-value-not-stored': 'クラスターが大きな値 {key} を保存しませんでした。',
+  'snapshot-values-found': '{node} 自身のストアに、{count} 個の大きな値がすべてあります',
+  'snapshot-value-missing': '{node} が、自身のストアから {key} の値を返しません。{advice}',
+  'snapshot-not-installed':
+    'スナップショットを受け取った直後です。ステージ 07 の `take`、`onInstallSnapshot`、`onRestored` を確認してください。',
+  'snapshot-not-restored':
+    '再起動の前には値がありました。ステージ 07 の `onRestored` と、ハンドラーが保存する内容を確認してください。',
+  'snapshot-transferred':
+    '{node} は {parts} 個のパートからなるスナップショットで追いつき、再起動の後もデータを持っていました',
+
   'scenario-vault': '本物の Vault をクラスターの上で動かし、あなたのシェアで封印を解除して、リーダーを強制終了します',
   'vault-missing':
     '{attempt}できません：プログラム "vault" が見つかりません。https://developer.hashicorp.com/vault/install から、または "conda install -c conda-forge vault" でインストールしてください。',
   'vault-needs-store':
-    'Vault にはフラグ、一覧、`cas` が必要なので、ステージ 05 には模範解答を使います。自分のストアで動かすには、そのステージのステップ 8 から 10 を書いてください。',
+    'Vault にはフラグと一覧が必要ですが、あなたのステージ 05 では{steps} が未実装か正しくないため、ストアには模範解答を使います。',
+  'vault-step': 'ステップ {number}',
   'vault-started': 'Vault が {url} で起動しました。データは {node} を通して保存します',
   'vault-unsealed': '{file} が作った {count} 個のシェアのうち {threshold} 個で、Vault の封印を解除しました',
   'vault-wrote': 'Vault が新しいシークレットを {count} 個保存しました',

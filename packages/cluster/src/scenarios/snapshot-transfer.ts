@@ -1,0 +1,74 @@
+/** A follower is down until the others have compacted the entries that it needs. Then it receives a snapshot of several parts. */
+import { type PlainKey, t } from '@weekend/messages/t';
+import type { NodeConfig } from '../config/cluster-config.ts';
+import { readCommitIndex, restartBehindSnapshot, snapshotThreshold } from './restart-behind-snapshot.ts';
+import {
+  type Scenario,
+  type ScenarioContext,
+  ScenarioFailed,
+  timeout,
+  waitFor,
+  waitForWorkingCluster,
+} from './scenario-context.ts';
+
+/** Three of these values fill one part of a snapshot, so the last key is in the second part. */
+const largeKeys = ['large/a', 'large/b', 'large/c', 'large/d'];
+const largeValue = 'x'.repeat(350_000);
+
+export const snapshotTransfer: Scenario = {
+  name: 'snapshot-transfer',
+  summary: 'scenario-snapshot-transfer',
+  snapshotThreshold,
+
+  async play(stage) {
+    const { cluster, printLine } = stage;
+    const { leader } = await waitForWorkingCluster(stage);
+    const [follower, other] = cluster.config.nodes.filter(({ id }) => id !== leader) as [NodeConfig, NodeConfig];
+    const node = follower.id;
+    printLine(t('scenario-event-kill', { node }));
+    await cluster.kill(node);
+    await putLargeValues(stage, other, node);
+    const missed = await readCommitIndex(stage, node);
+    // A leader that tries to send its snapshot takes the next one only after as many bytes of new entries.
+    await putLargeValues(stage, other, node);
+    const { index, parts } = await restartBehindSnapshot(stage, node, missed);
+    await readLargeValues(stage, follower, 'snapshot-not-installed');
+    printLine(t('scenario-event-kill', { node }));
+    await cluster.kill(node);
+    printLine(t('scenario-event-start', { nodes: node }));
+    await cluster.start(node);
+    await readLargeValues(stage, follower, 'snapshot-not-restored');
+    return { verdict: t('snapshot-transferred', { node, parts }), facts: { node, snapshotIndex: index, parts } };
+  },
+};
+
+async function putLargeValues(stage: ScenarioContext, to: NodeConfig, stopped: string): Promise<void> {
+  for (const key of largeKeys)
+    await waitFor(stage, [stopped], t('snapshot-value-not-stored', { key }), () =>
+      request(to, key, { method: 'PUT', body: largeValue }),
+    );
+}
+
+/** A stale read returns the node's own copy. A node refuses such a read until it has caught up. */
+async function readLargeValues(stage: ScenarioContext, from: NodeConfig, advice: PlainKey): Promise<void> {
+  for (const key of largeKeys) {
+    const failure = t('snapshot-value-missing', { node: from.id, key, advice: t(advice) });
+    const { body } = await waitFor(stage, [], failure, () => request(from, `${key}?raw&stale`));
+    if (body !== largeValue) throw new ScenarioFailed(failure);
+  }
+  stage.printLine(t('snapshot-values-found', { node: from.id, count: largeKeys.length }));
+}
+
+/** Returns false if the node cannot serve the request now. */
+async function request({ http }: NodeConfig, path: string, init: RequestInit = {}): Promise<{ body: string } | false> {
+  try {
+    const response = await fetch(`http://127.0.0.1:${http}/v1/kv/${path}`, {
+      ...init,
+      signal: AbortSignal.timeout(timeout),
+    });
+    const body = await response.text();
+    return (response.ok || response.status === 404) && { body };
+  } catch {
+    return false;
+  }
+}
