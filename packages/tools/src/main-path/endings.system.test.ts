@@ -1,0 +1,152 @@
+/** Runs each ending with the files of the main path, and checks that it calls the functions that it claims to run. */
+import { execFile } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { findFreePorts } from '@weekend/cluster/ports';
+import { stageExportName } from '@weekend/protocol';
+import { endingsByCommand, vaultEnding } from '@weekend/workshop/course-table';
+import { furtherHandlers } from '@weekend/workshop/main-path';
+import { root } from '@weekend/workshop/paths';
+import { findStage, type Stage } from '@weekend/workshop/stages';
+import { readTask } from '@weekend/workshop/task';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
+import { expect, onTestFinished, test } from 'vitest';
+import { solveMainPath } from './solve.ts';
+
+const noDeposedLeader = 'the leader is killed, so it never learns of a newer term';
+const fixedVoters = 'the voters do not change';
+const eventsAndLeaving = {
+  '09 onEvent': 'no member sends an event',
+  '09 onLeave': 'members are killed, and do not leave',
+};
+
+/** For each ending: the stages that it claims to run, and why it may not reach some of their functions. */
+const claims: Record<string, { stages: string[]; unreached?: Record<string, string>; shows: RegExp }> = {
+  '05': { stages: ['03', '04', '05'], unreached: { '05 onDeposed': noDeposedLeader }, shows: /got stored/ },
+  '06': { stages: ['06'], unreached: { '06 close': 'a power failure closes nothing' }, shows: /0 votes lost/ },
+  '07': { stages: ['07'], shows: /received a snapshot up to entry \d+ \(parts: 2\).*is linearizable/ },
+  '08': {
+    stages: ['08'],
+    unreached: { '08 majorityIndex': 'only a leader that removes itself needs it' },
+    shows: /rolling-replacement passed.*is linearizable/,
+  },
+  '09': {
+    stages: ['09'],
+    unreached: {
+      ...eventsAndLeaving,
+      '09 onIndirectPing': 'all members reply in time',
+      '09 onSuspicionTimeout': 'the member refutes the only suspicion',
+    },
+    shows: /pause passed/,
+  },
+  '10': { stages: ['10'], shows: /pings per member/ },
+  '11': { stages: ['11'], shows: /noise.*leader/ },
+  '12': { stages: ['12'], shows: /No machine was overloaded/ },
+  [vaultEnding]: {
+    stages: ['03', '04', '05', '07', '08', '09', '11'],
+    unreached: {
+      '05 onDeposed': noDeposedLeader,
+      '07 onInstallSnapshotReply': 'the snapshot has one part',
+      '08 onChangeMembers': fixedVoters,
+      '08 onLearnerProgress': fixedVoters,
+      '08 majorityIndex': fixedVoters,
+      '08 onMembersCommitted': fixedVoters,
+      ...eventsAndLeaving,
+    },
+    shows:
+      /n\d failed.*received a snapshot.*vault\/logical\/\S+\/1 = [\da-f]{48}.*yours \(03, 04, 05, 07, 08, 09, 11\)/,
+  },
+};
+
+const endings = Object.values(endingsByCommand).filter((name) => name !== vaultEnding);
+
+test.for(endings)('the ending of stage %s calls the functions of its stages', { timeout: 300_000 }, async (number) => {
+  const step = readTask(findStage(number, 'test'), 'en').steps.find(({ milestones }) => milestones.length === 0);
+  await playEnding(number, step?.markdown.match(/(?<=^npx weekend ).*/gm) ?? []);
+});
+
+test('Vault calls the functions of both weekends, and is stopped afterwards', {
+  tags: ['vault'],
+  timeout: 300_000,
+}, async () => {
+  const output = await playEnding(vaultEnding, ['cluster scenario vault --nodes 3']);
+  const url = String(/(?<=Vault runs at )\S+/.exec(output));
+  await expect(fetch(url)).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } });
+});
+
+async function playEnding(ending: string, commands: readonly string[]): Promise<string> {
+  const { stages: numbers, unreached = {}, shows } = claims[ending] ?? expect.fail(`Add ${ending} to \`claims\``);
+  const stages = numbers.map((number) => findStage(number, 'test'));
+  const cwd = copyRepository();
+  const log = join(cwd, 'calls.txt');
+  for (const stage of stages) {
+    const text = ending === vaultEnding && stage.name === 'kv-store' ? readStoreForVault() : solveMainPath(stage);
+    writeFileSync(join(cwd, 'exercises', stage.folder, `${stage.name}.ts`), text + recorder(stage, log));
+  }
+  const output = (await runCommands(cwd, commands)).replaceAll(/\s+/g, ' ');
+  expect(output).toMatch(shows);
+
+  const called = readFileSync(log, 'utf8').split('\n');
+  const claimed = stages.flatMap((stage) => mainFunctions(stage).map((name) => `${stage.number} ${name}`));
+  expect(claimed.filter((name) => !called.includes(name) && !unreached[name])).toEqual([]);
+  expect(claimed).toEqual(expect.arrayContaining(Object.keys(unreached)));
+  const clusters = join(cwd, '.weekend', 'cluster');
+  const left = existsSync(clusters) ? readdirSync(clusters, { recursive: true }) : [];
+  expect(left.filter((path) => String(path).endsWith('cluster.json'))).toEqual([]);
+  return output;
+}
+
+/** Stage 06 returns two of its functions from `open`. */
+const mainFunctions = (stage: Stage): string[] => [
+  ...stage.handlers.filter((name) => !furtherHandlers(stage).includes(name)),
+  ...(stage.name === 'log-store' ? ['save', 'close'] : []),
+];
+
+const readStoreForVault = (): string =>
+  readFileSync(join(root, 'packages/cli/testing/samples/05-for-vault.ts.txt'), 'utf8');
+
+/** Returns code that logs the first call of each function in each process. */
+const recorder = (stage: Stage, log: string): string => `
+const seenCalls = new Set();
+function recordCalls(object) {
+  for (const name of ${JSON.stringify(mainFunctions(stage))}) {
+    const original = object[name];
+    if (!original) continue;
+    object[name] = function (...args) {
+      if (!seenCalls.has(name)) process.getBuiltinModule('fs').appendFileSync(${JSON.stringify(log)}, '${stage.number} ' + name + '\\n');
+      seenCalls.add(name);
+      const result = original.apply(this, args);
+      return name === 'open' ? result.then(recordCalls) : result;
+    };
+  }
+  return object;
+}
+recordCalls(${stageExportName(stage.name)});
+`;
+
+/** Runs the commands with free ports and three nodes. Also does what the task asks for between them. */
+async function runCommands(cwd: string, commands: readonly string[]): Promise<string> {
+  const port = await findFreePorts(10, 'test');
+  onTestFinished(async () => void (await run(cwd, 'cluster down')));
+  let output = '';
+  for (const command of commands) {
+    const ports = /^cluster up|^\w+ scenario/.test(command) ? ` --base-port ${port}` : '';
+    const nodes = /^cluster scenario (?!vault)/.test(command) ? ' --nodes 3' : '';
+    const shares = command === 'cluster unseal' ? output.match(/[\w+/]{44}/g)?.slice(-3) : [];
+    const { hasFailed, text } = await run(cwd, `${command}${ports}${nodes}`, shares?.join('\n'));
+    expect(hasFailed, text).toBe(false);
+    output += text;
+    const url = /curl -X PUT -d hello (\S+)/.exec(output)?.[1] ?? '';
+    if (command === 'cluster up 5') await fetch(url, { method: 'PUT', body: 'stored' });
+    if (command === 'cluster kill leader') output += `got ${await (await fetch(`${url}?raw`)).text()}`;
+  }
+  return output;
+}
+
+const run = (cwd: string, command: string, input = ''): Promise<{ hasFailed: boolean; text: string }> =>
+  new Promise((resolve) => {
+    const args = ['packages/cli/bin/weekend.js', ...command.split(' ')];
+    execFile(process.execPath, args, { cwd }, (error, stdout, stderr) =>
+      resolve({ hasFailed: error !== null, text: stdout + stderr }),
+    ).stdin?.end(input);
+  });
