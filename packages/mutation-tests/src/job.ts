@@ -21,12 +21,10 @@ export interface Job {
 
 export interface Verdict {
   milestone: string;
-  outcome: ProofOutcome;
+  /** `ended` also stands for a limit that the job expects: `neverReturnsIn` or `mayExhaustMemory`. */
+  outcome: ThreadOutcome;
   ms: number;
 }
 
-/** `ended` also stands for a limit that the job expects: `neverReturnsIn` or `mayExhaustMemory`. */
-export type ProofOutcome = ThreadOutcome;
-
 /** Returns whether the suite found a mistake in the submission. */
-export const isFound = ({ kind }: ProofOutcome): boolean => kind === 'broken' || kind === 'threw' || kind === 'ended';
+export const isFound = ({ kind }: ThreadOutcome): boolean => kind === 'broken' || kind === 'threw' || kind === 'ended';

@@ -4,8 +4,9 @@
  */
 import { basename, join } from 'node:path';
 import { defaultRandomOptions, type StoppedSearch } from '@weekend/grading';
+import type { ThreadOutcome } from '@weekend/grading/grading-thread';
 import { findMutants } from '@weekend/grading/mutants';
-import { isFound, type ProofOutcome, type Verdict } from './job.ts';
+import { isFound, type Verdict } from './job.ts';
 import type { Pool } from './pool.ts';
 import { reference, type Stage, urlOf, variantNames } from './stages.ts';
 
@@ -91,7 +92,7 @@ export const passesSuite = ({ mutants, accused }: KnownSolutions): boolean =>
   mutants.every((mutant) => findKillingFailure(mutant)) && accused.length === 0;
 
 /** Returns why the milestone failed, in one line. */
-export function formatReason(outcome: ProofOutcome): string {
+export function formatReason(outcome: ThreadOutcome): string {
   switch (outcome.kind) {
     case 'passed':
       return 'passed';

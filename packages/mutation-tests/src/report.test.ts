@@ -1,17 +1,17 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describeThrown } from '@weekend/grading';
+import type { ThreadOutcome } from '@weekend/grading/grading-thread';
 import { expect, test } from 'vitest';
-import type { ProofOutcome } from './job.ts';
 import type { KnownSolutions, MutantRun } from './known-solutions.ts';
 import { formatKnownSolutions, rowsOf } from './report.ts';
 
-const broken = (report: { seed?: number; states?: number }): ProofOutcome => ({
+const broken = (report: { seed?: number; states?: number }): ThreadOutcome => ({
   kind: 'broken',
   broken: { message: 'two lead', story: [], ...report },
 });
-const passed: ProofOutcome = { kind: 'passed' };
+const passed: ThreadOutcome = { kind: 'passed' };
 
-const mutant = (name: string, ms: number, home: ProofOutcome, elsewhere: ProofOutcome = passed): MutantRun => ({
+const mutant = (name: string, ms: number, home: ThreadOutcome, elsewhere: ThreadOutcome = passed): MutantRun => ({
   name,
   milestone: 'one-vote-a-term',
   verdicts: [

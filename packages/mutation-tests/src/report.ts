@@ -1,8 +1,9 @@
 /** Formats the results as tables. */
 import { styleText } from 'node:util';
 import type { FailureReport } from '@weekend/grading';
+import type { ThreadOutcome } from '@weekend/grading/grading-thread';
 import type { GeneratedMutantsReport } from './generated-mutants.ts';
-import { isFound, type ProofOutcome } from './job.ts';
+import { isFound } from './job.ts';
 import { findKillingFailure, formatReason, type KnownSolutions, type MutantRun } from './known-solutions.ts';
 
 export interface MilestoneRow {
@@ -119,7 +120,7 @@ const bad = (text: string): string => styleText('red', text);
 const diesIn = ({ verdicts }: MutantRun): string[] =>
   verdicts.filter(({ outcome }) => isFound(outcome)).map(({ milestone }) => milestone);
 
-function reportOf(outcome: ProofOutcome): Partial<FailureReport> {
+function reportOf(outcome: ThreadOutcome): Partial<FailureReport> {
   if (outcome.kind === 'broken') return outcome.broken;
   return outcome.kind === 'threw' ? outcome : {};
 }

@@ -108,11 +108,11 @@ function drawCut(
   if (sort === 'partition') {
     const size = random.between(1, nodes.length - 1);
     return [
-      { at, kind: 'partition', groups: [shuffled(nodes, random).slice(0, size)] },
+      { at, kind: 'partition', groups: [random.shuffled(nodes).slice(0, size)] },
       { at: end, kind: 'heal' },
     ];
   }
-  const [from, to] = shuffled(nodes, random) as [Address, Address];
+  const [from, to] = random.shuffled(nodes) as [Address, Address];
   return [
     { at, kind: 'cut', from, to },
     { at: end, kind: 'join', from, to },
@@ -148,9 +148,4 @@ function restoreCluster(nodes: readonly Address[], at: Millis, network: Network)
     { at, kind: 'skew', node, rate: 1 },
   ]);
   return [{ at, kind: 'heal' }, { at, kind: 'network', network }, ...each];
-}
-
-function shuffled<T>(items: readonly T[], random: Random): T[] {
-  const left = [...items];
-  return items.map(() => left.splice(random.below(left.length), 1)[0] as T);
 }

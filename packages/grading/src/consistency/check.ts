@@ -1,9 +1,14 @@
 /** Reports the mistakes and events of stage 02. */
 
-import { type Check, type CreateFailure, createCheck, createFailure } from '../check.ts';
+import { type Check, type CreateFailure, createCheck, createFailure, type MistakeRules } from '../check.ts';
 import { createEvent } from '../texts/events.ts';
-import { mistakeRules } from './mistake-rules.ts';
 import { en } from './texts/en.ts';
+
+/** The mistakes that do not fail each milestone that finds them. These rules decide points. */
+const mistakeRules: MistakeRules<typeof en> = {
+  'clock-not-new': () => ({ isNote: true }),
+  'put-returned-value': () => ({ isNote: true }),
+};
 
 export const check: Check<typeof en> = createCheck(en, mistakeRules);
 

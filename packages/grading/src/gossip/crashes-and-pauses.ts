@@ -1,8 +1,8 @@
 /** Tests a cluster in which one member pauses, one joins late, and some crash one after another. */
 import type { Membership } from '@weekend/gossip';
+import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import type { RandomOptions, RuleViolation } from '../suite.ts';
 import { Cluster, runClusters } from './cluster.ts';
-import { spreadEverything } from './spread-everything.ts';
 import { names } from './test-members.ts';
 
 const needed = ['onProbe', 'onPing', 'onAck', 'onUpdate', 'onSuspicionTimeout'] as const;
@@ -30,3 +30,17 @@ export const crashesAndPauses = (stage: Membership, { seed }: RandomOptions): Ru
     };
     return [cluster, act];
   });
+
+/** Lets every message contain all updates that its sender knows, so that a milestone does not depend on `selectUpdates`. */
+const spreadEverything = (stage: Membership, needed: readonly (keyof Membership)[]): Membership => ({
+  ...ignoreUnwrittenHandlers(stage, needed),
+  selectUpdates: ({ me, members }) =>
+    Object.keys(members)
+      .sort()
+      .flatMap((member) => {
+        const known = members[member];
+        return known
+          ? [{ kind: known.status, member, incarnation: known.incarnation, from: known.accusers[0] ?? me }]
+          : [];
+      }),
+});

@@ -2,6 +2,7 @@
 import { raftSlots } from '@weekend/grading/raft-slots';
 import type { Language, Mistake } from '@weekend/grading/texts';
 import type { Stages, State } from '@weekend/raft';
+import { type Film, makeFilm } from '@weekend/trace-view/film';
 import { replay } from '../game/game.ts';
 import { describeHarm, harmTitle } from '../game/harm.ts';
 import { type SearchedStage, withHandlers } from '../game/stages.ts';
@@ -17,7 +18,6 @@ import { type Run, recordRun } from './run.ts';
 import { type StoryLine, tellStory } from './story.ts';
 
 export { isRaftStage, loadReferences, type RaftStage, raftStages, type SearchedStage } from '../game/stages.ts';
-export { filmOfRun } from './film-of-run.ts';
 export type { Run, StoryLine };
 
 export interface WhyRequest {
@@ -182,3 +182,16 @@ const usesLogs = (run: Run): boolean => run.moves.includes('calm') || statesOf(r
 
 const hasNoOp = (run: Run): boolean =>
   statesOf(run).some(({ log }) => log.some((entry) => entry?.command?.kind === 'no-op'));
+
+/** Returns a film with one beat per move, in which the harmful move decides. Returns undefined if a state is malformed. */
+export function filmOfRun({ trace, starts, deciding, harm }: Run): Film | undefined {
+  const event = trace[deciding ?? -1];
+  const focus = event && ('node' in event ? event.node : 'to' in event ? event.to : undefined);
+  const hasWrites = trace.some((each) => each.kind === 'inject');
+  const facts = harm.kind === 'two-leaders' || !hasWrites ? ['votedFor', 'votes'] : ['data'];
+  try {
+    return makeFilm(trace, { starts, deciding, focus, facts });
+  } catch {
+    return undefined;
+  }
+}

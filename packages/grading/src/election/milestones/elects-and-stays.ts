@@ -35,7 +35,7 @@ const minorityDown: Day = {
   sizes: [3, 4, 5, 7],
   act(cluster, random) {
     const { nodes } = cluster.sim;
-    const down = shuffled(nodes, random).slice(0, minority(nodes));
+    const down = random.shuffled(nodes).slice(0, minority(nodes));
     for (const node of down) cluster.sim.crash(node);
     cluster.stays(20);
   },
@@ -68,7 +68,7 @@ const leaderCutOff: Day = {
   act(cluster, random) {
     const { me } = cluster.settles();
     const others = cluster.sim.nodes.filter((node) => node !== me);
-    cluster.sim.partition([[me, ...shuffled(others, random).slice(0, minority(cluster.sim.nodes) - 1)]]);
+    cluster.sim.partition([[me, ...random.shuffled(others).slice(0, minority(cluster.sim.nodes) - 1)]]);
     healsAfter(cluster, 10);
   },
 };
@@ -118,8 +118,3 @@ function healsAfter(cluster: Cluster, timeouts: number): void {
 }
 
 const minority = (nodes: readonly Address[]): number => Math.floor((nodes.length - 1) / 2);
-
-function shuffled<T>(items: readonly T[], random: Random): T[] {
-  const left = [...items];
-  return items.map(() => left.splice(random.below(left.length), 1)[0] as T);
-}

@@ -1,8 +1,8 @@
 /** Draws the input with which a milestone has failed. */
 import type { FunctionComponent } from 'preact';
-import type { FailingInput, Point, Resources } from '../../../server/http-types.ts';
+import type { FailingInput, Point, Resources, Side } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
-import { Records } from './records.tsx';
+import { InlineCode } from '../parts/inline-code.tsx';
 import { Timeline } from './timeline.tsx';
 
 /** `lines`: the events of the failure in the reader's language. */
@@ -99,3 +99,19 @@ const Machines: FunctionComponent<{ rows: readonly Resources[]; call: string }> 
     </table>
   );
 };
+
+/** Shows the calls of a log store on the left, its records on the disk on the right, and crashes across both. */
+const Records: FunctionComponent<{ rows: readonly { side: Side | undefined; text: string }[] }> = ({ rows }) => (
+  <div class="records">
+    <p class="quiet">
+      <span>{words.value.pictures.caller}</span> <span>{words.value.pictures.store}</span>
+    </p>
+    <ol>
+      {rows.map(({ side, text }, i) => (
+        <li key={i} class={side}>
+          {side === 'between' ? <InlineCode text={text} /> : <code>{text}</code>}
+        </li>
+      ))}
+    </ol>
+  </div>
+);

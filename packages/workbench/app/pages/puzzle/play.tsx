@@ -4,6 +4,7 @@ import {
   choices,
   findPuzzle,
   formatMoves,
+  type Game,
   introduction,
   type Move,
   numberedPuzzles,
@@ -13,11 +14,12 @@ import {
   puzzleTexts,
 } from '@weekend/lessons/puzzles';
 import type { Stages } from '@weekend/raft';
+import { makeFilm } from '@weekend/trace-view/film';
 import type { FunctionComponent } from 'preact';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
+import { FilmPicture } from '../film/film-picture.tsx';
 import { Cards } from './cards.tsx';
-import { GamePicture } from './game-picture.tsx';
 import { History } from './history.tsx';
 import { addressOf, PuzzleList } from './list.tsx';
 import { describeLastMove } from './move-labels.ts';
@@ -150,4 +152,17 @@ const Help: FunctionComponent<{ puzzle: Puzzle; hasHints: boolean }> = ({ puzzle
         ))}
     </div>
   );
+};
+
+interface GamePictureProps {
+  puzzle: Puzzle;
+  game: Game;
+  hasClient: boolean;
+}
+
+/** The picture of a puzzle's cluster, with the messages and the changes of the last move. */
+const GamePicture: FunctionComponent<GamePictureProps> = ({ puzzle, game, hasClient }) => {
+  const facts = ['votedFor', ...(game.setup.changesMembers ? ['voters'] : [])];
+  const film = makeFilm(game.trace, { starts: game.starts.slice(puzzle.start.length), facts });
+  return <FilmPicture {...{ film, hasClient }} beat={film.beats.length - 1} landed={Number.POSITIVE_INFINITY} />;
 };

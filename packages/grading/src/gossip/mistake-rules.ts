@@ -1,7 +1,0 @@
-/** The mistakes of stage 09 that do not fail each milestone that finds them. These rules decide points. */
-import type { MistakeRules } from '../check.ts';
-import type { en } from './texts/en.ts';
-
-export const mistakeRules: MistakeRules<typeof en> = {
-  'ping-without-ack': ({ hasLeft }) => ({ isNote: hasLeft === true }),
-};
