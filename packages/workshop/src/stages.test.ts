@@ -1,11 +1,35 @@
 /** Tests the names by which the command line finds a stage. */
 import { existsSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from './paths.ts';
 import { findStage, findStages, referenceFile, stages, stubFile } from './stages.ts';
 
 test.for(['election', '03-election', '03', '3'])('%s names the election stage', (word) => {
   expect(findStage(word, 'grade').folder).toBe('03-election');
 });
+
+const file = join(root, 'exercises/03-election/election.ts');
+
+test.for([
+  file,
+  relative('.', file),
+  'exercises/03-election/election.ts:12:5',
+  'exercises/03-election/README.md',
+  'exercises/03-election/',
+  '.\\exercises\\03-election\\election.ts',
+  '03-election/',
+  'election.ts',
+])('the path %s names the election stage', (path) => {
+  expect(findStage(path, 'grade').folder).toBe('03-election');
+});
+
+test.for(['solutions/03-election/election.ts', 'mine/election.ts', 'exercises'])(
+  'the path %s names no stage',
+  (path) => {
+    expect(() => findStage(path, 'reset')).toThrow('does not exist');
+  },
+);
 
 test('the error for an unknown stage suggests a similar name and lists all names', () => {
   expect(() => findStage('elction', 'grade')).toThrow(
