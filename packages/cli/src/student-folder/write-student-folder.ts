@@ -25,6 +25,7 @@ const rootFiles = [
   '.gitattributes',
   '.vscode',
   'LICENSE',
+  'exercises/.prettierrc',
   'generate-compose.ts',
   'tsconfig.base.json',
 ];

@@ -107,3 +107,12 @@ function formatPlace({ name, declarations }: ts.Symbol): string {
   const file = node.getSourceFile();
   return `${relative(root, file.fileName)}:${file.getLineAndCharacterOfPosition(node.getStart()).line + 1} ${name}`;
 }
+
+test('Prettier has the settings with which Biome formats the stubs', () => {
+  const read = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'));
+  const { formatter, javascript } = read('biome.json');
+  expect(read('exercises/.prettierrc')).toEqual({
+    printWidth: formatter.lineWidth,
+    singleQuote: javascript.formatter.quoteStyle === 'single',
+  });
+});
