@@ -10,8 +10,8 @@ const declarations = `
   declare const xs: number[], d: Record<string, number>, m: { kind: 'get'; key: string };
   declare function work(a: number): Promise<number>;`;
 
-/** Matches the operators, keywords and names that a sentence mentions. They are no code by themselves. */
-const fragment = /^(\W+|const|in|of|return|async|find|kind)$/;
+/** Matches the operators, keywords, names and types that a sentence mentions. They are no code by themselves. */
+const fragment = /^(\W+|const|in|of|return|async|await|find|kind|(Promise)?<T(\[\])?>|T\[\])$/;
 
 /** Returns all code except the first column of the tables, which is Python. */
 function samplesIn(language: string): string[] {
