@@ -38,6 +38,12 @@ test('the advice is in view at 80×24 and above the failure, and following it pa
   expect([after.passed, after.warnings?.length]).toEqual([true, 3]);
 });
 
+test('the report also ends with a type error in the failing step', async () => {
+  const file = submission(right.replace(`state.role.${advice}`, 'state.role.votes.includs(from)'));
+  const report = formatGrade(await gradeSubmission({ stage: election, file }), election, file);
+  expect(stripVTControlCharacters(report).split('\n').slice(-12).join(' ')).toMatch(/Fix this line first.*'includs'/);
+});
+
 test('`hint` begins with the advice until the line is corrected', () => {
   const folder = copyRepository();
   const hintFor = (text: string): string => {

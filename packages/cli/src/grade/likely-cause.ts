@@ -1,4 +1,4 @@
-/** Chooses the habit from another language that probably causes the failure of a milestone. */
+/** Chooses the compiler's warning that probably causes the failure of a milestone. */
 import { basename } from 'node:path';
 import type { Warning } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
@@ -6,7 +6,7 @@ import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 
 /**
- * Prefers a habit in the functions of the milestone's step, or in their helpers. The tests also run the functions of earlier
+ * Prefers a warning in the functions of the milestone's step, or in their helpers. The tests also run the functions of earlier
  * steps, so these come next. `file` is the submission.
  */
 export function findLikelyCause(

@@ -68,7 +68,7 @@ export function helpfulErrors(
  * Returns whether the error is about a parameter or variable without a type. Codes 7027 to 7030 are about unreachable code
  * instead.
  */
-const isMissingType = (code: number): boolean => code >= 7005 && code <= 7057 && !(code >= 7027 && code <= 7030);
+export const isMissingType = (code: number): boolean => code >= 7005 && code <= 7057 && !(code >= 7027 && code <= 7030);
 
 /** Returns whether `@ts-expect-error` has no error to suppress. The editor's configuration may report one there. */
 const isUnusedExpectation = (code: number): boolean => code === 2578;

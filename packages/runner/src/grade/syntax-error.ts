@@ -3,8 +3,6 @@
  * errors, and often none at the bracket. Uses no API of Node.js.
  */
 import { getLineInfo, tokenizer } from 'acorn';
-import { findForeignSyntax } from '../habits/rewrite-line.ts';
-import { explainHabit } from '../habits/rule.ts';
 import { problemText } from '../isolation/problem-text.ts';
 
 export interface SyntaxCause {
@@ -34,10 +32,7 @@ const maxBrackets = 3000;
 
 /** `firstLine`: the line of the compiler's first error. Returns undefined if that error is the better place. */
 export function findSyntaxCause(source: string, firstLine: number): SyntaxCause | undefined {
-  const habit = findForeignSyntax(source, firstLine);
-  const found = habit
-    ? { start: habit.start, explanation: explainHabit(habit, source) }
-    : findUnmatched(source, firstLine);
+  const found = findUnmatched(source, firstLine);
   if (!found) return undefined;
   const { line, column } = getLineInfo(source, found.start);
   return line <= firstLine ? { ...found, line, column: column + 1 } : undefined;

@@ -1,25 +1,15 @@
 /** The conditions under which code that fits a pattern of `rules.ts` is a mistake. */
 import type { AnyNode } from 'acorn';
-import { stateFields } from '../grade/compiler-advice.ts';
-import { contains, lastName, type ParsedFile } from './parsed-file.ts';
+import { callsOf, hasKind, resolveAlias } from './aliases.ts';
+import { contains, lastName, type ParsedFile, type Range } from './parsed-file.ts';
 import type { Condition } from './rule.ts';
-import { kindOf, resolveAlias } from './value-kinds.ts';
 
-export const rejected: Condition = (node, { errors }) =>
-  errors.some(({ start }) => node.start <= start && start < node.end);
+export const rejected = (node: Range | undefined, { errors }: ParsedFile): boolean =>
+  errors.some(({ start }) => contains(node, { start, end: start + 1 }));
 
-export const rejectedName: Condition = (node, file, captures) =>
-  file.errors.some(({ start, message }) => {
-    const place = { start, end: start + 1 };
-    const isInCapture = Object.values(captures).some((each) => contains(each, place));
-    return contains(node, place) && !isInCapture && /does not exist|not callable|Cannot find/.test(message);
-  });
-
-export const stateField: Condition = (node, file, { $a }) =>
-  stateFields.includes(lastName($a)) &&
-  file.source.includes('@weekend/raft') &&
-  !file.closest(node, /Class/) &&
-  file.source[node.end] !== '(';
+/** The compiler reports the place where a variable is used, but the cause is where it gets its value. */
+export const rejectedUse: Condition = (_node, file, { $a }) =>
+  file.references($a).some((use) => rejected(file.parent(use), file));
 
 /** Returns whether only the truth of the value is used. */
 function isTest(node: AnyNode, file: ParsedFile): boolean {
@@ -30,44 +20,73 @@ function isTest(node: AnyNode, file: ParsedFile): boolean {
   return parent !== undefined && parent.type !== 'SwitchCase' && 'test' in parent && parent.test === node;
 }
 
-/** In `list && list.length > 0`, the first test is only a precaution. */
+/** In `list && list.length > 0`, the first test is only a precaution. After `as`, the compiler's type can be wrong. */
 export const onlyTest: Condition = (node, file, captures) => {
-  if (node.type !== 'UnaryExpression' && !isTest(node, file)) return false;
+  const [value = node] = Object.values(captures);
+  if (/Binary|Logical|Unary|Literal/.test(value.type) || (value === node && !isTest(node, file))) return false;
   const whole = file.closest(node, /Logical|Statement/);
-  return (
-    whole?.type !== 'LogicalExpression' || file.text(whole).split(file.text(Object.values(captures)[0])).length === 2
-  );
+  const isRepeated = whole?.type === 'LogicalExpression' && file.text(whole).split(file.text(value)).length > 2;
+  return !isRepeated && !file.text(resolveAlias(value, file)).includes(' as ');
 };
 
-/** Only a candidate has `votes`, so that test can be about the role. */
-export const testForEmpty: Condition = (node, file, captures) =>
-  onlyTest(node, file, captures) && lastName(captures.$list) !== 'votes';
+/** Returns whether the value comes from a search that gives -1 if it finds nothing. */
+export function isPosition(node: AnyNode, file: ParsedFile): boolean {
+  const call = resolveAlias(node, file);
+  return call.type === 'CallExpression' && /\.(indexOf|lastIndexOf|find(Last)?Index)$/.test(file.text(call.callee));
+}
+
+/** Code that also compares the position knows about -1. */
+export const positionAsTest: Condition = (node, file, { $a = node }) =>
+  onlyTest(node, file, { $a }) &&
+  isPosition($a, file) &&
+  !file.references($a).some((use) => /^\w+ ?([<>]|[!=]=)/.test(file.text(file.parent(use))));
 
 export const assignmentAsTest: Condition = (node, file, { $b }) => {
   const parent = file.parent(node);
   if (parent?.type === 'ArrowFunctionExpression') return predicateMethods.test(methodOfCallback(parent, file));
-  if (parent?.type === 'LogicalExpression' && parent.left === node) return true;
-  // `while ((next = queue.shift()))` is a common way to read until the end.
-  const readsNext = /While|For/.test(parent?.type ?? '') && $b?.type === 'CallExpression';
-  return isTest(node, file) && !readsNext;
+  // `while ((next = queue.shift()))` and `if ((found = list.find(…)))` store a result and test it.
+  const isDeliberate = /While|For/.test(parent?.type ?? '') || file.source.endsWith('((', node.start);
+  if (isDeliberate && /Call|Await|Member/.test($b?.type ?? '')) return false;
+  return isTest(node, file) || (parent?.type === 'LogicalExpression' && parent.left === node);
 };
 
-export const predicateMethods = /^(filter|find|findIndex|findLast|findLastIndex|some|every)$/;
+const predicateMethods = /^(filter|find|findIndex|findLast|findLastIndex|some|every)$/;
 
 /** Returns the name of the method that receives `callback` as its first argument. */
-export function methodOfCallback(callback: AnyNode, file: ParsedFile): string {
+function methodOfCallback(callback: AnyNode, file: ParsedFile): string {
   const call = file.parent(callback);
   const isCallback =
     call?.type === 'CallExpression' && call.callee.type === 'MemberExpression' && call.arguments[0] === callback;
   return isCallback ? lastName(call.callee) : '';
 }
 
+/** Returns whether a caller in this file needs the result of a function. */
+export function isResultUsed(callback: AnyNode, file: ParsedFile): boolean {
+  const isUsed = (call: AnyNode | undefined): boolean =>
+    !/^$|Await|ExpressionStatement|Arrow/.test(file.parent(call)?.type ?? '');
+  const [method, call] = [methodOfCallback(callback, file), file.parent(callback)];
+  if (method !== 'map')
+    return (
+      predicateMethods.test(method) || /^(reduce|sort|toSorted)$/.test(method) || callsOf(callback, file).some(isUsed)
+    );
+  // An async callback needs no result if the caller only waits for it.
+  const isAsync = 'async' in callback && callback.async;
+  const isReturned = /^return (await )?Promise\.all/.test(file.text(call && file.closest(call, /Statement/)));
+  return isAsync ? isReturned : file.parent(call)?.type !== 'ExpressionStatement';
+}
+
+/** Also counts a function whose header the compiler rejects, because its type can demand a result. */
+export function needsResult(owner: AnyNode | undefined, file: ParsedFile): boolean {
+  if (!owner || !('params' in owner)) return false;
+  const header = { start: file.source.lastIndexOf('\n', owner.start) + 1, end: owner.body.start };
+  return isResultUsed(owner, file) || rejected(header, file);
+}
+
+/** In a function that must give a result, the comparison probably lacks only its `return`. */
+export const insteadOfAssignment: Condition = (node, file) => !needsResult(file.closest(node, /Function/), file);
+
 export const textAsTest: Condition = (node, file, { $c }) =>
   isTest(node, file) && $c?.type === 'Literal' && typeof $c.value === 'string';
-
-/** `!a === !b` compares two booleans. */
-export const negatedOperand: Condition = (node, file, { $b }) =>
-  !file.text($b).startsWith('!') && rejected(node, file, {});
 
 /** Returns the expressions in a loop that directly contain its variable. */
 const usesInLoop = (loop: AnyNode, variable: AnyNode | undefined, file: ParsedFile): AnyNode[] =>
@@ -75,82 +94,57 @@ const usesInLoop = (loop: AnyNode, variable: AnyNode | undefined, file: ParsedFi
 
 export const loopOverItems: Condition = (node, file, { $a }) => {
   const needsIndex = (use: AnyNode): boolean =>
-    (use.type === 'MemberExpression' && kindOf(use.object, file) === 'list') ||
+    (use.type === 'MemberExpression' && use.computed && hasKind(use.object, 'list', file)) ||
     /^(Number\(|parseInt\(|\+)/.test(file.text(use));
   const uses = usesInLoop(node, $a, file);
   return $a?.type.endsWith('Pattern') || (uses.length > 1 && !uses.some(needsIndex));
 };
-
-export const keyAsNumber: Condition = (node, file, { $a }) =>
-  usesInLoop(node, $a, file).some(
-    (use) => use.type === 'BinaryExpression' && /^[<>]/.test(use.operator) && rejected(use, file, {}),
-  );
-
-/** Stage 05 keeps its keys and sessions in sorted lists. */
-export const accessByKey: Condition = (_node, file, { $a, $list }) =>
-  $list !== undefined &&
-  /^(pairs|sessions)$/.test(lastName(resolveAlias($list, file))) &&
-  /^(key|session)$/.test(lastName($a));
 
 export const indexInSum: Condition = (node, file, { $a }) =>
   usesInLoop(node, $a, file).some(
     (use) => use.type === 'BinaryExpression' && use.operator === '+' && !/['"`]/.test(file.text(use)),
   );
 
-/** `index in list` can be a test for a gap in the list. */
+/** `index in list` is correct in code that also reads `list[index]`. */
 export const searchForItem: Condition = (_node, file, { $a, $list }) =>
-  ($list && resolveAlias($list, file).type === 'CallExpression') ||
-  !/^(\d+|[ijn]|at|index|position|'length')( [-+] .*)?$/.test(file.text($a));
+  !/^(\d+|'length')$/.test(file.text($a)) && !file.source.includes(`${file.text($list)}[${file.text($a)}]`);
 
-export const countedFromEnd: Condition = (_node, file, { $a, $b }) =>
-  $a !== undefined && $b?.type === 'Literal' && kindOf($a, file) === 'list';
+/** `for … in` gives each index as a string. */
+export const accessByKey: Condition = (_node, file, { $text }) =>
+  !file.references($text).some((name) => file.closest(name, /Statement/)?.type === 'ForInStatement');
 
-/** Sorting as text is right for names, so the list must come from the log's indexes or have the type `number[]`. */
-export const listOfIndexes: Condition = (_node, file, { $a }) => {
-  if (!$a) return false;
-  const isTyped = /\b(number|Index|Term)\[\]$/.test(file.annotation(file.declaration($a) ?? $a));
-  const calls = file.occurrences($a).flatMap((name) => file.parent(file.parent(name)) ?? []);
-  const origins = [resolveAlias($a, file), ...calls.filter((call) => /^\w+\.push\(/.test(file.text(call)))];
-  const indexes =
-    /values\([\w.]*matchIndex\)|(=> |push\()[\w.]*matchIndex\[\w+\]!?( \?\? 0)?\)|(\[|, |push\()lastIndex\(/;
-  return isTyped || origins.some((origin) => indexes.test(file.text(origin)));
-};
+/** A list that only becomes a string, for example a key, can have any fixed order. */
+export const needsOrder: Condition = (node, file) =>
+  lastName(file.parent(node)) !== 'join' &&
+  !/^(`|JSON\.stringify\()/.test(file.text(file.closest(node, /Call|Template/)));
 
-export const callForFunction: Condition = (node, file, { $b }) =>
-  $b?.type === 'CallExpression' &&
-  (kindOf($b, file) === 'promise' ||
-    file.errors.some(
-      ({ start, message }) =>
-        contains(node, { start, end: start }) && /'(Promise<.*|void)' .* type '\(\) =>/.test(message),
-    ));
+export const countedFromEnd: Condition = (_node, _file, { $b }) => $b?.type === 'Literal';
 
-export const severalArguments: Condition = (node) =>
-  node.type === 'CallExpression' && (node.arguments.length > 1 || node.arguments[0]?.type === 'SpreadElement');
-
-export const taskList: Condition = (_node, file, { $a }) =>
-  $a !== undefined && /\bTask<\w+>\[\]$/.test(file.annotation(file.declaration($a) ?? $a));
-
-export const task: Condition = (node, file, { $a }) => {
-  if ($a?.type === 'MemberExpression')
-    return $a.computed ? taskList(node, file, { $a: $a.object }) : file.text($a) === 'cell.read';
-  const loop = file.parent(file.parent(file.parent($a && file.declaration($a))));
-  return loop?.type === 'ForOfStatement' && taskList(node, file, { $a: loop.right });
-};
-
-/** Elsewhere, the code may start the work on purpose without waiting. So may a call of the student's own function. */
+/** Elsewhere, the code may start the work on purpose without waiting. So may `then`, or a call of the student's own function. */
 export const inAsyncFunction: Condition = (node, file, { $promise }) => {
   const owner = file.closest(node, /Function/);
-  const isMethod = $promise?.type === 'CallExpression' && $promise.callee.type === 'MemberExpression';
+  const callee = $promise?.type === 'CallExpression' ? $promise.callee : undefined;
+  const isMethod = callee?.type === 'MemberExpression' && !/^(then|catch|finally)$/.test(lastName(callee));
   return isMethod && owner !== undefined && 'async' in owner && owner.async;
 };
 
-/** Only the first assignment needs the keyword. The compiler has better advice for a misspelled name or a field of the state. */
+/** Only the first assignment needs the keyword. A name that no later line of the block uses is probably misspelled. */
 export const undeclared: Condition = (node, file, { $a }) => {
-  const earlier = file
-    .occurrences($a)
-    .filter((name) => name.start < node.start && contains(file.closest(node, /Function/), name));
-  const isUnknown = file.errors.some(
-    ({ start, message }) => start === $a?.start && /^Cannot find name '\w+'\.( Did you mean '[A-Z].*)?$/.test(message),
-  );
-  return $a?.type === 'Identifier' && isUnknown && earlier.length === 0 && !stateFields.includes($a.name);
+  const owner = file.closest(node, /Function|Program/);
+  const names = file.occurrences($a).filter((name) => contains(owner, name) && !file.declaration(name));
+  if (node.type !== 'ExpressionStatement') return rejected($a, file) && names.length > 0;
+  const scope = { start: node.start, end: file.parent(node)?.end ?? 0 };
+  const isLocal = rejected($a, file) && names.length > 1 && names.every((name) => contains(scope, name));
+  // For a field of the state, `findFieldWithoutState` has better advice.
+  return isLocal && !file.ask($a ?? node, `state.${lastName($a)}`);
+};
+
+/** Nothing reads the new variable, and it hides a variable of the same function. */
+export const shadowing: Condition = (node, file, { $a }) => {
+  const outer = file.closest(node, /Block/);
+  const hides = (name: AnyNode): boolean =>
+    file.isDeclaration(name) &&
+    contains(file.closest(node, /Function/), name) &&
+    contains(file.closest(name, /Block/), node);
+  return file.references($a).length === 1 && file.occurrences($a).some((name) => !contains(outer, name) && hides(name));
 };

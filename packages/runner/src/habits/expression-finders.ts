@@ -1,8 +1,9 @@
 /** Finds the habits in expressions that no pattern of `rules.ts` can describe. */
 import type { AnyNode, BinaryExpression } from 'acorn';
+import { hasKind, resolveAlias } from './aliases.ts';
+import { isPosition, rejected } from './conditions.ts';
 import { lastName, type ParsedFile } from './parsed-file.ts';
 import type { Advice, Finder } from './rule.ts';
-import { kindOf, resolveAlias, type ValueKind } from './value-kinds.ts';
 
 const order = /^[<>]=?$/;
 const equality = /^[!=]==?$/;
@@ -32,7 +33,7 @@ export const findOrderedTuples: Finder = (node, file) => {
   return replaceByLogic(node, `${a} ${operator[0]} ${c} || (${a} === ${c} && ${b} ${operator} ${d})`, file);
 };
 
-/** Finds `list === []`, `role === { kind: 'leader' }`, and other comparisons that need the contents. */
+/** Finds `list === []` and `role === { kind: 'leader' }`. Without a literal, the code can compare identities on purpose. */
 export const findComparedObjects: Finder = (node, file) => {
   const comparison = asBinary(node, equality);
   const pairs = comparison ? contentsOf(comparison, file) : [];
@@ -47,17 +48,8 @@ function contentsOf({ left, right }: BinaryExpression, file: ParsedFile): string
   if (b === '[]') return [[`${a}.length`, '0']];
   if (b === '{}') return [[`Object.keys(${a}).length`, '0']];
   if (right.type === 'ObjectExpression')
-    return right.properties.flatMap((each) =>
-      'key' in each ? [[`${a}.${lastName(each.key)}`, file.text(each.value)]] : [],
-    );
-  const areRequestIds = lastName(left) === 'id' && lastName(right) === 'id' && file.source.includes(': KeyValue');
-  if (areRequestIds) return ['session', 'seq'].map((field) => [`${a}.${field}`, `${b}.${field}`]);
-  const origins = [left, right].flatMap((side) => [file.text(side), file.text(resolveAlias(side, file))]);
-  if (
-    origins.some((code) => /^state\.log\[[^\]]*\]$/.test(code)) &&
-    origins.some((code) => /^(entry|[\w.]*entries\[[^\]]*\])$/.test(code))
-  )
-    return [[`${a}?.term`, `${b}.term`]];
+    return right.properties.map((each) => ('key' in each ? [`${a}.${lastName(each.key)}`, file.text(each.value)] : []));
+  if (right.type === 'Identifier' && left.type === 'Identifier') return [];
   const [items, others] = [itemsOf(left, file), itemsOf(right, file)];
   return items.length > 1 && items.length === others.length ? items.map((item, i) => [item, others[i] ?? '']) : [];
 }
@@ -65,35 +57,26 @@ function contentsOf({ left, right }: BinaryExpression, file: ParsedFile): string
 /** Finds `a < b <= c`. With parentheses, the code compares a boolean on purpose. */
 export const findChainedComparison: Finder = (node, file) => {
   if (node.type !== 'BinaryExpression' || node.start !== node.left.start) return undefined;
-  const family = [order, equality].find((each) => each.test(node.operator));
-  const first = family && asBinary(node.left, family);
+  const first = order.test(node.operator) ? asBinary(node.left, order) : undefined;
   return (
     first && replace(node, `${file.text(first)} && ${file.text(first.right)} ${node.operator} ${file.text(node.right)}`)
   );
 };
 
-const absentValues: Partial<Record<ValueKind, { right: string; wrong: RegExp }>> = {
-  optional: { right: 'undefined', wrong: /^.== (null|None|nil|NULL)$/ },
-  nullable: { right: 'null', wrong: /^.== undefined$| (-1|''|"")$/ },
-  position: { right: '-1', wrong: / (null|undefined)$/ },
-};
-
-/** Finds `list.find(…) === null`, unless the same statement also tests for the right value. */
+/** Finds `list.find(…) === null`, unless the same function also tests for the right value. */
 export const findWrongAbsentValue: Finder = (node, file) => {
   const { left, right, operator = '' } = asBinary(node, equality) ?? {};
-  if (!left || !right) return undefined;
-  const [value, literal] = /^(null|undefined)$/.test(file.text(left)) ? [right, left] : [left, right];
-  const kind = kindOf(value, file);
-  const absent = kind && absentValues[kind];
-  if (!absent?.wrong.test(`${operator} ${file.text(literal)}`)) return undefined;
-  const [name, statement] = [file.text(value), file.text(file.closest(node, /Statement|Declaration/))];
-  const otherTests = [
-    `!${name} ||`,
-    `${name} && ${name}`,
-    ...['==', '===', '!=', '!=='].map((each) => `${name} ${each} ${absent.right}`),
-  ];
-  if (otherTests.some((test) => statement.includes(test))) return undefined;
-  return { ...replace(node, `${name} ${operator[0]}== ${absent.right}`), found: absent.right };
+  const [value, literal] = file.text(left) === 'null' ? [right, left] : [left, right];
+  if (!value || !/^(null|None|undefined)$/.test(file.text(literal))) return undefined;
+  const isUndefined = file.text(literal) === 'undefined';
+  const isWrong =
+    (operator.length === 3 || file.text(literal) === 'None') &&
+    hasKind(value, isUndefined ? 'nullable' : 'optional', file);
+  const found = isPosition(value, file) ? '-1' : isWrong && (isUndefined ? 'null' : 'undefined');
+  const [name, code] = [file.text(value), file.text(file.closest(node, /Function|Program/))];
+  const otherTests = [`!${name} ||`, `${name} && ${name}`, `${name} === ${found}`, `${name} !== ${found}`];
+  if (!found || otherTests.some((test) => code.includes(test))) return undefined;
+  return { ...replace(node, `${name} ${operator[0]}== ${found}`), found };
 };
 
 /** Finds `votes >= nodes / 2 + 1` and `list[nodes / 2]`. */
@@ -122,55 +105,23 @@ function divisionInMajority(node: AnyNode, file: ParsedFile): BinaryExpression |
   return countsAllNodes ? division : undefined;
 }
 
-/** Finds `nextIndex = { ...nextIndex, peer: 1 }` and `nextIndex.peer`, where `peer` is a variable. */
-export const findLiteralKey: Finder = (node, file) => {
-  if (
-    node.type === 'MemberExpression' &&
-    !node.computed &&
-    file.declaration(node.property) &&
-    kindOf(node.object, file) === 'record'
-  )
-    return file.source[node.end] === '(' ? undefined : replace(node, `${file.text(node.object)}[${lastName(node)}]`);
-  if (node.type !== 'Property' || node.computed || node.shorthand) return undefined;
-  const owner = file.parent(file.parent(node));
-  const isRecord = owner?.type === 'AssignmentExpression' && kindOf(owner.left, file) === 'record';
-  return isRecord && file.declaration(node.key)
-    ? replace(node, `[${lastName(node.key)}]: ${file.text(node.value)}`)
-    : undefined;
-};
-
-/** Finds `world.save(votedFor = from)`. */
-export const findKeywordArguments: Finder = (node, file) => {
-  if (node.type !== 'CallExpression' || /^(sort|sorted|[A-Z]\w*)$/.test(lastName(node.callee))) return undefined;
-  const named = node.arguments.filter((each) => each.type === 'AssignmentExpression');
-  const [first, last] = [named[0], named.at(-1)];
-  if (!first || !last || !named.some(({ left }) => left.type === 'Identifier' && !file.declaration(left)))
+/** Finds a field of `state` that stands alone, or after `self.` or `this.`. */
+export const findFieldWithoutState: Finder = (node, file) => {
+  const isOwnField = node.type === 'MemberExpression' && /^(self|this)\.\w+$/.test(file.text(node));
+  if (!(isOwnField || (node.type === 'Identifier' && !file.declaration(node))) || !rejected(node, file))
     return undefined;
-  const fields = `{ ${named.map(({ left, right }) => `${file.text(left)}: ${file.text(right)}`).join(', ')} }`;
-  if (lastName(node.callee) === 'dict') return replace(node, fields);
-  const takesObject = /^(save|send|propose|push|put)$/.test(lastName(node.callee));
-  return {
-    start: first.start,
-    end: last.end,
-    instead: takesObject ? fields : named.map(({ right }) => file.text(right)).join(', '),
-  };
+  const [field, parent] = [`state.${lastName(node)}`, file.parent(node)];
+  const key = parent?.type === 'Property' && parent.shorthand ? `${lastName(node)}: ` : '';
+  return file.ask(node, field) && replace(node, key + field);
 };
 
-/** Finds `a, b = c, d`, `return a, b`, `case a, b:` and `a in (b, c)`. */
-export const findCommaTuple: Finder = (node, file) => {
+/** Finds `cell.read() + 1`. */
+export const findPromiseAsValue: Finder = (node, file) => {
   const parent = file.parent(node);
-  // The comma operator is useful only after an expression with an effect.
-  if (node.type !== 'SequenceExpression' || !/Identifier|Member|Literal/.test(node.expressions[0]?.type ?? ''))
+  if (node.type !== 'CallExpression' || !/Binary|Unary|Member/.test(parent?.type ?? '') || !rejected(parent, file))
     return undefined;
-  const [code, search] = [file.text(node), asBinary(parent, /^in$/)];
-  if (search) return replace(search, `[${code}].includes(${file.text(search.left)})`);
-  if (parent?.type === 'SwitchCase') return replace(node, itemsOf(node, file).join(': case '));
-  if (parent?.type === 'ReturnStatement') return replace(node, `[${code}]`);
-  const assignment = node.expressions.find((each) => each.type === 'AssignmentExpression');
-  if (!assignment) return undefined;
-  const [names, values] = [
-    file.source.slice(node.start, assignment.left.end),
-    file.source.slice(assignment.right.start, node.end),
-  ];
-  return replace(node, `[${names}] = ${assignment.end === node.end ? values : `[${values}]`}`);
+  const code = `await ${file.text(node)}`;
+  return hasKind(node, 'promise', file)
+    ? replace(node, parent?.type === 'MemberExpression' ? `(${code})` : code)
+    : undefined;
 };

@@ -1,118 +1,132 @@
-/** Applies the rules for habits from other languages to a file. Node.js and the browser share this code. */
-import { parseText } from '@weekend/protocol/encoded-text';
-import { type AnyNode, getLineInfo } from 'acorn';
-import { isSyntaxError } from '../grade/check-result.ts';
-import { type ExplainedDiagnostic, habitCode } from '../grade/diagnostics.ts';
-import { withAssignableList } from './assigned-list.ts';
-import { contains, lastName, ParsedFile, type PlacedError, type Range } from './parsed-file.ts';
-import { fillTemplate, hasKinds, matchPattern, parsePattern } from './pattern.ts';
-import { findCommentDivisions, findForeignSyntax } from './rewrite-line.ts';
-import { type Advice, type Condition, explainHabit, type Habit, type Rule } from './rule.ts';
-import { rules } from './rules.ts';
+/** Explains a file's errors and habits, with the compiler's help. Node.js and the browser share this code. */
+import { getLineInfo } from 'acorn';
+import { isParseError, isSyntaxError } from '../grade/check-result.ts';
+import { explainDiagnostic } from '../grade/compiler-advice.ts';
+import { type ExplainedDiagnostic, habitCode, helpfulErrors } from '../grade/diagnostics.ts';
+import { findSyntaxCause } from '../grade/syntax-error.ts';
+import { applyRules } from './apply-rules.ts';
+import { applyAdvice, type Compile, checkAdvice } from './check-advice.ts';
+import { contains, lastName, ParsedFile, type Range } from './parsed-file.ts';
+import { addProbes, probeOptions, storeAnswers } from './probes.ts';
+import { findForeignSyntax } from './rewrite-line.ts';
+import { explainHabit, type Habit } from './rule.ts';
 
-/** Replaces the types in a text by spaces. */
-type StripTypes = (source: string) => string;
+export type { Compile };
+
+export interface Project {
+  /** The text of each of the student's files. */
+  sources: ReadonlyMap<string, string>;
+  /** Replaces the types in a text by spaces. */
+  strip(source: string): string;
+  compile: Compile;
+}
+
+type FoundHabit = ExplainedDiagnostic & Range & Pick<Habit, 'instead' | 'isSketch'>;
 
 /** The time of some rules grows with the square of a file's length. */
 const maxLength = 60_000;
 const maxHabits = 50;
 
-/** Returns the habits in `sources`, which has the text of each path, and then the errors that no habit explains. */
-export function addHabits<Found extends ExplainedDiagnostic>(
+/** Returns the habits, and then the errors that no habit explains. If a file does not parse, returns only the cause. */
+export async function addHabits<Found extends ExplainedDiagnostic>(
   errors: readonly Found[],
-  sources: ReadonlyMap<string, string>,
-  strip: StripTypes,
-): (Found | (ExplainedDiagnostic & Range))[] {
-  const unexplained = new Set(errors);
-  const habits = [...sources].flatMap(([path, source]) => {
-    const lineStarts = [0, ...[...source.matchAll(/\r\n?|\n/g)].map((each) => each.index + each[0].length)];
-    const placed = errors
-      .filter((error) => error.path === path && !isSyntaxError(error))
-      .map((error) => ({ error, message: error.message, start: (lineStarts[error.line - 1] ?? 0) + error.column - 1 }));
-    return findHabits(source, strip, placed).map((habit) => {
-      const { start, end, functions } = habit;
-      const explained = placed.filter((each) => explains(habit, each.start, each.error)).map(({ error }) => error);
-      for (const error of explained) unexplained.delete(error);
-      const { line, column } = getLineInfo(source, start);
-      // A type error stays a type error, with a better message.
-      const diagnostic = {
-        path,
-        line,
-        column: column + 1,
-        code: explained[0]?.code ?? habitCode,
-        message: '',
-        details: [],
-      };
-      return { ...diagnostic, start, end, functions, explanation: explainHabit(habit, source) };
-    });
-  });
-  const isHabit = ({ explanation }: Found): boolean => parseText(explanation)?.id.startsWith('habit-') === true;
-  return [...habits, ...[...unexplained].map((error) => (isHabit(error) ? { ...error, functions: [] } : error))];
+  project: Project,
+): Promise<(Found | FoundHabit)[]> {
+  const first = errors.find(isParseError);
+  if (first) {
+    const habit = await explainSyntax(first, project);
+    const cause = habit ? undefined : findSyntaxCause(project.sources.get(first.path) ?? '', first.line);
+    return [habit ?? { ...first, ...(cause && { ...cause, end: cause.start + 1 }) }];
+  }
+  const found: (Found | FoundHabit)[] = errors.filter(({ path }) => !project.sources.has(path));
+  const byPath = Map.groupBy(errors, ({ path }) => path);
+  for (const path of project.sources.keys()) found.push(...(await explainFile(path, byPath.get(path) ?? [], project)));
+  return found;
 }
 
-/** The errors that `for … in` causes are in the body of the loop. */
-const explains = ({ id, start, end }: Habit, offset: number, { explanation }: ExplainedDiagnostic): boolean =>
-  start <= offset && (offset < end || (id === 'habit-for-in' && parseText(explanation)?.id === 'compile-for-in'));
-
-export function findHabits(
-  source: string,
-  strip: StripTypes,
-  errors: readonly PlacedError[],
-): (Habit & { functions: string[] })[] {
-  if (source.length > maxLength) return [];
-  try {
-    const file = new ParsedFile(source, strip(source), errors);
-    const found = [...findCommentDivisions(source), ...applyRules(file)];
-    return found
-      .filter((habit, index) => found.findIndex((other) => contains(other, habit)) === index)
-      .sort((a, b) => a.start - b.start)
-      .slice(0, maxHabits)
-      .map((habit) => ({ ...withAssignableList(habit, file), functions: findCallers(habit, file) }));
-  } catch {
+async function explainFile<Found extends ExplainedDiagnostic>(
+  path: string,
+  errors: readonly Found[],
+  project: Project,
+): Promise<(Found | FoundHabit)[]> {
+  const { sources, compile } = project;
+  const source = sources.get(path) ?? '';
+  const lineStarts = [0, ...[...source.matchAll(/\r\n?|\n/g)].map((each) => each.index + each[0].length)];
+  const placeOf = ({ line, column }: Found): Range => {
+    const start = (lineStarts[line - 1] ?? 0) + column - 1;
+    return { start, end: start + 1 };
+  };
+  const typeErrors = errors.filter((error) => !isSyntaxError(error));
+  const file = parse(source, project, typeErrors.map(placeOf));
+  if (!file) {
     // The file has a syntax error that the compiler tolerates, or it exceeds a limit.
-    const lines = new Set(errors.slice(0, 5).map(({ start }) => getLineInfo(source, start).line));
-    const habit = [...lines].flatMap((line) => findForeignSyntax(source, line) ?? [])[0];
-    return habit ? [{ ...habit, functions: [] }] : [];
+    const cause = typeErrors.slice(0, 5).find(({ line }) => findForeignSyntax(source, line));
+    const habit = cause && (await explainSyntax(cause, project));
+    return habit ? [habit, ...errors.filter(({ line }) => line !== cause.line)] : [...errors];
+  }
+  // The first pass collects the questions of the rules.
+  let candidates = applyRules(file);
+  if (file.questions.size > 0) {
+    const answers = await compile(new Map(sources).set(path, addProbes(file)), probeOptions);
+    storeAnswers(file, path, answers);
+    candidates = applyRules(file);
+  }
+  // After a syntax error in one copy, the compiler would check no copy.
+  const parsing = candidates
+    .slice(0, maxHabits)
+    .filter((each) => each.isSketch || parse(applyAdvice(each, source), project));
+  const checked = await checkAdvice(parsing, path, typeErrors, sources, compile);
+  const unexplained = new Set(errors);
+  const habits = checked
+    .filter((habit) => checked.find((other) => contains(other, habit)) === habit)
+    .flatMap((habit) => {
+      const explained = typeErrors.filter((each) => habit.fixed.includes(each) || contains(habit, placeOf(each)));
+      for (const error of explained) unexplained.delete(error);
+      // A type error stays a type error, with a better message.
+      return { ...toDiagnostic(habit, path, source, explained[0]?.code), functions: findCallers(habit, file) };
+    });
+  return [...habits, ...[...unexplained].map((error) => ({ ...error, functions: findCallers(placeOf(error), file) }))];
+}
+
+/** Returns the line of another language that causes the error, if the compiler can parse its translation. */
+async function explainSyntax(error: ExplainedDiagnostic, project: Project): Promise<FoundHabit | undefined> {
+  const { path } = error;
+  const source = project.sources.get(path) ?? '';
+  const habit = findForeignSyntax(source, error.line);
+  if (!habit) return undefined;
+  const { line } = getLineInfo(source, habit.start);
+  const copy = applyAdvice(habit, source);
+  const sources = new Map(project.sources).set(path, copy);
+  const found = (await project.compile(sources)).filter((each) => each.path === path);
+  if (found.some((each) => isParseError(each) && each.line === line)) return undefined;
+  // The translation can still contain habits, such as `range(n)`.
+  const errors = helpfulErrors(found, () => copy).map((each) => ({
+    ...each,
+    explanation: explainDiagnostic(each, copy),
+  }));
+  const others = parse(copy, project) ? await explainFile(path, errors, { ...project, sources }) : [];
+  let { instead } = habit;
+  for (const other of others.toReversed())
+    if ('instead' in other && !other.isSketch && contains({ ...habit, end: habit.start + habit.instead.length }, other))
+      instead = instead.slice(0, other.start - habit.start) + other.instead + instead.slice(other.end - habit.start);
+  return { ...toDiagnostic({ ...habit, instead }, path, source, error.code), functions: [] };
+}
+
+/** Returns undefined after a syntax error, and for a file that exceeds a limit. */
+function parse(source: string, { strip }: Project, errors: readonly Range[] = []): ParsedFile | undefined {
+  try {
+    return source.length > maxLength ? undefined : new ParsedFile(source, strip(source), errors);
+  } catch {
+    return undefined;
   }
 }
 
-/** Returns `a.x` and `a.y` for `a.x|y`. */
-function listSpellings(pattern: string): string[] {
-  const [choice] = /\w+(\|\w+)+/.exec(pattern) ?? [];
-  return choice ? choice.split('|').flatMap((name) => listSpellings(pattern.replace(choice, name))) : [pattern];
+function toDiagnostic(habit: Habit, path: string, source: string, code = habitCode): FoundHabit {
+  const { start, end, instead, isSketch = false } = habit;
+  const { line, column } = getLineInfo(source, start);
+  const explanation = explainHabit(habit, source);
+  return { path, line, column: column + 1, code, message: '', details: [], explanation, start, end, instead, isSketch };
 }
-
-/** Returns the habits, each before those that it contains. For the same code, the earlier rule comes first. */
-function applyRules(file: ParsedFile): Habit[] {
-  const words = new Set(file.source.match(/\w+/g));
-  const nodesByType = Map.groupBy(file.nodes, ({ type }) => type);
-  // Most patterns have a word that the file does not contain, so they need no parsing.
-  const isPossible = (spelling: string): boolean =>
-    (spelling.match(/(?<![\w$])(?!const)\w+/g) ?? []).every((word) => words.has(word));
-  const search = (spelling: string, template: string, when: Condition = () => true): Advice[] => {
-    const pattern = parsePattern(spelling);
-    return findAll(/^\$\w+$/.test(spelling) ? file.nodes : (nodesByType.get(pattern.type) ?? []), (node) => {
-      const captures = matchPattern(pattern, node, file);
-      if (!captures || !when(node, file, captures) || !hasKinds(captures, file)) return undefined;
-      const end = captures.$body ? file.source.lastIndexOf(')', captures.$body.start) + 1 : node.end;
-      return { start: node.start, end, instead: fillTemplate(template, captures, file) };
-    });
-  };
-  const adviceOf = (rule: Rule): Advice[] =>
-    'find' in rule
-      ? findAll(file.nodes, (node) => rule.find(node, file))
-      : Object.entries(rule.rewrite).flatMap(([spellings, template]) =>
-          listSpellings(spellings)
-            .filter(isPossible)
-            .flatMap((spelling) => search(spelling, template, rule.when)),
-        );
-  return rules
-    .flatMap((rule) => adviceOf(rule).map((advice) => ({ id: rule.id, ...advice })))
-    .sort((a, b) => a.start - b.start || b.end - a.end);
-}
-
-const findAll = (nodes: readonly AnyNode[], find: (node: AnyNode) => Advice | undefined): Advice[] =>
-  nodes.map(find).filter((advice) => advice !== undefined);
 
 /** Returns the names of the functions that contain the code, or that call it through other functions. */
 function findCallers(code: Range, file: ParsedFile): string[] {

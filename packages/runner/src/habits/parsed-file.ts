@@ -2,31 +2,36 @@
 import { type AnyNode, type Identifier, parse } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 
-export interface PlacedError {
-  /** The offset in the source. */
-  start: number;
-  message: string;
+/** Asks the compiler for the kinds of `code` at the place of `node`. */
+interface Question {
+  id: number;
+  node: AnyNode;
+  code: string;
+  kinds?: readonly string[];
 }
+
+/** Each question repeats its code, so nested code could fill the memory. */
+const maxQuestionLength = 1000;
 
 /** Following a name takes time that grows with the square of this number. */
 const maxOccurrences = 500;
 
 export class ParsedFile {
   readonly source: string;
-  readonly errors: readonly PlacedError[];
+  /** The places of the compiler's errors. */
+  readonly errors: readonly Range[];
+  readonly questions = new Map<string, Question>();
   /** Each node comes before the nodes that it contains. */
   readonly nodes: readonly AnyNode[];
-  readonly #javaScript: string;
   readonly #parents = new Map<AnyNode, AnyNode | undefined>();
   readonly #names: Map<string, Identifier[]>;
   readonly #declarations = new Map<AnyNode, Identifier | undefined>();
   readonly #scopes: Map<AnyNode, AnyNode | undefined>;
 
   /** `javaScript` is `source` with spaces in place of its types. Throws after a syntax error. */
-  constructor(source: string, javaScript: string, errors: readonly PlacedError[]) {
+  constructor(source: string, javaScript: string, errors: readonly Range[]) {
     this.source = source;
     this.errors = errors;
-    this.#javaScript = javaScript;
     fullAncestor(
       parse(javaScript, { ecmaVersion: 'latest', sourceType: 'module', locations: true }),
       (node, _, path) => {
@@ -40,6 +45,14 @@ export class ParsedFile {
     if ([...this.#names.values()].some(({ length }) => length > maxOccurrences))
       throw new RangeError('A name is too frequent');
     this.#scopes = new Map(names.map((name) => [name, this.#scopeOf(name)]));
+  }
+
+  /** Records a question for `probes.ts`, and returns the answer if the compiler has given one. */
+  ask(node: AnyNode, code: string): readonly string[] | undefined {
+    const key = `${node.start} ${code}`;
+    if (!this.questions.has(key) && code.length <= maxQuestionLength)
+      this.questions.set(key, { id: this.questions.size, node, code });
+    return this.questions.get(key)?.kinds;
   }
 
   text(node: AnyNode | undefined): string {
@@ -74,9 +87,10 @@ export class ParsedFile {
     return innermost;
   }
 
-  /** Returns the type after a declared name, with its `:` or `?:`. */
-  annotation({ end }: AnyNode): string {
-    return this.source.slice(end, end + this.#javaScript.slice(end).search(/\S|$/)).trim();
+  /** Returns all places with the same declared variable, including its declaration. */
+  references(node: AnyNode | undefined): Identifier[] {
+    const declared = node && this.declaration(node);
+    return declared ? this.occurrences(node).filter((name) => this.declaration(name) === declared) : [];
   }
 
   /** Returns the code in which a name is visible, if `node` declares it. */

@@ -1,17 +1,19 @@
 /**
  * Compares code with a pattern such as `$a in $list`. A name with `$` matches any code, `...$a` any arguments, and the name of a
- * `ValueKind` only such a value. `$list2` is a second list. Other variables match only if the student has not declared them.
+ * kind in `probes.ts` only such a value. `$list2` is a second list. Other variables match only if the student has not declared them.
  */
 import { type AnyNode, parse } from 'acorn';
+import { hasKind } from './aliases.ts';
 import { lastName, type ParsedFile } from './parsed-file.ts';
-import { kindOf, valueKinds } from './value-kinds.ts';
+import { valueKinds } from './probes.ts';
 
 /** The code behind each `$name`. */
 export type Captures = Record<string, AnyNode>;
 
 /** A pattern that ends with `;` matches only a whole statement. */
 export function parsePattern(pattern: string): AnyNode {
-  const statement = parse(pattern, { ecmaVersion: 'latest', allowAwaitOutsideFunction: true }).body[0] as AnyNode;
+  const options = { ecmaVersion: 'latest', allowAwaitOutsideFunction: true, allowReturnOutsideFunction: true } as const;
+  const statement = parse(pattern, options).body[0] as AnyNode;
   return statement.type === 'ExpressionStatement' && !pattern.endsWith(';') ? statement.expression : statement;
 }
 
@@ -21,10 +23,12 @@ export function matchPattern(pattern: AnyNode, node: AnyNode, file: ParsedFile):
   return matches(pattern, node, captures, file) ? captures : undefined;
 }
 
+/** Asks about each capture, because the first pass collects the questions. */
 export const hasKinds = (captures: Captures, file: ParsedFile): boolean =>
-  Object.entries(captures).every(([name, value]) =>
-    valueKinds.every((kind) => !name.startsWith(kind, 1) || kindOf(value, file) === kind),
-  );
+  Object.entries(captures)
+    .map(([name, value]) => ({ kind: name.replaceAll(/[$\d]/g, ''), value }))
+    .map(({ kind, value }) => !valueKinds.has(kind) || hasKind(value, kind, file))
+    .every(Boolean);
 
 /** `kind` distinguishes `const` from `let`, and `optional` distinguishes `?.` from `.`. */
 const ignoredKeys = new Set(['start', 'end', 'raw', 'kind', 'optional']);
@@ -57,10 +61,10 @@ function placeholderOf(pattern: AnyNode): string | undefined {
   return pattern.type === 'Identifier' && pattern.name.startsWith('$') ? pattern.name : undefined;
 }
 
-/** The name of a field has no parent. Stage 05 imports an object `sorted`, which is not Python's function. */
+/** The name of a field has no parent. The framework exports an object `sorted`, which is not Python's function. */
 function isOwnName(node: AnyNode, file: ParsedFile): boolean {
   const owner = file.parent(file.parent(node) && file.declaration(node));
-  return owner !== undefined && !(owner.type === 'ImportDeclaration' && owner.source.value === '@weekend/raft');
+  return owner !== undefined && !(owner.type === 'ImportDeclaration' && lastName(node) === 'sorted');
 }
 
 /** Replaces each `$name` by its code, in parentheses where the template needs them. */

@@ -16,35 +16,8 @@ const maxLineLength = 240;
 
 /** Returns the habit that causes a syntax error in line `errorLine`. The compiler can notice it one line late. */
 export function findForeignSyntax(source: string, errorLine: number): Habit | undefined {
-  const all = splitLines(source);
-  const lines = all.slice(0, errorLine);
-  const suspects = [...joinComprehension(all, errorLine - 1), ...lines.slice(-2)];
-  return [...suspects.flatMap(rewriteLine), ...lines.flatMap(rewriteDivision), ...findLoneElse(lines)][0];
-}
-
-/** Returns a list comprehension whose `for` is in `lines[index]` as one line. */
-function joinComprehension(lines: readonly Line[], index: number): Line[] {
-  const first = [index - 1, index - 2].find((each) => lines[each]?.code.endsWith('['));
-  const last = [index + 1, index + 2].find((each) => lines[each]?.code.startsWith(']'));
-  if (first === undefined || last === undefined || !/\bfor /.test(lines[index]?.code ?? '')) return [];
-  const code = lines
-    .slice(first, last + 1)
-    .map((line) => line.code)
-    .join(' ')
-    .replace('[ ', '[')
-    .replace(' ]', ']');
-  return code.length > maxLineLength ? [] : [{ start: lines[first]?.start ?? 0, code }];
-}
-
-/** Finds the last of several statements between an `if` without braces and its `else`. */
-function findLoneElse(lines: readonly Line[]): Habit[] {
-  const [before, last] = lines.slice(-2);
-  const header = lines.slice(0, -1).findLast(({ code }) => /^(else )?if\b/.test(code));
-  if (!before || !last?.code.startsWith('else') || !header?.code.endsWith(')')) return [];
-  if (lines.slice(lines.indexOf(header), -1).filter(({ code }) => code.endsWith(';')).length < 2) return [];
-  return [
-    { id: 'habit-braces', start: before.start, end: last.start, found: 'if', instead: 'if (…) { … } else { … }' },
-  ];
+  const lines = splitLines(source).slice(0, errorLine);
+  return [...lines.slice(-2).flatMap(rewriteLine), ...lines.flatMap(rewriteDivision)][0];
 }
 
 /** Finds `nodes // 2`. The file often parses, because the rest of the line is a comment. */

@@ -6,16 +6,22 @@ import { parseText } from '@weekend/protocol/encoded-text';
 import { sorted } from '@weekend/raft';
 import { stripTypes } from '@weekend/workshop/parse-source';
 import { root } from '@weekend/workshop/paths';
+import { checkpointFile, findStage, stages } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
-import { typeCheck } from '../grade/type-check.ts';
-import { findHabits } from './find-habits.ts';
+import { gradeSubmission } from '../grade/grade-submission.ts';
+import { compileCopies, findCompiler, typeCheck } from '../grade/type-check.ts';
+import { inEnglish } from '../isolation/problem-text.ts';
+import { applyRules } from './apply-rules.ts';
+import { ParsedFile } from './parsed-file.ts';
+import { addProbes, probeOptions, storeAnswers } from './probes.ts';
 import { findForeignSyntax } from './rewrite-line.ts';
 import { rules } from './rules.ts';
-import { frameworkNames } from './value-kinds.ts';
+
+const imports = [...new Set(stages.flatMap((stage) => stage.imports))];
 
 async function warningsOf(text: string, file = submission(text)) {
-  const compiled = await typeCheck(file, Object.keys(frameworkNames));
+  const compiled = await typeCheck(file, imports);
   if (compiled.kind !== 'compiles') throw new Error(JSON.stringify(compiled));
   return compiled.warnings ?? [];
 }
@@ -60,6 +66,10 @@ const lists: Slip[] = [
   ['for-in', '«for (const peer in state.peers)» return peer;', 'n2'],
   ['for-in', 'const { peers: all } = state; «for (let peer in all)» return role.matchIndex[peer];', 10],
   ['for-in', '«for (peer in state.peers)» return peer;', 'n2'],
+  ['in', 'function has(s) { return «from in s.peers»; } return has(state) && has(state);', true],
+  ['in', 'const share = 9; return «share in numbers»;', true],
+  ['for-in', '«for (const byte in Uint8Array.of(7))» return byte;', 7],
+  ['sorted-list', "const { pairs } = state.kv.machine; «delete pairs['a']»; return pairs;", []],
   ['sorted-list', "const { pairs } = state.kv.machine, key = 'a'; return «pairs[key]»;", { key: 'a' }],
   ['keys', '«for (const match in role.matchIndex)» if (match < 10) return match;', 9],
   ['text-index', '«for (const i in numbers)» if (numbers[i] === 9) return i + 1;', 2],
@@ -74,16 +84,14 @@ const lists: Slip[] = [
   ['list-condition', 'return «!state.log.slice(2)»;', true],
   ['negative-index', 'return «state.log[-1]».term;', 3],
   ['unused-copy', 'const { writes } = state.kv; «writes.filter((w) => w.index > 1)»; return state.kv.writes;', []],
-  ['foreign', 'const { writes } = state.kv; «writes.remove(writes[0])»; return state.kv.writes;', []],
+  ['foreign', 'const { writes } = state.kv; «writes.remove(writes[0]);» return state.kv.writes;', []],
   ['push-result', '«numbers = numbers.push(1)»; return numbers;', [10, 9, 2, 1]],
   ['push-list', '«numbers.push([1])»; return numbers;', [10, 9, 2, 1]],
   ['list-sum', 'return «numbers + [1]»;', [10, 9, 2, 1]],
   ['list-sum', '«numbers += [1]»; return numbers;', [10, 9, 2, 1]],
   ['delete', '«delete numbers[0]»; return numbers;', [9, 2]],
   ['sort', 'const held = [2, ...Object.values(role.matchIndex)]; «held.sort()»; return held;', [2, 9, 10]],
-  ['comparator', 'return «numbers.sort((a, b) => a < b)»;', [2, 9, 10]],
-  ['literal-key', 'return «role.matchIndex.from»;', 10],
-  ['literal-key', 'role.matchIndex = { «from: 1» }; return role.matchIndex;', { n2: 1 }],
+  ['comparator', 'return numbers.sort(«(a, b) => a < b»);', [2, 9, 10]],
 ];
 
 const comparisons: Slip[] = [
@@ -94,16 +102,15 @@ const comparisons: Slip[] = [
   ['tuples', 'const a = [numbers[0], 1], b = [10, 2]; return !from && «a < b»;', false],
   ['identity', 'return «numbers.slice(3) == []»;', true],
   ['identity', "return «role === { kind: 'leader' }»;", true],
-  ['identity', 'const entry = { term: 1 }; return «state.log[0] !== entry»;', false],
   ['chain', 'return «1 < numbers[0] <= 5»;', false],
   ['negation', 'return «!state.currentTerm === 4»;', true],
   ['or-text', "return «from === 'n1' || 'n3'» ? 1 : 0;", 0],
   ['absent', 'const found = numbers.find((n) => n > 10); return «found === null»;', true],
   ['absent', "return «role.matchIndex['n9'] !== null»;", false],
   ['absent', 'const { votedFor } = state; return «votedFor === undefined»;', true],
-  ['absent', "return «state.votedFor == ''»;", true],
   ['absent', 'return «numbers.indexOf(1) === undefined»;', true],
   ['absent', 'const term = state.log[5]?.term; return «term === None»;', true],
+  ['absent', 'const found = state.log.find((e) => e.term > 3); return «found !== null» && found.term > 1;', false],
   ['position', 'return «state.peers.indexOf(from)» ? 1 : 0;', 1],
   ['division', 'const majority = «(state.peers.length + 1) / 2» + 1; return 2 >= majority;', true],
   ['division', 'const quorum = (n: number) => «n / 2» + 1; return 2 < quorum(state.peers.length + 1);', false],
@@ -115,30 +122,24 @@ const statements: Slip[] = [
   ['no-result', 'return numbers.filter((n) => { «n > 9» });', [10]],
   ['no-result', 'const isBig = (n) => { «n > 0 && n > 9» }; return isBig(10);', true],
   ['braces', 'if (!from)\n«  numbers.pop();\n  return 1;»\nreturn 2;', 2, '{ numbers.pop(); return 1; }'],
-  [
-    'for-each-exit',
-    '«numbers.forEach((item) => { return item; });»',
-    10,
-    'for (const item of numbers) { return item; }',
-  ],
-  ['foreign', '«total: int = 1»; return total;', 1],
-  ['foreign', 'return [1].map((n) «=> { term: n }»);', [{ term: 1 }]],
-  ['foreign', 'return state«.getCurrentTerm()»;', 3],
   ['bitwise', 'return !from «|» !!from;', true, '||'],
   ['collection', 'numbers = «new Set([1])»; return numbers;', [1], '[1]'],
-  ['empty-body', '«if (!from);» { return 1; } return 2;', 2],
-  ['return-line', '«return\n  from.length;»', 2],
-  ['fall-through', "let n = 0; switch (from) { case 'n2': n = 1;«» default: n = 2; } return n;", 1],
-  ['comma', 'let a = 1, b = 2; «a, b = b, a»; return [a, b];', [2, 1]],
+  ['comma', 'let a = 1, b = 2; «a, b = b, a;» return [a, b];', [2, 1]],
   ['comma', "return «from in ('n2', 'n3')»;", true],
-  ['comma', "switch (from) { case «'n2', 'n3'»: return 1; }", 1],
+  ['comma', '«return from, 1;»', ['n2', 1]],
   ['scope', '«if (from) { const» granted = 1; } return granted;', 1, 'let granted; if (from) {'],
+  ['no-result', 'return numbers.find(function (n) { «n === 9;» });', 9],
+  ['shadow', 'let ok = true; if (from) { «let ok = false;» } return ok;', false],
+  ['undeclared', '«number = numbers[0];» return number;', 10],
+  ['undeclared', '«for (number of numbers)» return number;', 10],
   ['undeclared', '«copies = 1;» copies += 1; return copies;', 2],
   ['undeclared', '«for (k = 1; k < 3; k++)» return k;', 1],
 ];
 
 const names: Slip[] = [
   ['foreign', 'return «nil»;', null],
+  ['foreign', 'return «sorted(state.peers)»;', ['n2', 'n3']],
+  ['foreign', 'const all = [from]; «all.remove(0)»; return all;', []],
   ['foreign', 'return «len(role.matchIndex)»;', 2],
   ['foreign', 'return «len(state.votedFor ?? from)»;', 2],
   ['foreign', 'return «min(3, numbers[2])»;', 2],
@@ -146,22 +147,21 @@ const names: Slip[] = [
   ['foreign', 'return «math.floor»(1.5);', 1],
   ['foreign', 'return «sum(numbers)»;', 21],
   ['foreign', 'return «sorted(numbers, reverse=True)»;', [10, 9, 2]],
-  ['foreign', 'return «append(numbers, 1)»;', [10, 9, 2, 1]],
   ['foreign', '«for (const i in range(3, 0, -1))» if (i < 3) return i;', 2],
   ['foreign', 'for (const [i, n] of «enumerate(numbers)») return i + n;', 10],
-  ['foreign', 'return «self.currentTerm»;', 3],
+  ['other-name', 'return «self.currentTerm»;', 3],
+  ['other-name', '«votedFor» = from; return state.votedFor;', 'n2'],
+  ['other-name', 'return { «currentTerm» };', { currentTerm: 3 }],
   ['foreign', 'return «state.peers.contains(from)»;', true],
   ['foreign', 'return «state.log.length()»;', 2],
   ['foreign', 'return «!numbers.isEmpty()»;', true],
-  ['foreign', '«numbers.remove(9)»; return numbers;', [10, 2]],
+  ['foreign', '«numbers.remove(9);» return numbers;', [10, 2]],
   ['foreign', 'return «numbers.pop(0)»;', 10],
   ['foreign', 'const own = { seen: [1] }; «own.seen.append(2)»; return own.seen;', [1, 2]],
   ['foreign', "return «role.matchIndex.get('n9', 0)» + 1;", 1],
   ['foreign', '«role.matchIndex.put(from, 1)»; return role.matchIndex.n2;', 1],
   ['foreign', 'return «role.matchIndex.values()»;', [10, 9]],
   ['foreign', "return «from.equals('n2')»;", true],
-  ['foreign', "return «from.compareTo('n1')» > 0;", true],
-  ['foreign', 'const save = (all) => all; return save(«term=1, vote=from»);', { term: 1, vote: 'n2' }],
 ];
 
 const promises: Slip[] = [
@@ -169,6 +169,13 @@ const promises: Slip[] = [
   ['early-call', 'const get = async () => 1; return «lock.run(get())»;', 1],
   ['no-call', 'return «Promise.all(tasks)»;', [1, 2]],
   ['no-call', 'for (const task of tasks) return «await task»;', 1],
+  ['no-await', '«const value = cell.read();» return value + 1;', 1],
+  ['no-await', 'return «cell.read()» + 1;', 1],
+  [
+    'no-await',
+    'const all: number[] = []; for (const task of tasks) { «const one = task();»\nall.push(one); } return all;',
+    [1, 2],
+  ],
   ['no-await', '«cell.write(1);» return cell.read();', 1],
   ['foreign', 'return «Promise.all(...tasks.map((task) => task()))»;', [1, 2]],
   ['foreign', 'return «Promise.all(cell.read(), cell.read())»;', [0, 0]],
@@ -218,6 +225,19 @@ test.for(groups)('each slip in %s gets advice that works', async ([, slips]) => 
     expect(await functions[i](...setting.values()), bodies[i]).toEqual(result);
 });
 
+test.for([
+  ['concurrency', 'lost-update', 'const value = await cell.read();', 'const value = cell.read();'],
+  ['scheduling', 'affinity', 'machine.labels.includes(label)', 'label in machine.labels'],
+])('in %s, pasting the advice passes the step %s', async ([name = '', milestone, right = '', slip = '']) => {
+  const stage = findStage(name, 'test');
+  const text = readFileSync(checkpointFile(stage, 2), 'utf8').replaceAll(right, slip);
+  const grade = (source: string) => gradeSubmission({ stage, milestone, lines: false, file: submission(source) });
+  const before = await grade(text);
+  const instead = parseText(before.warnings?.[0]?.encodedMessage ?? '')?.values.instead;
+  const after = await grade(text.replaceAll(slip, `${instead}`));
+  expect([before.passed, after.passed, after.warnings]).toEqual([false, true, undefined]);
+});
+
 test('each rule has a slip above', () => {
   const tested = groups.flatMap(([, slips]) => slips.map(([id]) => id));
   expect(rules.map(({ id }) => id.replace(/^\w+-/, '')).filter((id) => !tested.includes(id))).toEqual([]);
@@ -244,18 +264,26 @@ test('correct code that looks like a slip gets no warning', async () => {
     'const term = state.currentTerm // 2) read the term\nreturn term // 2: reply',
     'numbers.map((n) => { console.log(n); });',
     'if (from)\nnumbers.pop();\nreturn 1;',
+    'const entry = state.log[0]; return entry === undefined || state.log[1] !== entry;',
+    'const [a, b] = state.kv.reads; return a.id !== b.id;',
+    'const byName: Record<string, number[]> = {}; const found = byName[from]; return found ? 1 : 0;',
+    'const at = numbers.indexOf(1); if (at === -1) return 0; return at ? 1 : 2;',
+    'const names: any[] = [from]; return names.sort();',
+    'return Float64Array.from(numbers).sort();',
+    'let found; if ((found = numbers.find((n) => n > 1))) return found;',
+    'for (let i = 0; i < 3; i++) if (i in numbers) return numbers[i];',
+    'Promise.resolve().then(() => 1);',
+    'let n = 1; if (from) { const n = 2; console.log(n); } return n;',
+    'const note = () => { console.log(1); }; return from && note();',
+    'const votes = (state.role as { votes: string[] }).votes; return votes ? 1 : 0;',
   ];
   expect(await warningsOf(fileOf(raft, bodies))).toEqual([]);
 });
 
 test('advice that assigns to a constant also asks for `let`', async () => {
-  const bodies = [
-    'const all = [1]; all.concat([2]);',
-    'const all = [1]; all.remove(1);',
-    'let all = [1]; all.slice(1);',
-  ];
+  const bodies = ['const all = [1]; all.concat([2]);', 'let all = [1]; all.slice(1);'];
   const warnings = await warningsOf(fileOf(raft, bodies));
-  expect(warnings.map(({ message }) => message.includes('declare `all` with `let`'))).toEqual([true, true, false]);
+  expect(warnings.map(({ message }) => message.includes('declare `all` with `let`'))).toEqual([true, false]);
 });
 
 test('a habit in a helper file has its place and its callers, also with CRLF and Japanese text', async () => {
@@ -279,44 +307,52 @@ test('a habit in a helper file has its place and its callers, also with CRLF and
   ]);
 });
 
-test('the framework’s names have the types that the rules assume', async () => {
-  const owners: Record<string, string> = {
-    '@weekend/raft':
-      "p.State | p.Role | p.AppendEntries | Pick<p.AppendEntriesReply, 'conflict'> | p.KvState | p.StateMachine | p.Write | p.RequestId | typeof p | typeof p.sorted | { propose: p.Propose }",
-    '@weekend/consistency': "p.CausalState | p.PrimaryState | p.PrimaryState['view']",
-    '@weekend/concurrency': 'p.Cell | p.Mutex | p.World | p.Concurrency',
-  };
-  const checks: Record<string, string> = {
-    list: 'T extends readonly unknown[]',
-    record: 'string extends keyof T',
-    optional: 'null extends T ? 0 : undefined extends T',
-    nullable: 'undefined extends T ? 0 : null extends T',
-    promise: 'T extends Promise<unknown>',
-  };
-  for (const [name, kinds] of Object.entries(frameworkNames)) {
-    const lines = Object.entries<readonly string[]>(kinds).flatMap(([kind, fields]) =>
-      fields.map((field) => {
-        const type = field.endsWith('()') ? `ReturnType<Field<'${field.slice(0, -2)}'>>` : `Field<'${field}'>`;
-        return `{ type T = ${type}; const is: [T] extends [never] ? 0 : ${checks[kind]} ? '${field}' : 0 = '${field}'; }`;
-      }),
-    );
-    const head = `import * as p from '${name}'; type Field<K, O = ${owners[name]}> = O extends unknown ? O[K & keyof O] : never;`;
-    expect(await warningsOf([head, ...lines].join('\n'))).toEqual([]);
-  }
+test('advice that does not compile is not shown', async () => {
+  const bodies = [
+    'return len(state.currentTerm);',
+    'const read = () => { const n = Promise.resolve(1); return n + 1; };',
+    'return nothing;',
+  ];
+  const warnings = await warningsOf(fileOf(raft, bodies));
+  expect(warnings.map(({ message }) => message)).toEqual([
+    expect.stringMatching(/^Cannot find name 'len'/),
+    expect.stringMatching(/^Operator '\+' cannot/),
+    expect.stringMatching(/^Cannot find name 'nothing'/),
+  ]);
+});
+
+test.for([
+  ['if (from not in state.peers) return;', '`if (!(state.peers.includes(from))) return;`'],
+  ['if (from not in role.matchIndex) return;', '`if (!(from in role.matchIndex)) return;`'],
+  ['for i in range(3) {\n}', '`for (let i = 0; i < 3; i++) {`'],
+  ['if (from and) return;', "')' expected"],
+])('the compiler checks and completes the translation of %s', async ([body = '', advice = '']) => {
+  const compiled = await typeCheck(submission(fileOf(raft, [body])), imports);
+  expect(compiled.kind === 'errors' && compiled.errors.map(inEnglish)).toEqual([expect.stringContaining(advice)]);
 });
 
 const correctFiles = globSync('solutions/*/{.,checkpoints,variants}/*.ts', { cwd: root }).filter(
   (path) => !path.endsWith('.test.ts'),
 );
 
-test('no rule warns about a reference, a checkpoint or a variant', () => {
+test('no rule warns about a reference, a checkpoint or a variant', async () => {
   expect(correctFiles.length).toBeGreaterThan(300);
-  const found = correctFiles.flatMap((path) => {
-    // The added slip shows that the rules have read the file.
-    const source = `${readFileSync(join(root, path), 'utf8')}\nNone;`;
-    const habits = findHabits(source, stripTypes, []);
-    expect(habits.pop()?.instead, path).toBe('null');
-    return habits.map(({ id, start, end }) => `${path} ${id} ${source.slice(start, end)}`);
+  const files = new Map(
+    correctFiles.map((path) => {
+      // The added slip shows that the compiler has answered for this file.
+      const source = `${readFileSync(join(root, path), 'utf8')}\n;[1][-1];`;
+      const file = new ParsedFile(source, stripTypes(source), []);
+      applyRules(file);
+      return [path.replaceAll('\\', '/'), file];
+    }),
+  );
+  const copies = new Map([...files].map(([path, file]) => [path, addProbes(file)]));
+  const answers = await compileCopies(findCompiler() ?? '', imports, copies, probeOptions);
+  const found = [...files].flatMap(([path, file]) => {
+    storeAnswers(file, path, answers);
+    const habits = applyRules(file);
+    expect(habits.pop()?.id, path).toBe('habit-negative-index');
+    return habits.map(({ id, start, end }) => `${path} ${id} ${file.source.slice(start, end)}`);
   });
   expect(found).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /**
- * The table of habits from Python, Java, C and Go, for a file that parses. The first rule that fits a piece of code explains it.
+ * The table of habits from other languages, for a file that parses. The first rule whose advice compiles explains a piece of code.
  * A rule stays silent if correct code could look the same. `pattern.ts` describes the patterns.
  */
 import * as is from './conditions.ts';
@@ -14,18 +14,18 @@ export const rules: readonly Rule[] = [
     id: 'habit-sorted-list',
     when: is.accessByKey,
     rewrite: {
-      '$list[$a] = $b': 'sorted.put($list, { key: $a, … })',
-      '$list.put|set($a, $b)': 'sorted.put($list, { key: $a, … })',
-      'delete $list[$a]': 'sorted.remove($list, $a)',
-      '$list.remove|pop|delete($a)': 'sorted.remove($list, $a)',
-      '$a in $list': 'sorted.find($list, $a)',
-      '$list.get|has|contains|containsKey|includes($a)': 'sorted.find($list, $a)',
-      '$list[$a]': 'sorted.find($list, $a)',
+      '$keyed[$text] = $a': 'sorted.put($keyed, { ...$a, key: $text })',
+      'delete $keyed[$text]': 'sorted.remove($keyed, $text)',
+      '$keyed.remove|pop|delete($text)': 'sorted.remove($keyed, $text)',
+      '$text in $keyed': 'sorted.find($keyed, $text)',
+      '$keyed.get|has|contains|includes($text)': 'sorted.find($keyed, $text)',
+      '$keyed[$text]': 'sorted.find($keyed, $text)',
     },
   },
   {
     id: 'habit-keys',
-    when: is.keyAsNumber,
+    when: is.rejectedUse,
+    fixesError: true,
     rewrite: { 'for (const $a in|of $record) $body': 'for (const $a of Object.values($record))' },
   },
   {
@@ -64,49 +64,44 @@ export const rules: readonly Rule[] = [
   },
   {
     id: 'habit-list-condition',
-    when: is.testForEmpty,
+    when: is.onlyTest,
     rewrite: { '!$list': '$list.length === 0', $list: '$list.length > 0' },
   },
-  { id: 'habit-negative-index', when: is.countedFromEnd, rewrite: { '$a[-$b]': '$a[$a.length - $b]' } },
+  { id: 'habit-negative-index', when: is.countedFromEnd, rewrite: { '$list[-$b]': '$list[$list.length - $b]' } },
   { id: 'habit-unused-copy', find: statements.findUnusedCopy },
   { id: 'habit-push-result', rewrite: { '$a = $a.push(...$b)': '$a.push($b)' } },
-  { id: 'habit-push-list', when: is.rejected, rewrite: { '$a.push($list)': '$a.push(...$list)' } },
+  { id: 'habit-push-list', fixesError: true, rewrite: { '$a.push($list)': '$a.push(...$list)' } },
   {
     id: 'habit-list-sum',
-    rewrite: { '$list + $list2': '[...$list, ...$list2]', '$list += $list2': '$list = [...$list, ...$list2]' },
+    rewrite: { '$list + $list2': '[...$list, ...$list2]', '$list += $list2': '$list.push(...$list2)' },
   },
   { id: 'habit-delete', rewrite: { 'delete $list[$a]': '$list.splice($a, 1)' } },
   {
     id: 'habit-sort',
-    when: is.listOfIndexes,
-    rewrite: { '$a.sort()': '$a.sort((a, b) => a - b)', '$a.toSorted()': '$a.toSorted((a, b) => a - b)' },
-  },
-  {
-    id: 'habit-comparator',
+    when: is.needsOrder,
     rewrite: {
-      '$c.sort(($a, $b) => $x < $y)': '$c.sort(($a, $b) => $x - $y)',
-      '$c.sort(($a, $b) => $x > $y)': '$c.sort(($a, $b) => $y - $x)',
+      '$numbers.sort()': '$numbers.sort((a, b) => a - b)',
+      '$numbers.toSorted()': '$numbers.toSorted((a, b) => a - b)',
     },
   },
-  { id: 'habit-literal-key', find: expressions.findLiteralKey },
 
   // Comparisons and numbers
   { id: 'compile-assignment', when: is.assignmentAsTest, rewrite: { '$a = $b': '$a === $b' } },
-  { id: 'habit-unused-comparison', rewrite: { '$a == $b;': '$a = $b;', '$a === $b;': '$a = $b;' } },
+  {
+    id: 'habit-unused-comparison',
+    when: is.insteadOfAssignment,
+    rewrite: { '$a == $b;': '$a = $b;', '$a === $b;': '$a = $b;' },
+  },
   { id: 'habit-tuples', find: expressions.findOrderedTuples },
   { id: 'habit-identity', find: expressions.findComparedObjects },
   { id: 'habit-chain', find: expressions.findChainedComparison },
   {
     id: 'habit-negation',
-    when: is.negatedOperand,
+    fixesError: true,
     rewrite: {
       '!$a === $b': '$a !== $b',
       '!$a == $b': '$a !== $b',
       '!$a in $b': '!($a in $b)',
-      '!$a < $b': '$a >= $b',
-      '!$a <= $b': '$a > $b',
-      '!$a > $b': '$a <= $b',
-      '!$a >= $b': '$a < $b',
     },
   },
   {
@@ -115,50 +110,62 @@ export const rules: readonly Rule[] = [
     rewrite: { '$a === $b || $c': '$a === $b || $a === $c', '$a == $b || $c': '$a === $b || $a === $c' },
   },
   { id: 'habit-absent', find: expressions.findWrongAbsentValue },
-  {
-    id: 'habit-position',
-    when: is.onlyTest,
-    rewrite: { '!$position': '$position === -1', $position: '$position !== -1' },
-  },
+  { id: 'habit-position', when: is.positionAsTest, rewrite: { '!$a': '$a === -1', $a: '$a !== -1' } },
   { id: 'habit-division', find: expressions.findUnroundedDivision },
 
   // Functions and promises
-  { id: 'habit-no-result', find: statements.findCallbackWithoutResult },
+  { id: 'habit-no-result', find: statements.findMissingReturn },
   {
     id: 'habit-early-call',
-    when: is.callForFunction,
+    fixesError: true,
     rewrite: { '$a.run(await $b)': '$a.run(() => $b)', '$a.run($b)': '$a.run(() => $b)' },
   },
-  { id: 'habit-no-call', when: is.taskList, rewrite: { 'Promise.all($a)': 'Promise.all($a.map((task) => task()))' } },
-  { id: 'habit-no-call', when: is.task, rewrite: { 'await $a': 'await $a()' } },
+  {
+    id: 'habit-no-call',
+    rewrite: {
+      'Promise.all($functions)': 'Promise.all($functions.map((task) => task()))',
+      'await $callable': 'await $callable()',
+      '$list.shift;': '$list.shift();',
+      '$list.pop;': '$list.pop();',
+    },
+  },
+  {
+    id: 'habit-no-await',
+    when: is.rejectedUse,
+    fixesError: true,
+    rewrite: { 'const $a = $promise;': 'const $a = await $promise;', '$a = $promise': '$a = await $promise' },
+  },
+  { id: 'habit-no-await', fixesError: true, find: expressions.findPromiseAsValue },
   { id: 'habit-no-await', when: is.inAsyncFunction, rewrite: { '$promise;': 'await $promise;' } },
-  { id: 'habit-foreign', when: is.severalArguments, rewrite: { 'Promise.all(...$a)': 'Promise.all([$a])' } },
-  { id: 'habit-await-list', rewrite: { 'await $list': 'await Promise.all($list)' } },
-  { id: 'habit-no-call', rewrite: { '$list.shift;': '$list.shift();', '$list.pop;': '$list.pop();' } },
-  { id: 'habit-for-each-exit', find: statements.findReturnInForEach },
+  { id: 'habit-await-list', rewrite: { 'await $promises': 'await Promise.all($promises)' } },
   { id: 'habit-for-each', find: statements.findAsyncForEach },
 
   // Statements
   { id: 'habit-braces', find: statements.findMissingBraces },
-  { id: 'habit-empty-body', rewrite: { 'if ($a);': 'if ($a)', 'for (const $a of $b);': 'for (const $a of $b)' } },
-  { id: 'habit-return-line', find: statements.findValueBelowReturn },
-  { id: 'habit-fall-through', find: statements.findMissingBreak },
-  { id: 'habit-foreign', find: expressions.findKeywordArguments },
-  { id: 'habit-comma', find: expressions.findCommaTuple },
-  { id: 'habit-foreign', find: statements.findLabelAsDeclaration },
+  {
+    id: 'habit-comma',
+    fixesError: true,
+    rewrite: {
+      '$a in ($b, $c)': '[$b, $c].includes($a)',
+      '$a, $b = $c, $d;': '[$a, $b] = [$c, $d];',
+      'return $a, $b;': 'return [$a, $b];',
+    },
+  },
   { id: 'habit-scope', find: statements.findUseOutsideBlock },
+  { id: 'habit-shadow', when: is.shadowing, rewrite: { 'const $a = $b;': '$a = $b;' } },
   {
     id: 'habit-undeclared',
     when: is.undeclared,
-    rewrite: {
-      '$a = $b;': 'let $a = $b;',
-      'for ($a of $b) $body': 'for (const $a of $b)',
-      'for ($a = $b; $c; $d) $body': 'for (let $a = $b; $c; $d)',
-    },
+    rewrite: { '$a = $b;': 'const $a = $b;', 'for ($a of $b) $body': 'for (const $a of $b)' },
+  },
+  {
+    id: 'habit-undeclared',
+    when: is.undeclared,
+    rewrite: { '$a = $b;': 'let $a = $b;', 'for ($a = $b; $c; $d) $body': 'for (let $a = $b; $c; $d)' },
   },
 
   // Names
-  { id: 'habit-foreign', when: is.stateField, rewrite: { 'self|this.$a': 'state.$a' } },
+  { id: 'compile-other-name', find: expressions.findFieldWithoutState },
   { id: 'habit-foreign', rewrite: { ...foreignFunctions, ...foreignMethods } },
-  { id: 'habit-foreign', when: is.rejectedName, rewrite: rejectedCalls },
+  { id: 'habit-foreign', fixesError: true, rewrite: rejectedCalls },
 ];

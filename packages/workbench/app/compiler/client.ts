@@ -11,11 +11,11 @@ export function callCompiler<Method extends keyof Compiler>(
   file = '',
   position = 0,
   packages: readonly string[] = [],
-): Promise<ReturnType<Compiler[Method]>> {
+): Promise<Awaited<ReturnType<Compiler[Method]>>> {
   running ??= start();
   const { port1, port2 } = new MessageChannel();
   running.worker.postMessage({ method, files, file, position, packages } satisfies CompilerRequest, [port2]);
-  const result = new Promise<ReturnType<Compiler[Method]>>((resolve, reject) => {
+  const result = new Promise<Awaited<ReturnType<Compiler[Method]>>>((resolve, reject) => {
     port1.onmessage = ({ data }) => {
       port1.close();
       if ('error' in data) reject(new Error(data.error));

@@ -8,7 +8,7 @@ addEventListener('message', async ({ data, ports: [port] }: MessageEvent<Compile
   try {
     const types = await loadEditorData('types');
     compiler ??= createCompiler(types);
-    port?.postMessage({ result: compiler[data.method](data) });
+    port?.postMessage({ result: await compiler[data.method](data) });
   } catch (error) {
     port?.postMessage({ error: String(error) });
   }

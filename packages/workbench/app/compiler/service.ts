@@ -1,11 +1,10 @@
 /** Removes types, and provides the errors, completions and descriptions of TypeScript's language service. */
 
 import ts from '@typescript/typescript6';
-import { isParseError, isSyntaxError } from '@weekend/runner/grade/check-result';
+import { isSyntaxError } from '@weekend/runner/grade/check-result';
 import { explainDiagnostic } from '@weekend/runner/grade/compiler-advice';
 import { type ExplainedDiagnostic, helpfulErrors } from '@weekend/runner/grade/diagnostics';
-import { findSyntaxCause } from '@weekend/runner/grade/syntax-error';
-import { addHabits } from '@weekend/runner/habits/find-habits';
+import { addHabits, type Compile } from '@weekend/runner/habits/find-habits';
 import blankTypes from 'ts-blank-space';
 import type { SourceFiles } from '../../server/http-types.ts';
 import type { CompiledFile, CompiledFiles, EditorData } from '../editor/data.ts';
@@ -22,15 +21,20 @@ export interface CompilerRequest {
 }
 
 interface CompilerError extends ExplainedDiagnostic {
-  from: number;
-  to: number;
-  severity: 'error' | 'warning';
+  start: number;
+  end: number;
+}
+
+interface Program {
+  files: SourceFiles;
+  roots: string[];
+  options?: object;
 }
 
 export interface Compiler {
   compile(request: CompilerRequest): CompiledFiles;
   /** Returns the errors and warnings in the file and in the files that it imports. */
-  check(request: CompilerRequest): CompilerError[];
+  check(request: CompilerRequest): Promise<(CompilerError & { severity: 'error' | 'warning' })[]>;
   /** Returns the names that fit the position. A name with `detail` must first be imported from that package. */
   complete(request: CompilerRequest): { label: string; type?: string; detail?: string }[];
   addImport(request: CompilerRequest): Edit[];
@@ -42,35 +46,51 @@ export function createCompiler(types: EditorData['types']): Compiler {
   let current: Pick<CompilerRequest, 'files' | 'file'> = { files: {}, file: '' };
   const { options } = ts.convertCompilerOptionsFromJson(types.options, '/');
   const { paths = {} } = options;
-  const readFile = (path: string): string | undefined => current.files[path.slice(1)] ?? types.files[path.slice(1)];
-  const service = ts.createLanguageService({
-    readFile,
-    fileExists: (path) => readFile(path) !== undefined,
-    useCaseSensitiveFileNames: () => true,
-    getCompilationSettings: () => options,
-    getCurrentDirectory: () => '/',
-    getDefaultLibFileName: () => '/lib.d.ts',
-    getScriptFileNames: () => [`/${current.file}`, '/exercises/console.d.ts', ...Object.values(paths).flat()],
-    getScriptVersion: (path) => current.files[path.slice(1)] ?? '',
-    getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(readFile(path) ?? ''),
-  });
+  const registry = ts.createDocumentRegistry(true, '/');
+  const createService = (read: () => Program): ts.LanguageService => {
+    const readFile = (path: string): string | undefined => read().files[path.slice(1)] ?? types.files[path.slice(1)];
+    const host: ts.LanguageServiceHost = {
+      readFile,
+      fileExists: (path) => readFile(path) !== undefined,
+      useCaseSensitiveFileNames: () => true,
+      getCompilationSettings: () => ({ ...options, ...read().options }),
+      getCurrentDirectory: () => '/',
+      getDefaultLibFileName: () => '/lib.d.ts',
+      getScriptFileNames: () => [...read().roots, '/exercises/console.d.ts', ...Object.values(paths).flat()],
+      getScriptVersion: (path) => read().files[path.slice(1)] ?? '',
+      getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(readFile(path) ?? ''),
+    };
+    return ts.createLanguageService(host, registry);
+  };
+  const service = createService(() => ({ files: current.files, roots: [`/${current.file}`] }));
+  let copies: Program = { files: {}, roots: [] };
+  const serviceOfCopies = createService(() => copies);
+  const compileCopies: Compile = async (files, options = {}) => {
+    // Lets a waiting request go first, because a grade cannot start without `compile`.
+    await new Promise((resolve) => setTimeout(resolve));
+    // The services share their parsed files by path, so the copies need paths of their own.
+    const texts = Object.fromEntries([...files].map(([path, text]) => [`copies/${path}`, text]));
+    copies = { files: texts, roots: Object.keys(texts).map((path) => `/${path}`), options };
+    return listErrors(serviceOfCopies, copies.roots).map((each) => ({
+      ...each,
+      path: each.path.replace('copies/', ''),
+    }));
+  };
   return {
     compile: ({ files }) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, compile(text)])),
-    check(request) {
+    async check(request) {
       current = request;
       const program = service.getProgram();
       const used = Object.keys(request.files)
         .map((path) => `/${path}`)
         .filter((path) => program?.getSourceFile(path));
-      const syntax = used.flatMap((path) => service.getSyntacticDiagnostics(path));
-      const all = syntax.length > 0 ? syntax : used.flatMap((path) => service.getSemanticDiagnostics(path));
-      const errors = helpfulErrors(all.flatMap(toError), ({ path }) => request.files[path] ?? '') as CompilerError[];
-      const first = errors.find(isParseError);
-      if (first) return [withCause(first, request.files[first.path] ?? '')];
-      const sources = new Map(used.map((path) => [path.slice(1), readFile(path) ?? '']));
-      return addHabits(errors, sources, blankTypes).map((each) =>
-        'severity' in each ? each : { ...each, from: each.start, to: each.end, severity: 'warning' },
-      );
+      const errors = helpfulErrors(
+        listErrors(service, used),
+        ({ path }) => request.files[path] ?? '',
+      ) as CompilerError[];
+      const sources = new Map(used.map((path) => [path.slice(1), request.files[path.slice(1)] ?? '']));
+      const found = await addHabits(errors, { sources, strip: blankTypes, compile: compileCopies });
+      return found.map((each) => ({ ...each, severity: isSyntaxError(each) ? 'error' : 'warning' }));
     },
     complete(request) {
       current = request;
@@ -102,18 +122,15 @@ function compile(source: string): CompiledFile {
   return { text, imports };
 }
 
+function listErrors(service: ts.LanguageService, paths: readonly string[]): CompilerError[] {
+  const syntax = paths.flatMap((path) => service.getSyntacticDiagnostics(path));
+  return (syntax.length > 0 ? syntax : paths.flatMap((path) => service.getSemanticDiagnostics(path))).flatMap(toError);
+}
+
 function toError({ file, start = 0, length = 0, code, messageText }: ts.Diagnostic): CompilerError[] {
   if (!file) return [];
   const { line, character } = file.getLineAndCharacterOfPosition(start);
   const [message = '', ...details] = ts.flattenDiagnosticMessageText(messageText, '\n').split(/\n\s*/);
   const diagnostic = { path: file.fileName.slice(1), line: line + 1, column: character + 1, code, message, details };
-  const severity = isSyntaxError(diagnostic) ? 'error' : 'warning';
-  return [
-    { ...diagnostic, from: start, to: start + length, severity, explanation: explainDiagnostic(diagnostic, file.text) },
-  ];
-}
-
-function withCause(error: CompilerError, source: string): CompilerError {
-  const cause = findSyntaxCause(source, error.line);
-  return cause ? { ...error, ...cause, from: cause.start, to: cause.start + 1 } : error;
+  return [{ ...diagnostic, start, end: start + length, explanation: explainDiagnostic(diagnostic, file.text) }];
 }

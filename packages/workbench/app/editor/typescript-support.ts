@@ -21,9 +21,9 @@ export function typeScriptSupport(stage: EditorStage, file: string): Extension {
     const { translate } = await import('@weekend/messages/translate');
     return errors
       .filter(({ path }) => path === file)
-      .map(({ from, to, explanation, severity }) => ({
-        from,
-        to,
+      .map(({ start, end, explanation, severity }) => ({
+        from: start,
+        to: end,
         severity,
         message: translate(explanation),
       }));

@@ -6,8 +6,10 @@ import { dirname, relative } from 'pathe';
 import { callCompiler } from '../../app/compiler/client.ts';
 import { filesOfSubmission } from '../work/files.ts';
 
-export const typeCheck: typeof typeCheckInNode = async (submission) => {
+export const typeCheck: typeof typeCheckInNode = async (submission, _imports, idle) => {
   const file = displayPath(submission);
-  const found = await callCompiler('check', await filesOfSubmission(submission), file);
+  const files = await filesOfSubmission(submission);
+  await idle;
+  const found = await callCompiler('check', files, file);
   return toCheckResult(found.map((each) => ({ ...each, path: relative(dirname(file), each.path) })));
 };
