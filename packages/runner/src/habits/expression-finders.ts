@@ -79,6 +79,15 @@ export const findWrongAbsentValue: Finder = (node, file) => {
   return { ...replace(node, `${name} ${operator[0]}== ${found}`), found };
 };
 
+/** Finds `value !== null` before a use that the compiler rejects, because the value can also be undefined. */
+export const findIncompleteNullTest: Finder = (node, file) => {
+  const { left, right, operator = '' } = asBinary(node, /^[!=]==$/) ?? {};
+  const name = file.text(left);
+  const isRejected = file.errors.some(({ start }) => start > node.end && file.source.startsWith(name, start));
+  if (file.text(right) !== 'null' || !isRejected) return undefined;
+  return { ...replace(node, `${name} ${operator[0]}= null`), found: 'undefined' };
+};
+
 /** Finds `votes >= nodes / 2 + 1` and `list[nodes / 2]`. */
 export const findUnroundedDivision: Finder = (node, file) => {
   const division =

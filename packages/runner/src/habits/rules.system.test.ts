@@ -111,6 +111,7 @@ const comparisons: Slip[] = [
   ['absent', 'return «numbers.indexOf(1) === undefined»;', true],
   ['absent', 'const term = state.log[5]?.term; return «term === None»;', true],
   ['absent', 'const found = state.log.find((e) => e.term > 3); return «found !== null» && found.term > 1;', false],
+  ['absent', 'const last = from ? state.log.at(5) : null; return «last !== null» && last.term > 1;', false],
   ['position', 'return «state.peers.indexOf(from)» ? 1 : 0;', 1],
   ['division', 'const majority = «(state.peers.length + 1) / 2» + 1; return 2 >= majority;', true],
   ['division', 'const quorum = (n: number) => «n / 2» + 1; return 2 < quorum(state.peers.length + 1);', false],

@@ -110,6 +110,7 @@ export const rules: readonly Rule[] = [
     rewrite: { '$a === $b || $c': '$a === $b || $a === $c', '$a == $b || $c': '$a === $b || $a === $c' },
   },
   { id: 'habit-absent', find: expressions.findWrongAbsentValue },
+  { id: 'habit-absent', fixesError: true, find: expressions.findIncompleteNullTest },
   { id: 'habit-position', when: is.positionAsTest, rewrite: { '!$a': '$a === -1', $a: '$a !== -1' } },
   { id: 'habit-division', find: expressions.findUnroundedDivision },
 
