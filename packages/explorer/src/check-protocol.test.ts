@@ -19,7 +19,7 @@ test('says whether it has checked every state', () => {
 
 test('finds a mistake beyond the search, and shows only the events that it needs', () => {
   expect(() => checkProtocol(counters(12, 10))).toThrow(
-    /^Small: too large\n( .*\n){9}✘ 10 {2}timer tick at n\d => count=10\n.*count count=10, on its way$/,
+    /^Small: too large\n( .*\n){18}✘ 19 {2}timer tick at (n\d) => \2: count=10\n.*count count=10, on its way$/,
   );
 });
 

@@ -7,9 +7,9 @@ test('a correct Paxos passes, and reaches both values', () => {
   expect(checkProtocol(optionsFor(createPaxos())).checked).toBe('a sample');
 });
 
-test.each(mistakes)('a Paxos that %s fails in at most 25 events, which show both values', (mistake) => {
+test.each(mistakes)('a Paxos that %s fails in at most 30 events, which show both values', (mistake) => {
   const check = () => checkProtocol(optionsFor(createPaxos(mistake)));
-  expect(check).toThrow(/^Agreement: (\w) and (\w)(?=[^✘]*learned="\1")(\n .*){1,24}\n✘.*learned="\2"$/);
+  expect(check).toThrow(/^Agreement: (\w) and (\w)(?=[^✘]*learned="\1")(\n .*){1,29}\n✘.*learned="\2"$/);
 });
 
 test('a Paxos that does nothing fails', () => {

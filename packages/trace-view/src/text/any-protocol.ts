@@ -1,13 +1,14 @@
 /** Shows a protocol that has no words of its own: each message with its fields, and each state by the fields that have changed. */
-import type { Address, Shape, Trace } from '@weekend/protocol';
+import type { Address, Shape, Trace, TracedMessage } from '@weekend/protocol';
 import { handlingNode } from '../words/narrate.ts';
 import { changes } from './changes.ts';
-import { formatChanges, lines, safeFormatter } from './lines.ts';
+import { formatChanges, safeFormatter } from './lines.ts';
 import { defaultFormatter, type MessageFormatter } from './message-formatter.ts';
+import { formatTranscript } from './transcript.ts';
 
 /** A trace of this shape has the same events as the original one. No field can be mistaken for one of Raft. */
 interface AnyProtocol extends Shape {
-  State: { changedFields: string };
+  State: { me: Address; changedFields: string };
   Message: { kind: 'AnyMessage'; text: string };
 }
 
@@ -22,29 +23,35 @@ export function toAnyProtocol(trace: Trace<Shape>): Trace<AnyProtocol> {
     if (!('state' in event) || !event.state) return { ...event, ...message };
     const changed = changes(states.get(handlingNode(event)) ?? event.state, event.state);
     states.set(handlingNode(event), event.state);
-    return { ...event, ...message, state: { changedFields: formatChanges(changed, { count: 8, length: 60 }) } };
+    return { ...event, ...message, state: { me: handlingNode(event), changedFields: formatChanges(changed, { count: 8, length: 60 }) } };
   }) as Trace<AnyProtocol>;
 }
 
 export const anyProtocolFormatter: MessageFormatter<AnyProtocol> = {
   message: ({ text }) => text,
-  node: ({ changedFields }) => changedFields,
+  // With the node's name, a transcript does not join two deliveries that change different nodes.
+  node: ({ me, changedFields }) => changedFields && `${me}: ${changedFields}`,
   timer: (timer) => `timer ${timer} at`,
 };
 
-/** Leaves out the messages to nodes that never arrive, except those of the last handler call. */
-export function withoutUndelivered<S extends Shape>(trace: Trace<S>): Trace<S> {
+/** Leaves out a message to a node that never arrives, if the run shows the arrival of an equal one from the same sender. */
+export function withoutSpareMessages(trace: Trace<AnyProtocol>): Trace<AnyProtocol> {
   const nodes = new Set(trace.map(handlingNode));
-  const arrived = new Set(trace.flatMap((event) => (event.kind === 'deliver' ? event.id : [])));
+  const arrived = trace.filter((event) => event.kind === 'deliver');
+  const isSpare = ({ id, from, to, message }: TracedMessage<AnyProtocol>): boolean =>
+    nodes.has(to) &&
+    !arrived.some((each) => each.id === id) &&
+    arrived.some((each) => each.from === from && each.message.text === message.text);
   const last = trace.findLastIndex(handlingNode);
-  return trace.filter((each, i) => each.kind !== 'send' || i > last || arrived.has(each.id) || !nodes.has(each.to));
+  return trace.filter((event, i) => event.kind !== 'send' || i > last || !isSpare(event));
 }
 
 /** Returns one numbered line for each event, with a mark on the last handler call. */
 export function formatShortRun(trace: Trace<Shape>): string[] {
-  const shown = withoutUndelivered(toAnyProtocol(trace));
+  const shown = withoutSpareMessages(toAnyProtocol(trace));
   const deciding = shown.findLastIndex(handlingNode);
-  return lines(shown, anyProtocolFormatter).map(
-    ({ event, text }, i) => `${event === deciding ? '✘' : ' '}${String(i + 1).padStart(3)}  ${text}`,
-  );
+  let count = 0;
+  return formatTranscript(shown, anyProtocolFormatter, {
+    formatLine: ({ event, text }) => `${event === deciding ? '✘' : ' '}${String(++count).padStart(3)}  ${text}`,
+  });
 }

@@ -4,7 +4,7 @@ export {
   formatShortRun,
   maxAnyProtocolEvents,
   toAnyProtocol,
-  withoutUndelivered,
+  withoutSpareMessages,
 } from './any-protocol.ts';
 export { type Change, changes } from './changes.ts';
 export { type Line, lines, safeFormatter } from './lines.ts';
