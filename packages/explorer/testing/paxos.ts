@@ -7,7 +7,7 @@ interface Proposal {
   value: string;
 }
 
-export interface Paxos {
+interface Paxos {
   State: Paxos['Durable'] & {
     me: Address;
     nodes: Address[];

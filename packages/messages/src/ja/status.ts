@@ -32,6 +32,7 @@ export const statusWords = {
   'ending-needs-grade':
     'このステップはまだ完了していません。1 回の実行ではすべての規則を確認できず、今のファイルはテストに合格していません。`{command}` で合格してから、もう一度実行してください。',
   'vault-finished': 'Vault があなたのコードで動きました。2 回目の週末は完了です。寄り道は `{command}` で確認できます。',
+  'ending-own-protocol': '自分のプロトコルを作ることもできます：docs/book/ja/14-own-protocol.md',
   'vault-line': 'Vault があなたのコードで動きました',
   'story-complete': '最後のステップです。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   'vault-store-first':

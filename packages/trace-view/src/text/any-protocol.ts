@@ -23,7 +23,11 @@ export function toAnyProtocol(trace: Trace<Shape>): Trace<AnyProtocol> {
     if (!('state' in event) || !event.state) return { ...event, ...message };
     const changed = changes(states.get(handlingNode(event)) ?? event.state, event.state);
     states.set(handlingNode(event), event.state);
-    return { ...event, ...message, state: { me: handlingNode(event), changedFields: formatChanges(changed, { count: 8, length: 60 }) } };
+    return {
+      ...event,
+      ...message,
+      state: { me: handlingNode(event), changedFields: formatChanges(changed, { count: 8, length: 60 }) },
+    };
   }) as Trace<AnyProtocol>;
 }
 

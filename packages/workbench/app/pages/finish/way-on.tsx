@@ -7,6 +7,7 @@ import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
 import { isSite } from '../../is-site.ts';
 import { language, words } from '../../messages/words.ts';
+import { linkTo } from '../../router.ts';
 import { SkipEnding } from '../parts/skip-ending.tsx';
 import { closeEnding, describeStep, nextStep, progressVersion } from '../progress.ts';
 import { useJson } from '../use-json.ts';
@@ -36,6 +37,7 @@ export const WayOn: FunctionComponent<{ canFinish: boolean }> = ({ canFinish }) 
       <a class="button primary" href={href}>
         {grade.next(title)}
       </a>
+      <a href={`${linkTo('book')}/14-own-protocol`}>{finish.ownProtocol}</a>
     </p>
   );
 };
