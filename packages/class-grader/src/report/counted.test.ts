@@ -53,7 +53,7 @@ test('a finished main path looks finished, and JSON and CSV keep all milestones'
   const { read, table, printed } = await run({ ...ada, ...others }, mainPath);
   expect(table).toMatch(/ada +18 +100 +118 of 118 +100 of 100\nben +18 \(\+82\) +100 +118 of 118.*in brackets/s);
   expect(printed).toContain('ada · concurrency: 18 of 18');
-  expect(read('class.html')).toMatch(/passes in 3 of them.*<b class="good">18</s);
+  expect(read('class.html')).toMatch(/3 submissions, 3 with full points.*<b class="good">18</s);
   for (const page of ['class', 'mistakes', 'students/1-ada', 'comparisons/1-ada', 'students/3-cy'])
     expect(read(`${page}.html`)).not.toMatch(/is wrong|class="bad"|Not written/);
   expect(read('students/2-ben.html')).toContain('Extra work');

@@ -64,11 +64,11 @@ td.n, th.n { text-align: right; font-variant-numeric: tabular-nums; }
 .wide { overflow-x: auto; }
 .students tr > :first-child { position: sticky; left: 0; z-index: 1; background: Canvas; }
 body:has(.students) { max-width: 82rem; } body:has(.students) p { max-width: 72rem; }
-.students th, .students td { padding: .3rem .35rem; }
+.students { font-size: .875rem; } .students th, .students td { padding: .3rem .35rem; }
 .students tr > :first-child { min-width: 7rem; max-width: 14rem; overflow-wrap: anywhere; }
 .students td.n, .students td b { white-space: nowrap; } .students tr > .n:not(:has(+ .n)) { padding-right: 1rem; }
 .students td[title] a { display: block; text-decoration: none; } .students a b { text-decoration: underline; }
-.students small { display: block; min-width: 4.2rem; font-size: .75rem; line-height: 1.3; font-weight: normal; overflow-wrap: anywhere; }
+.students small { display: block; min-width: 4rem; font-size: .7rem; line-height: 1.3; font-weight: normal; }
 .calm { --bad: currentColor; }
 summary { cursor: pointer; margin: 1rem 0; }
 code { background: var(--soft); padding: 0 .2em; border-radius: .2rem; font-size: .9em; }
