@@ -13,6 +13,8 @@ export const foreignFunctions: Rewrites = {
   'len($known)': '$known.length',
   'min($record.values())': 'Math.min(...Object.values($record))',
   'max($record.values())': 'Math.max(...Object.values($record))',
+  'Math.min($record.values())': 'Math.min(...Object.values($record))',
+  'Math.max($record.values())': 'Math.max(...Object.values($record))',
   'min($list)': 'Math.min(...$list)',
   'max($list)': 'Math.max(...$list)',
   'Math.min($list)': 'Math.min(...$list)',

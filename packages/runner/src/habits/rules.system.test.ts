@@ -145,6 +145,7 @@ const names: Slip[] = [
   ['foreign', 'return «len(state.votedFor ?? from)»;', 2],
   ['foreign', 'return «min(3, numbers[2])»;', 2],
   ['foreign', 'return «Math.max(numbers)»;', 10],
+  ['foreign', 'return «Math.min(role.matchIndex.values())»;', 9],
   ['foreign', 'return «math.floor»(1.5);', 1],
   ['foreign', 'return «sum(numbers)»;', 21],
   ['foreign', 'return «sorted(numbers, reverse=True)»;', [10, 9, 2]],
