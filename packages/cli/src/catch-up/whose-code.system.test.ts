@@ -99,8 +99,8 @@ test('each command names the files that it loads', { timeout: 300_000 }, async (
   await expectSentence('cluster simulate --seeds 1', 'yours (03, 04)');
 
   // The ending describes the existing cluster, because `cluster up` continues it.
-  expect((await run('catch-up 01 02 03 04')).screen).toMatch(
-    /A new cluster uses.*existing cluster keeps.*yours \(04\)/,
+  expect((await run('catch-up 01 02 03 04')).output).toMatch(
+    /A new cluster uses.*existing cluster keeps.*yours \(04\)/s,
   );
   write('05', 'main-path.ts', '');
   const { screen } = await run('status');

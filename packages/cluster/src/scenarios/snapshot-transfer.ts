@@ -8,6 +8,7 @@ import {
   ScenarioFailed,
   timeout,
   waitFor,
+  waitForEqualLogs,
   waitForWorkingCluster,
 } from './scenario-context.ts';
 
@@ -27,12 +28,16 @@ export const snapshotTransfer: Scenario = {
     const node = follower.id;
     printLine(t('scenario-event-kill', { node }));
     await cluster.kill(node);
-    await putLargeValues(stage, other, node);
+    await putLargeValues(stage, other, node, largeKeys);
     const missed = await readCommitIndex(stage, node);
     // A leader that tries to send its snapshot takes the next one only after as many bytes of new entries.
-    await putLargeValues(stage, other, node);
+    // These entries repeat one key, so that the other keys are only in the snapshot.
+    await putLargeValues(stage, other, node, Array(largeKeys.length).fill(largeKeys[0]));
     const { index, parts } = await restartBehindSnapshot(stage, node, missed);
     await readLargeValues(stage, follower, 'snapshot-not-installed');
+    // With more writes, the node would receive another snapshot after its restart, which would hide a mistake.
+    await stage.clients?.stop();
+    await waitForEqualLogs(stage);
     printLine(t('scenario-event-kill', { node }));
     await cluster.kill(node);
     printLine(t('scenario-event-start', { nodes: node }));
@@ -42,8 +47,13 @@ export const snapshotTransfer: Scenario = {
   },
 };
 
-async function putLargeValues(stage: ScenarioContext, to: NodeConfig, stopped: string): Promise<void> {
-  for (const key of largeKeys)
+async function putLargeValues(
+  stage: ScenarioContext,
+  to: NodeConfig,
+  stopped: string,
+  keys: readonly string[],
+): Promise<void> {
+  for (const key of keys)
     await waitFor(stage, [stopped], t('snapshot-value-not-stored', { key }), () =>
       request(to, key, { method: 'PUT', body: largeValue }),
     );
