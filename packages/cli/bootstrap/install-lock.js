@@ -5,11 +5,9 @@ import { join } from 'node:path';
 import { fail } from './fail.js';
 import { dataFolder } from './places.js';
 
-const folder = join(dataFolder, 'installers');
-
 /** Calls `install`, or ends the program with a message if another process is installing. */
 export const withInstallLock = async (install) => {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
   process.on('exit', release);
   acquire();
   await install();
@@ -19,8 +17,8 @@ export const withInstallLock = async (install) => {
 
 const acquire = () => {
   writeFileSync(fileOf(process.pid), '');
-  const others = readdirSync(folder)
-    .map(Number)
+  const others = readdirSync(dataFolder)
+    .map((name) => Number(/^install-(\d+)\.lock$/.exec(name)?.[1]))
     .filter((pid) => pid > 0 && pid !== process.pid);
   const pid = others.find(isRunning);
   if (pid)
@@ -33,7 +31,7 @@ const acquire = () => {
 
 const release = () => rmSync(fileOf(process.pid), { force: true });
 
-const fileOf = (pid) => join(folder, String(pid));
+const fileOf = (pid) => join(dataFolder, `install-${pid}.lock`);
 
 const isRunning = (pid) => {
   try {

@@ -126,7 +126,7 @@ test('of two starts that find the lock of a killed installation, only one instal
   expect(output).toMatch(/is already installing.*started/s);
   expect(output.match(/Installing the packages/g)).toHaveLength(1);
   expect(missingFiles()).toEqual([]);
-  expect(readdirSync(at('.weekend/installers'))).toEqual([]);
+  expect(readdirSync(at('.weekend'))).toEqual(['progress.json']);
 });
 
 test('if pnpm fails, the user’s own complete installation is used, but an outdated one is not', () => {
