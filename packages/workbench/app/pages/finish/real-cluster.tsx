@@ -60,10 +60,11 @@ export function realCluster(): GuidedCluster {
     restart: async (node) => void (await send({ kind: 'start', node })),
     put: async (value) => void (await send({ kind: 'put', key, value })),
     async get(expected) {
-      const reply = await send({ kind: 'get', key });
-      if (reply !== `${key} = ${expected}`) throw new Error(words.peek().finish.wrongReply(reply));
-      const now = await getJson<{ cluster: ClusterView | null }>('/api/cluster');
-      return now.cluster?.writes.findLast((write) => write.key === key)?.survival;
+      const survival = await readKey(expected);
+      if (survival) return survival;
+      // An election right after the read leaves no leader to name.
+      await waitForLeader();
+      return readKey(expected);
     },
     waitForLeader,
     nodes,
@@ -88,6 +89,13 @@ async function send(command: ClusterCommand): Promise<string> {
   const { ok, message } = await postCommand('/api/cluster', command);
   if (!ok) throw new Error(message);
   return message;
+}
+
+async function readKey(expected: string): Promise<ConfirmedWrite['survival']> {
+  const reply = await send({ kind: 'get', key });
+  if (reply !== `${key} = ${expected}`) throw new Error(words.peek().finish.wrongReply(reply));
+  const now = await getJson<{ cluster: ClusterView | null }>('/api/cluster');
+  return now.cluster?.writes.findLast((write) => write.key === key)?.survival;
 }
 
 /** Reads the progress from the cluster itself, so that it survives a reload. Throws if the guide cannot continue with this cluster. */
