@@ -13,7 +13,7 @@ interface Scope<Milestone = string> {
   isNote?: boolean;
 }
 
-/** What a stage's `mistake-rules.ts` exports: the scope of a mistake, which can depend on its values. */
+/** The scope of each mistake of a stage, which can depend on the mistake's values. */
 export type MistakeRules<Texts extends { mistakes: MistakeTexts; milestones?: object }> = {
   readonly [Id in keyof Texts['mistakes']]?: (
     ...values: Parameters<Texts['mistakes'][Id]>
