@@ -265,7 +265,7 @@ export const mistakes = {
   }),
   'wrong-match-index': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
     found: `${node} sent the leader a successful reply with \`matchIndex\` ${index}. But the log of ${node} ${found === null ? `has no entry ${index}` : `differs there: entry ${index} has term ${found} on ${node}, and term ${expected} on the leader`}.`,
-    expected: `${node} confirms only entries that match the leader’s log. The leader counts these replies when it commits entries.`,
-    hint: 'Which index do you send as `matchIndex`? An entry of your log matches only if it has the same term as the leader’s entry.',
+    expected: `${node} confirms only entries that match the leader’s log. Otherwise, the leader continues after a wrong entry, and counts a copy that does not exist.`,
+    hint: 'Is `matchIndex` the snapshot’s `lastIndex`? If so, which condition made your code keep this log? An entry matches only if it has the same term as the leader’s entry.',
   }),
 } satisfies MistakeTexts;
