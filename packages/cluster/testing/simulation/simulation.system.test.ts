@@ -1,56 +1,20 @@
 /** Tests whole clusters in the simulation, and that the simulation finds known mistakes. */
 
 import { dirname, join } from 'node:path';
-import { type Message, membersAt, raftNode, type Stages } from '@weekend/raft';
+import { membersAt, raftNode, type Stages } from '@weekend/raft';
 import { deployStages } from '@weekend/raft/deploy';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { describe, expect, test, vi } from 'vitest';
 import { loadSoftware } from '../../src/simulation/load-software.ts';
-import { type Fault, type Plan, planOf } from '../../src/simulation/plan.ts';
+import { type Plan, planOf } from '../../src/simulation/plan.ts';
 import { referenceLineup } from '../../src/simulation/reference-lineup.ts';
 import type { Software } from '../../src/simulation/run-context.ts';
 import { runPlan } from '../../src/simulation/run-plan.ts';
 import { mistakes, withMistake } from './early-send-mistakes.ts';
 import { powerFailurePlan } from './power-failure-plan.ts';
+import { fault, planWith, references, seeds, withHandlers } from './scripted-runs.ts';
 import { tableMix, tablePlan } from './table-mix.ts';
 import { variantMix } from './variant-mix.ts';
-
-const references = await loadSoftware(referenceLineup);
-const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
-const fault = (at: number, kind: Fault['kind'], target: Fault['target'], duration = 60_000): Fault => ({
-  at,
-  kind,
-  target,
-  duration,
-});
-
-const planWith = (nodes: number, ...faults: Fault[]): Plan => ({
-  ...planOf(1),
-  ...{
-    nodes,
-    faults,
-    firstStart: 'prepared',
-    steps: [],
-    hasMembership: true,
-    hasSnapshots: false,
-    firstIndex: 0,
-    probes: [],
-    keepsRemovedNodes: false,
-    requests: ['write'],
-    clients: 3,
-    maxPause: 60,
-    duration: 3_000,
-  },
-  limits: { compactAfter: 50, chunkSize: 1_000, maxEntriesSize: 2 ** 20 },
-});
-
-const withHandlers = <Name extends keyof Stages>(
-  name: Name,
-  handlers: Partial<NonNullable<Stages[Name]>>,
-): Software => ({
-  ...references,
-  stages: { ...references.stages, [name]: { ...references.stages[name], ...handlers } },
-});
 
 async function expectPass(plan: Plan, software = references) {
   const result = await runPlan(plan, software);
@@ -307,72 +271,4 @@ describe('one voter with a learner loses its power', () => {
 
 test('a former leader that refuses the copy of a committed write does not make that write look refused', async () => {
   expect((await runPlan(planOf(704_185), references)).problem).toBeUndefined();
-});
-
-/** Returns the first problem of runs in which the operator changes the members during faults. */
-async function findOverlapProblem(software: Software) {
-  const steps = seeds(6).map((number) => ({ kind: 'overlap', number }) as const);
-  for (const seed of seeds(30)) {
-    const { problem } = await runPlan({ ...planWith(5), seed, steps, duration: 1 }, software);
-    if (problem) return problem.kind;
-  }
-  return undefined;
-}
-
-test('finds a leader that sends two unsaved changes of the members', async () => {
-  const limit = (message: Message) => (message.kind === 'AppendEntries' ? { ...message, leaderCommit: 0 } : undefined);
-  const change = () => ({ earlySends: { fields: ['log'], limit } });
-  expect(await findOverlapProblem({ ...references, change })).toBe('unsaved-members');
-});
-
-test('finds a read that only one of four followers has confirmed', async () => {
-  const software = withHandlers('keyValue', {
-    onConfirmLeaderReply: (state, from, message, world) =>
-      references.stages.keyValue.onConfirmLeaderReply({ ...state, peers: [from] }, from, message, world),
-  });
-  expect(await findOverlapProblem(software)).toBe('read-without-majority');
-});
-
-test('finds a leader that commits an entry of an earlier term', async () => {
-  const software = withHandlers('replication', {
-    onAppendEntriesReply(state, from, message, world) {
-      const before = state.commitIndex;
-      references.stages.replication.onAppendEntriesReply(state, from, message, world);
-      const lastOld = state.log.findLastIndex(({ term }) => term < state.currentTerm) + 1;
-      if (before < lastOld) state.commitIndex = Math.min(state.commitIndex, lastOld);
-    },
-  });
-  expect(await findOverlapProblem(software)).toBe('commit-of-earlier-term');
-});
-
-/** Returns the first problem of runs that end with requests for changes of the members. */
-async function findMemberProblem(change: NonNullable<Software['change']>) {
-  for (const seed of seeds(60)) {
-    const plan: Plan = { ...planWith(3), seed, duration: 1, probes: ['members'] };
-    const { problem } = await runPlan(plan, { ...references, change });
-    if (problem) return problem.kind;
-  }
-  return undefined;
-}
-
-test('finds a route that takes an uncommitted change of the members for a committed one', async () => {
-  const problem = await findMemberProblem(({ gateway }) => ({
-    gateway: (handle) =>
-      gateway?.({ ...handle, description: () => ({ ...handle.description(), membersIndex: 0 }) }) ??
-      expect.unreachable(),
-  }));
-  expect(problem).toBe('wrong-response');
-});
-
-test('finds a leader that stays for two voters that are not committed', async () => {
-  const problem = await findMemberProblem(({ protocol }) => ({
-    protocol: {
-      ...protocol,
-      onTimer(state, timer, world) {
-        if (state.peers.length === 1) state.quorumRepliedAt = {};
-        return protocol.onTimer(state, timer, world);
-      },
-    },
-  }));
-  expect(problem).toBe('majority-stuck');
 });
