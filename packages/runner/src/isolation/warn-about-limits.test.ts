@@ -8,8 +8,8 @@ type Handler = (state: Record<string, unknown>, world: Turn<never>) => unknown;
 
 /** Returns the outcome of a milestone that only calls the handler. */
 function outcomeOf(handler: Handler) {
-  const prove = () => void (warnAboutLimits({ handler }).handler as Handler)({}, new Turn(0, () => 0));
-  return runMilestone({ id: 'one', prove } as never, {}, defaultRandomOptions);
+  const run = () => void (warnAboutLimits({ handler }).handler as Handler)({}, new Turn(0, () => 0));
+  return runMilestone({ id: 'one', run } as never, {}, defaultRandomOptions);
 }
 
 test.for<[string, Handler, string]>([
