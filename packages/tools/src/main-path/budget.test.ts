@@ -43,7 +43,7 @@ test('a student reads at most 10,000 words on the way to Vault: the tasks, the l
   expect(wordsToRead(storyStages, [])).toBeLessThanOrEqual(10_000);
 });
 
-test('the page about TypeScript has at most 600 words', () => {
+test('the page about TypeScript has at most 700 words', () => {
   expect(countWords(readBook('typescript.md'))).toBeLessThanOrEqual(700);
 });
 
