@@ -20,7 +20,10 @@ export function applyRules(file: ParsedFile): Habit[] {
       const captures = matchPattern(pattern, node, file);
       if (!captures || when?.(node, file, captures) === false || !hasKinds(captures, file)) return undefined;
       const end = captures.$body ? file.source.lastIndexOf(')', captures.$body.start) + 1 : node.end;
-      return { start: node.start, end, instead: fillTemplate(template, captures, file) };
+      const code = fillTemplate(template, captures, file);
+      // Without braces, a new `if` would take over the student's `else`.
+      const takesElse = template.startsWith('if ') && /^\s*else\b/.test(file.source.slice(end));
+      return { start: node.start, end, instead: takesElse ? `{ ${code} }` : code };
     });
   };
   const adviceOf = (rule: Rule): Advice[] =>

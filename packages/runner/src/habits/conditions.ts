@@ -124,8 +124,9 @@ export const countedFromEnd: Condition = (_node, _file, { $b }) => $b?.type === 
 export const inAsyncFunction: Condition = (node, file, { $promise }) => {
   const owner = file.closest(node, /Function/);
   const callee = $promise?.type === 'CallExpression' ? $promise.callee : undefined;
-  const isMethod = callee?.type === 'MemberExpression' && !/^(then|catch|finally)$/.test(lastName(callee));
-  return isMethod && owner !== undefined && 'async' in owner && owner.async;
+  if (callee?.type !== 'MemberExpression' || /^(then|catch|finally)$/.test(lastName(callee))) return false;
+  const isOwnMethod = /^(This|Object|New)/.test(resolveAlias(callee.object, file).type);
+  return !isOwnMethod && owner !== undefined && 'async' in owner && owner.async;
 };
 
 /** Only the first assignment needs the keyword. A name that no later line of the block uses is probably misspelled. */

@@ -114,6 +114,18 @@ function divisionInMajority(node: AnyNode, file: ParsedFile): BinaryExpression |
   return countsAllNodes ? division : undefined;
 }
 
+/** Finds `list.sort((item) => item.size)`, also with `key=`. Any other body can be a comparator. */
+export const findSortKey: Finder = (node, file) => {
+  const [argument] =
+    node.type === 'CallExpression' && /^(sort|toSorted)$/.test(lastName(node.callee)) ? node.arguments : [];
+  const callback = argument?.type === 'AssignmentExpression' ? argument.right : argument;
+  if (!argument || callback?.type !== 'ArrowFunctionExpression' || callback.params.length !== 1) return undefined;
+  const [item, body] = [lastName(callback.params[0]), file.text(callback.body)];
+  const [, minus, field] = new RegExp(String.raw`^(-?)${item}((?:\.\w+|\[\d+\])*)$`).exec(body) ?? [];
+  const [first, second] = minus ? 'ba' : 'ab';
+  return item && field !== undefined ? replace(argument, `(a, b) => ${first}${field} - ${second}${field}`) : undefined;
+};
+
 /** Finds a field of `state` that stands alone, or after `self.` or `this.`. */
 export const findFieldWithoutState: Finder = (node, file) => {
   const isOwnField = node.type === 'MemberExpression' && /^(self|this)\.\w+$/.test(file.text(node));

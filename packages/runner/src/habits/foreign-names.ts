@@ -66,6 +66,7 @@ export const foreignMethods: Rewrites = {
   '!$list.isEmpty()': '$list.length > 0',
   '$list.isEmpty()': '$list.length === 0',
   '$list.get($a)': '$list[$a]',
+  '$list.get($number, $b)': '($list[$number] ?? $b)',
   '$list.pop|remove(0)': '$list.shift()',
   '$list.pop($a)': '$list.splice($a, 1)[0]',
   '$list.remove|discard($a);': 'if ($list.includes($a)) $list.splice($list.indexOf($a), 1);',

@@ -92,6 +92,9 @@ const lists: Slip[] = [
   ['delete', '«delete numbers[0]»; return numbers;', [9, 2]],
   ['sort', 'const held = [2, ...Object.values(role.matchIndex)]; «held.sort()»; return held;', [2, 9, 10]],
   ['comparator', 'return numbers.sort(«(a, b) => a < b»);', [2, 9, 10]],
+  ['sort-key', 'return state.log.toSorted(«(entry) => -entry.term»)[0].term;', 3],
+  ['sort-key', 'return numbers.sort(«key = (n) => n»);', [2, 9, 10]],
+  ['unused-copy', 'let { writes } = state.kv; «writes.slice(1)»; return [writes, state.kv.writes];', [[], []]],
 ];
 
 const comparisons: Slip[] = [
@@ -158,6 +161,8 @@ const names: Slip[] = [
   ['foreign', 'return «state.log.length()»;', 2],
   ['foreign', 'return «!numbers.isEmpty()»;', true],
   ['foreign', '«numbers.remove(9);» return numbers;', [10, 2]],
+  ['foreign', 'if (!from) «numbers.remove(9);» else numbers.pop(); return numbers;', [10, 9]],
+  ['foreign', 'return «numbers.get(5, 0)» + 1;', 1],
   ['foreign', 'return «numbers.pop(0)»;', 10],
   ['foreign', 'const own = { seen: [1] }; «own.seen.append(2)»; return own.seen;', [1, 2]],
   ['foreign', "return «role.matchIndex.get('n9', 0)» + 1;", 1],
@@ -275,6 +280,9 @@ test('correct code that looks like a slip gets no warning', async () => {
     'let found; if ((found = numbers.find((n) => n > 1))) return found;',
     'for (let i = 0; i < 3; i++) if (i in numbers) return numbers[i];',
     'Promise.resolve().then(() => 1);',
+    'class Log { async flush() {} async save() { this.flush(); } } new Log().flush();',
+    'const log = { async flush() {} }; log.flush();',
+    'return state.peers.toSorted((peer) => (peer === from ? -1 : 1));',
     'let n = 1; if (from) { const n = 2; console.log(n); } return n;',
     'const note = () => { console.log(1); }; return from && note();',
     'const votes = (state.role as { votes: string[] }).votes; return votes ? 1 : 0;',

@@ -84,6 +84,7 @@ export const rules: readonly Rule[] = [
       '$numbers.toSorted()': '$numbers.toSorted((a, b) => a - b)',
     },
   },
+  { id: 'habit-sort-key', find: expressions.findSortKey },
 
   // Comparisons and numbers
   { id: 'compile-assignment', when: is.assignmentAsTest, rewrite: { '$a = $b': '$a === $b' } },

@@ -17,9 +17,13 @@ export const findUnusedCopy: Finder = (node, file) => {
   // An assignment to an alias would not change the field behind it.
   const field = value && file.parent(declared)?.type === 'ObjectPattern' ? `${file.text(value)}.${lastName(list)}` : '';
   const target = field || file.text(value?.type === 'MemberExpression' ? value : list);
-  const declaration = target === declared?.name ? file.parent(owner) : undefined;
-  const constant = declaration && file.text(declaration).startsWith('const ') && { ...declaration, name: target };
-  const instead = `${target} = ${file.text(node)}`;
+  // An alias that later lines use also needs the new array.
+  const name = file.text(list);
+  const isUsedLater = file.references(list).some(({ start }) => start > node.end);
+  const targets = target !== name && isUsedLater ? [name, target] : [target];
+  const declaration = targets.includes(name) ? file.parent(owner) : undefined;
+  const constant = declaration && file.text(declaration).startsWith('const ') && { ...declaration, name };
+  const instead = [...targets, file.text(node)].join(' = ');
   return { start: node.start, end: node.end, found: lastName(node.callee), instead, ...(constant && { constant }) };
 };
 
