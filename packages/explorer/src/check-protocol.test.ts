@@ -45,6 +45,17 @@ test('the error of a handler is the cause, so a test shows its line', () => {
   expect(() => checkProtocol({ nodes: { n1 }, budget })).toThrow(expect.objectContaining({ message, cause }));
 });
 
+test.each([1, 10])('an invariant that throws at count %i gets the same run, and its error is the cause', (count) => {
+  const cause = new Error('too large');
+  const check = ({ state }: { state?: TestShape['State'] }): undefined => {
+    if (state?.count === count) throw cause;
+  };
+  const message = expect.stringMatching(new RegExp(`^Small: too large\\n.*✘[^\\n]* count=${count}\\n`, 's'));
+  expect(() => checkProtocol({ ...counters(12), invariants: [{ name: 'Small', check }] })).toThrow(
+    expect.objectContaining({ message, cause }),
+  );
+});
+
 test('finds a mistake that needs a clock, although the search is complete', () => {
   const n1 = onTick((state, world) => Object.assign(state, { count: world.now }));
   expect(() => checkProtocol({ ...counters(0, 1), nodes: { n1 } })).toThrow('count=1');

@@ -1,6 +1,7 @@
 /** Checks any protocol in an ordinary test. This file is the only public part of the explorer. */
 import type { Shape } from '@weekend/protocol';
 import { formatShortRun } from '@weekend/trace-view/text';
+import { messageOf } from './call-handler.ts';
 import { explore } from './explore.ts';
 import { defaultBudget, type ExploreOptions, type Invariant, type TurnObservation } from './options.ts';
 
@@ -30,7 +31,7 @@ export interface CheckResult {
   runs: number;
 }
 
-/** Throws an error with a short run if an invariant breaks or a handler throws. Also throws if no run reaches a goal. */
+/** Throws an error with a short run if an invariant breaks or throws, or a handler throws. Also throws if no run reaches a goal. */
 export function checkProtocol<S extends Shape, Past extends object = object>(
   options: CheckOptions<S, Past>,
 ): CheckResult {
@@ -42,17 +43,33 @@ export function checkProtocol<S extends Shape, Past extends object = object>(
       return undefined;
     },
   };
+  const errors = new Map<string, unknown>();
+  const invariants = [...(options.invariants ?? []), watchGoals].map((each) => catchErrors(each, errors));
   const budget = { ...defaultBudget, ...options.budget };
-  const verdict = explore({ ...options, budget, invariants: [...(options.invariants ?? []), watchGoals] });
+  const verdict = explore({ ...options, budget, invariants });
   if ('run' in verdict) {
     const title = `${verdict.kind === 'violated' ? verdict.rule : verdict.node}: ${verdict.message}`;
-    throw new Error(
-      [title, ...formatShortRun(verdict.run.trace)].join('\n'),
-      'error' in verdict ? { cause: verdict.error } : {},
-    );
+    const cause = 'error' in verdict ? verdict.error : errors.get(verdict.message);
+    throw new Error([title, ...formatShortRun(verdict.run.trace)].join('\n'), cause ? { cause } : {});
   }
   const checked = verdict.kind === 'exhausted' ? 'every state' : 'a sample';
   const [goal] = unreached;
   if (goal) throw new Error(`No checked run reaches the goal "${goal.name}". Checked: ${checked}.`);
   return { checked, states: verdict.states, runs: budget.runs };
 }
+
+/** Returns an invariant that breaks if `check` throws, as a failed `expect` does. Stores each error under its message. */
+const catchErrors = <S extends Shape, Past extends object>(
+  { name, check }: Invariant<S, Past>,
+  errors: Map<string, unknown>,
+): Invariant<S, Past> => ({
+  name,
+  check(seen, past) {
+    try {
+      return check(seen, past);
+    } catch (error) {
+      errors.set(messageOf(error), error);
+      return messageOf(error);
+    }
+  },
+});
