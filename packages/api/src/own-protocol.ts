@@ -55,6 +55,7 @@ export function openGateway(node: NodeHandle<Shape>): Gateway<Shape> {
   routes.add('/state', { GET: () => jsonResponse(latestState) });
   return {
     onRequest: (incoming, outgoing) => refuseForeignPage(node, incoming, outgoing) || routes.handle(incoming, outgoing),
+    usage: 'Your protocol has POST /message and GET /state.\n',
     onUpgrade: (_request, socket) => socket.destroy(),
     deliver(replies) {
       for (const { to, text } of replies) waitingClients.get(to)?.(jsonResponse(parseJson(text)));

@@ -27,13 +27,15 @@ test('a file runs as processes', { timeout: 300_000 }, async () => {
   for (const body of ['{', '[]', '{"kind":1}', '']) expect((await post(basePort, body))[0]).toBe(400);
   expect((await post(basePort, ' '.repeat(512 * 1024 + 1)))[0]).toBe(413);
   expect((await post(basePort, '{"kind":"Other"}'))[0]).toBe(202);
+  for (const method of ['GET', 'POST'])
+    expect(await (await fetch(`http://127.0.0.1:${basePort}/messages`, { method })).text()).toContain('POST /message ');
   const headers = { origin: 'http://example.invalid' };
   expect((await post(basePort, '{"kind":"Put","value":"B"}', headers))[0]).toBe(403);
   expect((await fetch(`http://127.0.0.1:${basePort}/state`, { headers })).status).toBe(403);
   expect(await readState(basePort)).toMatchObject({ value: 'A' });
   expect(await (await fetch(`http://127.0.0.1:${basePort}/metrics`)).text()).not.toContain('value=');
 
-  for (const command of ['add', 'backup keys.backup', 'kill leader', 'up --timeout-factor 2'])
+  for (const command of ['add', 'backup keys.backup', 'kill leader', 'unseal', 'up --timeout-factor 2'])
     expect(await refuse(command)).toContain('needs Raft');
   await succeed('pause n1');
   expect(await succeed('status')).toContain('n1 paused');

@@ -11,6 +11,8 @@ import type { EncodedSend } from '../turns/encoding-turn.ts';
 export interface Gateway<S extends Shape> {
   /** Receives each HTTP request first. Returns true if the gateway responds, and false to pass it on to the node's pages. */
   onRequest?(request: IncomingMessage, response: ServerResponse): boolean;
+  /** A line that names the gateway's routes. It ends the error for a wrong path or method. */
+  readonly usage?: string;
   /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
   onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */
