@@ -53,6 +53,19 @@ test.for([
   },
 );
 
+test.for([
+  ['break;', undefined],
+  ["if (next > 99) throw new Error('The log is damaged'); break;", true],
+] as const)(
+  'whether step 6 of stage 06 is attempted if a damaged record leads to "%s"',
+  async ([code, isAttempted]) => {
+    const stage = findStage('06', 'test');
+    const file = submission(readFileSync(checkpointFile(stage, 5), 'utf8').replace('continue;', code), 'a.ts');
+    const [result] = (await gradeSubmission({ stage, file, milestone: 'damaged-middle', lines: false })).milestones;
+    expect([result?.failure?.mistake?.id, result?.isAttempted]).toEqual(['damage-accepted', isAttempted]);
+  },
+);
+
 test('the comments and messages of a stub are no part of a step', () => {
   const nextPart = (number: string, id: string, failure: string) => {
     const stage = findStage(number, 'test');
