@@ -94,6 +94,8 @@ export const recoveryWords = {
     'Cannot {attempt}: containers of the compose file in "{folder}" are missing. Create them there with "docker compose up --no-start". For a cluster without Compose, see "npx weekend cluster up --help".',
   'compose-other-size':
     'The earlier file had {nodes}. If that cluster has saved data, it keeps its voters: add or remove each node as docs/CLUSTERS.md shows.',
+  'compose-new-network':
+    'The settings of the network have changed. If the cluster has containers, run "docker compose up -d --force-recreate" once, or they can lose their addresses. This restarts all nodes and keeps their data.',
   'compose-keeps-voters':
     'The file keeps the first voters {voters}. For a new cluster in which all nodes vote, delete the data of its nodes with "docker compose down -v", and generate the file again with --use-docker.',
   'compose-leftovers':
