@@ -55,24 +55,28 @@ async function putLargeValues(
 ): Promise<void> {
   for (const key of keys)
     await waitFor(stage, [stopped], t('snapshot-value-not-stored', { key }), () =>
-      request(to, key, { method: 'PUT', body: largeValue }),
+      request(to.http, `/v1/kv/${key}`, { method: 'PUT', body: largeValue }),
     );
 }
 
-/** A stale read returns the node's own copy. A node refuses such a read until it has caught up. */
 async function readLargeValues(stage: ScenarioContext, from: NodeConfig, advice: PlainKey): Promise<void> {
   for (const key of largeKeys) {
     const failure = t('snapshot-value-missing', { node: from.id, key, advice: t(advice) });
-    const { body } = await waitFor(stage, [], failure, () => request(from, `${key}?raw&stale`));
+    const { body } = await waitFor(stage, [], failure, () => readOwnValue(from.http, key));
     if (body !== largeValue) throw new ScenarioFailed(failure);
   }
   stage.printLine(t('snapshot-values-found', { node: from.id, count: largeKeys.length }));
 }
 
+/** Reads the node's own copy. Returns false until the node is ready, because it would forward the read to the leader. */
+export async function readOwnValue(port: number, key: string): Promise<{ body: string } | false> {
+  return (await request(port, '/readyz')) && request(port, `/v1/kv/${key}?raw&stale`);
+}
+
 /** Returns false if the node cannot serve the request now. */
-async function request({ http }: NodeConfig, path: string, init: RequestInit = {}): Promise<{ body: string } | false> {
+async function request(port: number, path: string, init: RequestInit = {}): Promise<{ body: string } | false> {
   try {
-    const response = await fetch(`http://127.0.0.1:${http}/v1/kv/${path}`, {
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
       ...init,
       signal: AbortSignal.timeout(timeout),
     });
