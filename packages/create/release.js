@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { brotliDecompressSync } from 'node:zlib';
 
 export const hashList = 'packages/released-files.txt';
 
@@ -15,7 +15,7 @@ export const hashOf = (path, content) =>
 
 /** Returns the content of each file by its path. The list of hashes comes last. */
 export const readRelease = () => {
-  const texts = JSON.parse(gunzipSync(readFileSync(new URL('./folder.json.gz', import.meta.url))).toString());
+  const texts = JSON.parse(brotliDecompressSync(readFileSync(new URL('./folder.json.br', import.meta.url))).toString());
   const files = Object.entries(texts).map(([path, text]) => [path, Buffer.from(text, 'latin1')]);
   return new Map([...files, [hashList, `${files.map(([path, content]) => hashOf(path, content)).join(' ')}\n`]]);
 };

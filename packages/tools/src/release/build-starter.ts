@@ -5,7 +5,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants } from 'node:zlib';
 import { listFilesBelow } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 import { npm } from './npm.ts';
@@ -26,6 +26,9 @@ const lockOnly = [
   '--omit-lockfile-registry-resolved',
 ];
 
+/** The large window finds text that the pages repeat from the sources. A higher quality takes much longer. */
+const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_LGWIN]: 24 } };
+
 /** `into`: where the package is written. */
 export async function buildStarter(into: string, { lockfile, writeFolder }: StarterOptions): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-release-'));
@@ -36,7 +39,7 @@ export async function buildStarter(into: string, { lockfile, writeFolder }: Star
       recursive: true,
       filter: (from) => !from.includes('node_modules'),
     });
-    writeFileSync(join(into, 'folder.json.gz'), gzipSync(JSON.stringify(filesOf(folder)), { level: 9 }));
+    writeFileSync(join(into, 'folder.json.br'), brotliCompressSync(JSON.stringify(filesOf(folder)), compression));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
