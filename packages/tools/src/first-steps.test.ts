@@ -9,7 +9,7 @@ test('the reference of the election gets 100 points', () => {
 });
 
 test('a real cluster elects a new leader', () => {
-  expect(runWeekend('cluster', 'scenario', 'leader-down', '--lineup', 'reference')).toMatch(
+  expect(runWeekend('cluster', 'scenario', 'leader-down', '--nodes', '3', '--lineup', 'reference')).toMatch(
     /leader-down passed: n\d became leader/,
   );
 });

@@ -44,7 +44,7 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
   ];
   const lists = [
     [
-      ...inPart('quick', [script('style', 'lint'), script('types', 'typecheck:quick')]),
+      ...inPart('quick', [script('types', 'typecheck:quick')]),
       ...inPart('other', [script('imports', 'boundaries')]),
       // One file at a time, because these tests share the engine's images, networks and swarm.
       tests('tests with Docker', inPart('docker', docker), 1, sharedModules),
@@ -64,6 +64,7 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
       ),
     ],
     [
+      ...inPart('quick', [script('style', 'lint')]),
       tests(
         'system tests that wait or need isolation',
         inPart('other', [...waiting, ...system.filter(changesGlobals)]),
