@@ -34,6 +34,7 @@ const claims: Record<string, { stages: string[]; unreached?: Record<string, stri
     stages: ['09'],
     unreached: {
       ...eventsAndLeaving,
+      '09 onProbeTimeout': 'the scenario can end before the timer of the first probe fires',
       '09 onIndirectPing': 'all members reply in time',
       '09 onSuspicionTimeout': 'the member refutes the only suspicion',
     },
