@@ -82,7 +82,7 @@ export function needsResult(owner: AnyNode | undefined, file: ParsedFile): boole
   return isResultUsed(owner, file) || rejected(header, file);
 }
 
-/** In a function that must give a result, the comparison probably lacks only its `return`. */
+/** In a function that must give a result, the comparison is probably only missing its `return`. */
 export const insteadOfAssignment: Condition = (node, file) => !needsResult(file.closest(node, /Function/), file);
 
 export const textAsTest: Condition = (node, file, { $c }) =>
