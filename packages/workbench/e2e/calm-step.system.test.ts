@@ -90,6 +90,24 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
   });
 
   // Figure 8, and the films with the widest tables.
+  test('the next step gets no ✘ while the unchanged file is graded again', async () => {
+    const { page } = walk;
+    await open('election', 'one-vote-a-term');
+    whole.save('election', () => readFileSync(checkpointFile(findStage('election', 'test'), 3), 'utf8'));
+    await page.locator('.success').waitFor();
+    await page.locator('.spinner').waitFor({ state: 'detached' });
+    await open('election', 'up-to-date-log');
+    const whileGrading = await page.locator('main').evaluateHandle((main) => {
+      const texts: string[] = [];
+      const record = () => main.querySelector('.spinner') && texts.push(main.textContent);
+      new MutationObserver(record).observe(main, { childList: true, subtree: true });
+      return texts;
+    });
+    await page.locator('.cm-content').press('Control+s');
+    await page.waitForFunction((texts) => texts.length > 0 && !document.querySelector('.spinner'), whileGrading);
+    expect((await whileGrading.jsonValue()).join()).not.toContain('✘');
+  });
+
   test.for([
     ['log-replication', 'commits-by-majority'],
     ['kv-store', 'exactly-once'],
