@@ -34,8 +34,8 @@ export const statusWords = {
   'vault-line': 'Vault has run on your code',
   'story-complete': 'The last step: a real Vault stores its secrets in your cluster.',
   'vault-store-first':
-    'Vault needs flags and lists. To run it on your own store, first write steps 8 and 9 of stage 05 (about 30 lines):',
-  'vault-store-skip': 'Or skip these steps, and run Vault on the reference store:',
+    'Vault needs flags and lists: steps 8 and 9 of stage 05, about 30 lines. To run it on your own store, continue here:',
+  'vault-store-skip': 'Or skip this work, and run Vault on the reference store:',
   'all-done': 'You have reached the end of the course.',
   'stage-ending': 'The main path of {stage} is done. Now run your file.',
   'story-done': 'Then the last step: a real Vault stores its secrets in your cluster.',
