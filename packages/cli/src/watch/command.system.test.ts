@@ -1,8 +1,9 @@
 /** Tests `weekend watch`: every save gets a verdict, with and without a terminal, and no process is left behind. */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { text as readText } from 'node:stream/consumers';
 import { root } from '@weekend/workshop/paths';
 import {
   appendToReference,
@@ -102,4 +103,14 @@ test.each([
 test('refuses a WEEKEND_POLL that is not a number', async () => {
   const { code, stderr } = await startWeekend(['watch', 'election'], { ...process.env, WEEKEND_POLL: 'fast' });
   expect([code, stderr]).toEqual([2, expect.stringContaining('WEEKEND_POLL is "fast"')]);
+});
+
+test('grades in spite of a mistake in course.yaml, and names the mistake', async () => {
+  const folder = dirname(submission('stages: [elektion]', 'course.yaml'));
+  const words = ['watch', 'election', '--submission', submission(unwritten), '--lang', 'en'];
+  const child = spawn(process.execPath, [bin, ...words], { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const errors = readText(child.stderr);
+  for await (const line of createInterface({ input: child.stdout })) if (/first verdict/.test(line)) child.kill();
+  expect(await errors).toMatch(/course\.yaml, line 1: "elektion" is unknown/);
 });
