@@ -89,7 +89,6 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
     await page.keyboard.press('Escape');
   });
 
-  // Figure 8, and the films with the widest tables.
   test('the next step gets no ✘ while the unchanged file is graded again', async () => {
     const { page } = walk;
     await open('election', 'one-vote-a-term');
@@ -108,6 +107,7 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
     expect((await whileGrading.jsonValue()).join()).not.toContain('✘');
   });
 
+  // Figure 8, and the films with the widest tables.
   test.for([
     ['log-replication', 'commits-by-majority'],
     ['kv-store', 'exactly-once'],

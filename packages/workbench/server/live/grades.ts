@@ -1,11 +1,12 @@
 /** Runs at most one grade per stage. A newer one cancels the older one. */
+import { isUntested } from '@weekend/workshop/next-step';
 import { isRefusal, type WorkbenchBackend } from '../backend.ts';
 import type { GradeEvent, GradeStanding, WireGrade } from '../http-types.ts';
 import { wordsOf } from '../words.ts';
 
 type Untagged<Event> = Event extends unknown ? Omit<Event, 'stage' | 'run'> : never;
 
-type Run = Pick<GradeStanding, 'run' | 'error'>;
+type Run = Pick<GradeStanding, 'run' | 'earlier' | 'error'>;
 
 export class Grades {
   readonly #backend: Pick<WorkbenchBackend, 'grade' | 'language'>;
@@ -28,7 +29,8 @@ export class Grades {
     const own = new AbortController();
     this.#underWay.set(stage, own);
     const run = ++this.#runs;
-    const newest: Run = { run };
+    const { grade: last, earlier } = this.standing(stage);
+    const newest: Run = { run, earlier: last && !last.milestones.some(isUntested) ? last.milestones : earlier };
     this.#newest.set(stage, newest);
     const report = (event: Untagged<GradeEvent>) => this.#report({ stage, run, ...event } as GradeEvent);
     report({ kind: 'began', why });
