@@ -14,7 +14,8 @@ type Whose = 'mine' | 'reference';
 
 /** Returns the names of the stages that use the reference solution, in the order of the stages. */
 export function readSkippedStages({ home }: Pick<WorkspacePaths, 'home'>): readonly string[] {
-  return stages.flatMap((stage) => (readSkip(home, stage)?.hasEnded === false ? stage.name : []));
+  const lineup = readRecord(lineupFile(home));
+  return stages.flatMap((stage) => (readSkip(home, stage, lineup)?.hasEnded === false ? stage.name : []));
 }
 
 /** Saves whether these stages use the reference solution or the student's files. The files themselves do not change. */
@@ -61,8 +62,7 @@ interface Skip {
   hash: unknown;
 }
 
-function readSkip(home: string, { name }: Stage): Skip | undefined {
-  const lineup = readRecord(lineupFile(home));
+function readSkip(home: string, { name }: Stage, lineup = readRecord(lineupFile(home))): Skip | undefined {
   if (lineup[name] !== 'reference') return undefined;
   const { id = '', hash } = toRecord(toRecord(lineup.skips)[name]);
   const end = toRecord(readRecord(returnsFile(home))[name]);
