@@ -21,12 +21,16 @@ export interface Work {
   flaw?: 'wrong' | 'syntax' | 'loop' | undefined;
 }
 
+/** Read once, because each status compares all files with their stubs. */
+const stubs = new Map(stages.map((stage) => [stage.name, workspacePaths.originalStub(stage)]));
+
 export class RecordedStudent {
   readonly #folder = temporaryFolder();
   readonly at: WorkspacePaths = {
     ...workspacePaths,
     home: join(this.#folder, '.weekend'),
     studentFile: ({ name }) => join(this.#folder, name, `${name}.ts`),
+    originalStub: ({ name }) => stubs.get(name) ?? '',
   };
   #clock = 0;
 

@@ -174,14 +174,15 @@ const actions: Record<string, (walk: Walk, stage: Stage) => Promise<unknown>> = 
   restart: (walk) => walk.restart(),
 };
 
-const courseFiles = [
-  'stages: [election, log-replication, kv-store]',
-  'stages: [concurrency, kv-store, gossip, membership]\nmilestones: main-path',
+const courses = [
+  { name: 'no course', seed: 1, file: undefined },
+  { name: 'all points', seed: 2, file: 'stages: [election, log-replication, kv-store]' },
+  { name: 'main path', seed: 3, file: 'stages: [concurrency, kv-store, gossip, membership]\nmilestones: main-path' },
 ];
 
 const order = ['01', '02', '03', '04', '05', '09', '11', '07', '08'].map((number) => findStage(number, 'test'));
 
-test('all views name the same next step, and the keys lead to the end of the course', async () => {
+test.for(courses)('all views name the same next step, and the keys lead to the end: $name', async ({ seed, file }) => {
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   // Waiting for the disk would take most of the time.
   vi.spyOn(fs, 'fsyncSync').mockReturnValue();
@@ -190,18 +191,17 @@ test('all views name the same next step, and the keys lead to the end of the cou
     vi.restoreAllMocks();
     syncBuiltinESMExports();
   });
-  const courses = await Promise.all(courseFiles.map((text) => loadCourse(submission(text, 'course.yaml'))));
+  const course = file === undefined ? undefined : await loadCourse(submission(file, 'course.yaml'));
   const sequences = fc.record({
-    course: fc.constantFrom(undefined, 0, 1),
     passed: fc.nat(order.length),
     // Without a number, the action concerns the stage that `watch` shows.
     steps: fc.array(
       fc.tuple(fc.constantFrom(...Object.keys(actions)), fc.option(fc.nat(stages.length - 1), { freq: 2 })),
     ),
   });
-  const property = fc.asyncProperty(sequences, async ({ course, passed, steps }) => {
-    const walk = new Walk(courses[course ?? -1]);
-    const counted = walk.course ? courseStages(walk.course) : stages;
+  const property = fc.asyncProperty(sequences, async ({ passed, steps }) => {
+    const walk = new Walk(course);
+    const counted = course ? courseStages(course) : stages;
     for (const stage of order.slice(0, passed).filter((each) => counted.includes(each)))
       walk.student.save(stage, { steps: 99 });
     await walk.restart();
@@ -214,5 +214,5 @@ test('all views name the same next step, and the keys lead to the end of the cou
     expect(walk.status().kind).toBe('done');
     walk.watch.display.close();
   });
-  await fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed, numRuns: 100 });
 });
