@@ -174,15 +174,18 @@ const actions: Record<string, (walk: Walk, stage: Stage) => Promise<unknown>> = 
   restart: (walk) => walk.restart(),
 };
 
-const courses = [
-  { name: 'no course', seed: 1, file: undefined },
-  { name: 'all points', seed: 2, file: 'stages: [election, log-replication, kv-store]' },
-  { name: 'main path', seed: 3, file: 'stages: [concurrency, kv-store, gossip, membership]\nmilestones: main-path' },
+const courseFiles = [
+  undefined,
+  'stages: [election, log-replication, kv-store]',
+  'stages: [concurrency, kv-store, gossip, membership]\nmilestones: main-path',
 ];
+
+/** Each seed makes 20 walks. One test for all 300 would reach the timeout on a busy computer. */
+const seeds = Array.from({ length: 15 }, (_, i) => i + 1);
 
 const order = ['01', '02', '03', '04', '05', '09', '11', '07', '08'].map((number) => findStage(number, 'test'));
 
-test.for(courses)('all views name the same next step, and the keys lead to the end: $name', async ({ seed, file }) => {
+test.for(seeds)('all views name the same next step, and the keys lead to the end: seed %i', async (seed) => {
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   // Waiting for the disk would take most of the time.
   vi.spyOn(fs, 'fsyncSync').mockReturnValue();
@@ -191,6 +194,7 @@ test.for(courses)('all views name the same next step, and the keys lead to the e
     vi.restoreAllMocks();
     syncBuiltinESMExports();
   });
+  const file = courseFiles[seed % courseFiles.length];
   const course = file === undefined ? undefined : await loadCourse(submission(file, 'course.yaml'));
   const sequences = fc.record({
     passed: fc.nat(order.length),
@@ -214,5 +218,5 @@ test.for(courses)('all views name the same next step, and the keys lead to the e
     expect(walk.status().kind).toBe('done');
     walk.watch.display.close();
   });
-  await fc.assert(property, { seed, numRuns: 100 });
+  await fc.assert(property, { seed, numRuns: 20 });
 });
