@@ -50,42 +50,55 @@ function findClaims(screen: string) {
   ].sort();
 }
 
-test('each command names the files that it loads', { timeout: 300_000 }, async ({ onTestFinished }) => {
-  const { cwd, run, write } = createStudent();
-  onTestFinished(async () => void (await run('cluster down')));
+/** Creates a student who has skipped stage 03, finished 04 and begun 05. */
+async function createMixedStudent() {
+  const student = createStudent();
   async function expectSentence(words: string, part: string) {
-    const { screen, loaded } = await run(words);
+    const { screen, loaded } = await student.run(words);
     expect(screen, words).toContain(part);
     expect(findClaims(screen), words).toEqual(loaded);
   }
-  write('04', 'main-path.ts');
-  write('05', 'checkpoints/step-1.ts');
-  await run('catch-up 03');
-  const mixed = 'yours (04), the reference solution (06, 07, 08';
-  const port = await findFreePorts(9, 'test');
+  student.write('04', 'main-path.ts');
+  student.write('05', 'checkpoints/step-1.ts');
+  await student.run('catch-up 03');
+  return { ...student, expectSentence };
+}
+
+const mixed = 'yours (04), the reference solution (06, 07, 08';
+
+test('each command that creates a cluster names the files that it loads', async () => {
+  const { cwd, run, expectSentence } = await createMixedStudent();
   await expectSentence('cluster simulate --seeds 1', mixed);
   await expectSentence('cluster scenario leader-down --nodes 3', mixed);
-  await expectSentence(`cluster up 1 --base-port ${port}`, mixed);
-  expect((await run('cluster status')).screen).toContain(`${mixed}, 09, 10; skipped: 03; not finished: 05).`);
-
   for (const flags of ['-o compose.yml', '--swarm -o compose.yml --force']) {
     const { screen } = await run(`3 --lineup mine ${flags}`, 'generate-compose.ts');
     const text = readFileSync(join(cwd, 'compose.yml'), 'utf8');
     expect(text).toContain(mixed);
     expect(findClaims(screen)).toEqual(findFiles(text));
   }
+});
 
+test('`secret` and `gossip` name the files that they load', async () => {
+  const { cwd, run, write, expectSentence } = await createMixedStudent();
   writeFileSync(join(cwd, 'secret.txt'), 'secret');
   write('11', 'main-path.ts');
   await expectSentence('secret split secret.txt --shares 2 --threshold 2 --out shares', 'yours (11)');
   write('09', 'checkpoints/step-1.ts');
-  const gossip = `gossip scenario join --base-port ${port + 2}`;
+  const gossip = `gossip scenario join --base-port ${await findFreePorts(7, 'test')}`;
   expect((await run(gossip)).output).toMatch(/called \w+, which is not written yet/);
   write('09', 'main-path.ts', 'throw new Error("my mistake");');
   expect((await run(gossip)).output).toMatch(/has stopped.*my mistake/s);
   await run('catch-up 09 11');
   await expectSentence('secret combine shares/share-1.txt shares/share-2.txt', 'solution (skipped: 11)');
   await expectSentence(gossip, 'yours (not written yet: 10), the reference solution (skipped: 09)');
+});
+
+test('an existing cluster names the files with which it was created', async ({ onTestFinished }) => {
+  const { run, write, expectSentence } = await createMixedStudent();
+  onTestFinished(async () => void (await run('cluster down')));
+  const port = await findFreePorts(2, 'test');
+  await expectSentence(`cluster up 1 --base-port ${port}`, mixed);
+  expect((await run('cluster status')).screen).toContain(`${mixed}, 09, 10; skipped: 03; not finished: 05).`);
 
   // The student returns to stage 03. The existing cluster keeps its files and its data.
   const url = `http://127.0.0.1:${port}/v1/kv/key`;
