@@ -1,7 +1,8 @@
 /** Searches a file for the code that `rules.ts` describes. */
 import type { AnyNode } from 'acorn';
 import { rejected } from './conditions.ts';
-import { contains, lastName, type ParsedFile } from './parsed-file.ts';
+import { evaluateOnce } from './evaluate-once.ts';
+import type { ParsedFile } from './parsed-file.ts';
 import { fillTemplate, hasKinds, matchPattern, parsePattern } from './pattern.ts';
 import { findCommentDivisions } from './rewrite-line.ts';
 import { type Advice, type Condition, type Habit, inOneLine, type Rule } from './rule.ts';
@@ -34,10 +35,9 @@ export function applyRules(file: ParsedFile): Habit[] {
             .filter(isPossible)
             .flatMap((spelling) => search(spelling, template, rule.when ?? (rule.fixesError && rejected))),
         );
-  const effects = file.nodes.filter(hasEffect);
   const habits = rules.flatMap((rule) =>
     adviceOf(rule)
-      .filter((advice) => !effects.some((effect) => repeats(advice, effect, file)))
+      .flatMap((advice) => evaluateOnce(advice, file) ?? [])
       .map(
         (advice): Habit => ({
           ...advice,
@@ -48,17 +48,6 @@ export function applyRules(file: ParsedFile): Habit[] {
       ),
   );
   return [...findCommentDivisions(file.source), ...habits].sort((a, b) => a.start - b.start || b.end - a.end);
-}
-
-/** Returns whether the code can give another result, or change more, when it runs again. Does not look into called functions. */
-const hasEffect = (node: AnyNode): boolean =>
-  /^(Update|Assignment|Await)Expression$/.test(node.type) ||
-  (node.type === 'CallExpression' && /^(shift|unshift|pop|push|splice|reverse|random)$/.test(lastName(node.callee)));
-
-/** Returns whether the advice contains `node` more often than the code that it replaces. */
-function repeats(advice: Advice, node: AnyNode, file: ParsedFile): boolean {
-  const countIn = (code: string): number => code.split(file.text(node)).length;
-  return contains(advice, node) && countIn(advice.instead) > countIn(file.source.slice(advice.start, advice.end));
 }
 
 /** Returns `a.x` and `a.y` for `a.x|y`. */
