@@ -203,7 +203,8 @@ test.for(seeds)('all views name the same next step, and the keys lead to the end
       fc.tuple(fc.constantFrom(...Object.keys(actions)), fc.option(fc.nat(stages.length - 1), { freq: 2 })),
     ),
   });
-  const property = fc.asyncProperty(sequences, async ({ passed, steps }) => {
+  // With its bias, fast-check would begin each test with short walks.
+  const property = fc.asyncProperty(fc.noBias(sequences), async ({ passed, steps }) => {
     const walk = new Walk(course);
     const counted = course ? courseStages(course) : stages;
     for (const stage of order.slice(0, passed).filter((each) => counted.includes(each)))
