@@ -3,6 +3,7 @@ import type Docker from 'dockerode';
 import type { ClusterConfig } from '../config/cluster-config.ts';
 import { forEachParallel } from '../for-each-parallel.ts';
 import { ignoreNotFound } from './errors.ts';
+import { leaveInTurn } from './leave-in-turn.ts';
 import type { Names } from './names.ts';
 import { removeCompletely } from './remove.ts';
 
@@ -25,6 +26,9 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
   const connect = (network: string, id: string) =>
     docker.getNetwork(network).connect({ Container: names.node(id), EndpointConfig: { Aliases: [id] } });
 
+  const disconnect = (network: string, container: string) =>
+    leaveInTurn(() => docker.getNetwork(network).disconnect({ Container: container, Force: true }));
+
   const makeInternal = (name: string) =>
     docker.createNetwork({ Name: name, Driver: 'bridge', Internal: true, Labels: names.labels() });
 
@@ -42,7 +46,7 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
 
   async function move(id: string, from: string | undefined, to: string): Promise<void> {
     if (from === to) return;
-    if (from) await docker.getNetwork(from).disconnect({ Container: names.node(id), Force: true });
+    if (from) await disconnect(from, names.node(id));
     await connect(to, id);
   }
 
@@ -57,8 +61,7 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
   async function removeNetwork(id: string): Promise<void> {
     const network = docker.getNetwork(id);
     const found = await network.inspect().catch(ignoreNotFound);
-    for (const container of Object.keys(found?.Containers ?? {}))
-      await network.disconnect({ Container: container, Force: true }).catch(ignoreNotFound);
+    for (const container of Object.keys(found?.Containers ?? {})) await disconnect(id, container).catch(ignoreNotFound);
     await removeCompletely(() => network.remove());
   }
 
