@@ -91,8 +91,14 @@ async function containerOf(docker: Docker, stack: string, id: string): Promise<D
 
 /** Removes the stack, and then its volumes as soon as no container uses them. */
 async function removeStack(docker: Docker, stack: string): Promise<void> {
-  execFileSync('docker', ['stack', 'rm', stack], { stdio: 'pipe' });
   const filters = { label: [`com.docker.stack.namespace=${stack}`] };
+  // `stack rm` would stop all containers at once, which can deadlock the engine. See leave-in-turn.ts.
+  for (const { ID } of await docker.listServices({ filters })) {
+    await docker.getService(ID).remove();
+    const ofService = { all: true, filters: { label: [`com.docker.swarm.service.id=${ID}`] } };
+    await waitUntil(async () => (await docker.listContainers(ofService)).length === 0 || undefined, waitOptions);
+  }
+  execFileSync('docker', ['stack', 'rm', stack], { stdio: 'pipe' });
   const isEmpty = async () => {
     const containers = await docker.listContainers({ all: true, filters });
     const networks = await docker.listNetworks({ filters });

@@ -9,6 +9,9 @@ const endless = /weekend (watch|workbench|class board)|(logs|status) .*(-f|--fol
 /** Matches the output which shows that such a command works: points or steps, an address, or a node's name. */
 const isWorking = /\d (points|steps)|http:\/\/|\bn(ode)?\d/;
 
+/** `docker compose down` would stop all containers at once, which can deadlock the engine. See leave-in-turn.ts in `cluster`. */
+const stopInTurn = 'for id in $(docker compose ps -q); do docker stop "$id"; done';
+
 export class ReaderShell {
   readonly #folder: string;
   readonly #firstPort: number;
@@ -53,7 +56,8 @@ export class ReaderShell {
         .replace(/weekend cluster up|generate-compose\.ts/, `$& --base-port ${port}`)
         .replace('generate-compose.ts', `$& --subnet 10.${port % 200}.${process.pid % 200}.0/24`)
         .replace(/class board( --lan)?/, `class board --port ${port}`)
-        .replace('docker compose', (words) =>
+        .replace('docker compose down', (words) => `${stopInTurn}; ${words}`)
+        .replaceAll('docker compose', (words) =>
           spawnSync('docker', ['compose', 'version']).status === 0 ? words : 'docker-compose',
         )
     );
