@@ -57,8 +57,10 @@ test('files that solve only the main path pass the hands-on scenarios', {
     expect(JSON.parse(output).nodes).toHaveLength(5);
   }
 
-  // The containers run the student's code: a mistake in it stops them.
-  appendFileSync(lineup['kv-store'] as string, "kvStore.apply = () => { throw new Error('my own mistake'); };");
+  // The containers run the student's code: a mistake in it stops a node.
+  // Only n1 has the mistake, because containers that stop at once can deadlock the engine. See leave-in-turn.ts in `cluster`.
+  const mistake = "kvStore.apply = () => { throw new Error('my own mistake'); };";
+  appendFileSync(lineup['kv-store'] as string, `if (process.argv.includes('--id=n1')) ${mistake}`);
   const crashed = await weekend('cluster scenario steady --runtime docker --nodes 3 --json');
   expect(crashed, crashed).toContain('my own mistake');
 });
