@@ -1,5 +1,4 @@
 /** Tests that no action of a cluster makes two containers leave a network at once. The engine is a mock. */
-import { setImmediate } from 'node:timers/promises';
 import type Docker from 'dockerode';
 import { expect, test } from 'vitest';
 import { createNodeConfigs } from '../config/cluster-config.ts';
@@ -20,7 +19,8 @@ function mockCluster(network: 'common' | 'side') {
   const succeed = async () => {};
   const leave = async () => {
     events.push('begin');
-    await setImmediate();
+    // Lets a parallel request begin.
+    await Promise.resolve();
     events.push('end');
   };
   const inspect = async () => ({ State: { Running: true } });
