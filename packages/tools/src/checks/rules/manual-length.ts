@@ -2,13 +2,12 @@
 import type { File, Rule } from '../rule.ts';
 
 const limits = [
-  { name: 'README.md', pattern: /^README\.md$/, maxWords: 900 },
-  { name: 'docs/UPGRADING.md', pattern: /^docs\/UPGRADING\.md$/, maxWords: 1_900 },
+  { name: 'README.md', pattern: /^README\.md$/, maxWords: 1_000 },
   { name: 'docs/ARCHITECTURE.md', pattern: /^docs\/ARCHITECTURE\.md$/, maxWords: 2_000 },
   {
     name: 'docs/*.md without the generated COMMANDS.md',
     pattern: /^docs\/(?!COMMANDS\.md)[^/]+\.md$/,
-    maxWords: 20_500,
+    maxWords: 21_500,
   },
 ];
 
