@@ -17,7 +17,7 @@ export async function requestKey(
 ): Promise<string> {
   let client: Client | undefined;
   try {
-    client = await connect({ nodes: fleet.config.nodes.map(({ http }) => `127.0.0.1:${http}`), timeout: 5_000 });
+    client = await connect({ nodes: listAddresses(fleet.config), timeout: 5_000 });
     if (value !== undefined) {
       const index = await client.put(key, value);
       history.recordWrite({ index, key, value });
@@ -36,3 +36,7 @@ export async function requestKey(
     client?.close();
   }
 }
+
+/** Returns the addresses for a client. A Compose node without a container has no port. */
+export const listAddresses = ({ nodes }: RunningCluster['config']): string[] =>
+  nodes.filter(({ http }) => http > 0).map(({ http }) => `127.0.0.1:${http}`);

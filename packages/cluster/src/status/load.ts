@@ -1,6 +1,7 @@
 /** Describes a computer that is too busy for the timeouts of Raft. */
 import { t } from '@weekend/messages/t';
 import { maxTimeoutFactor } from '@weekend/process/flags';
+import { adviceKey } from '../attach/advice.ts';
 import type { NodeObservation } from './cluster-status.ts';
 
 /** Single delays are normal, for example while the nodes start. */
@@ -14,7 +15,7 @@ export function describeLoad(
 ): string | undefined {
   const count = countDelays(now) - countDelays(before);
   if (count < Math.max(1, now.filter(({ view }) => view).length) * minDelaysPerNode) return undefined;
-  return t('diagnosis-overloaded', { count, factor: Math.min(5 * timeoutFactor, maxTimeoutFactor) });
+  return t(adviceKey('diagnosis-overloaded', now[0]), { count, factor: Math.min(5 * timeoutFactor, maxTimeoutFactor) });
 }
 
 /** Returns how often these nodes have waited more than 100 ms for a processor or a disk. */

@@ -24,7 +24,7 @@ export const clusterErrors = {
     'Cannot {attempt}: --bootstrap-expect does not work with --sealed. Leave out one of them.',
   'cluster-waits': 'Waiting for another cluster command to finish …',
   'cluster-no-leader-now':
-    'Cannot {attempt}: the cluster has no leader now. Try again after the election, or name a node such as n1.',
+    'Cannot {attempt}: the cluster has no leader now. Try again after the election, or name a node such as {node}.',
   'opt-scenario-base-port': 'First port on 127.0.0.1 (default: free ports)',
   'engine-unusable': 'Cannot {attempt}: {problem}. To continue without Docker, leave out {flag}.',
   'engine-forbidden':

@@ -19,7 +19,7 @@ export const clusterWords = {
   'cluster-no-node': 'Cannot {attempt}: this cluster has no node "{text}". Its nodes are {nodes}.',
   'cluster-n1-to': 'n1 to {last}',
   'cluster-none-compose':
-    'Cannot {attempt}: no cluster is running, unless Docker Compose runs the nodes of {file}. List those nodes with "docker compose ps", or start a cluster with "{command}".',
+    'Cannot {attempt}: no running cluster was found. Check the nodes of {file} with "docker compose ps", and start them with "docker compose up -d --build". Without Compose, start a cluster with "{command}".',
   'cluster-none': 'Cannot {attempt}: no cluster is running. Start one with "{command}".',
   'cluster-already':
     'Cannot {attempt}: a cluster with {count} nodes is already running. Show it with "{cluster} status". To start a new one, first delete this one and its data with "{cluster} down".',

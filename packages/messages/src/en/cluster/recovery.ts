@@ -106,6 +106,29 @@ export const recoveryWords = {
   'doctor-cluster': 'cluster',
   'compose-env-not-utf8': 'it is saved as UTF-16, which Compose cannot read. Save it as UTF-8',
   'compose-starts-with-all': 'If the cluster has no data yet, it starts only when all its nodes run.',
+  'compose-runs-cluster': 'Docker Compose runs this cluster. End it with "docker compose down".',
+  'compose-also-runs':
+    'Docker Compose runs a second cluster in this folder: see "docker compose ps". To show that cluster here, first delete the one above and its data with "{cluster} down".',
+  'compose-refused': 'Cannot {attempt}: Docker Compose runs this cluster. {advice}',
+  'compose-instead-down': 'End it with "docker compose down". Add -v to delete its data too.',
+  'compose-instead-stop': 'Stop all nodes with "docker compose stop", or one with "docker compose stop NODE".',
+  'compose-instead-members':
+    'Change its members with curl and "docker compose": see docs/CLUSTERS.md#replace-a-node and docs/CLUSTERS.md#change-the-size-of-a-cluster.',
+  'compose-instead-other': 'For the commands that work with it, see docs/CLUSTERS.md#compose-file.',
+  'compose-no-container': '{node} has no container. Create and start it with "docker compose up -d {node}".',
+  'compose-two-groups':
+    'Cannot {attempt}: with Docker Compose, only one side can have several nodes. Cut off each node alone with "{cluster} partition {nodes}". To see a split into two groups, run "{cluster} scenario partition --lineup reference".',
+  'cluster-data-damaged-compose':
+    'Cannot start {node}: its data cannot be used. Replace the node with the commands for Compose in docs/CLUSTERS.md#replace-a-node. The node printed "{reason}"',
+  'diagnosis-all-stopped-compose': 'All nodes are stopped. Their data is kept. Continue with "docker compose up -d".',
+  'diagnosis-lost-disk-compose':
+    '{node} has lost data: its volume was emptied or is an old copy. Replace the node with the commands for Compose in docs/CLUSTERS.md#replace-a-node.',
+  'diagnosis-behind-compose':
+    '{node} is stuck at entry {index}, although it is connected and {leader} has committed entry {last}. If its volume is an old copy, replace the node with the commands for Compose in docs/CLUSTERS.md#replace-a-node. Otherwise, check the log replication.',
+  'diagnosis-not-a-member-compose':
+    '{node} is running, but it is not a member of the cluster. Stop it with "docker compose stop {node}", or add it with the PUT request in docs/CLUSTERS.md#replace-a-node.',
+  'diagnosis-overloaded-compose':
+    'This computer is too busy: the nodes waited {count} times for more than 100 ms for a processor or the disk. Then even correct code loses its leader. Close other programs. Or run "docker compose stop", generate the compose file again with --timeout-factor {factor} --force, and run "docker compose up -d".',
   'backup-no-cluster':
     'Cannot {attempt}: no cluster is running. For a cluster of Docker Compose, add --compose FOLDER.',
   'backup-busy': 'Cannot {attempt}: the leader is sending other backups. Try again when they have finished.',

@@ -24,7 +24,7 @@ export const clusterErrors = {
     '{attempt}できません：--bootstrap-expect と --sealed は同時に使えません。どちらかを外してください。',
   'cluster-waits': '別のクラスターコマンドの終了を待っています …',
   'cluster-no-leader-now':
-    '{attempt}できません：現在リーダーがいません。選挙のあとでもう一度試すか、n1 のようにノードを指定してください。',
+    '{attempt}できません：現在リーダーがいません。選挙のあとでもう一度試すか、{node} のようにノードを指定してください。',
   'opt-scenario-base-port': '127.0.0.1 の最初のポート。省略すると空いているポートを使います',
   'engine-unusable': '{attempt}できません：{problem}。Docker を使わずに続けるには、{flag} を外してください。',
   'engine-forbidden':

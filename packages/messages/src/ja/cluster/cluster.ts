@@ -20,7 +20,7 @@ export const clusterWords = {
     '{attempt}できません："{text}" というノードはこのクラスターにありません。次のノードを指定してください：{nodes}',
   'cluster-n1-to': 'n1 から {last}',
   'cluster-none-compose':
-    '{attempt}できません："{command}" で起動したクラスターがありません。{file} のノードは Docker Compose が管理します。"docker compose ps" で一覧を表示できます。',
+    '{attempt}できません：起動中のクラスターが見つかりません。{file} のノードは "docker compose ps" で確認でき、"docker compose up -d --build" で起動できます。Compose を使わない場合は "{command}" で起動してください。',
   'cluster-none': '{attempt}できません：クラスターが起動していません。"{command}" で起動してください。',
   'cluster-already':
     '{attempt}できません：{count} ノードのクラスターがすでに動いています。"{cluster} status" で表示できます。新しく作るには、先に "{cluster} down" でこのクラスターとそのデータを削除してください。',

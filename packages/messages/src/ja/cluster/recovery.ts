@@ -115,6 +115,31 @@ export const recoveryWords = {
   'doctor-cluster': 'クラスター',
   'compose-env-not-utf8': 'UTF-16 で保存されているため、Compose が読めません。UTF-8 で保存し直してください',
   'compose-starts-with-all': 'クラスターにまだデータがない場合は、すべてのノードが起動してからクラスターが始まります。',
+  'compose-runs-cluster': 'このクラスターは Docker Compose が管理しています。"docker compose down" で終了できます。',
+  'compose-also-runs':
+    'このフォルダーでは、Docker Compose のクラスターも動いています（"docker compose ps" で確認できます）。それをここに表示するには、先に "{cluster} down" で上のクラスターとそのデータを削除してください。',
+  'compose-refused': '{attempt}できません：このクラスターは Docker Compose が管理しています。{advice}',
+  'compose-instead-down': '"docker compose down" で終了してください。-v を付けると、データも削除します。',
+  'compose-instead-stop':
+    'すべてのノードは "docker compose stop" で、1 つのノードは "docker compose stop NODE" で停止できます。',
+  'compose-instead-members':
+    'メンバーは curl と "docker compose" で変更します。手順は docs/CLUSTERS.md#replace-a-node と docs/CLUSTERS.md#change-the-size-of-a-cluster にあります。',
+  'compose-instead-other': '使えるコマンドは docs/CLUSTERS.md#compose-file にあります。',
+  'compose-no-container': '{node} のコンテナがありません。"docker compose up -d {node}" で作成して起動してください。',
+  'compose-two-groups':
+    '{attempt}できません：Docker Compose では、複数のノードを置けるのは片側だけです。"{cluster} partition {nodes}" でノードを 1 つずつ切り離せます。2 つのグループへの分断を見るには、"{cluster} scenario partition --lineup reference" を実行してください。',
+  'cluster-data-damaged-compose':
+    '{node} を起動できません：データを使えません。docs/CLUSTERS.md#replace-a-node にある Compose 用のコマンドでノードを置き換えてください。ノードの出力："{reason}"',
+  'diagnosis-all-stopped-compose':
+    'すべてのノードが停止しています。データは残っています。"docker compose up -d" で再開できます。',
+  'diagnosis-lost-disk-compose':
+    '{node} はデータを失っています。ボリュームが空になったか、古いコピーです。docs/CLUSTERS.md#replace-a-node にある Compose 用のコマンドでノードを置き換えてください。',
+  'diagnosis-behind-compose':
+    '{node} は接続されていますが、エントリー {index} で止まっています。{leader} はエントリー {last} までコミットしています。ボリュームが古いコピーなら、docs/CLUSTERS.md#replace-a-node にある Compose 用のコマンドでノードを置き換えてください。そうでなければ、ログ複製を確認してください。',
+  'diagnosis-not-a-member-compose':
+    '{node} は動いていますが、クラスターのメンバーではありません。"docker compose stop {node}" で停止するか、docs/CLUSTERS.md#replace-a-node にある PUT リクエストで追加してください。',
+  'diagnosis-overloaded-compose':
+    'このコンピューターの負荷が高すぎます。ノードが CPU やディスクを 100 ミリ秒以上待ったことが {count} 回ありました。この状態では、正しいコードでもリーダーを失います。他のプログラムを終了してください。または、"docker compose stop" のあと、--timeout-factor {factor} --force を付けて Compose ファイルを生成し直し、"docker compose up -d" を実行してください。',
   'backup-no-cluster':
     '{attempt}できません：クラスターが起動していません。Docker Compose のクラスターでは --compose FOLDER を付けてください。',
   'backup-busy': '{attempt}できません：リーダーは他のバックアップを送信中です。終わってからもう一度実行してください。',

@@ -1,11 +1,11 @@
 /** Runs the guide's nodes as real processes. The dashboard shows the same cluster. */
-import { signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
 import type { ClusterCommand, ClusterView, ConfirmedWrite } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
 import { DraftsNotice } from '../cluster/drafts-notice.tsx';
 import { listColumns, listCutLinks, toDrawnNodes } from '../cluster/drawn-cluster.ts';
-import { cluster, isThere, states, watchCluster } from '../cluster/state.ts';
+import { cluster as anyCluster, isThere, states, watchCluster } from '../cluster/state.ts';
 import type { DrawnNode } from '../frame/drawn.ts';
 import { layOutRing } from '../frame/geometry.ts';
 import { LegendLine } from '../frame/legend.tsx';
@@ -25,6 +25,11 @@ import {
 
 /** In milliseconds. */
 const electionTimeout = 15_000;
+
+/** The guide ignores a Compose cluster, and starts its own cluster with the student's files. */
+const cluster: ReadonlySignal<ClusterView | null | undefined> = computed(() =>
+  anyCluster.value?.isCompose ? null : anyCluster.value,
+);
 
 export function realCluster(): GuidedCluster {
   const closed = new AbortController();

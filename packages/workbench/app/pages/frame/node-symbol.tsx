@@ -9,6 +9,9 @@ import './symbols.css';
 /** A node on the ring is larger than its icon, so that it has room for a term of this width. */
 const [ringScale, maxTermWidth] = [1.12, 46];
 
+/** The width of a long name, such as `node1`. It fits into the shape of each role. */
+const maxNameWidth = 38;
+
 interface NodeProps {
   node: DrawnNode;
   /** All nodes of the cluster. */
@@ -64,11 +67,17 @@ export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; isFiring:
   // A large ring has no room for the role that most nodes have.
   const isPlain = node.role === 'member' || (node.role === 'follower' && nodes.length > 5);
   const { name, role, term, timerShare, note = isPlain && !node.isPaused ? '' : describeRole(node, nodes) } = node;
+  const isLong = name.length > 4;
   return (
     <g class={classOf(props)} style={termStyle(term ?? 1)} transform={`translate(${place})`}>
       {timerShare !== undefined && <TimerArc share={timerShare} isUrgent={timerShare < 0.2 && role !== 'leader'} />}
       <Shape node={node} scale={ringScale} />
-      <text class="node-name" y={term === undefined ? 5 : -3}>
+      <text
+        class={classes('node-name', { 'is-long': isLong })}
+        y={term === undefined ? 5 : -3}
+        textLength={isLong ? maxNameWidth : undefined}
+        lengthAdjust="spacingAndGlyphs"
+      >
         {name}
       </text>
       {term !== undefined && (

@@ -1,0 +1,15 @@
+/** Chooses advice that works for a Compose cluster, on which commands such as `cluster up` and `cluster replace` never act. */
+import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/workshop/errors';
+
+/** Returns the key of a message for this cluster or node. */
+export const adviceKey = <Key extends string>(
+  key: Key,
+  subject: { isCompose?: true } | undefined,
+): Key | `${Key}-compose` => (subject?.isCompose ? `${key}-compose` : key);
+
+/** What a refused command wanted to do. */
+export type RefusedAction = 'down' | 'stop' | 'members' | 'other';
+
+export const composeRefusal = (attempt: string, action: RefusedAction = 'other'): UserError =>
+  new UserError(t('compose-refused', { attempt, advice: t(`compose-instead-${action}`) }));

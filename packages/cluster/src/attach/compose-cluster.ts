@@ -1,0 +1,100 @@
+/** Controls the containers that Docker Compose has created. Never creates or removes a container or a volume. */
+import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/workshop/errors';
+import type Docker from 'dockerode';
+import type { ClusterConfig } from '../config/cluster-config.ts';
+import { raftPort } from '../container.ts';
+import { containerControls } from '../docker/container-controls.ts';
+import { toDockerError } from '../docker/errors.ts';
+import type { ComposeCluster } from '../running-cluster.ts';
+import { waitForNodes } from '../wait-for-nodes.ts';
+import { neverAborted } from '../wait-until.ts';
+import { composeRefusal } from './advice.ts';
+import { type ComposeNode, listComposeNodes } from './compose-nodes.ts';
+import { chooseCutOffNodes, cutOff, isCutOff } from './cut-off.ts';
+
+/** Returns the cluster of the compose file in a folder, or `undefined` if it has no containers. */
+export async function composeCluster(
+  docker: Docker,
+  folder: string,
+  attempt: string,
+): Promise<ComposeCluster | undefined> {
+  const listNodes = (): Promise<ComposeNode[]> =>
+    listComposeNodes(docker, folder, attempt).catch(toDockerError(attempt));
+  const nodes = await listNodes();
+  if (!nodes[0]) return undefined;
+  const { project } = nodes[0];
+  const config = createConfig(nodes[0], nodes);
+  const ids = config.nodes.map(({ id }) => id);
+
+  function containerOf(id: string): Docker.Container {
+    const node = findById(nodes, id);
+    if (!node) throw new UserError(t('compose-no-container', { node: id }));
+    return node.container;
+  }
+
+  // Docker does not apply `restart: unless-stopped` to a container that it has killed itself.
+  const controls = containerControls(docker, containerOf);
+  const refuse = (): Promise<never> => Promise.reject(composeRefusal(attempt));
+  const cluster: ComposeCluster = {
+    ...controls,
+    config,
+    up: refuse,
+    down: refuse,
+    startEmpty: refuse,
+    copyData: refuse,
+
+    async lives() {
+      const now = await listNodes();
+      return Object.fromEntries(ids.map((id) => [id, findById(now, id)?.life ?? 'stopped']));
+    },
+
+    async inspect() {
+      const now = await listNodes();
+      return { isReplaced: identityOf(now) !== identityOf(nodes), cutOff: now.filter(isCutOff).map(({ id }) => id) };
+    },
+
+    async start(id) {
+      // After a crash, Docker is already restarting the container.
+      if (!findById(await listNodes(), id)?.isRunning)
+        await containerOf(id)
+          .start()
+          .catch(toDockerError(t('do-start', { node: id })));
+      const started = config.nodes.filter((node) => node.id === id);
+      await waitForNodes(cluster, started, neverAborted);
+    },
+
+    async logs(id, write, until) {
+      if (findById(nodes, id)) await controls.logs(id, write, until);
+    },
+
+    async partition(groups) {
+      await cutOff(docker, project, await listNodes(), chooseCutOffNodes(ids, groups)).catch(
+        toDockerError(t('do-cut')),
+      );
+    },
+
+    async heal() {
+      await cutOff(docker, project, await listNodes(), []).catch(toDockerError(t('do-heal')));
+    },
+  };
+  return cluster;
+}
+
+/** Includes the peers without a container, with port 0, because the majority depends on them too. */
+function createConfig({ peers, lineup, timeoutFactor }: ComposeNode, nodes: readonly ComposeNode[]): ClusterConfig {
+  const ids = new Set([...peers, ...nodes.map(({ id }) => id)]);
+  return {
+    name: 'compose',
+    runtime: 'docker',
+    isCompose: true,
+    nodes: [...ids].map((id) => ({ id, http: findById(nodes, id)?.port ?? 0, raft: raftPort })),
+    lineup,
+    timeoutFactor,
+  };
+}
+
+const findById = (nodes: readonly ComposeNode[], id: string): ComposeNode | undefined =>
+  nodes.find((node) => node.id === id);
+
+const identityOf = (nodes: readonly ComposeNode[]): string => nodes.map(({ container }) => container.id).join();

@@ -1,0 +1,119 @@
+/** Finds the containers that Docker Compose has created for the compose file in a folder. */
+import { existsSync, realpathSync } from 'node:fs';
+import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/workshop/errors';
+import type { Lineup } from '@weekend/workshop/lineup';
+import type Docker from 'dockerode';
+import { projectNames, projectVariable } from '../compose/project-name.ts';
+import { httpPort, pathOutside } from '../container.ts';
+import { toNodeState } from '../docker/container-controls.ts';
+import { engine } from '../docker/engine.ts';
+import { ignoreNotFound } from '../docker/errors.ts';
+import type { NodeState } from '../running-cluster.ts';
+
+/** What Compose has set when it created a container. */
+interface ContainerSettings {
+  id: string;
+  /** Its fixed IP address in the network of the cluster. */
+  address: string;
+  /** The port of its HTTP API on this computer, or 0 if the compose file names none. */
+  port: number;
+  timeoutFactor: number;
+  /** The files of this computer that the node runs. */
+  lineup: Lineup;
+  /** All nodes of the compose file. */
+  peers: string[];
+}
+
+export interface ComposeNode extends ContainerSettings {
+  container: Docker.Container;
+  project: string;
+  /** The address of its HTTP API. Missing unless it is running. */
+  url: string | undefined;
+  /** Also true while it is paused, and while Docker restarts it after a crash. */
+  isRunning: boolean;
+  life: NodeState;
+  /** The names of the Docker networks to which it is connected. */
+  networks: string[];
+}
+
+const folderLabel = 'com.docker.compose.project.working_dir';
+const projectLabel = 'com.docker.compose.project';
+/** Marks a container of `docker compose run`. */
+const oneOffLabel = 'com.docker.compose.oneoff';
+
+/** Throws a `UserError` if there are no containers. */
+export async function findComposeNodes(folder: string, attempt: string): Promise<[ComposeNode, ...ComposeNode[]]> {
+  const [first, ...others] = await listComposeNodes(await engine(attempt, '--compose'), folder, attempt);
+  if (!first) throw new UserError(t('compose-no-containers', { attempt, folder }));
+  return [first, ...others];
+}
+
+/** Returns the nodes that have a container, in the order of their numbers. */
+export async function listComposeNodes(docker: Docker, folder: string, attempt: string): Promise<ComposeNode[]> {
+  const all = await docker.listContainers({ all: true, filters: { label: [folderLabel] } });
+  const ofFolder = all.filter(
+    ({ Labels }) => realPath(String(Labels[folderLabel])) === realPath(folder) && Labels[oneOffLabel] !== 'True',
+  );
+  const found = (await Promise.all(ofFolder.map((info) => readNode(docker, info)))).flat();
+  const selected = selectProject(
+    found.map(({ project }) => project),
+    folder,
+    attempt,
+  );
+  const nodes = found.filter(({ project }) => project === selected);
+  return nodes.sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
+}
+
+/** Returns the project that Compose uses in the folder, or else the only one. `docker compose -p NAME` can have created others. */
+export function selectProject(found: readonly string[], folder: string, attempt: string): string | undefined {
+  const projects = [...new Set(found)].sort();
+  const current =
+    process.env[projectVariable] || projectNames(realPath(folder)).find((name) => projects.includes(name));
+  if (current || projects.length < 2) return current ?? projects[0];
+  throw new UserError(t('compose-several-projects', { attempt, folder, projects: projects.join(', ') }));
+}
+
+/** By the container's id. The settings never change, and the Cluster page lists the nodes several times per second. */
+const knownSettings = new Map<string, ContainerSettings | undefined>();
+
+/** Returns an empty list for a service that is not a node, and for a container that has just been removed. */
+async function readNode(docker: Docker, info: Docker.ContainerInfo): Promise<ComposeNode[]> {
+  const { Id, Labels, State, Ports, NetworkSettings } = info;
+  const container = docker.getContainer(Id);
+  if (!knownSettings.has(Id)) knownSettings.set(Id, await container.inspect().then(readSettings, ignoreNotFound));
+  const settings = knownSettings.get(Id);
+  if (!settings) return [];
+  const openPort = Ports?.find(({ PrivatePort }) => PrivatePort === httpPort)?.PublicPort;
+  const node: ComposeNode = {
+    ...settings,
+    container,
+    project: String(Labels[projectLabel]),
+    port: openPort ?? settings.port,
+    url: openPort ? `http://127.0.0.1:${openPort}` : undefined,
+    isRunning: ['running', 'paused', 'restarting'].includes(State),
+    life: toNodeState(State),
+    networks: Object.keys(NetworkSettings?.Networks ?? {}),
+  };
+  return [node];
+}
+
+function readSettings({ Config, HostConfig }: Docker.ContainerInspectInfo): ContainerSettings | undefined {
+  const id = valueIn(Config.Cmd, '--id');
+  const [stages, store, peers] = ['STAGES', 'STORE', 'PEERS'].map((name) => valueIn(Config.Env, `WEEKEND_${name}`));
+  if (!id || !stages || !store || !peers) return undefined;
+  const files = Object.entries<string>({ ...JSON.parse(stages), 'log-store': store });
+  return {
+    id,
+    address: valueIn(peers.split(','), id)?.split(':')[0] ?? '',
+    port: Number(HostConfig.PortBindings?.[`${httpPort}/tcp`]?.[0]?.HostPort) || 0,
+    timeoutFactor: Number(valueIn(Config.Env, 'WEEKEND_TIMEOUT_FACTOR')) || 1,
+    lineup: Object.fromEntries(files.map(([stage, file]) => [stage, pathOutside(file)])),
+    peers: peers.replace(/=[^,]*/g, '').split(','),
+  };
+}
+
+const valueIn = (list: readonly string[] | null, name: string): string | undefined =>
+  list?.find((each) => each.startsWith(`${name}=`))?.slice(name.length + 1);
+
+const realPath = (path: string): string => (existsSync(path) ? realpathSync(path) : path);

@@ -1,0 +1,46 @@
+/** The operations on a node's container that are the same for `cluster up` and for Docker Compose. */
+import type Docker from 'dockerode';
+import type { NodeState, RunningCluster } from '../running-cluster.ts';
+import { ignoreNotFound } from './errors.ts';
+import { leaveInTurn } from './leave-in-turn.ts';
+import { printLog } from './log-stream.ts';
+
+type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'logs'>;
+
+/** The maximum time for a node to stop before it is killed, in seconds. */
+const stopTimeoutSeconds = 5;
+
+export function containerControls(docker: Docker, container: (id: string) => Docker.Container): ContainerControls {
+  const isRunning = async (id: string): Promise<boolean> =>
+    (await container(id).inspect().catch(ignoreNotFound))?.State.Running ?? false;
+  return {
+    kill: (id) =>
+      leaveInTurn(async () => {
+        if (!(await isRunning(id))) return;
+        await container(id).kill({ signal: 'SIGKILL' });
+        await container(id).wait({ condition: 'not-running' });
+      }),
+
+    stop: (id) =>
+      leaveInTurn(async () => {
+        if (await isRunning(id)) await container(id).stop({ t: stopTimeoutSeconds });
+      }),
+
+    async pause(id) {
+      await container(id).pause();
+    },
+
+    async resume(id) {
+      await container(id).unpause();
+    },
+
+    // Ignores a missing container, because the user may have removed it.
+    logs: (id, write, until) => printLog(docker, container(id), write, until).catch(ignoreNotFound),
+  };
+}
+
+/** Converts Docker's container state. A missing container counts as stopped. */
+export function toNodeState(state: string | undefined): NodeState {
+  if (state === 'running') return 'running';
+  return state === 'paused' ? 'paused' : 'stopped';
+}
