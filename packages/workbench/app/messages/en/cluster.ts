@@ -4,6 +4,7 @@ export const cluster = {
   looking: 'Looking for a cluster …',
   leads: (node: string, term: number) => `${node} is the leader of term ${term}`,
   nobodyLeads: 'No leader',
+  ownProtocolTitle: (running: number, count: number) => `Your protocol runs on ${running} of ${count} nodes`,
   startingTitle: 'The nodes are starting …',
   sealed: 'sealed',
   sealedTitle: 'The cluster is sealed',
@@ -33,6 +34,7 @@ export const cluster = {
   stands: (node: string, term: unknown) => `${node} starts an election for term ${term}`,
   stepsDown: (node: string, term: unknown) => `${node} steps down in term ${term}`,
 
+  running: 'running',
   stopped: 'stopped',
   starting: 'starting',
   follows: (leader: string) => `follows ${leader}`,
@@ -55,6 +57,8 @@ export const cluster = {
 
   clients: 'Clients',
   noClients: 'This cluster accepts no client requests, because the key-value stage is not written yet.',
+  ownRoutes: (url: string) =>
+    `Send JSON to a node with POST ${url}/message, and read its whole state with GET ${url}/state.`,
   answered: 'Requests per second',
   untilAnswer: 'Latency in milliseconds',
   noAnswers: 'no responses',

@@ -16,7 +16,9 @@ export const Charts = () => {
     return (
       <section class="card charts" aria-label={w.clients}>
         <h2>{w.clients}</h2>
-        <p class="quiet">{w.noClients}</p>
+        <p class="quiet">
+          {cluster.value?.runsOwnProtocol ? w.ownRoutes(String(cluster.value.nodes[0]?.url)) : w.noClients}
+        </p>
       </section>
     );
   return (

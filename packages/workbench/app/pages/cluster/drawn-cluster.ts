@@ -16,7 +16,7 @@ function toDrawnNode({ id, life }: NodeView, state: NodeState | undefined, view:
   if (life === 'stopped' && !isStarting) return { ...unknown, role: 'down', note: w.stopped };
   if (!state) return { ...unknown, role: 'member', note: isPaused ? frame.paused : sealed ? w.sealed : w.starting };
   // The file of `cluster up --protocol` has no role, term or log.
-  if (state.summary) return { ...unknown, role: 'member', note: isPaused ? frame.paused : undefined };
+  if (view.runsOwnProtocol) return { ...unknown, role: 'member', note: isPaused ? frame.paused : undefined };
   // A node reports only the terms of its last entries.
   const terms: readonly number[] = Array.isArray(state.lastTerms) ? state.lastTerms : [];
   const knownFrom = Number(state.lastIndex) - terms.length + 1;

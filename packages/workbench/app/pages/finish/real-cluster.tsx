@@ -104,12 +104,12 @@ async function readKey(expected: string): Promise<ConfirmedWrite['survival']> {
 }
 
 /** Reads the progress from the cluster itself, so that it survives a reload. Throws if the guide cannot continue with this cluster. */
-function findProgress({ nodes, writes, sealed, groups }: ClusterView): Progress {
+function findProgress({ nodes, writes, sealed, groups, runsOwnProtocol }: ClusterView): Progress {
   const running = nodes.filter(({ life }) => life === 'running').length;
   const own = writes.filter((write) => write.key === key);
   const write = own.findLast(({ hasSurvived }) => hasSurvived) ?? own.at(-1);
   const phase = findPhase(write, running);
-  if (!phase || nodes.length !== nodeCount || sealed || groups.length > 0)
+  if (!phase || nodes.length !== nodeCount || sealed || runsOwnProtocol || groups.length > 0)
     throw new Error(words.peek().finish.otherCluster);
   return { phase, value: write?.value ?? '', killed: write?.killedLeader, survival: write?.survival };
 }
