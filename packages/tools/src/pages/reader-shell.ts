@@ -17,6 +17,7 @@ export class ReaderShell {
   readonly #firstPort: number;
   readonly #exports: string[] = [];
   #unsealKeys: string[] = [];
+  #kills = 0;
 
   constructor(folder: string, firstPort: number) {
     this.#folder = folder;
@@ -27,6 +28,7 @@ export class ReaderShell {
   async run(line: string, signal?: AbortSignal): Promise<{ succeeded: boolean; output: string }> {
     const script = ['exec 2>&1', ...this.#exports, this.#adapt(line)].join('\n');
     if (line.startsWith('export ')) this.#exports.push(this.#adapt(line));
+    if (line.includes('cluster kill')) this.#kills++;
     const child = spawn('sh', ['-c', script], { cwd: this.#folder, env: this.#environment(), detached: true });
     const stop = (): void => void process.kill(-(child.pid as number), 'SIGTERM');
     signal?.addEventListener('abort', stop);
@@ -43,7 +45,9 @@ export class ReaderShell {
     signal?.removeEventListener('abort', stop);
     this.#unsealKeys = output.match(/^Unseal Key .*/gm) ?? this.#unsealKeys;
     const showsDifference = code === 1 && line.includes('weekend diff') && output.includes('\n@@');
-    return { succeeded: code === 0 || wasStopped || showsDifference, output };
+    // The README's demo ends with three killed nodes.
+    const showsMinority = code === 1 && this.#kills === 3 && output.includes('Nothing commits: 2 of 5 voters');
+    return { succeeded: code === 0 || wasStopped || showsDifference || showsMinority, output };
   }
 
   #adapt(line: string): string {

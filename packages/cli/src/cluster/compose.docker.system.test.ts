@@ -1,0 +1,77 @@
+/** Tests the commands and the Cluster page's controller with a real cluster of Docker Compose. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { generate } from '@weekend/cluster/compose/generate';
+import type { ClusterCommand, ClusterController, ClusterListener } from '@weekend/workbench/server';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { startWorkspace } from '../../testing/cluster-workspace.ts';
+import { expectExit } from '../../testing/own-protocol-cluster.ts';
+
+const polling = { timeout: 120_000 };
+
+/** Starts three nodes, and removes them after the test. */
+async function startCompose(folder: string, port: number): Promise<void> {
+  const subnet = `10.${port % 200}.${Math.floor(port / 200) % 200}.0/24`;
+  const output = join(folder, 'docker-compose.yml');
+  await generate(['3', '--use-docker', `--output=${output}`, `--base-port=${port}`, `--subnet=${subnet}`]);
+  const hasPlugin = spawnSync('docker', ['compose', 'version']).status === 0;
+  const compose = (...words: string[]): unknown =>
+    execFileSync(hasPlugin ? 'docker' : 'docker-compose', hasPlugin ? ['compose', ...words] : words, {
+      cwd: folder,
+      stdio: 'pipe',
+    });
+  onTestFinished(() => {
+    // `down` would stop all containers at once, which can deadlock the engine.
+    for (const id of ['node1', 'node2', 'node3']) compose('stop', id);
+    compose('down', '--volumes');
+  }, polling.timeout);
+  compose('up', '-d', '--build');
+}
+
+/** Loads the controller of the copy, so that it never finds a cluster of this repository. */
+async function openController(folder: string): Promise<ClusterController> {
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
+  onTestFinished(() => cwd.mockRestore());
+  return (await import(join(folder, 'packages/cli/src/workbench/cluster-controller.ts'))).clusterController();
+}
+
+test('the commands and the page control a Compose cluster, and keep its data', {
+  timeout: 600_000,
+  tags: ['docker', 'compose'],
+}, async () => {
+  const workspace = await startWorkspace({ DOCKER_HOST: process.env.DOCKER_HOST });
+  const succeed = (command: string): Promise<string> => expectExit(workspace, 0, command);
+  await startCompose(workspace.folder, workspace.basePort);
+  onTestFinished(async () => void (await workspace.cluster('heal')), polling.timeout);
+  const page = await openController(workspace.folder);
+  const click = (command: ClusterCommand): Promise<string> => page.obey(command, {} as ClusterListener);
+  const readFromNode1 = async (path: string): Promise<string> =>
+    (await fetch(`http://127.0.0.1:${workspace.basePort}${path}`)).text();
+  await expect.poll(() => succeed('status'), polling).toMatch(/node\d leader .*docker compose down/);
+  expect(await succeed('logs node2')).toContain('node2 up');
+
+  await succeed('partition node1');
+  await expect.poll(() => readFromNode1('/status'), polling).toMatch(/"leader":\s*null/);
+  await expect.poll(() => click({ kind: 'put', key: 'a', value: 'x' }), polling).toContain('a was written');
+  expect(await page.readView()).toMatchObject({ isCompose: true, groups: [['node1']], writes: [{ key: 'a' }] });
+  await succeed('kill node1');
+  await click({ kind: 'heal' });
+  await succeed('start node1');
+  await expect.poll(() => readFromNode1('/v1/kv/a?raw&stale'), polling).toBe('x');
+
+  await succeed(`up 1 --lineup reference --base-port ${workspace.basePort + 3}`);
+  expect(await succeed('status')).toMatch(/n1 leader .*Compose runs a second cluster/);
+  expect(await page.readView()).toMatchObject({ nodes: [{ id: 'n1' }], writes: [] });
+  await succeed('down');
+
+  for (const command of ['down', 'stop', 'add', 'remove node3', 'replace node3'])
+    expect(await expectExit(workspace, 2, command)).toMatch(/Compose runs this cluster.*"docker compose/);
+  await expect(click({ kind: 'down' })).rejects.toThrow('"docker compose down"');
+  await expect.poll(() => click({ kind: 'get', key: 'a' }), polling).toBe('a = x');
+
+  for (const node of ['node1', 'node2', 'node3']) await click({ kind: 'kill', node });
+  expect(await expectExit(workspace, 1, 'status')).toContain('Continue with "docker compose up -d"');
+  // Only a page that has shown the nodes keeps them. A new one offers to start a cluster.
+  expect(await page.readView()).toMatchObject({ isCompose: true, groups: [] });
+  expect(await (await openController(workspace.folder)).readView()).toBeUndefined();
+});

@@ -1,0 +1,102 @@
+/** Tests which containers a Compose cluster controls, and what it asks of Docker. The engine is a mock. */
+import type Docker from 'dockerode';
+import { expect, test } from 'vitest';
+import type { ComposeCluster } from '../running-cluster.ts';
+import { composeCluster } from './compose-cluster.ts';
+import { chooseCutOffNodes } from './cut-off.ts';
+
+/** Returns a container whose id is `FOLDER/NODE`. All folders use the same project name. */
+const container = (
+  folder: string,
+  node: string,
+  { network = 'cluster', State = 'running', oneOff = 'False' } = {},
+): object => ({
+  Id: `${folder}/${node}`,
+  State,
+  Labels: {
+    'com.docker.compose.project': 'demo',
+    'com.docker.compose.project.working_dir': folder,
+    'com.docker.compose.oneoff': oneOff,
+  },
+  NetworkSettings: { Networks: { [`demo_${network}`]: {} } },
+});
+
+const Env = [
+  'WEEKEND_STAGES={}',
+  'WEEKEND_STORE=/app/store.ts',
+  'WEEKEND_PEERS=node1=10.0.0.2:7000,node2=10.0.0.3:7000,node3=10.0.0.4:7000',
+];
+
+/** Opens the cluster of the folder `here`. `changes` receives each request that changes something. */
+async function open(containers: object[]): Promise<{ cluster: ComposeCluster; changes: string[] }> {
+  const changes: string[] = [];
+  const docker = {
+    listContainers: async () => containers,
+    getContainer: (id: string) => ({
+      id,
+      inspect: async () => ({
+        Config: { Cmd: [`--id=${id.split('/')[1]}`], Env },
+        HostConfig: { PortBindings: { '8080/tcp': [{ HostPort: `900${id.at(-1)}` }] } },
+      }),
+      pause: async () => changes.push(`pause ${id}`),
+    }),
+    getNetwork: (id: string) => ({
+      id,
+      inspect: async () => ({}),
+      connect: async ({ Container, EndpointConfig }: Docker.NetworkConnectOptions) =>
+        changes.push(`${Container} joins ${id} at ${EndpointConfig?.IPAMConfig?.IPv4Address ?? 'any address'}`),
+      disconnect: async ({ Container }: Docker.NetworkConnectOptions) => changes.push(`${Container} leaves ${id}`),
+    }),
+  };
+  return { cluster: (await composeCluster(docker as unknown as Docker, 'here', 'test')) as ComposeCluster, changes };
+}
+
+test('the containers of another folder and of `docker compose run` are no cluster', async () => {
+  const { cluster } = await open([container('other', 'node1'), container('here', 'node1', { oneOff: 'True' })]);
+  expect(cluster).toBeUndefined();
+});
+
+test('a node without a container counts as stopped, even if another folder has a node with its name', async () => {
+  const { cluster, changes } = await open([
+    container('other', 'node1'),
+    container('other', 'node3'),
+    container('here', 'node2', { State: 'restarting' }),
+    container('here', 'node1'),
+  ]);
+  expect(await cluster.lives()).toEqual({ node1: 'running', node2: 'stopped', node3: 'stopped' });
+  expect(cluster.config.nodes.map(({ http }) => http)).toEqual([9001, 9002, 0]);
+  await cluster.pause('node1');
+  await cluster.logs('node3', () => {});
+  await expect(cluster.start('node3')).rejects.toThrow('"docker compose up -d node3"');
+  await expect(cluster.down()).rejects.toThrow('Docker Compose runs this cluster');
+  expect(changes).toEqual(['pause here/node1']);
+});
+
+test('a new partition replaces the earlier one, and restores the fixed address', async () => {
+  const containers = [
+    container('here', 'node1', { network: 'cut-off' }),
+    container('here', 'node2'),
+    container('here', 'node3'),
+  ];
+  const { cluster, changes } = await open(containers);
+  expect(await cluster.inspect()).toEqual({ isReplaced: false, cutOff: ['node1'] });
+  await cluster.partition([['node3']]);
+  expect(changes).toEqual([
+    'here/node1 joins demo_cluster at 10.0.0.2',
+    'here/node1 leaves demo_cut-off',
+    'here/node3 joins demo_cut-off at any address',
+    'here/node3 leaves demo_cluster',
+  ]);
+  containers.pop();
+  expect(await cluster.inspect()).toMatchObject({ isReplaced: true });
+});
+
+test('the largest side keeps its network, and only a second side with several nodes is refused', () => {
+  const choose = (...groups: string[]): string =>
+    chooseCutOffNodes(
+      [...'abcde'],
+      groups.map((group) => [...group]),
+    ).join('');
+  expect([choose('a'), choose('a', 'b'), choose('abcd'), choose('abcde')]).toEqual(['a', 'ab', 'e', '']);
+  expect(() => choose('abc')).toThrow(/cluster partition d e".*cluster scenario partition/);
+});
