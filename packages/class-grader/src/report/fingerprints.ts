@@ -6,7 +6,7 @@ import { parseSource } from '@weekend/workshop/parse-source';
 import { isUnwrittenMethod } from '@weekend/workshop/untouched-stub';
 import type { AnyNode } from 'acorn';
 
-const sequenceLength = 8;
+export const sequenceLength = 8;
 
 /** Returns no fingerprints for a file with a syntax error. `knownNames`: the names of properties that keep their meaning. */
 export function fingerprints(text: string, knownNames: ReadonlySet<string>): string[] {

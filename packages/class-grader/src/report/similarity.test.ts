@@ -6,6 +6,7 @@ import { readTask } from '@weekend/workshop/task';
 import { election, submission } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
+import { typeIntoStub } from '../../testing/type-into-stub.ts';
 import { findSimilarCode } from './similarity.ts';
 
 const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
@@ -30,24 +31,52 @@ test('where the task dictates most of the code, only a copy is listed', () => {
   expect(compare(stage, own, disguise(own)).similar).toMatchObject([{ similarity: 1 }]);
 });
 
-test.each(['election', 'kv-store'])(
-  '%s: identical files are listed, unless they are the stub or a checkpoint',
-  (name) => {
-    const stage = findStage(name, 'test');
-    const given = [
-      workspacePaths.originalStub(stage),
-      ...checkpointFiles(stage)
-        .slice(0, 1)
-        .map((file) => read(file)),
-    ];
-    for (const text of given) {
-      const [crlf, own] = [text.replaceAll('\n', '\r\n'), `${text}// mine\n`];
-      expect(compare(stage, text, crlf, crlf, own, own).similar).toMatchObject([
-        { students: ['s3', 's4'], similarity: 1 },
-      ]);
-    }
-  },
-);
+test.each(builtInStages)('$name: two students who type the same lines of each step are not listed', (stage) => {
+  const typed = checkpointFiles(stage).map((file) => typeIntoStub(stage, read(file)));
+  for (const [step, text] of [workspacePaths.originalStub(stage), ...typed].entries()) {
+    const varied = `${text.replace(' === ', ' == ')}// mine\n`;
+    expect(compare(stage, text, text, varied, varied).similar, `step ${step}`).toEqual([]);
+  }
+});
+
+test('the short main path of stage 01 is listed only with many choices of its author', () => {
+  const stage = findStage('concurrency', 'test');
+  const natural = `export const concurrency = {
+    async oneAfterAnother(tasks) {
+      const results = [];
+      for (const task of tasks) { const result = await task(); results.push(result); }
+      return results;
+    },
+    async allAtOnce(tasks) {
+      const promises = [];
+      for (const task of tasks) promises.push(task());
+      return await Promise.all(promises);
+    },
+    async incrementUnsafely(cell) { const value = await cell.read(); await cell.write(value + 1); },
+    async incrementSafely(cell, lock) {
+      await lock.run(async () => { const value = await cell.read(); await cell.write(value + 1); });
+    },
+  };`;
+  const own = natural.replaceAll(/\b(results?|promises|tasks?|value|cell|lock)\b/g, 'my_$1');
+  expect(compare(stage, natural, natural, own, own).similar).toMatchObject([{ students: ['s2', 's3'] }]);
+});
+
+test('a copy of a whole stage with its author’s names is listed, also with a comment and other line ends', () => {
+  const stage = findStage('kv-store', 'test');
+  const typed = typeIntoStub(stage, read(checkpointFiles(stage).at(-1) ?? ''));
+  const own = typed.replaceAll(/\b(item|reader|writer|latest)\b/g, 'my_$1');
+  expect(compare(stage, own, `// mine\n${own}`.replaceAll('\n', '\r\n'), typed).similar).toMatchObject([
+    { students: ['s0', 's1'], similarity: 1 },
+  ]);
+});
+
+test('an unfinished stage is listed only with much code of its author', () => {
+  const [little = '', much = ''] = ['election-a', 'election-b'].map(
+    (name) => `${written(name)}\nnotWritten('onLeaderHeard');`,
+  );
+  const shorter = little.replace(/^ {2}onRequestVoteReply.*^\}$/ms, '};');
+  expect(compare(election, shorter, shorter, much, much).similar).toMatchObject([{ students: ['s2', 's3'] }]);
+});
 
 test('a copy of the election with an added helper is listed', () => {
   const own = written('election-a');

@@ -1,10 +1,11 @@
 /**
  * Finds similar submissions of a stage. The similarity is the share of common fingerprints (Jaccard index), in any file of the
- * stage. Between two students, the code of the stub, the task and the checkpoints does not count. Identical files are
- * always listed, unless they equal the stub or a checkpoint.
+ * stage. Between two students, the code of the stub, the task and the checkpoints does not count. A false listing is worse
+ * than a missed copy, so even identical files are listed only if their authors had many choices.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { findUnwritten, withoutComments } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
 import { checkpointFiles, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
@@ -12,7 +13,7 @@ import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
 import type { ClassReport, SimilarPair, Source } from './document.ts';
-import { fingerprints, sampleFingerprints } from './fingerprints.ts';
+import { fingerprints, sampleFingerprints, sequenceLength } from './fingerprints.ts';
 
 /** A match is listed from this similarity on, if both sides have at least `size` fingerprints. */
 interface Threshold {
@@ -27,6 +28,17 @@ const dictatedThreshold: Threshold = { ...ownCodeThreshold, similarity: 0.95 };
 /** The task leads to the code of the last checkpoint, so only a long and almost exact copy of it means something. */
 const checkpointThreshold: Threshold = { similarity: 0.8, size: 200 };
 const maxPairsPerStage = 50;
+/** A finished main path with fewer fingerprints, such as that of stage 01, has only a few natural solutions. */
+const minLongSize = 150;
+/**
+ * What a file needs to be listed with another student's file: `size` own fingerprints, or, if both files have identical code,
+ * `choices` places or names that differ from the given code. Students often write the same lines for a few steps.
+ */
+const minOwnCode = {
+  long: { size: ownCodeThreshold.size, choices: 4 },
+  short: { size: 100, choices: 12 },
+  unfinished: { size: 100, choices: Number.POSITIVE_INFINITY },
+};
 
 type Prints = ReadonlySet<string>;
 type Match = Pick<SimilarPair, 'similarity' | 'sizes'>;
@@ -47,13 +59,21 @@ export function findSimilarCode(sources: readonly Source[]): Pick<ClassReport, '
 }
 
 function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassReport, 'similar' | 'likeReference'> {
-  const { printsOf, taskSize, given, givenTexts, lastCheckpoint, reference } = readGivenCode(stage);
+  const { printsOf, taskSize, given, givenWords, lastCheckpoint, reference } = readGivenCode(stage);
   const all = [...new Map(sources.map(({ student, file }) => [student, file]))].map(([student, file]) => {
     const texts = readFilesBelow(dirname(file)).map(({ text }) => text);
     const written = printsOf(texts);
-    return { student, text: withoutSpaces(texts.join('')), written, own: without(written, given) };
+    const own = without(written, given);
+    const code = withoutComments(texts.join('\n'));
+    // A file with a syntax error has no fingerprints.
+    const isFinished = written.size > 0 && findUnwritten(stage, code).every(({ isGoingFurther }) => isGoingFurther);
+    const choices = own.size / sequenceLength + without(wordsOf(code), givenWords).size;
+    const length = written.size >= minLongSize ? 'long' : 'short';
+    const needed = minOwnCode[isFinished ? length : 'unfinished'];
+    return { student, text: withoutSpaces(code), written, own, choices, needed };
   });
-  const groups = [...Map.groupBy(all, ({ own }) => [...own].sort().join()).values()].map(
+  const comparable = all.filter(({ own, needed }) => own.size >= needed.size);
+  const groups = [...Map.groupBy(comparable, ({ own }) => [...own].sort().join()).values()].map(
     (equal): Group => ({ students: equal.map(({ student }) => student), prints: equal[0]?.own ?? new Set() }),
   );
   const compare = (a: Group, b: Group): SimilarPair[] => {
@@ -64,8 +84,8 @@ function compareStage(stage: Stage, sources: readonly Source[]): Pick<ClassRepor
   };
   const pairs = groups.flatMap((a, i) => groups.slice(i + 1).flatMap((b) => compare(a, b)));
   // A group with enough code is listed as a whole.
-  const short = all.filter(({ text, own }) => own.size < ownCodeThreshold.size && !givenTexts.includes(text));
-  const identical = [...Map.groupBy(short, ({ text }) => text).values()].flatMap((equal): SimilarPair[] => {
+  const mostlyGiven = all.filter(({ own, choices, needed }) => own.size < needed.size && choices >= needed.choices);
+  const identical = [...Map.groupBy(mostlyGiven, ({ text }) => text).values()].flatMap((equal): SimilarPair[] => {
     const [students, size] = [equal.map(({ student }) => student), equal[0]?.own.size ?? 0];
     return students.length > 1
       ? [{ stage: stage.name, students, groups: [students], similarity: 1, sizes: [size, size] }]
@@ -92,8 +112,8 @@ interface GivenCode {
   taskSize: number;
   /** The code of all checkpoints. */
   given: Prints;
-  /** The stub and the checkpoints, without white space. */
-  givenTexts: readonly string[];
+  /** The words of the stub, the task and the checkpoints. */
+  givenWords: ReadonlySet<string>;
   lastCheckpoint: Prints;
   /** The code that only the reference solution has. */
   reference: Prints;
@@ -105,11 +125,10 @@ function readGivenCode(stage: Stage): GivenCode {
   const known = givenCode.get(stage);
   if (known) return known;
   const referenceText = readFileSync(referenceFile(stage), 'utf8');
-  const knownNames = new Set(referenceText.split(/\W+/));
-  const inTask = new Set([
-    ...fingerprints(workspacePaths.originalStub(stage), knownNames),
-    ...sampleFingerprints(readTextIfExists(join(root, taskFile(stage, 'en'))) ?? '', knownNames),
-  ]);
+  const knownNames = new Set(wordsOf(referenceText));
+  const stub = workspacePaths.originalStub(stage);
+  const task = readTextIfExists(join(root, taskFile(stage, 'en'))) ?? '';
+  const inTask = new Set([...fingerprints(stub, knownNames), ...sampleFingerprints(task, knownNames)]);
   const printsOf = (texts: readonly string[]): Prints =>
     without(
       texts.flatMap((text) => fingerprints(text, knownNames)),
@@ -121,13 +140,15 @@ function readGivenCode(stage: Stage): GivenCode {
     printsOf,
     taskSize: inTask.size,
     given,
-    givenTexts: [workspacePaths.originalStub(stage), ...checkpoints].map(withoutSpaces),
+    givenWords: new Set([stub, task, ...checkpoints].flatMap(wordsOf)),
     lastCheckpoint: printsOf(checkpoints.slice(-1)),
     reference: without(printsOf([referenceText]), given),
   };
   givenCode.set(stage, code);
   return code;
 }
+
+const wordsOf = (text: string): string[] => text.match(/\w+/g) ?? [];
 
 /** Editors change the ends of lines and the indentation. */
 const withoutSpaces = (text: string): string => text.replaceAll(/\s/g, '');
