@@ -1,4 +1,5 @@
 /** Tests what a second run into the same folder keeps, changes and prints. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSmallClass, solution } from '../../testing/small-class.ts';
@@ -18,8 +19,9 @@ test('a second run uses the settings of the first, and lists each change', async
   await run({ roster: roster(''), seed: 77, stage: ['election', 'gossip'] });
   roster('10.00');
   handIn(0);
-  const { text, grade } = await run();
+  const { text, grade, report } = await run();
   expect(grade).toBe('0');
+  for (const lines of [report.changes, report.warnings]) expect(lines?.at(-1)).toContain('gradebook-1.csv');
   expect(text).toMatch(/election, gossip \(as in the last run\)\n.*roster.csv \(as in.*Seed: 77 \(as in/s);
   expect(text).toMatch(/Ada: 10 of 200 in the last run, now 0 of 200.\nAda: the gradebook changes 10 to 0/);
   expect(readFileSync(result('outdated/gradebook-1.csv'), 'utf8')).toContain('s0044,10');
@@ -246,4 +248,18 @@ test('a new column is named if the roster has a similar one', async () => {
   const { run, write } = createClass();
   const { text } = await run({ roster: write('roster.csv', 'Name,Login,Raft project,Lab\nAda,s0044,,') });
   expect(text).toMatch(/new column "Raft Weekend".* has "Raft project"\. .*--column/);
+});
+
+test.each([
+  ['overrides: { student: s0044, mark: 55, reason: appeal }', true],
+  ['deadline: 2026-12-01\ntimezone: UTC\nextensions: { s0044: 2026-12-02 }', true],
+  ['scale: 20', false],
+])('the rules %j cause a warning only if they name students and Git tracks them', async (rules, hasNames) => {
+  const { write, run, result } = createClass();
+  const course = write('course.yaml', `stages: 3\n${rules}`);
+  const warnsAfter = async (...args: string[]) => {
+    execFileSync('git', args, { cwd: result('..'), stdio: 'ignore' });
+    return (await run({ course })).report.warnings?.some((line) => line.startsWith(`Git tracks ${course}`));
+  };
+  expect([await warnsAfter('init'), await warnsAfter('add', course)]).toEqual([false, hasNames]);
 });

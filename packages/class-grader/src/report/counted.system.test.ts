@@ -1,6 +1,8 @@
 /** Tests that the pages, the terminal and the advice describe the course that was taught. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { findStage } from '@weekend/workshop/stages';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 import { createSmallClass } from '../../testing/small-class.ts';
 import type { SubmissionGrader } from '../graders.ts';
@@ -26,6 +28,7 @@ const grader: SubmissionGrader = async ({ stage, file }) => {
 async function run(files: Record<string, string>, rules?: string, options: MarkingOptions = {}) {
   const { write, result } = createSmallClass();
   for (const [path, passes] of Object.entries(files)) write(`class/${path}.ts`, `export const passes = '${passes}';`);
+  write('class/ada/scheduling.ts', workspacePaths.originalStub(findStage('scheduling', 'test')));
   const plan = await planRun(
     result('../class'),
     { ...options, ...(rules && { course: write('course.yaml', rules) }) },
@@ -104,7 +107,7 @@ test('the mark follows the name, the weights are stated, and a mistake is short 
   const rules = 'stages: { 1: 2, 3: 1 }\nbest: { count: 1, of: 7-8 }\nmilestones: main-path';
   const page = (await run({ 'ada/concurrency': 'main', 'ada/election': 'none' }, rules)).read('class.html');
   const cells = page.match(/<td.*?<\/td>/gs)?.map((cell) => cell.replaceAll(/<.*?>/gs, ''));
-  expect(cells?.slice(0, 5)).toEqual(['ada', '50 of 100', '18 of 218', '18', '0 Step 1 mistake']);
+  expect(cells?.slice(0, 5)).toEqual(['adabest: snapshots', '50 of 100', '18 of 218', '18', '0 Step 1 mistake']);
   expect(page).toContain('01 × 2; 03 × 1; each of the best 1 of 07, 08 × 1.');
   expect(page).not.toContain('class="bad"');
 });
@@ -126,3 +129,33 @@ test.each(['days-late: 1', 'days-late: 0', 'mark: 50'])(
     expect(printed).toContain('nothing is deducted for: ben.');
   },
 );
+
+test('a row shows the points of overrides and the best stages, and JSON and CSV keep the tests’ points', async () => {
+  const overrides = ['stage: 1, points: 17', 'stage: 7, points: 30', 'stage: 3, points: 0'].map(
+    (rule) => `{ student: ada, ${rule}, reason: oral }`,
+  );
+  const { read, table } = await run(
+    { ...ada, 'ada/concurrency': 'none', 'ada/gossip': 'all', 'ben/snapshots': 'all' },
+    `${mainPath}best: { count: 1, of: [7, 9] }\noverrides: [${overrides.join()}]`,
+  );
+  const cells = read('class.html')
+    .match(/<td.*?<\/td>/gs)
+    ?.map((cell) => cell.replaceAll(/<.*?>/gs, ''));
+  expect(cells?.slice(2, 7)).toEqual([
+    '117 of 218',
+    '17 set by the teacher tests: 0',
+    '0 set by the teacher tests: 100',
+    '(+30) set by the teacher',
+    '100 counted as best',
+  ]);
+  expect(cells?.slice(9, 14)).toEqual(['100 of 218', '–', '–', '100 counted as best', '–']);
+  expect(table).toMatch(/ada +17 +0 +\(\+30\) +100 +117 of 218 .*best: gossip\nben .*best: snapshots/);
+  expect(read('class.csv')).toContain('ada,200,400,');
+  expect(read('class.csv') + read('class.json')).not.toMatch(/best: |"counting"|"started"/);
+});
+
+test('a student’s page names a submitted stage that was not graded, but no stub', async () => {
+  const { read } = await run({ ...ada, 'ada/gossip': 'all', 'ben/election': 'all' }, mainPath);
+  expect(read('students/1-ada.html').match(/\d+(?= · [^<]* was submitted but not graded)/g)).toEqual(['09']);
+  expect(read('students/2-ben.html')).not.toContain('not graded');
+});

@@ -1,16 +1,16 @@
 /** Reduces a report to what the course counts, for the pages and the terminal. JSON and CSV keep all milestones. */
 import { t } from '@weekend/messages/t';
 import type { Grade, Result } from '@weekend/workshop/grade';
-import { countedMilestones } from '@weekend/workshop/marks/mark';
+import { countedMilestones, roundMark } from '@weekend/workshop/marks/mark';
 import { findStage } from '@weekend/workshop/stages';
 import { findCommonMistakes, groupByMistake } from './common-mistakes.ts';
-import type { ClassReport, StageResult, StageRow, StudentRow } from './document.ts';
+import type { ClassReport, Counting, StageResult, StageRow, StudentRow } from './document.ts';
 
-/** `stagesOf` returns the names of the stages that count for a student. */
+/** `countingOf` returns the stages that count for a student. */
 export function countReport(
   report: ClassReport,
   isMainPathOnly: boolean,
-  stagesOf: (row: StudentRow) => readonly string[],
+  countingOf: (row: StudentRow) => Counting,
 ): ClassReport {
   const stages = report.stages.map((row): StageRow => {
     const ids = countedIds(row.stage, isMainPathOnly);
@@ -18,14 +18,19 @@ export function countReport(
     return { ...row, milestones, possible: sumPoints(milestones) };
   });
   const students = report.students.map((row): StudentRow => {
-    const names = stagesOf(row);
+    const counting = countingOf(row);
+    const names = [...counting.required, ...counting.chosen];
     const counts = ({ stage }: { stage: string }): boolean => names.includes(stage);
     const results = row.stages.map((each) =>
       counts(each) ? countResult(each, isMainPathOnly) : keepMilestones(each, []),
     );
-    const earned = earnedPoints(results.flatMap((each) => (each.kind === 'graded' ? each.grade.milestones : [])));
+    const tested = new Map(results.map((each) => [each.stage, each.kind === 'graded' ? each.grade.points.earned : 0]));
+    const earned = roundMark(
+      names.reduce((sum, name) => sum + (counting.overridden.get(name) ?? tested.get(name) ?? 0), 0),
+    );
     const possible = sumPoints(stages.filter(counts).flatMap(({ milestones }) => milestones));
-    return { ...row, stages: results, points: { earned, possible }, passed: possible > 0 && earned === possible };
+    const passed = possible > 0 && [...tested.values()].reduce((sum, points) => sum + points, 0) === possible;
+    return { ...row, stages: results, counting, points: { earned, possible }, passed };
   });
   return { ...report, stages, students, clusters: groupByMistake(students), mistakes: findCommonMistakes(students) };
 }

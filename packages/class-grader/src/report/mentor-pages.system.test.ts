@@ -41,7 +41,7 @@ test('the pages name each step and its first mistake, and blame no unwritten ste
   });
   writeReports(
     report,
-    countReport(report, false, () => [stage.name]),
+    countReport(report, false, () => ({ required: [stage.name], chosen: [], overridden: new Map(), leftOut: [] })),
     'class',
     { out },
   );

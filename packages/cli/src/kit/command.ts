@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { makeKit } from './make.ts';
 import { platformsFrom } from './platforms.ts';
@@ -19,7 +20,11 @@ export async function kit(folder: string, { platforms, json = false }: KitOption
   if (json) printJson(made);
   else
     print(
-      [t('kit-made', { folder: made.folder, archive: made.archive }), t('kit-keys', { keys: made.keys })].join('\n'),
+      [
+        formatCourse(await loadCourse()),
+        t('kit-made', { folder: made.folder, archive: made.archive }),
+        t('kit-keys', { keys: made.keys }),
+      ].join('\n'),
     );
   return exitCodes.passed;
 }

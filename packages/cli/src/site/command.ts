@@ -4,7 +4,7 @@ import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { loadCourse } from '@weekend/workshop/marks/course';
+import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
 import { print } from '@weekend/workshop/terminal/output';
 import { createWorkbenchBackend } from '../workbench/workbench-backend.ts';
 
@@ -13,7 +13,9 @@ export async function site(path: string): Promise<ExitCode> {
   if (hasSealedFiles) throw new UserError(t('site-needs-repository'));
   const { writeSite } = await import('@weekend/workbench/site');
   const folder = resolve(path);
-  await writeSite(folder, createWorkbenchBackend(await loadCourse()));
+  const course = await loadCourse();
+  await writeSite(folder, createWorkbenchBackend(course));
+  print(formatCourse(course));
   print(t('site-written', { folder }));
   return exitCodes.passed;
 }

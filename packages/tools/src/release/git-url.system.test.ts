@@ -1,6 +1,6 @@
 /** Tests the installation of this repository from its Git URL. npm builds the packages on the user's computer. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -15,15 +15,16 @@ afterAll(() => rmSync(temp, { recursive: true, force: true }));
 beforeAll(() => {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{}');
-  npm(project, 'install', '--no-audit', '--no-fund', createGitRepository(join(temp, 'repository')));
+  npm(project, 'install', '--no-audit', '--no-fund', createGitRepository(join(temp, 'repository'), 'stages: 3\n'));
 }, 600_000);
 
 test('the first example of each README runs on Node 20, 22 and 24', { timeout: 300_000 }, async () => {
   await runReadmeExamples(project, 'raft-weekend');
 });
 
-test('its program writes the folder in which students work', () => {
+test('its program writes the folder in which students work, with the committed course', () => {
   const program = join(project, 'node_modules/.bin/create-raft-weekend');
-  execFileSync(program, ['my-weekend'], { cwd: project });
+  expect(execFileSync(program, ['my-weekend'], { cwd: project, encoding: 'utf8' })).toContain('your mentor’s course');
+  expect(readFileSync(join(project, 'my-weekend/course.yaml'), 'utf8')).toBe('stages: 3\n');
   expect(existsSync(join(project, 'my-weekend/exercises/03-election/election.ts'))).toBe(true);
 });

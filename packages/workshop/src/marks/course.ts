@@ -28,6 +28,13 @@ export async function loadCourse(given?: string): Promise<Course | undefined> {
 export const courseStages = (course: Course): Stage[] =>
   stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));
 
+/** Returns the line that says which course a site, a kit or a starter contains. */
+export function formatCourse(course: Course | undefined): string {
+  if (!course) return t('course-contained-default');
+  const numbers = courseStages(course).map(({ number }) => number);
+  return t('course-contained', { file: course.file, stages: numbers.join(', ') });
+}
+
 export interface CourseSection {
   /** `choice`: a student's best stages of these count. `extra`: the stages do not count. */
   role: 'required' | 'choice' | 'extra';

@@ -16,6 +16,9 @@ const allowed = [
   'README.ja.md',
   'README.md',
   'biome.json',
+  // A mentor can commit their course.
+  'course.yaml',
+  'course.yml',
   'docs',
   'exercises',
   'generate-compose.ts',
