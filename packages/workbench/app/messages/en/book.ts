@@ -3,6 +3,8 @@
 export const book = {
   chapters: 'Chapters',
   opening: 'Opening the book …',
+  mentorPage: (file: string) =>
+    `The mentor’s guide is not part of this book. The page is in the course’s repository: ${file}`,
   search: 'Search the book',
   nothing: 'Nothing found.',
   found: (count: number) => `${count} found`,

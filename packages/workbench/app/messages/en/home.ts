@@ -22,6 +22,7 @@ export const home = {
   vault: 'Run a real Vault on your code',
   vaultStore: 'Add flags and lists to your store, because Vault needs them',
   sideTrips: 'Side trips, in any order',
+  deadline: (time: string) => `Deadline: ${time}`,
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   done: 'done',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,

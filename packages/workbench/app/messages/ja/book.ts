@@ -4,6 +4,8 @@ import type { Words } from '../en.ts';
 export const book: Words['book'] = {
   chapters: '目次',
   opening: '本を開いています…',
+  mentorPage: (file) =>
+    `メンター向けガイドは、この本には含まれません。このページはコースのリポジトリにあります：${file}`,
   search: '本の中を検索',
   nothing: '見つかりませんでした。',
   found: (count) => `${count} 件`,

@@ -23,6 +23,7 @@ export const home: Words['home'] = {
   vault: '自分のコードで本物の Vault を動かす',
   vaultStore: 'Vault に必要なフラグと一覧をストアに追加する',
   sideTrips: '寄り道（順番は自由）',
+  deadline: (time) => `締め切り：${time}`,
   legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
   done: '完了',
   progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,

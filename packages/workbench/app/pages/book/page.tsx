@@ -5,7 +5,7 @@ import { useCompleteAddress } from '../../router.ts';
 import '../parts/parts.css';
 import './book.css';
 import { makeRunnable } from './pieces.ts';
-import { book, chapter, found, openBook, query, section, trouble } from './state.ts';
+import { book, chapter, found, missingMentorPage, openBook, query, section, trouble } from './state.ts';
 
 export const Book = () => {
   const reader = language.value;
@@ -21,6 +21,11 @@ export const Book = () => {
         {trouble.value && (
           <p class="notice bad" role="alert">
             {trouble.value}
+          </p>
+        )}
+        {missingMentorPage.value && (
+          <p class="notice" role="status">
+            {words.value.book.mentorPage(missingMentorPage.value)}
           </p>
         )}
         {chapter.value ? <Text /> : <p class="quiet">{words.value.book.opening}</p>}
