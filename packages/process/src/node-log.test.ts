@@ -70,3 +70,40 @@ test('each printed line begins with the time, also if it looks like an error', (
   nodeLog.createConsole().error('Error: %d\nCannot vote', 1);
   expect(lines).toEqual(['Error: 1', 'Cannot vote'].map((text) => `1970-01-01T00:00:00.000Z n1 print ${text}\n`));
 });
+
+test('a later state line has the role, the term, the leader, and what has changed since the last line', () => {
+  const { lines, tell } = createNodeLog();
+  const first = { role: 'follower', term: 1, leader: null, lastIndex: 0, voters: 'n1,n2' };
+  const longer = { ...first, lastIndex: 5 };
+  const states = [first, longer, { ...longer, leader: 'n2', removedInVersion: 2 }, { ...longer, voters: 'n2' }];
+  for (const [i, after] of states.entries()) tell({ kind: 'changed', before: states[i - 1] ?? {}, after });
+  expect(lines.map((line) => line.slice(28, -1))).toEqual([
+    'state role=follower term=1 leader=- lastIndex=0 voters=n1,n2',
+    'state role=follower term=1 leader=n2 lastIndex=5 removedInVersion=2',
+    'state role=follower term=1 leader=- voters=n2 removedInVersion=-',
+  ]);
+});
+
+test('a vote and a lost majority cause no state line', () => {
+  const { lines, tell } = createNodeLog();
+  tell({ kind: 'changed', before: { votedFor: null }, after: { votedFor: 'n1', votes: 'n1', majority: 'lost' } });
+  expect(lines).toEqual([]);
+});
+
+test('each event of a protocol gets ten lines at once, and then one per second', () => {
+  const { nodeLog, lines, pass } = createNodeLog();
+  function report(name: string, count: number): void {
+    for (let index = 1; index <= count; index++)
+      nodeLog.onNodeEvent({ kind: 'changed', before: {}, after: {} }, () => [[name, { index }]]);
+  }
+  pass(60_000);
+  report('commit', 100);
+  report('vote', 1);
+  pass(1_000);
+  report('commit', 100);
+  expect(lines.slice(9).map((line) => line.slice(28, -1))).toEqual([
+    'commit index=10',
+    'vote index=1',
+    'commit index=1 unlogged=90',
+  ]);
+});
