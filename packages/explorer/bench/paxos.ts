@@ -1,18 +1,19 @@
-/** Measures the processor time of `checkProtocol` for a correct Paxos and five wrong ones. The aim is at most 2 s for each. */
-import { checkProtocol } from '../src/check-protocol.ts';
-import { createPaxos, mistakes, optionsFor } from '../testing/paxos.ts';
+/** Measures the processor time of `checkProtocol` in the Paxos challenge. The aim is at most 5 s for a failure, and 8 s for a pass. */
+import { checkConsensus, correctIdeas, stuckIdeas, unsafeIdeas } from '../testing/consensus.ts';
 
-for (const mistake of [undefined, ...mistakes]) {
+for (const [name, protocol] of [...correctIdeas, ...stuckIdeas, ...unsafeIdeas]) {
   const start = process.cpuUsage();
-  const result = check(mistake);
+  const result = describeResult(() => checkConsensus(protocol));
   const { user, system } = process.cpuUsage(start);
-  console.log(`${((user + system) / 1e6).toFixed(2)} s  Paxos ${mistake ?? 'is correct'}: ${result}`);
+  console.log(`${((user + system) / 1e6).toFixed(2)} s  ${name}: ${result}`);
 }
 
-function check(mistake: (typeof mistakes)[number] | undefined): string {
+function describeResult(check: () => unknown): string {
   try {
-    return `passes, checked ${checkProtocol(optionsFor(createPaxos(mistake))).checked}`;
+    check();
+    return 'passes';
   } catch (error) {
-    return `fails after ${(error as Error).message.split('\n').length - 1} events`;
+    const [title, ...lines] = (error as Error).message.split('\n');
+    return `fails in ${lines.length} lines (${title})`;
   }
 }

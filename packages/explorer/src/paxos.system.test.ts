@@ -1,18 +1,25 @@
-/** Checks Paxos from empty nodes, with the default budget. The search alone reaches none of these mistakes. */
+/** Checks the ideas that lead to Paxos, from empty nodes and with the default budget. */
 import { expect, test } from 'vitest';
-import { createPaxos, mistakes, optionsFor } from '../testing/paxos.ts';
-import { checkProtocol } from './check-protocol.ts';
+import { checkConsensus, correctIdeas, stuckIdeas, unsafeIdeas } from '../testing/consensus.ts';
+import { createPaxos } from '../testing/paxos.ts';
 
-test('a correct Paxos passes, and reaches both values', () => {
-  expect(checkProtocol(optionsFor(createPaxos())).checked).toBe('a sample');
+test.each(correctIdeas)('%s passes, and reaches both values', (_name, protocol) => {
+  expect(checkConsensus(protocol).checked).toBe('a sample');
 });
 
-test.each(mistakes)('a Paxos that %s fails in at most 30 events, which show both values', (mistake) => {
-  const check = () => checkProtocol(optionsFor(createPaxos(mistake)));
-  expect(check).toThrow(/^Agreement: (\w) and (\w)(?=[^✘]*learned="\1")(\n .*){1,29}\n✘.*learned="\2"$/);
+test.each(unsafeIdeas)('"%s" fails in a short run, which shows both values', (name, protocol) => {
+  const needsThreeBallots = /first reported|without raising/.test(name);
+  const earlierEvents = `(\\n .*){1,${needsThreeBallots ? 39 : 29}}`;
+  expect(() => checkConsensus(protocol)).toThrow(
+    new RegExp(`^Agreement: (\\w) and (\\w)(?=[^✘]*learned="\\1")${earlierEvents}\\n✘.*learned="\\2"`),
+  );
 });
 
-test('a Paxos that does nothing fails', () => {
+test.each(stuckIdeas)('"%s" makes no progress while a node is down', (_name, protocol) => {
+  expect(() => checkConsensus(protocol)).toThrow(/^Progress: .*(?=[^✘]*crash n)(\n .*){1,20}\n✘.*10,000 events/);
+});
+
+test('a Paxos that does nothing reaches no goal', () => {
   const idle = { ...createPaxos(), onMessage: () => undefined };
-  expect(() => checkProtocol(optionsFor(idle))).toThrow('No checked run reaches the goal "learn A"');
+  expect(() => checkConsensus(idle, { eventually: undefined })).toThrow('No checked run reaches the goal "learn A"');
 });

@@ -4,6 +4,7 @@ import { type Options, type Packet, Random, type Simulation, simulate } from '@w
 import { type ReplayRun, replayScript, shrink } from '@weekend/simulator/shrink';
 import { messageOf } from './call-handler.ts';
 import type { ExploreOptions, Injection, ModelOptions } from './options.ts';
+import { withRecording } from './run.ts';
 import type { Found } from './verdict.ts';
 
 const stepsPerRun = 200;
@@ -15,10 +16,11 @@ const maxStepsForShrinking = 60_000;
 export function countRandomRuns<S extends Shape>({
   start,
   budget,
-}: Pick<ExploreOptions<S>, 'start' | 'budget'>): number {
+  network,
+}: Pick<ExploreOptions<S>, 'start' | 'budget' | 'network'>): number {
   const isFromDisks =
     !start?.packets?.length && Object.values(start?.nodes ?? {}).every((node) => !node.state && !node.down);
-  return isFromDisks ? (budget?.runs ?? 0) : 0;
+  return isFromDisks && network !== 'fifo' ? (budget?.runs ?? 0) : 0;
 }
 
 /** Returns the problem of the first seed that has one, with a shortened run. */
@@ -58,14 +60,14 @@ function shorten<S extends Shape, Past extends object>(
 const nameOf = (found: Found<Shape>): string => (found.kind === 'violated' ? found.rule : found.message);
 
 /** Runs `act` on a new cluster, and checks the invariants after each handler call. */
-function findProblem<S extends Shape, Past extends object>(
-  { nodes, start, invariants = [], past: initialPast = {} as Past }: ExploreOptions<S, Past>,
+export function findProblem<S extends Shape, Past extends object>(
+  { nodes, start, invariants = [], past: initialPast = {} as Past, recordsCalls }: ExploreOptions<S, Past>,
   settings: Omit<Options<S>, 'nodes'>,
-  act: (sim: Simulation<S>) => void,
+  act: (sim: Simulation<S>, readPast: () => Past) => void,
 ): Found<S> | undefined {
   let past = copyPlainData(initialPast);
   let rule = '';
-  const sim = simulate<S>({
+  const simulation: Options<S> = {
     ...settings,
     nodes,
     network: 'by hand',
@@ -83,8 +85,12 @@ function findProblem<S extends Shape, Past extends object>(
       past = copyPlainData(past);
       return undefined;
     },
+  };
+  const sim = withRecording(recordsCalls && settings.record, () => {
+    const started = simulate(simulation);
+    act(started, () => past);
+    return started;
   });
-  act(sim);
   const run = { steps: sim.turns - sim.nodes.length, trace: sim.trace };
   if (sim.failure) return { kind: 'threw', ...sim.failure, message: messageOf(sim.failure.error), run };
   return sim.broken === undefined ? undefined : { kind: 'violated', rule, message: sim.broken, run };
@@ -100,7 +106,7 @@ function walkRandomly<S extends Shape>(sim: Simulation<S>, options: ModelOptions
     return () => random.happens(rate) && left-- > 0;
   };
   const [isTimeout, isCrash, isLoss] = [createFault(), createFault(crashes), createFault()];
-  const isRepetition = createFault(network === 'set' ? stepsPerRun : (network.duplications ?? 0));
+  const isRepetition = createFault(typeof network === 'string' ? stepsPerRun : (network.duplications ?? 0));
   const requests = injections.flatMap((each) => Array<Injection<S>>(each.times ?? 1).fill(each));
   const carry = (packet: Packet<S>): void => {
     if (isRepetition()) sim.duplicate(packet);

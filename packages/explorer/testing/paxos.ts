@@ -1,6 +1,5 @@
-/** Single-decree Paxos, five wrong versions of it, and the options that check them from empty nodes. */
+/** Single-decree Paxos, and wrong versions of it. */
 import type { Address, Protocol, World } from '@weekend/protocol';
-import type { CheckOptions } from '../src/check-protocol.ts';
 
 interface Proposal {
   ballot: number;
@@ -13,8 +12,8 @@ interface Paxos {
     nodes: Address[];
     /** The value that a client has proposed to this node. */
     wish: string | null;
-    /** The promises for `ballot`, by sender. Null after this node has sent `Accept`. */
-    promises: Record<Address, Proposal | null> | null;
+    /** The promises for `ballot`, in the order of their arrival. Null after this node has sent `Accept`. */
+    promises: { from: Address; accepted: Proposal | null }[] | null;
     /** The highest ballot that each acceptor has reported. */
     votes: Record<Address, number>;
     learned: string | null;
@@ -34,18 +33,21 @@ export const mistakes = [
   'does not save the accepted value',
   'rounds the majority down',
   'accepts an old ballot',
+  'adopts the first reported value',
+  'accepts without raising its promise',
 ] as const;
 
 type Mistake = (typeof mistakes)[number];
 
-export const createPaxos = (mistake?: Mistake): Protocol<Paxos> => ({
+/** Without a timer, each request of a client begins a ballot. */
+export const createPaxos = (mistake?: Mistake, { hasTimer = false } = {}): Protocol<Paxos> => ({
   start(me, peers, { promised = 0, accepted = null, ballot = 0 }) {
     const nodes = [me, ...peers].sort();
     return { me, nodes, promised, accepted, ballot, wish: null, promises: null, votes: {}, learned: null };
   },
 
   onMessage(state, from, message, world) {
-    const node = { state, world, mistake };
+    const node = { state, world, mistake, hasTimer };
     if (message.kind === 'Propose') onPropose(node, message.value);
     else if (message.kind === 'Prepare') onPrepare(node, from, message.ballot);
     else if (message.kind === 'Promise') onPromise(node, from, message);
@@ -54,7 +56,7 @@ export const createPaxos = (mistake?: Mistake): Protocol<Paxos> => ({
   },
 
   onTimer(state, _timer, world) {
-    if (state.learned === null) beginBallot(state, world);
+    if (state.learned === null) beginBallot({ state, world, mistake, hasTimer });
   },
 });
 
@@ -62,12 +64,13 @@ interface Node {
   state: Paxos['State'];
   world: World<Paxos>;
   mistake: Mistake | undefined;
+  hasTimer: boolean;
 }
 
-function onPropose({ state, world }: Node, value: string): void {
-  if (state.wish !== null) return;
-  state.wish = value;
-  beginBallot(state, world);
+function onPropose(node: Node, value: string): void {
+  if (node.hasTimer && node.state.wish !== null) return;
+  node.state.wish = value;
+  beginBallot(node);
 }
 
 function onPrepare({ state, world, mistake }: Node, from: Address, ballot: number): void {
@@ -84,18 +87,19 @@ function onPromise(
 ): void {
   const { ballot, promises, wish, nodes } = state;
   if (promise.ballot !== ballot || promises === null || wish === null) return;
-  promises[from] = mistake === 'ignores the accepted value' ? null : promise.accepted;
-  const replies = Object.values(promises);
+  if (promises.some((each) => each.from === from)) return;
+  promises.push({ from, accepted: mistake === 'ignores the accepted value' ? null : promise.accepted });
   const needed = Math.floor(nodes.length / 2) + (mistake === 'rounds the majority down' ? 0 : 1);
-  if (replies.length < needed) return;
-  const [highest] = replies.filter((each) => each !== null).sort((a, b) => b.ballot - a.ballot);
+  if (promises.length < needed) return;
+  const reported = promises.flatMap(({ accepted }) => accepted ?? []);
+  if (mistake !== 'adopts the first reported value') reported.sort((a, b) => b.ballot - a.ballot);
   state.promises = null;
-  for (const node of nodes) world.send(node, { kind: 'Accept', ballot, value: highest?.value ?? wish });
+  for (const node of nodes) world.send(node, { kind: 'Accept', ballot, value: reported[0]?.value ?? wish });
 }
 
 function onAccept({ state, world, mistake }: Node, { ballot, value }: Proposal): void {
   if (ballot < state.promised && mistake !== 'accepts an old ballot') return;
-  state.promised = Math.max(state.promised, ballot);
+  if (mistake !== 'accepts without raising its promise') state.promised = Math.max(state.promised, ballot);
   state.accepted = { ballot, value };
   world.save({ promised: state.promised });
   if (mistake !== 'does not save the accepted value') world.save({ accepted: state.accepted });
@@ -109,30 +113,11 @@ function onAccepted({ state }: Node, from: Address, { ballot, value }: Proposal)
 }
 
 /** Begins a ballot that no other node uses. */
-function beginBallot(state: Paxos['State'], world: World<Paxos>): void {
+function beginBallot({ state, world, hasTimer }: Node): void {
   const size = state.nodes.length;
   state.ballot = Math.ceil(Math.max(state.ballot, state.promised) / size) * size + state.nodes.indexOf(state.me) + 1;
-  state.promises = {};
+  state.promises = [];
   world.save({ ballot: state.ballot });
   for (const node of state.nodes) world.send(node, { kind: 'Prepare', ballot: state.ballot });
-  world.setTimer('retry', 150, 300);
+  if (hasTimer) world.setTimer('retry', 150, 300);
 }
-
-/** The check that the book's last chapter describes. */
-export const optionsFor = (node: Protocol<Paxos>): CheckOptions<Paxos, { learned: string | null }> => ({
-  nodes: { n1: node, n2: node, n3: node },
-  injections: ['A', 'B'].map((value) => ({ from: 'client', message: { kind: 'Propose', value } })),
-  crashes: 3,
-  past: { learned: null },
-  invariants: [
-    {
-      name: 'Agreement',
-      check({ state }, past) {
-        if (!state?.learned) return undefined;
-        past.learned ??= state.learned;
-        return state.learned === past.learned ? undefined : `${past.learned} and ${state.learned}`;
-      },
-    },
-  ],
-  goals: ['A', 'B'].map((value) => ({ name: `learn ${value}`, isReached: ({ state }) => state?.learned === value })),
-});

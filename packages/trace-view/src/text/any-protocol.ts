@@ -1,5 +1,5 @@
 /** Shows a protocol that has no words of its own: each message with its fields, and each state by the fields that have changed. */
-import type { Address, Shape, Trace, TracedMessage } from '@weekend/protocol';
+import type { Address, Shape, Trace, TracedMessage, TraceEvent } from '@weekend/protocol';
 import { handlingNode } from '../words/narrate.ts';
 import { changes } from './changes.ts';
 import { formatChanges, safeFormatter } from './lines.ts';
@@ -50,12 +50,33 @@ export function withoutSpareMessages(trace: Trace<AnyProtocol>): Trace<AnyProtoc
   return trace.filter((event, i) => event.kind !== 'send' || i > last || !isSpare(event));
 }
 
-/** Returns one numbered line for each event, with a mark on the last handler call. */
-export function formatShortRun(trace: Trace<Shape>): string[] {
+interface ShortRunOptions {
+  hasTimes?: boolean;
+  /** Whether the last handler call gets a mark. Default: true. */
+  marksLastCall?: boolean;
+}
+
+/** Returns one numbered line for each event. Below it follows what the handler has printed. */
+export function formatShortRun(
+  trace: Trace<Shape>,
+  { hasTimes, marksLastCall = true }: ShortRunOptions = {},
+): string[] {
   const shown = withoutSpareMessages(toAnyProtocol(trace));
-  const deciding = shown.findLastIndex(handlingNode);
-  let count = 0;
-  return formatTranscript(shown, anyProtocolFormatter, {
-    formatLine: ({ event, text }) => `${event === deciding ? '✘' : ' '}${String(++count).padStart(3)}  ${text}`,
+  const deciding = marksLastCall ? shown.findLastIndex(handlingNode) : -1;
+  const lineOfEvent = new Map<number, string>();
+  formatTranscript(shown, anyProtocolFormatter, {
+    formatLine({ event, at, text }) {
+      const number = `${event === deciding ? '✘' : ' '}${String(lineOfEvent.size + 1).padStart(3)}`;
+      const time = hasTimes ? `${Math.round(at)} ms: ` : '';
+      const line = `${number}  ${time}${shown[event]?.kind === 'heal' ? '-- no more faults --' : text}`;
+      lineOfEvent.set(event, line);
+      return line;
+    },
   });
+  return shown.flatMap((event, i) => [lineOfEvent.get(i) ?? [], formatPrints(event)].flat());
+}
+
+function formatPrints(event: TraceEvent<AnyProtocol>): string[] {
+  const calls = ('calls' in event && event.calls) || [];
+  return calls.flatMap(({ printed }) => printed.map((text) => `        ${handlingNode(event)} prints: ${text}`));
 }
