@@ -1,11 +1,11 @@
 /** Sends and receives the UDP packets of gossip. A packet is an HMAC, followed by JSON. */
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto';
 import { createSocket, type Socket } from 'node:dgram';
-import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { isIPv4, isIPv6 } from 'node:net';
+import { promisify } from 'node:util';
 import type { Coordinate, Message } from '@weekend/gossip';
-import { describeSystemError, formatHostPort, type HostPort, StartError } from '@weekend/process';
+import { describeSystemError, formatHostPort, type HostPort, lookUpHost, StartError } from '@weekend/process';
 
 export interface Packet {
   from: string;
@@ -53,8 +53,8 @@ export class GossipSocket {
 
   /** Looks up the IP address of a node. Keeps the old one if that fails. */
   async resolve(name: string, { host, port }: HostPort): Promise<void> {
-    const found = await lookup(host, this.#isIPv6 ? 0 : 4).catch(() => undefined);
-    if (found) this.addresses.set(name, { host: found.address, port });
+    const found = await promisify(lookUpHost)(host, { family: this.#isIPv6 ? 0 : 4 }).catch(() => undefined);
+    if (typeof found === 'string') this.addresses.set(name, { host: found, port });
   }
 
   send(packet: Packet): void {
