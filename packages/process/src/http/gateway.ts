@@ -13,6 +13,8 @@ export interface Gateway<S extends Shape> {
   onRequest?(request: IncomingMessage, response: ServerResponse): boolean;
   /** A line that names the gateway's routes. It ends the error for a wrong path or method. */
   readonly usage?: string;
+  /** Returns the gateway's lines of `GET /`, which otherwise shows `usage`. `url`: the address that the client has used. */
+  introduce?(url: string): string;
   /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
   onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */
