@@ -16,7 +16,7 @@ export interface BaseImage {
 
 /**
  * Looks for the default image locally, then for an earlier replacement, then in the registry. If all fail, creates a replacement
- * from the local Node.js. Only checks whether the registry has the image; Docker downloads it during the build.
+ * from the local Node.js.
  */
 export async function findBaseImage(docker: Docker, attempt: string): Promise<BaseImage> {
   if (await isLocal(docker, usualBase)) return { name: usualBase };
@@ -31,7 +31,16 @@ export async function findBaseImage(docker: Docker, attempt: string): Promise<Ba
 
 const isLocal = (docker: Docker, name: string): Promise<boolean> => succeeds(docker.getImage(name).inspect());
 
-const isOffered = (docker: Docker, name: string): Promise<boolean> => succeeds(docker.getImage(name).distribution());
+/** Asks the registry for the image, which the build then downloads. Podman has no route for this question, so it pulls the image. */
+async function isOffered(docker: Docker, name: string): Promise<boolean> {
+  const pull = async (): Promise<void> => waitForDocker(docker, await docker.pull(name));
+  try {
+    await docker.getImage(name).distribution();
+    return true;
+  } catch (error) {
+    return (error as { statusCode?: number }).statusCode === 404 && succeeds(pull());
+  }
+}
 
 const succeeds = (request: Promise<unknown>): Promise<boolean> =>
   request.then(
@@ -42,12 +51,16 @@ const succeeds = (request: Promise<unknown>): Promise<boolean> =>
 /** Throws if Docker runs on another system or processor type, because the local Node.js could not run there. */
 async function refuseOtherMachines(docker: Docker, attempt: string): Promise<void> {
   const engine = await docker.info();
-  const localPlatform = { x64: 'linux x86_64', arm64: 'linux aarch64' }[process.arch as string];
   const enginePlatform = `${engine.OSType} ${engine.Architecture}`;
-  if (process.platform === 'linux' && localPlatform === enginePlatform) return;
+  if (process.platform === 'linux' && engine.OSType === 'linux' && isSameProcessor(process.arch, engine.Architecture))
+    return;
   const platformName = `${process.platform} ${process.arch}`;
   throw new UserError(t('engine-no-base', { attempt, base: usualBase, here: platformName, there: enginePlatform }));
 }
+
+/** Compares Node's name of a processor with the engine's. Docker uses the names of Linux, and Podman those of Go. */
+export const isSameProcessor = (arch: string, engineName: string): boolean =>
+  ({ x86_64: 'x64', amd64: 'x64', aarch64: 'arm64', arm64: 'arm64' })[engineName] === arch;
 
 /** Creates an image from an archive of files, like `docker import`. */
 async function importBase(docker: Docker, name: string, files: ReturnType<typeof localNodeFiles>): Promise<void> {

@@ -1,0 +1,37 @@
+/** Tests the choice of the base image with the responses of Docker and of Podman. */
+import type Docker from 'dockerode';
+import { expect, test } from 'vitest';
+import { findBaseImage, isSameProcessor } from './base-image.ts';
+
+/** Returns an engine without images, on a system that cannot run the local Node.js. `status`: that of `/distribution`. */
+function createEngine(status: number, pulled: string[], pullReports: object[] = []): Docker {
+  const respond = async (statusCode: number) => statusCode === 200 || Promise.reject({ statusCode });
+  return {
+    info: async () => ({ OSType: 'windows', Architecture: 'x86_64' }),
+    getImage: () => ({ inspect: () => respond(404), distribution: () => respond(status) }),
+    pull: async (name: string) => pulled.push(name),
+    modem: { followProgress: (_: unknown, done: (error: null, all: object[]) => void) => done(null, pullReports) },
+  } as unknown as Docker;
+}
+
+test.each([
+  [200, []],
+  [404, ['node:24-slim']],
+])('after status %i of /distribution, the engine pulls %j', async (status, expected) => {
+  const pulled: string[] = [];
+  expect(await findBaseImage(createEngine(status, pulled), 'start')).toEqual({ name: 'node:24-slim' });
+  expect(pulled).toEqual(expected);
+});
+
+test.each([
+  [500, []],
+  [404, [{ error: 'no route to host' }]],
+])('the usual image is not used without a registry: status %i', async (status, reports) => {
+  await expect(findBaseImage(createEngine(status, [], reports), 'start')).rejects.toThrow('cannot be pulled');
+});
+
+test('a processor has one name in Docker, and another in Podman', () => {
+  const namesOf = (arch: string) =>
+    ['x86_64', 'amd64', 'aarch64', 'arm64'].filter((name) => isSameProcessor(arch, name));
+  expect(['x64', 'arm64', 'ia32'].map(namesOf)).toEqual([['x86_64', 'amd64'], ['aarch64', 'arm64'], []]);
+});
