@@ -94,6 +94,8 @@ export const recoveryWords = {
     'Cannot {attempt}: containers of the compose file in "{folder}" are missing. Create them there with "docker compose up --no-start". For a cluster without Compose, see "npx weekend cluster up --help".',
   'compose-other-size':
     'The earlier file had {nodes}. If that cluster has saved data, it keeps its voters: add or remove each node as docs/CLUSTERS.md shows.',
+  'compose-other-factor':
+    'The timeout factor has changed from {before} to {after}. If the cluster runs, stop all its nodes before you use the new file. While nodes have different factors, a read can return an outdated value.',
   'compose-new-network':
     'The settings of the network have changed. If the cluster has containers, run "docker compose up -d --force-recreate" once, or they can lose their addresses. This restarts all nodes and keeps their data.',
   'compose-keeps-voters':

@@ -102,6 +102,8 @@ export const recoveryWords = {
     '{attempt}できません："{folder}" にある compose ファイルのコンテナが足りません。そのフォルダーで "docker compose up --no-start" を実行して作成してください。Compose を使わないクラスターについては "npx weekend cluster up --help" を参照してください。',
   'compose-other-size':
     '以前のファイルは {nodes}でした。そのクラスターにデータがある場合、投票者は変わりません。docs/CLUSTERS.md の手順で、ノードを 1 つずつ追加または削除してください。',
+  'compose-other-factor':
+    'タイムアウトの倍率が {before} から {after} に変わりました。クラスターが動いている場合は、すべてのノードを停止してから新しいファイルを使ってください。倍率の違うノードが混在すると、読み取りが古い値を返すことがあります。',
   'compose-new-network':
     'ネットワークの設定が変わりました。クラスターのコンテナがある場合は、"docker compose up -d --force-recreate" を 1 回実行してください。実行しないと、コンテナがアドレスを失うことがあります。すべてのノードが再起動しますが、データは残ります。',
   'compose-keeps-voters':
