@@ -59,6 +59,7 @@ test('the commands and the page control a Compose cluster, and keep its data', {
   await succeed('start node1');
   await expect.poll(() => readFromNode1('/v1/kv/a?raw&stale'), polling).toBe('x');
 
+  expect(await expectExit(workspace, 2, `up 1 --base-port ${workspace.basePort}`)).toContain('"docker compose stop"');
   await succeed(`up 1 --lineup reference --base-port ${workspace.basePort + 3}`);
   expect(await succeed('status')).toMatch(/n1 leader .*Compose runs a second cluster/);
   expect(await page.readView()).toMatchObject({ nodes: [{ id: 'n1' }], writes: [] });
@@ -71,6 +72,7 @@ test('the commands and the page control a Compose cluster, and keep its data', {
 
   for (const node of ['node1', 'node2', 'node3']) await click({ kind: 'kill', node });
   expect(await expectExit(workspace, 1, 'status')).toContain('Continue with "docker compose up -d"');
+  await expect(click({ kind: 'get', key: 'a' })).rejects.toThrow('No leader responds');
   // Only a page that has shown the nodes keeps them. A new one offers to start a cluster.
   expect(await page.readView()).toMatchObject({ isCompose: true, groups: [] });
   expect(await (await openController(workspace.folder)).readView()).toBeUndefined();

@@ -1,7 +1,7 @@
 /** Writes or reads one key for the cluster page. */
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
 import type { RunningCluster } from '@weekend/cluster/running-cluster';
-import { readStatuses } from '@weekend/cluster/status/cluster-status';
+import { findLeader, readStatuses } from '@weekend/cluster/status/cluster-status';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import type { WriteHistory } from './write-history.ts';
@@ -30,8 +30,9 @@ export async function requestKey(
     return `${key} = ${text.slice(0, maxShownCharacters)}`;
   } catch (error) {
     if (error instanceof WriteOutcomeUnknown) throw new UserError(t('page-key-unknown'));
-    if (error instanceof RequestFailed) throw new UserError(t('page-not-sent', { why: error.message }));
-    throw error;
+    if (!(error instanceof RequestFailed)) throw error;
+    const hasLeader = findLeader(await readStatuses(fleet)) !== undefined;
+    throw new UserError(hasLeader ? t('page-not-sent', { why: error.message }) : t('page-key-no-leader'));
   } finally {
     client?.close();
   }

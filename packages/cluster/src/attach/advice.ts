@@ -8,7 +8,7 @@ export const adviceKey = <Key extends string>(
   subject: { isCompose?: true } | undefined,
 ): Key | `${Key}-compose` => (subject?.isCompose ? `${key}-compose` : key);
 
-/** What a refused command wanted to do. */
+/** The kind of a refused command, which selects the advice. */
 export type RefusedAction = 'down' | 'stop' | 'members' | 'other';
 
 export const composeRefusal = (attempt: string, action: RefusedAction = 'other'): UserError =>

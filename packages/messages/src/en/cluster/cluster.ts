@@ -108,6 +108,7 @@ export const clusterWords = {
   'page-key-written': '{key} was written at index {index} of the log.',
   'page-key-missing': 'The key {key} does not exist.',
   'page-key-unknown': 'The result of the write is unknown. It may have been applied, or may be applied later.',
+  'page-key-no-leader': 'The request failed, and nothing was changed. No leader responds.',
   'page-rest': 'The clients have stopped.',
   'page-stopped': 'The scenario was stopped. Nothing is left running.',
   'page-stopped-by-you': 'stopped by you',

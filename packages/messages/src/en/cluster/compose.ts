@@ -66,6 +66,7 @@ Writes a compose file for a cluster of NODES nodes, 1 to 253.
     'The earlier file belonged to the project {earlier}. Compose now uses {project}, which has other volumes. To keep the data, set COMPOSE_PROJECT_NAME={earlier} in {file}.',
   'compose-several-projects':
     'Cannot {attempt}: "{folder}" has containers of several Compose projects: {projects}. Set the environment variable COMPOSE_PROJECT_NAME to one of them.',
+  'compose-next': 'Start the nodes, and then show them:',
   'compose-wrote-base': 'wrote to {file}: the image is built from {base}',
   'compose-bound': 'assigned {places}',
   'compose-bound-to': '{node} to {machine}',

@@ -111,6 +111,8 @@ export const recoveryWords = {
   'compose-runs-cluster': 'Docker Compose runs this cluster. End it with "docker compose down".',
   'compose-also-runs':
     'Docker Compose runs a second cluster in this folder: see "docker compose ps". To show that cluster here, first delete the one above and its data with "{cluster} down".',
+  'compose-has-port':
+    'Cannot {attempt}: the Compose cluster of this folder uses port {port}. Stop it with "docker compose stop", or choose other ports with --base-port.',
   'compose-refused': 'Cannot {attempt}: Docker Compose runs this cluster. {advice}',
   'compose-instead-down': 'End it with "docker compose down". Add -v to delete its data too.',
   'compose-instead-stop': 'Stop all nodes with "docker compose stop", or one with "docker compose stop NODE".',

@@ -69,6 +69,7 @@ NODES 個（1 から 253）のノードのクラスターのための compose �
     '以前のファイルのプロジェクトは {earlier} でした。Compose は今後 {project} を使うため、ボリュームも別になります。データを引き継ぐには、{file} に COMPOSE_PROJECT_NAME={earlier} を設定してください。',
   'compose-several-projects':
     '{attempt}できません："{folder}" には複数の Compose プロジェクトのコンテナがあります：{projects}。環境変数 COMPOSE_PROJECT_NAME にそのうちの 1 つを設定してください。',
+  'compose-next': '次のコマンドでノードを起動し、状態を表示します：',
   'compose-wrote-base': 'イメージを {base} から作ることを {file} に書きました',
   'compose-bound': '固定しました：{places}',
   'compose-bound-to': '{node} → {machine}',

@@ -120,6 +120,8 @@ export const recoveryWords = {
   'compose-runs-cluster': 'このクラスターは Docker Compose が管理しています。"docker compose down" で終了できます。',
   'compose-also-runs':
     'このフォルダーでは、Docker Compose のクラスターも動いています（"docker compose ps" で確認できます）。それをここに表示するには、先に "{cluster} down" で上のクラスターとそのデータを削除してください。',
+  'compose-has-port':
+    '{attempt}できません：このフォルダーの Compose クラスターがポート {port} を使っています。"docker compose stop" で停止するか、--base-port で別のポートを選んでください。',
   'compose-refused': '{attempt}できません：このクラスターは Docker Compose が管理しています。{advice}',
   'compose-instead-down': '"docker compose down" で終了してください。-v を付けると、データも削除します。',
   'compose-instead-stop':

@@ -43,7 +43,7 @@ export const Network = () => {
           </div>
         </>
       ) : (
-        <p class="quiet">{w.notCuttable}</p>
+        <p class="quiet">{now.runsOwnProtocol ? w.ownNotCuttable : w.notCuttable}</p>
       )}
     </section>
   );

@@ -1,0 +1,14 @@
+/** The commands that the generator suggests for a new compose file. */
+import { resolve } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { quoteArgument } from '@weekend/workshop/terminal/command-line';
+import { clusterCommand } from '../cluster-command.ts';
+import { composeNames } from '../compose/names.ts';
+
+/** Returns the commands that start and show the nodes. `cluster status` finds only the usual file of the current folder. */
+export function formatNextCommands(file: string): string {
+  const isUsual = composeNames.some((name) => resolve(name) === resolve(file));
+  const compose = isUsual ? 'docker compose' : `docker compose -f ${quoteArgument(file)}`;
+  const show = isUsual ? `${clusterCommand()} status` : `${compose} ps`;
+  return `\n${t('compose-next')}\n  ${compose} up -d --build\n  ${show}`;
+}
