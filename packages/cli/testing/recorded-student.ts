@@ -6,6 +6,7 @@ import { isGoingFurther } from '@weekend/workshop/main-path';
 import { type Stage, stages } from '@weekend/workshop/stages';
 import { mainSteps } from '@weekend/workshop/step-position';
 import { applyStart, currentMilestones } from '@weekend/workshop/step-start';
+import { functionsOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { tryRead } from '@weekend/workshop/workspace/atomic-file';
@@ -69,13 +70,22 @@ export class RecordedStudent {
     const start = readStart(this.at, stage, text);
     const kinds = this.#failures(stage);
     const milestones = stage.milestones.map(({ id, title, points }, i): Result => {
-      const kind = kinds[i];
-      const failure = kind && { kind, rule: 'rule', message: kind, story: [], replay: '', hint: '' };
+      // A correct file fails some milestones of its later steps with a known mistake.
+      const expected = kinds[i] === 'not-written' && stage.beforeStep?.[id];
+      const kind = expected ? 'broken' : kinds[i];
+      const mistake = expected && { mistake: { id: expected, values: {} } };
+      const failure = kind && { kind, rule: 'rule', message: kind, story: [], replay: '', hint: '', ...mistake };
       const isCurrent = currentMilestones(start).includes(id);
       return { id, title, points, ms: 0, passed: !kind, ...(failure && { failure }), ...(isCurrent && { isCurrent }) };
     });
     const earned = milestones.reduce((sum, { passed, points }) => sum + (passed ? points : 0), 0);
     const points = { earned, possible: 100 };
+    const task = readTask(stage);
+    const unwritten = task.steps
+      .filter((step) =>
+        stage.milestones.some(({ id }, i) => step.milestones.includes(id) && kinds[i] === 'not-written'),
+      )
+      .flatMap((step) => functionsOf(task, step, stage.handlers));
     const grade = {
       stage: stage.name,
       submission: '',
@@ -83,6 +93,7 @@ export class RecordedStudent {
       points,
       compiles: true,
       milestones,
+      unwritten,
       ms: 0,
     };
     return applyStart(stage, start, grade, text);

@@ -6,7 +6,7 @@ import { nextStep } from '@weekend/workbench/grades/next-step';
 import { stageLists } from '@weekend/workbench/grades/stage-lists';
 import { byCourseOrder } from '@weekend/workshop/course-table';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
-import { endingName, isEnding, type NextStep } from '@weekend/workshop/next-step';
+import { endingName, isEnding, isMainPartDone, type NextStep } from '@weekend/workshop/next-step';
 import { findStage, type Stage, stages } from '@weekend/workshop/stages';
 import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { saveEnding } from '@weekend/workshop/workspace/endings';
@@ -18,6 +18,7 @@ import {
   nextStepOf,
   readCurrentProgress,
   readStageStatuses,
+  type StageStatus,
 } from '@weekend/workshop/workspace/stage-progress';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -64,6 +65,13 @@ function studentAfter(works: readonly (readonly [Stage, Work])[]): RecordedStude
 const numbersOf = (some: readonly { number: string }[]): string[] => some.map(({ number }) => number);
 const numbersIn = (text: string): string[] => text.match(/\b\d\d(?= · )/g) ?? [];
 
+/** Returns the unfinished choices, if the student has finished one. */
+function findSpare(choices: readonly Stage[], all: readonly StageStatus[], milestones: string): Stage[] {
+  const done = all.filter((each) => (milestones === 'all' ? each.passed : isMainPartDone(each)));
+  const open = choices.filter((stage) => !done.some((each) => each.stage === stage));
+  return open.length < choices.length ? open : [];
+}
+
 const cases = fc.record({
   listed: fc.shuffledSubarray([...stages], { minLength: 1, maxLength: 5 }),
   choiceCount: fc.nat(2),
@@ -85,6 +93,7 @@ const finished = (number: string): typeof cases extends fc.Arbitrary<infer Case>
 });
 
 test('all screens show the stages of the course and the same next step', async () => {
+  let spareCount = 0;
   const kinds = new Set<string>();
   const property = fc.asyncProperty(cases, async ({ listed, choiceCount, milestones, works, closesEnding }) => {
     const required = listed.slice(0, Math.max(1, listed.length - choiceCount));
@@ -100,10 +109,15 @@ test('all screens show the stages of the course and the same next step', async (
 
     const { all } = readStageStatuses(at);
     const next = nextStepOf(all, { course });
+    const spare = findSpare(choices, all, milestones);
+    const own = [required, choices.filter((stage) => !spare.includes(stage)), [...spare, ...extras]].map((some) =>
+      numbersOf(some.toSorted(byCourseOrder)),
+    );
+    spareCount += spare.length;
     const [counted = ''] = stripVTControlCharacters(formatStatus(all, next, undefined, { course })).split(
       /Extras|Mark:/,
     );
-    expect(numbersIn(counted)).toEqual(expected.slice(0, 2).flat());
+    expect(numbersIn(counted)).toEqual(own.slice(0, 2).flat());
     const inWatch = numbersIn(stageListLines(listed[0] as Stage, course, { rows: 40, columns: 100 }).join('\n'));
     expect(inWatch).toEqual(expected.flat());
     expect(inWatch.map((number) => moveInList(findStage(number, 'test'), 1, course).number)).toEqual([
@@ -112,8 +126,8 @@ test('all screens show the stages of the course and the same next step', async (
     ]);
 
     const cards = JSON.parse(JSON.stringify(applyCourse(all, course).map(cardOf)));
-    const lists = stageLists(cards, { 'first-weekend': '', story: '', 'side-trips': '' });
-    expect(lists.map(([, some]) => numbersOf(some))).toEqual(expected.filter((some) => some.length > 0));
+    const lists = stageLists(cards, { 'first-weekend': '', story: '', 'side-trips': '', extras: '' });
+    expect(lists.map(([, some]) => numbersOf(some))).toEqual(own.filter((some) => some.length > 0));
     expect(lists[0]?.[0]).toBe('Required in this course');
 
     const row = await readBoardRow(course, readCurrentProgress(at).progress, next);
@@ -130,8 +144,24 @@ test('all screens show the stages of the course and the same next step', async (
     expect(row.on?.step?.number).toBe(inTerminal?.step?.number);
     kinds.add(next.kind);
   });
-  await fc.assert(property, { seed: 1, numRuns: 40, examples: [[finished('05')], [finished('03')]] });
+  await fc.assert(property, {
+    seed: 1,
+    numRuns: 40,
+    examples: [[finished('05')], [finished('03')], [{ ...finished('09'), closesEnding: true }]],
+  });
   expect([...kinds].sort()).toEqual(['cluster', 'done', 'ending', 'milestone', 'vault']);
+  expect(spareCount).toBeGreaterThan(0);
+});
+
+test('the terminal offers Vault as an extra, and the board does not wait for it', async () => {
+  const course = await loadCourse(submission('stages: [09]\nmilestones: main-path', 'course.yaml'));
+  const { at } = studentAfter([[findStage('09', 'test'), { steps: 99 }]]);
+  saveEnding(at, '09');
+  const { all } = readStageStatuses(at);
+  const next = nextStepOf(all, { course });
+  expect(formatStatus(all, next, undefined, { course })).toContain('An extra, not part of the mark');
+  const { on } = await readBoardRow(course, readCurrentProgress(at).progress, next);
+  expect(on).toMatchObject({ milestone: 'vault', goingFurther: true });
 });
 
 test.for([

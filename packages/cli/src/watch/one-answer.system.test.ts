@@ -4,12 +4,19 @@ import { syncBuiltinESMExports } from 'node:module';
 import { stripVTControlCharacters } from 'node:util';
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import { type Course, courseStages, loadCourse } from '@weekend/workshop/marks/course';
-import { endingName, isEnding, type NextStep, stageToOpen } from '@weekend/workshop/next-step';
+import { endingName, isEnding, isUntested, type NextStep, stageToOpen } from '@weekend/workshop/next-step';
+import { describeSaved } from '@weekend/workshop/progress/in-task';
 import { findStage, type Stage, stages } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { saveEnding } from '@weekend/workshop/workspace/endings';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
-import { applyCourse, findUngraded, nextStepOf, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import {
+  applyCourse,
+  findUngraded,
+  nextStepOf,
+  readCurrentProgress,
+  readStageStatuses,
+} from '@weekend/workshop/workspace/stage-progress';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RecordedStudent, type Work } from '../../testing/recorded-student.ts';
@@ -18,7 +25,7 @@ import { reset } from '../reset/command.ts';
 import { undo } from '../undo/command.ts';
 import { cardOf } from '../workbench/workbench-backend.ts';
 import { Questions } from './questions.ts';
-import type { Round } from './round.ts';
+import { firstFailure, type Round, stepOfRound } from './round.ts';
 import { terminalDisplay } from './terminal-display.ts';
 import { WatchSession } from './watch-session.ts';
 
@@ -54,6 +61,7 @@ function startWatch(student: RecordedStudent, course: Course | undefined) {
   return {
     session,
     display,
+    round: () => round,
     next: () => round?.next,
     keys: () => stripVTControlCharacters(render(100, 80).at(-1) ?? ''),
     async open(stage: Stage | undefined) {
@@ -111,8 +119,11 @@ class Walk {
     const next = watch.next();
     if (next?.kind === 'done') return false;
     const keys = watch.keys();
-    if (/\bn (next|skip)/.test(keys) || keys.includes('Enter next stage')) await watch.open(watch.session.goOn());
-    else if (/Enter (skip|continue|next step)/.test(keys)) watch.display.enter();
+    if (/\bn (next|skip)/.test(keys) || keys.includes('Enter next stage')) {
+      const opened = watch.session.goOn();
+      expect(opened !== undefined, keys).toBe(keys.includes('next stage'));
+      await watch.open(opened);
+    } else if (/Enter (skip|continue|next step)/.test(keys)) watch.display.enter();
     else {
       expect(next).toMatchObject({ kind: 'milestone', stage: { name: watch.session.stage.name } });
       const { stage } = watch.session;
@@ -131,6 +142,23 @@ class Walk {
     const { stage } = this.watch.session;
     for (const each of all.filter(({ editedAt }) => editedAt))
       if (each.stage === stage) expect(each.points.earned).toBe(this.student.grade(stage).points.earned);
+    if (all.some((each) => each.stage === stage && each.editedAt)) this.#compareMistakes(stage);
+  }
+
+  /** `status` and the board read the stored grade. They must name the mistake that `watch` shows, and no other. */
+  #compareMistakes(stage: Stage) {
+    const round = this.watch.round() as Round;
+    if (round.grade?.milestones.some(isUntested)) return;
+    const { failed, isMistake, position } = describeSaved(
+      stage,
+      readCurrentProgress(this.student.at).progress.stages[stage.name],
+    );
+    const inWatch = stepOfRound(round);
+    expect([position?.step.number, position?.brokenStep?.number]).toEqual([
+      inWatch?.step.number,
+      inWatch?.brokenStep?.number,
+    ]);
+    expect(isMistake ? failed?.id : undefined).toBe(inWatch?.isBegun ? firstFailure(round)?.id : undefined);
   }
 }
 
@@ -178,6 +206,7 @@ const courseFiles = [
   undefined,
   'stages: [election, log-replication, kv-store]',
   'stages: [concurrency, kv-store, gossip, membership]\nmilestones: main-path',
+  'stages: [concurrency, scheduling]\nbest: { count: 1, of: [election, gossip, snapshots] }\nmilestones: main-path',
 ];
 
 /** Each seed makes 20 walks. One test for all 300 would reach the timeout on a busy computer. */

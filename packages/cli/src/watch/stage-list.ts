@@ -2,20 +2,23 @@
 
 import { t } from '@weekend/messages/t';
 import { byCourseOrder } from '@weekend/workshop/course-table';
-import { type Course, courseSections } from '@weekend/workshop/marks/course';
+import type { Course } from '@weekend/workshop/marks/course';
 import { type Stage, stages } from '@weekend/workshop/stages';
 import { colorize, truncate } from '@weekend/workshop/terminal/text';
-import { readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { readStageStatuses, type StageStatus, studentSections } from '@weekend/workshop/workspace/stage-progress';
 import { stageLine } from '../status/screen.ts';
 
-const sectionsOf = (course: Course | undefined): { heading?: string; stages: Stage[] }[] =>
-  course ? courseSections(course) : [{ stages: stages.toSorted(byCourseOrder) }];
+const sectionsOf = (
+  all: readonly StageStatus[],
+  course: Course | undefined,
+): { heading?: string; stages: Stage[] }[] =>
+  course ? studentSections(all, course) : [{ stages: stages.toSorted(byCourseOrder) }];
 
 /** The rows of the header, the title and the keys. */
 const otherRows = 6;
 
 export function moveInList(chosen: Stage, by: -1 | 1, course: Course | undefined): Stage {
-  const listed = sectionsOf(course).flatMap((section) => section.stages);
+  const listed = sectionsOf(readStageStatuses().all, course).flatMap((section) => section.stages);
   return listed[listed.indexOf(chosen) + by] ?? chosen;
 }
 
@@ -26,7 +29,7 @@ export function stageListLines(
   { rows, columns }: { rows: number; columns: number } = process.stdout,
 ): string[] {
   const { all } = readStageStatuses();
-  const entries = sectionsOf(course).flatMap(({ heading, stages: listed }) => [
+  const entries = sectionsOf(all, course).flatMap(({ heading, stages: listed }) => [
     ...(heading ? [heading] : []),
     ...listed.flatMap((stage) => all.find((each) => each.stage === stage) ?? []),
   ]);

@@ -33,6 +33,7 @@ export const statusWords = {
   'ending-own-protocol': 'You can also design your own protocol: docs/book/en/14-own-protocol.md',
   'vault-line': 'Vault has run on your code',
   'story-complete': 'The last step: a real Vault stores its secrets in your cluster.',
+  'vault-extra': 'An extra, not part of the mark: a real Vault stores its secrets in your cluster.',
   'vault-store-first':
     'Vault needs flags and lists: steps 8 and 9 of stage 05, about 30 lines. To run it on your own store, continue here:',
   'vault-store-skip': 'Or skip this work, and run Vault on the reference store:',

@@ -35,6 +35,8 @@ export const statusWords = {
   'ending-own-protocol': '自分のプロトコルを作ることもできます：docs/book/ja/14-own-protocol.md',
   'vault-line': 'Vault があなたのコードで動きました',
   'story-complete': '最後のステップです。本物の Vault が、あなたのクラスターにシークレットを保存します。',
+  'vault-extra':
+    '任意の課題です（成績には含めません）。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   'vault-store-first':
     'Vault にはフラグと一覧（ステージ 05 のステップ 8 と 9、約 30 行）が必要です。自分のストアで動かすには、ここから続けてください：',
   'vault-store-skip': 'この作業をスキップして、模範解答のストアで Vault を動かすこともできます：',

@@ -1,9 +1,16 @@
 /** Divides the stages into the lists of the first page. */
-import { type Part, stagesIn } from '@weekend/workshop/course-table';
+import { byCourseOrder, type Part, stagesIn } from '@weekend/workshop/course-table';
+import { withoutExtras } from '@weekend/workshop/next-step';
 import type { StageCard } from '../http-types.ts';
 
-/** Returns the stages by their heading: the sections of the mentor's course, or else the parts with these `titles`. */
-export function stageLists(cards: readonly StageCard[], titles: Record<Part, string>): [string, StageCard[]][] {
-  if (cards.some(({ section }) => section)) return [...Map.groupBy(cards, ({ section = '' }) => section)];
-  return Object.entries(titles).map(([part, title]) => [title, stagesIn(part as Part, cards)]);
+/** Returns the stages by their heading: the sections of the mentor's course and its extras, or else the parts. */
+export function stageLists(
+  cards: readonly StageCard[],
+  { extras, ...parts }: Record<Part | 'extras', string>,
+): [string, StageCard[]][] {
+  if (!cards.some(({ section }) => section))
+    return Object.entries(parts).map(([part, title]) => [title, stagesIn(part as Part, cards)]);
+  const counted = withoutExtras(cards.map((card) => ({ ...card, stage: card }))).map(({ stage }) => stage);
+  const others = cards.filter((card) => !counted.includes(card)).sort(byCourseOrder);
+  return [...Map.groupBy(counted, ({ section = '' }) => section), [extras, others]];
 }

@@ -42,10 +42,13 @@ export interface CourseSection {
   stages: Stage[];
 }
 
-/** Divides all stages as every screen shows the course: the required ones first, in the order in which students reach them. */
-export function courseSections(course: Course): CourseSection[] {
-  const { count = 0, of: choices = [] } = course.best ?? {};
-  const counted = courseStages(course);
+/**
+ * Divides all stages as every screen shows the course: the required ones first, in the order in which students reach them.
+ * `counted`: the stages that still count for one student.
+ */
+export function courseSections(course: Course, counted: readonly Stage[] = courseStages(course)): CourseSection[] {
+  const { count = 0, of = [] } = course.best ?? {};
+  const choices = of.filter((each) => counted.includes(each));
   const select = (isIn: (stage: Stage) => boolean): Stage[] => stages.filter(isIn).sort(byCourseOrder);
   const sections: CourseSection[] = [
     {

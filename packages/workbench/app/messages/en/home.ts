@@ -23,6 +23,8 @@ export const home = {
   vaultStore: 'Add flags and lists to your store, because Vault needs them',
   sideTrips: 'Side trips, in any order',
   deadline: (time: string) => `Deadline: ${time}`,
+  extras: 'Extras, not part of the mark',
+  extra: (title: string) => `${title} (an extra)`,
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   done: 'done',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,

@@ -24,6 +24,8 @@ export const home: Words['home'] = {
   vaultStore: 'Vault に必要なフラグと一覧をストアに追加する',
   sideTrips: '寄り道（順番は自由）',
   deadline: (time) => `締め切り：${time}`,
+  extras: '任意のステージ（成績には含めません）',
+  extra: (title) => `${title}（任意）`,
   legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
   done: '完了',
   progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,
