@@ -1,8 +1,11 @@
 /** The entry point of the pages. */
 import { render } from 'preact';
+import { handleSaveKey } from './save-key.ts';
 import { Shell } from './shell.tsx';
 import './style/index.css';
 import { firstWords } from './messages/words.ts';
+
+addEventListener('keydown', handleSaveKey);
 
 const place = document.getElementById('app');
 await firstWords();

@@ -51,12 +51,25 @@ describe('a step at 1366×650', { timeout: 300_000, tags: ['browser'] }, () => {
     const card = walk.page.locator('.success', { hasText: 'is done' });
     await card.waitFor();
     await walk.page.locator('.spinner').waitFor({ state: 'detached' });
-    const buttons = await card
-      .locator('a, button:not([aria-pressed])')
-      .evaluateAll((all) =>
-        all.flatMap((each) => (getComputedStyle(each).textDecorationLine === 'underline' ? [] : each.textContent)),
-      );
-    expect(buttons).toEqual([expect.stringMatching(/^Next: 02/)]);
+    const findButtons = () =>
+      card
+        .locator('a, button:not([aria-pressed])')
+        .evaluateAll((all) =>
+          all.flatMap((each) => (getComputedStyle(each).textDecorationLine === 'underline' ? [] : each.textContent)),
+        );
+    expect(await findButtons()).toEqual(['Continue with a question']);
+
+    // A timeline would show the answer, so this question has no picture.
+    await card.getByText('Continue with a question').click();
+    await walk.page.locator('.scene-place').waitFor({ state: 'detached' });
+    const stored = walk.page.waitForResponse(/predictions\/concurrency/);
+    await card.getByText('Skip the question').click();
+    await walk.page.locator('.scene-place.shows-mine').waitFor();
+    await card.locator('.primary:focus').waitFor();
+    await stored;
+    await walk.page.reload();
+    await card.getByText('Show the question').waitFor();
+    expect(await findButtons()).toEqual([expect.stringMatching(/^Next: 02/)]);
     expect(await axeFinds(walk)).toEqual([]);
   });
 

@@ -7,7 +7,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { isSourcePath } from '../../server/editor/source-path.ts';
 import { words } from '../messages/words.ts';
 import { isInFile, type Marks, position, tab } from '../pages/grade/marks.ts';
-import { shortcutKey } from '../shortcut-key.ts';
+import { onSaveKey } from '../save-key.ts';
 import { type EditorStage, loadEditorData } from './data.ts';
 import { createEditor, type Editor } from './editor.ts';
 import { VersionsDialog } from './versions-dialog.tsx';
@@ -59,7 +59,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
     editor.current?.moveCursor(clicked.line, clicked.column);
     position.value = undefined;
   }, [file, clicked]);
-  useLayoutEffect(() => listenForSaveKey(stage), []);
+  useLayoutEffect(() => onSaveKey(stage.name, () => void workspace.saveAndGrade(stage)), []);
 
   function addFile(): void {
     const name = prompt(w.askName)?.trim();
@@ -118,14 +118,3 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
     </>
   );
 };
-
-/** Saves and grades on Ctrl+S or ⌘S, wherever the focus is. Returns a function that removes the listener. */
-function listenForSaveKey(stage: EditorStage): () => void {
-  const listener = (event: KeyboardEvent): void => {
-    if (!/^s$/i.test(shortcutKey(event)) || event.altKey || event.shiftKey || !(event.ctrlKey || event.metaKey)) return;
-    event.preventDefault();
-    void workspace.saveAndGrade(stage);
-  };
-  addEventListener('keydown', listener);
-  return () => removeEventListener('keydown', listener);
-}

@@ -81,6 +81,11 @@ async function walk(browser: WebDriver): Promise<void> {
   await type('// typed');
   await shortcut('s');
   await shows('main', 'This step passed');
+  await shows('.success', 'Continue with a question');
+  await shortcut(Key.RETURN);
+  await shows('.success .primary:focus', 'Continue with a question');
+  await type(Key.RETURN);
+  await shows('.scene-place', 'run starts here');
   await browser.findElement(By.css('.question .choices button')).click();
   await shows('.scene-place:has(.film .cluster-picture)', 'The answer: Two');
 

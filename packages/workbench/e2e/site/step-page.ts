@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { checkpointFile, findStage } from '@weekend/workshop/stages';
 import { expect } from 'vitest';
 import { axeFinds } from '../visit.ts';
-import { correct, type, type visitSite } from './learner.ts';
+import { correct, storedText, type, type visitSite } from './learner.ts';
 
 type Visitor = Awaited<ReturnType<typeof visitSite>>;
 
@@ -17,9 +17,22 @@ export async function checkQuestion({ server, page }: Visitor): Promise<void> {
   await page.keyboard.press('ControlOrMeta+s');
   const [place, reason] = [page.locator('.scene-place'), page.locator('.question .reason')];
   await page.locator('.scene-place.works.shows-mine').getByRole('button', { name: 'Pause' }).waitFor();
-  await page.getByText('Predict (no points)').waitFor();
+  await page
+    .getByRole('status')
+    .filter({ hasText: /milestones passed\. This step passed$/ })
+    .waitFor();
   await page.locator('.spinner').waitFor({ state: 'detached' });
   expect(await editorTop()).toBe(top);
+  expect(await page.locator('.question').count()).toBe(0);
+
+  const text = await storedText(page);
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await page.locator('.primary:focus', { hasText: 'Continue with a question' }).waitFor();
+  expect(await storedText(page)).toBe(text);
+  await page.keyboard.press('Enter');
+  await page.locator('.question:focus').waitFor();
+  await place.filter({ hasText: 'run starts here' }).getByText('n1 is the leader of term 1.').waitFor();
+  expect(await place.locator('.views button, .film-controls').count()).toBe(0);
   expect(await reason.count()).toBe(0);
   await page.clock.pauseAt(Date.now() + 3_600_000);
   await page.locator('.question').getByRole('button', { name: 'One', exact: true }).click();
@@ -30,7 +43,41 @@ export async function checkQuestion({ server, page }: Visitor): Promise<void> {
   await place.filter({ hasText: 'The answer: Two' }).locator('.film.at-turn').waitFor();
   expect(await axeFinds({ page })).toEqual([]);
   await page.reload();
+  await page.locator('.primary', { hasText: 'Next:' }).waitFor();
+  expect(await page.locator('.question').count()).toBe(0);
+  await page.getByText('Show the question').click();
+  await place.filter({ hasText: 'The answer: Two' }).waitFor();
   await reason.filter({ hasText: 'differs. The answer: Two' }).waitFor();
+}
+
+export async function checkEarlySave({ server, page }: Visitor): Promise<void> {
+  const editorData = Promise.withResolvers<void>();
+  await page.route('**/stages.json', (route) => editorData.promise.then(() => route.continue()));
+  await page.goto(`${server.url}#/grade/election`);
+  await page.getByText('Loading the editor').waitFor();
+  await page.keyboard.press('ControlOrMeta+s');
+  editorData.resolve();
+  const answer = page.locator('.grade-answer');
+  const box = await answer.filter({ hasText: 'you still have to write onNewerTerm' }).boundingBox();
+  expect(box && box.y + box.height).toBeLessThan(768);
+
+  async function expectLatest(number: string): Promise<void> {
+    await page.goto(`${server.url}#/`);
+    expect(await page.locator('.start .primary').textContent()).toContain(`Continue: ${number}`);
+  }
+  await expectLatest('01');
+  for (const [stage, typed, latest] of [
+    ['election', '\n', '03'],
+    ['consistency', '\n', '02'],
+    ['election', '', '02'],
+  ] as const) {
+    await page.goto(`${server.url}#/grade/${stage}`);
+    await page.locator('.cm-content').press('ControlOrMeta+End');
+    await page.keyboard.type(typed);
+    await page.getByRole('button', { name: 'Grade now' }).click();
+    await answer.waitFor();
+    await expectLatest(latest);
+  }
 }
 
 export async function checkEditorRoom({ server, page }: Visitor): Promise<void> {

@@ -1,18 +1,16 @@
-/** Asks the question of a passed step. After the prediction, the student's own file plays the answer, and its deciding beat reveals it. */
+/** Offers the question of a passed step, and asks it in place of the step's film. After the prediction, the student's own file plays the answer, and its deciding beat reveals it. */
 import { useSignal } from '@preact/signals';
 import { findAnswerRun } from '@weekend/lessons/scenes';
 import { choiceId, type Question } from '@weekend/workshop/steps';
-import type { Predictions } from '@weekend/workshop/workspace/predictions';
 import type { FunctionComponent } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
-import type { TaskStep } from '../../../server/http-types.ts';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
-import { playScene, useExtraScene } from '../scene/requests.ts';
-import { post } from '../server.ts';
-import { useJson } from '../use-json.ts';
-import { shown } from './grades.ts';
+import { type ExtraScene, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
+import { gradeForScene, shown } from './grades.ts';
+import { focusMainButton } from './main-button.ts';
+import type { Prediction } from './use-prediction.ts';
 import './question.css';
 
 interface QuestionProps {
@@ -20,69 +18,93 @@ interface QuestionProps {
   /** The first milestone of the step. */
   milestone: string;
   question: Question;
+  prediction: Prediction;
 }
 
 /** A narrow screen shows the film on another tab than the question. */
 const withoutWaiting = '(prefers-reduced-motion: reduce), (max-width: 899px)';
 
-export const StepQuestion: FunctionComponent<{ stage: string; step: TaskStep }> = ({ stage, step }) => {
-  const { milestones, question } = step;
-  const [milestone] = milestones;
-  return question && milestone ? <QuestionView key={milestone} {...{ stage, milestone, question }} /> : null;
+export const StepQuestion: FunctionComponent<QuestionProps> = (props) => {
+  const { isLoaded, choice } = props.prediction;
+  const w = words.value.grade.question;
+  useLayoutEffect(() => closeQuestion, []);
+  if (isQuestionOpen.value) return <QuestionView {...props} />;
+  const open = (): void => {
+    isQuestionOpen.value = true;
+    gradeForScene(props.stage);
+  };
+  return isLoaded ? (
+    <button type="button" class={choice === undefined ? 'primary' : 'link'} onClick={open}>
+      {choice === undefined ? w.open : w.reopen}
+    </button>
+  ) : null;
 };
 
-const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, question }) => {
+function closeQuestion(): void {
+  isQuestionOpen.value = false;
+}
+
+const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, question, prediction }) => {
   const { text, choices, answer, reason } = question;
+  const { choice = 0 } = prediction;
   const w = words.value.grade.question;
-  const key = `${stage}/${milestone}`;
-  const predictions = useJson<Predictions>('/api/predictions');
-  // An earlier prediction does not replace the step's own scene until the student asks for its run.
-  const clicked = useSignal(0);
   const isWaiting = useSignal(false);
-  const storedId = predictions?.[key];
-  const choice = clicked.value || (storedId && question.ids.indexOf(storedId) + 1);
-  const run = findAnswerRun(shown.value[stage]?.grade?.scenes, milestone, choiceId(question, answer));
+  const picture = findAnswerRun(shown.value[stage]?.grade?.scenes, milestone, choiceId(question, answer))?.picture;
   const rightChoice = choices[answer - 1] ?? '';
-  const played = clicked.value ? run : undefined;
   // A new grade can take the film away.
-  const isRevealed = Boolean(choice) && !(isWaiting.value && played);
+  const isRevealed = choice > 0 && !(isWaiting.value && picture);
   const verdictOf = (number: number): string => (number === answer ? w.right : w.wrong);
   const section = useRef<HTMLElement>(null);
-  // The buttons below the choices disappear after a click, so the student's choice takes the focus.
-  const keepFocus = (): void => {
+  useLayoutEffect(() => section.current?.focus(), []);
+  const reveal = (): void => {
+    // The button below the choices disappears, so the student's choice takes the focus.
     if (section.current?.contains(document.activeElement))
       section.current.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
-  };
-  const watch = (number: number): void => {
-    keepFocus();
-    clicked.value = number;
-  };
-  const reveal = (): void => {
-    keepFocus();
     isWaiting.value = false;
-    announce(verdictOf(clicked.value) + rightChoice);
+    announce(verdictOf(choice) + rightChoice);
   };
-  const heading = isRevealed
-    ? { title: w.answerTitle, text: rightChoice }
-    : { title: w.predictionTitle, text: choices[clicked.value - 1] ?? '', onDecided: reveal };
-  useExtraScene(played && { ...heading, label: w.answer, matters: '', works: true, picture: played.picture });
+  const chooseScene = (): ExtraScene | undefined => {
+    const scene = { label: w.answer, matters: '', works: true, picture };
+    if (isRevealed) return { ...scene, title: w.answerTitle, text: rightChoice };
+    if (choice) return { ...scene, title: w.predictionTitle, text: choices[choice - 1] ?? '', onDecided: reveal };
+    // A table or a timeline has no start that hides the answer.
+    return picture?.kind === 'film'
+      ? { ...scene, title: w.startTitle, text: w.startText, showsStart: true }
+      : undefined;
+  };
+  useExtraScene(picture && chooseScene());
+  // The run of an earlier answer opens at its deciding beat.
+  const isNewAnswer = useRef(choice).current !== choice;
   useEffect(() => {
-    if (played) playScene();
-  }, [Boolean(played)]);
+    if (isNewAnswer && picture) playScene();
+  }, [isNewAnswer, Boolean(picture)]);
 
   const signOf = (number: number): string => (number === answer ? '✔ ' : number === choice ? '✘ ' : '');
   const predict = (number: number): void => {
     if (isRevealed) return;
-    if (!choice) void post(`/api/predictions/${key}/${choiceId(question, number)}`);
-    isWaiting.value = !choice && run?.picture?.kind === 'film' && !matchMedia(withoutWaiting).matches;
-    clicked.value ||= number;
-    if (isWaiting.value) announce(w.playing);
-    else reveal();
+    if (choice) {
+      reveal();
+      return;
+    }
+    prediction.save(number);
+    isWaiting.value = picture?.kind === 'film' && !matchMedia(withoutWaiting).matches;
+    announce(isWaiting.value ? w.playing : verdictOf(number) + rightChoice);
+  };
+  const leave = (): void => {
+    if (!choice) prediction.save(0);
+    closeQuestion();
+    focusMainButton();
   };
   return (
-    <section ref={section} class="question" aria-label={w.title}>
+    <section
+      ref={section}
+      class={choice ? 'question' : 'question unanswered'}
+      aria-label={w.title}
+      aria-describedby="question-text"
+      tabIndex={-1}
+    >
       <h3>{w.title}</h3>
-      <p>
+      <p id="question-text">
         <Sentence text={text} />
       </p>
       <div class="choices">
@@ -110,23 +132,19 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
           </button>
         </p>
       ) : null}
-      {choice && isRevealed ? (
-        <>
-          <p class="reason">
-            <strong>
-              {verdictOf(choice)}
-              <Sentence text={rightChoice} />
-            </strong>
-            <br />
-            <Sentence text={reason} />
-          </p>
-          {run && !played && (
-            <button type="button" class="link" onClick={() => watch(choice)}>
-              {w.watch}
-            </button>
-          )}
-        </>
-      ) : null}
+      {isRevealed && (
+        <p class="reason">
+          <strong>
+            {verdictOf(choice)}
+            <Sentence text={rightChoice} />
+          </strong>
+          <br />
+          <Sentence text={reason} />
+        </p>
+      )}
+      <button type="button" class="link" onClick={leave}>
+        {choice ? w.close : w.skip}
+      </button>
     </section>
   );
 };

@@ -10,9 +10,14 @@ export interface ExtraScene extends Pick<ShownScene, 'works' | 'title' | 'text' 
   label: string;
   /** Set while the student waits for the answer to a question. The film calls it at its deciding beat. */
   onDecided?: () => void;
+  /** Whether to draw only the start of the film, because the rest answers an open question. */
+  showsStart?: boolean;
 }
 
 export const extraScene: Signal<ExtraScene | undefined> = signal(undefined);
+
+/** While the step's question is open, the place shows only `extraScene`, because the other scenes show another situation. */
+export const isQuestionOpen: Signal<boolean> = signal(false);
 
 /** A new object for each request to play the first scene of the place from its start. */
 export const playRequest: Signal<object | undefined> = signal(undefined);
