@@ -1,4 +1,7 @@
 /** Tests `cluster up --protocol` as processes: wrong files, both routes, and the commands with and without Raft. */
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
 import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
 import {
@@ -21,6 +24,10 @@ test('a file runs as processes', { timeout: 300_000 }, async () => {
   expect(await refuse(up)).toContain('chain.ts exports 0 objects with all of the functions start, onMessage, onTimer');
   writeProtocol(workspace, '\nexport const chain = {;');
   expect(await refuse(up)).toContain('chain.ts:2');
+  copyFileSync(join(root, '.dockerignore'), join(workspace.folder, '.dockerignore'));
+  writeProtocol(workspace, "import 'yaml';");
+  expect(await refuse(`${up} --runtime docker`)).toContain('"yaml", which the Docker image does not contain');
+  expect(await refuse(up)).toContain('exports 0 objects');
   expect(await refuse(`${up} --sealed`)).toContain('--sealed needs Raft');
 
   await startAndBreak(workspace, 'process');
@@ -37,6 +44,9 @@ test('a file runs as processes', { timeout: 300_000 }, async () => {
 
   for (const command of ['add', 'backup keys.backup', 'kill leader', 'unseal', 'up --timeout-factor 2'])
     expect(await refuse(command)).toContain('needs Raft');
+  await succeed('kill n2');
+  writeProtocol(workspace, 'enum Phase {}');
+  expect(await refuse('start n2')).toContain('Node.js cannot run an enum');
   await succeed('pause n1');
   expect(await succeed('status')).toContain('n1 paused');
   expect(await succeed('down')).toBe('The cluster was stopped and its data deleted. ');

@@ -1,7 +1,7 @@
 /** Lists the files for the image according to .dockerignore. `docker build` includes the same files. */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, matchesGlob } from 'node:path';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join, matchesGlob, relative, sep } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { dockerfile } from '../container.ts';
 import type { Item } from './archive.ts';
@@ -30,6 +30,15 @@ export function contextItems(): Item[] {
   const { included, excluded } = readIgnore(readFileSync(join(root, '.dockerignore'), 'utf8'));
   const files = included.flatMap((path) => filesBelow(path, excluded));
   return [...new Set([dockerfile, ...files])].map((name) => ({ kind: 'file', name, from: join(root, name) }));
+}
+
+/** Returns whether the image contains the file with this real path. */
+export function isInImage(file: string): boolean {
+  const { included, excluded } = readIgnore(readFileSync(join(root, '.dockerignore'), 'utf8'));
+  const path = relative(realpathSync(root), file).replaceAll(sep, '/');
+  return (
+    included.some((each) => `${path}/`.startsWith(`${each}/`)) && !excluded.some((each) => matchesGlob(path, each))
+  );
 }
 
 /** Returns a hash that changes with each file of the image. */

@@ -1,6 +1,6 @@
 /**
  * Reads the text files of the repository, except those that git ignores. Omits the rules, because they contain examples of
- * violations.
+ * violations, and the student's own protocols.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -15,5 +15,6 @@ export const repository = (): File[] =>
   execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root, encoding: 'utf8' })
     .split('\0')
     .filter((path) => path !== '' && !path.startsWith('packages/tools/src/checks/rules/'))
+    .filter((path) => !path.startsWith('exercises/own/'))
     .filter((path) => isText(path) && existsSync(join(root, path)))
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));

@@ -26,7 +26,7 @@ async function listNames(root: string, withSlow: boolean): Promise<Names> {
       'sorted of @weekend/raft',
       Object.keys((await import(pathToFileURL(join(root, 'packages/raft/src/index.ts')).href)).sorted ?? {}),
     ],
-    ...globSync('exercises/*/*.ts', { cwd: root })
+    ...globSync('exercises/[0-9]*/*.ts', { cwd: root })
       .filter((file) => !file.endsWith('.test.ts'))
       .flatMap((file) => Object.entries(stubImports(basename(file, '.ts'), read(root, file)))),
     ...(await commands(root)),

@@ -12,6 +12,10 @@ export const clusterErrors = {
   'opt-bootstrap-expect': 'Start the cluster with the first N nodes, as in Consul. The others then join it',
   'opt-protocol': 'Run the protocol that this file exports, instead of Raft',
   'cluster-own-protocol': 'Code in use: {file}, instead of Raft.',
+  'cluster-protocol-refused': 'Cannot {attempt}: a node cannot load {file}.',
+  'cluster-protocol-import': '{file} imports "{specifier}", {why}.',
+  'cluster-import-not-in-image':
+    'which the Docker image does not contain. Copy the code that you need into your folder, or run the cluster as processes',
   'cluster-own-routes': 'Send JSON to a node with POST {url}/message, and read its state with GET {url}/state.',
   'cluster-not-connected': 'After {seconds} s, the nodes are not all connected to each other.',
   'cluster-needs-raft': 'Cannot {attempt}: {feature} needs Raft, but the protocol of this cluster is {file}.',

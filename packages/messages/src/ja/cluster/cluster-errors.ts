@@ -11,6 +11,10 @@ export const clusterErrors = {
   'opt-bootstrap-expect': 'Consul と同じく、最初の N ノードでクラスターを始めます。残りのノードはあとから参加します',
   'opt-protocol': 'Raft の代わりに、このファイルがエクスポートするプロトコルを実行します',
   'cluster-own-protocol': '使用中のコード：Raft の代わりに {file}。',
+  'cluster-protocol-refused': '{attempt}できません：ノードは {file} を読み込めません。',
+  'cluster-protocol-import': '{file} は "{specifier}" をインポートしていますが、{why}。',
+  'cluster-import-not-in-image':
+    'これは Docker イメージに含まれていません。必要なコードを自分のフォルダーにコピーするか、クラスターをプロセスとして動かしてください',
   'cluster-own-routes': 'POST {url}/message でノードに JSON を送り、GET {url}/state でその状態を読めます。',
   'cluster-not-connected': '{seconds} 秒たっても、互いに接続していないノードがあります。',
   'cluster-needs-raft':
