@@ -1,9 +1,10 @@
 /** Follows the book's chapter "Your own protocol" in a starter: saves its files, sees the bug, fixes it, and runs the cluster. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CodeBlock, findCodeBlocks } from '@weekend/book/code-blocks';
 import { readPage } from '@weekend/book/pages';
 import { findFreePorts } from '@weekend/cluster/ports';
+import { root } from '@weekend/workshop/paths';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 import { commandsIn } from './documents.ts';
@@ -15,8 +16,8 @@ const [chapter = '', japanese = ''] = ['en', 'ja'].map((language) =>
 );
 const blocks = findCodeBlocks(chapter);
 
-test('the chapter has at most 900 words, and the same code in both languages', () => {
-  expect(chapter.match(/\S+/g)?.length).toBeLessThanOrEqual(900);
+test('the chapter has at most 1,300 words, and the same code in both languages', () => {
+  expect(chapter.match(/\S+/g)?.length).toBeLessThanOrEqual(1_300);
   expect(findCodeBlocks(japanese).map(({ code }) => code)).toEqual(blocks.map(({ code }) => code));
 });
 
@@ -39,9 +40,27 @@ test('the files and commands of the chapter work in a starter', async () => {
   expect(await shell.run(command.code)).toEqual({ succeeded: true, output: expect.stringContaining('every state') });
 
   onTestFinished(async () => void (await shell.run('npx weekend cluster down')));
-  for (const { line } of commandsIn(chapter).slice(1)) {
+  for (const { line } of commandsIn(chapter).filter(({ line }) => !line.includes('vitest'))) {
     const { succeeded, output } = await shell.run(line);
     expect(succeeded, `${line}\n${output}`).toBe(true);
     if (line.endsWith('/state')) expect(output).toContain('"decision":"commit"');
   }
+
+  const [progress, secondCommand, challenge] = blocks
+    .slice(blocks.findIndex(({ code }) => code.includes('fifo')))
+    .filter(({ code }) => !code.startsWith('Error')) as [CodeBlock, CodeBlock, CodeBlock];
+  save(check.code.replace(/.*crashes.*/, progress.code));
+  expect(await shell.run(secondCommand.code)).toEqual({
+    succeeded: false,
+    output: expect.stringContaining(`${secondCommand.output}`),
+  });
+
+  const paxos = readFileSync(join(root, 'packages/explorer/testing/paxos.ts'), 'utf8');
+  save(`// exercises/own/paxos.ts\n${paxos}\nexport const paxos = createPaxos();`);
+  save(challenge.code);
+  expect(await shell.run('npx vitest run exercises/own/paxos')).toMatchObject({ succeeded: true });
+  expect(await shell.run('npx tsc -p exercises --listFiles')).toEqual({
+    succeeded: true,
+    output: expect.stringContaining('own/paxos.test.ts'),
+  });
 });
