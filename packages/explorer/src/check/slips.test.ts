@@ -49,7 +49,10 @@ test.each([
   ['`new Date()`. Use `world.now`', () => new Date().getFullYear()],
   ['`performance.now`. Use `world.now`', () => Math.floor(performance.now() / 1e6)],
   ['`Math.random`. For random values, use `world.choose`', () => Math.random() < 1e-6],
-  ['cannot use setTimeout (use world.setTimer)', () => void setTimeout(() => {})],
+  ...[setTimeout, setInterval, setImmediate].map(({ name }): [string, () => unknown] => [
+    `cannot use ${name} (use world.setTimer)`,
+    () => Reflect.get(globalThis, name)(),
+  ]),
 ])('explains %s, and restores the globals', (advice, read) => {
   const listGlobals = (): unknown[] => [Date, Date.now, Math.random, setTimeout, console.log];
   const before = listGlobals();
