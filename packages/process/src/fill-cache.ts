@@ -8,7 +8,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const ownFiles = [
   './main.ts',
-  './healthcheck.ts',
   '../../raft/src/deploy.ts',
   '../../api/src/index.ts',
   '../../api/src/gossip/node-gossip.ts',

@@ -81,3 +81,11 @@ test('the user of the image owns all copied files, whatever the umask of the clo
   const user = /^USER (.+)$/m.exec(lines)?.[1];
   expect(new Set(lines.match(/^COPY \S+/gm))).toEqual(new Set([`COPY --chown=${user}`]));
 });
+
+test('the compile cache gets the options of the node, and the health check does not', () => {
+  const text = readFileSync(join(root, 'packages/process/Dockerfile'), 'utf8');
+  const [ofCache, ofNode] = text.split(/^ENTRYPOINT/m).map((part) => part.match(/"--\w[^"]*"/g));
+  expect(ofNode).toContain('"--expose-gc"');
+  expect(ofCache).toEqual(ofNode);
+  expect(text).not.toMatch(/^ENV NODE_OPTIONS/m);
+});
