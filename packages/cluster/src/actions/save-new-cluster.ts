@@ -7,6 +7,7 @@ import { root } from '@weekend/workshop/paths';
 import { readBackupFile } from '../backup/backup-file.ts';
 import { type ClusterConfig, saveNewClusterConfig } from '../config/cluster-config.ts';
 import { hasClients } from '../config/cluster-lineup.ts';
+import { checkLevelDb } from '../process/level-db.ts';
 import { alreadyUp } from './already-up.ts';
 import { saveFirstNodes } from './bootstrap.ts';
 
@@ -38,6 +39,7 @@ async function restore(
     throw new UserError(t('backup-needs-stages', { attempt }));
   // Loads LevelDB and Raft, which the other commands do not need.
   const { writeDataFolders } = await import('../backup/data-folders.ts');
+  await checkLevelDb(attempt);
   const deleteDraft = (): Promise<void> => rm(draft, { recursive: true, force: true });
   try {
     await deleteDraft();
