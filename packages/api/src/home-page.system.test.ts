@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
+import type { StateSummary } from '@weekend/process';
 import { expect, test } from 'vitest';
 import { startTestCluster } from '../test/cluster.ts';
 import { formatIntroduction } from './home-page.ts';
@@ -19,6 +20,6 @@ test('/ names the node and the leader, and has commands for the address that the
   expect(await readHome('$(date)')).toContain('"http://HOST:PORT/v1/kv/greeting"');
 });
 
-test.each([{}, { term: 3, leader: null }])('a node without a leader says so: %o', (state) => {
+test.each<StateSummary>([{}, { term: 3, leader: null }])('a node without a leader says so: %o', (state) => {
   expect(formatIntroduction(state, 'http://localhost')).toContain('It knows no leader.');
 });

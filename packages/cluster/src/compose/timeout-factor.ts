@@ -1,14 +1,14 @@
 /** Chooses the timeout factor of a generated file. While nodes with different factors run together, a read can be outdated. */
 import { t } from '@weekend/messages/t';
 import { nodeCountIn } from './first-voters.ts';
-import type { ComposeOptions, StackOptions } from './options.ts';
 
 /** The factor of a new compose file. A container on a laptop can wait longer for a processor than Raft's election timeout. */
 const newComposeFactor = 5;
 
 /** Returns the factor of the flag, or else that of the `earlier` file. A generated file without a factor runs with 1. */
 export function chooseTimeoutFactor(
-  { kind, timeoutFactor: requested }: ComposeOptions | StackOptions,
+  kind: 'compose' | 'stack',
+  requested: number | undefined,
   earlier = '',
 ): { settings: { timeoutFactor?: number }; warnings: string[] } {
   const isNew = nodeCountIn(earlier) === undefined;
