@@ -28,7 +28,7 @@ export class ReaderShell {
   async run(line: string, signal?: AbortSignal): Promise<{ succeeded: boolean; output: string }> {
     const script = ['exec 2>&1', ...this.#exports, this.#adapt(line)].join('\n');
     if (line.startsWith('export ')) this.#exports.push(this.#adapt(line));
-    if (line.includes('cluster kill')) this.#kills++;
+    if (line.includes(' kill ')) this.#kills++;
     const child = spawn('sh', ['-c', script], { cwd: this.#folder, env: this.#environment(), detached: true });
     const stop = (): void => void process.kill(-(child.pid as number), 'SIGTERM');
     signal?.addEventListener('abort', stop);
