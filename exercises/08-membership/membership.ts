@@ -44,11 +44,9 @@ export const membership: Membership = {
     notWritten('majorityIndex – find the last index that a majority of the voters stores');
   },
 
-  /**
-   * §4.2.2. The entry with these members is committed. A leader that is no longer a voter steps down.
-   */
+  /** §4.2.2. The entry with these members is committed. This node can have any role. */
   onMembersCommitted(state, members, world) {
-    notWritten('onMembersCommitted – make a leader step down when its own removal is committed');
+    notWritten('onMembersCommitted – decide whether this node steps down');
   },
 
   /** §4.2.2. The election timer fired. Return whether this node may start an election. */

@@ -56,9 +56,9 @@ export const membership: Membership = {
     return stored.sort((a, b) => b - a)[Math.floor(stored.length / 2)] ?? 0;
   },
 
-  /** §4.2.2. The entry with these members is committed. A leader that is no longer a voter steps down. */
+  /** §4.2.2. The entry with these members is committed. This node can have any role. */
   onMembersCommitted(state, members, _world) {
-    // stub: make a leader step down when its own removal is committed
+    // stub: decide whether this node steps down
     if (state.role.kind !== 'leader' || members.voters.includes(state.me)) return;
     // After a restart, a node also applies the configurations from before it became a voter.
     if (members.version !== membersAt(state).members.version) return;

@@ -37,8 +37,7 @@ export const membership: Membership = {
   },
 
   majorityIndex: () => notWritten('majorityIndex – find the last index that a majority of the voters stores'),
-  onMembersCommitted: () =>
-    notWritten('onMembersCommitted – make a leader step down when its own removal is committed'),
+  onMembersCommitted: () => notWritten('onMembersCommitted – decide whether this node steps down'),
   canStartElection: () => notWritten('canStartElection – decide whether this node may start an election'),
   ignoresVoteRequest: () => notWritten('ignoresVoteRequest – decide whether to ignore a vote request'),
 };

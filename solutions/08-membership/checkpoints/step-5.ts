@@ -44,8 +44,7 @@ export const membership: Membership = {
     return stored.sort((a, b) => b - a)[Math.floor(stored.length / 2)] ?? 0;
   },
 
-  onMembersCommitted: () =>
-    notWritten('onMembersCommitted – make a leader step down when its own removal is committed'),
+  onMembersCommitted: () => notWritten('onMembersCommitted – decide whether this node steps down'),
   canStartElection: () => notWritten('canStartElection – decide whether this node may start an election'),
   ignoresVoteRequest: () => notWritten('ignoresVoteRequest – decide whether to ignore a vote request'),
 };

@@ -45,7 +45,9 @@ function insert(stage: Stage, samples: readonly Sample[]): string {
 /** Returns the stub with each code block of a step below that step's comment, such as `// Step 2:`, and without merging. */
 function fillSkeleton(stage: Stage, language: 'en' | 'ja'): string {
   let text = workspacePaths.originalStub(stage).replaceAll(/^ *notWritten\('\w+ – .*$/gm, '');
-  for (const { number, markdown } of readTask(stage, language).steps)
+  // This step replaces lines, so `lists-step.system.test.ts` compiles its samples.
+  const steps = readTask(stage, language).steps.filter(({ milestones }) => !milestones.includes('lists-and-deletes'));
+  for (const { number, markdown } of steps)
     for (const { code, handler } of samplesIn(stage, markdown, false)) {
       const slot = new RegExp(`^  ${handler}\\((?:(?!^  \\},)[^])*// Step ${number}:.*\\n`, 'm');
       if (handler) expect(text).toMatch(slot);

@@ -74,8 +74,8 @@ export const updateMistakes = {
     suspect: 'onUpdate',
   }),
   'refuted-again': ({ node, accused, before, after }: Values<'node', 'accused' | 'before' | 'after'>) => ({
-    found: `${node} refuted a suspicion with incarnation ${accused}, and raised its incarnation to ${before}. Then only old updates about ${node} arrived. ${node} changed its incarnation again, to ${after}.`,
-    expected: `${node} keeps incarnation ${before}, because this number already wins against the old updates.`,
+    found: `${node} refuted a suspicion with incarnation ${accused}, and raised its incarnation to ${before}. Then only old updates about ${node} arrived, and its own \`alive\`. ${node} changed its incarnation again, to ${after}.`,
+    expected: `${node} keeps incarnation ${before}, because this number already wins against the old updates. Otherwise, each refutation can cause another one.`,
     hint: 'Compare the update with your own incarnation. Which updates need no refutation?',
     suspect: 'onUpdate',
   }),

@@ -82,7 +82,8 @@ function advice(
 
 const sources = {
   pair: () => 'For an existing key, it is the `modifyIndex` of the pair.',
-  prefix: (index: number) => `Entry ${index} was the last to write or delete a key with this prefix.`,
+  prefix: (index: number) =>
+    `Entry ${index} was the last to write or delete a key with this prefix. With another index, a watching client can miss a change, or wake up without one.`,
   store: (index: number) =>
     index === 0
       ? 'No entry so far was a write that changes a key.'

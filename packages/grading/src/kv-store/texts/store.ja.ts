@@ -75,7 +75,8 @@ function advice(
 
 const sources = {
   pair: () => 'キーが存在する場合は、ペアの `modifyIndex` を返します。',
-  prefix: (index: number) => `このプレフィックスのキーを最後に書き込みまたは削除したのは、エントリ ${index} です。`,
+  prefix: (index: number) =>
+    `このプレフィックスのキーを最後に書き込みまたは削除したのは、エントリ ${index} です。値が違うと、監視しているクライアントが変更を見落としたり、変更がないのに通知を受けたりします。`,
   store: (index: number) =>
     index === 0
       ? 'キーを変更したエントリはまだありません。'

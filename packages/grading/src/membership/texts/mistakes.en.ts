@@ -46,7 +46,7 @@ export const mistakes = {
   }),
   'not-changed': ({ node, change, member }: Change) => ({
     found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not a member' : 'still a member'}.`,
-    expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed.`,
+    expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed. Otherwise, the operator cannot replace a failed node.`,
     hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
     suspect: 'onChangeMembers',
   }),
@@ -63,17 +63,17 @@ export const mistakes = {
   'second-change': ({ node, member }: Member) => ({
     found: `The latest configuration of the leader ${node} was not committed yet. But ${node} already appended another configuration, to change ${member}.`,
     expected: `${node} changes nothing until the previous configuration is committed. Two changes at once can give two leaders in one term.`,
-    hint: 'Before each `propose`, do you compare the index of the latest configuration with `commitIndex`? A change of a learner counts too.',
+    hint: 'Compare the cases A and B of step 2. How can the leader see that a change is still in progress? A change of a learner counts too.',
   }),
   'outdated-change': ({ node, change, member, read, version }: Change & Values<never, 'read' | 'version'>) => ({
     found: `The configuration of the leader ${node} had version ${version}. A request to ${change} ${member} arrived with the older version ${read}. ${node} accepted this request.`,
-    expected: `${node} ignores the request, because the members have changed since the operator read them.`,
-    hint: 'Do you compare the `version` of every request with the current version?',
+    expected: `${node} ignores the request, because the members have changed since the operator read them. A late request could undo a newer change.`,
+    hint: 'Look at case C of step 2. What shows that a request is late? This also applies to a removal.',
     suspect: 'onChangeMembers',
   }),
   'needless-change': ({ node, change, member }: Change) => ({
     found: `${member} was ${change === 'add' ? 'already' : 'not'} a member. The leader ${node} received a request to ${change} ${member}, and appended an entry.`,
-    expected: `${node} ignores the request, because it would change nothing.`,
+    expected: `${node} ignores the request. ${change === 'add' ? `Otherwise, ${member} can be listed twice, and count twice for a majority` : 'A needless configuration delays real changes, and makes their requests outdated'}.`,
     hint: 'Do you check whether the node is already a voter or a learner?',
     suspect: 'onChangeMembers',
   }),
@@ -89,8 +89,8 @@ export const mistakes = {
   }),
   'own-term-missing': ({ node, term }: Values<'node', 'term'>) => ({
     found: `${node} became the leader of term ${term}. No entry of term ${term} was committed yet. But ${node} already appended a new configuration.`,
-    expected: `${node} changes nothing until an entry of term ${term} is committed. Until then, a node with another change, from an earlier leader, may still win an election.`,
-    hint: 'Before each `propose`, do you check the term of the entry at `commitIndex`? This also applies when you promote a learner.',
+    expected: `${node} changes nothing until an entry of term ${term} is committed. Until then, a node with another change, from an earlier leader, may still win an election, and overwrite committed entries.`,
+    hint: 'Compare the cases B and C of step 3. What differs in the leader’s `state`? Your rule also applies when you promote a learner.',
     hintsOf: 'own-term-first',
   }),
   'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
@@ -126,20 +126,20 @@ export const mistakes = {
   }),
   'stays-leader': ({ node, role }: Values<'node' | 'role'>) => ({
     found: `The leader ${node} removed itself from the voters, and the remaining voters confirmed this change. Now ${node} ${role === 'follower' ? 'is a follower that names itself as the leader' : role === 'leader' ? 'is still the leader' : 'is a candidate'}.`,
-    expected: `${node} becomes a follower with \`leader: null\`, so that the voters elect a new leader.`,
+    expected: `${node} becomes a follower with \`leader: null\`. Otherwise, ${role === 'candidate' ? 'a removed node competes with the voters' : 'clients still depend on a node that the operator may now turn off'}.`,
     hint: 'When does `onMembersCommitted` change `state.role`, and to which value?',
     suspect: 'onMembersCommitted',
   }),
   'voter-steps-down': ({ node, member }: Member) => ({
     found: `The leader ${node} removed ${member} from the voters. Then ${node} stepped down.`,
-    expected: `${node} stays the leader, because it is still a voter.`,
-    hint: 'Does `onMembersCommitted` check whether this leader is still a voter?',
+    expected: `${node} stays the leader, because it is still a voter. Otherwise, clients must wait for a needless election.`,
+    hint: 'Compare the two leaders in the cases of step 6. What differs in their `members`?',
     suspect: 'onMembersCommitted',
   }),
   'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
     found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
-    expected: `\`canStartElection\` returns false, because ${node} is not a voter and would only disturb the cluster.`,
-    hint: 'Does `canStartElection` check whether this node is a voter? The only exception is a former voter whose removal is not committed.',
+    expected: `\`canStartElection\` returns false, because ${node} is not a voter. Its newer term can make a working leader step down.`,
+    hint: 'Compare the cases B and C of step 6 with case A. Why does the cluster need the election only in case A?',
     suspect: 'canStartElection',
   }),
   'voter-does-not-stand': ({ node }: Values<'node'>) => ({
@@ -150,8 +150,8 @@ export const mistakes = {
   }),
   'removal-stops-elections': ({ node }: Values<'node'>) => ({
     found: `${node} was a voter. Its latest configuration removes ${node}, but is not committed yet. The election timer fired, and ${node} started no election.`,
-    expected: `${node} starts an election. Until its removal is committed, ${node} may be the only node that can win.`,
-    hint: 'Is the latest configuration committed? If not, was this node a voter just before that entry?',
+    expected: `${node} starts an election. Until its removal is committed, ${node} may be the only node that can win. Without this election, the cluster may never get a leader again.`,
+    hint: 'Look at case A of step 6. Can n2 win? How can n1 distinguish this case from the cases B and C?',
     suspect: 'canStartElection',
   }),
   disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({

@@ -25,7 +25,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'not-changed': ({ node, change, member }) => ({
     found: `リーダーの ${node} は、${member} を${verbs[change]}する正しい依頼を受け取りました。その後も、${member} はメンバー${change === 'add' ? 'ではありません' : 'のままです'}。`,
-    expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。`,
+    expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。断ると、運用者は故障したノードを交換できません。`,
     hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
   }),
   'others-changed': ({ node, member, others, areLearners }) => ({
@@ -42,16 +42,17 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `リーダー ${node} の最新の構成は、まだコミットされていませんでした。しかし、${node} は ${member} を変更する次の構成を追加しました。`,
     expected:
       '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、同じタームにリーダーが 2 台生まれることがあります。',
-    hint: 'ラーナーの場合も含め、`propose` の前に、最新の構成のインデックスがコミット済みか確認していますか。',
+    hint: 'ステップ 2 の A と B を比べてください。変更がまだ途中であることは、何から分かりますか。ラーナーの変更も 1 回の変更です。',
   }),
   'outdated-change': ({ node, change, member, read, version }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
-    expected: '何も変わりません。クライアントが読んだ後に、メンバーが変わっているからです。',
-    hint: 'どの依頼でも、`version` を現在のバージョンと比べていますか。',
+    expected:
+      '何も変わりません。クライアントが読んだ後に、メンバーが変わっているからです。遅れた依頼は、新しい変更を取り消してしまうことがあります。',
+    hint: 'ステップ 2 の C を見てください。遅れた依頼であることは、何から分かりますか。削除の依頼でも同じです。',
   }),
   'needless-change': ({ node, change, member }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
-    expected: 'エントリを追加しません。この依頼は何も変えないからです。',
+    expected: `依頼を無視します。${change === 'add' ? `そうしないと、${member} がリストに 2 回入り、過半数の計算で 2 回数えられることがあります` : '不要な構成は、必要な変更を待たせ、その依頼のバージョンを古くしてしまいます'}。`,
     hint: 'そのノードがすでに投票者かラーナーかどうかを確認していますか。',
   }),
   'last-voter-removed': ({ node }) => ({
@@ -65,8 +66,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'own-term-missing': ({ node, term }) => ({
     found: `ターム ${term} で当選した ${node} は、このタームのエントリがコミットされる前にメンバーを変更しました。`,
-    expected: `ターム ${term} のエントリがコミットされるまで待ちます。それまでは、前のリーダーの別の変更を持つノードが、選挙に勝つかもしれないからです。`,
-    hint: 'ラーナーの場合も含め、`propose` の前に、最後にコミットされたエントリのタームを確認していますか。',
+    expected: `ターム ${term} のエントリがコミットされるまで待ちます。それまでは、前のリーダーの別の変更を持つノードが、選挙に勝って、コミット済みのエントリを上書きするかもしれないからです。`,
+    hint: 'ステップ 3 の B と C では、リーダーの `state` の何が違いますか。同じ規則は、ラーナーを投票者にするときにも必要です。',
   }),
   'votes-too-early': ({ node, member, stored, committed }) => ({
     found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
@@ -98,18 +99,19 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'stays-leader': ({ node, role }) => ({
     found: `${node} の削除はコミットされましたが、${node} は${role === 'follower' ? '自分をリーダーとして記録しています' : role === 'leader' ? 'まだリーダーです' : '候補者です'}。`,
-    expected: 'リーダーを知らないフォロワーになります。投票者が次のリーダーを選びます。',
+    expected: `リーダーを知らないフォロワーになります。そうしないと、${role === 'candidate' ? '削除されたノードが投票者と選挙で争います' : 'いつ停止されてもおかしくないノードに、クライアントが頼り続けます'}。`,
     hint: '`onMembersCommitted` は、いつ、どの値に `state.role` を変えますか。',
   }),
   'voter-steps-down': ({ node, member }) => ({
     found: `${member} の削除がコミットされると、リーダーの ${node} が退任しました。`,
-    expected: `${node} はまだ投票者なので、リーダーを続けます。`,
-    hint: '`onMembersCommitted` は、このリーダーがまだ投票者かどうかを確認していますか。',
+    expected: `${node} はまだ投票者なので、リーダーを続けます。退任すると、クライアントは不要な選挙を待たされます。`,
+    hint: 'ステップ 6 の例にある 2 つのリーダーでは、`members` の何が違いますか。',
   }),
   'non-voter-stands': ({ node, kind }) => ({
     found: `${node} は${kind === 'removed' ? 'メンバーではない' : 'ラーナーな'}のに、タイマーが切れると選挙を始めました。`,
-    expected: '選挙を始めるのは、投票者と、削除がまだコミットされていない元の投票者だけです。',
-    hint: '`canStartElection` は、このノードが投票者かどうかを確認していますか。例外は、削除がコミットされていない元の投票者だけです。',
+    expected:
+      '投票者ではないので、選挙を始めません。始めると、新しいタームのせいで、動いているリーダーが退任することがあります。',
+    hint: 'ステップ 6 の B と C を、A と比べてください。A でだけ選挙が必要なのはなぜですか。',
   }),
   'voter-does-not-stand': ({ node }) => ({
     found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
@@ -119,8 +121,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'removal-stops-elections': ({ node }) => ({
     found: `投票者 ${node} を削除するエントリはログにありますが、\`commitIndex\` より後です。タイマーが切れても、選挙を始めませんでした。`,
     expected:
-      '選挙を始めます。ほかの投票者はこのエントリを持っておらず、このノードなしでは当選できないかもしれません。',
-    hint: '最新の構成はコミット済みですか。まだなら、そのエントリの直前に、このノードは投票者でしたか。',
+      '選挙を始めます。削除がコミットされるまでは、当選できるのがこのノードだけかもしれません。始めないと、リーダーが二度と決まらないことがあります。',
+    hint: 'ステップ 6 の A で、n2 は当選できますか。n1 は、この場合を B や C とどう見分けられますか。',
   }),
   disturbed: ({ node, role, term }) => ({
     found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,

@@ -202,7 +202,7 @@ export const mistakes = {
   'acknowledged-lost': ({ node, lastIndex, found, expected }: Of<'lastIndex' | 'found' | 'expected'>) => ({
     found: `${node} stored the leader’s entries up to ${expected}. Then ${node} received a snapshot up to entry ${lastIndex}. Now its log ends at entry ${found}.`,
     expected: `the log still ends at entry ${expected}, because the leader may have committed these entries (Figure 13, rule 6).`,
-    hint: 'Does your code check whether the log already contains the last entry of the snapshot, with the same term?',
+    hint: 'Look at case B of step 4. What does this follower gain if it installs the snapshot, and what does it lose?',
   }),
   'part-not-sent': ({ node, peer, lastIndex, received, sent, fault }: Of<'lastIndex' | 'received'> & Transfer) => ({
     found: `The follower ${peer} needs the snapshot up to entry ${lastIndex} from the leader ${node}. ${fault ? faults[fault] : ''}After many heartbeats, ${peer} still waits for part ${received}. At the last heartbeat, ${node} sent ${sent === null ? 'no part' : `part ${sent}`} to ${peer}.`,
@@ -266,6 +266,6 @@ export const mistakes = {
   'wrong-match-index': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
     found: `${node} sent the leader a successful reply with \`matchIndex\` ${index}. But the log of ${node} ${found === null ? `has no entry ${index}` : `differs there: entry ${index} has term ${found} on ${node}, and term ${expected} on the leader`}.`,
     expected: `${node} confirms only entries that match the leader’s log. Otherwise, the leader continues after a wrong entry, and counts a copy that does not exist.`,
-    hint: 'Is `matchIndex` the snapshot’s `lastIndex`? If so, which condition made your code keep this log? An entry matches only if it has the same term as the leader’s entry.',
+    hint: 'Is `matchIndex` the snapshot’s `lastIndex`? If so, which condition made your code keep this log? Compare the cases B and C of step 4.',
   }),
 } satisfies MistakeTexts;
