@@ -19,7 +19,7 @@ export type TypeCheckResult =
  */
 const parseCodes = new Set([
   1002, 1003, 1005, 1010, 1011, 1012, 1068, 1109, 1110, 1127, 1128, 1129, 1130, 1131, 1134, 1135, 1136, 1137, 1138,
-  1160, 1161, 1434, 1435, 1472,
+  1160, 1161, 1185, 1434, 1435, 1472,
 ]);
 
 /** The codes of syntax that Node.js cannot run, such as an enum or a repeated `const`. Each of these errors has its own cause. */

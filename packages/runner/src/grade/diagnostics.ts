@@ -23,6 +23,9 @@ export interface ExplainedDiagnostic extends Diagnostic {
 /** The code of a habit from another language that the compiler accepts. The compiler has no such code. */
 export const habitCode = 0;
 
+export const invalidCharacterCode = 1127;
+export const conflictMarkerCode = 1185;
+
 const firstLine = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/;
 
 export function parseDiagnostics(output: string): Diagnostic[] {

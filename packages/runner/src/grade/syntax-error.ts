@@ -38,6 +38,26 @@ export function findSyntaxCause(source: string, firstLine: number): SyntaxCause 
   return line <= firstLine ? { ...found, line, column: column + 1 } : undefined;
 }
 
+/** Finds U+200B outside strings, comments and types. The compiler takes it for a space, but Node.js rejects it. */
+export function findZeroWidthSpace(source: string, strip: (source: string) => string): SyntaxCause | undefined {
+  if (!source.includes('\u200b')) return undefined;
+  let code = source;
+  try {
+    code = strip(source);
+  } catch {
+    // A space inside a name is a syntax error, so the types cannot be removed.
+  }
+  try {
+    Array.from(tokenizer(code, { ecmaVersion: 'latest' }));
+    return undefined;
+  } catch (error) {
+    const { pos: start } = error as SyntaxError & { pos: number };
+    if (code[start] !== '\u200b') return undefined;
+    const { line, column } = getLineInfo(code, start);
+    return { start, line, column: column + 1, explanation: problemText('compile-invisible', { code: 'U+200B' }) };
+  }
+}
+
 function findUnmatched(source: string, firstLine: number): Pick<SyntaxCause, 'start' | 'explanation'> | undefined {
   try {
     const brackets = bracketsOf(source);

@@ -29,6 +29,17 @@ export const onlyTest: Condition = (node, file, captures) => {
   return !isRepeated && !file.text(resolveAlias(value, file)).includes(' as ');
 };
 
+/** `list || []` is only a precaution. A field that the student has declared is undefined at first, whatever its type says. */
+export const fallbackForEmptyList: Condition = (node, file, { $list = node, $a }) => {
+  const list = resolveAlias($list, file);
+  const ownFields = file.source
+    .match(/declare module[\s\S]*?\}\s*\}/g)
+    ?.join()
+    .match(/\w+(?=:)/g);
+  const isTypeUncertain = ownFields?.includes(lastName(list)) || file.text(list).includes(' as ');
+  return !isTest(node, file) && $list.type !== 'LogicalExpression' && file.text($a) !== '[]' && !isTypeUncertain;
+};
+
 /** Returns whether the value comes from a search that gives -1 if it finds nothing. */
 export function isPosition(node: AnyNode, file: ParsedFile): boolean {
   const call = resolveAlias(node, file);

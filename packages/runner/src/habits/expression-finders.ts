@@ -33,6 +33,16 @@ export const findOrderedTuples: Finder = (node, file) => {
   return replaceByLogic(node, `${a} ${operator[0]} ${c} || (${a} === ${c} && ${b} ${operator} ${d})`, file);
 };
 
+/** Finds `a in (b, c)`, with any number of items. */
+export const findSearchInTuple: Finder = (node, file) => {
+  const { left, right } = asBinary(node, /^in$/) ?? {};
+  if (right?.type !== 'SequenceExpression') return undefined;
+  const hasEffect = right.expressions.some(({ type }) => /Call|Assignment|Update/.test(type));
+  if (hasEffect && !rejected(node, file)) return undefined;
+  const [, negation, item] = /^(!?)(.*)/s.exec(file.text(left)) ?? [];
+  return replace(node, `${negation}[${itemsOf(right, file).join(', ')}].includes(${item})`);
+};
+
 /** Finds `list === []` and `role === { kind: 'leader' }`. Without a literal, the code can compare identities on purpose. */
 export const findComparedObjects: Finder = (node, file) => {
   const comparison = asBinary(node, equality);

@@ -2,8 +2,14 @@
 import { getLineInfo } from 'acorn';
 import { isParseError, isSyntaxError } from '../grade/check-result.ts';
 import { explainDiagnostic } from '../grade/compiler-advice.ts';
-import { type ExplainedDiagnostic, habitCode, helpfulErrors } from '../grade/diagnostics.ts';
-import { findSyntaxCause } from '../grade/syntax-error.ts';
+import {
+  conflictMarkerCode,
+  type ExplainedDiagnostic,
+  habitCode,
+  helpfulErrors,
+  invalidCharacterCode,
+} from '../grade/diagnostics.ts';
+import { findSyntaxCause, findZeroWidthSpace } from '../grade/syntax-error.ts';
 import { applyRules } from './apply-rules.ts';
 import { applyAdvice, type Compile, checkAdvice } from './check-advice.ts';
 import { contains, lastName, ParsedFile, type Range } from './parsed-file.ts';
@@ -31,7 +37,13 @@ const maxHabits = 50;
 export async function addHabits<Found extends ExplainedDiagnostic>(
   errors: readonly Found[],
   project: Project,
-): Promise<(Found | FoundHabit)[]> {
+): Promise<(Found | (ExplainedDiagnostic & Range))[]> {
+  const marker = errors.find(({ code }) => code === conflictMarkerCode);
+  if (marker) return [marker];
+  for (const [path, source] of project.sources) {
+    const space = findZeroWidthSpace(source, project.strip);
+    if (space) return [{ ...space, end: space.start + 1, path, code: invalidCharacterCode, message: '', details: [] }];
+  }
   const first = errors.find(isParseError);
   if (first) {
     const habit = await explainSyntax(first, project);

@@ -8,6 +8,7 @@ import { stripTypes } from '@weekend/workshop/parse-source';
 import { checkpointFile, findStage, stages } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
+import { comparisons, lists, names, promises, statements } from '../../testing/habit-slips.ts';
 import { gradeSubmission } from '../grade/grade-submission.ts';
 import { typeCheck } from '../grade/type-check.ts';
 import { inEnglish } from '../isolation/problem-text.ts';
@@ -53,144 +54,6 @@ const concurrency = {
     ];
   },
 };
-
-/** The rule, a function's body with the slip in «», and its intended result. The last item replaces advice that needs more than pasting. */
-type Slip = [string, string, unknown, string?];
-
-const lists: Slip[] = [
-  ['for-in', '«for (const peer in state.peers)» return peer;', 'n2'],
-  ['for-in', 'const { peers: all } = state; «for (let peer in all)» return role.matchIndex[peer];', 10],
-  ['for-in', '«for (peer in state.peers)» return peer;', 'n2'],
-  ['in', 'function has(s) { return «from in s.peers»; } return has(state) && has(state);', true],
-  ['in', 'const share = 9; return «share in numbers»;', true],
-  ['for-in', '«for (const byte in Uint8Array.of(7))» return byte;', 7],
-  ['sorted-list', "const { pairs } = state.kv.machine; «delete pairs['a']»; return pairs;", []],
-  ['sorted-list', "const { pairs } = state.kv.machine, key = 'a'; return «pairs[key]»;", { key: 'a' }],
-  ['keys', '«for (const match in role.matchIndex)» if (match < 10) return match;', 9],
-  ['text-index', '«for (const i in numbers)» if (numbers[i] === 9) return i + 1;', 2],
-  ['record', '«for (const peer of role.matchIndex)» return peer;', 'n2'],
-  ['record', 'return «role.matchIndex.length»;', 2],
-  ['in', 'const a = state.peers; const b = a; return «from in b»;', true],
-  ['in', 'const has = (all, one) => «one in all»; return has(state.peers, from);', true],
-  ['in', 'const has = ({ peers }: State) => «from in peers»; return has(state);', true],
-  ['in', "return «role.kind in ['leader', 'candidate']»;", true],
-  ['in', 'return «!from in state.peers»;', false],
-  ['list-condition', 'const big = numbers.filter((n) => n > 10); return «big» ? 1 : 0;', 0],
-  ['list-condition', 'return «!state.log.slice(2)»;', true],
-  ['negative-index', 'return «state.log[-1]».term;', 3],
-  ['unused-copy', 'const { writes } = state.kv; «writes.filter((w) => w.index > 1)»; return state.kv.writes;', []],
-  ['foreign', 'const { writes } = state.kv; «writes.remove(writes[0]);» return state.kv.writes;', []],
-  ['push-result', '«numbers = numbers.push(1)»; return numbers;', [10, 9, 2, 1]],
-  ['push-list', '«numbers.push([1])»; return numbers;', [10, 9, 2, 1]],
-  ['list-sum', 'return «numbers + [1]»;', [10, 9, 2, 1]],
-  ['list-sum', '«numbers += [1]»; return numbers;', [10, 9, 2, 1]],
-  ['delete', '«delete numbers[0]»; return numbers;', [9, 2]],
-  ['sort', 'const held = [2, ...Object.values(role.matchIndex)]; «held.sort()»; return held;', [2, 9, 10]],
-  ['comparator', 'return numbers.sort(«(a, b) => a < b»);', [2, 9, 10]],
-  ['sort-key', 'return state.log.toSorted(«(entry) => -entry.term»)[0].term;', 3],
-  ['sort-key', 'return numbers.sort(«key = (n) => n»);', [2, 9, 10]],
-  ['unused-copy', 'let { writes } = state.kv; «writes.slice(1)»; return [writes, state.kv.writes];', [[], []]],
-];
-
-const comparisons: Slip[] = [
-  ['assignment', 'return state.log.findIndex((entry) => «entry.term = 3»);', 1],
-  ['unused-comparison', '«state.votedFor == from;» return state.votedFor;', 'n2'],
-  ['tuples', 'return «[numbers[0], 1] > [numbers[1], 2]»;', true],
-  ['tuples', 'return «(numbers[0], 1) >= (numbers[1], 2)»;', true],
-  ['tuples', 'const a = [numbers[0], 1], b = [10, 2]; return !from && «a < b»;', false],
-  ['identity', 'return «numbers.slice(3) == []»;', true],
-  ['identity', "return «role === { kind: 'leader' }»;", true],
-  ['chain', 'return «1 < numbers[0] <= 5»;', false],
-  ['negation', 'return «!state.currentTerm === 4»;', true],
-  ['or-text', "return «from === 'n1' || 'n3'» ? 1 : 0;", 0],
-  ['absent', 'const found = numbers.find((n) => n > 10); return «found === null»;', true],
-  ['absent', "return «role.matchIndex['n9'] !== null»;", false],
-  ['absent', 'const { votedFor } = state; return «votedFor === undefined»;', true],
-  ['absent', 'return «numbers.indexOf(1) === undefined»;', true],
-  ['absent', 'const term = state.log[5]?.term; return «term === None»;', true],
-  ['absent', 'const found = state.log.find((e) => e.term > 3); return «found !== null» && found.term > 1;', false],
-  ['absent', 'const last = from ? state.log.at(5) : null; return «last !== null» && last.term > 1;', false],
-  ['position', 'return «state.peers.indexOf(from)» ? 1 : 0;', 1],
-  ['division', 'const majority = «(state.peers.length + 1) / 2» + 1; return 2 >= majority;', true],
-  ['division', 'const quorum = (n: number) => «n / 2» + 1; return 2 < quorum(state.peers.length + 1);', false],
-  ['division', 'const middle = «numbers.length / 2»; return numbers[middle];', 9],
-  ['comment', 'const half = «(numbers.length + 2) // 2» + 1\nreturn half;', 3],
-];
-
-const statements: Slip[] = [
-  ['no-result', 'return numbers.filter((n) => { «n > 9» });', [10]],
-  ['no-result', 'const isBig = (n) => { «n > 0 && n > 9» }; return isBig(10);', true],
-  ['braces', 'if (!from)\n«  numbers.pop();\n  return 1;»\nreturn 2;', 2, '{ numbers.pop(); return 1; }'],
-  ['bitwise', 'return !from «|» !!from;', true, '||'],
-  ['collection', 'numbers = «new Set([1])»; return numbers;', [1], '[1]'],
-  ['comma', 'let a = 1, b = 2; «a, b = b, a;» return [a, b];', [2, 1]],
-  ['comma', "return «from in ('n2', 'n3')»;", true],
-  ['comma', '«return from, 1;»', ['n2', 1]],
-  ['scope', '«if (from) { const» granted = 1; } return granted;', 1, 'let granted; if (from) {'],
-  ['no-result', 'return numbers.find(function (n) { «n === 9;» });', 9],
-  ['shadow', 'let ok = true; if (from) { «let ok = false;» } return ok;', false],
-  ['undeclared', '«number = numbers[0];» return number;', 10],
-  ['undeclared', '«for (number of numbers)» return number;', 10],
-  ['undeclared', '«copies = 1;» copies += 1; return copies;', 2],
-  ['undeclared', '«for (k = 1; k < 3; k++)» return k;', 1],
-];
-
-const names: Slip[] = [
-  ['foreign', 'return «nil»;', null],
-  ['foreign', 'return «sorted(state.peers)»;', ['n2', 'n3']],
-  ['foreign', 'const all = [from]; «all.remove(0)»; return all;', []],
-  ['foreign', 'return «len(role.matchIndex)»;', 2],
-  ['foreign', 'return «len(state.votedFor ?? from)»;', 2],
-  ['foreign', 'return «min(3, numbers[2])»;', 2],
-  ['foreign', 'return «Math.max(numbers)»;', 10],
-  ['foreign', 'return «Math.min(role.matchIndex.values())»;', 9],
-  ['foreign', 'return «math.floor»(1.5);', 1],
-  ['foreign', 'return «sum(numbers)»;', 21],
-  ['foreign', 'return «sorted(numbers, reverse=True)»;', [10, 9, 2]],
-  ['foreign', '«for (const i in range(3, 0, -1))» if (i < 3) return i;', 2],
-  ['foreign', 'for (const [i, n] of «enumerate(numbers)») return i + n;', 10],
-  ['other-name', 'return «self.currentTerm»;', 3],
-  ['other-name', '«votedFor» = from; return state.votedFor;', 'n2'],
-  ['other-name', 'return { «currentTerm» };', { currentTerm: 3 }],
-  ['foreign', 'return «state.peers.contains(from)»;', true],
-  ['foreign', 'return «state.log.length()»;', 2],
-  ['foreign', 'return «!numbers.isEmpty()»;', true],
-  ['foreign', '«numbers.remove(9);» return numbers;', [10, 2]],
-  ['foreign', 'if (!from) «numbers.remove(9);» else numbers.pop(); return numbers;', [10, 9]],
-  ['foreign', 'return «numbers.get(5, 0)» + 1;', 1],
-  ['foreign', 'return «numbers.pop(0)»;', 10],
-  ['foreign', 'const own = { seen: [1] }; «own.seen.append(2)»; return own.seen;', [1, 2]],
-  ['foreign', "return «role.matchIndex.get('n9', 0)» + 1;", 1],
-  ['foreign', '«role.matchIndex.put(from, 1)»; return role.matchIndex.n2;', 1],
-  ['foreign', 'return «role.matchIndex.values()»;', [10, 9]],
-  ['foreign', "return «from.equals('n2')»;", true],
-];
-
-const promises: Slip[] = [
-  ['early-call', 'await «lock.run(cell.write(1))»; return cell.read();', 1],
-  ['early-call', 'const get = async () => 1; return «lock.run(get())»;', 1],
-  ['no-call', 'return «Promise.all(tasks)»;', [1, 2]],
-  ['no-call', 'for (const task of tasks) return «await task»;', 1],
-  ['no-await', '«const value = cell.read();» return value + 1;', 1],
-  ['no-await', 'return «cell.read()» + 1;', 1],
-  [
-    'no-await',
-    'const all: number[] = []; for (const task of tasks) { «const one = task();»\nall.push(one); } return all;',
-    [1, 2],
-  ],
-  ['no-await', '«cell.write(1);» return cell.read();', 1],
-  ['foreign', 'return «Promise.all(...tasks.map((task) => task()))»;', [1, 2]],
-  ['foreign', 'return «Promise.all(cell.read(), cell.read())»;', [0, 0]],
-  ['no-result', 'return await Promise.all(tasks.map(async (task) => { «await task();» }));', [1, 2]],
-  ['await-list', 'return «await tasks.map((task) => task())»;', [1, 2]],
-  ['no-result', 'return Promise.all(tasks.map((task) => { «task();» }));', [1, 2]],
-  [
-    'for-each',
-    'let n = 0; «tasks.forEach(async (task) => { n += await task(); });» return n;',
-    3,
-    'for (const task of tasks) { n += await task(); }',
-  ],
-];
 
 const groups = Object.entries({ lists, comparisons, statements, names, promises });
 
@@ -251,6 +114,12 @@ test('correct code that looks like a slip gets no warning', async () => {
     'for (const peer in role.matchIndex) console.log(peer, from in role.matchIndex, 0 in numbers);',
     'if (numbers && numbers.length > 0) return numbers || [];',
     'const first = (all?: number[]) => (all ? all[0] : 0); return first(numbers);',
+    'const pick = (all?: number[]) => all || numbers; return pick();',
+    'const byName: Record<string, number[]> = {}; byName[from] ||= [1]; return byName.n3 || numbers;',
+    'return (state.role as { votes: string[] }).votes || [from];',
+    'let i, j; for (i = 0, j = 3; i < j; i++, j--) numbers.pop();',
+    'let a, b; a = 1, b = 2; numbers.pop(), a = b;',
+    'return from in (numbers.pop(), role.matchIndex);',
     'let best = null; if (from) best = [1]; return best ? 1 : 0;',
     '{ const numbers = { n2: 1 }; return from in numbers; }',
     'const own = { votes: { n2: true } }; return from in own.votes;',
@@ -283,6 +152,11 @@ test('correct code that looks like a slip gets no warning', async () => {
     'const votes = (state.role as { votes: string[] }).votes; return votes ? 1 : 0;',
   ];
   expect(await warningsOf(fileOf(raft, bodies))).toEqual([]);
+});
+
+test('a list that the student has added to the state can be undefined', async () => {
+  const declaration = "declare module '@weekend/raft' { interface State { seen: string[] } }";
+  expect(await warningsOf(fileOf(raft, ['state.seen = state.seen || [from];']) + declaration)).toEqual([]);
 });
 
 test('advice that assigns to a constant also asks for `let`', async () => {

@@ -67,6 +67,11 @@ export const rules: readonly Rule[] = [
     when: is.onlyTest,
     rewrite: { '!$list': '$list.length === 0', $list: '$list.length > 0' },
   },
+  {
+    id: 'habit-list-condition',
+    when: is.fallbackForEmptyList,
+    rewrite: { '$list || $a': '$list.length > 0 ? $list : $a', '$list ||= $a;': 'if ($list.length === 0) $list = $a;' },
+  },
   { id: 'habit-negative-index', when: is.countedFromEnd, rewrite: { '$list[-$b]': '$list[$list.length - $b]' } },
   { id: 'habit-unused-copy', find: statements.findUnusedCopy },
   { id: 'habit-push-result', rewrite: { '$a = $a.push(...$b)': '$a.push($b)' } },
@@ -94,6 +99,7 @@ export const rules: readonly Rule[] = [
     rewrite: { '$a == $b;': '$a = $b;', '$a === $b;': '$a = $b;' },
   },
   { id: 'habit-tuples', find: expressions.findOrderedTuples },
+  { id: 'habit-comma', find: expressions.findSearchInTuple },
   { id: 'habit-identity', find: expressions.findComparedObjects },
   { id: 'habit-chain', find: expressions.findChainedComparison },
   {
@@ -144,15 +150,8 @@ export const rules: readonly Rule[] = [
 
   // Statements
   { id: 'habit-braces', find: statements.findMissingBraces },
-  {
-    id: 'habit-comma',
-    fixesError: true,
-    rewrite: {
-      '$a in ($b, $c)': '[$b, $c].includes($a)',
-      '$a, $b = $c, $d;': '[$a, $b] = [$c, $d];',
-      'return $a, $b;': 'return [$a, $b];',
-    },
-  },
+  { id: 'habit-comma', find: statements.findTupleAssignment },
+  { id: 'habit-comma', fixesError: true, rewrite: { 'return $a, $b;': 'return [$a, $b];' } },
   { id: 'habit-scope', find: statements.findUseOutsideBlock },
   { id: 'habit-shadow', when: is.shadowing, rewrite: { 'const $a = $b;': '$a = $b;' } },
   {

@@ -78,3 +78,26 @@ export const findUseOutsideBlock: Finder = (node, file) => {
     ? { start: node.start, end: node.end, instead: `let ${node.name};`, isSketch: true }
     : undefined;
 };
+
+/** Finds `a, b = x, y;` and `a, b = pair;`, with any number of targets. JavaScript assigns only to the last target. */
+export const findTupleAssignment: Finder = (node, file) => {
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'SequenceExpression') return undefined;
+  const items = node.expression.expressions;
+  const position = items.findIndex(({ type }) => type !== 'Identifier' && type !== 'MemberExpression');
+  const assignment = items[position];
+  if (position < 1 || assignment?.type !== 'AssignmentExpression' || assignment.operator !== '=') return undefined;
+  const { left, right } = assignment;
+  const listOf = (nodes: AnyNode[]): string => `[${nodes.map((each) => file.text(each)).join(', ')}]`;
+  const values = [right, ...items.slice(position + 1)];
+  const value = values.length > 1 || right.type === 'SequenceExpression' ? listOf(values) : file.text(right);
+  // After a line without a semicolon, a bracket would continue that line.
+  const block = file.parent(node);
+  const previous = block?.type === 'BlockStatement' ? block.body[block.body.indexOf(node) - 1] : undefined;
+  const endsWithBlock = file.nodes.some(({ type, end }) => type === 'BlockStatement' && end === previous?.end);
+  const prefix = !previous || endsWithBlock || file.text(previous).endsWith(';') ? '' : ';';
+  return {
+    start: node.start,
+    end: node.end,
+    instead: `${prefix}${listOf([...items.slice(0, position), left])} = ${value};`,
+  };
+};
