@@ -33,3 +33,22 @@ export function parseSource(text: string, comments: Comment[] = []): Program | u
     return undefined;
   }
 }
+
+/**
+ * Returns each string in the code that is a relative path of a source file. The code without types gives all imports that
+ * run. The original text adds the imports of types, and those before a syntax error.
+ */
+export function relativeImports(text: string): string[] {
+  const { tokenizer, tokTypes }: typeof import('acorn') = require('acorn');
+  const found = new Set<string>();
+  for (const read of [() => stripTypes(text), () => text]) {
+    try {
+      for (const token of tokenizer(read(), { ecmaVersion: 'latest', sourceType: 'module' }))
+        if (token.type === tokTypes.string || token.type === tokTypes.template)
+          found.add(String(Reflect.get(token, 'value')));
+    } catch {
+      // The grade reports the syntax error.
+    }
+  }
+  return [...found].filter((path) => /^\.{1,2}\/.{1,200}\.[cm]?[jt]s$/.test(path));
+}

@@ -1,7 +1,7 @@
 /** Tests the names by which the command line finds a stage. */
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { root } from './paths.ts';
 import { findStage, findStages, referenceFile, stages, stubFile } from './stages.ts';
 
@@ -16,6 +16,8 @@ test.for([
   relative('.', file),
   'exercises/03-election/election.ts:12:5',
   'exercises/03-election/README.md',
+  'exercises/03-election/README.ja.md',
+  'exercises/03-election/election.test.ts',
   'exercises/03-election/',
   '.\\exercises\\03-election\\election.ts',
   '03-election/',
@@ -30,6 +32,27 @@ test.for(['solutions/03-election/election.ts', 'mine/election.ts', 'exercises'])
     expect(() => findStage(path, 'reset')).toThrow('does not exist');
   },
 );
+
+test.for(['electon.ts', 'missing.test.ts', 'package.json', 'old/election.ts'])(
+  '%s does not stand for its stage',
+  (name) => {
+    expect(() => findStage(`exercises/03-election/${name}`, 'grade')).toThrow(
+      `not exercises/03-election/${name}. If you`,
+    );
+  },
+);
+
+test('a file in the current folder is not taken for the stage’s file of the same name', () => {
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(join(root, 'solutions/03-election'));
+  onTestFinished(() => cwd.mockRestore());
+  expect(() => findStage('election.ts', 'grade')).toThrow(/not solutions.03-election.election.ts.*--submission/);
+  cwd.mockReturnValue(join(root, 'exercises/03-election'));
+  expect(['election.ts', '.', 'gossip.ts'].map((path) => findStage(path, 'reset', 'own-file').number)).toEqual([
+    '03',
+    '03',
+    '09',
+  ]);
+});
 
 test('the error for an unknown stage suggests a similar name and lists all names', () => {
   expect(() => findStage('elction', 'grade')).toThrow(

@@ -38,6 +38,15 @@ test('reset restores the stub, and undo brings back the student’s file', () =>
   expect(readFileSync(desk.studentFile(election), 'utf8')).toBe('mine');
 });
 
+test.for(['election.test.ts', 'README.md'])('reset and diff refuse %s, and the stage keeps its file', (name) => {
+  const desk = createTestWorkspace();
+  const path = `exercises/03-election/${name}`;
+  writeFileSync(desk.studentFile(election), 'mine');
+  expect(() => reset(path, {}, desk)).toThrow(`not ${path}`);
+  expect(() => diff(path, { against: 'stub' }, desk)).toThrow(`not ${path}`);
+  expect(readFileSync(desk.studentFile(election), 'utf8')).toBe('mine');
+});
+
 test('a reset without changes cannot be undone', () => {
   const desk = createTestWorkspace();
   reset('election', json, desk);

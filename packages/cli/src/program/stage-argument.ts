@@ -1,6 +1,6 @@
 /** Defines the argument that names a stage. Inside a stage's folder, it is optional and defaults to that stage. */
 import { t } from '@weekend/messages/t';
-import { stageOfFolder } from '@weekend/workshop/stages';
+import { stageOfFolder } from '@weekend/workshop/files/stage-paths';
 import { Argument } from 'commander';
 
 /** `syntax`: the argument outside a stage's folder, such as `<stage>` or `[stage...]`. */

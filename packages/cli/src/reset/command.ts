@@ -17,7 +17,7 @@ export function reset(
   { json = false }: { json?: boolean },
   at: WorkspacePaths = workspacePaths,
 ): ExitCode {
-  const stage = findStage(word, t('do-run', { command: 'reset' }));
+  const stage = findStage(word, t('do-run', { command: 'reset' }), 'own-file');
   const file = at.studentFile(stage);
   const originalText = at.originalStub(stage);
   const changed = readTextIfExists(file) !== originalText;
