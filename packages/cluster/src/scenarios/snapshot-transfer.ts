@@ -60,12 +60,20 @@ async function putLargeValues(
 }
 
 async function readLargeValues(stage: ScenarioContext, from: NodeConfig, advice: PlainKey): Promise<void> {
-  for (const key of largeKeys) {
-    const failure = t('snapshot-value-missing', { node: from.id, key, advice: t(advice) });
-    const { body } = await waitFor(stage, [], failure, () => readOwnValue(from.http, key));
-    if (body !== largeValue) throw new ScenarioFailed(failure);
-  }
+  for (const key of largeKeys) await checkOwnValue(stage, from, { key, value: largeValue }, advice);
   stage.printLine(t('snapshot-values-found', { node: from.id, count: largeKeys.length }));
+}
+
+/** Fails the scenario unless the node's own store has this pair. */
+export async function checkOwnValue(
+  stage: ScenarioContext,
+  node: NodeConfig,
+  { key, value }: Record<'key' | 'value', string>,
+  advice: PlainKey,
+): Promise<void> {
+  const failure = t('snapshot-value-missing', { node: node.id, key, advice: t(advice) });
+  const { body } = await waitFor(stage, [], failure, () => readOwnValue(node.http, key));
+  if (body !== value) throw new ScenarioFailed(failure);
 }
 
 /** Reads the node's own copy. Returns false until the node is ready, because it would forward the read to the leader. */

@@ -135,6 +135,7 @@ export const scenariosWords = {
   'vault-started': 'Vault runs at {url} and stores its data through {node}',
   'vault-unsealed': 'Vault is unsealed with {threshold} of {count} shares from {file}',
   'vault-wrote': 'Vault has stored {count} new secrets',
+  'vault-restored': '{node} has all {count} secrets in its own store',
   'vault-stored': 'The store has {name} only in encrypted form: {key} = {bytes}…',
   'vault-not-stored': 'Vault has stored {name}, but {node} does not return its key.',
   'vault-gossip': 'gossip on {node} shows: {members}',

@@ -137,6 +137,7 @@ export const scenariosWords = {
   'vault-started': 'Vault が {url} で起動しました。データは {node} を通して保存します',
   'vault-unsealed': '{file} が作った {count} 個のシェアのうち {threshold} 個で、Vault の封印を解除しました',
   'vault-wrote': 'Vault が新しいシークレットを {count} 個保存しました',
+  'vault-restored': '{node} 自身のストアに、{count} 個のシークレットがすべてあります',
   'vault-stored': 'ストアには、{name} が暗号化された形でだけ入っています：{key} = {bytes}…',
   'vault-not-stored': 'Vault は {name} を保存しましたが、{node} がそのキーを返しません。',
   'vault-gossip': '{node} のゴシップから見た状態：{members}',
