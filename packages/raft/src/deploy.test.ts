@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { acknowledgement, heartbeat, logOf, membersOf, withMembers } from '../test/test-node.ts';
-import { earlySends, isEmpty, knownMembers } from './deploy.ts';
+import { describe, earlySends, isEmpty, knownMembers } from './deploy.ts';
 import { bootedState, type State } from './state.ts';
 
 test('only entries leave before the leader has saved them, and with no higher commit index than the durable one', () => {
@@ -33,4 +33,13 @@ test('the runtime learns the folder of each voter. A voter from an earlier relea
     });
   expect(known({ folders: { n1: 'a', n3: 'c' } })).toEqual({ version: 4, folders: { n1: 'a', n2: '' } });
   expect(known({}).folders).toEqual({ n1: '', n2: '' });
+});
+
+test('the summary names the last no-ops, but no write, lock, configuration or compacted entry', () => {
+  const members = membersOf(['n1']);
+  const commands = [{}, {}, {}, {}, {}, { kind: 'write' }, { lock: {} }, { members }, {}];
+  const log = commands.map((fields) => ({ term: 1, command: { kind: 'no-op', ...fields } }));
+  const noOpsWith = (fields: object) => describe({ ...bootedState('n1', [], {}), ...fields }).lastNoOps;
+  expect(noOpsWith({ log })).toEqual([2, 3, 4, 5, 9]);
+  expect(noOpsWith({ log, snapshot: { lastIndex: 4, members } })).toEqual([5, 9]);
 });

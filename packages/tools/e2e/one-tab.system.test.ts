@@ -203,6 +203,8 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.reload();
     expect(await page.locator('.recap').textContent()).toBe(recap);
     await page.getByRole('link', { name: /^Next: 09/ }).waitFor();
+    await page.getByRole('heading', { name: 'You have finished the first weekend' }).waitFor();
+    await page.locator('.entry', { hasText: 'no-op' }).first().waitFor();
     expect(JSON.stringify(JSON.parse(weekend('status', '--json')).next)).toContain('gossip');
 
     await click(/^Optional: kill two/);

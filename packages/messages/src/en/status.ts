@@ -29,6 +29,7 @@ export const statusWords = {
   'ending-finished': 'You have finished this step. `{command}` shows the next one.',
   'ending-needs-grade':
     'This step is not finished yet. One run does not test every rule, and this version of your file has not passed the tests. Run `{command}`, and then repeat this command.',
+  'first-weekend-finished': 'You have finished the first weekend. `{command}` shows what you can do next.',
   'vault-finished': 'Vault has run on your code, so the second weekend is done. `{command}` shows the side trips.',
   'ending-own-protocol': 'You can also design your own protocol: docs/book/en/14-own-protocol.md',
   'vault-line': 'Vault has run on your code',

@@ -17,20 +17,24 @@ function toDrawnNode({ id, life }: NodeView, state: NodeState | undefined, view:
   if (!state) return { ...unknown, role: 'member', note: isPaused ? frame.paused : sealed ? w.sealed : w.starting };
   // The file of `cluster up --protocol` has no role, term or log.
   if (view.runsOwnProtocol) return { ...unknown, role: 'member', note: isPaused ? frame.paused : undefined };
-  // A node reports only the terms of its last entries.
-  const terms: readonly number[] = Array.isArray(state.lastTerms) ? state.lastTerms : [];
+  // A node reports only the terms of its last entries, and which of them are no-ops.
+  const terms = toNumbers(state.lastTerms);
+  const noOps = toNumbers(state.lastNoOps);
   const knownFrom = Number(state.lastIndex) - terms.length + 1;
   const log = terms.map((term, i): DrawnEntry => {
     const index = knownFrom + i;
-    if (index > Number(state.commitIndex)) return { index, term, kind: 'stored' };
+    const entry = { index, term, ...(noOps.includes(index) && { text: '' }) };
+    if (index > Number(state.commitIndex)) return { ...entry, kind: 'stored' };
     // Only a committed entry is known to be the write that was confirmed with this index.
     const write = writes.find((each) => each.index === index);
     const text = write && { text: formatWrite({ kind: 'put', ...write }) };
-    return { index, term, kind: 'committed', isUnapplied: index > Number(state.lastApplied), ...text };
+    return { ...entry, kind: 'committed', isUnapplied: index > Number(state.lastApplied), ...text };
   });
   const role = state.role === 'leader' || state.role === 'candidate' ? state.role : 'follower';
   return { ...unknown, role, term: Number(state.term), note: isPaused ? frame.paused : undefined, log, knownFrom };
 }
+
+const toNumbers = (value: unknown): readonly number[] => (Array.isArray(value) ? value : []);
 
 /** The number of columns stays the same while clients write, so that the picture keeps its size. */
 const columnCount = 8;

@@ -2,6 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { clusterEnding, partOf } from '@weekend/workshop/course-table';
+import { continuesFirstWeekend } from '@weekend/workshop/next-step';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
@@ -14,30 +15,36 @@ import { useJson } from '../use-json.ts';
 
 /** `canFinish`: whether this run counts as "put, kill, get". In the workbench, a simulation does not count. */
 export const WayOn: FunctionComponent<{ canFinish: boolean }> = ({ canFinish }) => {
-  const isRefused = useSignal(!canFinish);
+  const outcome = useSignal<'open' | 'finished' | 'refused'>(canFinish ? 'open' : 'refused');
   const cards = useJson<StageCard[]>('/api/stages', `${language.value} ${progressVersion.value}`);
   const next = cards && nextStep(cards);
   // The server checks the files that ran. The static site relies on the next step, which needs the student's passing files.
   const finishes = canFinish && (!isSite || next?.kind === 'cluster');
   useEffect(() => {
-    if (finishes) void closeEnding(clusterEnding, 'finish').then(({ ok }) => (isRefused.value = !ok));
+    if (finishes)
+      void closeEnding(clusterEnding, 'finish').then(({ ok }) => (outcome.value = ok ? 'finished' : 'refused'));
   }, [finishes]);
   const { finish, grade, home } = words.value;
-  if (!next || next.kind === 'done') return null;
+  if (!next) return null;
   if (next.kind === 'cluster')
-    return isRefused.value ? (
+    return outcome.value === 'refused' ? (
       <p class="row">
         {finish.stillOpen} <SkipEnding next={next} />
       </p>
     ) : null;
+  const heading = outcome.value === 'finished' && !continuesFirstWeekend(next) && <h2>{finish.weekendFinished}</h2>;
+  if (next.kind === 'done') return heading;
   const { title, href } = describeStep(next);
   return (
-    <p class="row">
-      {partOf(next.stage) === 'story' && <strong>{home.story}</strong>}
-      <a class="button primary" href={href}>
-        {grade.next(title)}
-      </a>
-      <a href={`${linkTo('book')}/14-own-protocol`}>{finish.ownProtocol}</a>
-    </p>
+    <>
+      {heading}
+      <p class="row">
+        {partOf(next.stage) === 'story' && <strong>{home.story}</strong>}
+        <a class="button primary" href={href}>
+          {grade.next(title)}
+        </a>
+        <a href={`${linkTo('book')}/14-own-protocol`}>{finish.ownProtocol}</a>
+      </p>
+    </>
   );
 };
