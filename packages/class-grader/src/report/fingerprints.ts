@@ -1,10 +1,11 @@
 /**
  * Turns code into fingerprints. A fingerprint is a sequence of consecutive nodes of the syntax tree. Comments, layout, types,
- * imports, unwritten functions and the names that a student chose do not count.
+ * imports, unwritten functions and the names that a student chose do not count. Many students who know Python write `==` and
+ * `+= 1`, so these count as `===` and `++`.
  */
 import { parseSource } from '@weekend/workshop/parse-source';
 import { isUnwrittenMethod } from '@weekend/workshop/untouched-stub';
-import type { AnyNode } from 'acorn';
+import type { AnyNode, AssignmentExpression } from 'acorn';
 
 export const sequenceLength = 8;
 
@@ -15,16 +16,24 @@ export function fingerprints(text: string, knownNames: ReadonlySet<string>): str
   for (let node = pending.pop(); node; node = pending.pop()) {
     if (/^Import|^ExportSpecifier/.test(node.type) || isUnwrittenMethod(node)) continue;
     if (!/^(Block|Expression|Empty)Statement$|^Export/.test(node.type)) labels.push(labelOf(node, knownNames));
-    const children = Object.values(node).flatMap((value) => [value].flat().filter((each) => each?.type));
-    for (const child of children.sort((a, b) => b.start - a.start)) pending.push(child);
+    for (const child of childrenOf(node).sort((a, b) => b.start - a.start)) pending.push(child);
   }
   return labels.slice(sequenceLength - 1).map((_, i) => labels.slice(i, i + sequenceLength).join(' '));
 }
 
+function childrenOf(node: AnyNode): AnyNode[] {
+  if (node.type === 'AssignmentExpression' && changesByOne(node)) return [node.left];
+  return Object.values(node).flatMap((value) => [value].flat().filter((each) => each?.type));
+}
+
+const changesByOne = ({ operator, right }: AssignmentExpression): boolean =>
+  (operator === '+=' || operator === '-=') && right.type === 'Literal' && right.value === 1;
+
 function labelOf(node: AnyNode, knownNames: ReadonlySet<string>): string {
   const property = node.type === 'MemberExpression' && !node.computed ? node.property : undefined;
   if (property?.type === 'Identifier' && knownNames.has(property.name)) return `.${property.name}`;
-  if ('operator' in node) return node.operator;
+  if (node.type === 'AssignmentExpression' && changesByOne(node)) return node.operator === '+=' ? '++' : '--';
+  if ('operator' in node) return node.operator.replace(/^[=!]=$/, '$&=');
   return node.type.includes('Function') ? 'Function' : node.type;
 }
 

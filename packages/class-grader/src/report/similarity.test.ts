@@ -34,7 +34,8 @@ test('where the task dictates most of the code, only a copy is listed', () => {
 test.each(builtInStages)('$name: two students who type the same lines of each step are not listed', (stage) => {
   const typed = checkpointFiles(stage).map((file) => typeIntoStub(stage, read(file)));
   for (const [step, text] of [workspacePaths.originalStub(stage), ...typed].entries()) {
-    const varied = `${text.replace(' === ', ' == ')}// mine\n`;
+    const asInPython = text.replaceAll(/([=!]=)=/g, '$1').replaceAll(/\b([+-])\1(?=[;)])/g, ' $1= 1');
+    const varied = `${asInPython}// mine\n`;
     expect(compare(stage, text, text, varied, varied).similar, `step ${step}`).toEqual([]);
   }
 });
