@@ -263,3 +263,12 @@ test.each([
   };
   expect([await warnsAfter('init'), await warnsAfter('add', course)]).toEqual([false, hasNames]);
 });
+
+test('a run with the shared course warns if it leaves the private copy unused', async () => {
+  const { write, run } = createClass();
+  const warns = async (options: { course?: string }) =>
+    (await run(options)).report.warnings?.some((line) => line.includes('course.private.yaml do not apply'));
+  expect(await warns({ course: write('course.yaml', 'stages: 3') })).toBe(false);
+  const course = write('course.private.yaml', 'stages: 3\noverrides: { student: s0044, mark: 55, reason: appeal }');
+  expect([await warns({}), await warns({ course }), await warns({})]).toEqual([true, false, false]);
+});

@@ -11,7 +11,7 @@ import { writeZip, type ZippedFile } from '@weekend/class-grader/write-zip';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { type Course, courseFileName } from '@weekend/workshop/marks/course';
+import { type Course, courseFileName, describeUnusedCopy } from '@weekend/workshop/marks/course';
 import { describeDefaults } from '@weekend/workshop/marks/defaults';
 import { selectStages } from '@weekend/workshop/marks/select-stages';
 import { stages as allStages } from '@weekend/workshop/stages';
@@ -57,7 +57,8 @@ export async function makeGradescopeAutograder(zip: string, options: AutograderO
   );
   const stages = (selected.length > 0 ? selected : allStages).map(({ name }) => name);
   if (course) requireMailAddresses(course);
-  for (const line of describeDefaults(course, selected)) process.stderr.write(`${line}\n`);
+  for (const line of [...describeDefaults(course, selected), ...describeUnusedCopy(course)])
+    process.stderr.write(`${line}\n`);
   const temp = mkdtempSync(join(tmpdir(), 'weekend-gradescope-'));
   try {
     const progress = (step: string) => process.stderr.write(`… ${step}\n`);

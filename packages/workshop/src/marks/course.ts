@@ -1,7 +1,7 @@
 /** Finds and reads `course.yaml`, the optional file with the rules of a course. */
 import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { byCourseOrder } from '../course-table.ts';
 import { UserError } from '../errors.ts';
@@ -33,6 +33,13 @@ export function formatCourse(course: Course | undefined): string {
   if (!course) return t('course-contained-default');
   const numbers = courseStages(course).map(({ number }) => number);
   return t('course-contained', { file: course.file, stages: numbers.join(', ') });
+}
+
+/** Returns a warning if the shared course file is used although the private copy, with the rules for single students, is beside it. */
+export function describeUnusedCopy(course: Course | undefined): string[] {
+  if (!course || !/^course\.ya?ml$/.test(basename(course.file))) return [];
+  const copy = resolve(dirname(course.file), 'course.private.yaml');
+  return existsSync(copy) ? [t('course-unused-copy', { file: basename(course.file), copy })] : [];
 }
 
 export interface CourseSection {
