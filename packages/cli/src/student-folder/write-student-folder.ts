@@ -5,7 +5,7 @@
  */
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { t } from '@weekend/messages/t';
 import { pagesOf } from '@weekend/workbench/pages';
@@ -13,6 +13,7 @@ import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { copyFolder } from './copy-folder.ts';
 import { copyPackages } from './copy-packages.ts';
 import { withCourse } from './course-readme.ts';
 import { writeManifests } from './manifests.ts';
@@ -39,14 +40,14 @@ export async function writeStudentFolder(targetFolder: string, printLine: (line:
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
   cpSync(ownFiles, targetFolder, { recursive: true });
   writeCourseFiles(targetFolder, course);
-  copyFolder('exercises', targetFolder);
+  copyFolder(root, 'exercises', targetFolder);
   // Writes the original stubs, because the files in this repository may have been edited.
   for (const stage of stages)
     writeFileSync(
       join(targetFolder, 'exercises', stage.folder, `${stage.name}.ts`),
       workspacePaths.originalStub(stage),
     );
-  copyFolder('docs', targetFolder);
+  copyFolder(root, 'docs', targetFolder);
   const packages = copyPackages(targetFolder);
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
@@ -66,9 +67,4 @@ export function writeCourseFiles(targetFolder: string, course: Course | undefine
   ] as const)
     writeFileSync(join(targetFolder, name), withCourse(readFileSync(join(ownFiles, name), 'utf8'), course, language));
   if (course.hasAgentsFile) writeFileSync(join(targetFolder, 'AGENTS.md'), t('course-agents-file'));
-}
-
-function copyFolder(name: string, targetFolder: string): void {
-  const isForStudents = (path: string): boolean => !/^(mentor|node_modules|[.].+)$/.test(basename(path));
-  cpSync(join(root, name), join(targetFolder, name), { recursive: true, filter: isForStudents });
 }
