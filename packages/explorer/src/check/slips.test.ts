@@ -1,5 +1,6 @@
 /** Tests the errors for ordinary slips in the options and in the handlers. */
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { javascriptTimers } from '../../testing/javascript-timers.ts';
 import { type CheckResult, checkProtocol } from '../check-protocol.ts';
 import { onTick, type TestShape, testProtocol } from '../test-protocol.ts';
 
@@ -49,9 +50,9 @@ test.each([
   ['`new Date()`. Use `world.now`', () => new Date().getFullYear()],
   ['`performance.now`. Use `world.now`', () => Math.floor(performance.now() / 1e6)],
   ['`Math.random`. For random values, use `world.choose`', () => Math.random() < 1e-6],
-  ...[setTimeout, setInterval, setImmediate].map(({ name }): [string, () => unknown] => [
+  ...Object.entries(javascriptTimers).map(([name, handler]): [string, () => unknown] => [
     `cannot use ${name} (use world.setTimer)`,
-    () => Reflect.get(globalThis, name)(),
+    handler,
   ]),
 ])('explains %s, and restores the globals', (advice, read) => {
   const listGlobals = (): unknown[] => [Date, Date.now, Math.random, setTimeout, console.log];
