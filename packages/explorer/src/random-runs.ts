@@ -3,7 +3,8 @@ import { type Address, checkHandlers, copyPlainData, type Shape } from '@weekend
 import { type Options, type Packet, Random, type Simulation, simulate } from '@weekend/simulator';
 import { type ReplayRun, replayScript, shrink } from '@weekend/simulator/shrink';
 import { messageOf } from './call-handler.ts';
-import type { ExploreOptions, Injection, ModelOptions } from './options.ts';
+import { takeAny } from './guided/random-choices.ts';
+import { type ExploreOptions, listRequests, type ModelOptions } from './options.ts';
 import { withRecording } from './run.ts';
 import type { Found } from './verdict.ts';
 
@@ -107,7 +108,7 @@ function walkRandomly<S extends Shape>(sim: Simulation<S>, options: ModelOptions
   };
   const [isTimeout, isCrash, isLoss] = [createFault(), createFault(crashes), createFault()];
   const isRepetition = createFault(typeof network === 'string' ? stepsPerRun : (network.duplications ?? 0));
-  const requests = injections.flatMap((each) => Array<Injection<S>>(each.times ?? 1).fill(each));
+  const requests = listRequests(injections);
   const carry = (packet: Packet<S>): void => {
     if (isRepetition()) sim.duplicate(packet);
     if (isLoss()) sim.drop(packet);
@@ -119,7 +120,7 @@ function walkRandomly<S extends Shape>(sim: Simulation<S>, options: ModelOptions
       sim.crash(node);
       sim.restart(node);
     } else if (requests.length > 0 && random.happens(0.1)) {
-      const [{ from, to = node, message }] = requests.splice(random.below(requests.length), 1) as [Injection<S>];
+      const { from, to = node, message } = takeAny(requests, random);
       sim.deliver(sim.inject(from, to, message));
     } else if (packets.length === 0 || isTimeout()) fireNextTimer(sim, node);
     else carry(random.pick(packets));

@@ -1,7 +1,7 @@
 /** Applies steps to a simulated cluster, and records them. If any steps are removed, the rest is still a possible run. */
 import { type Address, copyPlainData, type Millis, type Shape } from '@weekend/protocol';
 import type { Packet, Simulation } from '@weekend/simulator';
-import type { Injection } from '../options.ts';
+import { type Injection, listRequests } from '../options.ts';
 import type { Model } from './model.ts';
 import type { SentMessages } from './sent-messages.ts';
 
@@ -45,7 +45,7 @@ export class Driver {
     this.sim = sim;
     this.sent = sent;
     this.readPast = readPast;
-    this.unsentRequests = (model.injections ?? []).flatMap((each) => Array(each.times ?? 1).fill(each));
+    this.unsentRequests = listRequests(model.injections ?? []);
   }
 
   get hasFailed(): boolean {

@@ -1,4 +1,4 @@
-/** The random choices that both the waves and the check of progress make. */
+/** The random choices that the random runs, the waves and the check of progress share. */
 import type { Address } from '@weekend/protocol';
 import type { Random } from '@weekend/simulator';
 import type { Crash, Driver } from './driver.ts';
