@@ -13,8 +13,13 @@ import { SkipEnding } from '../parts/skip-ending.tsx';
 import { closeEnding, describeStep, nextStep, progressVersion } from '../progress.ts';
 import { useJson } from '../use-json.ts';
 
-/** `canFinish`: whether this run counts as "put, kill, get". In the workbench, a simulation does not count. */
-export const WayOn: FunctionComponent<{ canFinish: boolean }> = ({ canFinish }) => {
+interface WayOnProps {
+  /** Whether this run counts as "put, kill, get". In the workbench, a simulation does not count. */
+  canFinish: boolean;
+  onWeekendFinished(): void;
+}
+
+export const WayOn: FunctionComponent<WayOnProps> = ({ canFinish, onWeekendFinished }) => {
   const outcome = useSignal<'open' | 'finished' | 'refused'>(canFinish ? 'open' : 'refused');
   const cards = useJson<StageCard[]>('/api/stages', `${language.value} ${progressVersion.value}`);
   const next = cards && nextStep(cards);
@@ -24,27 +29,26 @@ export const WayOn: FunctionComponent<{ canFinish: boolean }> = ({ canFinish }) 
     if (finishes)
       void closeEnding(clusterEnding, 'finish').then(({ ok }) => (outcome.value = ok ? 'finished' : 'refused'));
   }, [finishes]);
+  const endsWeekend = outcome.value === 'finished' && next && !continuesFirstWeekend(next);
+  useEffect(() => {
+    if (endsWeekend) onWeekendFinished();
+  }, [endsWeekend]);
   const { finish, grade, home } = words.value;
-  if (!next) return null;
+  if (!next || next.kind === 'done') return null;
   if (next.kind === 'cluster')
     return outcome.value === 'refused' ? (
       <p class="row">
         {finish.stillOpen} <SkipEnding next={next} />
       </p>
     ) : null;
-  const heading = outcome.value === 'finished' && !continuesFirstWeekend(next) && <h2>{finish.weekendFinished}</h2>;
-  if (next.kind === 'done') return heading;
   const { title, href } = describeStep(next);
   return (
-    <>
-      {heading}
-      <p class="row">
-        {partOf(next.stage) === 'story' && <strong>{home.story}</strong>}
-        <a class="button primary" href={href}>
-          {grade.next(title)}
-        </a>
-        <a href={`${linkTo('book')}/14-own-protocol`}>{finish.ownProtocol}</a>
-      </p>
-    </>
+    <p class="row">
+      {partOf(next.stage) === 'story' && <strong>{home.story}</strong>}
+      <a class="button primary" href={href}>
+        {grade.next(title)}
+      </a>
+      <a href={`${linkTo('book')}/14-own-protocol`}>{finish.ownProtocol}</a>
+    </p>
   );
 };
