@@ -27,7 +27,7 @@ function followStep(language: 'en' | 'ja', indexRule: string, tombstoneRule: str
     .replace("if (item?.read.kind === 'get')", spanWith('if (item'))
     .replace('readKey(state, world, item.read.key)', spanWith('item.read'))
     .replace(/if \(write.kind === 'delete'\).*/, spanWith('deleteKeys'));
-  return handlers + helpers.replace(/\/\/.*/, indexRule).replace(/\/\/.*/, tombstoneRule);
+  return handlers + helpers.replace(/notWritten.*/, indexRule).replace(/\/\/.*/, tombstoneRule);
 }
 
 const highest = `index = Math.max(0, ...pairs.map((pair) => pair.modifyIndex), ...graves.map((grave) => grave.index));
@@ -37,7 +37,7 @@ const store = 'sorted.put(graves, { key, index });';
 test.for([
   ['both rules', 'en', highest, `if (existed) ${store}`, true],
   ['both rules', 'ja', highest, `if (existed) ${store}`, true],
-  ['no rule', 'en', '', '', false],
+  ['no tombstones', 'en', highest, '', false],
   ['a tombstone for a missing key', 'en', highest, store, false],
 ] as const)('the samples with %s, in %s', async ([, language, indexRule, tombstoneRule, isCorrect]) => {
   const file = submission(followStep(language, indexRule, tombstoneRule), 'kv-store.ts');
