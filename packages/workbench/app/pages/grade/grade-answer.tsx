@@ -8,6 +8,7 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { route } from '../../router.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
+import { isQuestionOpen } from '../scene/requests.ts';
 import { shown } from './grades.ts';
 import type { CurrentStep } from './use-step.ts';
 
@@ -25,8 +26,10 @@ export const GradeAnswer: FunctionComponent<{ card: StageCard } & CurrentStep> =
   useEffect(() => {
     // The grade can lead to another step, which then gives the answer.
     if (route.peek() !== here) return;
-    if (!grade || answered.value.run === run || isForScene) return;
+    if (!grade || answered.value.run === run) return;
     answered.value = { run, step: step.number };
+    // The grade that plays a question's run must not interrupt the question.
+    if (isForScene && isQuestionOpen.value) return;
     const count = w.passedCount(grade.milestones.filter(({ passed }) => passed).length, grade.milestones.length);
     announce(`${count} ${verdict ?? toWrite.replaceAll('`', '')}`);
   }, [finishedRun, here]);
