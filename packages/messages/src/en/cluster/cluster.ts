@@ -29,7 +29,7 @@ export const clusterWords = {
     'Cannot {attempt}: port {port} is reserved. Choose other ports with {option}. On Windows, Hyper-V, WSL and Docker reserve ports, which this command lists: netsh interface ipv4 show excludedportrange protocol=tcp',
   'level-db-missing': 'LevelDB, in which the nodes store their logs, does not load on this system ({system}).',
   'level-db-way-out':
-    'On Windows on ARM, install the x64 version of Node.js, delete node_modules and run npm start. Or use WSL, or start an empty cluster with --runtime docker. With Python and a C++ compiler, you can also build LevelDB: "npm run install --prefix node_modules/classic-level".',
+    'On Windows on ARM, install the x64 version of Node.js, delete node_modules and run npm start. Or use WSL, or start an empty cluster with --runtime docker. With Python and a C++ compiler, you can also build LevelDB: "npm --prefix node_modules/classic-level run install".',
   'cluster-no-level-db': 'Cannot {attempt}: {why} {fix}',
   'cluster-port-forbidden':
     'Cannot {attempt}: port {port} cannot be used here ({problem}). Choose other ports with --base-port.',

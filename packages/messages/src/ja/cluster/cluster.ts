@@ -30,7 +30,7 @@ export const clusterWords = {
     '{attempt}できません：ポート {port} は予約されています。{option} で別のポートを選んでください。Windows では Hyper-V、WSL、Docker がポートを予約します。次のコマンドで一覧を表示できます：netsh interface ipv4 show excludedportrange protocol=tcp',
   'level-db-missing': 'ノードがログを保存する LevelDB を、このシステム（{system}）では読み込めません。',
   'level-db-way-out':
-    'ARM 版 Windows では、x64 版の Node.js をインストールし、node_modules を削除して npm start を実行してください。または、WSL を使うか、--runtime docker で空のクラスターを起動してください。Python と C++ コンパイラーがあれば、"npm run install --prefix node_modules/classic-level" で LevelDB をビルドすることもできます。',
+    'ARM 版 Windows では、x64 版の Node.js をインストールし、node_modules を削除して npm start を実行してください。または、WSL を使うか、--runtime docker で空のクラスターを起動してください。Python と C++ コンパイラーがあれば、"npm --prefix node_modules/classic-level run install" で LevelDB をビルドすることもできます。',
   'cluster-no-level-db': '{attempt}できません：{why}{fix}',
   'cluster-port-forbidden':
     '{attempt}できません：ポート {port} はここでは使えません（{problem}）。別の --base-port を指定してください。',
