@@ -26,6 +26,7 @@ export const lists: Slip[] = [
   ['list-condition', 'numbers = []; numbers = «numbers || [1]»; return numbers;', [1]],
   ['list-condition', 'return «numbers.filter((n) => n > 10) || numbers»;', [10, 9, 2]],
   ['list-condition', 'numbers = []; «numbers ||= [1];» return numbers;', [1]],
+  ['list-condition', 'const all: number[] = []; return { all: «all || [1]» };', { all: [1] }],
   ['negative-index', 'return «state.log[-1]».term;', 3],
   ['unused-copy', 'const { writes } = state.kv; «writes.filter((w) => w.index > 1)»; return state.kv.writes;', []],
   ['foreign', 'const { writes } = state.kv; «writes.remove(writes[0]);» return state.kv.writes;', []],

@@ -20,24 +20,34 @@ function isTest(node: AnyNode, file: ParsedFile): boolean {
   return parent !== undefined && parent.type !== 'SwitchCase' && 'test' in parent && parent.test === node;
 }
 
-/** In `list && list.length > 0`, the first test is only a precaution. After `as`, the compiler's type can be wrong. */
+/**
+ * Returns whether a value can be null or undefined although the student's type excludes that. For example, a field that the student
+ * adds to the state is undefined at first.
+ */
+function canBeMissing(node: AnyNode, file: ParsedFile): boolean {
+  const value = resolveAlias(node, file);
+  if (file.declaredFields.has(lastName(value)) || file.text(value).includes(' as ')) return true;
+  const variable = file.parent(file.declaration(node));
+  if (variable?.type !== 'VariableDeclarator' || !variable.init) return false;
+  const { id, init } = variable;
+  const hasAnnotation = file.source.slice(id.end, init.start).includes(':');
+  const isLookup = init.type === 'MemberExpression' && init.computed;
+  return hasAnnotation && (isLookup || /^(null|undefined|JSON\.parse)\b/.test(file.text(init)));
+}
+
+/** In `list && list.length > 0`, the first test is only a precaution. */
 export const onlyTest: Condition = (node, file, captures) => {
   const [value = node] = Object.values(captures);
   if (/Binary|Logical|Unary|Literal/.test(value.type) || (value === node && !isTest(node, file))) return false;
   const whole = file.closest(node, /Logical|Statement/);
   const isRepeated = whole?.type === 'LogicalExpression' && file.text(whole).split(file.text(value)).length > 2;
-  return !isRepeated && !file.text(resolveAlias(value, file)).includes(' as ');
+  return !isRepeated && !canBeMissing(value, file);
 };
 
-/** `list || []` is only a precaution. A field that the student has declared is undefined at first, whatever its type says. */
+/** `list || []` is only a precaution. */
 export const fallbackForEmptyList: Condition = (node, file, { $list = node, $a }) => {
-  const list = resolveAlias($list, file);
-  const ownFields = file.source
-    .match(/declare module[\s\S]*?\}\s*\}/g)
-    ?.join()
-    .match(/\w+(?=:)/g);
-  const isTypeUncertain = ownFields?.includes(lastName(list)) || file.text(list).includes(' as ');
-  return !isTest(node, file) && $list.type !== 'LogicalExpression' && file.text($a) !== '[]' && !isTypeUncertain;
+  const isPrecaution = /^(\[\s*\]|new Array\(\))$/.test(file.text($a));
+  return !isTest(node, file) && $list.type !== 'LogicalExpression' && !isPrecaution && !canBeMissing($list, file);
 };
 
 /** Returns whether the value comes from a search that gives -1 if it finds nothing. */

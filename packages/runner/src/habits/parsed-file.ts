@@ -23,6 +23,8 @@ export class ParsedFile {
   readonly questions = new Map<string, Question>();
   /** Each node comes before the nodes that it contains. */
   readonly nodes: readonly AnyNode[];
+  /** The names of the fields in the file's own types. */
+  readonly declaredFields: ReadonlySet<string>;
   readonly #parents = new Map<AnyNode, AnyNode | undefined>();
   readonly #names: Map<string, Identifier[]>;
   readonly #declarations = new Map<AnyNode, Identifier | undefined>();
@@ -32,6 +34,8 @@ export class ParsedFile {
   constructor(source: string, javaScript: string, errors: readonly Range[]) {
     this.source = source;
     this.errors = errors;
+    const fields = [...source.matchAll(/\b\w+(?= *:)/g)].filter(({ index }) => javaScript[index] === ' ');
+    this.declaredFields = new Set(fields.map(([name]) => name));
     fullAncestor(
       parse(javaScript, { ecmaVersion: 'latest', sourceType: 'module', locations: true }),
       (node, _, path) => {

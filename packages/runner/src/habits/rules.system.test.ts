@@ -117,6 +117,9 @@ test('correct code that looks like a slip gets no warning', async () => {
     'const pick = (all?: number[]) => all || numbers; return pick();',
     'const byName: Record<string, number[]> = {}; byName[from] ||= [1]; return byName.n3 || numbers;',
     'return (state.role as { votes: string[] }).votes || [from];',
+    'const byName = {}; const all: number[] = byName[from]; return all || numbers;',
+    'const all: number[] = JSON.parse(from); return all || numbers;',
+    'return [numbers || [ ], numbers || new Array()];',
     'let i, j; for (i = 0, j = 3; i < j; i++, j--) numbers.pop();',
     'let a, b; a = 1, b = 2; numbers.pop(), a = b;',
     'return from in (numbers.pop(), role.matchIndex);',
@@ -155,8 +158,15 @@ test('correct code that looks like a slip gets no warning', async () => {
 });
 
 test('a list that the student has added to the state can be undefined', async () => {
-  const declaration = "declare module '@weekend/raft' { interface State { seen: string[] } }";
-  expect(await warningsOf(fileOf(raft, ['state.seen = state.seen || [from];']) + declaration)).toEqual([]);
+  const types = `interface Own { name: '日本語'; extra : string[] }
+    declare module '@weekend/raft' { interface State { a: { b: { c: 1 } }; seen: string[] } }`;
+  const bodies = [
+    'state.seen = state.seen || [from];',
+    'if (!state.seen) state.seen = [];',
+    'const own = state as State & Own; own.extra ||= [from];',
+    'const { extra } = state as State & Own; return extra || [from];',
+  ];
+  expect(await warningsOf(fileOf(raft, bodies) + types)).toEqual([]);
 });
 
 test('advice that assigns to a constant also asks for `let`', async () => {
