@@ -18,6 +18,12 @@ export function describeLoad(
   return t(adviceKey('diagnosis-overloaded', now[0]), { count, factor: Math.min(5 * timeoutFactor, maxTimeoutFactor) });
 }
 
+/** Returns the failure, followed by the load if the computer was busy. The failure is first, because the load may not be its cause. */
+export function appendLoad(failure: string, now: readonly NodeObservation[], timeoutFactor?: number): string {
+  const load = describeLoad(now, timeoutFactor);
+  return load ? `${failure} ${load}` : failure;
+}
+
 /** Returns how often these nodes have waited more than 100 ms for a processor or a disk. */
 const countDelays = (nodes: readonly NodeObservation[]): number =>
   nodes.reduce((sum, { view }) => sum + (view?.delays ?? 0), 0);
