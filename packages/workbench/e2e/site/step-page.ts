@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { checkpointFile, findStage } from '@weekend/workshop/stages';
 import { expect } from 'vitest';
-import { axeFinds } from '../visit.ts';
+import { axeFinds, overflowingWidths } from '../visit.ts';
 import { correct, storedText, type, type visitSite } from './learner.ts';
 
 type Visitor = Awaited<ReturnType<typeof visitSite>>;
@@ -115,4 +115,34 @@ export async function checkErrorOnPhone({ page }: Pick<Visitor, 'page'>): Promis
   await page.locator('.tabs button', { hasText: '✘' }).click();
   await page.locator('.failure').getByRole('button', { name: 'election.ts:3' }).first().click();
   await page.locator('.cm-focused .cm-activeLine', { hasText: 'const = 1' }).waitFor();
+}
+
+export async function checkGoal({ server, page }: Visitor): Promise<void> {
+  await page.clock.install();
+  await page.goto(`${server.url}#/grade/kv-store`);
+  const [place, caption] = [page.getByRole('region', { name: 'Scene' }), page.locator('.caption')];
+  const scrubber = place.getByRole('slider');
+  await scrubber.waitFor();
+  expect(await page.getByRole('navigation', { name: 'Steps' }).getByRole('link').count()).toBe(5);
+  expect(await scrubber.getAttribute('aria-valuetext')).toContain('the deciding moment');
+  const deciding = await caption.textContent();
+  await scrubber.press('Home');
+  await expect.poll(() => scrubber.getAttribute('aria-valuetext')).toMatch(/^1 of/);
+  expect(await caption.locator('strong').count()).toBe(0);
+  await scrubber.press('Space');
+  await place.getByRole('button', { name: 'Pause' }).waitFor();
+  const isPlaying = () => page.clock.runFor(5000).then(() => place.getByRole('button', { name: 'Pause' }).count());
+  await expect.poll(isPlaying, { timeout: 120_000 }).toBe(0);
+  expect(await caption.textContent()).toBe(deciding);
+
+  await page.setViewportSize({ width: 1024, height: 700 });
+  expect((await page.locator('.editor').boundingBox())?.height).toBeGreaterThan(150);
+  await place.getByRole('button', { name: 'Picture' }).click();
+  await page.reload();
+  await place.getByRole('button', { name: 'Picture', expanded: false }).click();
+  await page.setViewportSize({ width: 390, height: 780 });
+  await page.getByRole('button', { name: 'Scene', exact: true }).click();
+  await scrubber.waitFor();
+  expect(await axeFinds({ page })).toEqual([]);
+  expect(await overflowingWidths({ page })).toEqual([]);
 }
