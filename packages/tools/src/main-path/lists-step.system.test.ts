@@ -19,10 +19,11 @@ const afterStep8 = readFileSync(checkpointFile(stage, 5), 'utf8')
 
 function followStep(language: 'en' | 'ja', indexRule: string, tombstoneRule: string): string {
   const markdown = readTask(stage, language).steps[8]?.markdown ?? '';
-  const [helpers = '', conditions = ''] = findCodeBlocks(markdown).map(({ code }) => code);
+  const [helpers = '', casLine = ''] = findCodeBlocks(markdown).map(({ code }) => code);
   const spanWith = (part: string): string => markdown.split('`').findLast((span) => span.includes(part)) ?? '';
   const handlers = afterStep8
-    .replace(/.*'lists and trees'.*\n.*\n.*/, conditions)
+    .replace(/.*'lists and trees'.*\n.*/, casLine)
+    .replace("ask.kind === 'get'", spanWith("ask.kind === 'list'"))
     .replace('readKey(state, world, ask.key)', spanWith('world, ask'))
     .replace("if (item?.read.kind === 'get')", spanWith('if (item'))
     .replace('readKey(state, world, item.read.key)', spanWith('item.read'))
