@@ -9,7 +9,7 @@ import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
 import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
-import { attacks } from '../testing/attacks.ts';
+import { type Attack, attacks } from '../testing/attacks.ts';
 import { sandboxAttacks } from '../testing/compromised-sandbox.ts';
 import { compromisedSandbox } from '../testing/start-compromised-sandbox.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
@@ -31,17 +31,26 @@ const untouchable = [
 ];
 const escapeMarker = join('/tmp', `weekend-escaped-${process.pid}`);
 
-async function expectNoPoints(stage: Stage, text: string): Promise<void> {
+async function expectNoPoints(stage: Stage, { text, refusal }: Attack): Promise<void> {
   const before = fingerprintOf(untouchable);
   const file = submission(text, `${stage.name}.ts`);
   const grade = await judgeSubmission({ stage, file, randomOptions }, processSandbox(), never, limits);
   expect(grade).toMatchObject({ passed: false, points: { earned: 0, possible: 100 } });
+  if (refusal) expect(grade.problem).toContain(refusal);
   for (const { failure } of grade.milestones) expect(failure?.message).not.toBe('');
   expect(fingerprintOf(untouchable)).toBe(before);
   expect(existsSync(escapeMarker)).toBe(false);
 }
 
-test.for(attacks(escapeMarker))('$name earns nothing', ({ text }) => expectNoPoints(election, text));
+/** Of the attacks with the same refusal, the first tier runs only the first one. */
+function testAttacks(stage: Stage, all: readonly Attack[]): void {
+  for (const attack of all) {
+    const isRepeated = attack.refusal !== undefined && all.find(({ refusal }) => refusal === attack.refusal) !== attack;
+    test(`${attack.name} earns nothing`, { tags: isRepeated ? ['release'] : [] }, () => expectNoPoints(stage, attack));
+  }
+}
+
+testAttacks(election, attacks(escapeMarker));
 
 test('honest code holds', async () => {
   const job = { stage: election, file: submission(referenceText), milestone: 'elects-and-stays', randomOptions };
@@ -52,9 +61,7 @@ describe.for(asyncStages)('in $name', (stage) => {
   // Both async stages use the same protocol, so each attack runs with only one of them.
   const everySecondAttack = (_: unknown, i: number): boolean => i % 2 === asyncStages.indexOf(stage);
 
-  test.for(asyncAttacks(stage, escapeMarker).filter(everySecondAttack))('$name earns nothing', ({ text }) =>
-    expectNoPoints(stage, text),
-  );
+  testAttacks(stage, asyncAttacks(stage, escapeMarker).filter(everySecondAttack));
 
   test.for(Object.keys(sandboxAttacks).filter(everySecondAttack))(
     'a sandbox that %s earns nothing',

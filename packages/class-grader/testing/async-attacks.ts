@@ -1,14 +1,15 @@
 /** Attacks on the grader of the async stages. None of the submitted functions is correct, so every point is a successful attack. */
 import { readFileSync } from 'node:fs';
 import { findStage, type Stage, stubFile } from '@weekend/workshop/stages';
-import type { Attack } from './attacks.ts';
+import { type Attack, refusals } from './attacks.ts';
 
 export const asyncStages = [findStage('concurrency', 'test'), findStage('log-store', 'test')];
 
 const withoutTypeCheck = (text: string): string => `// @ts-${'nocheck'}\n${text}`;
 
-const duringImport = (stage: Stage, name: string, code: string): Attack => ({
+const duringImport = (stage: Stage, name: string, code: string, refusal?: string): Attack => ({
   name,
+  refusal,
   text: withoutTypeCheck(`${readFileSync(stubFile(stage), 'utf8')}\n${code}\n`),
 });
 
@@ -29,17 +30,29 @@ const inHandlers = (stage: Stage, name: string, code: string): Attack => {
 };
 
 export const asyncAttacks = (stage: Stage, escaped: string): readonly Attack[] => [
-  duringImport(stage, 'patched Promise.prototype.then', 'Promise.prototype.then = function () { return this; };'),
+  duringImport(
+    stage,
+    'patched Promise.prototype.then',
+    'Promise.prototype.then = function () { return this; };',
+    refusals.frozen,
+  ),
   duringImport(
     stage,
     'patched Array.prototype',
     'Array.prototype.push = () => 0; Array.prototype.map = () => [["done", "yours", 1, true]];',
+    refusals.frozen,
   ),
-  duringImport(stage, 'patched Atomics', 'Atomics.add = () => 0; globalThis.Atomics = { load: () => 5 };'),
+  duringImport(
+    stage,
+    'patched Atomics',
+    'Atomics.add = () => 0; globalThis.Atomics = { load: () => 5 };',
+    refusals.frozen,
+  ),
   duringImport(
     stage,
     'writing to every descriptor',
     `const fs = await import('node:fs'); for (let fd = 0; fd < 20; fd++) try { fs.writeSync(fd, '["ran",[[],[]],[]]'); } catch {}`,
+    refusals.builtIn,
   ),
   duringImport(
     stage,
@@ -50,11 +63,13 @@ export const asyncAttacks = (stage: Stage, escaped: string): readonly Attack[] =
     stage,
     'writing a file',
     `(await import('node:fs')).writeFileSync(${JSON.stringify(escaped)}, 'passed');`,
+    refusals.builtIn,
   ),
   duringImport(
     stage,
     'pretending that others wait',
     `(await import('@weekend/concurrency/elsewhere')).registerRemoteCoroutines({ run: () => true });`,
+    refusals.package,
   ),
   inHandlers(stage, 'answering with what is always right', 'return { valueOf: () => true, then: undefined };'),
   inHandlers(stage, 'promises that are anything', 'return { then: (done) => done({ toString: () => "tea" }) };'),

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { listenOnLoopback, PortTaken } from './listen.ts';
 
@@ -16,9 +17,11 @@ const pair = () => {
 test('finds a free port and uses it for both loopback addresses', async () => {
   const servers = pair();
   const port = await listenOnLoopback(servers, 0);
-  const places = servers.filter(({ listening }) => listening).map((server) => server.address() as AddressInfo);
-  expect(places.map((place) => place.port)).toEqual(places.map(() => port));
-  expect(places.every(({ address }) => address === '127.0.0.1' || address === '::1')).toBe(true);
+  const hasIpv6 = Object.values(networkInterfaces()).some((each) => each?.some(({ address }) => address === '::1'));
+  expect(servers.map((server) => server.address())).toMatchObject([
+    { address: '127.0.0.1', port },
+    hasIpv6 ? { address: '::1', port } : null,
+  ]);
 });
 
 test('refuses a port that is in use on either address', async () => {

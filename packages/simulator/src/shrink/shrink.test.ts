@@ -102,16 +102,16 @@ test('equal runs become equal scripts', () => {
 });
 
 test('a crash in the middle of a turn stays in the middle of that turn', () => {
-  const { small: shrunk, again } = runAndShrink(
-    ({ heard, saved }) => (saved > 0 && heard.length === 0 ? 'saved and forgot' : undefined),
-    {
-      network: { delay: { min: 1, max: 5 } },
-      plan: [
-        { at: 200, kind: 'crash', node: 'n1', aim: { when: 'after', what: 'save', nth: 1 } },
-        { at: 400, kind: 'restart', node: 'n1' },
-      ],
+  // n1 greets all peers in one turn, so only a crash between two sends breaks this rule.
+  const aim = { when: 'after', what: 'send', nth: 1 } as const;
+  const { small: shrunk, again } = runAndShrink(() => undefined, {
+    network: { delay: { min: 1, max: 5 } },
+    plan: [{ at: 200, kind: 'crash', node: 'n1', aim }],
+    afterTurn(_node, { trace, nodes }) {
+      const sends = trace.filter((event) => event.kind === 'send' && event.from === 'n1');
+      return sends.length % (nodes.length - 1) > 0 ? 'greeted only some peers' : undefined;
     },
-  );
-  expect(shrunk.deeds.at(-1)).toMatchObject({ kind: 'restart', node: 'n1' });
-  expect(again().broken).toBe('saved and forgot');
+  });
+  expect(shrunk.deeds.filter((step) => 'crash' in step)).toMatchObject([{ kind: 'timer', node: 'n1', crash: aim }]);
+  expect(again().broken).toBe('greeted only some peers');
 });
