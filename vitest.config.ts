@@ -3,16 +3,36 @@
 import { requirements } from './packages/tools/src/test-run/requirements.ts';
 import { PagesFirst } from './packages/tools/testing/pages-first.ts';
 
+/** Leaves out the files `._NAME` that macOS writes beside other files. */
+const testFiles = '**/[!.]*.test.ts';
+
 export default {
   test: {
-    // Leaves out the files `._NAME` that macOS writes beside other files.
-    include: ['**/[!.]*.test.ts'],
-    tags: requirements.map(({ tag, isMet }) => ({ name: tag, ...(!isMet() && { skip: true }) })),
+    tags: [
+      ...requirements.map(({ tag, isMet }) => ({ name: tag, ...(!isMet() && { skip: true }) })),
+      { name: 'release', description: 'The second tier: `.ci/run` runs these tests only with --release' },
+    ],
     sequence: { sequencer: PagesFirst },
     allowOnly: false,
     // These limits only end a test that hangs. They must be long enough for a busy machine.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 60_000 } },
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'framework',
+          include: [testFiles],
+          exclude: ['**/node_modules/**', 'exercises/**'],
+          // Lets Node.js load the modules, as it does for users. Code that Vite has transformed runs more slowly.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
+          // The suites create many short-lived objects. The grader's child process has the same option.
+          execArgv: ['--min-semi-space-size=32'],
+        },
+      },
+      // A student's own tests use Vite's loader, as they do in a starter.
+      { extends: true, test: { name: 'exercises', include: [`exercises/${testFiles}`] } },
+    ],
   },
 };

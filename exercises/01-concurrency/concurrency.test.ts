@@ -1,11 +1,10 @@
-/**
- * Two examples of tests for your own code, in virtual time. Change them and add more. The graded tests are different
- * ones: `npx weekend grade concurrency`.
- */
+/** Two examples of tests for your own code, in virtual time. Change them and add more. */
 import { VirtualWorld } from '@weekend/concurrency';
 import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { concurrency } from './concurrency.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade concurrency');
 
 example('three one-second waits take 3 s in sequence and 1 s concurrently', async () => {
   for (const [way, wanted] of [

@@ -1,12 +1,11 @@
-/**
- * Two examples of tests for your own code: replicas that a script controls, and a history. Change them and add more.
- * The graded tests are different ones: `npx weekend grade consistency`.
- */
+/** Two examples of tests for your own code: replicas that a script controls, and a history. Change them and add more. */
 import { type Eventual, eventualNode } from '@weekend/consistency';
 import { NotWritten } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { consistency } from './consistency.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade consistency');
 
 example('two replicas have the same data after gossip', () => {
   const node = eventualNode(consistency);

@@ -1,12 +1,14 @@
 /**
- * Two examples of tests for your own code: one node that a script controls, and a small cluster. Change them and add
- * more. The graded tests are different ones: `npx weekend grade election`.
+ * Two examples of tests for your own code: one node that a script controls, and a small cluster.
+ * Change them and add more.
  */
 import { NotWritten, type Protocol } from '@weekend/protocol';
 import { emptyKeyValueStore, heartbeatOnlyReplication, type Raft, raftNode } from '@weekend/raft';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { election } from './election.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade election');
 
 /** A node with your stage. The other stages are placeholders: a leader only sends heartbeats. */
 const node: Protocol<Raft> = raftNode({

@@ -1,12 +1,14 @@
 /**
  * Two examples of tests for your own code: one follower that a script controls, and a small cluster with your election.
- * Change them and add more. The graded tests are different ones: `npx weekend grade log-replication`.
+ * Change them and add more.
  */
 import { NotWritten } from '@weekend/protocol';
 import { type Election, type Entry, emptyKeyValueStore, type Raft, raftNode } from '@weekend/raft';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { logReplication } from './log-replication.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade log-replication');
 
 /**
  * n1 is the leader of term 1, and there are no other elections. You can use your own election here when it is written.

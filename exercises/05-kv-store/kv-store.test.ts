@@ -1,11 +1,10 @@
-/**
- * Two examples of tests for your own code: one node, and the effects of its handlers. Change them and add more. The
- * graded tests are different ones: `npx weekend grade kv-store`.
- */
+/** Two examples of tests for your own code: one node, and the effects of its handlers. Change them and add more. */
 import { NotWritten, Turn } from '@weekend/protocol';
 import { bootedState, type Command, type Raft, type Request } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { kvStore } from './kv-store.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade kv-store');
 
 const put = (key: string, value: string): Request => ({
   kind: 'Request',

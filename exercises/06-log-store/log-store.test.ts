@@ -1,11 +1,13 @@
 /**
- * Two examples of tests for your own code, with a store in memory and a simulated power failure. Change them and add
- * more. The graded tests are different ones: `npx weekend grade log-store`.
+ * Two examples of tests for your own code, with a store in memory and a simulated power failure.
+ * Change them and add more.
  */
 import type { Operation, OrderedStore } from '@weekend/log-store';
 import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { logStore } from './log-store.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade log-store');
 
 example('saved data is there when the log is opened again', async () => {
   const store = memoryStore();

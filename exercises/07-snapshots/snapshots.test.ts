@@ -1,7 +1,4 @@
-/**
- * An example of a test for your own code: one node applies a few entries and compacts its log. Change it and add more.
- * The graded tests are different ones: `npx weekend grade snapshots`.
- */
+/** An example of a test for your own code: one node applies a few entries and compacts its log. Change it and add more. */
 import { NotWritten } from '@weekend/protocol';
 import {
   type Election,
@@ -15,6 +12,8 @@ import {
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { snapshots } from './snapshots.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade snapshots');
 
 /** The only node of a cluster becomes leader at once. */
 const leadsAlone: Election = {

@@ -1,7 +1,4 @@
-/**
- * An example of a test for your own code: the only node of a cluster adds a second one. Change it and add more. The
- * graded tests are different ones: `npx weekend grade membership`.
- */
+/** An example of a test for your own code: the only node of a cluster adds a second one. Change it and add more. */
 import { NotWritten } from '@weekend/protocol';
 import {
   type Election,
@@ -15,6 +12,8 @@ import {
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { membership } from './membership.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade membership');
 
 /** n1 becomes leader at once. */
 const n1Leads: Election = {

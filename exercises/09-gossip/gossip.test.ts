@@ -1,12 +1,14 @@
 /**
- * Two examples of tests for your own code: one member that a script controls, and a small cluster. Change them and add
- * more. The graded tests are different ones: `npx weekend grade gossip`.
+ * Two examples of tests for your own code: one member that a script controls, and a small cluster.
+ * Change them and add more.
  */
 import { type Gossip, gossipNode } from '@weekend/gossip';
 import { NotWritten } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { gossip } from './gossip.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade gossip');
 
 const node = gossipNode(gossip);
 

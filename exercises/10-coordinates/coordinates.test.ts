@@ -1,11 +1,10 @@
-/**
- * Two examples of tests for your own code. Change them and add more. The graded tests are different ones: `npx weekend
- * grade coordinates`.
- */
+/** Two examples of tests for your own code. Change them and add more. */
 import { initialCoordinates } from '@weekend/gossip';
 import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { coordinates } from './coordinates.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade coordinates');
 
 example('two points on a map are 50 ms apart', () => {
   const { own } = initialCoordinates();

@@ -1,10 +1,9 @@
-/**
- * Two examples of tests for your own code. Change them and add more. The graded tests are different ones: `npx weekend
- * grade secret-sharing`.
- */
+/** Two examples of tests for your own code. Change them and add more. */
 import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { secretSharing } from './secret-sharing.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade secret-sharing');
 
 example('three points of a polynomial give the secret 1234', () => {
   const points = [

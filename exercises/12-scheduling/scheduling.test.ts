@@ -1,11 +1,10 @@
-/**
- * Two examples of tests for your own code. Change them and add more. The graded tests are different ones: `npx weekend
- * grade scheduling`.
- */
+/** Two examples of tests for your own code. Change them and add more. */
 import { NotWritten } from '@weekend/protocol';
 import type { Machine, Task } from '@weekend/scheduling';
 import { expect, test } from 'vitest';
 import { scheduling } from './scheduling.ts';
+
+console.info('These are only examples. Run the graded tests: npx weekend grade scheduling');
 
 const task = (id: string, size: number, priority = 0): Task => ({
   id,

@@ -22,8 +22,7 @@ const reference = readFileSync(join(root, 'solutions/03-election/election.ts'), 
 test('the affected tests, a grade, an endless loop and a cluster work as on macOS', { timeout: 900_000 }, async () => {
   const { folder, node, weekend } = imitateMac();
   expect(await node('--print', 'process.platform')).toBe('darwin\nexit 0');
-  const native = ['--experimental.viteModuleRunner=false', '--experimental.nodeLoader=false'];
-  const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...native, '--no-isolate', '--maxWorkers=1'];
+  const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--no-isolate', '--maxWorkers=1'];
   expect(await node(...vitest, ...affectedTests)).toMatch(`Test Files  ${affectedTests.length} passed`);
 
   const file = join(folder, 'exercises/03-election/election.ts');

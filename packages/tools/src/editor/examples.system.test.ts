@@ -23,13 +23,16 @@ function runNode(args: string[], cwd: string, more: NodeJS.ProcessEnv = {}): { s
 /** Returns the different results of all example tests. */
 function runExamples(): string[] {
   const options = [
+    '--reporter=verbose',
     '--reporter=json',
     '--outputFile=examples.json',
     '--no-isolate',
     '--maxWorkers=1',
-    '--experimental.viteModuleRunner=false',
   ];
-  runNode(['node_modules/vitest/vitest.mjs', 'run', '--dir', 'exercises', ...options], '.');
+  const folders = stages.map((stage) => `exercises/${stage.folder}`);
+  const { stdout } = runNode(['node_modules/vitest/vitest.mjs', 'run', ...folders, ...options], '.');
+  const named = stdout.match(/(?<=graded tests: npx weekend grade )[\w-]+/g);
+  expect(named?.sort()).toEqual(stages.map(({ name }) => name).sort());
   const files: FileReport[] = JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8')).testResults;
   expect(files).toHaveLength(stages.length);
   return [

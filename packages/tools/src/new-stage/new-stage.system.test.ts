@@ -53,12 +53,6 @@ test('a new stage works without an edit', () => {
     join(cwd, 'packages/grading/src/unused-name/suite.ts'),
     `${example?.code}tests.replies = (...args) => afterCrash(...args) ?? withFaults(...args) ?? inEveryOrder(...args);`,
   );
-  const ownTests = run(
-    process.execPath,
-    'node_modules/vitest/vitest.mjs',
-    'run',
-    '99-unused-name',
-    '--experimental.viteModuleRunner=false',
-  );
+  const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '99-unused-name');
   expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('4 passed') });
 });

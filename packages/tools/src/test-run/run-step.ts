@@ -34,12 +34,6 @@ export interface StepReport {
   readonly durations: readonly Duration[];
 }
 
-/** Lets Node.js load the modules, as it does for users. Code that Vite has transformed runs more slowly. */
-const nativeModules: readonly string[] = ['--experimental.viteModuleRunner=false', '--experimental.nodeLoader=false'];
-
-/** The suites create many short-lived objects. The grader's child process has the same option. */
-const youngGeneration = '--execArgv=--min-semi-space-size=32';
-
 /** Resolves to the results of the step. `causes`: see `resultsOfFile`. */
 export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<StepReport> {
   const path = join(root, '.results', step.name.replaceAll(' ', '-'));
@@ -66,12 +60,6 @@ export async function runStep(step: Step, causes: ReadonlyMap<string, string>): 
 
 function argumentsOf(step: Step, reportFile: string): string[] {
   if (step.kind === 'script') return ['--run', ...step.script.split(' ')];
-  const options = [
-    ...nativeModules,
-    youngGeneration,
-    '--reporter=verbose',
-    '--reporter=json',
-    `--outputFile=${reportFile}`,
-  ];
+  const options = ['--reporter=verbose', '--reporter=json', `--outputFile=${reportFile}`];
   return [join(root, 'node_modules/vitest/vitest.mjs'), 'run', ...options, ...step.options, ...step.files];
 }
