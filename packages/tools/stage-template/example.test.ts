@@ -1,8 +1,10 @@
-/** An example of a test for your own code. Change it and add more. The graded tests are different ones. */
+/** An example of a test for your own code. Change it and add more. */
 import { NotWritten } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { myStage } from './solution.ts';
+
+console.info('This is only an example. Run the graded tests: npx weekend grade my-stage');
 
 test('two nodes reach each other', ({ skip }) => {
   const sim = simulate({ seed: 1, nodes: { n1: myStage, n2: myStage } });
