@@ -15,7 +15,7 @@ afterAll(() => rmSync(temp, { recursive: true, force: true }));
 beforeAll(() => {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{}');
-  npm(project, 'install', '--no-audit', '--no-fund', createGitRepository(join(temp, 'repository'), 'stages: 3\n'));
+  npm(project, 'install', '--allow-git=root', '--no-audit', '--no-fund', createGitRepository(join(temp, 'repository'), 'stages: 3\n'));
 }, 600_000);
 
 test('the first example of each README runs on Node 20, 22 and 24', { timeout: 300_000 }, async () => {
