@@ -1,10 +1,10 @@
 /** Runs the real command in a copy of the repository, so that no student's file or cluster is changed. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
+import { claimFolder } from '@weekend/workshop/testing/claim-folder';
 import { pagesOf } from '../server/dist.ts';
 
 const repository = join(import.meta.dirname, '../../..');
@@ -49,7 +49,7 @@ export async function openWhole(): Promise<Whole> {
 
 /** Creates the copy. The packages are copied, because they find the repository from their own location. */
 function copy(): string {
-  const root = mkdtempSync(join(tmpdir(), 'weekend-whole-'));
+  const root = claimFolder();
   for (const name of ['docs', 'package.json', 'pnpm-lock.yaml', 'tsconfig.base.json'])
     symlinkSync(join(repository, name), join(root, name));
   const isSource = (path: string): boolean => !/[/\\](node_modules|[.]results|[.]turbo)$/.test(path);
