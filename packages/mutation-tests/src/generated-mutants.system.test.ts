@@ -1,4 +1,6 @@
 /** Tests each suite with a sample of the mutants that are generated from its reference. The sample is always the same. */
+// @module-tag release
+
 import { afterAll, expect, test } from 'vitest';
 import { runGeneratedMutants } from './generated-mutants.ts';
 import { Pool } from './pool.ts';

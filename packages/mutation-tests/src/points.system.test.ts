@@ -1,4 +1,6 @@
 /** Grades a seeded sample of each table of points again. The workflow of a release grades all lines. */
+// @module-tag release
+
 import { Random } from '@weekend/simulator';
 import { afterAll, describe, expect, test } from 'vitest';
 import { gradeLine, readPoints } from './points.ts';

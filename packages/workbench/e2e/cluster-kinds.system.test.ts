@@ -1,4 +1,6 @@
 /** Tests the Cluster page for a cluster of Docker Compose and for one of `--protocol`. The clusters are mocks. */
+// @module-tag release
+
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

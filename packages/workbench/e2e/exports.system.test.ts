@@ -1,4 +1,6 @@
 /** Tests the exported files of a run, and that the exported page works without a server. */
+// @module-tag release
+
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
 /** Tests the pages in a browser that reaches them at `https://localhost:PORT`, as a cloud editor forwards them. */
+// @module-tag release
+
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { pagesOf } from '../server/dist.ts';

@@ -1,4 +1,6 @@
 /** Tests the gradebook with generated terms. `testing/generated-terms-main.ts` checks more of them. */
+// @module-tag release
+
 import { test } from 'vitest';
 import { checkTerms } from '../../testing/generated/property.ts';
 

@@ -1,4 +1,6 @@
 /** Tests `cluster up --protocol` with a real Docker engine. */
+// @module-tag release
+
 import { spawnSync } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';

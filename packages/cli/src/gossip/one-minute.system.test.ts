@@ -1,3 +1,5 @@
+// @module-tag release
+
 import { expect, test } from 'vitest';
 import { startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 

@@ -1,4 +1,6 @@
 /** Tests the reports of whole files with typical mistakes, in other designs than the reference solutions. */
+// @module-tag release
+
 import { readFileSync } from 'node:fs';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';

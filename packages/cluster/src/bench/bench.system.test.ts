@@ -1,4 +1,5 @@
 /** Tests `weekend bench cluster`: a measurement, and the messages for invalid options. */
+// @module-tag release
 
 import { readdirSync } from 'node:fs';
 import { fullLineup, temporaryFolder } from '@weekend/workshop/testing/submissions';

@@ -1,4 +1,6 @@
 /** Tests gossip between containers, whose IP addresses change during a partition. */
+// @module-tag release
+
 import { test } from 'vitest';
 import { expectMembers, startGossipCluster } from '../../testing/gossip-cluster.ts';
 

@@ -1,4 +1,6 @@
 /** Tests a generated stack on a real swarm with one machine. Skipped if Docker is not running, except in CI. */
+// @module-tag release
+
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';

@@ -1,4 +1,5 @@
 /** Runs the soak test for a few seconds on real processes. */
+// @module-tag release
 
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { fullLineup } from '@weekend/workshop/testing/submissions';

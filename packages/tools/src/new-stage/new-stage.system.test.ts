@@ -1,4 +1,6 @@
 /** Runs `npm run new-stage` in a copy of the repository with its own installation, and uses the new stage. */
+// @module-tag release
+
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -19,7 +19,10 @@ export function testPages(plans: readonly PagePlan[]): void {
     temp = mkdtempSync(join(tmpdir(), 'weekend pages-'));
     return () => rmSync(temp, { recursive: true, force: true });
   });
-  for (const plan of plans) describe(plan.path, () => testPage(plan, () => join(temp, plan.kind)));
+  for (const plan of plans) {
+    const tags = plan.path === 'README.md' ? [] : ['release'];
+    describe(plan.path, { tags }, () => testPage(plan, () => join(temp, plan.kind)));
+  }
 }
 
 function testPage(plan: PagePlan, folder: () => string): void {

@@ -1,4 +1,6 @@
 /** Tests the installation of this repository from its Git URL. npm builds the packages on the user's computer. */
+// @module-tag release
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +17,14 @@ afterAll(() => rmSync(temp, { recursive: true, force: true }));
 beforeAll(() => {
   mkdirSync(project);
   writeFileSync(join(project, 'package.json'), '{}');
-  npm(project, 'install', '--allow-git=root', '--no-audit', '--no-fund', createGitRepository(join(temp, 'repository'), 'stages: 3\n'));
+  npm(
+    project,
+    'install',
+    '--allow-git=root',
+    '--no-audit',
+    '--no-fund',
+    createGitRepository(join(temp, 'repository'), 'stages: 3\n'),
+  );
 }, 600_000);
 
 test('the first example of each README runs on Node 20, 22 and 24', { timeout: 300_000 }, async () => {

@@ -1,4 +1,6 @@
 /** Tests `@weekend/checkers` and `@weekend/client` as users install them: from the packed files. */
+// @module-tag release
+
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';

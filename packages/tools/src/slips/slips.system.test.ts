@@ -12,7 +12,10 @@ async function measure(...options: Parameters<typeof measureSlips>): Promise<Sli
   return results;
 }
 
-test('a slip is reported in its step, with its line and its harm', { timeout: 600_000 }, async () => {
+test('a slip is reported in its step, with its line and its harm', {
+  timeout: 600_000,
+  tags: ['release'],
+}, async () => {
   const results = await measure(slips.slice(0, 30), { reports: 10, searches: 4 });
   expect(results.filter(({ report }) => report?.showsHarm !== undefined)).toHaveLength(4);
   const unmet = checkTargets(results).filter(({ isMet }) => !isMet);
@@ -21,7 +24,10 @@ test('a slip is reported in its step, with its line and its harm', { timeout: 60
 
 const later = builtInStages.filter((stage) => !mainPathStages.includes(stage));
 
-test('a slip in each later stage is reported in its step, with its line', { timeout: 600_000 }, async () => {
+test('a slip in each later stage is reported in its step, with its line', {
+  timeout: 600_000,
+  tags: ['release'],
+}, async () => {
   const results: SlipResult[] = [];
   for (const stage of later) {
     let reports = 0;

@@ -11,6 +11,7 @@ interface Options {
   all?: true;
   rest?: true | Part;
   changed?: string;
+  release: boolean;
   skips: boolean;
   maySkip?: string[];
 }
@@ -27,6 +28,7 @@ const command: Command = new Command('npm test --')
       .choices(longParts)
       .conflicts('all'),
   )
+  .option('--no-release', 'Leave out the second tier: the tests with the tag `release`')
   .option('--no-skips', 'Count a skipped test as a failure')
   .addOption(
     new Option('--may-skip <tags...>', 'With --no-skips: allow skipping the tests with these tags').choices(
@@ -43,10 +45,13 @@ const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, 
 const allowedCauses = options.maySkip?.flatMap((tag) => causes.get(tag) ?? []);
 
 console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
-const reports = (await Promise.all(planSteps(parts, files, options.changed === undefined).map(runInOrder))).flat();
+const lists = planSteps(parts, files, { isComplete: options.changed === undefined, hasSecondTier: options.release });
+const reports = (await Promise.all(lists.map(runInOrder))).flat();
 const results = reports.flatMap((report) => report.results);
 console.log(`\n${formatSlowest(reports.flatMap(({ durations }) => durations))}\n`);
 if (isQuick) console.log('Not run: the system tests. `npm test -- --all` adds them.');
+else if (!options.release)
+  console.log('Not run: the second tier. `.ci/run --release` and `npm test -- --all` include it.');
 console.log(formatSummary(results));
 process.exitCode = results.some(isFailed) ? 1 : 0;
 
@@ -69,7 +74,7 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   const all: StepReport[] = [];
   for (const step of steps) {
     const start = performance.now();
-    const report = await runStep(step, causes);
+    const report = await runStep(step, causes, options.release);
     const results = options.skips
       ? report.results
       : report.results.map((result) => failIfSkipped(result, allowedCauses));

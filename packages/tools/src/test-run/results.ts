@@ -27,9 +27,15 @@ export interface Duration {
 const maxReasonLines = 20;
 
 /** Returns the result of each test in a file. `causes`: for each missing requirement, its tag and its description. */
-export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, string>): Result[] {
+export function resultsOfFile(
+  report: FileReport,
+  causes: ReadonlyMap<string, string>,
+  hasSecondTier: boolean,
+): Result[] {
   const file = relative(root, report.name);
-  const results = report.assertionResults.map(({ fullName, status, tags, failureMessages }): Result => {
+  // Vitest reports the tests that a filter has left out as skipped.
+  const selected = report.assertionResults.filter(({ tags }) => hasSecondTier || !tags.includes('release'));
+  const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
     const name = `${file}: ${fullName}`;
     if (status === 'passed') return { kind: 'passed' };
     if (status === 'failed') return { kind: 'failed', name, reason: failureMessages?.[0] ?? '' };

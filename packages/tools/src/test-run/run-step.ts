@@ -1,6 +1,4 @@
 /** Runs one step of `npm test`. Its complete output goes to a file in `.results`. */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { enableCompileCache } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -14,6 +12,7 @@ import {
   resultsOfFile,
   resultsOfScript,
 } from './results.ts';
+import { runWithDeadline } from './run-with-deadline.ts';
 import type { Step } from './steps.ts';
 
 const temp = mkdtempSync(join(tmpdir(), 'weekend-tests-'));
@@ -34,26 +33,39 @@ export interface StepReport {
   readonly durations: readonly Duration[];
 }
 
-/** Resolves to the results of the step. `causes`: see `resultsOfFile`. */
-export async function runStep(step: Step, causes: ReadonlyMap<string, string>): Promise<StepReport> {
+/** Resolves to the results of the step. For `causes` and `hasSecondTier`, see `resultsOfFile`. */
+export async function runStep(
+  step: Step,
+  causes: ReadonlyMap<string, string>,
+  hasSecondTier: boolean,
+): Promise<StepReport> {
   const path = join(root, '.results', step.name.replaceAll(' ', '-'));
   const [logFile, reportFile] = [`${path}.log`, `${path}.json`];
   mkdirSync(dirname(path), { recursive: true });
   rmSync(reportFile, { force: true });
 
   const log = openSync(logFile, 'w');
-  const child = spawn(process.execPath, argumentsOf(step, reportFile), { cwd: root, env, stdio: ['ignore', log, log] });
+  const exitCode = await runWithDeadline(
+    argumentsOf(step, reportFile),
+    { cwd: root, env, stdio: ['ignore', log, log] },
+    AbortSignal.timeout(step.maxMinutes * 60_000),
+  );
   closeSync(log);
-  const [exitCode] = await once(child, 'exit');
+  const name = `${step.name} (${relative(root, logFile)})`;
+  if (exitCode === 'timeout') {
+    const lastLines = readFileSync(logFile, 'utf8').split('\n').slice(-10).join('\n');
+    const reason = `This step did not end within ${step.maxMinutes} minutes. Its last output:\n${lastLines}`;
+    return { results: [{ kind: 'failed', name, reason }], durations: [] };
+  }
 
   const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
-  const results = files.flatMap((file) => resultsOfFile(file, causes));
+  const results = files.flatMap((file) => resultsOfFile(file, causes, hasSecondTier));
   if (exitCode === 0 && step.kind === 'script')
     results.push(...resultsOfScript(step.name, readFileSync(logFile, 'utf8')));
   if (exitCode !== 0 && !results.some(({ kind }) => kind === 'failed')) {
     const output = readFileSync(logFile, 'utf8');
     const reason = output.slice(Math.max(0, output.indexOf('Unhandled Errors')));
-    results.push({ kind: 'failed', name: `${step.name} (${relative(root, logFile)})`, reason });
+    results.push({ kind: 'failed', name, reason });
   }
   return { results, durations: files.map(durationOfFile) };
 }

@@ -3,8 +3,8 @@ import { longParts, type Part, planSteps } from './steps.ts';
 import { findTestFiles } from './test-files.ts';
 
 const files = findTestFiles();
-const contentsOf = (parts: readonly Part[]) =>
-  planSteps(parts, files, true)
+const contentsOf = (parts: readonly Part[], hasSecondTier = true) =>
+  planSteps(parts, files, { isComplete: true, hasSecondTier })
     .flat()
     .flatMap((step) => (step.kind === 'tests' ? step.files : step.script));
 
@@ -19,4 +19,12 @@ test('a complete run contains each test file once', () => {
 test('the parts, run one by one, contain everything that a complete run contains', () => {
   const inParts = (['quick', ...longParts] as const).flatMap((part) => contentsOf([part]));
   expect(new Set(inParts)).toEqual(new Set(contentsOf(['quick', ...longParts])));
+});
+
+test('the first tier leaves out a file of the second tier, but not a file with tests of both tiers', () => {
+  const firstTier = contentsOf(longParts, false);
+  expect(firstTier).not.toContain('packages/tools/src/macos.system.test.ts');
+  expect(firstTier).not.toContain('test:nodes');
+  expect(firstTier).toContain('packages/class-grader/src/attacks.system.test.ts');
+  expect(contentsOf(['quick'], false)).toEqual(contentsOf(['quick']));
 });

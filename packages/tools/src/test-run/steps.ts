@@ -10,17 +10,26 @@ export const longParts = ['solutions', 'docker', 'browser', 'other'] as const;
 
 export type Part = 'quick' | (typeof longParts)[number];
 
-export type Step =
-  | { readonly kind: 'script'; readonly name: string; readonly script: string }
-  | {
-      readonly kind: 'tests';
-      readonly name: string;
-      readonly files: readonly string[];
-      readonly options: readonly string[];
-    };
+type Program =
+  | { readonly kind: 'script'; readonly script: string }
+  | { readonly kind: 'tests'; readonly files: readonly string[]; readonly options: readonly string[] };
 
-/** Returns lists of steps. The lists run in parallel, and the steps of one list in order. `isComplete`: adds the long checks of the whole repository. */
-export function planSteps(parts: readonly Part[], files: readonly string[], isComplete: boolean): Step[][] {
+/** A step that runs for `maxMinutes` counts as hanging, and fails. */
+export type Step = Program & { readonly name: string; readonly maxMinutes: number };
+
+export interface Scope {
+  /** Whether the long checks of the whole repository run. */
+  readonly isComplete: boolean;
+  /** Whether the second tier runs: the tests with the tag `release`, and the other versions of Node.js. */
+  readonly hasSecondTier: boolean;
+}
+
+/** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
+export function planSteps(
+  parts: readonly Part[],
+  files: readonly string[],
+  { isComplete, hasSecondTier }: Scope,
+): Step[][] {
   const {
     quick = [],
     system = [],
@@ -28,7 +37,17 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
     solutions = [],
     docker = [],
     browser = [],
-  } = Object.groupBy(files, kindOfTest);
+  } = Object.groupBy(
+    files.filter((file) => hasSecondTier || !isInSecondTier(file)),
+    kindOfTest,
+  );
+  const tests = (name: string, files: readonly string[], workers: number, ...options: string[]): Step => ({
+    kind: 'tests',
+    name,
+    files,
+    options: [`--maxWorkers=${workers}`, ...options, ...(hasSecondTier ? [] : ['--tags-filter=!release'])],
+    maxMinutes: files === quickFiles ? maxMinutes.quick : maxMinutes[hasSecondTier ? 'bothTiers' : 'firstTier'],
+  });
   const inPart = <Item>(part: Part, items: readonly Item[]): readonly Item[] => (parts.includes(part) ? items : []);
   // A quick run with nothing but Node.js skips the tests with a tag.
   const quickFiles = parts.includes('quick')
@@ -40,7 +59,7 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
   const longChecks = [
     script('unused code', 'unused'),
     script('types of the pure packages', `typecheck -- --concurrency=1 ${purePackageFilters().join(' ')}`),
-    script('equal grades on other versions of Node', 'test:nodes'),
+    ...(hasSecondTier ? [script('equal grades on other versions of Node', 'test:nodes')] : []),
   ];
   const lists = [
     [
@@ -82,6 +101,12 @@ export function planSteps(parts: readonly Part[], files: readonly string[], isCo
   return lists.map((steps) => steps.filter((step) => step.kind === 'script' || step.files.length > 0));
 }
 
+/** The deadlines of the steps. They must be long enough for a busy computer with two cores. */
+const maxMinutes = { quick: 20, firstTier: 50, bothTiers: 120 } as const;
+
+/** Vitest would load such a file, and then skip all its tests. */
+const isInSecondTier = (file: string): boolean => /^\/\/ @module-tag release$/m.test(read(file));
+
 /** Lets test files share their loaded modules, because loading takes longer than many tests. */
 const sharedModules = '--no-isolate';
 
@@ -96,8 +121,4 @@ const purePackageFilters = (): string[] =>
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-const script = (name: string, script: string): Step => ({ kind: 'script', name, script });
-
-function tests(name: string, files: readonly string[], workers: number, ...options: string[]): Step {
-  return { kind: 'tests', name, files, options: [`--maxWorkers=${workers}`, ...options] };
-}
+const script = (name: string, script: string): Step => ({ kind: 'script', name, script, maxMinutes: maxMinutes.quick });
