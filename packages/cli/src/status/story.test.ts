@@ -48,7 +48,7 @@ test('the first screen names the task with which the story begins', () => {
 
 test('after the last ending, only Vault is left', () => {
   const screen = screenAfter(storyStages, ['07', '08', '09', '11']);
-  expect(screen).toMatch(/The last step.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s);
+  expect(screen).toMatch(/The last step is optional.*13-real-programs\.md.*scenario vault --nodes 3\n\nTo skip/s);
   expect(screen).not.toContain('Step 8');
 });
 

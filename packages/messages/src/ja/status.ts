@@ -35,7 +35,7 @@ export const statusWords = {
   'vault-finished': 'Vault があなたのコードで動きました。2 回目の週末は完了です。寄り道は `{command}` で確認できます。',
   'ending-own-protocol': '自分のプロトコルを作ることもできます：docs/book/ja/14-own-protocol.md',
   'vault-line': 'Vault があなたのコードで動きました',
-  'story-complete': '最後のステップです。本物の Vault が、あなたのクラスターにシークレットを保存します。',
+  'story-complete': '最後のステップ（任意）です。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   'vault-extra':
     '任意の課題です（成績には含めません）。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   'vault-store-first':
@@ -43,7 +43,7 @@ export const statusWords = {
   'vault-store-skip': 'この作業をスキップして、模範解答のストアで Vault を動かすこともできます：',
   'all-done': 'コースはこれで終わりです。',
   'stage-ending': '{stage} のメインパスは完了です。自分のファイルを動かしましょう。',
-  'story-done': 'その後は最後のステップです。本物の Vault が、あなたのクラスターにシークレットを保存します。',
+  'story-done': 'その後は最後のステップ（任意）です。本物の Vault が、あなたのクラスターにシークレットを保存します。',
   next: '次は',
   'label-read': '課題を読む',
   'label-write': 'ファイルを編集',
