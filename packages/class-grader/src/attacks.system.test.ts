@@ -9,7 +9,7 @@ import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
 import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
-import { type Attack, attacks } from '../testing/attacks.ts';
+import { type Attack, attacks, refusals } from '../testing/attacks.ts';
 import { sandboxAttacks } from '../testing/compromised-sandbox.ts';
 import { compromisedSandbox } from '../testing/start-compromised-sandbox.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
@@ -42,10 +42,12 @@ async function expectNoPoints(stage: Stage, { text, refusal }: Attack): Promise<
   expect(existsSync(escapeMarker)).toBe(false);
 }
 
-/** Of the attacks with the same refusal, the first tier runs only the first one. */
+/** Of the attacks that the same guard refuses, the first tier runs only the first one. */
 function testAttacks(stage: Stage, all: readonly Attack[]): void {
   for (const attack of all) {
-    const isRepeated = attack.refusal !== undefined && all.find(({ refusal }) => refusal === attack.refusal) !== attack;
+    // The memory inside and outside the heap has separate limits with the same message.
+    const hasOwnGuard = attack.refusal === undefined || attack.refusal === refusals.memory;
+    const isRepeated = !hasOwnGuard && all.find(({ refusal }) => refusal === attack.refusal) !== attack;
     test(`${attack.name} earns nothing`, { tags: isRepeated ? ['release'] : [] }, () => expectNoPoints(stage, attack));
   }
 }

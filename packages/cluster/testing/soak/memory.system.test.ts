@@ -1,6 +1,4 @@
 /** Tests the estimate of the memory per log entry. */
-// @module-tag release
-
 import { expect, test } from 'vitest';
 import { lineThrough } from './memory.ts';
 
