@@ -66,7 +66,8 @@ export function planSteps(
       ...inPart('quick', [script('types', 'typecheck:quick')]),
       ...inPart('other', [script('imports', 'boundaries')]),
       // One file at a time, because these tests share the engine's images, networks and swarm.
-      tests('tests with Docker', inPart('docker', docker), 1, sharedModules),
+      // They share no modules: one imports a copy of the repository, and another file's stage loader would redirect its imports.
+      tests('tests with Docker', inPart('docker', docker), 1),
       // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
       tests('tests with a browser', inPart('browser', browser), 1, sharedModules),
     ],
