@@ -1,0 +1,70 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { RunningCluster } from '../running-cluster.ts';
+import type { NodeObservation } from './cluster-status.ts';
+import { ProblemWatch } from './problem-watch.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** One letter per node: the Leader, a Follower, an Isolated follower, or `-` for a stopped node. */
+const observe = (letters: string): NodeObservation[] =>
+  [...letters].map((letter, i) => {
+    const node = { id: `n${i + 1}`, url: '' };
+    const role = letter === 'L' ? 'leader' : 'follower';
+    const view = { role, term: 1, leader: null, lastIndex: 0, commitIndex: 0, connected: letter === 'I' ? 0 : 2 };
+    return letter === '-' ? { ...node, life: 'stopped' } : { ...node, life: 'running', view };
+  });
+
+/** Returns a function that keeps the nodes in one state for some seconds, and returns all messages of that time. */
+function watchCluster({ timeoutFactor = 1, log = '' } = {}): (letters: string, seconds: number) => Promise<string> {
+  const cluster = { config: { timeoutFactor }, logs: async (_id, write) => write(log) } as RunningCluster;
+  let nodes: NodeObservation[] = [];
+  const watch = new ProblemWatch(async () => nodes);
+  return async (letters, seconds) => {
+    nodes = observe(letters);
+    const messages = new Set<string>();
+    for (let i = 0; i < seconds; i++) {
+      watch.read(cluster);
+      await vi.advanceTimersByTimeAsync(500);
+      for (const { message } of watch.read(cluster)) messages.add(message);
+      await vi.advanceTimersByTimeAsync(500);
+    }
+    return [...messages].join('\n');
+  };
+}
+
+test('elections and a stopped minority are no alarm, but a stopped majority is one until it ends', async () => {
+  const keep = watchCluster();
+  for (const nodes of ['LFFFF', '-FFFF', '-LFFF', '--FFF']) expect(await keep(nodes, 2)).toBe('');
+  expect(await keep('--LFF', 9)).toBe('');
+  expect(await keep('---FF', 3)).toContain('2 of 5 nodes run, and a leader needs 3');
+  expect(await keep('--FFF', 1)).toBe('');
+});
+
+test('an election may take longer with a timeout factor', async () => {
+  const keep = watchCluster({ timeoutFactor: 5 });
+  expect(await keep('FFF', 10)).toBe('');
+  expect(await keep('FFF', 1)).toContain('the cluster has no leader');
+});
+
+test('two elections are no alarm if the page was closed between them', async () => {
+  const keep = watchCluster();
+  await keep('FFF', 1);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await keep('FFF', 1)).toBe('');
+});
+
+test('names a partition in which no side has a majority', async () => {
+  expect(await watchCluster()('III', 3)).toContain('connected nodes has 1 of 3, and a leader needs 2');
+});
+
+test.for([
+  [['send (/app/packages/a.ts:1:2)', 'vote (/app/exercises/03/b.ts:7:9)'], ' (exercises/03/b.ts:7)'],
+  [['C:\\my exercises\\exercises\\own\\b.ts:7:9'], ' (exercises\\own\\b.ts:7)'],
+  [['vote (/home/b.ts:7:9)'], ' (b.ts:7)'],
+  [['run (node:internal/main:7:9)'], ''],
+] as const)('shows a crash at once, with its place in %j', async ([frames, place]) => {
+  const error = 'n3 crashed in start: TypeError: x';
+  const keep = watchCluster({ log: [error, ...frames].join('\n    at ') });
+  expect(await keep('LF-', 1)).toBe(`n3 has stopped with an error: ${error}${place}`);
+});
