@@ -4,32 +4,50 @@ import { isRecord } from '@weekend/protocol/json';
 
 type Fields = Record<string, unknown>;
 
-const optionNames = [
-  'nodes',
-  'injections',
-  'crashes',
-  'past',
-  'invariants',
-  'goals',
-  'eventually',
-  'network',
-  'budget',
-];
-const progressSettings = ['down', 'clientsRetry'];
+/** The names of an object's options. Each function says whether a value could be meant for its option. */
+type Known = Readonly<Record<string, (value: unknown) => boolean>>;
+
+const isNumber = (value: unknown): boolean => typeof value === 'number';
+const isString = (value: unknown): boolean => typeof value === 'string';
+const isFunction = (value: unknown): boolean => typeof value === 'function';
+
+/** Also accepts one item without its array: if `invariant: rule` were ignored, the test would pass without that rule. */
+const hasItemsWith =
+  (field: string) =>
+  (value: unknown): boolean =>
+    [value].flat().every((item) => isRecord(item) && field in item);
+
+const knownOptions: Known = {
+  nodes: isRecord,
+  injections: hasItemsWith('message'),
+  crashes: isNumber,
+  past: isRecord,
+  invariants: hasItemsWith('check'),
+  goals: hasItemsWith('isReached'),
+  eventually: hasItemsWith('check'),
+  network: (value) => value === 'fifo',
+  budget: isRecord,
+};
+const progressSettings: Known = { down: isNumber, clientsRetry: (value) => typeof value === 'boolean' };
 
 export function validateOptions(given: unknown): void {
-  const options = readObject(given, 'options', optionNames);
+  const options = readObject(given, 'options', knownOptions);
   const { nodes, network, budget, eventually } = options;
-  const protocols = Object.entries(readObject(nodes, 'nodes', []));
+  const protocols = Object.entries(readObject(nodes, 'nodes'));
   for (const [node, protocol] of protocols)
     if (typeof Object(protocol).start !== 'function')
       refuse(`\`nodes.${node}\` must be a protocol, with a function \`start\``);
   if (typeof network === 'string' && network !== 'fifo' && network !== 'set')
     refuse(`\`network\` is '${network}'. Write 'fifo', or leave it out`);
-  if (budget) readObject(budget, 'budget', ['states', 'runs', 'steps']);
+  if (budget) readObject(budget, 'budget', { states: isNumber, runs: isNumber, steps: isNumber });
   for (const [path, injection] of readList(options, 'injections')) {
-    const { message } = readObject(injection, path, ['from', 'to', 'message', 'times']);
-    readObject(message, `${path}.message`, []);
+    const { message } = readObject(injection, path, {
+      from: isString,
+      to: isString,
+      message: isRecord,
+      times: isNumber,
+    });
+    readObject(message, `${path}.message`);
   }
   for (const [path, invariant] of readList(options, 'invariants')) readRule(invariant, path, 'check');
   for (const [path, goal] of readList(options, 'goals')) readRule(goal, path, 'isReached');
@@ -40,11 +58,12 @@ function validateEventually(options: Fields, nodeCount: number): void {
   const { down = 0 } = readRule(options.eventually, 'eventually', 'check', progressSettings);
   if (!Number.isInteger(down) || Number(down) < 0 || Number(down) >= nodeCount)
     refuse(`\`eventually.down\` must be a whole number from 0 to ${nodeCount - 1}`);
-  for (const name of progressSettings) if (name in options) refuse(`\`${name}\` belongs inside \`eventually\``);
+  for (const name of Object.keys(progressSettings))
+    if (name in options) refuse(`\`${name}\` belongs inside \`eventually\``);
 }
 
-function readRule(value: unknown, path: string, functionName: string, settings: readonly string[] = []): Fields {
-  const rule = readObject(value, path, ['name', functionName, ...settings]);
+function readRule(value: unknown, path: string, functionName: string, settings: Known = {}): Fields {
+  const rule = readObject(value, path, { name: isString, [functionName]: isFunction, ...settings });
   if (typeof rule[functionName] !== 'function') refuse(`\`${path}\` needs a function \`${functionName}\``);
   return rule;
 }
@@ -55,7 +74,8 @@ function readList(options: Fields, name: string): [path: string, item: unknown][
   return list.map((item, i) => [`${name}[${i}]`, item]);
 }
 
-function readObject(value: unknown, path: string, names: readonly string[]): Fields {
+function readObject(value: unknown, path: string, known: Known = {}): Fields {
+  const names = Object.keys(known);
   if (!isRecord(value)) refuse(`\`${path}\` must be an object${names.length > 0 ? `: { ${names.join(', ')} }` : ''}`);
   // A key such as `notes` is no mistake beside `nodes`. But a test that extends shared options can misspell one of those.
   const candidates = names.filter(
@@ -63,7 +83,7 @@ function readObject(value: unknown, path: string, names: readonly string[]): Fie
   );
   for (const key of Object.keys(value).filter((each) => !names.includes(each))) {
     const meant = findMeantName(key, candidates);
-    if (meant) refuse(`\`${key}\` in \`${path}\` is unknown. Did you mean \`${meant}\`?`);
+    if (meant && known[meant]?.(value[key])) refuse(`\`${key}\` in \`${path}\` is unknown. Did you mean \`${meant}\`?`);
   }
   return value;
 }
