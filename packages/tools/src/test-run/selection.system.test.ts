@@ -1,0 +1,23 @@
+/** Tests which files Vitest selects with the root's configuration. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { expect, test } from 'vitest';
+
+const listFiles = (folder: string, ...args: string[]): string =>
+  execFileSync(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), 'list', ...args, '--filesOnly'], {
+    cwd: join(root, folder),
+    encoding: 'utf8',
+  });
+
+test.each([[[]], [['--maxWorkers', '1']]])('in the root, the arguments %j select no system test', (args) => {
+  const files = listFiles('.', ...args);
+  expect(files).toContain('steps.test.ts');
+  expect(files).toContain('exercises/03-election/');
+  expect(files).not.toContain('.system.test.ts');
+});
+
+test('a named file and the script of a package select system tests', () => {
+  expect(listFiles('.', 'test-run/selection.system.test.ts')).toContain('selection.system.test.ts');
+  expect(listFiles('packages/tools', '--config', '../../vitest.config.ts')).toContain('selection.system.test.ts');
+});
