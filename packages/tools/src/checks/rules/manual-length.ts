@@ -1,4 +1,4 @@
-/** Checks that the manual stays short. It counts words as `wc -w` does, because a limit on lines leads to long lines. */
+/** Checks that the manual stays short. It counts words, because a limit on lines leads to long lines. */
 import type { File, Rule } from '../rule.ts';
 
 const limits = [
@@ -11,7 +11,11 @@ const limits = [
   },
 ];
 
-const countWords = (files: readonly File[]): number => files.flatMap(({ text }) => text.match(/\S+/g) ?? []).length;
+/** Counts as `wc -w` does, but the bars and dashes that draw a table are no words. */
+const countWords = (files: readonly File[]): number =>
+  files.flatMap(({ text }) => text.replace(/^\|.*/gm, removeBars).match(/\S+/g) ?? []).length;
+
+const removeBars = (row: string): string => row.replace(/(?<!\\)\|(-{3,})?/g, ' ');
 
 export const manualLength: Rule = {
   name: 'the manual stays within its limits of words',
