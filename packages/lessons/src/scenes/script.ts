@@ -6,6 +6,7 @@
  * - `crash1` stops n1 until the end. `add14` asks n1 to add n4.
  * - `+` in place of `-` shows two moves in one beat.
  * - `!` marks the deciding beat. Default: the last one.
+ * - `?` marks where a question's set-up ends. The open question shows the cluster at that moment. Default: it shows no picture.
  */
 import type { Address } from '@weekend/protocol';
 import { membersAt, type Raft, type Stages, type State } from '@weekend/raft';
@@ -40,12 +41,14 @@ export function playScript(
   for (const move of start?.split(/[-+]/) ?? []) play(game, move);
   const starts: number[] = [];
   let deciding: number | undefined;
+  let situation: number | undefined;
   for (const beat of moves.split('-')) {
     starts.push(game.trace.length);
     if (beat.startsWith('!')) deciding = game.trace.length;
-    for (const move of beat.replace('!', '').split('+')) play(game, move);
+    if (beat.startsWith('?')) situation = game.trace.length - 1;
+    for (const move of beat.replace(/^[!?]/, '').split('+')) play(game, move);
   }
-  const film = makeFilm(game.trace, { starts, deciding, focus, facts });
+  const film = makeFilm(game.trace, { starts, deciding, situation, focus, facts });
   return { game, picture: { kind: 'film', film: { ...film, ...(hidesLogs && { hidesLogs }) } } };
 }
 

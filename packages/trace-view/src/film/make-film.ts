@@ -10,6 +10,8 @@ export interface FilmOptions {
   starts: readonly number[];
   /** The index of an event of the deciding beat. Default: the last event. */
   deciding?: number | undefined;
+  /** The index of the last event of a question's set-up. */
+  situation?: number | undefined;
   focus?: Address | undefined;
   /** The facts that each node shows beside its log. */
   facts: readonly string[];
@@ -25,7 +27,7 @@ const maxFrames = 12;
 
 /** Leaves out the beats in which nothing is visible. Throws an error if a state or a message is malformed. */
 export function makeFilm(trace: Trace<Shape>, options: FilmOptions): Film {
-  const { starts, deciding = trace.length, focus, facts } = options;
+  const { starts, deciding = trace.length, situation, focus, facts } = options;
   const beatOf = (index: number): number => starts.findLastIndex((start) => start <= index) + 1;
   const messages = findFates(trace, beatOf, facts);
   const recorder = new Recorder(facts);
@@ -42,7 +44,9 @@ export function makeFilm(trace: Trace<Shape>, options: FilmOptions): Film {
     frames: draft.frames,
     caption: captionOf(draft, all[i - 1]?.frames.at(-1)),
   }));
-  return { beats, focus, deciding: drafts.slice(0, beatOf(deciding) + 1).filter(isVisible).length - 1 };
+  const visibleBeatOf = (index: number): number => drafts.slice(0, beatOf(index) + 1).filter(isVisible).length - 1;
+  const film = { beats, focus, deciding: visibleBeatOf(deciding) };
+  return situation === undefined ? film : { ...film, situation: visibleBeatOf(situation) };
 }
 
 /** Follows the nodes and links through a trace, and adds frames to the beats. */

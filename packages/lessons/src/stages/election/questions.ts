@@ -8,22 +8,22 @@ import { leadersOf, raftQuestion, termsOf } from '../../scenes/raft-question.ts'
 import type { Scenes } from '../../scenes/scene.ts';
 
 const facts = ['votedFor'];
-const splitVote = 't1+t2+t3-c12+c13+c21+c23+c31+c32';
+const allTimers = 't1+t2+t3';
+const allRequests = 'c12+c13+c21+c23+c31+c32';
 
 export const questions: Scenes<Election> = {
   'newer-term': raftQuestion('election', {
     start: 't1-c12-c13',
-    moves: '[1|23]-t2-c23',
+    moves: '[1|23]-t2-?c23',
     choices: (game) => compare(leadersOf(game), '', 'n2', 'n1 n2'),
   }),
   'stand-for-election': raftQuestion('election', {
-    start: splitVote,
-    moves: splitVote,
+    moves: `${allTimers}-?${allRequests}-${allTimers}-${allRequests}`,
     facts,
     choices: (game) => compare(leadersOf(game), 'n1', ''),
   }),
   'one-vote-a-term': raftQuestion('election', {
-    moves: 't1+t3-c12-restart2-c32',
+    moves: 't1+t3-c12-restart2-?c32',
     change: forgetsVote,
     facts,
     focus: 'n2',
@@ -31,14 +31,14 @@ export const questions: Scenes<Election> = {
   }),
   'up-to-date-log': raftQuestion('election', {
     start: 't1-c12-[1|23]-put1-put1-put1-t2-c23-put2-c23-restart1-t1-t1-[]',
-    moves: 't1-c13+c12',
+    moves: 't1-?c13+c12',
     facts: ['lastLogTerm'],
     focus: 'n2',
     choices: (game) => (termsOf(game, 'n1') === '1,1,1' ? compare(leadersOf(game), '', 'n2', 'n1') : []),
   }),
   majority: raftQuestion('election', {
     start: 't1-c12-c13-c14-c15-put1-c12',
-    moves: 't3-c31+c32-c34+c35',
+    moves: 't3-?c31+c32-c34+c35',
     setup: { size: 5 },
     facts: ['votedFor', 'votes'],
     focus: 'n3',

@@ -19,6 +19,7 @@ export class Members {
   readonly targets: Address[] = [];
   /** The index in the trace at which each beat begins. */
   readonly #starts: number[] = [];
+  #situation: number | undefined;
 
   /** `stages` has the file of each member. All members know each other. */
   constructor(stages: readonly Membership[]) {
@@ -34,6 +35,11 @@ export class Members {
   /** Begins a beat of the film. */
   beat(): void {
     this.#starts.push(this.sim.trace.length);
+  }
+
+  /** Ends the set-up of a question. The open question shows the members as they are now. */
+  endSetUp(): void {
+    this.#situation = this.sim.trace.length - 1;
   }
 
   /** Begins a beat in which `node` begins a period. Returns the member that it pings. */
@@ -86,7 +92,7 @@ export class Members {
     deciding?: number,
   ): SceneRun | undefined {
     if (this.sim.failure || this.sim.trace.length >= maxEvents) return undefined;
-    const film = makeFilm(this.sim.trace, { starts: this.#starts, facts, focus, deciding });
+    const film = makeFilm(this.sim.trace, { starts: this.#starts, facts, focus, deciding, situation: this.#situation });
     return chooseOutcome(outcomes(saysOf(film)), { kind: 'film', film });
   }
 

@@ -12,6 +12,7 @@ export const questions: Scenes<Membership> = {
       members.probeUntil('n1', 'n3');
       members.beat();
       members.fire('n1', 'probe-timeout');
+      members.endSetUp();
       members.beat();
       members.fire('n1', 'probe');
       const decided = members.sim.trace.length - 1;
@@ -28,6 +29,7 @@ export const questions: Scenes<Membership> = {
       const report = (kind: Status, incarnation: number): void =>
         members.send('n2', 'n1', { kind: 'gossip', updates: [{ kind, member: 'n3', incarnation, from: 'n2' }] });
       report('dead', 1);
+      members.endSetUp();
       report('suspect', 2);
       members.probeUntil('n1', 'n3');
       return members.finish(() => ({ [members.targets.includes('n3') ? 2 : 1]: true }), ['n3']);
@@ -42,6 +44,7 @@ export const questions: Scenes<Membership> = {
         ['n2', 'n1'],
       ] as const;
       members.sim.partition([['n1'], ['n2']]);
+      members.endSetUp();
       for (const [node] of pairs) {
         members.probe(node);
         members.endPeriod(node);

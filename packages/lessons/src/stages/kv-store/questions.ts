@@ -17,21 +17,21 @@ export const questions: Scenes<KeyValue> = {
   }),
   'answered-when-applied': raftQuestion('keyValue', {
     start: 't1-c12',
-    moves: '[1|23]-put1-c12+c13',
+    moves: '[1|23]-?put1-c12+c13',
     facts,
     choices: ({ client }) =>
       client.writes.flatMap(({ output, openCopies, replies }) => [output === true, openCopies === 0, replies === 0]),
   }),
   'exactly-once': raftQuestion('keyValue', {
     start: 't1-c12-put1-tell12-crash1-t2-c23-c23-c23',
-    moves: 'put2-c23-retry2.3-c23',
+    moves: 'put2-c23-?retry2.3-c23',
     facts,
     focus: 'n2',
     choices: (game) => (game.state('n2')?.lastApplied === 3 ? compare(dataOf(game, 'n2'), 'x=A', 'x=B') : []),
   }),
   'new-leader-reads': raftQuestion('keyValue', {
     start: 't1-c12-put1-c12-c13',
-    moves: '[1|23]-get1-c12+c13',
+    moves: '[1|23]-?get1-c12+c13',
     setup: { hasNoOp: true },
     facts,
     choices: ({ client }) =>

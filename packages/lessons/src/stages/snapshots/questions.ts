@@ -16,7 +16,7 @@ const keysOf = (game: Game, node: string): number | undefined => game.state(node
 export const questions: Scenes<Snapshots> = {
   'last-included': raftQuestion('snapshots', {
     start: threeWrites,
-    moves: 'compact2-t3-c32',
+    moves: 'compact2-t3-?c32',
     setup: { snapshots },
     facts: ['votedFor'],
     focus: 'n2',
@@ -24,7 +24,7 @@ export const questions: Scenes<Snapshots> = {
   }),
   restart: raftQuestion('snapshots', {
     start: `${threeWrites}-compact2-put1-c12-c12`,
-    moves: 'restart1+restart2+restart3-t2+c21-c21',
+    moves: '?restart1+restart2+restart3-t2+c21-c21',
     setup: { snapshots, hasOneKey: false, hasNoOp: true },
     facts,
     focus: 'n2',
@@ -32,7 +32,7 @@ export const questions: Scenes<Snapshots> = {
   }),
   install: raftQuestion('snapshots', {
     start: `${threeWrites}-compact1-put1-c12`,
-    moves: 'c13-c13',
+    moves: 'c13-?c13',
     setup: { snapshots, hasOneKey: false },
     facts,
     focus: 'n3',

@@ -67,9 +67,9 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
     const scene = { label: w.answer, matters: '', works: true, picture };
     if (isRevealed) return { ...scene, title: w.answerTitle, text: rightChoice };
     if (choice) return { ...scene, title: w.predictionTitle, text: choices[choice - 1] ?? '', onDecided: reveal };
-    // A table or a timeline has no start that hides the answer.
-    return picture?.kind === 'film'
-      ? { ...scene, title: w.startTitle, text: w.startText, showsStart: true }
+    // A table or a timeline would show the answer.
+    return picture?.kind === 'film' && picture.film.situation !== undefined
+      ? { ...scene, title: w.startTitle, text: w.startText, onlyBeat: picture.film.situation }
       : undefined;
   };
   useExtraScene(picture && chooseScene());

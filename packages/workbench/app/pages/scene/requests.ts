@@ -10,8 +10,8 @@ export interface ExtraScene extends Pick<ShownScene, 'works' | 'title' | 'text' 
   label: string;
   /** Set while the student waits for the answer to a question. The film calls it at its deciding beat. */
   onDecided?: () => void;
-  /** Whether to draw only the start of the film, because the rest answers an open question. */
-  showsStart?: boolean;
+  /** The only beat of the film to draw, because the later ones answer an open question. */
+  onlyBeat?: number;
 }
 
 export const extraScene: Signal<ExtraScene | undefined> = signal(undefined);
