@@ -205,3 +205,16 @@ test('folders named ASSIGNMENT-LOGIN fit short logins, and logins that begin wit
   // No other folder shows that `notes` is an assignment.
   expect(grades('notes-al', 'cy')).toEqual(['', '', '', '90']);
 });
+
+test.each([
+  [',Total,,170', false],
+  ['Average:,,,85', false],
+  ['-,合　計,,170', false],
+  ['平均点,,,85', false],
+  ['s0045,Total,,70', true],
+  [',Average,average@example.org,70', true],
+  [',Jo Total,,70', true],
+])('the row "%s" is a student: %s', (row, isStudent) => {
+  const { people } = parseRoster(Buffer.from(`Student ID,Name,Email,Lab\ns0044,Ada,ada@example.org,90\n${row}`));
+  expect(people).toHaveLength(isStudent ? 2 : 1);
+});
