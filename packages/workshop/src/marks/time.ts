@@ -1,11 +1,34 @@
 /** Reads the times of a course and of learning systems. Results are milliseconds since 1970. */
 import { DateTime, Info } from 'luxon';
 
-/** Reads `2026-12-01 23:59`. A deadline includes all of its last unit: the whole minute, or the whole day. */
-export function parseDeadline(text: string, zone: string): number | undefined {
-  const [whole, minute, second] = /^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?)?$/.exec(text) ?? [];
-  const time = DateTime.fromISO(whole?.replace(' ', 'T') ?? '', { zone });
-  return time.isValid ? time.endOf(second ? 'second' : minute ? 'minute' : 'day').toMillis() : undefined;
+/** The year comes first or the month has a name, so day and month cannot be confused. */
+const dateFormats: Readonly<Record<string, readonly string[]>> = {
+  'en-US': ['yyyy-M-d', 'yyyy/M/d', 'd MMM yyyy', 'd MMMM yyyy', 'MMM d yyyy', 'MMMM d yyyy', 'EEEE d MMMM yyyy'],
+  ja: ['yyyy年M月d日', 'yyyy年M月d日 (EEE)'],
+};
+
+/** The formats of the time of day, each with its last unit. */
+const clockFormats = {
+  '': 'day',
+  ' H:mm': 'minute',
+  ' H:mm:ss': 'second',
+  ' h:mm a': 'minute',
+  ' H時m分': 'minute',
+} as const;
+
+/**
+ * Reads a deadline, which includes all of its last unit: the whole minute, or the whole day. The whole text must fit a format,
+ * because an ignored word such as `noon` or `JST` would move the deadline.
+ */
+export function parseDeadline(given: string, zone: string): number | undefined {
+  const text = given.normalize('NFKC').replaceAll(/[\s,]+|(?<=\d)T(?=\d)|(?<=[日)])(?=[\d(])/g, ' ');
+  for (const [locale, dates] of Object.entries(dateFormats))
+    for (const date of dates)
+      for (const [clock, unit] of Object.entries(clockFormats)) {
+        const time = DateTime.fromFormat(text, date + clock, { zone, locale });
+        if (time.isValid) return time.endOf(unit).toMillis();
+      }
+  return undefined;
 }
 
 /** The languages in which the names of months are read. */
