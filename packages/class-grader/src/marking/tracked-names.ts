@@ -1,15 +1,29 @@
-/** Warns about students' names in a course file that Git tracks, because each clone gets this file. */
+/** Warns about students' data that Git tracks or would add, because each clone of the course gets the committed files. */
 import { spawnSync } from 'node:child_process';
+import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
+import { root } from '@weekend/workshop/paths';
 
 /** Checks the rules of this run, and also the usual `course.yaml` if `--course` has replaced it. */
 export async function describeTrackedNames(rules: Course | undefined): Promise<string[]> {
   // A mistake in a file that this run does not use must not stop the run.
   const usual = await loadCourse().catch(() => undefined);
   const files = [rules, usual].flatMap((each) => (each?.extensions.length || each?.overrides.length ? each.file : []));
-  return [...new Set(files)].filter(isTracked).map((file) => t('course-tracked-names', { file }));
+  return [...new Set(files)].flatMap((file) =>
+    isTracked(file) ? t('course-tracked-names', { file }) : describeUnignored([file]),
+  );
+}
+
+/** Returns a warning for each file or folder that `git add -A` would take in the course's repository. Other repositories can be private. */
+export const describeUnignored = (paths: readonly (string | undefined)[]): string[] =>
+  paths.flatMap((path) => (path && wouldBeAdded(path) ? t('course-not-ignored', { path }) : []));
+
+function wouldBeAdded(path: string): boolean {
+  const args = ['--literal-pathspecs', 'ls-files', '--cached', '--others', '--exclude-standard'];
+  // Git lists nothing for a path outside the repository.
+  return Boolean(spawnSync('git', [...args, '--', realpathSync(path)], { cwd: root, encoding: 'utf8' }).stdout);
 }
 
 const isTracked = (file: string): boolean =>

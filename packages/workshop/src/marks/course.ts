@@ -8,17 +8,23 @@ import { UserError } from '../errors.ts';
 import { utf16Of } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
+import { compareRules } from './compare-rules.ts';
 import type { Course } from './rules.ts';
 
 export type { Course } from './rules.ts';
 
 export const courseFileName = 'course.yaml';
+const sharedNames: readonly string[] = [courseFileName, 'course.yml'];
+const privateName = 'course.private.yaml';
 
 /** Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none. */
 export async function loadCourse(given?: string): Promise<Course | undefined> {
-  const usualFiles = ['.', root].flatMap((folder) => [resolve(folder, courseFileName), resolve(folder, 'course.yml')]);
+  const usualFiles = ['.', root].flatMap((folder) => sharedNames.map((name) => resolve(folder, name)));
   const file = given ?? usualFiles.find((each) => existsSync(each));
-  if (file === undefined) return undefined;
+  return file === undefined ? undefined : readCourse(file);
+}
+
+async function readCourse(file: string): Promise<Course> {
   // Loaded late, so that its libraries do not slow down commands without a course.
   const { parseCourse } = await import('./parse-course.ts');
   return parseCourse(readText(file), file);
@@ -37,9 +43,25 @@ export function formatCourse(course: Course | undefined): string {
 
 /** Returns a warning if the shared course file is used although the private copy, with the rules for single students, is beside it. */
 export function describeUnusedCopy(course: Course | undefined): string[] {
-  if (!course || !/^course\.ya?ml$/.test(basename(course.file))) return [];
-  const copy = resolve(dirname(course.file), 'course.private.yaml');
+  if (!course || !sharedNames.includes(basename(course.file))) return [];
+  const copy = resolve(dirname(course.file), privateName);
   return existsSync(copy) ? [t('course-unused-copy', { file: basename(course.file), copy })] : [];
+}
+
+/** Returns a warning for each rule in which the shared course file and the private copy beside it differ. `course` is either of them. */
+export async function describeDifferentRules(course: Course | undefined): Promise<string[]> {
+  if (!course) return [];
+  const file = basename(course.file);
+  const otherNames = file === privateName ? sharedNames : sharedNames.includes(file) ? [privateName] : [];
+  const path = otherNames.map((name) => resolve(dirname(course.file), name)).find((each) => existsSync(each));
+  if (!path) return [];
+  const names = { file, other: basename(path) };
+  try {
+    return compareRules(course, await readCourse(path)).map((rule) => t('course-differs', { ...names, ...rule }));
+  } catch (error) {
+    // A mistake in the file that this run does not use must not stop the run.
+    return [t('course-not-compared', { ...names, why: (error as Error).message })];
+  }
 }
 
 export interface CourseSection {

@@ -1,0 +1,26 @@
+/** Compares the rules that two course files set for all students. Spelling, order and stated defaults make no difference. */
+import type { Course } from './rules.ts';
+
+/** Returns each key whose meaning differs, with its value in both files. */
+export function compareRules(used: Course, other: Course): { key: string; value: string; otherValue: string }[] {
+  const otherValues = formatRules(other);
+  return Object.entries(formatRules(used))
+    .filter(([key, value]) =>
+      key === 'deadline' ? used.deadline?.at !== other.deadline?.at : value !== otherValues[key],
+    )
+    .map(([key, value]) => ({ key, value: value ?? '–', otherValue: otherValues[key] ?? '–' }));
+}
+
+function formatRules(course: Course): Record<string, string | undefined> {
+  const { stages, best, late } = course;
+  const list = (items: readonly string[]): string => `[${items.toSorted().join(', ')}]`;
+  return {
+    stages: list(stages.map(({ stage, weight }) => (weight === 1 ? stage.number : `${stage.number} × ${weight}`))),
+    best: best && `{ count: ${best.count}, of: ${list(best.of.map(({ number }) => number))}, weight: ${best.weight} }`,
+    milestones: course.isMainPathOnly ? 'main-path' : 'all',
+    scale: String(course.scale),
+    deadline: course.deadline?.text,
+    timezone: course.timezone,
+    late: late && `{ percent-per-day: ${late.perDay}, at-most: ${late.atMost} }`,
+  };
+}
