@@ -27,16 +27,18 @@ export const labelProblems = (elements: Locator): Promise<string[]> =>
     });
   });
 
-/** Returns the visible texts that have less than 10 pixels on the screen, after all zooming and scaling. */
-export const smallLabels = (root: Locator): Promise<string[]> =>
-  root.locator(':visible:not(.visually-hidden)').evaluateAll((elements) =>
-    elements.flatMap((element) => {
-      if (![...element.childNodes].some((node) => node instanceof Text && node.data.trim())) return [];
-      const scale =
-        element instanceof SVGGraphicsElement
-          ? element.getBoundingClientRect().height / element.getBBox().height
-          : element.currentCSSZoom;
-      const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
-      return size < 10 ? `"${element.textContent}" has ${size.toFixed(1)} pixels` : [];
-    }),
+/** Returns the visible texts that have less than `minSize` pixels on the screen, after all zooming and scaling. */
+export const smallLabels = (root: Locator, minSize = 10): Promise<string[]> =>
+  root.locator(':visible:not(.visually-hidden)').evaluateAll(
+    (elements, min) =>
+      elements.flatMap((element) => {
+        if (![...element.childNodes].some((node) => node instanceof Text && node.data.trim())) return [];
+        const scale =
+          element instanceof SVGGraphicsElement
+            ? element.getBoundingClientRect().height / element.getBBox().height
+            : element.currentCSSZoom;
+        const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
+        return size < min ? `"${element.textContent}" has ${size.toFixed(1)} pixels` : [];
+      }),
+    minSize,
   );

@@ -241,6 +241,19 @@ test('refuses invalid and oversized commands, and commands for anything but a no
   expect(orders).toEqual([{ kind: 'kill', node: 'n1' }]);
 });
 
+test.each(['n1', 'node1', 'node10'])('accepts the commands for %s, and serves its output', async (node) => {
+  const { askInside, orders } = await openDesk();
+  const commands = [
+    ...['kill', 'start', 'pause', 'resume'].map((kind) => ({ kind, node })),
+    { kind: 'partition', groups: [[node]] },
+  ];
+  for (const body of [...commands, { kind: 'kill', node: `${node}x` }].map((each) => JSON.stringify(each)))
+    await askInside('/api/cluster', { method: 'POST', body, headers: { 'content-length': String(body.length) } });
+  expect(orders).toEqual(commands);
+  expect((await askInside(`/api/cluster/log/${node}`)).status).toBe(200);
+  expect((await askInside(`/api/cluster/log/${node}x`)).status).toBe(404);
+});
+
 const isAnswered = (host: string, port: number): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect({ host, port });

@@ -1,8 +1,7 @@
-/** Remembers the pages' confirmed writes to one cluster. The nodes report only the terms of their entries, and no keys. */
+/** Remembers the pages' confirmed writes to one cluster, for the guide's "put, kill, get". */
 import { findLeader, type NodeObservation } from '@weekend/cluster/status/cluster-status';
 import type { ConfirmedWrite } from '@weekend/workbench/server';
 
-/** More than the picture of the logs can show. */
 const maxWrites = 25;
 
 export class WriteHistory {

@@ -62,10 +62,14 @@ export const NodeIcon: FunctionComponent<NodeProps> = ({ node, nodes }) => (
 );
 
 /** A node on the ring, with its name, its term, its role and its timer. */
-export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; isFiring: boolean }> = (props) => {
-  const { node, nodes, place, isFiring } = props;
+export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; width: number; isFiring: boolean }> = (
+  props,
+) => {
+  const { node, nodes, place, width, isFiring } = props;
+  const isWide = width > ringWidth;
+  const label = isWide ? placeOutside(place, width) : placeRole(place);
   // A large ring has no room for the role that most nodes have.
-  const isPlain = node.role === 'member' || (node.role === 'follower' && nodes.length > 5);
+  const isPlain = node.role === 'member' || (node.role === 'follower' && nodes.length > 5 && !isWide);
   const { name, role, term, timerShare, note = isPlain && !node.isPaused ? '' : describeRole(node, nodes) } = node;
   const isLong = name.length > 4;
   return (
@@ -85,16 +89,30 @@ export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; isFiring:
           {words.value.frame.term(term)}
         </text>
       )}
-      <text class="node-role" {...placeRole(place)}>
+      <text class="node-role" {...label}>
         {note}
       </text>
+      {isWide && (
+        <text class="node-vote" {...label} dy="16">
+          {node.vote}
+        </text>
+      )}
       {isFiring && <Clock place={[-27, -22]} />}
     </g>
   );
 };
 
+type LabelPlace = { x: number; y: number; 'text-anchor': string };
+
+/** Returns the position of the role on a wide ring: beside the node, where no link passes. */
+function placeOutside([x, y]: Point, width: number): LabelPlace {
+  const isCentre = Math.abs(x - width / 2) < 1;
+  const isLeft = !isCentre && x < width / 2;
+  return { x: isLeft ? -41 : 41, y: y < 50 ? -26 : isCentre ? 16 : 0, 'text-anchor': isLeft ? 'end' : 'start' };
+}
+
 /** Returns the position of the role: below the node, or above it in the top row, where arrows leave downwards. */
-function placeRole([x, y]: Point): { x: number; y: number; 'text-anchor': string } {
+function placeRole([x, y]: Point): LabelPlace {
   const isRight = x > ringWidth - 80;
   if (y < 60) return { x: isRight ? -30 : 30, y: -31, 'text-anchor': isRight ? 'end' : 'start' };
   return { x: 0, y: 48, 'text-anchor': 'middle' };

@@ -3,7 +3,7 @@ import type { Link } from '@weekend/trace-view/film';
 import type { FunctionComponent } from 'preact';
 import { words } from '../../messages/words.ts';
 import type { DrawnMessage, DrawnNode } from './drawn.ts';
-import { type Point, pathBetween, type RingLayout, ringWidth } from './geometry.ts';
+import { type Point, pathBetween, type RingLayout } from './geometry.ts';
 import { Messages } from './messages.tsx';
 import { NodeSymbol } from './node-symbol.tsx';
 
@@ -29,7 +29,7 @@ export const Ring: FunctionComponent<RingProps> = ({ layout, nodes, cut, message
   });
   return (
     <>
-      <svg class="cluster-ring" viewBox={`0 0 ${ringWidth} ${layout.height}`} aria-hidden="true">
+      <svg class="cluster-ring" viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden="true">
         {focus && layout.places.has(focus) && (
           <circle class="focus-halo" transform={`translate(${placeOf(focus)})`} r="39" />
         )}
@@ -47,6 +47,7 @@ export const Ring: FunctionComponent<RingProps> = ({ layout, nodes, cut, message
             key={node.name}
             {...{ node, nodes }}
             place={placeOf(node.name)}
+            width={layout.width}
             isFiring={firing.includes(node.name)}
           />
         ))}
