@@ -3,7 +3,7 @@ import type Docker from 'dockerode';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
 import { ignoreNotFound } from './errors.ts';
 import { leaveInTurn } from './leave-in-turn.ts';
-import { printLog } from './log-stream.ts';
+import { followLog, printLog } from './log-stream.ts';
 
 type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'logs'>;
 
@@ -35,7 +35,8 @@ export function containerControls(docker: Docker, container: (id: string) => Doc
     },
 
     // Ignores a missing container, because the user may have removed it.
-    logs: (id, write, until) => printLog(docker, container(id), write, until).catch(ignoreNotFound),
+    logs: (id, write, until) =>
+      until ? followLog(docker, container(id), write, until) : printLog(container(id), write).catch(ignoreNotFound),
   };
 }
 
