@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
 import type Docker from 'dockerode';
-import { extract } from 'tar-stream';
+import { type Extract, extract } from 'tar-stream';
 import { dataFolder } from '../container.ts';
 import { archive, type Item } from './archive.ts';
 
@@ -24,14 +24,19 @@ export async function uploadText(container: Docker.Container, name: string, text
 
 /** Copies only regular files, because a link could point to a file of this computer. */
 export async function downloadData(container: Docker.Container, folder: string): Promise<void> {
-  const entries = extract();
-  const source = await container.getArchive({ path: `${dataFolder}/.` });
-  source.on('error', (error) => entries.destroy(error)).pipe(entries as unknown as NodeJS.WritableStream);
-  for await (const entry of entries) {
+  for await (const entry of await readEntries(container, `${dataFolder}/.`)) {
     const file = join(folder, entry.header.name);
     if (entry.header.type === 'file' && file.startsWith(folder + sep)) {
       mkdirSync(dirname(file), { recursive: true });
       await writeFile(file, entry as AsyncIterable<Uint8Array>);
     } else entry.resume();
   }
+}
+
+/** Returns a file or folder of a container as the entries of a tar archive. */
+export async function readEntries(container: Docker.Container, path: string): Promise<Extract> {
+  const entries = extract();
+  const source = await container.getArchive({ path });
+  source.on('error', (error) => entries.destroy(error)).pipe(entries as unknown as NodeJS.WritableStream);
+  return entries;
 }

@@ -33,3 +33,6 @@ export const toDockerError =
 export class DockerOperationFailed extends Error {
   override name = 'DockerOperationFailed';
 }
+
+/** Thrown if the engine has not responded in time. */
+export class EngineTimeout extends UserError {}
