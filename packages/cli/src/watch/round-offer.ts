@@ -3,15 +3,15 @@ import { t } from '@weekend/messages/t';
 import { passesMainPath } from '@weekend/workshop/main-path';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
-import { offerLines } from '../status/offer-lines.ts';
+import { offerAfterGrade } from '../status/offer-lines.ts';
 import { findLock, isLocked } from '../unlock/command.ts';
-import type { Round } from './round.ts';
+import { describeRound, type Round } from './round.ts';
 
 /** Returns no lines while the student works on this stage. */
 export function roundOffer(round: Round): string[] {
   const { stage, grade, next } = round;
-  const offer = passesMainPath(stage, grade?.milestones ?? []) ? offerLines(stage, next) : [];
-  if (!canCompare(round) || (offer.length === 0 && !grade?.passed)) return offer;
+  const offer = grade ? offerAfterGrade(stage, grade, next) : [];
+  if (!canCompare(round) || describeRound(round).goesFurther || (offer.length === 0 && !grade?.passed)) return offer;
   return [...offer, ...compareOffer(round)];
 }
 

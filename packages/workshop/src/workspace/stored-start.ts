@@ -4,6 +4,7 @@ import type { Grade } from '../grade.ts';
 import { isSameFile } from '../paths.ts';
 import { findStage, type Stage, stubFile } from '../stages.ts';
 import { parseStart, type StepStart, serializeNextStart } from '../step-start.ts';
+import { functionsOf } from '../steps.ts';
 import { readTask } from '../task.ts';
 import { tryRead, writeFileAtomic } from './atomic-file.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
@@ -11,7 +12,9 @@ import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 const fileOf = ({ home }: WorkspacePaths, { name }: Stage): string => join(home, 'steps', `${name}.json`);
 
 export function readStart(at: WorkspacePaths, stage: Stage, text: string): StepStart {
-  return parseStart(stage, readTask(stage).steps, tryRead(fileOf(at, stage)), text);
+  const task = readTask(stage);
+  const steps = task.steps.map((step) => ({ ...step, functions: functionsOf(task, step, stage.handlers) }));
+  return parseStart(stage, steps, tryRead(fileOf(at, stage)), text);
 }
 
 /** Returns undefined for any file but the student's own. */
