@@ -20,6 +20,8 @@ export interface PaneProps {
   marks: Marks;
   /** The function that the open step names first. */
   firstFunction: string | undefined;
+  /** A passed step has its own main button. */
+  isStepPassed: boolean;
 }
 
 /** Returns the pane as soon as its files have loaded. */
@@ -29,11 +31,12 @@ export async function loadPane(): Promise<FunctionComponent<PaneProps>> {
 }
 
 const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[] }> = (props) => {
-  const { stages, marks, firstFunction } = props;
+  const { stages, marks, firstFunction, isStepPassed } = props;
   const stage = stages.find(({ name }) => name === props.stage) as EditorStage;
   const selected = useSignal(stage.file);
   const notice = useSignal('');
   const versionsOpen = useSignal(false);
+  const showsKeys = useSignal(false);
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor | undefined>(undefined);
   const files = workspace.filesOf(stage);
@@ -97,13 +100,24 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
           ))}
         </div>
         <p id="editor-keys" class="quiet">
-          <workspace.Status {...open} />
+          <workspace.Status {...open} /> <span class={showsKeys.value ? undefined : 'visually-hidden'}>{w.keys}</span>
         </p>
-        <button type="button" class="primary" onClick={() => workspace.saveAndGrade(stage)}>
+        <button
+          type="button"
+          class={isStepPassed ? undefined : 'primary'}
+          title={w.keys}
+          onClick={() => workspace.saveAndGrade(stage)}
+        >
           {workspace.isSaved(stage) ? words.value.grade.now : w.saveAndGrade}
         </button>
       </div>
-      <div class="editor" ref={parent} />
+      {/* The editor takes the Tab key, so a student who presses it needs to know the way out. */}
+      <div
+        class="editor"
+        ref={parent}
+        onKeyUpCapture={({ key }) => (showsKeys.value ||= key === 'Tab' || key === 'Escape')}
+        onFocusOut={() => (showsKeys.value = false)}
+      />
       {/* Notices are below the editor, so that they do not move its text. */}
       <workspace.Notices {...open} />
       <p class="editor-notice" role="status">

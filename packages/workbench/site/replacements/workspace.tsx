@@ -35,7 +35,7 @@ export const workspace: Workspace = {
     if (file !== stage.file) items.push([w.remove, () => confirm(w.askRemove(basename(file))) && remove(file)]);
     return items;
   },
-  Status: () => texts.value.keys,
+  Status: () => texts.value.saved,
   Notices({ stages, stage }) {
     const notice = useSignal('');
     async function upload(input: HTMLInputElement): Promise<void> {

@@ -19,7 +19,7 @@ export const editor = {
   notLoaded: 'The editor did not load. Check your connection and reload the page.',
   saved: 'Saved.',
   notSaved: '● Not saved.',
-  keys: 'Ctrl+S or ⌘S saves. Ctrl+Enter goes to the step’s main button. Escape, then Tab leaves the editor.',
+  keys: 'Ctrl+S or ⌘S saves and grades. Ctrl+Enter goes to the main button. Escape, then Tab leaves the editor.',
   saveAndGrade: 'Save and grade',
   discard: 'Discard unsaved changes',
   conflict: (name: string) =>

@@ -19,7 +19,7 @@ export const editor: Words['editor'] = {
   notLoaded: 'エディターを読み込めませんでした。接続を確認して、ページを再読み込みしてください。',
   saved: '保存済み。',
   notSaved: '● 未保存。',
-  keys: 'Ctrl+S または ⌘S で保存、Ctrl+Enter でメインのボタンへ移動。Esc の次に Tab でエディターから出られます。',
+  keys: 'Ctrl+S か ⌘S で保存と採点、Ctrl+Enter でメインのボタンへ、Esc の次に Tab でエディターの外へ。',
   saveAndGrade: '保存して採点',
   discard: '未保存の変更を破棄',
   conflict: (name) =>

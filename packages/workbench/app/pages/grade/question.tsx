@@ -1,5 +1,4 @@
 /** Offers the question of a passed step, and asks it in place of the step's film. After the prediction, the student's own file plays the answer, and its deciding beat reveals it. */
-import { useSignal } from '@preact/signals';
 import { findAnswerRun } from '@weekend/lessons/scenes';
 import { choiceId, type Question } from '@weekend/workshop/steps';
 import type { FunctionComponent } from 'preact';
@@ -7,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
-import { type ExtraScene, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
+import { type ExtraScene, isAnswerPlaying, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
 import { gradeForScene, shown } from './grades.ts';
 import { focusMainButton } from './main-button.ts';
 import type { Prediction } from './use-prediction.ts';
@@ -42,17 +41,16 @@ export const StepQuestion: FunctionComponent<QuestionProps> = (props) => {
 
 function closeQuestion(): void {
   isQuestionOpen.value = false;
+  isAnswerPlaying.value = false;
 }
 
 const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, question, prediction }) => {
   const { text, choices, answer, reason } = question;
   const { choice = 0 } = prediction;
   const w = words.value.grade.question;
-  const isWaiting = useSignal(false);
   const picture = findAnswerRun(shown.value[stage]?.grade?.scenes, milestone, choiceId(question, answer))?.picture;
   const rightChoice = choices[answer - 1] ?? '';
-  // A new grade can take the film away.
-  const isRevealed = choice > 0 && !(isWaiting.value && picture);
+  const isRevealed = choice > 0 && !isAnswerPlaying.value;
   const verdictOf = (number: number): string => (number === answer ? w.right : w.wrong);
   const section = useRef<HTMLElement>(null);
   useLayoutEffect(() => section.current?.focus(), []);
@@ -60,7 +58,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
     // The button below the choices disappears, so the student's choice takes the focus.
     if (section.current?.contains(document.activeElement))
       section.current.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
-    isWaiting.value = false;
+    isAnswerPlaying.value = false;
     announce(verdictOf(choice) + rightChoice);
   };
   const chooseScene = (): ExtraScene | undefined => {
@@ -77,6 +75,8 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   const isNewAnswer = useRef(choice).current !== choice;
   useEffect(() => {
     if (isNewAnswer && picture) playScene();
+    // A new grade can take the film away.
+    if (!picture && isAnswerPlaying.value) reveal();
   }, [isNewAnswer, Boolean(picture)]);
 
   const signOf = (number: number): string => (number === answer ? '✔ ' : number === choice ? '✘ ' : '');
@@ -87,8 +87,8 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
       return;
     }
     prediction.save(number);
-    isWaiting.value = picture?.kind === 'film' && !matchMedia(withoutWaiting).matches;
-    announce(isWaiting.value ? w.playing : verdictOf(number) + rightChoice);
+    isAnswerPlaying.value = picture?.kind === 'film' && !matchMedia(withoutWaiting).matches;
+    announce(isAnswerPlaying.value ? w.playing : verdictOf(number) + rightChoice);
   };
   const leave = (): void => {
     if (!choice) prediction.save(0);
@@ -125,12 +125,12 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
         ))}
       </div>
       {choice && !isRevealed ? (
-        <p>
-          {w.playing}{' '}
-          <button type="button" class="link" onClick={reveal}>
+        <>
+          <p>{w.playing}</p>
+          <button type="button" class="primary" onClick={reveal}>
             {w.reveal}
           </button>
-        </p>
+        </>
       ) : null}
       {isRevealed && (
         <p class="reason">

@@ -19,6 +19,9 @@ export const extraScene: Signal<ExtraScene | undefined> = signal(undefined);
 /** While the step's question is open, the place shows only `extraScene`, because the other scenes show another situation. */
 export const isQuestionOpen: Signal<boolean> = signal(false);
 
+/** Whether the student has made a prediction, and the film has not reached the answer yet. */
+export const isAnswerPlaying: Signal<boolean> = signal(false);
+
 /** A new object for each request to play the first scene of the place from its start. */
 export const playRequest: Signal<object | undefined> = signal(undefined);
 
