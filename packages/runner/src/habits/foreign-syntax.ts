@@ -74,6 +74,8 @@ export const foreignSyntax: readonly (readonly [string, RegExp, Replacement])[] 
   ],
   ['for (a, b …)', /^for ?\((?:const |let )?\(?(\w+, ?\w+)\)? (?:in|of) /, 'for (const [$1] of '],
   ['elif', /\b(?:elif|elsif|elseif)\b/, 'else if'],
+  ['except', /(?<=^|\} )except (?:OPERAND as |\()(\w+)\)?(?=:$| ?\{)/, 'catch ($1)'],
+  ['except', /(?<=^|\} )except(?: OPERAND)??(?=:$| ?\{)/, 'catch (error)'],
   ['… if … else …', /(?<=(?:[^=!<>]= |return |[,:] |=> |\())(?!.* = )(ITEM) if (ITEM) else /, '$2 ? $1 : '],
   [
     'if …',
@@ -94,7 +96,9 @@ export const foreignSyntax: readonly (readonly [string, RegExp, Replacement])[] 
   ['Type name', /(?<=^|^for ?\()(?:unsigned |let )?TYPE[*&]? [*&]?(\w+)(?= ?[=;])/, 'let $1'],
 
   // Words
-  ['raise', /\braise \w+(?=\()/, 'throw new Error'],
+  ['raise', /\braise (?:new )?[A-Z]\w*(?=\()/, 'throw new Error'],
+  ['raise', /\braise (?:[A-Z]\w*)?(?:Error|Exception)(?=;|$)/, 'throw new Error()'],
+  ['raise', /(?<=^|[){;] |else )raise (?=[\w'"])/, 'throw '],
   ['not in', /(?<= not in )\((CODE)\)/g, '[$1]'],
   ['not in', /(OPERAND) not in (OPERAND)/g, '!($1 in $2)'],
   ['is not None', / is not (?:None|null)\b/g, ' != null'],

@@ -47,7 +47,20 @@ const lines: [string, string][] = [
   ['if (a.term => 1) f();', 'if (a.term >= 1) f();'],
   ['all.map((p) => { to: p, n: 1 });', 'all.map((p) => ({ to: p, n: 1 }));'],
   ["raise ValueError('no')", "throw new Error('no')"],
+  ["raise new Error('no');", "throw new Error('no');"],
+  ['raise ValueError', 'throw new Error()'],
+  ['if (error !== null) raise error;', 'if (error !== null) throw error;'],
+  ['if failed: raise errors[0]', 'if (failed) throw errors[0]'],
+  ['raise first(errors);', 'throw first(errors);'],
+  ['try {} except (e) {', 'try {} catch (e) {'],
+  ['try {} except Exception as e {', 'try {} catch (e) {'],
+  ['try {} except {', 'try {} catch (error) {'],
 ];
+
+test.for(['raise = 1;', 'raise(term);', 'for (const raise of all) {', 'except(peer) {', 'except: peer,'])(
+  'the name in %s is no keyword',
+  (line) => expect(findForeignSyntax(line, 1)).toBeUndefined(),
+);
 
 test.for(lines)('%s becomes TypeScript', ([slip, right]) => {
   expect(findForeignSyntax(`f();\r\n\t${slip}\r\n`, 2)).toMatchObject({ start: 7, instead: right });

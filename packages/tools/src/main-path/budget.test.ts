@@ -43,8 +43,8 @@ test('a student reads at most 10,000 words on the way to Vault: the tasks, the l
   expect(wordsToRead(storyStages, [])).toBeLessThanOrEqual(10_000);
 });
 
-test('the page about TypeScript has at most 700 words', () => {
-  expect(countWords(readBook('typescript.md'))).toBeLessThanOrEqual(700);
+test('the page about TypeScript has at most 850 words', () => {
+  expect(countWords(readBook('typescript.md'))).toBeLessThanOrEqual(850);
 });
 
 /** Counts the words of a main path. The puzzles and the chapter about Vault are activities, so they do not count. */

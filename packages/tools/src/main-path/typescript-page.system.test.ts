@@ -6,12 +6,12 @@ import { expect, test } from 'vitest';
 
 /** The names that the page uses without a declaration. */
 const declarations = `
-  declare const a: number, b: number, x: number | null, ok: boolean, done: boolean, key: string;
+  declare const a: number, b: number, x: number | null, ok: boolean, done: boolean, key: string, error: unknown;
   declare const xs: number[], d: Record<string, number>, m: { kind: 'get'; key: string };
   declare function work(a: number): Promise<number>;`;
 
 /** Matches the operators, keywords, names and types that a sentence mentions. They are no code by themselves. */
-const fragment = /^(\W+|const|in|of|return|async|await|find|kind|(Promise)?<T(\[\])?>|T\[\])$/;
+const fragment = /^(\W+|const|in|of|return|break|continue|try|async|await|find|kind|(Promise)?<T(\[\])?>|T\[\])$/;
 
 /** Returns all code except the first column of the tables, which is Python. */
 function samplesIn(language: string): string[] {
