@@ -1,39 +1,11 @@
 /** Follows step 9 of stage 05 with the code of the task. Only the two rules for tombstones must be left to the student. */
-import { readFileSync } from 'node:fs';
-import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
-import { checkpointFile, findStage } from '@weekend/workshop/stages';
-import { readTask } from '@weekend/workshop/task';
+import { findStage } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
+import { followListsStep, highest, store } from '../../testing/lists-step.ts';
 
 const stage = findStage('kv-store', 'test');
-
-const afterStep8 = readFileSync(checkpointFile(stage, 5), 'utf8')
-  .replace(/.*'flags and indexes'.*\n/, '')
-  .replace('flags: 0, createIndex:', 'flags: write.flags, createIndex: sorted.find(pairs, write.key)?.createIndex ??')
-  .replace("if (write.kind === 'put')", '$& state.kv.machine.changedAt = index;\n$&')
-  .replace('state.lastApplied', 'pair?.modifyIndex ?? state.kv.machine.changedAt')
-  .replaceAll('(item) => item !== reader', '(each) => each !== reader')
-  .replaceAll('reader', 'item');
-
-function followStep(language: 'en' | 'ja', indexRule: string, tombstoneRule: string): string {
-  const markdown = readTask(stage, language).steps[8]?.markdown ?? '';
-  const [helpers = '', casLine = ''] = findCodeBlocks(markdown).map(({ code }) => code);
-  const spanWith = (part: string): string => markdown.split('`').findLast((span) => span.includes(part)) ?? '';
-  const handlers = afterStep8
-    .replace(/.*'lists and trees'.*\n.*/, casLine)
-    .replace("ask.kind === 'get'", spanWith("ask.kind === 'list'"))
-    .replace('readKey(state, world, ask.key)', spanWith('world, ask'))
-    .replace("if (item?.read.kind === 'get')", spanWith('if (item'))
-    .replace('readKey(state, world, item.read.key)', spanWith('item.read'))
-    .replace(/if \(write.kind === 'delete'\).*/, spanWith('deleteKeys'));
-  return handlers + helpers.replace(/notWritten.*/, indexRule).replace(/\/\/.*/, tombstoneRule);
-}
-
-const highest = `index = Math.max(0, ...pairs.map((pair) => pair.modifyIndex), ...graves.map((grave) => grave.index));
-  index ||= state.kv.machine.changedAt;`;
-const store = 'sorted.put(graves, { key, index });';
 
 test.for([
   ['both rules', 'en', highest, `if (existed) ${store}`, true],
@@ -41,7 +13,7 @@ test.for([
   ['no tombstones', 'en', highest, '', false],
   ['a tombstone for a missing key', 'en', highest, store, false],
 ] as const)('the samples with %s, in %s', async ([, language, indexRule, tombstoneRule, isCorrect]) => {
-  const file = submission(followStep(language, indexRule, tombstoneRule), 'kv-store.ts');
+  const file = submission(followListsStep(language, indexRule, tombstoneRule), 'kv-store.ts');
   const grade = await gradeSubmission({ stage, file, milestone: 'lists-and-deletes', lines: false });
   expect([grade.warnings, grade.milestones[0]?.passed]).toEqual([undefined, isCorrect]);
   if (!isCorrect) expect(grade.milestones[0]?.failure?.message).toContain('a watching client can miss a change');

@@ -11,7 +11,23 @@ import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { type Node, parseSync, visitorKeys } from 'oxc-parser';
 import { describe, expect, test } from 'vitest';
 import { withoutComments } from '../stubs/file-after-step.ts';
-import { solveMainPath } from './solve.ts';
+import { solveAllSteps, solveMainPath } from './solve.ts';
+
+/** Names that a reference uses for work that no step asks for. */
+const referenceOnly: Readonly<Record<string, readonly string[]>> = {
+  'log-replication': ['heartbeat'],
+  'kv-store': [
+    // The lease
+    ...['default', 'leaseUntil', 'roundBegan'],
+    // Removing old sessions and tombstones
+    ...['expired', 'graveless'],
+    // The samples do the same without these.
+    ...['findPosition', 'putAll', 'heartbeatInterval'],
+  ],
+  gossip: ['clearTimer'],
+};
+
+const hasFurtherSteps = (stage: Stage): boolean => stage.milestones.some(({ id }) => isGoingFurther(stage, id));
 
 describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
   const textOf = (stage: Stage): string => readFileSync(join(root, taskFile(stage, language)), 'utf8');
@@ -28,14 +44,21 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
       .map((each) => textUpTo(each, mainSteps(each)))
       .join('\n');
 
-  test.for(builtInStages)('the steps of $name explain the names of each function by its last step', (stage) => {
-    const steps = mainSteps(stage);
-    const missing = [...namesByHandler(stage)].flatMap(([handler, names]) => {
-      const count = 1 + steps.findLastIndex(({ markdown }) => markdown.includes(`\`${handler}\``));
+  const unexplainedNames = (stage: Stage, steps: readonly Step[], solution: string): [string, string][] =>
+    [...namesByHandler(stage, solution)].flatMap(([handler, names]) => {
+      const mention = new RegExp(`\`${handler}\`|^${handler}\\(`, 'm');
+      const count = 1 + steps.findLastIndex(({ markdown }) => mention.test(markdown));
       const known = codeWords(`${earlierText(stage)}\n${textUpTo(stage, steps.slice(0, count))}`);
-      return names.filter((name) => !known.has(name)).map((name) => `${handler}: ${name}`);
+      return names.filter((name) => !known.has(name)).map((name): [string, string] => [handler, name]);
     });
-    expect(missing).toEqual([]);
+
+  test.for(builtInStages)('the main path of $name explains the names of each function by its last step', (stage) => {
+    expect(unexplainedNames(stage, mainSteps(stage), solveMainPath(stage))).toEqual([]);
+  });
+
+  test.for(builtInStages.filter(hasFurtherSteps))('the further steps of $name explain their names too', (stage) => {
+    const missing = unexplainedNames(stage, readTask(stage, language).steps, solveAllSteps(stage));
+    expect(missing.filter(([, name]) => !referenceOnly[stage.name]?.includes(name)).map(String)).toEqual([]);
   });
 
   test.for(stages)('each milestone of $name has one step', (stage) => {
@@ -81,8 +104,8 @@ const codeWords = (markdown: string): Set<string> =>
   );
 
 /** Returns the framework's names that each written function uses, also through the functions that it calls. */
-function namesByHandler(stage: Stage): Map<string, string[]> {
-  const { body } = parseSync('stage.ts', solveMainPath(stage)).program;
+function namesByHandler(stage: Stage, solution: string): Map<string, string[]> {
+  const { body } = parseSync('stage.ts', solution).program;
   const framework = frameworkNames(stage);
   const imported = new Set(
     body.flatMap((node) => (node.type === 'ImportDeclaration' ? node.specifiers : [])).map(({ local }) => local.name),
@@ -95,9 +118,11 @@ function namesByHandler(stage: Stage): Map<string, string[]> {
   const own = new Set(body.flatMap((node) => descendants(node)).flatMap(declaredField));
   const isExplainable = (name: string): boolean =>
     framework.has(name) && !foreignNames.has(name) && !own.has(name) && !given.includes(name);
+  // The stage does not list its optional handlers.
+  const isHandler = (name: string): boolean => stage.handlers.includes(name) || /^on[A-Z]/.test(name);
   const exported = body.filter(({ type }) => type === 'ExportNamedDeclaration').flatMap((node) => descendants(node));
   const handlers = exported.flatMap((node) =>
-    node.type === 'Property' && node.key.type === 'Identifier' && stage.handlers.includes(node.key.name)
+    node.type === 'Property' && node.key.type === 'Identifier' && isHandler(node.key.name)
       ? [[node.key.name, node.value] as const]
       : [],
   );
@@ -134,14 +159,17 @@ const identifier = (node: Node): string[] => (node.type === 'Identifier' ? [node
 const declaredField = (node: Node): string[] =>
   node.type === 'TSPropertySignature' || node.type === 'TSMethodSignature' ? identifier(node.key) : [];
 
-/** Returns the fields and strings in a piece of code. */
-const namesIn = (code: Node): string[] =>
-  descendants(code).flatMap((node) => {
+/** Returns the fields and strings in a piece of code. `list.at(0)` calls the language, but `completion.at` is a field. */
+function namesIn(code: Node): string[] {
+  const nodes = descendants(code);
+  const called = new Set<Node>(nodes.flatMap((node) => (node.type === 'CallExpression' ? [node.callee] : [])));
+  return nodes.flatMap((node) => {
     if (node.type === 'MemberExpression' && !node.computed)
-      return identifier(node.object)[0] === 'Array' ? [] : identifier(node.property);
+      return identifier(node.property).filter((name) => !called.has(node) || !builtInMethods.has(name));
     if (node.type === 'Property' && !node.computed) return identifier(node.key);
     return node.type === 'Literal' && typeof node.value === 'string' ? [node.value] : [];
   });
+}
 
 /** Returns the exports, fields and strings in the sources of the packages that a stage may import. */
 function frameworkNames({ imports }: Stage): Set<string> {
@@ -153,22 +181,10 @@ function frameworkNames({ imports }: Stage): Set<string> {
 }
 
 /** Names of the language, and of the references' own objects, that also occur in the framework. */
-const foreignNames = new Set([
-  ...['string', 'worker', 'queueLength'],
-  ...[
-    Array,
-    Array.prototype,
-    JSON,
-    Map.prototype,
-    Math,
-    Number,
-    Object,
-    Promise,
-    Promise.prototype,
-    Set.prototype,
-    String.prototype,
-  ]
-    .flatMap((each) => Object.getOwnPropertyNames(each))
-    // The framework has fields with these names too.
-    .filter((name) => !['entries', 'from', 'log', 'name'].includes(name)),
-]);
+const foreignNames = new Set(['isFinite', 'length', 'size', 'string', 'worker', 'queueLength']);
+
+const builtInMethods = new Set(
+  [JSON, Math, ...[Array, Map, Number, Object, Promise, Set, String].flatMap((each) => [each, each.prototype])].flatMap(
+    (each) => Object.getOwnPropertyNames(each),
+  ),
+);

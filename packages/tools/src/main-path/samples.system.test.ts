@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { typeCheck } from '@weekend/runner/grade/type-check';
 import { root } from '@weekend/workshop/paths';
 import { builtInStages, type Stage, stages } from '@weekend/workshop/stages';
+import type { Step } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -15,6 +16,13 @@ const code = /^```ts\n([\s\S]*?)^```|^```[\s\S]*?^```|`([^`\n]+)`/gm;
 /** Matches the spans in a step that a student can copy: calls with their arguments, and fields of the state. */
 const expression = /^(await )?\w+(\.\w+)*\([^…]*\)$|^(state|message|world|ask)\.[\w.]+$/;
 
+/** Matches a sample that adds an optional handler to the stage's object. */
+const newHandler = /^on\w+\(.*\) \{\n/;
+
+/** These steps change the student's earlier lines, so `lists-step` and `part-order` compile their samples in such a file. */
+const replacesLines = ({ milestones }: Step): boolean =>
+  milestones.includes('lists-and-deletes') || milestones.includes('default-reads');
+
 interface Sample {
   code: string;
   /** The function that the text has named last. Missing for a declaration, which belongs at the top level. */
@@ -25,7 +33,7 @@ function samplesIn(stage: Stage, text: string, withSpans: boolean): Sample[] {
   let handler: string | undefined;
   return [...text.matchAll(code)].flatMap(([, block, span = '']): Sample[] => {
     if (stage.handlers.includes(span)) handler = span;
-    if (block) return [{ code: block, handler: /^(declare|function) /.test(block) ? undefined : handler }];
+    if (block) return [{ code: block, handler: /^(declare|function|import) /.test(block) ? undefined : handler }];
     return withSpans && handler && expression.test(span) ? [{ code: `void (${span});`, handler }] : [];
   });
 }
@@ -35,6 +43,7 @@ function insert(stage: Stage, samples: readonly Sample[]): string {
   const stub = workspacePaths.originalStub(stage);
   const object = stub.slice(stub.search(/^export const/m), stub.search(/(?<=^\};)/m)).replace(/^export const \w+/, '');
   const copies = samples.map(({ code, handler }, index) => {
+    if (newHandler.test(code)) return `const copy${index}${object.replace(/^\};/m, (end) => code + end)}`;
     if (!handler) return code;
     const call = new RegExp(`notWritten\\(\\s*'${handler} `);
     return `const copy${index}${object.replace(call, (found) => `${code}\n${found}`)}`;
@@ -45,8 +54,7 @@ function insert(stage: Stage, samples: readonly Sample[]): string {
 /** Returns the stub with each code block of a step below that step's comment, such as `// Step 2:`, and without merging. */
 function fillSkeleton(stage: Stage, language: 'en' | 'ja'): string {
   let text = workspacePaths.originalStub(stage).replaceAll(/^ *notWritten\('\w+ – .*$/gm, '');
-  // This step replaces lines, so `lists-step.system.test.ts` compiles its samples.
-  const steps = readTask(stage, language).steps.filter(({ milestones }) => !milestones.includes('lists-and-deletes'));
+  const steps = readTask(stage, language).steps.filter((step) => !replacesLines(step));
   for (const { number, markdown } of steps)
     for (const { code, handler } of samplesIn(stage, markdown, false)) {
       const slot = new RegExp(`^  ${handler}\\((?:(?!^  \\},)[^])*// Step ${number}:.*\\n`, 'm');
@@ -74,10 +82,12 @@ test.for(builtInStages)('the samples of $name compile, in both languages', async
   const found = (['en', 'ja'] as const).flatMap((language) => [
     ...samplesIn(stage, readFileSync(join(root, taskFile(stage, language)), 'utf8'), false),
     ...readTask(stage, language)
-      .steps.filter(({ heading }) => !/going further|発展/.test(heading))
+      .steps.filter((step) => !step.milestones.includes('lists-and-deletes'))
       .flatMap(({ markdown }) => samplesIn(stage, markdown, true)),
   ]);
-  const samples = [...new Map(found.map((each) => [JSON.stringify(each), each])).values()];
+  // The languages differ only in comments, and a helper can be declared only once.
+  const keyOf = ({ handler, code }: Sample): string => `${handler} ${code.replaceAll(/\/\/.*/g, '')}`;
+  const samples = [...new Map(found.map((each) => [keyOf(each), each])).values()];
   expect(samples.length).toBeGreaterThan(2);
   // The blocks for a skeleton use the names of earlier blocks, so the test above compiles them.
   await expectToCompile(

@@ -1,4 +1,4 @@
-/** Derives the file of a student who has solved only the main path. */
+/** Derives the file of a student who has solved the main path, or all steps. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { furtherHandlers } from '@weekend/workshop/main-path';
@@ -17,4 +17,10 @@ export function solveMainPath(stage: Stage): string {
   const reference = readFileSync(file, 'utf8');
   const unwritten = replaceWithStubs(reference, file, furtherHandlers(stage));
   return removeUnused(withoutComments(unwritten));
+}
+
+/** Returns a solution that includes the further steps. The reference of stage 03 has no Pre-Vote, but a variant adds it. */
+export function solveAllSteps(stage: Stage): string {
+  const file = referenceFile(stage);
+  return readFileSync(stage.name === 'election' ? join(dirname(file), 'variants/pre-vote.ts') : file, 'utf8');
 }
