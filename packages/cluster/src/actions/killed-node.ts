@@ -12,6 +12,6 @@ export function recordKill(folder: string): void {
   }
 }
 
-/** A stopped node beside running ones also counts, because the workbench or the shell can kill it too. */
+/** A stopped node beside running ones also counts, because the shell can kill it too. */
 export const hasKilledNode = (folder: string, states: readonly NodeState[]): boolean =>
   existsSync(join(folder, 'killed')) || (states.includes('stopped') && states.includes('running'));

@@ -13,7 +13,7 @@ export interface Networks {
   /** Connects a node's container to the common network, or to its side of a partition. */
   join(id: string, side?: string): Promise<void>;
   partition(groups: readonly (readonly string[])[]): Promise<void>;
-  heal(): Promise<void>;
+  groups(): Promise<string[][]>;
   remove(): Promise<void>;
 }
 
@@ -50,11 +50,15 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
     await connect(to, id);
   }
 
-  async function heal(): Promise<void> {
-    const before = await currentNetworks();
-    await forEachParallel(ids, (id) => move(id, before[id], names.network));
-    const sides = (await listOwnNetworks()).filter(({ Name }) => Name !== names.network && Name !== names.front);
-    await forEachParallel(sides, ({ Id }) => removeNetwork(Id));
+  /** Moves each node directly to its side, so that a node which stays cut off is never connected in between. */
+  async function partition(groups: readonly (readonly string[])[]): Promise<void> {
+    const [before, existing] = [await currentNetworks(), await listOwnNetworks()];
+    const sides = groups.map((_, i) => names.side(i + 1));
+    for (const side of sides) if (!existing.some(({ Name }) => Name === side)) await makeInternal(side);
+    const sideOf = (id: string): string => sides[groups.findIndex((group) => group.includes(id))] ?? names.network;
+    await forEachParallel(ids, (id) => move(id, before[id], sideOf(id)));
+    const unused = existing.filter(({ Name }) => ![names.network, names.front, ...sides].includes(Name));
+    await forEachParallel(unused, ({ Id }) => removeNetwork(Id));
   }
 
   /** Also disconnects containers that do not belong to the cluster, because Docker keeps a network that is in use. */
@@ -81,15 +85,13 @@ export function networksOf(docker: Docker, config: ClusterConfig, names: Names):
 
     join: (id, side = names.network) => connect(side, id),
 
-    async partition(groups) {
-      await heal();
-      for (const [i, group] of groups.entries()) {
-        await makeInternal(names.side(i + 1));
-        await forEachParallel(group, (id) => move(id, names.network, names.side(i + 1)));
-      }
-    },
+    partition,
 
-    heal,
+    async groups() {
+      const current = await currentNetworks();
+      const sides = ids.map((_, i) => ids.filter((id) => current[id] === names.side(i + 1)));
+      return sides.filter((side) => side.length > 0);
+    },
 
     async remove() {
       await forEachParallel(await listOwnNetworks(), ({ Id }) => removeNetwork(Id));

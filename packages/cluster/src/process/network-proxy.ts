@@ -9,6 +9,8 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import type { ClusterConfig } from '../config/cluster-config.ts';
 
 export interface NetworkProxy {
+  /** The groups of the current partition. */
+  groups: readonly (readonly string[])[];
   /** Opens the ports. Must be called before `addressOf`. */
   open(): Promise<void>;
   /** Returns the address at which `from` reaches `to`. */
@@ -47,6 +49,8 @@ export function createNetworkProxy({ nodes, lineup }: ClusterConfig): NetworkPro
   );
 
   return {
+    groups: [],
+
     async open() {
       for (const link of links) await openLink(link, lineup.gossip !== undefined);
     },
@@ -59,12 +63,13 @@ export function createNetworkProxy({ nodes, lineup }: ClusterConfig): NetworkPro
     },
 
     cut(groups) {
+      this.groups = groups;
       const groupOf = (id: string) => groups.findIndex((group) => group.includes(id));
       for (const link of links) setCut(link, groupOf(link.from) !== groupOf(link.to));
     },
 
     heal() {
-      for (const link of links) setCut(link, false);
+      this.cut([]);
     },
 
     close() {
