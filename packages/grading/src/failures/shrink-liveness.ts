@@ -18,11 +18,15 @@ interface Instead {
 /** Every message takes the same time, so that endless behaviour repeats in equal rounds. */
 const even: Network = { delay: { min: 5, max: 5 } };
 
-/** Tries smaller versions of a failed run. The budget is a number of handler calls. */
+/** Up to this number of handler calls, a simpler run may be longer than the failed one: stopped nodes make no calls. */
+const shortRunTurns = 2_000;
+
+/** Tries smaller versions of a run that failed after `turns` handler calls. The budget is a number of handler calls too. */
 export function shrinkLivenessFailure<S extends Shape>(
   seed: number,
   make: CreateRun<S>,
   kind: string,
+  turns: number,
   budget: Budget,
 ): SimulateOptions<S> {
   let best: Instead = { nodes: [], network: 'by hand', plan: [] };
@@ -30,15 +34,17 @@ export function shrinkLivenessFailure<S extends Shape>(
     best = { nodes: Object.keys(options.nodes), network: options.network ?? reliableNetwork, plan: options.plan ?? [] };
     return simulate(options);
   });
+  const maxTurns = Math.max(turns, shortRunTurns);
   const adopt = (instead: Instead): Instead | undefined => {
     if (budget.left <= 0) return undefined;
     try {
-      const run = make(seed, (options) => simulate(changed(options, instead)));
+      const run = make(seed, (options) => simulate(limited(changed(options, instead), maxTurns)));
       const failure = runSimulation(run);
       budget.left -= run.sim.turns;
       if (!failure || failureKind(failure) !== kind) return undefined;
-    } catch {
-      // This version is impossible: the run needs a node that was left out.
+    } catch (error) {
+      // Any other error means that the run needs a node that was left out.
+      if (error instanceof RunTooLong) budget.left -= maxTurns;
       return undefined;
     }
     best = instead;
@@ -57,6 +63,17 @@ export function shrinkLivenessFailure<S extends Shape>(
       adopt({ ...best, nodes: best.nodes.filter((each) => each !== node), plan: best.plan.filter(isNotOf(node)) });
   return (options) => simulate(changed(options, best));
 }
+
+class RunTooLong extends Error {}
+
+/** Returns the options of a run that throws `RunTooLong` after `maxTurns` handler calls. */
+const limited = <S extends Shape>(options: Options<S>, maxTurns: number): Options<S> => ({
+  ...options,
+  afterTurn(node, sim, turn) {
+    if (sim.turns > maxTurns) throw new RunTooLong();
+    return options.afterTurn?.(node, sim, turn);
+  },
+});
 
 function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {
   return { ...options, nodes: pickNodes(options.nodes, nodes), network, plan };
