@@ -12,17 +12,18 @@ import { chooseTableFiles } from './entry-check.ts';
 const stage = findStage('05', 'test');
 const mainPath = mainPathMilestones(stage);
 
-test.for([
+test.for<[string, readonly string[], string | undefined, string | undefined, object?]>([
   ['has passed the main path', mainPath, hashText('text'), undefined],
   ['fails a milestone', mainPath.slice(1), hashText('text'), 'has not passed step 1 '],
   ['fails a later milestone', mainPath.filter((id) => id !== 'new-leader-reads'), hashText('text'), 'step 4 '],
   ['has changed since its grade', mainPath, hashText('earlier text'), 'grade 05'],
   ['was graded by a release without hashes', mainPath, undefined, 'grade 05'],
-] as const)('a file that %s', ([, passed, hash, why]) => {
+  ['loops in a further step', mainPath, hashText('text'), 'step 8 ', { indexes: 'not-written' }],
+])('a file that %s', ([, passed, hash, why, kept]) => {
   const home = temporaryFolder();
   const file = join(home, 'kv-store.ts');
   const milestones = Object.fromEntries(passed.map((id) => [id, 'passed']));
-  const grade = { passed: false, points: { earned: 0, possible: 100 }, milestones, hash };
+  const grade = { passed: false, points: { earned: 0, possible: 100 }, milestones, hash, kept };
   writeFileAtomic(file, 'text');
   writeFileAtomic(progressFile(home), JSON.stringify({ version: 1, stages: { 'kv-store': grade } }));
   const [election, , store] = chooseTableFiles({ ...workspacePaths, home, studentFile: () => file });

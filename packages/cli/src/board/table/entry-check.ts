@@ -26,7 +26,9 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       if (readSkippedStages(at).includes(stage.name))
         return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
       const grade = progress.stages[stage.name];
-      const milestone = mainPathMilestones(stage).find((id) => grade?.milestones[id] !== 'passed');
+      // After an endless loop in a further step, the main path can pass, but a node could still run that loop.
+      const untested = Object.keys(grade?.kept ?? {});
+      const milestone = [...mainPathMilestones(stage), ...untested].find((id) => grade?.milestones[id] !== 'passed');
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
       const files = readGradedFiles(at.studentFile(stage));
       const isChanged = grade && !(grade.hash && files && isGradeOf(grade, files));
