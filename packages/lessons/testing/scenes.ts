@@ -5,6 +5,7 @@ import { findStage } from '@weekend/grading/stages';
 import { notWritten, stageExportName } from '@weekend/protocol';
 import { playScenes } from '../src/scenes/play.ts';
 import type { PlayedScene } from '../src/scenes/scene.ts';
+import { stageTexts } from '../src/stages/texts.ts';
 
 const urlOf = (part: string, stage: string, path: string): URL =>
   new URL(`../../../${part}/${findStage(stage)?.folder}/${path}`, import.meta.url);
@@ -19,8 +20,8 @@ export const load = async (stage: string, path: string): Promise<object> =>
 export const variantsOf = (stage: string): string[] =>
   listFolder(urlOf('solutions', stage, 'variants')).map((name) => `variants/${name}`);
 
-/** Returns the mutants of the milestones whose steps have a checkpoint. */
-export const mainPathMutantsOf = (stage: string): string[] =>
+/** Returns the mutants of the milestones whose steps have a scene. */
+export const mutantsOf = (stage: string): string[] =>
   stepsOf(stage)
     .flatMap(({ milestones }) => milestones.map((id) => `mutants/${id}`))
     .flatMap((folder) => listFolder(urlOf('solutions', stage, folder)).map((name) => `${folder}/${name}`));
@@ -31,14 +32,33 @@ export async function play(stage: string, handlers: object, passed?: string[]): 
   return scenes;
 }
 
-/** Returns the file after a step. Step 0 has no function yet. */
+const hasCheckpoint = (stage: string, step: number): boolean =>
+  existsSync(urlOf('solutions', stage, `checkpoints/step-${step}.ts`));
+
+export const checkpointsOf = (stage: string): string[] =>
+  listFolder(urlOf('solutions', stage, 'checkpoints')).map((name) => `checkpoints/${name}`);
+
+/** Returns the file after a step. Without a checkpoint, it has the reference's functions that the steps so far have named. */
 export async function checkpoint(stage: string, step: number): Promise<object> {
-  if (step > 0) return load(stage, `checkpoints/step-${step}.ts`);
-  return Object.fromEntries(findStage(stage)?.handlers.map((name) => [name, () => notWritten(name)]) ?? []);
+  if (hasCheckpoint(stage, step)) return load(stage, `checkpoints/step-${step}.ts`);
+  const text = readSteps(stage).slice(0, step).join();
+  return referenceWithout(stage, findStage(stage)?.handlers.filter((name) => !text.includes(`\`${name}\``)) ?? []);
 }
 
-/** Returns the steps that have a checkpoint, each with its first milestone. */
+export const referenceWithout = async (stage: string, unwritten: readonly string[]): Promise<object> => ({
+  ...(await load(stage, `${stage}.ts`)),
+  ...Object.fromEntries(unwritten.map((name) => [name, () => notWritten(name)])),
+});
+
+/** Returns the text of each step, which begins with the ids of its milestones. */
+const readSteps = (stage: string): string[] =>
+  readFileSync(urlOf('exercises', stage, 'README.md'), 'utf8')
+    .split(/^<!-- milestones:/m)
+    .slice(1);
+
+/** Returns the steps that have a scene, or need one because they have a checkpoint, each with its first milestone. */
 export const stepsOf = (stage: string): { number: number; milestone: string; milestones: string[] }[] =>
-  [...readFileSync(urlOf('exercises', stage, 'README.md'), 'utf8').matchAll(/^<!-- milestones: (\S.*) -->/gm)]
-    .map(([, ids = ''], i) => ({ number: i + 1, milestone: ids.split(' ')[0] ?? '', milestones: ids.split(' ') }))
-    .filter(({ number }) => existsSync(urlOf('solutions', stage, `checkpoints/step-${number}.ts`)));
+  readSteps(stage)
+    .map((text) => text.slice(0, text.indexOf('-->')).trim().split(' '))
+    .map((milestones, i) => ({ number: i + 1, milestone: milestones[0] ?? '', milestones }))
+    .filter(({ number, milestone }) => hasCheckpoint(stage, number) || stageTexts[stage]?.en.scenes[milestone]);

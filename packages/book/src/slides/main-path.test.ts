@@ -16,5 +16,6 @@ test.for(languages)(
     const linked = builtInStages.flatMap((stage) => mainSteps(stage, language).flatMap(({ book }) => book?.href ?? []));
     expect(linked.filter((href) => href.includes('#') && !shown.includes(href))).toEqual([]);
     expect(shown.filter((href) => href.includes('01-concurrency'))).toHaveLength(2);
+    expect(shown.join()).toMatch(/#four-stores-compared|#4-つのストアを比べる/);
   },
 );

@@ -5,9 +5,10 @@ import { describe, expect, test } from 'vitest';
 import { findFalseSentences } from '../../testing/claims.ts';
 import {
   checkpoint,
+  checkpointsOf,
   importReference,
   load,
-  mainPathMutantsOf,
+  mutantsOf,
   play,
   stepsOf,
   variantsOf,
@@ -119,10 +120,9 @@ describe.each(['election', 'log-replication', 'kv-store', 'snapshots', 'membersh
     expect(count).toBeGreaterThanOrEqual(3);
   });
 
-  test('each sentence agrees with its film, for all checkpoints, variants and mutants of the main path', async () => {
-    const checkpoints = steps.map(({ number }) => `checkpoints/step-${number}.ts`);
+  test('each sentence agrees with its film, for all checkpoints, variants and mutants', async () => {
     const problems: string[] = [];
-    for (const path of [`${stage}.ts`, ...checkpoints, ...variantsOf(stage), ...mainPathMutantsOf(stage)]) {
+    for (const path of [`${stage}.ts`, ...checkpointsOf(stage), ...variantsOf(stage), ...mutantsOf(stage)]) {
       const file = await load(stage, path);
       for (const { milestone } of steps)
         for await (const scene of playScene(stage, file, importReference, milestone))

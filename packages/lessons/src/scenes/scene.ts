@@ -13,6 +13,8 @@ export type Scenes<Stage> = Readonly<Record<string, Scene<Stage>>>;
 export interface Scene<Stage> {
   /** The functions that this step begins. They do nothing until they are written. The reference stands in for the others. */
   begins?: readonly (keyof Stage & string)[];
+  /** Whether a student can skip the steps before. Such a scene is always current, and nothing stands in for unwritten functions. */
+  isOptional?: boolean;
   /** Returns undefined if the run can show nothing. `loadRaft` returns the references of stages 03 to 05. */
   play(
     stage: Stage,

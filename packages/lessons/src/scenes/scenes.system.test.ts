@@ -18,6 +18,7 @@ describe.each(Object.keys(loaders))('%s', (stage) => {
   test('all scenes work with the reference, which needs no stand-in', async () => {
     const played = await play(stage, await load(stage, `${stage}.ts`));
     const milestones = Object.keys(stageTexts[stage]?.en.scenes ?? {});
+    expect(steps.map(({ milestone }) => milestone)).toEqual(milestones);
     expect(played).toMatchObject(milestones.map((milestone) => ({ milestone, outcome: 'after', standIns: [] })));
   });
 

@@ -5,7 +5,14 @@ import { listFolder } from '@weekend/grading/list-folder';
 import { playAnswers } from '@weekend/lessons/play-scenes';
 import { findAnswerRun, type PlayedScene } from '@weekend/lessons/scenes';
 import { stageExportName } from '@weekend/protocol';
-import { findStage, mainPathStages, referenceFile, type Stage, storyStages } from '@weekend/workshop/stages';
+import {
+  builtInStages,
+  findStage,
+  mainPathStages,
+  referenceFile,
+  type Stage,
+  storyStages,
+} from '@weekend/workshop/stages';
 import { mainSteps } from '@weekend/workshop/step-position';
 import { choiceId } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
@@ -24,7 +31,7 @@ async function play(stage: Stage, path: string, passed: string[], which: 'all' |
 }
 
 test('no position has the right answer in more than 60 % of the questions with equally many choices', () => {
-  const questions = [...mainPathStages, ...storyStages].flatMap((stage) =>
+  const questions = builtInStages.flatMap((stage) =>
     readTask(stage, 'en').steps.flatMap(({ question }) => question ?? []),
   );
   for (const group of Map.groupBy(questions, ({ choices }) => choices.length).values())
@@ -32,8 +39,13 @@ test('no position has the right answer in more than 60 % of the questions with e
       expect(length / group.length).toBeLessThanOrEqual(0.6);
 });
 
-describe.for([...mainPathStages, ...storyStages])('$name', (stage) => {
-  const steps = mainSteps(stage, readTask(stage, 'en').steps);
+const hasQuestions = (stage: Stage): boolean =>
+  [...mainPathStages, ...storyStages].includes(stage) ||
+  (['en', 'ja'] as const).some((language) => readTask(stage, language).steps.some(({ question }) => question));
+
+describe.for(builtInStages.filter(hasQuestions))('$name', (stage) => {
+  const { steps } = readTask(stage, 'en');
+  const main = mainSteps(stage, steps);
   const all = steps.flatMap(({ milestones }) => milestones);
   const asked = steps.flatMap(({ number, milestones: [milestone = ''], question }) =>
     question ? { number, milestone, answer: choiceId(question, question.answer) } : [],
@@ -42,7 +54,9 @@ describe.for([...mainPathStages, ...storyStages])('$name', (stage) => {
     asked.filter(({ milestone, answer }) => findAnswerRun(runs, milestone, answer)).length;
 
   test('has a question after each step of the first weekend, and three in a stage of the story', () => {
-    expect(asked.length).toBeGreaterThanOrEqual(mainPathStages.includes(stage) ? steps.length : 3);
+    expect(main.filter(({ question }) => question).length).toBeGreaterThanOrEqual(
+      mainPathStages.includes(stage) ? main.length : 3,
+    );
   });
 
   test('has the same questions in Japanese', () => {
@@ -55,10 +69,12 @@ describe.for([...mainPathStages, ...storyStages])('$name', (stage) => {
     expect(shapeIn('ja')).toEqual(shapeIn('en'));
   });
 
-  test.for(asked)('the checkpoint of step $number shows its answer', async ({ number, milestone, answer }) => {
+  test.for(asked)('the file after step $number shows its answer', async ({ number, milestone, answer }) => {
     const passed = steps.slice(0, number).flatMap(({ milestones }) => milestones);
-    const runs = await play(stage, `checkpoints/step-${number}.ts`, passed, 'last');
-    expect(runs.map(({ outcome }) => outcome)).toEqual([`${answer}`]);
+    // A step that goes further has no checkpoint, and the earlier steps of that kind stay current.
+    const isMain = main.some((step) => step.number === number);
+    const runs = await play(stage, isMain ? `checkpoints/step-${number}.ts` : `${stage.name}.ts`, passed, 'last');
+    expect((isMain ? runs : runs.slice(-1)).map(({ outcome }) => outcome)).toEqual([`${answer}`]);
     const { picture } = findAnswerRun(runs, milestone, answer) ?? {};
     expect(picture).toBeDefined();
     if (picture?.kind === 'film') expect(picture.film.beats.length).toBeLessThanOrEqual(12);

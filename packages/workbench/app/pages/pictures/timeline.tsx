@@ -22,12 +22,14 @@ interface TimelineProps {
   end: number;
   /** The content of a row without bars. */
   empty?: ComponentChildren;
+  /** The axis below the bars. */
+  children?: ComponentChildren;
 }
 
 /** A bar that is shorter than this share of the axis has no room for its text. */
 const minTextShare = 0.07;
 
-export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, empty }) => {
+export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, empty, children }) => {
   const percent = (duration: number): string => `${(100 * duration) / (end - start || 1)}%`;
   return (
     <table class="bar-table">
@@ -54,6 +56,14 @@ export const Timeline: FunctionComponent<TimelineProps> = ({ rows, start, end, e
           </tr>
         ))}
       </tbody>
+      {children && (
+        <tfoot>
+          <tr>
+            <td />
+            <td>{children}</td>
+          </tr>
+        </tfoot>
+      )}
     </table>
   );
 };
