@@ -1,6 +1,8 @@
 /** Plays the scenes of a stage with the files in `solutions/`. */
 import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { listFolder } from '@weekend/grading/list-folder';
+import { findMutants } from '@weekend/grading/mutants';
 import { findStage } from '@weekend/grading/stages';
 import { notWritten, stageExportName } from '@weekend/protocol';
 import { playScenes } from '../src/scenes/play.ts';
@@ -20,11 +22,13 @@ export const load = async (stage: string, path: string): Promise<object> =>
 export const variantsOf = (stage: string): string[] =>
   listFolder(urlOf('solutions', stage, 'variants')).map((name) => `variants/${name}`);
 
-/** Returns the mutants of the milestones whose steps have a scene. */
-export const mutantsOf = (stage: string): string[] =>
-  stepsOf(stage)
-    .flatMap(({ milestones }) => milestones.map((id) => `mutants/${id}`))
-    .flatMap((folder) => listFolder(urlOf('solutions', stage, folder)).map((name) => `${folder}/${name}`));
+/** Returns the mutants of the steps that have a scene, except those with an endless loop. */
+export function mutantsOf(stage: string): string[] {
+  const ids = stepsOf(stage).flatMap(({ milestones }) => milestones);
+  return findMutants(fileURLToPath(urlOf('solutions', stage, '')))
+    .filter(({ milestone, neverReturns }) => ids.includes(milestone) && !neverReturns)
+    .map(({ milestone, name }) => `mutants/${milestone}/${name}.ts`);
+}
 
 export async function play(stage: string, handlers: object, passed?: string[]): Promise<PlayedScene[]> {
   const scenes: PlayedScene[] = [];
