@@ -29,7 +29,7 @@ test.for(['election.ts', 'helper.ts'])('a change of %s is reported until all nod
   expect(await describeOutdatedCode([old])).toBeUndefined();
   writeFileSync(join(folder, name), 'new');
   expect(await describeOutdatedCode([rebuilt, old])).toContain(
-    `in ${join(folder, name)}. To use them, run "docker compose up -d --build"`,
+    `of ${join(folder, name)}.\nTo use your changes, run "docker compose up -d --build"`,
   );
   expect(await describeOutdatedCode([rebuilt])).toBeUndefined();
 });

@@ -36,3 +36,8 @@ export class DockerOperationFailed extends Error {
 
 /** Thrown if the engine has not responded in time. */
 export class EngineTimeout extends UserError {}
+
+export function ignoreTimeout(error: unknown): undefined {
+  if (!(error instanceof EngineTimeout)) throw error;
+  return undefined;
+}
