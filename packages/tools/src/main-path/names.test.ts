@@ -13,8 +13,10 @@ import { describe, expect, test } from 'vitest';
 import { withoutComments } from '../stubs/file-after-step.ts';
 import { solveAllSteps, solveMainPath } from './solve.ts';
 
-/** Names that a reference uses for work that no step asks for. */
+/** Names that a reference uses for work that the step does not ask for, by stage or by function. */
 const referenceOnly: Readonly<Record<string, readonly string[]>> = {
+  // It shares its search with the next step.
+  strongestModel: ['fail', 'info', 'cas', 'to'],
   'log-replication': ['heartbeat'],
   'kv-store': [
     // The lease
@@ -58,7 +60,9 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
 
   test.for(builtInStages.filter(hasFurtherSteps))('the further steps of $name explain their names too', (stage) => {
     const missing = unexplainedNames(stage, readTask(stage, language).steps, solveAllSteps(stage));
-    expect(missing.filter(([, name]) => !referenceOnly[stage.name]?.includes(name)).map(String)).toEqual([]);
+    const isNeeded = ([handler, name]: [string, string]): boolean =>
+      !(referenceOnly[handler] ?? referenceOnly[stage.name])?.includes(name);
+    expect(missing.filter(isNeeded).map(String)).toEqual([]);
   });
 
   test.for(stages)('each milestone of $name has one step', (stage) => {

@@ -19,8 +19,13 @@ export function solveMainPath(stage: Stage): string {
   return removeUnused(withoutComments(unwritten));
 }
 
-/** Returns a solution that includes the further steps. The reference of stage 03 has no Pre-Vote, but a variant adds it. */
+/** Returns a solution of all steps, followed by the declarations of its helper files. */
 export function solveAllSteps(stage: Stage): string {
   const file = referenceFile(stage);
-  return readFileSync(stage.name === 'election' ? join(dirname(file), 'variants/pre-vote.ts') : file, 'utf8');
+  const read = (name: string): string => readFileSync(join(dirname(file), name), 'utf8');
+  // The reference of stage 03 has no Pre-Vote.
+  if (stage.name === 'election') return read('variants/pre-vote.ts');
+  const reference = readFileSync(file, 'utf8');
+  const helperFiles = reference.match(/(?<= from ')\.\/[^']+/g) ?? [];
+  return [reference, ...helperFiles.map((name) => read(name).replaceAll(/^export /gm, ''))].join('\n');
 }
