@@ -1,7 +1,7 @@
 /** Tests gossip between containers, whose IP addresses change during a partition. */
 // @module-tag release
 
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { expectMembers, startGossipCluster } from '../../testing/gossip-cluster.ts';
 
 test('a partition cuts gossip, and the nodes find each other afterwards', {
@@ -10,8 +10,11 @@ test('a partition cuts gossip, and the nodes find each other afterwards', {
 }, async () => {
   const { cluster, port } = await startGossipCluster('docker', 3);
   await expectMembers(port, 'alive', 'alive', 'alive');
-  await cluster.partition([['n1', 'n2'], ['n3']]);
+  await cluster.partition([['n3']]);
+  await cluster.partition([['n3'], ['n1', 'n2']]);
+  expect(await cluster.groups()).toEqual([['n3'], ['n1', 'n2']]);
   await expectMembers(port, 'alive', 'alive', 'failed');
   await cluster.heal();
+  expect(await cluster.groups()).toEqual([]);
   await expectMembers(port, 'alive', 'alive', 'alive');
 });
