@@ -1,8 +1,9 @@
-/** `npm run picture`: makes the README's pictures: the film of the first page, and a real failure in which a node votes twice. */
+/** `npm run picture`: makes the README's pictures: the first page's film, a node that votes twice, and a real cluster. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { launch } from './browser.ts';
+import { recordCluster } from './record-cluster.ts';
 import { recordFilm } from './record-film.ts';
 import { patience } from './visit.ts';
 import { openWhole } from './whole-repository.ts';
@@ -65,6 +66,8 @@ try {
   for (const selector of ['.lanes-deciding', '.ran']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
   await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
+  await page.close();
+  writeFileSync(join(root, 'docs/figures/live-cluster.png'), await recordCluster(browser, whole.link));
 } finally {
   await browser.close();
   await whole.stop();

@@ -244,7 +244,7 @@ test('refuses invalid and oversized commands, and commands for anything but a no
 test.each(['n1', 'node1', 'node10'])('accepts the commands for %s, and serves its output', async (node) => {
   const { askInside, orders } = await openDesk();
   const commands = [
-    ...['kill', 'start', 'pause', 'resume'].map((kind) => ({ kind, node })),
+    ...['kill', 'start', 'pause', 'resume', 'cut-off', 'reconnect'].map((kind) => ({ kind, node })),
     { kind: 'partition', groups: [[node]] },
   ];
   for (const body of [...commands, { kind: 'kill', node: `${node}x` }].map((each) => JSON.stringify(each)))

@@ -1,6 +1,6 @@
 /** Tests that the ring has room for its nodes and their messages. */
 import { expect, test } from 'vitest';
-import { type Box, findFreeBox, layOutRing, type Point, pathBetween, ringWidth } from './geometry.ts';
+import { type Box, findFreeBox, layOutRing, layOutWideRing, type Point, pathBetween, ringWidth } from './geometry.ts';
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 
@@ -14,6 +14,13 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i nodes and a client fit the ring witho
       for (const [otherX, otherY] of points.slice(0, i)) expect(Math.hypot(x - otherX, y - otherY)).toBeGreaterThan(70);
     }
   }
+});
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i nodes do not touch on the wide ring', (count) => {
+  const points = [...layOutWideRing(namesOf(count)).places.values()];
+  expect(points).toHaveLength(count);
+  for (const [i, [x, y]] of points.entries())
+    for (const [otherX, otherY] of points.slice(0, i)) expect(Math.hypot(x - otherX, y - otherY)).toBeGreaterThan(70);
 });
 
 test('the labels of two crossing messages do not cover each other', () => {
