@@ -26,11 +26,11 @@ export const removalCommand = (volumes: readonly string[]): string => `docker vo
 export function warnOfLeftovers(
   project: string,
   count: number,
-  earlierCount: number,
+  earlierCount: number | undefined,
   withVolume: readonly string[] | undefined,
 ): string[] {
-  const kept = Math.min(count, earlierCount);
-  const volumes = volumesBeyond(kept, withVolume ?? nodeNames(Math.max(count, earlierCount)), project);
+  const kept = Math.min(count, earlierCount ?? count);
+  const volumes = volumesBeyond(kept, withVolume ?? nodeNames(Math.max(count, earlierCount ?? 0)), project);
   const message = withVolume ? 'compose-leftovers' : 'compose-possible-leftovers';
   return volumes.length > 0 ? [t(message, { command: removalCommand(volumes) })] : [];
 }
