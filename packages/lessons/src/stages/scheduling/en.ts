@@ -25,6 +25,7 @@ export const en = {
       after: 'Two schedulers each plan 6 of the 8 CPUs of m1. The first task starts, and the second is rejected.',
     },
     'batch-sampling': {
+      before: 'A job needs workers, but `probe` does not choose any yet.',
       after:
         'On average, a job needs {random} ms on random workers, {batch} ms with batch sampling, and {late} ms with late binding.',
     },
