@@ -54,8 +54,9 @@ test('two elections are no alarm if the page was closed between them', async () 
   expect(await keep('FFF', 1)).toBe('');
 });
 
-test('names a partition in which no side has a majority', async () => {
-  expect(await watchCluster()('III', 3)).toContain('connected nodes has 1 of 3, and a leader needs 2');
+test('names a partition in which no side has a majority, without waiting for an election', async () => {
+  const keep = watchCluster({ timeoutFactor: 5 });
+  expect(await keep('III', 3)).toContain('connected nodes has 1 of 3, and a leader needs 2');
 });
 
 test.for([
