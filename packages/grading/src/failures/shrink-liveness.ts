@@ -7,6 +7,7 @@ import { type Fault, type Network, type Options, reliableNetwork, simulate } fro
 import { type Budget, minimizeList } from '@weekend/simulator/shrink';
 import { type CreateRun, runSimulation, type SimulateOptions } from '../run.ts';
 import { failureKind } from './failure-kind.ts';
+import { limitTurns, RunTooLong } from './limit-turns.ts';
 
 /** Options that replace those of the run. */
 interface Instead {
@@ -38,7 +39,7 @@ export function shrinkLivenessFailure<S extends Shape>(
   const adopt = (instead: Instead): Instead | undefined => {
     if (budget.left <= 0) return undefined;
     try {
-      const run = make(seed, (options) => simulate(limited(changed(options, instead), maxTurns)));
+      const run = make(seed, (options) => simulate(limitTurns(changed(options, instead), maxTurns)));
       const failure = runSimulation(run);
       budget.left -= run.sim.turns;
       if (!failure || failureKind(failure) !== kind) return undefined;
@@ -63,17 +64,6 @@ export function shrinkLivenessFailure<S extends Shape>(
       adopt({ ...best, nodes: best.nodes.filter((each) => each !== node), plan: best.plan.filter(isNotOf(node)) });
   return (options) => simulate(changed(options, best));
 }
-
-class RunTooLong extends Error {}
-
-/** Returns the options of a run that throws `RunTooLong` after `maxTurns` handler calls. */
-const limited = <S extends Shape>(options: Options<S>, maxTurns: number): Options<S> => ({
-  ...options,
-  afterTurn(node, sim, turn) {
-    if (sim.turns > maxTurns) throw new RunTooLong();
-    return options.afterTurn?.(node, sim, turn);
-  },
-});
 
 function changed<S extends Shape>(options: Options<S>, { nodes, network, plan }: Instead): Options<S> {
   return { ...options, nodes: pickNodes(options.nodes, nodes), network, plan };

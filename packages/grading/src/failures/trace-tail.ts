@@ -6,8 +6,21 @@ import { handlingNode } from '@weekend/trace-view/words';
 /** The maximum number of events. Longer traces are too long to step through. */
 const longestTrace = 2_000;
 
+/** The maximum number of values in these events. Each event contains a state, and a mistake can make the states very large. */
+const maxValues = 1_000_000;
+
+/** The number of events from which their size is estimated. */
+const sampleLength = 100;
+
+/**
+ * Returns the whole trace, or its tail if the trace is much longer. No handler returns while a trace is formatted, so a very large
+ * one would look like an endless loop.
+ */
+export const limitTrace = <S extends Shape>(trace: Trace<S>): Trace<S> =>
+  trace.length > 2.5 * tailLength(trace) ? traceTail(trace) : trace;
+
 export function traceTail<S extends Shape>(trace: Trace<S>): Trace<S> {
-  const cut = trace.length - longestTrace;
+  const cut = trace.length - tailLength(trace);
   if (cut <= 0) return trace;
   const last = new Map<string, TraceEvent<S>>();
   const boots: TraceEvent<S>[] = [];
@@ -19,4 +32,15 @@ export function traceTail<S extends Shape>(trace: Trace<S>): Trace<S> {
   }
   const known = [...last.values()].filter((event) => !boots.includes(event)).sort((a, b) => a.at - b.at);
   return [...boots, ...known, ...trace.slice(cut)];
+}
+
+function tailLength(trace: readonly object[]): number {
+  const valuesPerEvent = countValues(trace.slice(-sampleLength)) / sampleLength;
+  return Math.min(longestTrace, Math.ceil(maxValues / valuesPerEvent));
+}
+
+/** Leaves out `calls`, so that a run is cut at the same event when it is repeated to record its lines. */
+function countValues(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 1;
+  return Object.entries(value).reduce((sum, [key, part]) => (key === 'calls' ? sum : sum + countValues(part)), 1);
 }
