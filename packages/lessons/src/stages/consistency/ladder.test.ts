@@ -51,7 +51,7 @@ test('with step 5 skipped, a terminal gets the answer of step 6, without the seq
 });
 
 test('a store that is silent or throws does not count as unwritten, or as free of anomalies', async () => {
-  const silent = { ...(await without()), onOrdered() {} };
+  const silent = { ...(await without()), onOrdered: () => undefined };
   expect(compareStores(silent)[2]?.results).toMatchObject({ twoOrders: 'noReply', cutReadAtN2: 100 });
   expect(classifyStaleRead(silent, 'sequential')).toBeUndefined();
   expect(() => compareStores({ ...silent, onOrdered: () => JSON.parse('') })).toThrow(SyntaxError);
