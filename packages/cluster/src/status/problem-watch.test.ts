@@ -62,7 +62,7 @@ test('names a partition in which no side has a majority, without waiting for an 
 test.for([
   [['send (/app/packages/a.ts:1:2)', 'vote (/app/exercises/03/b.ts:7:9)'], ' (exercises/03/b.ts:7)'],
   [['C:\\my exercises\\exercises\\own\\b.ts:7:9'], ' (exercises\\own\\b.ts:7)'],
-  [['vote (/home/b.ts:7:9)'], ' (b.ts:7)'],
+  [['vote (/course/b.ts:7:9)'], ' (b.ts:7)'],
   [['run (node:internal/main:7:9)'], ''],
 ] as const)('shows a crash at once, with its place in %j', async ([frames, place]) => {
   const error = 'n3 crashed in start: TypeError: x';
