@@ -63,7 +63,7 @@ test('a partition delays messages between groups without closing connections, an
   lateConnection.write(' and new');
   for (let i = 0; i < 20; i++) expect(await sendAndReceive(within, 'still here')).toBe('still here');
   expect({ heard: received, closed: across.closed || lateConnection.closed }).toEqual({ heard: '', closed: false });
-  proxy.heal();
+  proxy.cut([]);
   while (received.length < 'under way and new'.length)
     await Promise.race([once(across, 'data'), once(lateConnection, 'data')]);
   expect(received).toContain('under way');

@@ -15,9 +15,8 @@ export interface NetworkProxy {
   open(): Promise<void>;
   /** Returns the address at which `from` reaches `to`. */
   addressOf(from: string, to: string): string;
-  /** Starts a partition: each node reaches only the nodes of its own group. Nodes without a group form a group of their own. */
+  /** Sets the partition: each node reaches only the nodes of its own group. Nodes without a group form a group of their own. */
   cut(groups: readonly (readonly string[])[]): void;
-  heal(): void;
   close(): void;
 }
 
@@ -66,10 +65,6 @@ export function createNetworkProxy({ nodes, lineup }: ClusterConfig): NetworkPro
       this.groups = groups;
       const groupOf = (id: string) => groups.findIndex((group) => group.includes(id));
       for (const link of links) setCut(link, groupOf(link.from) !== groupOf(link.to));
-    },
-
-    heal() {
-      this.cut([]);
     },
 
     close() {
