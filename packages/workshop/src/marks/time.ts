@@ -1,10 +1,12 @@
 /** Reads the times of a course and of learning systems. Results are milliseconds since 1970. */
 import { DateTime, Info } from 'luxon';
 
+const namedMonths: readonly string[] = ['d MMM yyyy', 'd MMMM yyyy', 'MMM d yyyy', 'MMMM d yyyy'];
+
 /** The year comes first or the month has a name, so day and month cannot be confused. */
 const dateFormats: Readonly<Record<string, readonly string[]>> = {
-  'en-US': ['yyyy-M-d', 'yyyy/M/d', 'd MMM yyyy', 'd MMMM yyyy', 'MMM d yyyy', 'MMMM d yyyy', 'EEEE d MMMM yyyy'],
-  ja: ['yyyy年M月d日', 'yyyy年M月d日 (EEE)'],
+  'en-US': ['yyyy-M-d', 'yyyy/M/d', ...namedMonths.flatMap((date) => [date, `EEE ${date}`, `EEEE ${date}`])],
+  ja: ['yyyy年M月d日', 'yyyy年M月d日 (EEE)', 'yyyy/M/d (EEE)'],
 };
 
 /** The formats of the time of day, each with its last unit. */
@@ -13,15 +15,20 @@ const clockFormats = {
   ' H:mm': 'minute',
   ' H:mm:ss': 'second',
   ' h:mm a': 'minute',
+  ' h a': 'minute',
+  ' H時': 'minute',
   ' H時m分': 'minute',
 } as const;
+
+/** Matches the places between the parts of a deadline, also without a space, as in `5pm`. */
+const separator = /[\s,]+(at )?|(?<=\d)T(?=\d)|(?<=[日)])(?=[\d(])|(?<=\d)(?=\(|[ap]m)/gi;
 
 /**
  * Reads a deadline, which includes all of its last unit: the whole minute, or the whole day. The whole text must fit a format,
  * because an ignored word such as `noon` or `JST` would move the deadline.
  */
 export function parseDeadline(given: string, zone: string): number | undefined {
-  const text = given.normalize('NFKC').replaceAll(/[\s,]+|(?<=\d)T(?=\d)|(?<=[日)])(?=[\d(])/g, ' ');
+  const text = given.normalize('NFKC').replaceAll(separator, ' ');
   for (const [locale, dates] of Object.entries(dateFormats))
     for (const date of dates)
       for (const [clock, unit] of Object.entries(clockFormats)) {
