@@ -67,6 +67,16 @@ test('a run names the private files that the course’s repository would add or 
   expect(await findNamed()).toEqual(['class']);
 });
 
+test('the advice to move the submissions also names their results, although Git ignores these', async () => {
+  const { write, run, folder, result } = createClass();
+  useAsRepository(folder);
+  write('.gitignore', '*-graded/');
+  expect((await run()).text).toContain(`Move ${result('')} together`);
+  expect((await run({ out: result('') })).text).not.toContain('together');
+  write('.gitignore', '*');
+  expect((await run()).text).not.toContain('together');
+});
+
 test('Git ignores the usual names of private files, but only in the root', () => {
   const { write, git } = createClass();
   write('.gitignore', readFileSync(join(root, '.gitignore')));

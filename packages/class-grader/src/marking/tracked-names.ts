@@ -5,6 +5,7 @@ import { basename, dirname } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
 import { root } from '@weekend/workshop/paths';
+import type { Plan } from './plan.ts';
 
 /** Checks the rules of this run, and also the usual `course.yaml` if `--course` has replaced it. */
 export async function describeTrackedNames(rules: Course | undefined): Promise<string[]> {
@@ -19,6 +20,10 @@ export async function describeTrackedNames(rules: Course | undefined): Promise<s
 /** Returns a warning for each file or folder that `git add -A` would take in the course's repository. Other repositories can be private. */
 export const describeUnignored = (paths: readonly (string | undefined)[]): string[] =>
   paths.flatMap((path) => (path && wouldBeAdded(path) ? t('course-not-ignored', { path }) : []));
+
+/** Without `--out`, a run looks for its results beside the submissions, so both folders must move together. */
+export const describeUnignoredClass = ({ folder, out, options }: Plan): string[] =>
+  describeUnignored([folder]).flatMap((line) => (options.out ? line : [line, t('course-move-results', { out })]));
 
 function wouldBeAdded(path: string): boolean {
   const args = ['--literal-pathspecs', 'ls-files', '--cached', '--others', '--exclude-standard'];
