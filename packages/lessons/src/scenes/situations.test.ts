@@ -34,7 +34,7 @@ const situations = {
   'kv-store': [
     'no picture',
     'leader1[] follower1[] follower0[] /',
-    'down1[1] leader2[1,2] follower2[1,2]',
+    'down1[1] leader2[1,2,2] follower2[1,2]',
     'leader1[1,1] follower1[1,1] follower1[1,1] /',
     'no picture',
   ],

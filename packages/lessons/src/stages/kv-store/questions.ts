@@ -24,7 +24,7 @@ export const questions: Scenes<KeyValue> = {
   }),
   'exactly-once': raftQuestion('keyValue', {
     start: 't1-c12-put1-tell12-crash1-t2-c23-c23-c23',
-    moves: 'put2-c23-?retry2.3-c23',
+    moves: 'put2-c23-retry2.3-?c23',
     facts,
     focus: 'n2',
     choices: (game) => (game.state('n2')?.lastApplied === 3 ? compare(dataOf(game, 'n2'), 'x=A', 'x=B') : []),
