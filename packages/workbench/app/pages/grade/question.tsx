@@ -7,8 +7,9 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { type ExtraScene, isAnswerPlaying, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
-import { gradeForScene, shown } from './grades.ts';
+import { gradeForScene } from './grades.ts';
 import { focusMainButton } from './main-button.ts';
+import { useLastGrade } from './use-last-grade.ts';
 import type { Prediction } from './use-prediction.ts';
 import './question.css';
 
@@ -48,7 +49,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   const { text, choices, answer, reason } = question;
   const { choice = 0 } = prediction;
   const w = words.value.grade.question;
-  const picture = findAnswerRun(shown.value[stage]?.grade?.scenes, milestone, choiceId(question, answer))?.picture;
+  const picture = findAnswerRun(useLastGrade(stage)?.scenes, milestone, choiceId(question, answer))?.picture;
   const rightChoice = choices[answer - 1] ?? '';
   const isRevealed = choice > 0 && !isAnswerPlaying.value;
   const verdictOf = (number: number): string => (number === answer ? w.right : w.wrong);
