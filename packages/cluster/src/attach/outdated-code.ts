@@ -15,8 +15,8 @@ import type { ComposeNode } from './compose-nodes.ts';
 export async function describeOutdatedCode(nodes: readonly ComposeNode[]): Promise<string | undefined> {
   const changed = new Set<string>();
   const onePerImage = new Map(nodes.map((node) => [node.imageId, node]));
+  // A file that cannot be read now is not known to differ.
   for (const node of onePerImage.values())
-    // A file that cannot be read now is not known to differ.
     for (const file of listOwnFiles(node.lineup).flatMap(listStageFiles))
       if (await isChanged(node, file).catch(() => false)) changed.add(displayPath(file));
   return changed.size > 0 ? t('compose-outdated-code', { files: [...changed].join(', ') }) : undefined;

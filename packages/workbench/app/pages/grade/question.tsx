@@ -7,9 +7,9 @@ import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { type ExtraScene, isAnswerPlaying, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
+import { useLastGrade } from '../scene/use-last-grade.ts';
 import { gradeForScene } from './grades.ts';
 import { focusMainButton } from './main-button.ts';
-import { useLastGrade } from './use-last-grade.ts';
 import type { Prediction } from './use-prediction.ts';
 import './question.css';
 
