@@ -8,8 +8,6 @@ import { leadersOf, raftQuestion, termsOf } from '../../scenes/raft-question.ts'
 import type { Scenes } from '../../scenes/scene.ts';
 
 const facts = ['votedFor'];
-const allTimers = 't1+t2+t3';
-const allRequests = 'c12+c13+c21+c23+c31+c32';
 
 export const questions: Scenes<Election> = {
   'newer-term': raftQuestion('election', {
@@ -18,7 +16,7 @@ export const questions: Scenes<Election> = {
     choices: (game) => compare(leadersOf(game), '', 'n2', 'n1 n2'),
   }),
   'stand-for-election': raftQuestion('election', {
-    moves: `${allTimers}-?${allRequests}-${allTimers}-${allRequests}`,
+    moves: 't1+t2+t3-?c12+c13+c21+c23+c31+c32',
     facts,
     choices: (game) => compare(leadersOf(game), 'n1', ''),
   }),
