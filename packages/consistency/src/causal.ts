@@ -22,6 +22,7 @@ export interface CausalState {
   waiting: {
     /** The client that receives the reply. */
     client: Address;
+    /** The read or write that waits. */
     request: SessionGet | SessionPut;
   }[];
 }

@@ -7,6 +7,7 @@ export interface View {
   kind: 'View';
   /** The view with the higher number is newer. */
   number: number;
+  /** The replica that serves all clients. */
   primary: Address;
   /** `null` if the primary has no backup. */
   backup: Address | null;
@@ -17,6 +18,7 @@ export interface PrimaryState {
   me: Address;
   /** The newest view that this replica has received. */
   view: View;
+  /** This replica's copy of the data. A key that was never written is missing. */
   values: Record<Key, Value>;
   /** The number of writes that this replica has applied. */
   applied: number;
@@ -29,7 +31,9 @@ export interface PrimaryState {
 export interface PendingWrite {
   /** The number that the primary gave this write. */
   number: number;
+  /** The client that receives the reply. */
   client: Address;
+  /** The client's request. */
   put: Put;
 }
 

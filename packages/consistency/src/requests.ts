@@ -37,6 +37,7 @@ export interface Reply {
 /** The replica does not serve this request, and did nothing. */
 export interface Refused {
   kind: 'Refused';
+  /** The id of the refused request. */
   id: number;
 }
 

@@ -7,9 +7,13 @@ import type { Get, Key, Put, Reply, Value } from './requests.ts';
 
 /** A client's write. `client` and `id` together are unique. */
 export interface Write {
+  /** The client that receives the reply. */
   client: Address;
+  /** The id of the client's request. */
   id: number;
+  /** The key to write. */
   key: Key;
+  /** The new value. Null deletes the key. */
   value: Value;
   /** The replica that received the request and sends the reply. */
   replica: Address;
@@ -22,6 +26,7 @@ export interface SequentialState {
   peers: readonly Address[];
   /** The replica that numbers the writes. It is the same for all replicas. */
   sequencer: Address;
+  /** This replica's copy of the data. A key that was never written is missing. */
   values: Record<Key, Value>;
   /** The number of the last write that this replica has applied, or 0 if it has applied none. */
   applied: number;
@@ -34,6 +39,7 @@ export interface SequentialState {
 /** Asks the sequencer to number a write. */
 export interface Forward {
   kind: 'Forward';
+  /** The write that needs a number. */
   write: Write;
 }
 
@@ -42,6 +48,7 @@ export interface Ordered {
   kind: 'Ordered';
   /** The position of this write in the sequencer's order. */
   number: number;
+  /** The write that has this number. */
   write: Write;
 }
 
