@@ -77,7 +77,7 @@ export function planSteps(
         'system tests',
         inPart(
           'other',
-          system.filter((file) => !changesGlobals(file)),
+          system.filter((file) => !needsOwnModules(file)),
         ),
         availableParallelism(),
         sharedModules,
@@ -87,7 +87,7 @@ export function planSteps(
       ...inPart('quick', [script('style', 'lint')]),
       tests(
         'system tests that wait or need isolation',
-        inPart('other', [...waiting, ...system.filter(changesGlobals)]),
+        inPart('other', [...waiting, ...system.filter(needsOwnModules)]),
         1,
       ),
       ...(isComplete ? inPart('other', longChecks) : []),
@@ -111,8 +111,12 @@ const isInSecondTier = (file: string): boolean => /^\/\/ @module-tag release$/m.
 /** Lets test files share their loaded modules, because loading takes longer than many tests. */
 const sharedModules = '--no-isolate';
 
-/** A module can keep what it has read from the environment, so such a file needs modules of its own. */
-const changesGlobals = (file: string): boolean => /\bvi\.(stub|useFake)|runInProcess/.test(read(file));
+/**
+ * Returns whether a file changes the environment, or imports a copy of the repository. A shared module can keep what it has read
+ * from the environment, and another file's stage loader would redirect the imports of the copy.
+ */
+const needsOwnModules = (file: string): boolean =>
+  /\bvi\.(stub|useFake)|runInProcess|\bimport\(join\(/.test(read(file));
 
 /** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
 const purePackageFilters = (): string[] =>
