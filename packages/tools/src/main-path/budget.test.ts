@@ -1,4 +1,5 @@
 /** Tests that the main path stays small enough for a weekend. */
+// @module-tag house-rules
 
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { readPage } from '@weekend/book/pages';

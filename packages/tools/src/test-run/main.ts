@@ -12,6 +12,7 @@ interface Options {
   rest?: true | Part;
   changed?: string;
   release: boolean;
+  houseRules?: true;
   skips: boolean;
   maySkip?: string[];
 }
@@ -29,6 +30,7 @@ const command: Command = new Command('npm test --')
       .conflicts('all'),
   )
   .option('--no-release', 'Leave out the second tier: the tests with the tag `release`')
+  .option('--house-rules', 'Add the house rules, such as complete Japanese and the limits on words')
   .option('--no-skips', 'Count a skipped test as a failure')
   .addOption(
     new Option('--may-skip <tags...>', 'With --no-skips: allow skipping the tests with these tags').choices(
@@ -41,11 +43,12 @@ const options = command.opts<Options>();
 const parts = chooseParts(options);
 const isQuick = parts.join() === 'quick';
 const files = options.changed === undefined ? findTestFiles() : selectFiles(options.changed);
+const excludedTags = [...(options.release ? [] : ['release']), ...(options.houseRules ? [] : ['house-rules'])];
 const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, cause }) => [tag, cause]));
 const allowedCauses = options.maySkip?.flatMap((tag) => causes.get(tag) ?? []);
 
 console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
-const lists = planSteps(parts, files, { isComplete: options.changed === undefined, hasSecondTier: options.release });
+const lists = planSteps(parts, files, { isComplete: options.changed === undefined, excludedTags });
 const reports = (await Promise.all(lists.map(runInOrder))).flat();
 const results = reports.flatMap((report) => report.results);
 console.log(`\n${formatSlowest(reports.flatMap(({ durations }) => durations))}\n`);
@@ -74,7 +77,7 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   const all: StepReport[] = [];
   for (const step of steps) {
     const start = performance.now();
-    const report = await runStep(step, causes, options.release);
+    const report = await runStep(step, causes, excludedTags);
     const results = options.skips
       ? report.results
       : report.results.map((result) => failIfSkipped(result, allowedCauses));

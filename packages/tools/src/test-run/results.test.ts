@@ -20,7 +20,7 @@ const resultsOf = (status: string, ...assertionResults: ReturnType<typeof one>[]
   resultsOfFile(
     { name: join(root, 'a.ts'), startTime: 0, endTime: 1, status, message: 'cannot load', assertionResults },
     new Map([['docker', 'no Docker']]),
-    true,
+    [],
   );
 
 test('the summary has one line per cause, and ends with the failures and the totals', () => {
@@ -62,6 +62,6 @@ test('a test of the second tier counts as skipped only if this tier runs', () =>
   const assertionResults = [one('skipped', ['release']), one('skipped', ['docker'])];
   const report = { name: 'a.ts', startTime: 0, endTime: 1, status: 'passed', message: '', assertionResults };
   const causes = new Map([['docker', 'no Docker']]);
-  expect(resultsOfFile(report, causes, false)).toMatchObject([{ kind: 'skipped', cause: 'no Docker' }]);
-  expect(resultsOfFile(report, causes, true)).toMatchObject([{ kind: 'skipped' }, { kind: 'skipped' }]);
+  expect(resultsOfFile(report, causes, ['release'])).toMatchObject([{ kind: 'skipped', cause: 'no Docker' }]);
+  expect(resultsOfFile(report, causes, ['house-rules'])).toMatchObject([{ kind: 'skipped' }, { kind: 'skipped' }]);
 });

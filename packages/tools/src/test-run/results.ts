@@ -30,11 +30,11 @@ const maxReasonLines = 20;
 export function resultsOfFile(
   report: FileReport,
   causes: ReadonlyMap<string, string>,
-  hasSecondTier: boolean,
+  excludedTags: readonly string[],
 ): Result[] {
   const file = relative(root, report.name);
   // Vitest reports the tests that a filter has left out as skipped.
-  const selected = report.assertionResults.filter(({ tags }) => hasSecondTier || !tags.includes('release'));
+  const selected = report.assertionResults.filter(({ tags }) => !tags.some((tag) => excludedTags.includes(tag)));
   const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
     const name = `${file}: ${fullName}`;
     if (status === 'passed') return { kind: 'passed' };

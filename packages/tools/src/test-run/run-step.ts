@@ -33,11 +33,11 @@ export interface StepReport {
   readonly durations: readonly Duration[];
 }
 
-/** Resolves to the results of the step. For `causes` and `hasSecondTier`, see `resultsOfFile`. */
+/** Resolves to the results of the step. For `causes` and `excludedTags`, see `resultsOfFile`. */
 export async function runStep(
   step: Step,
   causes: ReadonlyMap<string, string>,
-  hasSecondTier: boolean,
+  excludedTags: readonly string[],
 ): Promise<StepReport> {
   const path = join(root, '.results', step.name.replaceAll(' ', '-'));
   const [logFile, reportFile] = [`${path}.log`, `${path}.json`];
@@ -59,7 +59,7 @@ export async function runStep(
   }
 
   const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
-  const results = files.flatMap((file) => resultsOfFile(file, causes, hasSecondTier));
+  const results = files.flatMap((file) => resultsOfFile(file, causes, excludedTags));
   if (exitCode === 0 && step.kind === 'script')
     results.push(...resultsOfScript(step.name, readFileSync(logFile, 'utf8')));
   if (exitCode !== 0 && !results.some(({ kind }) => kind === 'failed')) {

@@ -4,7 +4,7 @@ import { findTestFiles } from './test-files.ts';
 
 const files = findTestFiles();
 const contentsOf = (parts: readonly Part[], hasSecondTier = true) =>
-  planSteps(parts, files, { isComplete: true, hasSecondTier })
+  planSteps(parts, files, { isComplete: true, excludedTags: hasSecondTier ? [] : ['release'] })
     .flat()
     .flatMap((step) => (step.kind === 'tests' ? step.files : step.script));
 
@@ -27,4 +27,10 @@ test('the first tier leaves out a file of the second tier, but not a file with t
   expect(firstTier).not.toContain('test:nodes');
   expect(firstTier).toContain('packages/class-grader/src/attacks.system.test.ts');
   expect(contentsOf(['quick'], false)).toEqual(contentsOf(['quick']));
+});
+
+test('the long tests repeat the quick files with house rules, but no other quick file', () => {
+  expect(contentsOf(longParts)).toContain('packages/tools/src/main-path/budget.test.ts');
+  expect(contentsOf(longParts)).toContain('packages/tools/src/checks/rules.test.ts');
+  expect(contentsOf(longParts)).not.toContain('packages/tools/src/checks/manual-length.test.ts');
 });

@@ -20,16 +20,17 @@ export type Step = Program & { readonly name: string; readonly maxMinutes: numbe
 export interface Scope {
   /** Whether the long checks of the whole repository run. */
   readonly isComplete: boolean;
-  /** Whether the second tier runs: the tests with the tag `release`, and the other versions of Node.js. */
-  readonly hasSecondTier: boolean;
+  /** The tests with these tags do not run. `release` also leaves out the other versions of Node.js. */
+  readonly excludedTags: readonly string[];
 }
 
 /** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
 export function planSteps(
   parts: readonly Part[],
   files: readonly string[],
-  { isComplete, hasSecondTier }: Scope,
+  { isComplete, excludedTags }: Scope,
 ): Step[][] {
+  const hasSecondTier = !excludedTags.includes('release');
   const {
     quick = [],
     system = [],
@@ -45,7 +46,7 @@ export function planSteps(
     kind: 'tests',
     name,
     files,
-    options: [`--maxWorkers=${workers}`, ...options, ...(hasSecondTier ? [] : ['--tags-filter=!release'])],
+    options: [`--maxWorkers=${workers}`, ...options, ...excludedTags.map((tag) => `--tags-filter=!${tag}`)],
     maxMinutes: files === quickFiles ? maxMinutes.quick : maxMinutes[hasSecondTier ? 'bothTiers' : 'firstTier'],
   });
   const inPart = <Item>(part: Part, items: readonly Item[]): readonly Item[] => (parts.includes(part) ? items : []);
@@ -54,7 +55,7 @@ export function planSteps(
     ? quick
     : inPart(
         'other',
-        quick.filter((file) => /\btags\b/.test(read(file))),
+        quick.filter((file) => /\btags\b|@module-tag/.test(read(file))),
       );
   const longChecks = [
     script('unused code', 'unused'),

@@ -18,21 +18,20 @@ import { sleeps } from './sleeps.ts';
 import { todos } from './todos.ts';
 import { untranslatedMessages } from './untranslated-messages.ts';
 
+/** The rules that a teacher's own course need not follow. */
+export const houseRules = [citations, folderSize, manualLength, plainLanguage, untranslatedMessages];
+
 export const rules = [
+  ...houseRules,
   descriptions,
   disabledChecks,
-  citations,
-  folderSize,
   headers,
   machineSpecificPaths,
-  manualLength,
   pinned,
-  plainLanguage,
   readme,
   releaseVersion,
   rootFiles,
   rootScripts,
-  untranslatedMessages,
   scripts,
   sleeps,
   todos,
