@@ -73,7 +73,7 @@ export const en = {
     'late-heartbeat': 'A delayed heartbeat of {from} reaches {to}.',
     'late-vote': 'The vote request of {from} for term {term} reaches {to} late.',
     'late-ping': 'The delayed ping of {from} reaches {to}.',
-    'late-snapshot': 'The delayed snapshot of term {term} reaches {to}.',
+    'late-snapshot': 'The snapshot sent in term {term} reaches {to} late.',
     again: 'A message of {from} reaches {to} a second time.',
     'again-part': 'Part {part} reaches {to} a second time.',
     'vote-yes': '{to} vote{s} for {from}.',

@@ -74,7 +74,7 @@ export const ja: typeof en = {
     'late-heartbeat': '{from} のハートビートが遅れて {to} に届きます。',
     'late-vote': '{from} のターム {term} の投票依頼が、遅れて {to} に届きます。',
     'late-ping': '{from} の ping が遅れて {to} に届きます。',
-    'late-snapshot': 'ターム {term} のスナップショットが遅れて {to} に届きます。',
+    'late-snapshot': 'ターム {term} で送ったスナップショットが遅れて {to} に届きます。',
     again: '{from} のメッセージがもう一度 {to} に届きます。',
     'again-part': '部分 {part} がもう一度 {to} に届きます。',
     'vote-yes': '{to} が {from} に投票します。',

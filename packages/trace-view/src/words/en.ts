@@ -10,8 +10,11 @@ export const messages = {
   'pre-vote-granted': ['{from} grants a pre-vote to {to} in term {term}', 'pre-vote granted, term {term}'],
   'pre-vote-refused': ['{from} refuses a pre-vote for {to} in term {term}', 'pre-vote refused, term {term}'],
   heartbeat: ['In term {term}, {from} sends a heartbeat to {to}', 'heartbeat, term {term}'],
-  entry: ['In term {term}, {from} sends entry {first} to {to}', 'entry {first}, term {term}'],
-  entries: ['In term {term}, {from} sends entries {first}–{last} to {to}', 'entries {first}–{last}, term {term}'],
+  entry: ['In term {term}, {from} sends entry {first} to {to}', 'entry {first}, sent in term {term}'],
+  entries: [
+    'In term {term}, {from} sends entries {first}–{last} to {to}',
+    'entries {first}–{last}, sent in term {term}',
+  ],
   accepted: ['In term {term}, {from} replies to {to}: accepted up to entry {index}', 'accepted up to {index}'],
   'accepted-empty': ['In term {term}, {from} replies to {to}: accepted, with matchIndex 0', 'accepted'],
   refused: ['In term {term}, {from} replies to {to}: refused', 'refused, term {term}'],

@@ -9,10 +9,10 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
   'pre-vote-granted': ['{from} がターム {term} で {to} の事前投票に賛成', '事前投票に賛成（ターム {term}）'],
   'pre-vote-refused': ['{from} がターム {term} で {to} の事前投票を拒否', '事前投票を拒否（ターム {term}）'],
   heartbeat: ['{from} がターム {term} で {to} にハートビートを送信', 'ハートビート（ターム {term}）'],
-  entry: ['{from} がターム {term} で {to} にエントリ {first} を送信', 'エントリ {first}（ターム {term}）'],
+  entry: ['{from} がターム {term} で {to} にエントリ {first} を送信', 'エントリ {first}（ターム {term} で送信）'],
   entries: [
     '{from} がターム {term} で {to} にエントリ {first}〜{last} を送信',
-    'エントリ {first}〜{last}（ターム {term}）',
+    'エントリ {first}〜{last}（ターム {term} で送信）',
   ],
   accepted: ['{from} がターム {term} で {to} に返信：エントリ {index} まで受理', '{index} まで受理'],
   'accepted-empty': ['{from} がターム {term} で {to} に返信：受理、matchIndex は 0', '受理'],

@@ -16,6 +16,20 @@ test('a message has a sentence, details and a label', () => {
   );
 });
 
+test.for([
+  [1, 'en', 'entry 1, sent in term 4', 'entry term 2'],
+  [2, 'en', 'entries 1–2, sent in term 4', 'entry terms [2, 2]'],
+  [1, 'ja', 'エントリ 1（ターム 4 で送信）', 'エントリのターム 2'],
+  [0, 'en', 'heartbeat, term 4', ''],
+] as const)(
+  '%i entries of term 2 keep their term in a message of term 4 (%s)',
+  ([length, language, label, details]) => {
+    const entries = Array.from({ length }, () => ({ term: 2 }));
+    const message = { kind: 'AppendEntries', term: 4, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
+    expect(describeMessage({ from: 'n3', to: 'n1', message }, language)).toMatchObject({ label, details });
+  },
+);
+
 test('an empty session and an empty value are visible', () => {
   const message = { kind: 'Request', id: { session: '', seq: 1 }, ask: { kind: 'put', key: 'x', value: '' } };
   expect(describeEvent({ kind: 'drop', why: 'lost', id: 1, from: 'c1', to: 'n1', message }, 'en')).toBe(

@@ -13,6 +13,7 @@ export const frame = {
   cutBoth: (one: string, other: string) => `The link between ${one} and ${other} is broken.`,
   cutOneWay: (from: string, to: string) => `The link from ${from} to ${to} is broken.`,
   withTerm: (label: string, term: number) => `${label} (term ${term})`,
+  sentInTerm: (label: string, term: number) => `${label} (sent in term ${term})`,
   late: (label: string) => `late: ${label}`,
   again: (label: string) => `again: ${label}`,
 

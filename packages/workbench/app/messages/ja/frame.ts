@@ -14,6 +14,7 @@ export const frame: Words['frame'] = {
   cutBoth: (one, other) => `${one} と ${other} の間のリンクが切れています。`,
   cutOneWay: (from, to) => `${from} から ${to} へのリンクが切れています。`,
   withTerm: (label, term) => `${label}（ターム ${term}）`,
+  sentInTerm: (label, term) => `${label}（ターム ${term} で送信）`,
   late: (label) => `遅延：${label}`,
   again: (label) => `重複：${label}`,
 
