@@ -15,8 +15,10 @@ import { paragraph } from './story-lines.ts';
 
 export interface WhyReport {
   lines: string[];
+  /** The parts of `lines` that give the answer. */
+  keyParts: string[][];
   /** Names the command to run next. */
-  next?: string;
+  next: string;
   json: object;
   /** Whether the report is about a mistake in the student's file. */
   hasMistake: boolean;
@@ -34,10 +36,13 @@ export function explainRules(stage: Stage, file: string, grade: Grade): WhyRepor
   ];
   const rules = shown.map(({ id }) => ({ milestone: id, prevents: describePrevented(stage.name, id, 'en') }));
   const json = { milestone: failed?.id, mistake: failed?.failure?.mistake, rules };
-  if (!failed)
-    return { lines: [...paragraph(t('why-rules'), ''), '', ...shown.flatMap(ruleLines)], json, hasMistake: false };
+  if (!failed) {
+    const lines = [...paragraph(t('why-rules'), ''), '', ...shown.flatMap(ruleLines)];
+    const next = t('why-next-grade', { command: commandFor('grade', stage, file) });
+    return { lines, keyParts: [paragraph(t('why-rules-above'), '')], next, json, hasMistake: false };
+  }
   const scene = sceneOfStep(grade, stepOf(readTask(stage), failed.id)?.milestones ?? [], language());
   const sceneLines = sectionsOf(scene, true).flatMap(({ lines }) => (lines.length > 0 ? ['', ...lines] : []));
   const next = t('why-next', { command: commandFor('grade', stage, file) });
-  return { lines: [...ruleLines(failed), ...sceneLines], next, json, hasMistake: true };
+  return { lines: [...ruleLines(failed), ...sceneLines], keyParts: [ruleLines(failed)], next, json, hasMistake: true };
 }

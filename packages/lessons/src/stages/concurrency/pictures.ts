@@ -76,10 +76,14 @@ export async function runTasks(
     bars.push({ from: world.now, to: world.now + duration, text: `${duration} ms`, colour: taskColours[i] ?? 'grey' });
     await world[spend](duration);
   });
-  await world.run(async () => run(tasks));
+  await runToEnd(world, async () => run(tasks));
   const result = Math.max(0, ...rows.flatMap(({ bars }) => bars.map(({ to }) => to)));
   return { group: { title, rows, ...(result > 0 && { result: `${result} ms` }) }, result };
 }
+
+/** Also lets the operations finish that the student's code has started without `await`. */
+const runToEnd = (world: VirtualWorld, main: () => Promise<unknown>): Promise<void> =>
+  world.run(() => main().then(() => world.wait(tasksEnd)));
 
 const accessMs = 10;
 
@@ -103,6 +107,6 @@ export async function incrementTwice(
       bars.push({ from: world.now - accessMs, to: world.now, text: `write ${value}`, colour: 'orange' });
     },
   });
-  await world.run(() => Promise.all(rows.map(({ bars }) => increment(cellOf(bars), lock))));
+  await runToEnd(world, () => Promise.all(rows.map(({ bars }) => increment(cellOf(bars), lock))));
   return { group: { title, rows, result: `cell = ${stored}` }, result: Number(stored) };
 }
