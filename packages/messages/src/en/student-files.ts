@@ -18,7 +18,7 @@ export const studentFilesWords = {
   'comparison-your-column': 'Your code',
   'comparison-solution-column': 'Solution',
   'comparison-by-line':
-    'Cannot split the file into its functions. It may have a syntax error. These are the lines that differ from the full solution:',
+    'Cannot split the file into its functions. It may have a syntax error. The comparison with the full solution is line by line.',
   'no-file': 'Cannot {attempt}: {file} does not exist.',
   'no-pass': 'Cannot diff {stage}: none of your versions has earned points yet. Pass a milestone first.',
   'no-reference':

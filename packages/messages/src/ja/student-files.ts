@@ -18,7 +18,7 @@ export const studentFilesWords = {
   'comparison-your-column': 'あなたのコード',
   'comparison-solution-column': '模範解答',
   'comparison-by-line':
-    'ファイルを関数に分けられません。構文エラーがあるかもしれません。完成版の模範解答と異なる行を示します：',
+    'ファイルを関数に分けられません。構文エラーがあるかもしれません。完成版の模範解答と行ごとに比べています。',
   'no-file': '{attempt}できません：{file} がありません。ステージのファイルが必要です。',
   'no-pass':
     '{stage} の差分を出せません：点を取ったバージョンがまだありません。"grade" か "watch" でマイルストーンに合格したバージョンが必要です。',

@@ -126,7 +126,7 @@ export const mistakes = {
     hint: 'Which `return` gives back `a` or `b` without a copy?',
   }),
   'wrong-model': ({ found, expected, reason }: Compared & { reason?: NotCausal }) => ({
-    found: `The test called \`strongestModel\` with the history below. \`strongestModel\` returned ${found}.`,
+    found: `The test called \`strongestModel\` with the listed history. \`strongestModel\` returned ${found}.`,
     expected: `"${expected}". ${reason ? `The history is not causal. ${notCausal(reason)}` : modelReasons[expected]}`,
     ...(/causal|eventual/.test(found) &&
       /causal|eventual/.test(expected) && {
@@ -134,7 +134,7 @@ export const mistakes = {
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }: Verdict) => ({
-    found: `The test called \`isLinearizable\` with the history below. \`isLinearizable\` returned ${found}.`,
+    found: `The test called \`isLinearizable\` with the listed history. \`isLinearizable\` returned ${found}.`,
     expected: `${expected}, because ${because(reason ?? (expected ? 'some-order' : 'no-order'))}.`,
     ...hintFor(reason, hints),
     ...(operations > 32 && {

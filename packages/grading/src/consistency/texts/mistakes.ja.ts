@@ -127,7 +127,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       }),
   }),
   'wrong-verdict': ({ found, expected, operations, reason }) => ({
-    found: `\`isLinearizable\` に下の履歴を渡すと、${found} を返しました。`,
+    found: `\`isLinearizable\` に一覧の履歴を渡すと、${found} を返しました。`,
     expected: `${expected} を返します。${because(reason ?? (expected ? 'some-order' : 'no-order'))}。`,
     ...hintFor(reason, hints),
     ...(operations > 32 && {

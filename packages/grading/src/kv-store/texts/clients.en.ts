@@ -187,7 +187,7 @@ export const clients = {
     hint: 'When does your state machine remove a session, or consider it unknown?',
   }),
   'not-linearizable': () => ({
-    found: 'The replies to the requests below contradict each other.',
+    found: 'The replies to the listed requests contradict each other.',
     expected:
       'the cluster replies like a single store that executes each request at most once, at one moment between the request and its reply. A write with the reply `unknown` may also be executed later.',
     hint: 'Which reply in the events contradicts the others? Look for an outdated read, a write that was executed twice, or a write that was confirmed but never committed.',
