@@ -9,6 +9,7 @@ import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize } from '@weekend/workshop/terminal/text';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { forgetBegunSteps } from '@weekend/workshop/workspace/stored-start';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
@@ -20,8 +21,10 @@ export function reset(
   const stage = findStage(word, t('do-run', { command: 'reset' }), 'own-file');
   const file = at.studentFile(stage);
   const originalText = at.originalStub(stage);
-  const changed = readTextIfExists(file) !== originalText;
+  const text = readTextIfExists(file);
+  const changed = text !== originalText;
   try {
+    forgetBegunSteps(at, stage, text ?? '');
     if (changed) recordStep(at, `reset ${stage.name}`, [{ file, text: originalText }]);
   } catch (error) {
     const attempt = t('do-run', { command: `reset ${stage.name}` });

@@ -58,6 +58,7 @@ export async function openDesk(files: Record<string, string> = {}, backend: Part
       translateGrade: (grade) => grade,
       translateSentence: (_stage, sentence) => sentence,
       stages: () => [stageCard],
+      beginStep() {},
       closeEnding: async () => ({ ok: true, message: '' }),
       grade: async () => grade,
       hint: () => undefined,

@@ -54,6 +54,8 @@ routes.get('/grade/:stage', async (c) => {
   return c.json({ ...standing, grade: grade && (await grader()).lastGrade(grade.stage) });
 });
 routes.post('/grade/:stage', async (c) => {
+  const begin = c.req.query('begin');
+  if (begin) await (await grader()).beginStep(c.req.param('stage'), begin);
   void grades.start(c.req.param('stage'), 'asked');
   send('code', await listCode());
   return c.json({ ok: true, message: '' }, 202);

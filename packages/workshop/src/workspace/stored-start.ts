@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import type { Grade } from '../grade.ts';
 import { isSameFile } from '../paths.ts';
 import { findStage, type Stage, stubFile } from '../stages.ts';
-import { parseStart, type StepStart, serializeNextStart } from '../step-start.ts';
+import { parseStart, type StepStart, serializeNextStart, serializeStart, withBegunStep } from '../step-start.ts';
 import { functionsOf } from '../steps.ts';
 import { readTask } from '../task.ts';
-import { tryRead, writeFileAtomic } from './atomic-file.ts';
+import { tryRead, withLock, writeFileAtomic } from './atomic-file.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 const fileOf = ({ home }: WorkspacePaths, { name }: Stage): string => join(home, 'steps', `${name}.json`);
@@ -32,5 +32,21 @@ export const loadStub = async (stage: Stage): Promise<string> => workspacePaths.
 
 export function saveStart(at: WorkspacePaths, grade: Grade, text: string): void {
   const stage = findStage(grade.stage, grade.stage);
-  writeFileAtomic(fileOf(at, stage), serializeNextStart(stage, readStart(at, stage, text), grade, text));
+  updateStart(at, stage, text, (start) => serializeNextStart(stage, start, grade, text));
 }
+
+/** Stores that the student has asked for the report of the milestone `id`. */
+export function beginStep(at: WorkspacePaths, stage: Stage, id: string): void {
+  try {
+    updateStart(at, stage, tryRead(at.studentFile(stage)), (start) => serializeStart(withBegunStep(start, id)));
+  } catch {
+    // A full disk must not hide the report. `saveGrade` reports that the progress cannot be stored.
+  }
+}
+
+/** Keeps the reached step of the file `text`, because `undo` can restore this file. */
+export const forgetBegunSteps = (at: WorkspacePaths, stage: Stage, text: string): void =>
+  updateStart(at, stage, text, (start) => serializeStart({ ...start, passed: [], begun: [] }));
+
+const updateStart = (at: WorkspacePaths, stage: Stage, text: string, toJson: (start: StepStart) => string): void =>
+  withLock(at.home, () => writeFileAtomic(fileOf(at, stage), toJson(readStart(at, stage, text))));
