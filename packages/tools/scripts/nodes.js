@@ -1,6 +1,6 @@
 // Runs `npm run test:nodes`: checks that equal seeds produce equal output on the oldest and the newest supported Node. Runs the
 // same grades with each version and compares the output. Downloads both versions, because a normal installation does not
-// contain them.
+// contain them. Each version must also start the sandbox of `class grade`.
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -15,9 +15,12 @@ import { bringNode } from './bring-node.js';
 const versions = ['22.23.2', '26.10.0'];
 
 const account = join(root, 'packages', 'tools', 'src', 'node-versions', 'compare-node-versions.ts');
+const sandbox = join(root, 'packages', 'class-grader', 'testing', 'start-sandbox-main.ts');
 
-const accountOf = async (node) => {
-  const args = ['--disable-warning=ExperimentalWarning', account];
+const accountOf = async (node) => (await outputOf(node, sandbox)) + (await outputOf(node, account));
+
+const outputOf = async (node, program) => {
+  const args = ['--disable-warning=ExperimentalWarning', program];
   const { stdout } = await promisify(execFile)(node, args, { cwd: root, maxBuffer: 2 ** 28 });
   return stdout;
 };

@@ -21,7 +21,7 @@ export interface BaseImage {
 export async function findBaseImage(docker: Docker, attempt: string): Promise<BaseImage> {
   if (await isLocal(docker, usualBase)) return { name: usualBase };
   const node = findLocalNode();
-  const localBaseImage = `raft-weekend-base:${node.version}`;
+  const localBaseImage = nameReplacement(node.version);
   if (await isLocal(docker, localBaseImage)) return { name: localBaseImage };
   if (await isOffered(docker, usualBase)) return { name: usualBase };
   await refuseOtherMachines(docker, attempt);
@@ -29,16 +29,32 @@ export async function findBaseImage(docker: Docker, attempt: string): Promise<Ba
   return { name: localBaseImage, done: t('engine-own-base', { usual: usualBase, own: localBaseImage }) };
 }
 
+/** Returns an image with exactly this version of Node.js, or `undefined` if the engine has none and cannot pull one. */
+export async function findExactImage(
+  docker: Docker,
+  version: string,
+  report: (line: string) => void,
+): Promise<BaseImage | undefined> {
+  const image = `node:${version}-slim`;
+  for (const name of [image, nameReplacement(version)]) if (await isLocal(docker, name)) return { name };
+  if (!(await isOffered(docker, image))) return undefined;
+  report(t('engine-pulls', { image }));
+  return (await succeeds(pull(docker, image))) ? { name: image } : undefined;
+}
+
+const nameReplacement = (version: string): string => `raft-weekend-base:${version}`;
+
+const pull = async (docker: Docker, name: string): Promise<void> => waitForDocker(docker, await docker.pull(name));
+
 const isLocal = (docker: Docker, name: string): Promise<boolean> => succeeds(docker.getImage(name).inspect());
 
 /** Asks the registry for the image, which the build then downloads. Podman has no route for this question, so it pulls the image. */
 async function isOffered(docker: Docker, name: string): Promise<boolean> {
-  const pull = async (): Promise<void> => waitForDocker(docker, await docker.pull(name));
   try {
     await docker.getImage(name).distribution();
     return true;
   } catch (error) {
-    return (error as { statusCode?: number }).statusCode === 404 && succeeds(pull());
+    return (error as { statusCode?: number }).statusCode === 404 && succeeds(pull(docker, name));
   }
 }
 
