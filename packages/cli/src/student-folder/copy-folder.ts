@@ -8,3 +8,9 @@ export function copyFolder(root: string, name: string, targetFolder: string): vo
     !path.endsWith(join(sep, 'exercises', 'own')) && !/^(mentor|node_modules|[.].+)$/.test(basename(path));
   cpSync(join(root, name), join(targetFolder, name), { recursive: true, filter: isForStudents });
 }
+
+/** Leaves out the mentor's settings, which contain the path of their Node.js. The student's `npm start` writes its own. */
+export function copyEditorFiles(root: string, targetFolder: string): void {
+  const filter = (path: string): boolean => basename(path) !== 'settings.json';
+  cpSync(join(root, '.vscode'), join(targetFolder, '.vscode'), { recursive: true, filter });
+}

@@ -13,8 +13,7 @@ import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { setEditorNode } from '../../bootstrap/editor-node.js';
-import { copyFolder } from './copy-folder.ts';
+import { copyEditorFiles, copyFolder } from './copy-folder.ts';
 import { copyPackages } from './copy-packages.ts';
 import { withCourse } from './course-readme.ts';
 import { writeManifests } from './manifests.ts';
@@ -25,7 +24,6 @@ const rootFiles = [
   '.devcontainer',
   '.dockerignore',
   '.gitattributes',
-  '.vscode',
   'LICENSE',
   'exercises/.prettierrc',
   'generate-compose.ts',
@@ -39,7 +37,7 @@ const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
   const course = await loadCourse();
   for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
-  setEditorNode(targetFolder, undefined);
+  copyEditorFiles(root, targetFolder);
   cpSync(ownFiles, targetFolder, { recursive: true });
   writeCourseFiles(targetFolder, course);
   copyFolder(root, 'exercises', targetFolder);
