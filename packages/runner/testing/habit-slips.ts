@@ -107,6 +107,7 @@ export const names: Slip[] = [
   ['foreign', 'for (const [i, n] of «enumerate(numbers)») return i + n;', 10],
   ['other-name', 'return «self.currentTerm»;', 3],
   ['other-name', '«votedFor» = from; return state.votedFor;', 'n2'],
+  ['other-name', '«votedFor = from;\nreturn votedFor;»', 'n2', 'state.votedFor = from; return state.votedFor;'],
   ['other-name', 'return { «currentTerm» };', { currentTerm: 3 }],
   ['foreign', 'return «state.peers.contains(from)»;', true],
   ['foreign', 'return «state.log.length()»;', 2],
