@@ -24,7 +24,12 @@ const read = (pattern: string): Document[] =>
     .sort()
     .map((path) => ({ path: path.replaceAll(sep, '/'), text: readFileSync(join(root, path), 'utf8') }));
 
-export const documents: readonly Document[] = ['*.md', 'exercises/[0-9]*/*.md', 'docs/**/*.md'].flatMap(read);
+export const documents: readonly Document[] = [
+  '*.md',
+  'exercises/[0-9]*/*.md',
+  'docs/**/*.md',
+  'packages/grading/README.md',
+].flatMap(read);
 
 /** The documents, the READMEs of the starter and the kit, and the hints of each stage. */
 export const pages: readonly Document[] = [
