@@ -11,13 +11,23 @@ import { t } from '@weekend/messages/t';
 import { displayWidth } from '@weekend/workshop/terminal/text';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { weekend } from '@weekend/workshop/testing/weekend';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { applyGlobalFlags } from './program/global-flags.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
-test('both languages have the same keys, and all placeholders are replaced', () => {
+test('both languages have the same keys', { tags: ['house-rules'] }, () => {
   expect(Object.keys(ja)).toEqual(Object.keys(en));
+});
+
+test('a message without a translation appears in English', () => {
+  Object.assign(en, { added: 'Ask {name}.' });
+  onTestFinished(() => void Reflect.deleteProperty(en, 'added'));
+  vi.stubEnv('WEEKEND_LANG', 'ja');
+  expect(Reflect.apply(t, undefined, ['added', { name: 'Kim' }])).toBe('Ask Kim.');
+});
+
+test('all placeholders are replaced', () => {
   expect(t('points', { earned: 3, possible: 10 })).toBe('3 of 10 points');
   vi.stubEnv('WEEKEND_LANG', 'ja');
   expect(t('points', { earned: 3, possible: 10 })).toBe('10 点中 3 点');

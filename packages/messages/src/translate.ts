@@ -10,6 +10,7 @@ const templates: Record<Language, Record<string, string>> = {
   en: { ...eventTexts.en, ...en },
   ja: {
     ...eventTexts.ja,
+    ...en,
     ...(ja satisfies Translation<Omit<typeof en, 'compiler-message'>, typeof ja>),
     'compiler-message': '{japanese}',
   },

@@ -27,7 +27,7 @@ async function registeredCommands(name: string): Promise<Command[]> {
 }
 
 describe.each([...commandNames, 'weekend'])('%s --help', (name) => {
-  test('describes each command, argument and option in Japanese', async () => {
+  test('describes each command, argument and option in Japanese', { tags: ['house-rules'] }, async () => {
     for (const command of await registeredCommands(name)) {
       const texts = [
         command.description(),
@@ -87,7 +87,7 @@ function descriptionColumn(line: string): number | undefined {
   return term === undefined ? undefined : displayWidth(term);
 }
 
-test('only commands and names are the same in both languages', () => {
+test('only commands and names are the same in both languages', { tags: ['house-rules'] }, () => {
   const japaneseBy: Readonly<Record<string, string>> = ja;
   const untranslatedKeys = Object.entries(en).flatMap(([key, text]) => (japaneseBy[key] === text ? [text] : []));
   expect(untranslatedKeys.filter((text) => !isTyped(text.replaceAll(/[{}]/g, '')))).toEqual([]);

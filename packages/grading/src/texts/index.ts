@@ -9,7 +9,8 @@ import { stepNotes as enNotes } from './steps.en.ts';
 import { stepNotes as jaNotes } from './steps.ja.ts';
 import type { Language, MilestoneText, Mistake, MistakeText, MistakeTexts } from './texts.ts';
 
-const shared: Readonly<Record<Language, MistakeTexts>> = { en: { ...en, ...enNotes }, ja: { ...ja, ...jaNotes } };
+const english: MistakeTexts = { ...en, ...enNotes };
+const shared: Readonly<Record<Language, MistakeTexts>> = { en: english, ja: { ...english, ...ja, ...jaNotes } };
 
 export {
   dependsOnDesign,

@@ -1,10 +1,13 @@
-/** Tests the text catalogues. Leaves out what the compiler checks: missing texts, ids and values. */
+/** Tests the text catalogues. Leaves out what the compiler checks: unknown ids and wrong values. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, expectTypeOf, test } from 'vitest';
 import { listFilesBelow } from '../files/list-folder.ts';
+import { describeStage, type Stage } from '../stage-definition.ts';
 import { builtInStages, stages } from '../stages.ts';
+import { commonEvents } from './events.ts';
 import { formatMistake, milestoneText, mistakeText } from './index.ts';
+import type { MistakesTranslation } from './texts.ts';
 
 const japanese = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Han}]/u;
 
@@ -35,13 +38,27 @@ describe.each(stages)('$name', ({ points, texts: { en, ja } }) => {
   });
 });
 
-describe.each(builtInStages)('$name', ({ texts: { en, ja } }) => {
+describe.each(builtInStages)('$name', { tags: ['house-rules'] }, ({ texts: { en, ja } }) => {
   test.each(Object.keys(en.milestones))('%s has three different hints in each language', (id) => {
     const [english, translated] = [en.milestones[id], ja.milestones[id]];
     expect([new Set(english?.hints).size, new Set(translated?.hints).size]).toEqual([3, 3]);
     for (const text of english?.hints ?? []) expect(text).not.toMatch(japanese);
     for (const text of [translated?.title, ...(translated?.hints ?? [])]) expect(text).toMatch(japanese);
   });
+});
+
+test('each common event has a translation', { tags: ['house-rules'] }, () => {
+  expect(Object.entries(commonEvents.en).filter(([id, text]) => Reflect.get(commonEvents.ja, id) === text)).toEqual([]);
+});
+
+test('a translation may leave out a mistake, but may not use other values', () => {
+  const english = { late: ({ term }: { term: number }) => ({ found: `Term ${term}.`, expected: '' }) };
+  type Japanese = MistakesTranslation<typeof english>;
+  expectTypeOf({}).toExtend<Japanese>();
+  expectTypeOf({ late: ({ node }: { node: string }) => ({ found: node, expected: '' }) }).not.toExtend<Japanese>();
+  const { texts, ...stage } = builtInStages[0] as Stage;
+  const { ja } = describeStage({ ...stage, texts: { en: { ...texts.en, mistakes: english }, ja: texts.ja } }).texts;
+  expect(ja.mistakes).toEqual({ ...texts.ja.mistakes, ...english });
 });
 
 test('a milestone is also found by its former id', () => {
@@ -63,10 +80,14 @@ test('the text of a mistake has one sentence about the code and one about the ru
   expect(formatMistake(text, 'en')).toBe('n1 is a follower. Expected: a leader.');
 });
 
-test.each(builtInStages)('the hints of $name end with an instruction, and need no paper', ({ texts }) => {
-  const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
-  for (const { hints } of required) {
-    expect(hints[2]).not.toContain('?');
-    expect(hints.join(' ')).not.toMatch(/Figure 2|§5/);
-  }
-});
+test.each(builtInStages)(
+  'the hints of $name end with an instruction, and need no paper',
+  { tags: ['house-rules'] },
+  ({ texts }) => {
+    const required = Object.values(texts.en.milestones).filter(({ title }) => !title.startsWith('Optional'));
+    for (const { hints } of required) {
+      expect(hints[2]).not.toContain('?');
+      expect(hints.join(' ')).not.toMatch(/Figure 2|§5/);
+    }
+  },
+);

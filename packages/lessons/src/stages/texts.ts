@@ -1,5 +1,5 @@
 /** Collects the texts of all stages. */
-import type { Language } from '@weekend/grading/texts';
+import { completeTranslation, type Language } from '@weekend/protocol/language';
 import { en as concurrencyEn } from './concurrency/en.ts';
 import { ja as concurrencyJa } from './concurrency/ja.ts';
 import { en as consistencyEn } from './consistency/en.ts';
@@ -33,16 +33,16 @@ export interface StageTexts {
 }
 
 export const stageTexts: Readonly<Record<string, Readonly<Record<Language, StageTexts>>>> = {
-  concurrency: { en: concurrencyEn, ja: concurrencyJa },
-  consistency: { en: consistencyEn, ja: consistencyJa },
-  election: { en: electionEn, ja: electionJa },
-  'log-replication': { en: logReplicationEn, ja: logReplicationJa },
-  'kv-store': { en: kvStoreEn, ja: kvStoreJa },
-  'log-store': { en: logStoreEn, ja: logStoreJa },
-  snapshots: { en: snapshotsEn, ja: snapshotsJa },
-  membership: { en: membershipEn, ja: membershipJa },
-  gossip: { en: gossipEn, ja: gossipJa },
-  coordinates: { en: coordinatesEn, ja: coordinatesJa },
-  'secret-sharing': { en: secretSharingEn, ja: secretSharingJa },
-  scheduling: { en: schedulingEn, ja: schedulingJa },
+  concurrency: { en: concurrencyEn, ja: completeTranslation(concurrencyEn, concurrencyJa) },
+  consistency: { en: consistencyEn, ja: completeTranslation(consistencyEn, consistencyJa) },
+  election: { en: electionEn, ja: completeTranslation(electionEn, electionJa) },
+  'log-replication': { en: logReplicationEn, ja: completeTranslation(logReplicationEn, logReplicationJa) },
+  'kv-store': { en: kvStoreEn, ja: completeTranslation(kvStoreEn, kvStoreJa) },
+  'log-store': { en: logStoreEn, ja: completeTranslation(logStoreEn, logStoreJa) },
+  snapshots: { en: snapshotsEn, ja: completeTranslation(snapshotsEn, snapshotsJa) },
+  membership: { en: membershipEn, ja: completeTranslation(membershipEn, membershipJa) },
+  gossip: { en: gossipEn, ja: completeTranslation(gossipEn, gossipJa) },
+  coordinates: { en: coordinatesEn, ja: completeTranslation(coordinatesEn, coordinatesJa) },
+  'secret-sharing': { en: secretSharingEn, ja: completeTranslation(secretSharingEn, secretSharingJa) },
+  scheduling: { en: schedulingEn, ja: completeTranslation(schedulingEn, schedulingJa) },
 };

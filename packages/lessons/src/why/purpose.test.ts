@@ -5,6 +5,7 @@ import { describePrevented, purposeOf } from './purpose.ts';
 
 test.for(builtInStages.filter(({ name }) => !isRaftStage(name)))(
   'each rule of $name says what it prevents',
+  { tags: ['house-rules'] },
   (stage) => {
     for (const { id } of stage.milestones) {
       expect(describePrevented(stage.name, id, 'en'), id).toMatch(/^[^.]+\.$/);

@@ -21,7 +21,7 @@ function samplesIn(language: string): string[] {
     .filter((code) => !fragment.test(code));
 }
 
-test('both languages show the same code', () => {
+test('both languages show the same code', { tags: ['house-rules'] }, () => {
   expect(new Set(samplesIn('ja'))).toEqual(new Set(samplesIn('en')));
 });
 

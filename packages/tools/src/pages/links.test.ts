@@ -32,7 +32,7 @@ describe.each([
       .map(({ file }) => file)
       .filter(isInLanguage);
 
-  test('two clicks reach every page of its language', () => {
+  test('two clicks reach every page of its language', { tags: ['house-rules'] }, () => {
     const reached = [readme, ...click(readme), ...click(readme).flatMap(click)];
     const all = [...texts.keys()].filter(isInLanguage);
     expect(all).toContain(`docs/mentor/${language}/06-site.md`);

@@ -16,7 +16,7 @@ const [chapter = '', japanese = ''] = ['en', 'ja'].map((language) =>
 );
 const blocks = findCodeBlocks(chapter);
 
-test('the chapter has at most 1,300 words, and the same code in both languages', () => {
+test('the chapter has at most 1,300 words, and the same code in both languages', { tags: ['house-rules'] }, () => {
   expect(chapter.match(/\S+/g)?.length).toBeLessThanOrEqual(1_300);
   expect(findCodeBlocks(japanese).map(({ code }) => code)).toEqual(blocks.map(({ code }) => code));
 });

@@ -1,4 +1,5 @@
 /** The texts of the pages in English. They define what every other language must contain. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import { beside } from './en/beside.ts';
 import { book } from './en/book.ts';
 import { cluster } from './en/cluster.ts';
@@ -29,5 +30,7 @@ export const en = {
   puzzle,
 };
 
-/** The type of the texts in every language, so that the compiler reports missing ones. */
+/** The type of the texts in every language. */
 export type Words = typeof en;
+
+export type TranslatedWords<Part extends keyof Words> = PartialTranslation<Words[Part]>;

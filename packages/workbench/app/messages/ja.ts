@@ -1,4 +1,5 @@
 /** The texts of the pages in Japanese. They use the terms of the book's glossary. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { Words } from './en.ts';
 import { beside } from './ja/beside.ts';
 import { book } from './ja/book.ts';
@@ -14,7 +15,7 @@ import { puzzle } from './ja/puzzle.ts';
 import { run } from './ja/run.ts';
 import { shell } from './ja/shell.ts';
 
-export const ja: Words = {
+export const ja: PartialTranslation<Words> = {
   shell,
   playground,
   run,

@@ -3,6 +3,7 @@
  * browser. The server is informed, because it creates grades, hints and messages.
  */
 import { batch, effect, signal } from '@preact/signals';
+import { completeTranslation } from '@weekend/protocol/language';
 import { type Language, languages } from '../../server/language.ts';
 import { readPreference, savePreference } from '../preferences.ts';
 import { en, type Words } from './en.ts';
@@ -14,7 +15,7 @@ export const words = signal<Words>(en);
 /** Loads each language only when it is needed. */
 const load: Record<Language, () => Promise<Words>> = {
   en: async () => en,
-  ja: async () => (await import('./ja.ts')).ja,
+  ja: async () => completeTranslation(en, (await import('./ja.ts')).ja),
 };
 
 const key = 'weekend-language';

@@ -4,7 +4,7 @@ import type { MistakesTranslation } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
 import { type ExpectedReply, type clients as en, type WrongRead, whyReply } from './clients.en.ts';
 
-export const clients: MistakesTranslation<typeof en> = {
+export const clients = {
   'no-reply': ({ node, request, ms, role, isRetry }) => ({
     found: `クライアントが ${node} に \`${request}\` を${isRetry ? '再送し' : '送り'}ました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
     ...missingReplies[whyReply(request, role, isRetry)],
@@ -167,7 +167,7 @@ export const clients: MistakesTranslation<typeof en> = {
     found: '返信に一貫性があるかどうかを判定できませんでした。',
     expected: '判定できる履歴になります。結果がはっきりした場合だけ、マイルストーンに合格します。',
   }),
-};
+} satisfies MistakesTranslation<typeof en>;
 
 const receivedSnapshot = (node: string): string =>
   `${node} がスナップショット（リーダーの \`state.kv.machine\` のコピー）を受け取りました。`;

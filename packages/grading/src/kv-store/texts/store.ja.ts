@@ -3,7 +3,7 @@ import type { MistakesTranslation } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
 import type { AboutKey, store as en } from './store.en.ts';
 
-export const store: MistakesTranslation<typeof en> = {
+export const store = {
   'key-missing': (about) => ({
     found: `n1 は \`${about.request}\` に返信しました。${allKeys(about.request)}返信にキー ${quote(about.key)} がありません。`,
     expected: `エントリ ${about.entry} が書き込んだので、返信にこのキーが入ります。${ignored(about)}`,
@@ -54,7 +54,7 @@ export const store: MistakesTranslation<typeof en> = {
     expected:
       '同じ数になります。フレームワークが `state.lastApplied` で数えるので、このフィールドは変更しないでください。',
   }),
-};
+} satisfies MistakesTranslation<typeof en>;
 
 const ignored = ({ ignored }: AboutKey): string =>
   ignored

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 01. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'one-after-another': {
       before: '3 つのタスクがありますが、どれも開始されません。',

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 10. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     distance: {
       before:

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 03. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'newer-term': {
       before: 'ターム 2 のメッセージが n1 に届きます。n1 はターム 1 の候補者のままです。',

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 09. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'ping-and-ack': {
       before: 'n3 がクラッシュしました。n1 は ping を送らず、一覧では n3 が alive のままです。',

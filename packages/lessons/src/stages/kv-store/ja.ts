@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 05. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'stale-reads': {
       before: 'クライアントがリーダーに `put x=A` を送りますが、どのノードにもキーは保存されません。',

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 06. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'save-and-restore': {
       before: 'ノードが n2 への投票を保存して再起動します。投票は消えています。',

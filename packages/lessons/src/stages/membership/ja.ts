@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 08. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     'current-members': {
       before: 'n1 のログには n3 の削除がありますが、n1 はまだ n3 をメンバーとして数えています。',

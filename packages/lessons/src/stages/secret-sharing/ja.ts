@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 11. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     bytes: {
       before: '200 · 100 は 1 バイトに収まりません。あなたのファイルには、まだほかの計算方法がありません。',

@@ -1,7 +1,8 @@
 /** The Japanese texts of stage 07. */
+import type { PartialTranslation } from '@weekend/protocol/language';
 import type { en } from './en.ts';
 
-export const ja: typeof en = {
+export const ja: PartialTranslation<typeof en> = {
   scenes: {
     content: {
       before: 'n1 は 3 つの書き込みを適用しましたが、スナップショットを作りません。',

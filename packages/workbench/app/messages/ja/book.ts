@@ -1,7 +1,7 @@
 /** Texts of the book page in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const book: Words['book'] = {
+export const book: TranslatedWords<'book'> = {
   chapters: '目次',
   opening: '本を開いています…',
   mentorPage: (file) =>

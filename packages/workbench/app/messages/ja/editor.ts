@@ -1,7 +1,7 @@
 /** The texts of the editor in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const editor: Words['editor'] = {
+export const editor: TranslatedWords<'editor'> = {
   file: 'ファイル',
   newFile: '新規ファイル',
   askName: '補助ファイルの名前（例：votes.ts）：',

@@ -1,7 +1,7 @@
 /** Texts of the picture of a cluster in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const frame: Words['frame'] = {
+export const frame: TranslatedWords<'frame'> = {
   roles: { leader: 'リーダー', candidate: '候補者', follower: 'フォロワー', member: 'メンバー', down: '停止' },
   oldLeader: '旧リーダー',
   rivalLeader: '⚠ リーダー',

@@ -1,7 +1,7 @@
 /** Texts of the first page in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const home: Words['home'] = {
+export const home: TranslatedWords<'home'> = {
   film: 'リーダーがクラッシュしても、データは残る',
   survived: 'リーダーはクラッシュしましたが、`x=A` は失われていません。',
   title: '分散データベースを壊してみる。\n次は、壊れないものを作る。',

@@ -1,7 +1,7 @@
 /** Texts of the pictures of a stage in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const pictures: Words['pictures'] = {
+export const pictures: TranslatedWords<'pictures'> = {
   caller: '呼び出し側',
   store: 'ディスク',
   bars: { task: (number) => `タスク ${number}`, worker: (range) => `ワーカー ${range}`, operation: (text) => text },

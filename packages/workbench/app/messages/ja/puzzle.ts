@@ -1,7 +1,7 @@
 /** The texts of "Break Raft" and of "Why does this matter?" in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const puzzle: Words['puzzle'] = {
+export const puzzle: TranslatedWords<'puzzle'> = {
   name: 'Raft を壊す',
   example: 'ガイド付きの例',
   logExample: 'ログが初めてなら、先にガイド付きの例を試してください。',

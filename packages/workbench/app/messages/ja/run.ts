@@ -1,9 +1,9 @@
 /** Descriptions of a run's events in Japanese, for screen readers and for manual actions. */
 import { formatAction } from '../../../run/format-action.ts';
 import type { UserAction } from '../../../run/index.ts';
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const run: Words['run'] = {
+export const run: TranslatedWords<'run'> = {
   byHand({ action, line, done }) {
     const own = `手動：${describeAction(action)}`;
     if (!done) return `${own}（できませんでした）`;

@@ -1,7 +1,7 @@
 /** The texts around every page, and texts that several pages share, in Japanese. */
-import type { Words } from '../en.ts';
+import type { TranslatedWords } from '../en.ts';
 
-export const shell: Words['shell'] = {
+export const shell: TranslatedWords<'shell'> = {
   skip: '本文へ移動',
   pages: 'ページ',
   titles: {
