@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { type Card, tellCard } from '@weekend/lessons/cards';
-import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { searchSubmission } from '@weekend/runner/lessons/search-submission';
 import { isSealed } from '@weekend/sealed/file';
@@ -12,10 +11,10 @@ import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { isWritten } from '@weekend/workshop/grade';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize } from '@weekend/workshop/terminal/text';
 import { commandFor } from '../why/offer.ts';
 import { gradeRaftFile, type RaftFileOptions } from '../why/raft-file.ts';
-import { paragraph, storyLines } from '../why/story-lines.ts';
+import { paragraph } from '../why/story-lines.ts';
+import { answerLines, questionLines } from './card-lines.ts';
 
 export interface QuizOptions extends RaftFileOptions {
   seed: number;
@@ -53,62 +52,19 @@ export async function quiz(word: string, options: QuizOptions): Promise<ExitCode
   return exitCodes.passed;
 }
 
-/** Ctrl-C and Ctrl-D end the quiz. */
+/** Any line of input continues. Ctrl-C and Ctrl-D end the quiz. */
 async function askAll(cards: readonly Card[]): Promise<void> {
-  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const terminal = createInterface({ input: process.stdin, output: process.stdout, prompt: '' });
   const replies = terminal[Symbol.asyncIterator]();
-  const ask = async (prompt: string): Promise<string | undefined> => {
-    terminal.setPrompt(`  ${prompt} `);
-    terminal.prompt();
-    return (await replies.next()).value?.normalize('NFKC').trim();
+  const waitForEnter = async (prompt: string): Promise<boolean> => {
+    print(prompt);
+    return !(await replies.next()).done;
   };
   for (const card of cards) {
-    if (card !== cards[0] && (await ask(t('quiz-continue'))) === undefined) break;
     print(questionLines(card, cards).join('\n'));
-    const { options } = tellCard(card, language());
-    let reply: string | undefined;
-    do reply = await ask(t('quiz-prompt', { last: options.length }));
-    while (reply && !options[Number(reply) - 1]);
-    if (reply === undefined) break;
-    const isSame = card.harms.some((kind) => kind === options[Number(reply) - 1]?.kind);
-    print(
-      [...answerLines(card), ...(reply ? ['', ...paragraph(t(isSame ? 'quiz-same' : 'quiz-other'))] : [])].join('\n'),
-    );
+    if (!(await waitForEnter(t('quiz-prompt')))) break;
+    print(answerLines(card).join('\n'));
+    if (card !== cards.at(-1) && !(await waitForEnter(t('quiz-continue')))) break;
   }
   terminal.close();
-}
-
-function questionLines(card: Card, cards: readonly Card[]): string[] {
-  const { question, options } = tellCard(card, language());
-  const heading = t('quiz-card', { number: cards.indexOf(card) + 1, count: cards.length, question });
-  return [
-    '',
-    ...paragraph(heading, '').map((line) => colorize('bold', line)),
-    ...codeLines(card),
-    '',
-    ...options.map(({ title }, i) => `  ${i + 1}  ${title}`),
-  ];
-}
-
-/** Returns the function with the change, in the notation of a diff. */
-function codeLines({ line: changed, after, context }: Card): string[] {
-  const indent = context[0]?.text.search(/\S/) ?? 0;
-  return context.flatMap(({ line, text }, i) => {
-    const spaces = ' '.repeat(Math.min(maxIndent, Math.max(0, text.search(/\S/) - indent)));
-    const row = (sign: string, code: string): string[] =>
-      paragraph(code, `${String(line).padStart(4)} ${sign} ${spaces}`);
-    const gap = i === 1 && line > (context[0]?.line ?? 0) + 1 ? ['       …'] : [];
-    if (line !== changed) return [...gap, ...row(' ', text)];
-    return [
-      ...row('-', text).map((each) => colorize('red', each)),
-      ...(after === '' ? [] : row('+', after)).map((each) => colorize('green', each)),
-    ];
-  });
-}
-
-const maxIndent = 16;
-
-function answerLines(card: Card): string[] {
-  const { answer, setup, story, harm } = tellCard(card, language());
-  return ['', `  ${colorize('bold', t('quiz-answer', { answer }))}`, ...paragraph(setup), ...storyLines(story, harm)];
 }

@@ -6,6 +6,7 @@ import { references, solutionUrl } from '../../testing/solutions.ts';
 import { replay } from '../game/game.ts';
 import { breaksSafety } from '../game/harm.ts';
 import { type Move, parseMoves } from '../game/moves.ts';
+import { type StoredRun, storedRuns } from '../search/stored-runs.ts';
 import { makeCards, tellCard } from './cards.ts';
 import { applyChange, limitLoops, listChanges } from './changes.ts';
 import { findDecidingMove } from './deciding-move.ts';
@@ -19,8 +20,8 @@ async function load(javaScript: string): Promise<object> {
   return new Function('raft', `${body}\nreturn election;`)(raft);
 }
 
-const cardsOf = (seed: number) =>
-  makeCards({ stage: 'election', source, javaScript: stripTypeScriptTypes(source), load, references, seed, count: 2 });
+const cardsOf = (seed: number, count = 2) =>
+  makeCards({ stage: 'election', source, javaScript: stripTypeScriptTypes(source), load, references, seed, count });
 
 test('each card changes another line, and only the changed file does harm in its run', async () => {
   const cards = await cardsOf(1);
@@ -37,14 +38,22 @@ test('each card changes another line, and only the changed file does harm in its
     expect(card.context).toContainEqual({ line: card.line, text: lines[card.line - 1] });
     expect(breaksSafety(card.run.harm)).toBe(true);
     expect(play(references.election).isOver).toBe(false);
-    const { options, answer } = tellCard(card, 'ja');
+    const { options, answer, story } = tellCard(card, 'ja');
+    expect(story.flatMap(({ isDecision }, i) => (isDecision ? i : []))).toEqual([card.decidingMove]);
     expect(options.map(({ title }) => title)).toContain(answer);
   }
   expect(await cardsOf(1)).toEqual(cards);
   expect(await cardsOf(2)).not.toEqual(cards);
 });
 
-test('a card accepts each harm that its run shows', async () => {
+test('no two cards of stage 03 have the same run, and none has a read', { tags: ['release'] }, async () => {
+  const runs = (await cardsOf(1, 12)).map(({ run }) => run.moves);
+  expect(runs.length).toBeGreaterThan(5);
+  expect(runs).toEqual([...new Set(runs)]);
+  expect(runs.join()).not.toMatch(/get|list/);
+});
+
+test('a card lists each harm that its run shows', async () => {
   // The only change to this text is `true` for `false`. The node then votes for any log.
   const body = 'onRequestVote(state, from, message, world) {\nreference.onRequestVote(state, from, { ...message,\n';
   const text = `export const stage = { ${body}...(false ? { lastLogTerm: Infinity } : {}) }, world); } };`;
@@ -78,6 +87,17 @@ test('the second vote of a node is the deciding move, although the second leader
   const setup = { size: 5, seed: 1 };
   expect(replay(changed, setup, moves).harm?.kind).toBe('two-leaders');
   expect(findDecidingMove('election', changed, references, { setup, moves })).toBe(3);
+});
+
+test('in Figure 8, the first commit of an old entry is the deciding move', () => {
+  const run = storedRuns.find(({ id }) => id === 'figure-8') as StoredRun;
+  const changed = run.removeRule(references);
+  const move = findDecidingMove('log-replication', changed, references, run);
+  const hasCommitAfter = (count: number): boolean => {
+    const game = replay(changed, run.setup, run.moves.slice(0, count));
+    return game.nodes.some((node) => game.state(node)?.commitIndex);
+  };
+  expect([hasCommitAfter(move), hasCommitAfter(move + 1)]).toEqual([false, true]);
 });
 
 test('the changes keep parentheses and types intact', () => {

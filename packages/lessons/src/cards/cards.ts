@@ -35,7 +35,7 @@ export interface Card {
   /** The lines of the function around the changed line. Of a long function, only its first line and the nearest ones. */
   context: { line: number; text: string }[];
   run: Run;
-  /** The kinds of harm that the run shows. A prediction of any of them is right. */
+  /** The kinds of harm that the run shows. Only `--json` prints them. */
   harms: HarmKind[];
   /** The index of the move in which the changed line matters. */
   decidingMove: number;
@@ -46,19 +46,21 @@ const callsPerChange = 8_000;
 const maxMoves = 16;
 const linesAround = 7;
 
-/** Returns at most `count` cards, each for another line. The same file and seed give the same cards. */
+/** Returns at most `count` cards, each with another line and another run. The same file and seed give the same cards. */
 export async function makeCards(request: CardsRequest): Promise<Card[]> {
   const { stage, source, javaScript, load, references, seed, count } = request;
   const original = withHandlers(references, stage, await load(javaScript));
   const cards: Card[] = [];
   // At most half of the cards have the same answer, as long as there are others.
   const spare: Card[] = [];
+  const toldRuns = new Set<string>();
   for (const change of shuffle(listChanges(javaScript), new Random(seed, 'cards')).slice(0, maxChanges)) {
     if (cards.length >= count || spare.length >= 2 * count) break;
     const line = lineAt(source, change.start);
     const isNew = [...cards, ...spare].every((card) => card.line !== line);
     const result = isNew && (await runOfChange(request, change, original));
-    if (!result) continue;
+    if (!result || toldRuns.has(listMoves(result.run))) continue;
+    toldRuns.add(listMoves(result.run));
     const lineOf = (text: string): string => text.split('\n')[line - 1]?.trim() ?? '';
     const [before, after] = [lineOf(source), lineOf(applyChange(source, change))];
     const isCommon = cards.filter((card) => card.run.harm.kind === result.run.harm.kind).length >= count / 2;
@@ -66,6 +68,8 @@ export async function makeCards(request: CardsRequest): Promise<Card[]> {
   }
   return [...cards, ...spare].slice(0, count);
 }
+
+const listMoves = (run: Run): string => JSON.stringify(tellStory(run, 'en').map(({ text }) => text));
 
 const lineAt = (text: string, position: number): number => text.slice(0, position).split('\n').length;
 
@@ -93,6 +97,8 @@ async function runOfChange(
   }
   const { found } = findHarm(stages, { stage, calls: callsPerChange, avoidsCalm: true, ignoresCrashes: true });
   if (!found || found.moves.length > maxMoves || replay(original, found.setup, found.moves).isOver) return undefined;
+  // Students learn about reads in stage 05.
+  if (stage !== 'kv-store' && found.moves.some((move) => move.do === 'get' || move.do === 'list')) return undefined;
   const run = recordRun(stages, found);
   if (!run || !breaksSafety(run.harm)) return undefined;
   // The judge reports only the first harm, so the run is played again for each kind.
@@ -108,6 +114,7 @@ const wrongRead = /^(outdated-read|repeated-write)/;
 
 export interface CardText {
   question: string;
+  /** All kinds of harm. Only `--json` prints them. */
   options: { kind: HarmKind; title: string }[];
   /** The title of the harm in the run, the conditions of the run, its moves, and its end. */
   answer: string;
@@ -118,11 +125,11 @@ export interface CardText {
 
 const options = ['two-leaders', 'lost-write', 'different-data', 'stale-read', 'applied-twice', 'wrong-answer'] as const;
 
-export const tellCard = ({ line, after, run }: Card, language: Language): CardText => ({
+export const tellCard = ({ line, after, run, decidingMove }: Card, language: Language): CardText => ({
   question: translate(language, (texts) => texts.cards[after === '' ? 'removed' : 'changed'], { line }),
   options: options.map((kind) => ({ kind, title: harmTitle(kind, language) })),
   answer: harmTitle(run.harm.kind, language),
   setup: describeSetup(run, language),
-  story: tellStory(run, language),
+  story: tellStory(run, language).map((move, i) => ({ ...move, isDecision: i === decidingMove })),
   harm: describeHarm(run.harm, language),
 });

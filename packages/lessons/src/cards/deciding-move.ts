@@ -6,8 +6,8 @@ import { boundHandlers, type RaftStage, withHandlers } from '../game/stages.ts';
 import type { Found } from '../search/shorten.ts';
 
 /**
- * Returns the index of the last move from which the original file still prevents the harm. One move later it cannot, so the
- * two files act differently in this move.
+ * Returns the index of the first move in which the original file alone prevents the harm. If later moves always repeat the
+ * mistake, returns the last move from which the original file still prevents it. The two files act differently in that move.
  */
 export function findDecidingMove(
   stage: RaftStage,
@@ -16,18 +16,18 @@ export function findDecidingMove(
   { setup, moves }: Omit<Found, 'harm'>,
 ): number {
   const [before, after] = [boundHandlers(changed[raftSlots[stage]]), boundHandlers(original[raftSlots[stage]])];
-  const preventsHarm = (first: number): boolean => {
+  const preventsHarm = (first: number, last: number): boolean => {
     let current = before;
     const handlers = Object.keys(before).map((name) => [name, (...args: unknown[]) => current[name]?.(...args)]);
     const game = replay(withHandlers(changed, stage, Object.fromEntries(handlers)), setup, []);
     for (const [i, move] of moves.entries()) {
-      if (i === first) current = after;
+      current = first <= i && i <= last ? after : before;
       game.play(move, i + 1);
     }
     return !game.isOver;
   };
-  return Math.max(
-    0,
-    moves.findLastIndex((_, i) => preventsHarm(i)),
-  );
+  const single = moves.findIndex((_, i) => preventsHarm(i, i));
+  if (single >= 0) return single;
+  const latest = moves.findLastIndex((_, i) => preventsHarm(i, moves.length));
+  return Math.max(0, latest);
 }
