@@ -31,9 +31,9 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       const milestone = [...mainPathMilestones(stage), ...untested].find((id) => grade?.milestones[id] !== 'passed');
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
       const files = readGradedFiles(at.studentFile(stage));
-      const isChanged = grade && !(grade.hash && files && isGradeOf(grade, files));
-      const whyReplaced = isChanged
-        ? t('seat-changed', { command: `${weekendCommand()} grade ${stage.number}` })
+      const needsGrade = !(grade?.hash && files && isGradeOf(grade, files));
+      const whyReplaced = needsGrade
+        ? t(grade ? 'seat-changed' : 'seat-not-graded', { command: `${weekendCommand()} grade ${stage.number}` })
         : milestone && t('seat-not-passed', { step: step?.number ?? 1 });
       return { stage, file: whyReplaced ? referenceFile(stage) : at.studentFile(stage), whyReplaced };
     });

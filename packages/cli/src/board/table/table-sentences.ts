@@ -26,8 +26,11 @@ export function describeLines(before: Pick<NodeStatus, 'lines' | 'commitIndex'>,
       !now.lines.some(({ index, text }) => index === line.index && text === line.text),
   );
   const committed = now.lines.filter((line) => isOpen(line) && line.index <= now.commitIndex);
+  const unlisted = Math.min(now.commitIndex, firstListed - 1) - before.commitIndex;
   return [
-    ...lost.map(({ text }) => t('seat-deleted', { line: text })),
+    ...(unlisted > 0 ? [t('seat-unlisted', { count: unlisted })] : []),
     ...committed.map(({ text }) => t('seat-applied', { line: text })),
+    // The replaced lines come last, so that they stay on the screen.
+    ...lost.map(({ text }) => t('seat-deleted', { line: text })),
   ];
 }

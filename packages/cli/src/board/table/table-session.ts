@@ -22,6 +22,8 @@ export interface TableSettings {
 
 type Topic = 'files' | 'board' | 'role';
 
+const projectedLines = 6;
+
 export class TableSession {
   readonly seat: TableSeat;
   readonly #settings: TableSettings;
@@ -62,7 +64,7 @@ export class TableSession {
     if (signal.aborted) return;
     const { leader, isFirstStart, hasLostData, ...view } = status;
     this.#running.status = status;
-    this.seat.show({ ...view, ownStages });
+    this.seat.show({ ...view, lines: view.lines.slice(-projectedLines), ownStages });
     if (hasLostData) this.#say('role', t('seat-lost-data'));
     else if (status.role === 'crashed')
       this.#show('role', `${stripControlCharacters(node.crash ?? '')}\n${wrap(t('seat-crashed'))}`);

@@ -20,6 +20,7 @@ export const tableWords = {
   'seat-own-file': 'your file',
   'seat-not-passed': 'reference solution: your file has not passed step {step} yet',
   'seat-skipped': 'reference solution: you have skipped this stage',
+  'seat-not-graded': 'reference solution: your file has no grade yet. Run "{command}"',
   'seat-changed': 'reference solution: your file has changed. Run "{command}"',
   'seat-waiting': 'Waiting for your mentor to start table {table}.',
   'seat-late': 'Table {table} runs without you. Ask your mentor to click "Start again".',
@@ -41,6 +42,7 @@ export const tableWords = {
     'Your node cannot reach {names}. An election and a write need {majority} of the {count} nodes. Wait for them, or ask your mentor to reconnect the table or to start it again.',
   'seat-deleted': 'A new leader has replaced this line, which was not committed: {line}',
   'seat-not-sent': 'Your line was not sent, because your node cannot reach a leader. Type it again when there is one.',
+  'seat-unlisted': 'Older entries that your node applied, but does not show or check for replaced lines: {count}',
   'seat-applied': 'Your node applied: {line}',
   'seat-saved': 'A majority has saved your line.',
   'seat-unconfirmed':

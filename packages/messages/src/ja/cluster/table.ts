@@ -20,6 +20,7 @@ export const tableWords = {
   'seat-own-file': '自分のファイル',
   'seat-not-passed': '模範解答：自分のファイルはステップ {step} にまだ合格していません',
   'seat-skipped': '模範解答：このステージはスキップ中です',
+  'seat-not-graded': '模範解答：ファイルがまだ採点されていません。"{command}" を実行してください',
   'seat-changed': '模範解答：採点後にファイルが変更されています。"{command}" を実行してください',
   'seat-waiting': 'メンターがテーブル {table} を開始するのを待っています。',
   'seat-late': 'テーブル {table} はあなた抜きで動いています。メンターに「やり直す」を押してもらってください。',
@@ -42,6 +43,7 @@ export const tableWords = {
   'seat-deleted': 'コミットされていなかった次の行を、新しいリーダーが置き換えました：{line}',
   'seat-not-sent':
     'あなたのノードがリーダーと通信できないため、この行は送信されませんでした。リーダーが決まったら、もう一度入力してください。',
+  'seat-unlisted': 'ノードは古いエントリを {count} 個適用しました。その内容と、そこで置き換えられた行は表示しません。',
   'seat-applied': 'ノードが適用しました：{line}',
   'seat-saved': '過半数のノードがあなたの行を保存しました。',
   'seat-unconfirmed':

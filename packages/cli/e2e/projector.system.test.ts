@@ -1,0 +1,58 @@
+/** Tests what the projector's page draws for given states of a table. */
+// @module-tag release
+
+import { openBoard } from '@weekend/progress-board/server';
+import { launch } from '@weekend/workbench/testing/browser';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { expect, onTestFinished, test } from 'vitest';
+
+/** Returns a node that has 40 committed entries of term 1, and then `count` entries of its own term. */
+function seatOf(name: string, role: string, term: number, count: number) {
+  const log = [...Array(40).fill(1), ...Array(count).fill(term)];
+  const isCut = term === 1;
+  const lines = log.map((_, i) => ({ index: i + 1, text: `Ben: ${i % 3 ? 'line' : 'a much longer line'} ${i + 1}` }));
+  const ends = { lastIndex: log.length, commitIndex: isCut ? 40 : log.length };
+  const view = { role, term, ...ends, lastTerms: log.slice(-8), lines: lines.slice(-6), ownStages: [] };
+  return { node: name, publicKey: name, name, isCut, view };
+}
+
+test.for(['en', 'ja'] as const)(
+  'a split table with a waiting student (%s)',
+  { tags: ['browser'] },
+  async (language) => {
+    const board = await openBoard({ folder: temporaryFolder(), host: '127.0.0.1', port: 0, curriculum: [], language });
+    onTestFinished(() => board.close());
+    const browser = await launch();
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    page.setDefaultTimeout(120_000);
+
+    /** Returns the logs of the old and the new leader, as `index@term`, with `✓` for a committed entry. */
+    async function drawLogs(oldCount: number, newCount: number) {
+      const seats = [
+        seatOf('Ada', 'leader', 1, oldCount),
+        seatOf('Ben', 'leader', 2, newCount),
+        seatOf('Cleo', 'follower', 2, newCount),
+      ];
+      const body = `data: ${JSON.stringify([{ table: 1, seats, waiting: ['Dan'], missing: 0 }])}\n\n`;
+      await page.route('**/tables/events', (route) => route.fulfill({ contentType: 'text/event-stream', body }));
+      await page.goto(`http://127.0.0.1:${board.port}/tables?key=${board.mentorKey}`);
+      await page.locator('.seat').first().waitFor();
+      return page.locator('.log').evaluateAll((logs) =>
+        logs.slice(0, 2).map((log) =>
+          [...log.children]
+            .map((place) => {
+              const text = [...place.children].map((part) => part.textContent).join('@');
+              return `${place.matches('.after-gap') ? '… ' : ''}${text}${place.querySelector('.committed') ? '✓' : ''}`;
+            })
+            .join(' '),
+        ),
+      );
+    }
+
+    expect(await drawLogs(1, 2)).toEqual(['38@1✓ 39@1✓ 40@1✓ 41@1 42', '38@1✓ 39@1✓ 40@1✓ 41@2✓ 42@2✓']);
+    expect(await drawLogs(1, 8)).toEqual(['41@1 … 45 46 47 48', '41@2✓ … 45@2✓ 46@2✓ 47@2✓ 48@2✓']);
+    expect(await drawLogs(2, 9)).toEqual(['41@1 42@1 … 47 48 49', '41@?✓ 42@2✓ … 47@2✓ 48@2✓ 49@2✓']);
+    expect((await page.locator('.seat svg').first().boundingBox())?.height).toBeGreaterThan(80);
+  },
+);
