@@ -49,9 +49,9 @@ export class StudentProcess extends ControlledProcess {
     return readFileSync(outputFile, 'utf8').includes(t('gossip-unwritten', { what }));
   }
 
-  /** Returns the list of members that the student's member knows, or `undefined` while the process starts. */
+  /** Returns the list of members that the student's member knows, or `undefined` while the process starts or crashes. */
   async view(): Promise<ClusterView | undefined> {
-    return (await askMember<ClusterView>(this.name, { kind: 'members' }))?.reply;
+    return (await askMember<ClusterView>(this.name, { kind: 'members' }).catch(() => undefined))?.reply;
   }
 
   async ask(request: ControlRequest): Promise<void> {

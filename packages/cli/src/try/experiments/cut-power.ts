@@ -1,6 +1,6 @@
 /** The experiment of stage 06: cuts the power of a simulated disk during the save after each vote, and counts the syncs of many saves. */
 import { setImmediate } from 'node:timers/promises';
-import { type Crash, crashes, someTornValues } from '@weekend/grading/crashes';
+import { type Crash, crashes, minimumAfterCrash, someTornValues } from '@weekend/grading/crashes';
 import { type Contents, SimulatedStore } from '@weekend/grading/simulated-store';
 import type { LogStore, OpenedLog, Saved } from '@weekend/log-store';
 import { t } from '@weekend/messages/t';
@@ -14,7 +14,7 @@ const concurrentSaves = 100;
 const syncMs = 5;
 
 export async function* cutPower(stage: LogStore): AsyncGenerator<string> {
-  const syncs = await countSyncs(stage);
+  const { syncs, missing } = await saveAtOnce(stage);
   const random = new Random(1, 'power');
   let durable: Contents = new Map();
   let [lost, torn] = [0, 0];
@@ -30,18 +30,22 @@ export async function* cutPower(stage: LogStore): AsyncGenerator<string> {
   }
   yield* wrapText(t('try-power', { failures, lost, torn }), lost === 0 ? '✔ ' : '✘ ');
   if (lost > 0) throw new Error(t('try-power-lost'));
+  if (missing > 0) throw new Error(t('try-power-missing', { missing, saves: concurrentSaves }));
   const rate = Math.round((concurrentSaves * 1000) / (syncs * syncMs));
   yield* wrapText(t('try-power-speed', { saves: concurrentSaves, syncs, ms: syncMs, rate, alone: 1000 / syncMs }));
 }
 
-/** Also restarts the node, so that a file that cannot read a whole record fails before any record is torn. */
-async function countSyncs(stage: LogStore): Promise<number> {
+/**
+ * Counts the syncs of concurrent saves, and the saves that are missing after a power failure. It tears no record, so a file that
+ * cannot read a whole record fails here with its own error.
+ */
+async function saveAtOnce(stage: LogStore): Promise<{ syncs: number; missing: number }> {
   const { disk, log } = await start(stage, new Map());
   const before = disk.asked.syncs;
-  const saves = Array.from({ length: concurrentSaves }, (_, currentTerm) => log.save({ currentTerm }));
-  await runDisk(disk, Promise.all(saves));
-  await start(stage, disk.contents);
-  return disk.asked.syncs - before;
+  const fields = Array.from({ length: concurrentSaves }, (_, i) => `field${i}`);
+  await runDisk(disk, Promise.all(fields.map((field) => log.save({ [field]: 1 }))));
+  const { saved } = (await start(stage, minimumAfterCrash(disk))).log;
+  return { syncs: disk.asked.syncs - before, missing: fields.filter((field) => saved[field] !== 1).length };
 }
 
 /** Saves a vote and then an entry. Returns the possible crashes after the vote's save has resolved, when a node sends the vote. */

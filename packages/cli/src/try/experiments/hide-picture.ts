@@ -24,9 +24,14 @@ export function* hidePicture(stage: Pick<SecretSharing, 'split' | 'combine'>): G
   for (const row of picture.keys()) yield formatRow([secret, one, two, three].map((bytes) => drawRow(bytes, row)));
   yield '';
   if (`${three}` !== `${secret}`) throw new Error(t('try-picture-lost'));
-  // The picture has two different bytes, and noise of this length has about 70.
-  if ([one, two].some((bytes) => new Set(bytes).size < secret.length / 2)) throw new Error(t('try-picture-leaks'));
+  if (![one, two].every(looksLikeNoise)) throw new Error(t('try-picture-leaks'));
   yield t('try-picture-hidden');
+}
+
+/** Noise of this length has about 70 different bytes. It shows all shades, both on the key and on its background. */
+function looksLikeNoise(bytes: readonly Byte[]): boolean {
+  const combinations = new Set(secret.map((original, i) => `${original} ${(bytes[i] ?? 0) >> 6}`));
+  return new Set(bytes).size >= secret.length / 2 && combinations.size === 2 * shades.length;
 }
 
 const drawRow = (bytes: readonly Byte[], row: number): string =>

@@ -1,4 +1,4 @@
-/** Runs the endings of stages 06, 10 and 12 with all correct variants, and with the mistakes that they must show. */
+/** Runs the experiments with all correct variants, and with the mistakes that they must show. */
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { listFolder } from '@weekend/grading/list-folder';
@@ -7,9 +7,12 @@ import { stageExportName } from '@weekend/protocol';
 import type { Scheduling } from '@weekend/scheduling';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { describe, expect, test } from 'vitest';
+import { catchUp } from './catch-up.ts';
 import { cutPower } from './cut-power.ts';
-import { mapRegions } from './map-regions.ts';
+import { hidePicture } from './hide-picture.ts';
+import { drawMap, mapRegions } from './map-regions.ts';
 import { packMachines } from './pack-machines.ts';
+import { playDangerousChanges } from './play-dangerous-changes.ts';
 
 const pathOf = (stage: string, path: string): string => join(dirname(referenceFile(findStage(stage, 'test'))), path);
 
@@ -24,6 +27,9 @@ async function read(lines: Iterable<string> | AsyncIterable<string>): Promise<st
 
 describe.for([
   ['log-store', cutPower, /✔ 1000 power failures, 0 votes lost. Torn records: \d{3}/],
+  ['snapshots', catchUp, /shortened the log.*✔ All three nodes/],
+  ['membership', playDangerousChanges, /✔ No committed write/],
+  ['secret-sharing', hidePicture, /✔ One share/],
   ['coordinates', mapRegions, /• Tokyo.*predicted 1[4-6]\d ms, true 156 ms.*✔/],
   ['scheduling', packMachines, /✔ All tasks started.*log2/],
 ] as const)('%s', ([stage, experiment, expected]) => {
@@ -63,4 +69,17 @@ test.for<[string, Scheduling['commit']]>([
 
 test('the map fits 24 rows, with the two closing lines and the prompt', async () => {
   expect([...mapRegions(await load('coordinates'))].length).toBeLessThanOrEqual(21);
+});
+
+test.for([
+  [8, 'Tokyo'],
+  [9, 'Taiwan'],
+] as const)('a dot stays in column %i, and the first label of its row is %s', ([column, first]) => {
+  const [taiwan, hongKong, tokyo] = [
+    [0, 0],
+    [51, 11],
+    [column, 0],
+  ] as const;
+  const [row = ''] = drawMap([taiwan, hongKong, tokyo], [2]);
+  expect([row.indexOf('• Tokyo'), /\w+/.exec(row)?.[0]]).toEqual([column, first]);
 });
