@@ -15,7 +15,7 @@ import {
 } from '../../testing/scenes.ts';
 import { references } from '../../testing/solutions.ts';
 import { boundHandlers } from '../game/stages.ts';
-import { describeScene, type Picture, type PlayedScene, sceneOfStep } from './describe.ts';
+import { describeGoal, describeScene, type Picture, type PlayedScene, sceneOfStep } from './describe.ts';
 import { playAnswers, playScene } from './play.ts';
 import { welcomeFilm } from './welcome.ts';
 
@@ -97,6 +97,7 @@ describe.each(['election', 'log-replication', 'kv-store', 'snapshots', 'membersh
     );
     expectToShowItsSentence(stage, before);
     expectToShowItsSentence(stage, after);
+    expect(after && findFalseSentences(describeGoal(stage, after, 'en')?.text ?? '', filmOf(after))).toEqual([]);
     expect(filmTable(filmOf(before), 'en')).not.toEqual(filmTable(filmOf(after), 'en'));
   });
 

@@ -19,6 +19,7 @@ export const en = {
     },
     'up-to-date-log': {
       before: 'n2 has missed the committed `x=A`, but n3 votes for n2. n3 then replaces `x=A`, and the write is lost.',
+      goal: 'n2 has missed the committed `x=A`. n3 refuses to vote for n2.',
       after: 'n2 has missed the committed `x=A`. The last entry of n3 is newer, so n3 refuses to vote for n2.',
       matters: 'Followers copy the leader’s log, so a winner needs all entries that were committed in earlier terms.',
     },

@@ -22,6 +22,7 @@ export const ja: PartialTranslation<typeof en> = {
     'up-to-date-log': {
       before:
         'コミット済みの `x=A` を持たない n2 に、n3 が投票します。その後 n3 は `x=A` を置き換え、書き込みは失われます。',
+      goal: 'n2 はコミット済みの `x=A` を持っていません。n3 は n2 への投票を拒否します。',
       after:
         'n2 はコミット済みの `x=A` を持っていません。n3 の最後のエントリのほうが新しいので、n3 は n2 への投票を拒否します。',
       matters:

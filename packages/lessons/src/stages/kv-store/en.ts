@@ -14,6 +14,7 @@ export const en = {
     },
     'exactly-once': {
       before: 'A second copy of `put x=A` arrives after `put x=B`. It sets x back to A, so the newer value is lost.',
+      goal: 'A second copy of `put x=A` arrives after `put x=B`, and x stays B.',
       after:
         'A second copy of `put x=A` arrives after `put x=B`. Its `seq` 1 is not above the last one, 2, so x stays B.',
       matters: 'A client repeats a request if it gets no reply. The copy must not overwrite a newer value.',
@@ -26,6 +27,7 @@ export const en = {
     },
     'leadership-lost': {
       before: 'The new leader replaces the entry of `put x=B` on n1. n1 still replies that this write succeeded.',
+      goal: 'n1 steps down while `put x=A` waits, and replies to the client.',
       after: 'n1 steps down while `put x=A` waits. It replies that the result is unknown.',
       matters: 'A client relies on its reply, so the reply must promise only what is certain.',
     },

@@ -16,6 +16,7 @@ export const ja: PartialTranslation<typeof en> = {
     },
     'exactly-once': {
       before: '`put x=B` の後に `put x=A` のコピーが届きます。x は A に戻り、新しい値が失われます。',
+      goal: '`put x=B` の後に `put x=A` のコピーが届きますが、x は B のままです。',
       after:
         '`put x=B` の後に `put x=A` のコピーが届きます。コピーの `seq` 1 は最後の値 2 以下なので、x は B のままです。',
       matters: '応答がないと、クライアントはリクエストを再送します。そのコピーが新しい値を上書きしてはいけません。',
@@ -28,6 +29,7 @@ export const ja: PartialTranslation<typeof en> = {
     'leadership-lost': {
       before:
         '新しいリーダーが n1 にある `put x=B` のエントリを置き換えます。それでも n1 は、この書き込みの成功を返します。',
+      goal: '`put x=A` が待っている間に、n1 は退任し、クライアントに応答します。',
       after: '`put x=A` が待っている間に、n1 は退任します。n1 は「結果不明」と応答します。',
       matters: 'クライアントは返信を信じて動くので、確実なことしか約束してはいけません。',
     },

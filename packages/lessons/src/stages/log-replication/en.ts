@@ -29,10 +29,11 @@ export const en = {
       matters: 'n1 has crashed, so no write can reach a majority until n3 catches up.',
     },
     'commits-by-majority': {
-      before: 'A majority stores `x=A` of the leader’s own term. n1 does not commit it, so the client still waits.',
-      harm: 'n1 commits `x=A` of an older term, because a majority stores it. n3 then commits `y=B` in its place.',
+      before: 'n1 and n2 store `x=A`. n1 does not commit it, so the client still waits.',
+      harm: 'n1 commits `x=A` too early. n3 then commits `y=B` in its place.',
+      goal: 'n1 and n2 store `x=A`, but n1 does not commit it. n3 later replaces it on n2.',
       after: 'Figure 8: a majority stores `x=A`, but it is of term 1, and n1 leads term 3. So n1 does not commit it.',
-      matters: 'A leader counts copies only for entries of its own term. An older entry may still be replaced.',
+      matters: 'A commit tells the client that its write is safe, so no later leader may replace that entry.',
     },
   },
   prevents: {

@@ -10,12 +10,14 @@ export const en = {
     'one-at-a-time': {
       before: 'n1 is asked to remove n2, but appends no entry.',
       harm: 'n1 removes n2 and n3 at once, and commits `x=A` alone. n2 and n3 are a majority of the old members, and commit `x=B`.',
+      goal: 'n1 is asked to remove n2 and then n3, but does not begin to remove n3 yet.',
       after: 'n1 has not committed the removal of n2 yet, so it does not begin to remove n3.',
       matters: 'If only one voter is added or removed, each old majority and each new majority still share a node.',
     },
     'own-term-first': {
       before:
         'n2 changed the voters too early, and committed `x=A` with n4 alone. n1 has won with n3, so `x=A` is lost.',
+      goal: 'The new leader n1 does not begin to remove n2 yet.',
       after: 'The new leader n1 has not committed its no-op yet, so it does not begin to remove n2.',
       matters:
         'A previous leader may have begun another change. Two changes together can allow two separate majorities.',
