@@ -1,4 +1,5 @@
 /** Adds the key to the pages' requests for `/api`, and lets all tabs share their event streams. The static site has its own backend. */
+import { uploadPreferences } from '../preferences.ts';
 import { acceptKey, keyHeaders } from './key.ts';
 import { SharedEventSource } from './shared-event-source.ts';
 
@@ -11,3 +12,4 @@ const fetchWithKey: typeof fetch = (input, init) => {
 
 acceptKey();
 Object.assign(globalThis, { fetch: fetchWithKey, EventSource: SharedEventSource });
+uploadPreferences();

@@ -1,4 +1,4 @@
-/** Links all puzzles, and remembers in the browser which of them the player has won. */
+/** Links all puzzles, and remembers which of them the player has won. */
 import { formatMoves, type Move, numberedPuzzles, type Puzzle, puzzles, puzzleTexts } from '@weekend/lessons/puzzles';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';

@@ -16,6 +16,7 @@ import {
 import type { Stages } from '@weekend/raft';
 import { makeFilm } from '@weekend/trace-view/film';
 import type { FunctionComponent } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
 import { FilmPicture } from '../film/film-picture.tsx';
@@ -35,6 +36,8 @@ interface PlayProps {
 export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }) => {
   // The moves for which the player has asked for the replay. After an undo, the replay is hidden again.
   const replayed = useSignal<string | undefined>(undefined);
+  // On a phone, the links to the puzzles are at the end of the page.
+  useLayoutEffect(() => void scrollTo(0, 0), []);
   const game = playPuzzle(puzzle, references, moves);
   const restored = game.harm && playPuzzle(puzzle, references, moves, { hasRule: true });
   const showsReplay = restored !== undefined && replayed.value === formatMoves(moves);
