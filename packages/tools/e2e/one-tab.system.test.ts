@@ -170,7 +170,7 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     }
     await page.getByText('Stage 05 is no longer skipped').waitFor();
 
-    for (const name of ['concurrency', 'consistency']) weekend('catch-up', name);
+    weekend('catch-up', 'concurrency');
 
     // A cluster of three is in the guide's way.
     await goTo('cluster');
@@ -181,6 +181,8 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.locator('.member.is-leader').first().waitFor();
     expect(await page.evaluate(() => sessionStorage.getItem('looked-crashed'))).toBeNull();
     await goTo('grade/kv-store');
+    await page.getByText('Optional: answer a question').waitFor();
+    expect(await page.locator('.success .primary').allTextContents()).toEqual(['Run your own cluster']);
     await page.getByRole('link', { name: 'Run your own cluster' }).click();
     await page.getByRole('alert').getByText('A cluster is already running').waitFor();
     await click('Start the five nodes');
@@ -200,6 +202,9 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByText('returned city = Nara').waitFor();
     const recap = await page.locator('.recap').textContent();
     expect(recap).toMatch(/^What your three files just did.*Nara became entry \d+.* on (n\d, ){2,3}n\d\./);
+    await page.getByRole('link', { name: /^Next: 09/ }).waitFor();
+    expect(await page.locator('h1').textContent()).toBe('Run your own cluster');
+    weekend('catch-up', 'consistency');
     await page.reload();
     expect(await page.locator('.recap').textContent()).toBe(recap);
     await page.getByRole('link', { name: /^Next: 09/ }).waitFor();
@@ -211,6 +216,9 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByText('Only two of').waitFor();
     await click('Put the key');
     await page.getByText('got no confirmation').waitFor();
+    const readCluster = () => page.evaluate(async () => (await fetch('/api/cluster')).text());
+    await expect.poll(readCluster, { timeout: 120_000 }).toContain('no-majority');
+    expect(await page.locator('.notice.bad').count()).toBe(0);
     await click(/^Start n\d/);
     await page.getByText('Three nodes are').waitFor();
     await click('Put the key');
@@ -218,6 +226,43 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.getByText('The same in Docker (optional)').waitFor();
     await page.getByRole('link', { name: 'Experiment with this cluster' }).click();
     await page.locator('.member.is-stopped').nth(1).waitFor();
+  });
+
+  test('the guide restarts outdated nodes, leads from a failed put to its grade, and shows an outage', async () => {
+    const file = join(folder, 'exercises/04-log-replication/log-replication.ts');
+    await goTo('grade/log-replication');
+    writeFileSync(file, `${readFileSync(file, 'utf8')}\nlogReplication.onAppendEntriesReply = () => {};`);
+    await page.locator('.failure').waitFor();
+    await page.locator('.spinner').waitFor({ state: 'detached' });
+    await goTo('finish');
+    await page.locator('.outdated-code button').click();
+    await click('Put the key');
+    const main = page.locator('.finish .primary');
+    await main.getByText('Grade stage 04').waitFor();
+    expect(await main.count()).toBe(1);
+    expect(await main.getAttribute('href')).toBe('#/grade/log-replication');
+
+    // Without a majority, the failure says nothing about the student's code.
+    for (const node of ['n1', 'n2', 'n3']) weekend('cluster', 'kill', node);
+    await main.getByText('Put the key').waitFor();
+    await page.locator('.cluster-problems', { hasText: 'n1, n2, n3' }).waitFor();
+  });
+
+  test('solved puzzles, the theme and the language survive a restart, but `--lang` replaces the language', async () => {
+    const isSaved = (key: string) => page.waitForResponse(`**/api/preferences/weekend-${key}/*`);
+    // An earlier release has stored this puzzle only in the browser.
+    await page.evaluate(() => localStorage.setItem('weekend-puzzle-old-leader', 'won'));
+    await Promise.all([isSaved('puzzle-old-leader'), page.reload()]);
+    await Promise.all([isSaved('theme'), click(/dark/)]);
+    await Promise.all([isSaved('language'), click('日本語で表示')]);
+    for (const [language, flags] of Object.entries({ ja: [], en: ['--lang', 'en'] })) {
+      await server.stop();
+      server = await startWorkbench(...flags);
+      await openPage();
+      await goTo('puzzle');
+      await page.locator(`html[lang=${language}][data-theme=dark] .puzzle-list`).waitFor();
+      expect(await page.locator('.puzzle-list a', { hasText: '✔' }).getAttribute('href')).toBe('#/puzzle/old-leader');
+    }
   });
 
   test('a draft survives a stopped server, another port and `reset`', async () => {

@@ -52,8 +52,12 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
       marks = next;
       const starts = drawMarks(view, file, marks);
       if (starts.length === 0 || isTyping()) return;
-      const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
-      view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
+      const cursorLine = view.state.doc.lineAt(view.state.selection.main.head).from;
+      // A wrong helper and its correct call can both be marked. The student stays on the line that they have edited.
+      if (!starts.includes(cursorLine)) {
+        const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
+        view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
+      } else if (!view.hasFocus) view.dispatch({ scrollIntoView: true });
     },
     showFunction(name) {
       const anchor = findFunction(view.state.doc.toString(), name);

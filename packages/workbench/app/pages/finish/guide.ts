@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { words } from '../../messages/words.ts';
 import type { Runtime } from '../cluster/start-options.tsx';
-import { findAgreedLeader, type GuidedCluster, type Phase, type Progress } from './guided-cluster.ts';
+import { findAgreedLeader, type GuidedCluster, hasMajority, type Phase, type Progress } from './guided-cluster.ts';
 
 export const phasesOf = {
   election: ['start', 'kill', 'done'],
@@ -40,6 +40,22 @@ export class Guide {
     if (phase === 'start') this.progress.value = { phase, value: '' };
     const next = this.#phases[this.#phases.indexOf(phase) + 1] ?? phase;
     return this.#advance(async () => ({ ...this.progress.peek(), ...(await this.#actions[phase]?.()), phase: next }));
+  }
+
+  restart(restartNodes: () => Promise<unknown>): Promise<void> {
+    return this.#advance(() => restartNodes().then(() => ({ phase: 'put', value: '' })));
+  }
+
+  expectsOutage(): boolean {
+    const { phase } = this.progress.value;
+    if (phase === 'kill' || phase === 'done') return this.isWaiting.value;
+    return phase === 'minority' || (phase === 'unconfirmed' && !this.failure.value);
+  }
+
+  /** Returns whether a put or a get has failed, although enough nodes run. */
+  hasRequestFailed(): boolean {
+    const isRequest = ['put', 'get', 'majority'].includes(this.progress.value.phase);
+    return isRequest && this.failure.value !== '' && hasMajority(this.cluster.nodes());
   }
 
   /** Notices an election that no action has caused. An effect must call this method, because it reads signals. */

@@ -39,9 +39,18 @@ export interface GuidedCluster {
   /** Returns the stages for which the nodes do not run the student's file. */
   references(): readonly string[];
   close(): void;
-  Notices: FunctionComponent;
+  Notices: FunctionComponent<NoticesProps>;
   Logs: FunctionComponent;
   Ring: FunctionComponent;
+}
+
+export interface NoticesProps {
+  phase: Phase;
+  isWaiting: boolean;
+  /** Whether the kills that the guide has asked for explain why the cluster does not work. */
+  expectsOutage: boolean;
+  /** Runs `restart`, which starts all nodes again, and then continues with the put. */
+  onRestart(restart: () => Promise<unknown>): void;
 }
 
 export interface GuidedNode {
@@ -57,6 +66,9 @@ export function findAgreedLeader(nodes: readonly GuidedNode[]): string | undefin
   const running = nodes.filter(({ isDown }) => !isDown);
   return running.find(({ name }) => running.every(({ leader }) => leader === name))?.name;
 }
+
+export const hasMajority = (nodes: readonly GuidedNode[]): boolean =>
+  nodes.filter(({ isDown }) => !isDown).length > nodeCount / 2;
 
 /** Waits until `check`, which reads signals, returns a value or an error. Never settles after `closed` is aborted. */
 export async function waitFor<Value>(check: () => Value | Error | undefined, closed: AbortSignal): Promise<Value> {

@@ -5,6 +5,7 @@ import type { ClusterCommand, ClusterView, ConfirmedWrite } from '../../../serve
 import { words } from '../../messages/words.ts';
 import { DraftsNotice } from '../cluster/drafts-notice.tsx';
 import { listColumns, listCutLinks, toDrawnNodes } from '../cluster/drawn-cluster.ts';
+import { OutdatedCode, Problems } from '../cluster/problems.tsx';
 import { cluster as anyCluster, isThere, states, watchCluster } from '../cluster/state.ts';
 import type { DrawnNode } from '../frame/drawn.ts';
 import { layOutRing } from '../frame/geometry.ts';
@@ -16,7 +17,9 @@ import {
   findAgreedLeader,
   type GuidedCluster,
   type GuidedNode,
+  hasMajority,
   key,
+  type NoticesProps,
   nodeCount,
   type Phase,
   type Progress,
@@ -116,7 +119,7 @@ function findProgress({ nodes, writes, sealed, groups, runsOwnProtocol }: Cluste
 
 function findPhase(write: ConfirmedWrite | undefined, running: number): Phase | undefined {
   if (running <= nodeCount / 2) return write?.hasSurvived && running === 2 ? 'minority' : undefined;
-  if (write?.killedLeader) return write.hasSurvived ? 'done' : 'get';
+  if (write?.killedLeader) return write.hasSurvived ? 'done' : running < nodeCount ? 'get' : 'put';
   if (running < nodeCount) return undefined;
   return write ? 'kill' : 'put';
 }
@@ -142,7 +145,14 @@ const drawNodes = (): DrawnNode[] =>
         facts: {},
       }));
 
-const Notices: FunctionComponent = () => (
+function listAlarms({ problems = [] }: ClusterView, expectsOutage: boolean): typeof problems {
+  if (expectsOutage) return problems.filter(({ kind }) => kind === 'crashed' || kind === 'several-leaders');
+  // The diagnosis is older than the nodes' states, so it can report an outage that has ended.
+  const hasLeader = hasMajority(nodes()) && findAgreedLeader(nodes());
+  return hasLeader ? problems.filter(({ kind }) => kind !== 'no-majority' && kind !== 'no-leader') : problems;
+}
+
+const Notices: FunctionComponent<NoticesProps> = ({ phase, isWaiting, expectsOutage, onRestart }) => (
   <>
     {!isThere.value && (
       <p class="notice bad" role="alert">
@@ -150,6 +160,14 @@ const Notices: FunctionComponent = () => (
       </p>
     )}
     <DraftsNotice />
+    {cluster.value && <Problems {...cluster.value} problems={listAlarms(cluster.value, expectsOutage)} />}
+    {cluster.value && phase !== 'start' && (
+      <OutdatedCode
+        {...cluster.value}
+        isBusy={isWaiting}
+        onRestart={() => onRestart(() => send({ kind: 'restart' }))}
+      />
+    )}
   </>
 );
 

@@ -2,7 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { clusterEnding, partOf } from '@weekend/workshop/course-table';
-import { continuesFirstWeekend } from '@weekend/workshop/next-step';
+import { isMainPathComplete, withoutExtras } from '@weekend/workshop/next-step';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { StageCard } from '../../../server/http-types.ts';
@@ -29,7 +29,8 @@ export const WayOn: FunctionComponent<WayOnProps> = ({ canFinish, onWeekendFinis
     if (finishes)
       void closeEnding(clusterEnding, 'finish').then(({ ok }) => (outcome.value = ok ? 'finished' : 'refused'));
   }, [finishes]);
-  const endsWeekend = outcome.value === 'finished' && next && !continuesFirstWeekend(next);
+  const counted = cards && withoutExtras(cards.map((card) => ({ ...card, stage: card })));
+  const endsWeekend = outcome.value === 'finished' && counted && isMainPathComplete(counted);
   useEffect(() => {
     if (endsWeekend) onWeekendFinished();
   }, [endsWeekend]);

@@ -24,7 +24,7 @@ interface QuestionProps {
 /** A narrow screen shows the film on another tab than the question. */
 const withoutWaiting = '(prefers-reduced-motion: reduce), (max-width: 899px)';
 
-export const StepQuestion: FunctionComponent<QuestionProps> = (props) => {
+export const StepQuestion: FunctionComponent<QuestionProps & { isNext: boolean }> = (props) => {
   const { isLoaded, choice } = props.prediction;
   const w = words.value.grade.question;
   useLayoutEffect(() => closeQuestion, []);
@@ -34,8 +34,8 @@ export const StepQuestion: FunctionComponent<QuestionProps> = (props) => {
     gradeForScene(props.stage);
   };
   return isLoaded ? (
-    <button type="button" class={choice === undefined ? 'primary' : 'link'} onClick={open}>
-      {choice === undefined ? w.open : w.reopen}
+    <button type="button" class={props.isNext ? 'primary' : 'link'} onClick={open}>
+      {props.isNext ? w.open : choice === undefined ? w.optional : w.reopen}
     </button>
   ) : null;
 };
