@@ -2,7 +2,9 @@
 import { rowsOf } from './failure-lines.ts';
 import { joinParts } from './sections.ts';
 
-export const isTestScript = (): boolean => process.env.npm_lifecycle_event === 'test';
+/** Returns whether the `test` script of an exercise, or of a student's folder, has started this command. */
+export const isTestScript = ({ npm_lifecycle_event: name, npm_lifecycle_script: script = '' } = process.env): boolean =>
+  name === 'test' && script.includes(' grade');
 
 /** Leaves room for the prompt, and for the error that a package manager prints after a `test` script. */
 export const fitsWindow = (lines: readonly string[]): boolean =>

@@ -5,7 +5,8 @@ import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import type { Run } from '@weekend/runner/isolation/run';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
-import { formatGrade, passedSummary } from './report.ts';
+import { formatGrade } from './report.ts';
+import { passedSummary } from './verdict-lines.ts';
 
 test('the summary does not count an open optional milestone as passed', () => {
   expect(passedSummary([{ passed: true }, { passed: true }])).toBe('All milestones passed.');

@@ -9,7 +9,7 @@ import { readTask, taskFile } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { link } from '@weekend/workshop/workspace/link';
-import { markdownWithOffer } from './stub-offer.ts';
+import { findOffers, markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction. */
 export const stepLines = (stage: Stage, step: Step): string[] => [
@@ -23,6 +23,10 @@ export const ownStepLines = (stage: Stage, step: Step): string[] => [
   '',
   ...markdownLines(markdownWithOffer(stage, step)),
 ];
+
+/** Offers the helpers and imports that the file needs for a step. */
+export const stubOfferLines = (stage: Stage, step: Step): string[] =>
+  Object.values(findOffers(stage, step)).flat().flatMap(markdownLines);
 
 /** Returns the task's introduction for its first step, and nothing for the others. */
 export const introductionLines = (stage: Stage, step: Step): string[] =>

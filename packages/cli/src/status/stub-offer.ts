@@ -8,7 +8,17 @@ import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** Returns the text of a step. It includes the offers that the file needs. */
-export function markdownWithOffer(stage: Stage, { markdown }: Step, at: WorkspacePaths = workspacePaths): string {
+export function markdownWithOffer(stage: Stage, step: Step, at: WorkspacePaths = workspacePaths): string {
+  const { helpers, imports } = findOffers(stage, step, at);
+  return [...helpers, step.markdown, ...imports].join('\n\n');
+}
+
+/** Returns the paragraphs that offer the missing helpers and imports. */
+export function findOffers(
+  stage: Stage,
+  { markdown }: Step,
+  at: WorkspacePaths = workspacePaths,
+): Record<'helpers' | 'imports', string[]> {
   const stub = at.originalStub(stage);
   const file = displayPath(at.studentFile(stage));
   // A file in UTF-16 has a zero byte after each letter.
@@ -30,9 +40,8 @@ export function markdownWithOffer(stage: Stage, { markdown }: Step, at: Workspac
     stub: `packages/workshop/stubs/${stage.name}.ts.txt`,
     reset: `${weekendCommand()} reset ${stage.name}`,
   };
-  return [
-    ...(helpers.length > 0 ? [t('stub-offer-helpers', { file, names: helpers.join(', '), ...sources })] : []),
-    markdown,
-    ...(imports.length > 0 ? [t('stub-offer-imports', { imports: imports.join(' ') })] : []),
-  ].join('\n\n');
+  return {
+    helpers: helpers.length > 0 ? [t('stub-offer-helpers', { file, names: helpers.join(', '), ...sources })] : [],
+    imports: imports.length > 0 ? [t('stub-offer-imports', { imports: imports.join(' ') })] : [],
+  };
 }

@@ -42,7 +42,7 @@ export function explainRules(stage: Stage, file: string, grade: Grade): WhyRepor
     return { lines, keyParts: [paragraph(t('why-rules-above'), '')], next, json, hasMistake: false };
   }
   const scene = sceneOfStep(grade, stepOf(readTask(stage), failed.id)?.milestones ?? [], language());
-  const sceneLines = sectionsOf(scene, true).flatMap(({ lines }) => (lines.length > 0 ? ['', ...lines] : []));
+  const sceneLines = sectionsOf(scene).flatMap(({ lines }) => (lines.length > 0 ? ['', ...lines] : []));
   const next = t('why-next', { command: commandFor('grade', stage, file) });
   return { lines: [...ruleLines(failed), ...sceneLines], keyParts: [ruleLines(failed)], next, json, hasMistake: true };
 }

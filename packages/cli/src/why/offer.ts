@@ -2,7 +2,7 @@
 import { purposeOf } from '@weekend/lessons/purpose';
 import { t } from '@weekend/messages/t';
 import type { Failure } from '@weekend/workshop/grade';
-import { displayPath, isSameFile } from '@weekend/workshop/paths';
+import { isSameFile } from '@weekend/workshop/paths';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize } from '@weekend/workshop/terminal/text';
@@ -17,6 +17,6 @@ export const brokeRule = (failure: Failure | undefined): boolean =>
   failure?.kind === 'broken' || failure?.kind === 'threw';
 
 export function commandFor(name: string, stage: Stage, file: string): string {
-  const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(displayPath(file))}`;
+  const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(file)}`;
   return `${weekendCommand()} ${name} ${stage.name}${submission}`;
 }

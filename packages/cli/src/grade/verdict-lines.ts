@@ -1,0 +1,54 @@
+/** Formats the verdict with which a grade ends. */
+import { stageTitle } from '@weekend/messages/stage-title';
+import { t } from '@weekend/messages/t';
+import { type Grade, type Result, summarize } from '@weekend/workshop/grade';
+import { passesMainPath } from '@weekend/workshop/main-path';
+import { describeInTask } from '@weekend/workshop/progress/in-task';
+import type { Stage } from '@weekend/workshop/stages';
+import { mainSteps } from '@weekend/workshop/step-position';
+import { stepOf } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+import { alignRight, colorize, wrapText } from '@weekend/workshop/terminal/text';
+import { formatScore } from '../status/step-progress.ts';
+import { withFilePath } from './clickable-paths.ts';
+
+type Sign = '✔' | '✘' | '·';
+
+const colors = { '✔': 'green', '✘': 'red', '·': 'yellow' } as const;
+
+/** Returns a text with the score at its right. The default text is the stage's title. */
+export function scoreLines({ points, milestones }: Grade, stage: Stage, sign?: Sign, text?: string): string[] {
+  const score = milestones.length > 1 ? formatScore(stage, milestones, points) : t('points', points);
+  const title = colorize('bold', text ?? `${stage.number} · ${stageTitle(stage)}`);
+  return alignRight(title, sign ? `${colorize(colors[sign], sign)} ` : '', score);
+}
+
+/** Says how far a file without a mistake has come. */
+export function progressVerdict(grade: Grade, stage: Stage): string[] {
+  const { milestones } = grade;
+  if (milestones.length < stage.milestones.length) return [];
+  const { passedFurther, position, goesFurther } = describeInTask(stage, { results: milestones, grade });
+  if (grade.passed && !goesFurther && !passedFurther) return scoreLines(grade, stage, '✔', passedSummary(milestones));
+  const steps = mainSteps(stage, readTask(stage).steps);
+  const open = steps.find((step) => milestones.some(({ id, passed }) => !passed && step.milestones.includes(id)));
+  if (!passedFurther && passesMainPath(stage, milestones))
+    return scoreLines(grade, stage, '✔', t('report-main-passed'));
+  const passed = passedFurther ?? steps.findLast(({ number }) => open && number < open.number);
+  return passed && !position?.brokenStep
+    ? scoreLines(grade, stage, '✔', t('question-step-passed', { number: passed.number }))
+    : scoreLines(grade, stage, '·', t('report-stage-open'));
+}
+
+/** Repeats what happened and what was expected, after the events and the code have pushed it out of view. */
+export function failureVerdict(grade: Grade, stage: Stage, file: string, { id, failure }: Result): string[] {
+  const number = failure?.kind === 'problem' ? undefined : stepOf(readTask(stage), id)?.number;
+  const facts = failure?.explanation ? summarize(failure.explanation) : [];
+  return [
+    ...scoreLines(grade, stage, '✘', number ? t('report-step-fails', { number }) : t('report-fails')),
+    ...facts.flatMap((text) => wrapText(withFilePath(text, file), '  ')),
+  ];
+}
+
+/** Returns "All milestones passed." only if the optional ones have passed too. */
+export const passedSummary = (milestones: readonly Pick<Result, 'passed'>[]): string =>
+  t(milestones.every(({ passed }) => passed) ? 'report-all-passed' : 'report-required-passed');
