@@ -1,7 +1,10 @@
 /** Checks what a terminal of 80×24 still shows after a command, in both languages. */
 import { writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
+import { defaultRandomOptions, type Outcome } from '@weekend/grading';
+import { createGrade } from '@weekend/runner/grade/grade-submission';
 import { translateGrade } from '@weekend/runner/grade/translate-grade';
+import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import { chooseFailure, type Grade } from '@weekend/workshop/grade';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
@@ -15,6 +18,15 @@ import { endingLines } from '../src/grade/ending.ts';
 import { type Room, rowsOf } from '../src/grade/failure-lines.ts';
 import { formatGrade } from '../src/grade/report.ts';
 import { formatStatus } from '../src/status/screen.ts';
+
+/** Returns a grade without running the grader. A milestone without an outcome is not written. */
+export function gradeOfOutcomes(stage: Stage, file: string, outcomes: Readonly<Record<string, Outcome>>): Grade {
+  const { milestones } = stage;
+  const unwritten: Outcome = { kind: 'not-written', message: 'not written yet' };
+  const proofs = milestones.map(({ id }) => ({ id, outcome: outcomes[id] ?? unwritten, ms: 0 }));
+  const run = { milestones, randomOptions: defaultRandomOptions, proofs, proving: '', printed: '' };
+  return createGrade({ stage, file }, { kind: 'compiles' }, { ...run, ending: { kind: 'done' } }, defaultLimits, 0);
+}
 
 export function inWindow(size: Room, format: () => string): string {
   const { columns, rows } = process.stdout;

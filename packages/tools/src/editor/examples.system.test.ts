@@ -51,7 +51,10 @@ test('the example tests are skipped with the stubs, and pass with the reference 
 
 test('the test script of an untouched exercise fails, but not as a part of `turbo run test`', async () => {
   await solve([]);
-  expect(runNode(['--run', 'test'], 'exercises/03-election', { TURBO_HASH: '1' }).status).toBe(0);
+  expect(runNode(['--run', 'test'], 'exercises/03-election', { TURBO_HASH: '1' })).toMatchObject({
+    status: 0,
+    stdout: 'Not started yet, so not graded: election\n',
+  });
   expect(runNode(['--run', 'test'], 'exercises/03-election')).toMatchObject({
     status: 1,
     stdout: expect.stringContaining('0 of 100 points'),
