@@ -9,7 +9,7 @@ import { readPage, talkPages } from './pages.ts';
 
 const references = { election, replication: logReplication, keyValue: kvStore };
 
-describe.each(languages)('the run sheets in %s', (language) => {
+describe.each(languages)('the run sheets in %s', { tags: ['house-rules'] }, (language) => {
   const sheets = readPage({ source: `mentor/${language}/01-timetable.md` });
 
   test('give moves that win each puzzle that they link', () => {

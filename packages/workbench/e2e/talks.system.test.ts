@@ -24,10 +24,10 @@ describe('a talk', { tags: ['browser'] }, () => {
     };
   });
 
-  async function open(talk: Talk): Promise<Page> {
+  async function open(talk: Talk, owner: BrowserContext = context): Promise<Page> {
     const file = join(folder, 'talk.html');
     writeFileSync(file, renderTalk(talk));
-    const page = await context.newPage();
+    const page = await owner.newPage();
     onTestFinished(() => page.close());
     await page.goto(pathToFileURL(file).href);
     await page.locator('.turning').waitFor();
@@ -46,7 +46,9 @@ describe('a talk', { tags: ['browser'] }, () => {
         await page.keyboard.press('ArrowRight');
       }
     }
-    expect(await page.locator('.notes:empty, .notes:visible').count()).toBe(0);
+    expect(await page.locator('.notes:visible').count()).toBe(0);
+    if (splitSlides(readPage(talk)).every((slide) => slide.includes('<!--\n')))
+      expect(await page.locator('.notes:empty').count()).toBe(0);
   });
 
   test('turns in two windows together, and only one shows the notes', async () => {
@@ -56,6 +58,31 @@ describe('a talk', { tags: ['browser'] }, () => {
     await projector.locator('#p2').waitFor();
     expect(await laptop.locator('#p2 .notes').isVisible()).toBe(true);
     expect(await projector.locator('#p2 .notes').isVisible()).toBe(false);
+  });
+
+  test('turns on a click, but not when the mouse makes or clears a selection', async () => {
+    // All pages of a context share its clock.
+    const page = await open(talkPages()[0] as Talk, await context.browser()?.newContext());
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(3_600_000);
+    const title = page.locator('.now h1');
+    const position = { x: 20, y: 40 };
+    const expectSlide = async (id: string, hasSelection: boolean): Promise<void> => {
+      await page.clock.runFor(1000);
+      expect(await page.locator('.now').getAttribute('id')).toBe(id);
+      expect(await page.evaluate(() => String(getSelection()) !== '')).toBe(hasSelection);
+    };
+    await title.dragTo(title, { sourcePosition: position, targetPosition: { x: 600, y: 40 } });
+    await expectSlide('p1', true);
+    await page.mouse.click(1270, 10);
+    await expectSlide('p1', false);
+    await title.dblclick({ position: { x: 300, y: 40 } });
+    await expectSlide('p1', true);
+    await page.keyboard.press('Home');
+    await title.click();
+    await expectSlide('p2', false);
+    await page.mouse.dblclick(1270, 10);
+    await expectSlide('p4', false);
   });
 
   test.each([

@@ -19,7 +19,7 @@ describe.each(diagrams)('$name', ({ code }) => {
     expect(labelsOf(code).filter((label) => !plain(visibleText).includes(plain(label)))).toEqual([]);
   });
 
-  test('loads nothing, and has no colour of its own', () => {
+  test('loads nothing, and has no colour of its own', { tags: ['house-rules'] }, () => {
     expect(svg).not.toMatch(/@import|https?:\/\/(?!www\.w3\.org)/);
     expect(svg).not.toMatch(/(fill|stroke)="#/);
   });

@@ -29,7 +29,8 @@ export interface Deck {
 
 const mark = /^<!-- slide\n(.*?)^-->\n/ms;
 const fence = /^```.*?^```$/gms;
-const figure = /^!\[(.*?)\]\((.*?\.svg)\)$/m;
+/** Matches an image on a line of its own. The groups are its caption and its file. */
+export const imageLine = /^!\[([^\]\n]*)\]\(<?([^\]\n]*?\.\w+)>?(?: "[^"\n]*")?\) *$/m;
 
 export function createDeck(chapter: string): Deck {
   const [opening = '', ...sections] = chapter.split(/^(?=#{2,3} )/m);
@@ -62,7 +63,7 @@ function slideOf(section: string): Slide | undefined {
 function pictureIn(section: string, name: 'diagram' | 'figure', title: string): Picture {
   const code = section.match(/^```mermaid\n(.*?)^```$/ms)?.[1];
   if (name === 'diagram' && code) return { kind: 'mermaid', code };
-  const [, caption, file] = section.match(figure) ?? [];
+  const [, caption, file] = section.match(imageLine) ?? [];
   if (name === 'figure' && caption !== undefined && file) return { kind: 'figure', caption, file };
   throw new Error(
     `Cannot make the slide "${title}": it should show the first ${name} of its section, but the section has none`,
@@ -83,7 +84,7 @@ function findBlock(section: string, name: string, title: string): string {
 }
 
 /** Replaces links to files of the repository by their text, because slides are used without the repository. */
-const withoutFiles = (markdown: string): string => markdown.replaceAll(/\[([^\]]+)\]\((?!https?:)[^)]*\)/g, '$1');
+const withoutFiles = (markdown: string): string => markdown.replaceAll(/(?<!!)\[([^\]]+)\]\((?!https?:)[^)]*\)/g, '$1');
 
 /** Returns the sentences of a section, without code, tables and pictures. */
 const notesOf = (section: string): string =>

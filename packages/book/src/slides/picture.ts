@@ -1,9 +1,8 @@
 /** Prepares the picture of a slide, and chooses its place, so that its smallest text is readable from the back of a room. */
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { escapeHtml } from '@weekend/protocol/escape-html';
 import { draw } from '../diagrams/draw.ts';
+import { imageFile, readFigure } from '../images.ts';
 import type { Page } from '../pages.ts';
-import { docs } from '../paths.ts';
 import type { Picture } from './from-chapter.ts';
 
 /** The width and height that `theme.css` gives a picture: beside the text, above it, or on a slide of its own. */
@@ -15,7 +14,7 @@ type Place = keyof typeof places;
 const readableSize = 20;
 
 export function placePicture(picture: Picture, page: Page): { svg: string; place: Place } {
-  const drawings = picture.kind === 'mermaid' ? drawVariants(picture.code) : [readFigure(picture, page)];
+  const drawings = picture.kind === 'mermaid' ? drawVariants(picture.code) : [imageElement(picture, page)];
   for (const svg of drawings)
     for (const place of ['columns', 'rows'] as const) if (textSize(svg, place) >= readableSize) return { svg, place };
   const largest = drawings.reduce((best, svg) => (textSize(svg, 'alone') > textSize(best, 'alone') ? svg : best));
@@ -30,13 +29,13 @@ const talk = { width: 1168, height: 470, labelSize: 22.5 };
 /** Draws a diagram in its written direction. Enlarges the labels of a figure, because figures are made for the book. */
 export function drawForTalk(picture: Picture, page: Page): string {
   if (picture.kind === 'mermaid') return drawVariants(picture.code, talk.width / talk.height)[0] as string;
-  const svg = readFigure(picture, page);
+  const svg = imageElement(picture, page);
   const [width, height] = sizeOf(svg);
   const minSize = talk.labelSize / Math.min(talk.width / width, talk.height / height);
   return svg.replaceAll(/(?<=font-size=")[\d.]+/g, (size) => Math.max(Number(size), minSize).toFixed(1));
 }
 
-/** Returns the size of the smallest text of a drawing on the slide. */
+/** Returns the size of the smallest text of a drawing on the slide. Returns Infinity for an `<img>`. */
 export function textSize(svg: string, place: Place): number {
   const [width, height] = sizeOf(svg);
   const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
@@ -68,9 +67,9 @@ function enlargeText(svg: string, maxAspectRatio: number): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${Math.round(width * stretch)} ${height}" class="drawn">${group}</svg>`;
 }
 
-/** Returns a figure without its own colours, so that it uses those of the slides. */
-function readFigure({ file, caption }: Picture & { kind: 'figure' }, page: Page): string {
-  return readFileSync(join(dirname(join(docs, page.source)), file), 'utf8')
-    .replace(/<style>.*?<\/style>/s, '')
-    .replace('<svg ', `<svg role="img" aria-label="${caption.replaceAll('"', '&quot;')}" `);
+/** Returns one of our figures as an `<svg>`, and any other image as an `<img>`. */
+function imageElement({ file, caption }: Picture & { kind: 'figure' }, page: Page): string {
+  const svg = readFigure(imageFile(file, page));
+  if (!svg) return `<img src="${escapeHtml(file)}" alt="${escapeHtml(caption)}">`;
+  return svg.replace('<svg ', `<svg role="img" aria-label="${escapeHtml(caption)}" `);
 }

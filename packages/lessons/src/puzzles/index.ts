@@ -7,7 +7,7 @@ import type { PuzzleId } from './puzzles.ts';
 export type { Game } from '../game/game.ts';
 export { describeHarm, type Harm, type HarmKind, harmTitle } from '../game/harm.ts';
 export { formatMoves, type Move, parseMoves } from '../game/moves.ts';
-export { choices, playPuzzle, readAddress } from './play.ts';
+export { choices, playPuzzle, readAddress, setupOf } from './play.ts';
 export { findPuzzle, numberedPuzzles, type Puzzle, type PuzzleId, puzzles } from './puzzles.ts';
 
 const catalogues = { en: puzzleTextsEn, ja: puzzleTextsJa };

@@ -15,7 +15,7 @@ const texts = new Map(
 
 const linksOf = (page: string) =>
   [...(texts.get(page) ?? '').replaceAll(/`[^`\n]+`/g, '').matchAll(/\]\((?!\w+:)([^)#\s]*)(?:#([^)]+))?\)/g)].map(
-    ([, path, anchor]) => ({ page, file: path ? posix.join(posix.dirname(page), path) : page, anchor }),
+    ([, path, anchor]) => ({ page, file: path ? posix.join(posix.dirname(page), decodeURI(path)) : page, anchor }),
   );
 
 const languageOf = (path: string) => (/\bja\b/.test(path) ? 'ja' : 'en');
