@@ -9,7 +9,8 @@ import { readFileSync } from 'node:fs';
 import { defaultRandomOptions, type Milestone, runMilestoneSafely } from '@weekend/grading/milestones';
 import { findStage, type Handlers, type Stage } from '@weekend/grading/stages';
 import { loadSuite } from '@weekend/grading/suites';
-import type { Snapshots } from '@weekend/raft';
+import { notWritten } from '@weekend/protocol';
+import { featuresOf, type KvFeature, type Snapshots, type Stages } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
 import { loadHandlers, references, solutionUrl } from '../../testing/solutions.ts';
 import { raftStages, type SearchedStage, withHandlers } from '../game/stages.ts';
@@ -20,13 +21,13 @@ import { purposeOf } from './purpose.ts';
 const calls = 8_000;
 
 /** The side steps whose code runs in each search, so that a mistake in it can do harm. */
-const sideStepsInEachRun: readonly string[] = [
-  'pre-vote',
-  'small-saves',
-  'fast-backtracking',
-  'lists-and-deletes',
-  'compare-and-set',
-];
+const sideStepsInEachRun: readonly string[] = ['pre-vote', 'small-saves', 'fast-backtracking'];
+
+/** The requests that the search leaves out for a store that fails this milestone. */
+const furtherRequests: Partial<Record<string, readonly KvFeature[]>> = {
+  'lists-and-deletes': ['list', 'delete-tree'],
+  'compare-and-set': ['cas'],
+};
 
 const snapshots = (await loadHandlers('snapshots')) as Snapshots;
 
@@ -39,10 +40,11 @@ describe.each<SearchedStage>([...raftStages, 'snapshots'])('%s', (stage) => {
     .map((line) => line.split(' '));
   const mainPath = mainPathOf(findStage(stage) as Stage);
 
-  async function findHarmOf(file: string): Promise<string | undefined> {
+  async function findHarmOf(file: string, failed: readonly string[] = []): Promise<string | undefined> {
     const others = stage === 'snapshots' ? { ...references, snapshots } : references;
     const stages = withHandlers(others, stage, await loadHandlers(stage, `${file}.ts`));
-    const { found } = findHarm(stages, { stage, calls });
+    const refused = failed.flatMap((milestone) => furtherRequests[milestone] ?? []);
+    const { found } = findHarm(refusing(refused, stages), { stage, calls });
     return found && `${file}: ${found.harm.kind}`;
   }
 
@@ -62,9 +64,17 @@ describe.each<SearchedStage>([...raftStages, 'snapshots'])('%s', (stage) => {
     );
     expect(passing).not.toEqual([]);
     const harms: (string | undefined)[] = [];
-    for (const [file = ''] of passing) harms.push(await findHarmOf(file));
+    for (const [file = '', , ...failed] of passing) harms.push(await findHarmOf(file, failed));
     expect(harms.filter((harm) => harm)).toEqual([]);
   });
+
+  if (stage === 'kv-store')
+    test.each(['confirmed-reads/trusts-its-role', 'leadership-lost/says-that-it-was-done'])(
+      'without lists and cas, the search still finds harm in %s',
+      async (name) => {
+        expect(await findHarmOf(`mutants/${name}`, Object.keys(furtherRequests))).toBeDefined();
+      },
+    );
 
   test('the search finds no harm in a file whose mistake is called a convention', { timeout: 300_000 }, async () => {
     const { milestones } = await loadSuite(stage);
@@ -79,6 +89,18 @@ describe.each<SearchedStage>([...raftStages, 'snapshots'])('%s', (stage) => {
     }
     expect(harms.filter((harm) => harm)).toEqual([]);
   });
+});
+
+/** Returns stages whose store refuses these requests, as the stub does. A run then ends without harm. */
+const refusing = (features: readonly KvFeature[], stages: Stages): Stages => ({
+  ...stages,
+  keyValue: {
+    ...stages.keyValue,
+    onRequest(state, from, request, ...others) {
+      const refused = featuresOf(request.ask).find((feature) => features.includes(feature));
+      return refused ? notWritten(refused) : stages.keyValue.onRequest(state, from, request, ...others);
+    },
+  },
 });
 
 const mainPathOf = ({ mainPath, milestones }: Stage): readonly string[] =>
