@@ -4,7 +4,7 @@
  */
 
 import { type Address, checkHandlers, type Millis } from '@weekend/protocol';
-import type { Answer, Index, KeyValue, Message, Raft, Read, RequestId, State, Write } from '@weekend/raft';
+import type { Answer, Index, KeyValue, Message, Raft, Read, RequestId, State, Term, Write } from '@weekend/raft';
 import { type MissingFeatures, withoutFeatures } from '@weekend/raft';
 import type { Simulation } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
@@ -18,7 +18,7 @@ import { formatReply, get, noSession, put } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { avoidedFeatures, inspectEvery, type Needs, replicationThatStepsDown, storeNode } from './node.ts';
 import { clusterLines, type Line, withLines } from './plain-events.ts';
-import { type ClientRequest, describe, noReply, recordReply, wrongValue } from './sent-requests.ts';
+import { type ClientRequest, describe, noReply, recordReply, waitTogether, wrongValue } from './sent-requests.ts';
 
 export interface KvScenario {
   nodes: readonly Address[];
@@ -81,6 +81,8 @@ export class Cluster {
   readonly #asked: ClientRequest[] = [];
   /** The changes of the network, which the trace does not contain. */
   readonly #notes: Line[] = [];
+  /** For each node: the term of a lost `ConfirmLeader` or reply, until the node asks again. */
+  readonly #lostRounds = new Map<Address, Term>();
   #held: MessageFilter = () => false;
   #copies = 1;
   #isSteppingDown = false;
@@ -96,6 +98,7 @@ export class Cluster {
       plan: Object.entries(clocks).map(([node, rate]) => ({ at: 0, kind: 'skew', node, rate })),
       afterTurn: (node, _sim, { sends }) => {
         for (const { to, message } of sends) if (message.kind === 'Reply') recordReply(this.#asked, node, to, message);
+        if (sends.some(({ message }) => message.kind === 'ConfirmLeader')) this.#lostRounds.delete(node);
         return undefined;
       },
     });
@@ -117,8 +120,13 @@ export class Cluster {
     asked.node = node;
     const { client, id, ask, attempts } = asked;
     attempts.push({ order: this.sim.turns, isLeader: this.leads(node), term: this.sim.state(node)?.currentTerm ?? 0 });
+    const isLeased =
+      'mode' in ask && ask.mode !== 'stale' && (this.sim.state(node)?.kv.leaseUntil ?? 0) > this.sim.clock(node);
     this.sim.deliver(this.sim.inject(client, node, { kind: 'Request', id, ask }));
     this.#goOn();
+    if (isLeased && attempts.length === 1 && asked.answers[0]?.kind === 'read') asked.hasLease = true;
+    const other = this.#asked.findLast((each) => waitTogether(each, asked));
+    if (other) other.isOneOfSeveral = asked.isOneOfSeveral = true;
   }
 
   /** Lets `time` milliseconds pass, up to the next whole millisecond. The simulation could stop just before another time. */
@@ -178,8 +186,12 @@ export class Cluster {
 
   /** Drops these messages from the network. */
   loses(which: MessageFilter): void {
-    for (const packet of this.sim.packets)
-      if (this.sim.nodes.includes(packet.to) && which(packet)) this.sim.drop(packet);
+    for (const packet of this.sim.packets) {
+      if (!this.sim.nodes.includes(packet.to) || !which(packet)) continue;
+      if (packet.message.kind === 'ConfirmLeader') this.#lostRounds.set(packet.from, packet.message.term);
+      if (packet.message.kind === 'ConfirmLeaderReply') this.#lostRounds.set(packet.to, packet.message.term);
+      this.sim.drop(packet);
+    }
   }
 
   /** From now on, delivers each message twice. */
@@ -247,7 +259,7 @@ export class Cluster {
   answered(asked: ClientRequest, within: Millis = timeout): Answer {
     this.within(within, () => asked.answers.length > 0);
     const [answer] = asked.answers;
-    if (!answer) throw noReply(asked, within, this.sim.state(asked.node));
+    if (!answer) throw noReply(asked, within, this.sim.state(asked.node), this.#lostRounds.get(asked.node));
     return answer;
   }
 

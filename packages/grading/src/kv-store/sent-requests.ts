@@ -1,9 +1,19 @@
 /** The requests of a scenario, and the mistakes in their replies. */
 import type { Address, Millis } from '@weekend/protocol';
-import { type Answer, type Read, type Reply, type RequestId, type State, termAt, type Write } from '@weekend/raft';
+import {
+  type Answer,
+  type Read,
+  type Reply,
+  type RequestId,
+  type State,
+  type Term,
+  termAt,
+  type Write,
+} from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
 import { formatId, formatReply, formatRequest, isSameId, keyOf } from './client-requests.ts';
+import type { Clue } from './texts/clients.en.ts';
 
 /** A request of a client, with the replies so far. */
 export interface ClientRequest {
@@ -15,24 +25,60 @@ export interface ClientRequest {
   /** For each time that the request arrived: its order among all events, and the role and term of the node. */
   attempts: { order: number; isLeader: boolean; term: number }[];
   answers: Answer[];
+  /** Whether it has waited together with another read, if it is a read, or with another write. */
+  isOneOfSeveral?: true;
+  /** Whether it is a read that is not stale, and the node has answered it at once, before the time in `state.kv.leaseUntil`. */
+  hasLease?: true;
 }
 
 /** Returns the values with which a mistake names a request. */
-export const describe = ({ node, client, ask, id }: ClientRequest) => ({
+export const describe = ({ node, client, ask, id, hasLease }: ClientRequest) => ({
   node,
   client,
   request: formatRequest(ask),
   requestId: formatId(id),
+  ...(hasLease && { hasLease }),
 });
 
-/** `state`: the current state of the node that should have replied. */
-export function noReply(asked: ClientRequest, ms: Millis, state?: State): CheckFailed {
+/** Returns the earlier reply as a value of a mistake, if the node had refused or given up the request before its `wrong` reply. */
+export function describeFirstReply(
+  { attempts, answers: [first] }: ClientRequest,
+  wrong: Answer['kind'],
+): { firstReply?: string } {
+  const hasGivenUp = first?.kind === 'unknown' || first?.kind === 'not-leader';
+  return attempts.length === 1 && hasGivenUp && first.kind !== wrong ? { firstReply: formatReply(first) } : {};
+}
+
+/** Returns whether two reads, or two writes, wait at the same node in the same term. */
+export const waitTogether = (a: ClientRequest, b: ClientRequest): boolean =>
+  a !== b &&
+  a.answers.length + b.answers.length === 0 &&
+  a.node === b.node &&
+  'mode' in a.ask === 'mode' in b.ask &&
+  lastAttempt(a).term === lastAttempt(b).term;
+
+/** `state`: the current state of the node that should have replied. `lostIn`: the term in which its last round lost a message. */
+export function noReply(asked: ClientRequest, ms: Millis, state?: State, lostIn?: Term): CheckFailed {
   const { isLeader, term } = lastAttempt(asked);
   const isNew = state && 'mode' in asked.ask && termAt(state.log, state.commitIndex) !== term;
   const isDeposed = state && (state.currentTerm !== term || state.role.kind !== 'leader');
   const role = !isLeader ? 'other' : isDeposed ? 'deposed' : isNew ? 'new' : 'leader';
   const isRetry = asked.attempts.length > 1 && asked.id.session !== null && !('mode' in asked.ask);
-  return failure('no-reply', { ...describe(asked), ms, role, ...(isRetry && { isRetry }) });
+  const clue = state && role === 'leader' && !isRetry && findClue(asked, state, lostIn === term);
+  return failure('no-reply', { ...describe(asked), ms, role, ...(isRetry && { isRetry }), ...(clue && { clue }) });
+}
+
+/** Returns what the leader's state shows about a request without a reply. */
+function findClue(
+  { ask, client, id, isOneOfSeveral }: ClientRequest,
+  { kv }: State,
+  isLost: boolean,
+): Clue | undefined {
+  if (!('mode' in ask)) return isOneOfSeveral && 'several-writes';
+  if (ask.mode === 'stale' || !Array.isArray(kv.reads)) return undefined;
+  const item = kv.reads.find((each) => each?.from === client && each.id?.seq === id.seq);
+  if (item && item.round > kv.confirmed) return isLost ? 'lost-round' : 'open-round';
+  return isOneOfSeveral && 'several-reads';
 }
 
 /** Returns the mistake that explains a wrong value best. `all`: the requests of the scenario. */
@@ -50,7 +96,7 @@ export function wrongValue(read: ClientRequest, found: Value, expected: Value, a
   }
   const earlier = { ...values, write: formatRequest(right.ask), writer: right.node };
   const role = outdatedRole(read, lastAttempt(right).term);
-  if (role) return failure('outdated-value', { ...earlier, role });
+  if (role) return failure('outdated-value', { ...earlier, role, ...describeFirstReply(read, 'read') });
   return failure('write-not-visible', { ...earlier, hasSession: right.id.session !== null });
 }
 
@@ -85,7 +131,8 @@ export function checkSameReplies(asked: ClientRequest, first = asked.answers[0],
 /** Checks that a write that was committed has not got the reply `not-leader`. */
 export function checkNotRefused(request: ClientRequest): void {
   const values = { ...describe(request), write: formatRequest(request.ask), reply: '`not-leader`' };
-  check(!request.answers.some(({ kind }) => kind === 'not-leader'), 'unsure-write-refused', values);
+  const isRefused = request.answers.some(({ kind }) => kind === 'not-leader');
+  check(!isRefused, 'unsure-write-refused', { ...values, ...describeFirstReply(request, 'not-leader') });
 }
 
 /** Adds the reply that `node` has sent to the request of `client` to which it belongs. */

@@ -69,6 +69,10 @@ class Checked implements World<Raft> {
     checkReceiver(to);
     if (text(message?.kind)) checkFields('message', { kind: text }, message ?? {});
     const isValid = isValidMessage(message);
+    if (!isValid && message.kind === 'InstallSnapshot' && message.chunk >= Math.max(1, message.chunkCount)) {
+      const { kind, chunk, chunkCount } = message;
+      throw failure('invalid-message', { kind, json: formatValue(message), part: { chunk, chunkCount } });
+    }
     // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
     if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
     if (!isValid) {
@@ -178,6 +182,23 @@ const roles: Fields = {
   candidate: { votes: listOf(text) },
   leader: { nextIndex: record, matchIndex: record },
 } satisfies Record<Role['kind'], unknown>;
+
+const addresses = listOf(text);
+
+/** The results that the node uses before a scenario can compare them. */
+const results: Partial<Record<string, Check>> = {
+  members: (value) =>
+    findWrongField({ voters: addresses, learners: addresses }, Object(value)) &&
+    '{ version: integer; voters: string[]; learners: string[] }',
+  logReceivers: addresses,
+};
+
+export function checkResult(handler: string, result: unknown): void {
+  const type = results[handler]?.(result);
+  if (!type) return;
+  const value = result instanceof Set ? `Set ${formatValue([...result])}` : formatValue(result);
+  checkContract(false, 'wrong-result-type', { handler, value, type });
+}
 
 /** Checks only the new entries, because the whole log would take too long. */
 function checkState(state: State, appendedAfter: Index): void {

@@ -4,7 +4,7 @@ import { event } from './check.ts';
 import { type DescribeStep, describeNode, type Step } from './format-steps.ts';
 
 export const describeStep: DescribeStep = (step, i, steps) => {
-  const { cause, from, before, after, sent, isLast } = step;
+  const { cause, before, after, sent, isLast } = step;
   const { me: node, currentTerm: term, log, lastApplied: index, role } = after;
   // A leader's mistake does not depend on how the node has got its log.
   if (role.kind !== 'leader' && steps.at(-1)?.after.role.kind === 'leader') return [];
@@ -16,7 +16,7 @@ export const describeStep: DescribeStep = (step, i, steps) => {
   return [
     cause.kind === 'start' && event('follower-starts', { node, term, count: log.length }),
     ...describeNode(step, i, steps),
-    cause.kind === 'InstallSnapshotReply' && event('part-requested', { from, to: node, part: cause.nextChunk }),
+    describeRequest(step),
     isWritten && event('snapshot-written', { index: `${wasWriting}` }),
     log.length !== before.log.length &&
       before.role.kind === 'follower' &&
@@ -30,6 +30,13 @@ export const describeStep: DescribeStep = (step, i, steps) => {
     ),
   ];
 };
+
+function describeRequest({ cause, from, after: { me: to, snapshot } }: Step): string | false {
+  if (cause.kind !== 'InstallSnapshotReply') return false;
+  const { nextChunk: part, lastIndex: index } = cause;
+  const isOld = index < (snapshot?.lastIndex ?? 0);
+  return isOld ? event('old-part-requested', { from, to, part, index }) : event('part-requested', { from, to, part });
+}
 
 /** Describes all parts in a row that belong to one snapshot, in the step of the last one. */
 const describePart: DescribeStep = (step, i, steps) => {

@@ -42,6 +42,12 @@ export const contract = {
     rule: 'States and messages have the fields that their types define',
     hint: 'Which line writes this field, and where does the value come from?',
   }),
+  'wrong-result-type': ({ handler, value, type }: { handler: string; value: string; type: string }) => ({
+    found: `\`${handler}\` returned ${value}.`,
+    expected: `\`${handler}\` returns a value of the type \`${type}\`.`,
+    rule: 'A function returns the type that it declares',
+    hint: 'Does each path end with a `return` of this type? If the right value is inside your result, return only that part.',
+  }),
   'async-handler': ({ handler }: { handler: string }) => ({
     found: `\`${handler}\` returned a promise.`,
     expected: 'a handler is not async, because the node does not wait for it.',

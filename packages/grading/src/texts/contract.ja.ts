@@ -40,6 +40,12 @@ export const contract: MistakesTranslation<typeof en> = {
     rule: '状態とメッセージのフィールドは型のとおり',
     hint: 'このフィールドに書き込んでいるのはどの行で、値はどこから来ますか。',
   }),
+  'wrong-result-type': ({ handler, value, type }) => ({
+    found: `\`${handler}\` が ${value} を返しました。`,
+    expected: `型 \`${type}\` の値を返します。`,
+    rule: '関数は宣言どおりの型を返す',
+    hint: 'どの分岐も、この型の値を `return` していますか。正しい値が戻り値の中にある場合は、その部分だけを返してください。',
+  }),
   'async-handler': ({ handler }) => ({
     found: `\`${handler}\` がプロミスを返しました。`,
     expected: 'ノードはハンドラーを待たないので、ハンドラーは async にしません。',

@@ -68,7 +68,7 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
 const sharedPurposes: IdsByPurpose = {
   safety: 'stored-twice shared-between-nodes foreign-field foreign-message too-few-voters',
   progress: `threw threw-elsewhere no-receiver commit-beyond-log invalid-entry invalid-message too-many-effects role-replaced
-    wrong-type foreign-timer client-without-reply member-stays-behind`,
+    wrong-type wrong-result-type foreign-timer client-without-reply member-stays-behind`,
   speed: '',
   convention:
     'not-deterministic not-plain-data async-handler returned-value too-much-data sandbox-limit unreadable-value',

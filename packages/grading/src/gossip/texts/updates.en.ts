@@ -156,7 +156,7 @@ export const updateMistakes = {
   'update-dropped': ({ node, update, times, limit }: Transmitted) => ({
     found: `${node} had to spread the update \`${update}\`. ${node} ${times === 0 ? 'never sent this update' : `sent this update in only ${times} of its messages`}.`,
     expected: `${node} sends the update in about ${limit} messages, so that it very probably reaches all members. \`retransmitLimit\` returns this number.`,
-    hint: 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
+    hint: `Which line adds this update to \`state.outgoing\`, with \`sent: 0\`? Which lines remove entries, and can they remove this one too early?${times === 0 ? ' Does `selectUpdates` return an array?' : ''}`,
     hintsOf: 'dissemination',
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({

@@ -11,6 +11,7 @@ import { mixedWrites } from '../milestones/answered-when-applied.ts';
 import { confirmedLists } from '../milestones/confirmed-reads.ts';
 import { mixedRetries } from '../milestones/exactly-once.ts';
 import { histories } from '../milestones/histories.ts';
+import { flagsOfClients } from '../milestones/indexes.ts';
 import { readsToo } from '../milestones/leadership-lost.ts';
 import { deletesWithCas } from '../milestones/lists.ts';
 import { listsOfNewLeader } from '../milestones/new-leader-reads.ts';
@@ -18,7 +19,8 @@ import { sameStateMachine } from '../milestones/same-state-machine.ts';
 import { forReads, forWrites } from '../node.ts';
 
 export const mixedFlags: MilestoneTest<KeyValue> = (stage, randomOptions) =>
-  runFollowerScenarios(stage, forWrites, anyLog(randomOptions, { sessions: true }));
+  runFollowerScenarios(stage, forWrites, anyLog(randomOptions, { sessions: true })) ??
+  runScenarios(stage, { ...forWrites, tested: ['flags'] }, [flagsOfClients]);
 
 export const mixedLists: MilestoneTest<KeyValue> = (stage, randomOptions) =>
   runScenarios(stage, forWrites, [...mixedWrites, ...mixedRetries]) ??

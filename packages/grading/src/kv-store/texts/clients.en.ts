@@ -1,13 +1,14 @@
 /** Mistakes in replies to clients, in English. Requests are written as `put x=1 (cas 7)` and `get x (stale)`. */
 import type { Role } from '@weekend/raft';
 import type { Values } from '../../raft/texts/values.ts';
-import type { MistakeTexts } from '../../texts/texts.ts';
+import type { MistakeText, MistakeTexts } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
 
 export const clients = {
-  'no-reply': ({ node, request, ms, role, isRetry }: Unanswered) => ({
-    found: `A client sent ${isRetry ? 'a retry of ' : ''}\`${request}\` to ${node}. ${role === 'deposed' ? `Then ${node} stepped down as the leader. ` : ''}${node} did not reply${ms === 0 ? '' : ` within ${ms} ms`}.`,
+  'no-reply': ({ node, request, ms, role, isRetry, clue }: Unanswered) => ({
+    found: `A client sent ${isRetry ? 'a retry of ' : ''}\`${request}\` to ${node}. ${role === 'deposed' ? `Then ${node} stepped down as the leader. ` : ''}${node} did not reply${ms === 0 ? '' : ` within ${ms} ms`}.${clue ? ` ${clues[clue].fact}` : ''}`,
     ...missingReplies[whyReply(request, role, isRetry)],
+    ...(clue && { hint: clues[clue].hint }),
   }),
   'client-without-reply': ({ client, request, ms }: Values<'client' | 'request', 'ms'>) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
@@ -68,9 +69,19 @@ export const clients = {
     expected: `${read.node} replies with ${formatValue(read.expected)}, because only a committed write changes the store.`,
     hint: 'Does a handler other than `apply` change `state.kv.machine`?',
   }),
-  'outdated-value': (read: WrongRead & { write: string; writer: string; role: keyof typeof outdatedReaders }) => ({
+  'outdated-value': (
+    read: WrongRead & ReplyDetails & { write: string; writer: string; role: keyof typeof outdatedReaders },
+  ) => ({
     found: `The leader ${read.writer} confirmed \`${read.write}\`. Later, ${replied(read, 'a')}`,
     ...outdatedReaders[read.role](read.node),
+    hint: withLeaseHint(outdatedReaders[read.role](read.node).hint, read),
+    ...repliedTwice(read, `outdated data (${formatValue(read.found)})`, 'reads'),
+  }),
+  'flags-lost': ({ write, found, expected }: Values<'write' | 'field', 'found' | 'expected'>) => ({
+    found: `A client sent \`${write}\` with \`flags: ${expected}\` to the leader. A later read returned this value with \`flags: ${found}\`.`,
+    expected: `\`flags\` is ${expected}, because a put stores the flags of the client.`,
+    hint: 'Does `onRequest` pass the whole write to `propose`, with its `flags`?',
+    suspect: 'onRequest',
   }),
   'wrong-write-index': ({ write, index, reply }: Values<'write' | 'reply', 'index'>) => ({
     found: `The leader appended \`${write}\` to its log as entry ${index}. It replied to the client with ${reply}.`,
@@ -252,6 +263,49 @@ const missingReplies = {
   },
 };
 
+const clues = {
+  'several-reads': {
+    fact: 'Several reads were waiting at the same time.',
+    hint: 'When your code adds or answers one read, what happens to the other items of `state.kv.reads`?',
+  },
+  'several-writes': {
+    fact: 'Several writes were waiting at the same time.',
+    hint: 'Does `onRequest` propose each write? When your code adds or answers one, what happens to the other items of `state.kv.writes`?',
+  },
+  'lost-round': {
+    fact: 'The network lost a `ConfirmLeader` or its reply, and the leader did not ask again.',
+    hint: 'Does `onConfirmTimeout` set the timer `confirm` again, and repeat the messages of a running round?',
+  },
+  'open-round': {
+    fact: 'The `round` of this read is still above `state.kv.confirmed`.',
+    hint: 'Follow this round: does the timer `confirm` start it, do the peers reply, and when does the leader count a majority?',
+  },
+};
+
+export type Clue = keyof typeof clues;
+
+/** Replaces the text of a wrong reply if the same request already had a reply. */
+export const repliedTwice = (
+  { node, request, firstReply }: ReplyDetails,
+  second: string,
+  list: 'reads' | 'writes',
+): MistakeText | undefined =>
+  firstReply === undefined
+    ? undefined
+    : {
+        found: `${node} replied twice to \`${request}\`: first with ${firstReply}, and then with ${second}.`,
+        expected: `${node} sends only one reply. If the first one is lost, the client believes the second one, which is wrong.`,
+        hint: `Does your code stop after the first reply? Does \`onDeposed\` empty \`state.kv.${list}\`, so that \`apply\` cannot reply again?`,
+      };
+
+/** Returns the hint for a read that was answered too early. A file can also keep its lease in a field of its own. */
+export function withLeaseHint(hint: string, { request, hasLease }: ReplyDetails): string {
+  if (!request.endsWith('(default)')) return hasLease ? `${hint} A lease is only for default reads.` : hint;
+  return hasLease
+    ? `The lease in \`state.kv.leaseUntil\` had not ended. Does it last at most \`electionTimeout.min\`, and end in \`onDeposed\`? Only a leader that has applied an entry of its term may use it.`
+    : `${hint} If you use a lease (step 11), check when it begins and ends.`;
+}
+
 const outdatedReaders = {
   replaced: (node: string) => ({
     expected: `${node} waits or refuses the read. ${node} is an old leader, so its data is outdated.`,
@@ -282,7 +336,9 @@ export type ExpectedReply = keyof ReturnType<typeof expectedReplies>;
 
 type Asked = Values<'node' | 'request'>;
 
-type Unanswered = Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other'; isRetry?: boolean };
+type Unanswered = Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other'; isRetry?: boolean; clue?: Clue };
+
+export type ReplyDetails = Asked & { firstReply?: string; hasLease?: boolean };
 
 /** Null: the key has no value. */
 export type WrongRead = Asked & { found: string | null; expected: string | null };

@@ -1,13 +1,14 @@
 /** Mistakes in replies to clients, in Japanese. */
 import { roles } from '../../raft/texts/ja.ts';
-import type { MistakesTranslation } from '../../texts/texts.ts';
+import type { MistakesTranslation, MistakeText } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
-import { type ExpectedReply, type clients as en, type WrongRead, whyReply } from './clients.en.ts';
+import { type ExpectedReply, type clients as en, type ReplyDetails, type WrongRead, whyReply } from './clients.en.ts';
 
 export const clients = {
-  'no-reply': ({ node, request, ms, role, isRetry }) => ({
-    found: `クライアントが ${node} に \`${request}\` を${isRetry ? '再送し' : '送り'}ました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。`,
+  'no-reply': ({ node, request, ms, role, isRetry, clue }) => ({
+    found: `クライアントが ${node} に \`${request}\` を${isRetry ? '再送し' : '送り'}ました。${role === 'deposed' ? `その後 ${node} はリーダーでなくなりました。` : ''}${node} は${ms === 0 ? '' : ` ${ms} ms 経っても`}返信しませんでした。${clue ? clues[clue].fact : ''}`,
     ...missingReplies[whyReply(request, role, isRetry)],
+    ...(clue && { hint: clues[clue].hint }),
   }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
@@ -69,6 +70,13 @@ export const clients = {
   'outdated-value': (read) => ({
     found: `リーダー ${read.writer} が \`${read.write}\` の成功を返しました。その後、${replied(read)}`,
     ...outdatedReaders[read.role](read.node),
+    hint: withLeaseHint(outdatedReaders[read.role](read.node).hint, read),
+    ...repliedTwice(read, `古いデータ（${formatValue(read.found).trim()}）`, 'reads'),
+  }),
+  'flags-lost': ({ write, found, expected }) => ({
+    found: `クライアントがリーダーに \`${write}\` を \`flags: ${expected}\` で送りました。その後の読み取りは、この値を \`flags: ${found}\` で返しました。`,
+    expected: `put はクライアントのフラグを保存するので、\`flags\` は ${expected} です。`,
+    hint: '`onRequest` は、`flags` を含む書き込み全体を `propose` に渡していますか。',
   }),
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `リーダーは \`${write}\` をエントリ ${index} としてログに追加しました。クライアントへの返信は ${reply} でした。`,
@@ -211,6 +219,46 @@ const missingReplies = {
     hint: '`onRequest` はこの書き込みを `propose` でログに追加していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
   },
 };
+
+const clues = {
+  'several-reads': {
+    fact: '複数の読み取りが同時に待っていました。',
+    hint: '読み取りを 1 つ追加したり、1 つに答えたりするとき、`state.kv.reads` のほかの要素はどうなりますか。',
+  },
+  'several-writes': {
+    fact: '複数の書き込みが同時に待っていました。',
+    hint: '`onRequest` はすべての書き込みを `propose` に渡していますか。1 つ追加したり、1 つに答えたりするとき、`state.kv.writes` のほかの要素はどうなりますか。',
+  },
+  'lost-round': {
+    fact: 'ネットワークで `ConfirmLeader` かその応答が失われましたが、リーダーは再送しませんでした。',
+    hint: '`onConfirmTimeout` はタイマー `confirm` をもう一度設定し、進行中のラウンドのメッセージを再送していますか。',
+  },
+  'open-round': {
+    fact: 'この読み取りの `round` は、まだ `state.kv.confirmed` より大きいままです。',
+    hint: 'このラウンドを追ってください。タイマー `confirm` で始まりますか。ほかのノードは応答しますか。リーダーはいつ過半数と判断しますか。',
+  },
+};
+
+export const repliedTwice = (
+  { node, request, firstReply }: ReplyDetails,
+  second: string,
+  list: 'reads' | 'writes',
+): MistakeText | undefined =>
+  firstReply === undefined
+    ? undefined
+    : {
+        found: `${node} は \`${request}\` に 2 回返信しました。1 回目：${firstReply}、2 回目：${second}。`,
+        expected:
+          '返信は 1 回だけです。1 回目の返信が失われると、クライアントは誤った 2 回目の返信を信じてしまいます。',
+        hint: `最初の返信の後で処理を終えていますか。\`apply\` がもう一度返信しないように、\`onDeposed\` で \`state.kv.${list}\` を空にしていますか。`,
+      };
+
+export function withLeaseHint(hint: string, { request, hasLease }: ReplyDetails): string {
+  if (!request.endsWith('(default)')) return hasLease ? `${hint}リースを使えるのは default 読み取りだけです。` : hint;
+  return hasLease
+    ? '`state.kv.leaseUntil` のリースがまだ終わっていませんでした。長さは `electionTimeout.min` 以下ですか。`onDeposed` で終了していますか。リースを使えるのは、自分のタームのエントリを適用したリーダーだけです。'
+    : `${hint}リース（ステップ 11）を使う場合は、その開始と終了も確認してください。`;
+}
 
 const outdatedReaders = {
   replaced: (node: string) => ({

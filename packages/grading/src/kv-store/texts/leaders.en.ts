@@ -2,6 +2,7 @@
 
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
+import { type ReplyDetails, repliedTwice, withLeaseHint } from './clients.en.ts';
 
 export const leaders = {
   'no-election': ({ nodes }: { nodes: string }) => ({
@@ -9,15 +10,17 @@ export const leaders = {
     expected: 'a node that gets every vote becomes the leader.',
     hint: 'This test uses the reference solution for the election. Where does your code change `role`, `currentTerm` or `log`?',
   }),
-  'unsure-write-refused': ({ node, write }: Values<'node' | 'write' | 'reply'>) => ({
+  'unsure-write-refused': ({ node, write, reply, ...details }: ReplyDetails & Values<'write' | 'reply'>) => ({
     found: `${node} appended \`${write}\` to its log, and later replied with \`not-leader\`. But the cluster committed this write.`,
     expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this attempt never changes the store.`,
     hint: 'What does a node know about the entry of a waiting write? Which answer does it send when it stops waiting, for example in `onDeposed`?',
+    ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
-  'lost-write-confirmed': ({ node, write, reply }: Values<'node' | 'write' | 'reply'>) => ({
+  'lost-write-confirmed': ({ node, write, reply, ...details }: ReplyDetails & Values<'write' | 'reply'>) => ({
     found: `The leader ${node} appended \`${write}\`, but never committed it. Then ${node} stepped down. It replied to the client with ${reply}.`,
     expected: `${node} replies with \`unknown\`, because the next leader can replace this entry.`,
     hint: 'What does `onDeposed` reply to the waiting writes? Does it empty `state.kv.writes`?',
+    ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
@@ -71,12 +74,16 @@ export const leaders = {
     reached,
     size,
     reads,
-  }: Values<'request', 'reached' | 'size'> & { reads?: number }) => ({
+    ...details
+  }: ReplyDetails & { reached: number; size: number; reads?: number }) => ({
     found: reads
       ? `The leader n1 got ${reads} reads at once. n1 answered \`${request}\` before any follower had replied.`
       : `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
     expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
-    hint: 'Does this read wait for a new no-op? If you use the rounds of step 11, each node counts once, and more than half are needed.',
+    hint: withLeaseHint(
+      'Does this read wait for a new no-op? If you use the rounds of step 11, each node counts once, and more than half are needed.',
+      { request, ...details },
+    ),
   }),
   'lease-too-long': ({ ms, most }: Values<never, 'ms' | 'most'>) => ({
     found: `The old leader n1 was disconnected, and a new leader wrote x=new. n1 still answered \`get x (default)\` with its outdated data.`,

@@ -1,5 +1,6 @@
 /** The messages about mistakes of leaders and clusters, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
+import { repliedTwice, withLeaseHint } from './clients.ja.ts';
 import type { leaders as en, Situation } from './leaders.en.ts';
 
 export const leaders: MistakesTranslation<typeof en> = {
@@ -8,16 +9,18 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected: 'すべての票を得たノードは、リーダーになります。',
     hint: 'このテストの選挙は模範解答です。あなたのコードは、どこで `role`、`currentTerm`、`log` を変えていますか。',
   }),
-  'unsure-write-refused': ({ node, write }) => ({
+  'unsure-write-refused': ({ node, write, reply, ...details }) => ({
     found: `${node} は \`${write}\` を追加した後、\`not-leader\` を返信しました。しかし、クラスターはこの書き込みをコミットしました。`,
     expected:
       '`unknown` を返信します。`not-leader` は、今回届いたリクエストがストアを決して変更しないことを約束します。',
     hint: '待っている書き込みのエントリについて、ノードには何がわかりますか。`onDeposed` などで待つのをやめるとき、何を返信していますか。',
+    ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
-  'lost-write-confirmed': ({ node, write, reply }) => ({
+  'lost-write-confirmed': ({ node, write, reply, ...details }) => ({
     found: `リーダー ${node} は \`${write}\` を追加しましたが、コミットしていません。その後 ${node} はリーダーでなくなりました。クライアントへの返信は ${reply} でした。`,
     expected: '次のリーダーがこのエントリを置き換えることがあるので、`unknown` を返信します。',
     hint: '`onDeposed` は待っている書き込みに何を返信しますか。`state.kv.writes` を空にしていますか。',
+    ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
@@ -56,12 +59,15 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected: '待っている読み取り全体に対して、確認は 1 回です。',
     hint: 'タイマー `confirm` を使うと、多くの読み取りを 1 回のラウンドにまとめられます。ConfirmLeader をどこで送っていますか。',
   }),
-  'read-without-majority': ({ request, reached, size, reads }) => ({
+  'read-without-majority': ({ request, reached, size, reads, ...details }) => ({
     found: reads
       ? `リーダー n1 に ${reads} 個の読み取りが同時に届きました。n1 は、どのフォロワーも応答しないうちに \`${request}\` に答えました。`
       : `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
     expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
-    hint: 'この読み取りは新しい no-op を待っていますか。ステップ 11 のラウンドを使う場合は、各ノードを 1 回だけ数え、半分より多くが必要です。',
+    hint: withLeaseHint(
+      'この読み取りは新しい no-op を待っていますか。ステップ 11 のラウンドを使う場合は、各ノードを 1 回だけ数え、半分より多くが必要です。',
+      { request, ...details },
+    ),
   }),
   'lease-too-long': ({ ms, most }) => ({
     found: `古いリーダー n1 は切り離され、新しいリーダーが x=new を書き込みました。それでも n1 は \`get x (default)\` に古いデータで答えました。`,

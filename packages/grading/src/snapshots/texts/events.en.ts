@@ -4,6 +4,7 @@ export const events = {
   'node-restarts': '{node} crashes and restarts',
   'node-leads': '{node} becomes the leader of term {term} and appends entry {index}',
   'node-stands': '{node} becomes a candidate in term {term}',
+  'heartbeat-due': 'The heartbeat timer of {node} fires',
   'heartbeat-sent': 'At a heartbeat, {node} sends AppendEntries to these nodes: {nodes}',
   'no-nodes': 'none',
   'progress-log': 'The log of {node} now ends at entry {index}',
@@ -19,6 +20,7 @@ export const events = {
   'part-sent': '{node} sends part {part} of its snapshot to {to}',
   'part-lost': '{node} sends part {part} of its snapshot to {to}, but the message is lost',
   'part-requested': '{from} asks {to} for part {part}',
+  'old-part-requested': '{from} asks {to} for part {part} of an older snapshot, which ends at entry {index}',
   'entries-confirmed': '{from} confirms the entries up to {index}',
   'with-plain-store':
     'In this test, `machine.changedAt` stays 0 and `machine.graves` stays empty, as on the main path of stage 05. The test passes with a store that sets them.',

@@ -7,6 +7,7 @@ export const events: EventsTranslation<typeof en> = {
   'node-restarts': '{node} がクラッシュし、再起動します',
   'node-leads': '{node} がターム {term} のリーダーになり、エントリ {index} を追加します',
   'node-stands': '{node} がターム {term} の候補者になります',
+  'heartbeat-due': '{node} のハートビートタイマーが切れます',
   'heartbeat-sent': 'ハートビートで、{node} は次のノードに AppendEntries を送ります：{nodes}',
   'no-nodes': 'なし',
   'progress-log': '{node} のログの末尾がエントリ {index} になります',
@@ -22,6 +23,7 @@ export const events: EventsTranslation<typeof en> = {
   'part-sent': '{node} がスナップショットの部分 {part} を {to} に送ります',
   'part-lost': '{node} がスナップショットの部分 {part} を {to} に送りますが、メッセージは失われます',
   'part-requested': '{from} が {to} に部分 {part} を要求します',
+  'old-part-requested': '{from} が {to} に、エントリ {index} までの古いスナップショットの部分 {part} を要求します',
   'entries-confirmed': '{from} がエントリ {index} まで保存済みと返信します',
   'with-plain-store':
     'このテストでは、ステージ 05 のメインパスと同じく、`machine.changedAt` は 0、`machine.graves` は空のままです。これらを設定するストアでは合格します。',
