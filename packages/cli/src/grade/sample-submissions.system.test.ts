@@ -14,13 +14,13 @@ async function outputOf(command: string, name: string): Promise<string> {
 
 test.for([
   ['06-naive', /10 of 100 points.*✔ Saved data is there.*10 comes before 9/],
-  ['06-nosync', /50 await store\.batch.*can erase a vote, so the node can vote again.*two leaders/],
+  ['06-nosync', /can erase a vote, so the node can vote again.*two leaders.*50 await store\.batch/],
   ['07-json-dump', /header, `snapshot`, contains all parts.*Send the header without `chunks`/],
   ['07-lastlog', /applied the entries up to 5.*`lastIndex` is 18.*never applied/],
   ['07-took-for-installed', /n1 installed the leader’s snapshot.*61 const received/],
-  ['08-noownterm', /lines of onChangeMembers.*function mayChange.*overwrite a committed entry/],
+  ['08-noownterm', /overwrite a committed entry.*lines of onChangeMembers.*function mayChange/],
   ['11-samerandom', /one share reveals their XOR: for "test"/],
-  ['12-equalprio', /t\.priority <= task\.priority.*evict each other forever/],
+  ['12-equalprio', /evict each other forever.*t\.priority <= task\.priority/],
 ] as const)('the report of %s names its mistake', async ([name, expected]) => {
   expect(await outputOf('grade', name)).toMatch(expected);
 });
