@@ -192,7 +192,8 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
 
     await page.getByLabel('city =').fill('Nara');
     await click('Put the key');
-    await expect.poll(() => page.locator('.entry', { hasText: 'city=Nara' }).count(), { timeout: 120_000 }).toBe(5);
+    // After a retry of the client, a log contains the write twice.
+    await expect.poll(() => page.locator('.logs tr', { hasText: 'city=Nara' }).count(), { timeout: 120_000 }).toBe(5);
     await click(/^Kill the leader/);
     const ended = await page.getByText(/its process \d+ has ended/).textContent();
     expect(() => process.kill(Number(/process (\d+)/.exec(ended ?? '')?.[1]), 0)).toThrow('ESRCH');

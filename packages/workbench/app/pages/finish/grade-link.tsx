@@ -10,7 +10,7 @@ import { useJson } from '../use-json.ts';
 export const GradeLink: FunctionComponent<{ stages: readonly string[]; class?: string }> = ({ stages, ...style }) => {
   const cards = useJson<StageCard[]>('/api/stages')?.filter(({ stage }) => stages.includes(stage)) ?? [];
   const card =
-    cards.find((each) => !isMainPartDone({ ...each, stage: each })) ??
+    cards.find((each) => each.editedAt && !isMainPartDone({ ...each, stage: each })) ??
     cards.find(({ milestones }) => milestones.some(({ state }) => state === 'failed')) ??
     cards.at(-1);
   return card ? (
