@@ -1,0 +1,107 @@
+/** Tests that a student asks only once for the report of an open step, and what a file that does not load shows. */
+import { appendFileSync, readFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
+import { readReached } from '@weekend/workshop/comparison/reached';
+import { describeSaved } from '@weekend/workshop/progress/in-task';
+import { findStage } from '@weekend/workshop/stages';
+import { nextStepOf, readCurrentProgress, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { RecordedStudent, type Work } from '../../testing/recorded-student.ts';
+import { formatGrade } from '../grade/report.ts';
+import { reset } from '../reset/command.ts';
+import { formatStatus } from '../status/screen.ts';
+import { Questions } from './questions.ts';
+import { terminalDisplay } from './terminal-display.ts';
+import { WatchSession } from './watch-session.ts';
+
+/** Steps 2 and 3 of this stage only change earlier functions. */
+const stage = findStage('kv-store', 'test');
+
+function startWatch(student: RecordedStudent) {
+  let render = (_rows: number, _columns: number): readonly string[] => [];
+  const display = terminalDisplay(new Questions(), { draw: (lines) => void (render = lines), close() {} });
+  onTestFinished(() => display.close());
+  let reported = Promise.withResolvers<void>();
+  const session = new WatchSession(display, student.at.studentFile, undefined, {
+    at: student.at,
+    board: { warning: undefined, report: () => reported.resolve() },
+    createGrader: () => ({
+      judge(_first, onProgress) {
+        onProgress({ kind: 'milestones', milestones: stage.milestones });
+        return { grade: Promise.resolve(student.grade(stage)), cancel() {} };
+      },
+      prepare() {},
+      end() {},
+    }),
+  });
+  const screen = (): string => stripVTControlCharacters(render(24, 80).join('\n'));
+  /** `edit` changes the text, but not its grade. */
+  async function save(work: Work, edit = ''): Promise<string> {
+    student.save(stage, work);
+    appendFileSync(student.at.studentFile(stage), edit);
+    reported = Promise.withResolvers();
+    session.run(stage);
+    await reported.promise;
+    return screen();
+  }
+  return { session, screen, save };
+}
+
+async function askInStep2() {
+  const student = new RecordedStudent();
+  const watch = startWatch(student);
+  const storedState = () => describeSaved(stage, readCurrentProgress(student.at).progress.stages[stage.name]).state?.kind;
+  await watch.save({ steps: 1 });
+  expect(await watch.save({ steps: 1 }, ' ')).toContain('Press s to see why');
+  expect([watch.screen().includes('✘'), storedState()]).toEqual([false, 'open']);
+  watch.session.toggleStep();
+  expect([watch.screen().includes('Milestone:'), storedState()]).toEqual([true, 'failing']);
+  return { student, watch };
+}
+
+test('one request lasts through a syntax error and a restart, but does not begin the next step', async () => {
+  const { student, watch } = await askInStep2();
+  await watch.save({ steps: 1, flaw: 'syntax' });
+  const restarted = startWatch(student);
+  expect(await restarted.save({ steps: 1 }, '  ')).toContain('Milestone:');
+  await restarted.save({ steps: 2 });
+  expect(await restarted.save({ steps: 2 }, ' ')).toMatch(/^[^✘]*Press s to see why[^✘]*$/);
+});
+
+test('`reset` forgets the request, even if the stub is never graded', async () => {
+  const { student, watch } = await askInStep2();
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  reset(stage.name, {}, student.at);
+  expect(await watch.save({ steps: 1 }, ' ')).not.toContain('✘');
+});
+
+test('a comparison includes an open step, unless the student looks at the step before', async () => {
+  const student = new RecordedStudent();
+  await startWatch(student).save({ steps: 1 });
+  const text = readFileSync(student.at.studentFile(stage), 'utf8');
+  expect(['', stage.milestones[0]?.id].map((id) => readReached(student.at, stage, text, id).step)).toEqual([2, 1]);
+});
+
+test('`grade` shows the report of an open step only on request, or for another file', () => {
+  const student = new RecordedStudent();
+  student.save(stage, { steps: 1 });
+  const own = { before: undefined, next: { kind: 'done' } } as const;
+  const reports = [own, { ...own, asksForReport: true }, undefined].map((progress) =>
+    formatGrade(student.grade(stage), stage, student.at.studentFile(stage), false, progress),
+  );
+  expect(reports.map((each) => each.includes('Milestone:'))).toEqual([false, true, true]);
+});
+
+test.for([3, 5])('after %i steps, a file that does not load shows no step and no ending', async (steps) => {
+  const student = new RecordedStudent();
+  const watch = startWatch(student);
+  await watch.save({ steps });
+  const watched = await watch.save({ steps, flaw: 'syntax' });
+  const { all } = readStageStatuses(student.at);
+  const next = nextStepOf(all);
+  const status = formatStatus(all, next, undefined);
+  const graded = formatGrade(student.grade(stage), stage, student.at.studentFile(stage), false, { before: '', next });
+  expect(status).toContain('cannot be tested');
+  for (const screen of [watched, status, graded]) expect(screen).not.toMatch(/step \d|cluster/i);
+});
