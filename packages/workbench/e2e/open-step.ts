@@ -21,9 +21,7 @@ export async function checkOpenStep(page: Page, url: string): Promise<void> {
   await page.goto(`${url}#/grade/log-replication/appends-what-is-new`);
   await page.locator('.cm-content[aria-label$="/log-replication.ts"]').waitFor();
   expect(await save(before)).toEqual([1, 0]);
-  await page.screenshot({path:'/tmp/w/tmp-steps/a.png'});
   expect(await grade(() => button.click())).toEqual([0, 1]);
-  await page.screenshot({path:'/tmp/w/tmp-steps/b.png'});
   await page.reload();
   await failure.waitFor();
   await page.locator('.spinner').waitFor({ state: 'detached' });

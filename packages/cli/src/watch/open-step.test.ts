@@ -50,7 +50,8 @@ function startWatch(student: RecordedStudent) {
 async function askInStep2() {
   const student = new RecordedStudent();
   const watch = startWatch(student);
-  const storedState = () => describeSaved(stage, readCurrentProgress(student.at).progress.stages[stage.name]).state?.kind;
+  const storedState = () =>
+    describeSaved(stage, readCurrentProgress(student.at).progress.stages[stage.name]).state?.kind;
   await watch.save({ steps: 1 });
   expect(await watch.save({ steps: 1 }, ' ')).toContain('Press s to see why');
   expect([watch.screen().includes('✘'), storedState()]).toEqual([false, 'open']);
