@@ -15,7 +15,8 @@ const page: Page = { language: 'en', part: 'mentor', source: join(folder, 'a.md'
 const chapter: Page = { ...page, source: 'book/en/a.md' };
 const photo = Buffer.from([0x89, 0xff, 0]);
 const drawing = '<svg xmlns="http://www.w3.org/2000/svg"><style>rect{fill:red}</style><text font-size="2"/></svg>';
-for (const name of ['a.png', 'a.JPG', 'R&D (1).jpeg', '写真.png', 'a.heic']) writeFileSync(join(folder, name), photo);
+for (const name of ['a.png', 'a.JPG', 'R&D (1).jpeg', '写真.png', 'a.gif', 'a.webp', 'a.heic'])
+  writeFileSync(join(folder, name), photo);
 writeFileSync(join(folder, 'a.svg'), drawing);
 writeFileSync(join(folder, 'bare.svg'), drawing.replace(/ xmlns=".*?"/, ''));
 
@@ -27,6 +28,10 @@ describe('a talk', () => {
     ['![](a.JPG "A title") ', 'jpeg'],
     ['![a](R&D (1).jpeg)', 'jpeg'],
     ['![a](<R&D (1).jpeg>)', 'jpeg'],
+    ['![a](a.gif)', 'gif'],
+    ['![a](a.webp)', 'webp'],
+    ['![w:90](a.png)', 'png'],
+    ['![bg](a.png)', 'png'],
     ['- Look: ![a](写真.png)', 'png'],
     ['![a](a.png) ![b](a.JPG)', 'jpeg'],
     ["<img width=90 src='a.png'>", 'png'],
@@ -60,8 +65,19 @@ describe('a talk', () => {
     expect(talkWith(text)).toContain('![a](b.png)');
   });
 
-  test('keeps the address of an image on a server', () => {
-    expect(talkWith('![a](https://example.org/b.svg)')).toContain('src="https://example.org/b.svg"');
+  test.each(['https://example.org/b.svg', 'https://example.org/b?size=2', '//example.org/b.gif'])(
+    'keeps the address %s',
+    (address) => {
+      expect(talkWith(`![a](${address})`)).toContain(`src="${address}"`);
+    },
+  );
+
+  test.each([
+    ['w:90', 'style="width:90px;"'],
+    ['bg right', 'background-image:url(&quot;https://example.org/b.png'],
+    ['Flow:1 of bgp', '<div class="picture"><img'],
+  ])('places an image with the caption "%s"', (caption, html) => {
+    expect(talkWith(`![${caption}](https://example.org/b.png)`)).toContain(html);
   });
 });
 

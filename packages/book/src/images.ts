@@ -6,7 +6,16 @@ import { withoutStyle } from './figures/chart.ts';
 import type { Page } from './pages.ts';
 import { docs } from './paths.ts';
 
-const types: Readonly<Record<string, string>> = { '.png': 'png', '.jpg': 'jpeg', '.jpeg': 'jpeg', '.svg': 'svg+xml' };
+const types: Readonly<Record<string, string>> = {
+  '.png': 'png',
+  '.jpg': 'jpeg',
+  '.jpeg': 'jpeg',
+  '.gif': 'gif',
+  '.webp': 'webp',
+  '.avif': 'avif',
+  '.bmp': 'bmp',
+  '.svg': 'svg+xml',
+};
 
 const typeOf = (file: string): string | undefined => types[extname(file).toLowerCase()];
 
