@@ -2,8 +2,6 @@
 
 import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import type { runSubmission as runInNode } from '@weekend/runner/isolation/run';
-import { displayPath } from '@weekend/workshop/paths';
-import { readableFiles } from '../../app/build/replacements/node.ts';
 import { callCompiler } from '../../app/compiler/client.ts';
 import { linkSolutions } from '../backend/list-code.ts';
 import { runWorker } from '../grader/run-worker.ts';
@@ -12,7 +10,6 @@ import { filesOfSubmission } from '../work/files.ts';
 
 export const runSubmission: typeof runInNode = async (job, limits = defaultLimits, callbacks = {}) => {
   const sources = await filesOfSubmission(job.file);
-  readableFiles.set(job.file, sources[displayPath(job.file)] ?? '');
   const [files, solutions] = await Promise.all([callCompiler('compile', sources), linkSolutions()]);
   return runWorker(
     { job, sources, files, solutions, reportsPosition: false },
