@@ -53,11 +53,10 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
       const starts = drawMarks(view, file, marks);
       if (starts.length === 0 || isTyping()) return;
       const cursorLine = view.state.doc.lineAt(view.state.selection.main.head).from;
-      // A wrong helper and its correct call can both be marked. The student stays on the line that they have edited.
-      if (!starts.includes(cursorLine)) {
-        const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
-        view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
-      } else if (!view.hasFocus) view.dispatch({ scrollIntoView: true });
+      const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
+      // A wrong helper and its correct call can both be marked. The edited line stays, and moves only if it is hidden.
+      if (starts.includes(cursorLine)) view.dispatch({ scrollIntoView: true });
+      else view.dispatch({ effects: EditorView.scrollIntoView(range, { yMargin: 100 }) });
     },
     showFunction(name) {
       const anchor = findFunction(view.state.doc.toString(), name);
