@@ -108,6 +108,21 @@ test('an error in `describe` does not stop the node', async () => {
   await until(node, ({ state }) => String(state.undescribed).startsWith('TypeError'));
 });
 
+test('only a status request calls `describeOnRequest`', async () => {
+  const described = Promise.withResolvers<void>();
+  let calls = 0;
+  const node = await startNode({
+    describe() {
+      described.resolve();
+      return { role: 'follower' };
+    },
+    describeOnRequest: () => ({ calls: ++calls }),
+  });
+  await described.promise;
+  expect(calls).toBe(0);
+  await until(node, ({ state }) => state.role === 'follower' && state.calls === calls);
+});
+
 test('a node can be stopped twice, and after a crash', async () => {
   const node = await startNode({});
   await Promise.all([node.stop(), node.stop()]);
