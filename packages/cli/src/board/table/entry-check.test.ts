@@ -28,7 +28,7 @@ test.for<[string, readonly string[], string | undefined, string | undefined, obj
   writeFileAtomic(progressFile(home), JSON.stringify({ version: 1, stages: { 'kv-store': grade } }));
   const [election, , store] = chooseTableFiles({ ...workspacePaths, home, studentFile: () => file });
   expect(election?.file).toBe(referenceFile(findStage('03', 'test')));
-  expect(election?.whyReplaced).toMatch(/no grade yet.*grade 03/);
+  expect(election?.whyReplaced).toMatch(/no grade yet.*grade 03/s);
   expect(store).toEqual({
     stage,
     file: why ? referenceFile(stage) : file,

@@ -121,7 +121,9 @@ export class TableSession {
   #chooseFiles(): TableFile[] {
     const files = chooseTableFiles();
     const lines = files.flatMap(({ stage, whyReplaced }) =>
-      wrapText(whyReplaced ?? t('seat-own-file'), stage.folder.padEnd(20)),
+      (whyReplaced ?? t('seat-own-file'))
+        .split('\n')
+        .flatMap((line, i) => wrapText(line, (i === 0 ? stage.folder : '').padEnd(20))),
     );
     this.#show('files', `\n${lines.join('\n')}\n`);
     return files;
