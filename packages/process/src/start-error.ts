@@ -19,3 +19,6 @@ export function describeSystemError(error: unknown): string {
       return message;
   }
 }
+
+/** Follows the error of a log store that cannot open. */
+export const lostDataAdvice = 'If its data is lost, replace the node: see docs/CLUSTERS.md.';
