@@ -80,7 +80,7 @@ export function expectPassInView(stage: Stage, grade: Grade, text: string): void
   const next = nextStepOf(all);
   const report = (): string => formatGrade(grade, stage, stubFile(stage), false, { before: undefined, next });
   for (const screen of lastScreens(() => [report(), ...endingLines([grade])].join('\n'))) {
-    expect(screen).toMatch(/^✔ .*(passed|合格).* {2}.*\d[\s\S]*README[\s\S]*weekend \w/m);
+    expect(screen).toMatch(/^✔ .*(passed|合格).* {2}.*\d (points|点)$[\s\S]*README[\s\S]*weekend \w/m);
     expect(screen).not.toContain('✘');
   }
   for (const screen of lastScreens(() => formatStatus(all, next, undefined)))

@@ -50,6 +50,16 @@ test('a long failure still says that an earlier step is broken', () => {
   expect(screen).toMatch(/break step 1.*Wrong term/s);
 });
 
+test.for([
+  [/^✔ Step 1 passed\. +main path: 10 of 18 points$/m, concurrency, ['one-after-another']],
+  [/^✔ All steps .* main path: 18 of 18 points$/m, concurrency, mainPathMilestones(concurrency)],
+  [/^✔ All milestones passed\. +100 of 100 points$/m, concurrency, concurrency.milestones.map(({ id }) => id)],
+  [/^✔ Step 1 passed\. +10 of 100 points$/m, election, ['newer-term']],
+] as const)('a pass ends with its points: %s', ([expected, stage, ids]) => {
+  const [screen] = lastScreens(() => formatGrade(passing(stage, ids), stage, referenceFile(stage)));
+  expect(screen).toMatch(expected);
+});
+
 test('a pass offers an import that the next step needs, but only if it is missing', () => {
   const at = createTestWorkspace();
   vi.spyOn(workspacePaths, 'studentFile').mockImplementation(at.studentFile);

@@ -2,14 +2,14 @@
 import { stageTitle } from '@weekend/messages/stage-title';
 import { t } from '@weekend/messages/t';
 import { type Grade, type Result, summarize } from '@weekend/workshop/grade';
-import { passesMainPath } from '@weekend/workshop/main-path';
+import { isGoingFurther, passesMainPath } from '@weekend/workshop/main-path';
 import { describeInTask } from '@weekend/workshop/progress/in-task';
 import type { Stage } from '@weekend/workshop/stages';
 import { mainSteps } from '@weekend/workshop/step-position';
 import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 import { alignRight, colorize, wrapText } from '@weekend/workshop/terminal/text';
-import { formatScore } from '../status/step-progress.ts';
+import { countShownSteps, formatScore } from '../status/step-progress.ts';
 import { withFilePath } from './clickable-paths.ts';
 
 type Sign = '✔' | '✘' | '·';
@@ -23,19 +23,28 @@ export function scoreLines({ points, milestones }: Grade, stage: Stage, sign?: S
   return alignRight(title, sign ? `${colorize(colors[sign], sign)} ` : '', score);
 }
 
+/** Returns the points. While the heading counts the steps of the main path, only its points count. */
+function formatPoints({ points, milestones }: Grade, stage: Stage): string {
+  if (!countShownSteps(stage, milestones)) return formatScore(stage, milestones, points);
+  const main = milestones.filter(({ id }) => !isGoingFurther(stage, id));
+  const sum = (results: Result[]): number => results.reduce((total, each) => total + each.points, 0);
+  return t('main-path-points', { earned: sum(main.filter(({ passed }) => passed)), possible: sum(main) });
+}
+
 /** Says how far a file without a mistake has come. */
 export function progressVerdict(grade: Grade, stage: Stage): string[] {
   const { milestones } = grade;
   if (milestones.length < stage.milestones.length) return [];
   const { passedFurther, position, goesFurther } = describeInTask(stage, { results: milestones, grade });
-  if (grade.passed && !goesFurther && !passedFurther) return scoreLines(grade, stage, '✔', passedSummary(milestones));
+  const pass = (text: string): string[] =>
+    alignRight(colorize('bold', text), `${colorize('green', '✔')} `, formatPoints(grade, stage));
+  if (grade.passed && !goesFurther && !passedFurther) return pass(passedSummary(milestones));
   const steps = mainSteps(stage, readTask(stage).steps);
   const open = steps.find((step) => milestones.some(({ id, passed }) => !passed && step.milestones.includes(id)));
-  if (!passedFurther && passesMainPath(stage, milestones))
-    return scoreLines(grade, stage, '✔', t('report-main-passed'));
+  if (!passedFurther && passesMainPath(stage, milestones)) return pass(t('report-main-passed'));
   const passed = passedFurther ?? steps.findLast(({ number }) => open && number < open.number);
   return passed && !position?.brokenStep
-    ? scoreLines(grade, stage, '✔', t('question-step-passed', { number: passed.number }))
+    ? pass(t('question-step-passed', { number: passed.number }))
     : scoreLines(grade, stage, '·', t('report-stage-open'));
 }
 
