@@ -25,7 +25,7 @@ import { reset } from '../reset/command.ts';
 import { undo } from '../undo/command.ts';
 import { cardOf } from '../workbench/workbench-backend.ts';
 import { Questions } from './questions.ts';
-import { firstFailure, type Round, stepOfRound } from './round.ts';
+import { doesNotLoad, firstFailure, type Round, stepOfRound } from './round.ts';
 import { terminalDisplay } from './terminal-display.ts';
 import { WatchSession } from './watch-session.ts';
 
@@ -125,8 +125,9 @@ class Walk {
       await watch.open(opened);
     } else if (/Enter (skip|continue|next step)/.test(keys)) watch.display.enter();
     else {
-      expect(next).toMatchObject({ kind: 'milestone', stage: { name: watch.session.stage.name } });
       const { stage } = watch.session;
+      if (isEnding(next) && doesNotLoad(watch.round() as Round)) expect(stageToOpen(next)?.name).toBe(stage.name);
+      else expect(next).toMatchObject({ kind: 'milestone', stage: { name: stage.name } });
       student.saveHelper(stage, false);
       await this.save(stage, { steps: 99, isComplete: true });
     }

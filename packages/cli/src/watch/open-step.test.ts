@@ -5,6 +5,7 @@ import { readReached } from '@weekend/workshop/comparison/reached';
 import { describeSaved } from '@weekend/workshop/progress/in-task';
 import { findStage } from '@weekend/workshop/stages';
 import { nextStepOf, readCurrentProgress, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { beginStep } from '@weekend/workshop/workspace/stored-start';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RecordedStudent, type Work } from '../../testing/recorded-student.ts';
 import { formatGrade } from '../grade/report.ts';
@@ -77,11 +78,15 @@ test('`reset` forgets the request, even if the stub is never graded', async () =
   expect(await watch.save({ steps: 1 }, ' ')).not.toContain('✘');
 });
 
-test('a comparison includes an open step, unless the student looks at the step before', async () => {
+test.for(['edit', 'request'])('a comparison includes an open step only after the first %s', async (action) => {
   const student = new RecordedStudent();
-  await startWatch(student).save({ steps: 1 });
-  const text = readFileSync(student.at.studentFile(stage), 'utf8');
-  expect(['', stage.milestones[0]?.id].map((id) => readReached(student.at, stage, text, id).step)).toEqual([2, 1]);
+  const watch = startWatch(student);
+  const comparedStep = () => readReached(student.at, stage, readFileSync(student.at.studentFile(stage), 'utf8')).step;
+  await watch.save({ steps: 1 });
+  expect(comparedStep()).toBe(1);
+  if (action === 'edit') await watch.save({ steps: 1 }, ' ');
+  else beginStep(student.at, stage, 'answered-when-applied');
+  expect(comparedStep()).toBe(2);
 });
 
 test('`grade` shows the report of an open step only on request, or for another file', () => {
@@ -105,4 +110,15 @@ test.for([3, 5])('after %i steps, a file that does not load shows no step and no
   const graded = formatGrade(student.grade(stage), stage, student.at.studentFile(stage), false, { before: '', next });
   expect(status).toContain('cannot be tested');
   for (const screen of [watched, status, graded]) expect(screen).not.toMatch(/step \d|cluster/i);
+});
+
+test('`n` neither shows nor skips an ending until its file loads again', async () => {
+  const { save, session, screen } = startWatch(new RecordedStudent());
+  await save({ steps: 5 });
+  const error = await save({ steps: 5, flaw: 'syntax' });
+  expect(error).not.toContain('n next');
+  expect([session.goOn(), session.goOn(), screen()]).toEqual([undefined, undefined, error]);
+  await save({ steps: 5 });
+  session.goOn();
+  expect(screen()).toContain('cluster up');
 });
