@@ -71,15 +71,15 @@ test('compares with the stub, the best version and the reference', () => {
 });
 
 test.for([
-  { isTerminal: true, patch: false, start: 'Compared with the solution after step 1.' },
-  { isTerminal: true, patch: true, start: '--- ' },
-  { isTerminal: false, patch: false, start: '--- ' },
-])('only a terminal gets the comparison by function: %j', ({ isTerminal, patch, start }, { onTestFinished }) => {
+  { isTerminal: true, patch: false, expected: /\nCompared with the solution after step 1\./ },
+  { isTerminal: true, patch: true, expected: /^--- / },
+  { isTerminal: false, patch: false, expected: /^--- / },
+])('only a terminal gets the comparison by function: %j', ({ isTerminal, patch, expected }, { onTestFinished }) => {
   const { isTTY } = process.stdout;
   onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
   process.stdout.isTTY = isTerminal;
   expect(diff('election', { against: 'reference', submission: checkpointFile(election, 1), patch })).toBe(1);
-  expect(printed.split('\n')[0]).toContain(start);
+  expect(printed).toMatch(expected);
 });
 
 test('explains why a comparison is not possible', () => {
