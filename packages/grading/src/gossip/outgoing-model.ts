@@ -59,8 +59,13 @@ export class OutgoingModel {
   drain(): void {
     const { me: node } = this.#node;
     for (let messages = 0; this.ping(); messages++) check(messages < maxMessages, 'never-silent', { node });
-    for (const due of this.#due.values())
-      check(due.times >= this.#minTimes, 'update-dropped', { node, ...due, limit: this.#limit });
+    for (const due of this.#due.values()) {
+      if (due.times >= this.#minTimes) continue;
+      const isQueued = this.#node.state.outgoing.some(
+        (item) => item?.update && formatUpdate(item.update) === due.update,
+      );
+      check(false, 'update-dropped', { node, ...due, limit: this.#limit, ...(isQueued && { isQueued }) });
+    }
     this.#newUpdates.clear();
   }
 

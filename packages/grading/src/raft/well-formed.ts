@@ -183,23 +183,6 @@ const roles: Fields = {
   leader: { nextIndex: record, matchIndex: record },
 } satisfies Record<Role['kind'], unknown>;
 
-const addresses = listOf(text);
-
-/** The results that the node uses before a scenario can compare them. */
-const results: Partial<Record<string, Check>> = {
-  members: (value) =>
-    findWrongField({ voters: addresses, learners: addresses }, Object(value)) &&
-    '{ version: integer; voters: string[]; learners: string[] }',
-  logReceivers: addresses,
-};
-
-export function checkResult(handler: string, result: unknown): void {
-  const type = results[handler]?.(result);
-  if (!type) return;
-  const value = result instanceof Set ? `Set ${formatValue([...result])}` : formatValue(result);
-  checkContract(false, 'wrong-result-type', { handler, value, type });
-}
-
 /** Checks only the new entries, because the whole log would take too long. */
 function checkState(state: State, appendedAfter: Index): void {
   const { currentTerm, votedFor, log, role, commitIndex } = state;
@@ -232,7 +215,7 @@ function checkFields(path: string, checks: Readonly<Record<string, Check>>, valu
 }
 
 /** Returns JSON that also shows NaN and Infinity, which `JSON.stringify` writes as null. Cuts the middle of a long value. */
-const formatValue = (value: unknown): string =>
+export const formatValue = (value: unknown): string =>
   `${JSON.stringify(value, (_name, each) => (typeof each === 'number' && !Number.isFinite(each) ? `<${each}>` : each))}`
     .replaceAll(/"<(NaN|-?Infinity)>"/g, '$1')
     .replace(/^(.{150}).{50,}(.{80})$/s, '$1 … $2');

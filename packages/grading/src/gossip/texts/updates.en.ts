@@ -153,10 +153,12 @@ export const updateMistakes = {
     hint: 'Do you compare a new event with all stored events? Compare `time`, `name` and `payload` separately.',
     suspect: 'onEvent',
   }),
-  'update-dropped': ({ node, update, times, limit }: Transmitted) => ({
+  'update-dropped': ({ node, update, times, limit, isQueued }: Transmitted & { isQueued?: boolean }) => ({
     found: `${node} had to spread the update \`${update}\`. ${node} ${times === 0 ? 'never sent this update' : `sent this update in only ${times} of its messages`}.`,
     expected: `${node} sends the update in about ${limit} messages, so that it very probably reaches all members. \`retransmitLimit\` returns this number.`,
-    hint: `Which line adds this update to \`state.outgoing\`, with \`sent: 0\`? Which lines remove entries, and can they remove this one too early?${times === 0 ? ' Does `selectUpdates` return an array?' : ''}`,
+    hint: isQueued
+      ? 'The update is still in `state.outgoing`. Does `selectUpdates` choose it, and return the chosen updates as an array?'
+      : 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
     hintsOf: 'dissemination',
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({

@@ -8,7 +8,6 @@ import { type CheckFailed, isExcused } from '../../check.ts';
 import { functionsOf } from '../../ignore-unwritten.ts';
 import { failure } from '../check.ts';
 import { savedFields } from '../texts/own-work.en.ts';
-import { checkResult } from '../well-formed.ts';
 import { mayChange, type StateField } from './field-owners.ts';
 import { isHarmlessMessage, isHarmlessTimer } from './foreign-effects.ts';
 import { areEqual, type Change, type Summary, sharedFields, summarizeLog } from './shared-fields.ts';
@@ -98,7 +97,6 @@ class Call implements World<Raft> {
     this.#checkFields();
     this.#checkEffects();
     if (this.#failure) throw this.#failure;
-    checkResult(this.#handler, returned);
     return returned;
   }
 
