@@ -7,6 +7,7 @@ import { describeStage, type Stage } from '../stage-definition.ts';
 import { builtInStages, stages } from '../stages.ts';
 import { commonEvents } from './events.ts';
 import { formatMistake, milestoneText, mistakeText } from './index.ts';
+import { instructions } from './steps.en.ts';
 import type { MistakesTranslation } from './texts.ts';
 
 const japanese = /[\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Han}]/u;
@@ -49,6 +50,13 @@ describe.each(builtInStages)('$name', { tags: ['house-rules'] }, ({ texts: { en,
 
 test('each common event has a translation', { tags: ['house-rules'] }, () => {
   expect(Object.entries(commonEvents.en).filter(([id, text]) => Reflect.get(commonEvents.ja, id) === text)).toEqual([]);
+});
+
+test('each step note has a translation', { tags: ['house-rules'] }, () => {
+  for (const instruction of Object.keys(instructions)) {
+    const note = { id: 'step-instruction', values: { instruction, found: '[]' } };
+    expect(mistakeText('election', note, 'ja')?.found, instruction).toMatch(japanese);
+  }
 });
 
 test('a translation may leave out a mistake, but may not use other values', () => {
