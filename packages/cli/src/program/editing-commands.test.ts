@@ -1,5 +1,6 @@
 /** Tests the output and exit codes of `diff`, `reset`, `catch-up` and `undo` with temporary files. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
 import { checkpointFile } from '@weekend/workshop/stages';
 import { election, unwritten } from '@weekend/workshop/testing/submissions';
 import { createTestWorkspace, freshText } from '@weekend/workshop/testing/test-workspace';
@@ -79,7 +80,7 @@ test.for([
   onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
   process.stdout.isTTY = isTerminal;
   expect(diff('election', { against: 'reference', submission: checkpointFile(election, 1), patch })).toBe(1);
-  expect(printed).toMatch(expected);
+  expect(stripVTControlCharacters(printed)).toMatch(expected);
 });
 
 test('explains why a comparison is not possible', () => {
