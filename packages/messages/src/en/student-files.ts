@@ -10,7 +10,7 @@ export const studentFilesWords = {
   'comparison-reference': 'Compared with the full solution. Other designs are right too.',
   'comparison-same': 'Same code: {names}',
   'comparison-failure-first': 'The functions that ran in the failing test come first.',
-  'comparison-others': 'Other differences, which can also be the cause: {names}. To see them, run:',
+  'comparison-others': 'The cause can also be in {names}. To compare:',
   'comparison-yours': '{name} · yours',
   'comparison-only-yours': '{name} · only in your code',
   'comparison-solution': '{name} · solution',
