@@ -73,8 +73,8 @@ test('compares with the stub, the best version and the reference', () => {
 
 test.for([
   { isTerminal: true, patch: false, expected: /\nCompared with the solution after step 1\./ },
-  { isTerminal: true, patch: true, expected: /^.*--- / },
-  { isTerminal: false, patch: false, expected: /^.*--- / },
+  { isTerminal: true, patch: true, expected: /^--- / },
+  { isTerminal: false, patch: false, expected: /^--- / },
 ])('only a terminal gets the comparison by function: %j', ({ isTerminal, patch, expected }, { onTestFinished }) => {
   const { isTTY } = process.stdout;
   onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
