@@ -34,6 +34,8 @@ export function describeLineup({ lineup, reasons }: ExplainedLineup): string {
   }
 
   const running = stages.filter(({ name }) => name in lineup).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+  if (running.every((stage) => labelOf(stage) === 'chosen' && lineup[stage.name] === referenceFile(stage)))
+    return t('lineup-sentence', { sources: t('whose-reference') });
   const sources = [...Map.groupBy(running, sourceOf)].map(([source, some]) =>
     t('lineup-source', { source, stages: listStages(some) }),
   );

@@ -129,7 +129,7 @@ const combine = (...files: string[]) => runInProcess('secret', 'combine', ...fil
 
 test('combine warns exactly if it cannot check the shares', async () => {
   const oneBare = shareFiles((text, i) => (i === 0 ? withoutHeader(text) : text));
-  const whoseCode = 'Code in use: the reference solution (chosen: 11).\n';
+  const whoseCode = 'Code in use: the reference solution.\n';
   expect(await combine(...oneBare)).toMatchObject({ code: 0, stdout: '\x07\x08', stderr: whoseCode });
   expect(await combine(...oneBare.slice(1))).toMatchObject({ code: 0, stdout: '\x07\x08', stderr: whoseCode });
   expect((await combine(...oneBare.slice(0, 3))).stderr).toMatch(/^Warning: no checksum .*share-1\.txt\. If/);
