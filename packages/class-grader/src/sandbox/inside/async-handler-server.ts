@@ -2,7 +2,6 @@
  * Serves the judge's calls to an async stage inside the sandbox. Judge and sandbox take turns: student code runs only
  * when the judge allows it, so both behave like a single event loop.
  */
-import process from 'node:process';
 import type { JsonChannel } from '../../wire/json-channel.ts';
 import { memberNames } from '../../wire/remote-proxy.ts';
 import { type Message, RpcPeer } from '../../wire/rpc-peer.ts';
