@@ -4,7 +4,9 @@ import { displayPath, isSameFile, root } from '../paths.ts';
 /** Returns the way in which `weekend` was started: the kit's own script, pnpm or npx. */
 export function weekendCommand(): string {
   if (process.env.WEEKEND_COMMAND) return process.env.WEEKEND_COMMAND;
-  return process.env.npm_config_user_agent?.startsWith('pnpm/') ? 'pnpm weekend' : 'npx weekend';
+  // Only npm sets this variable. After `npx pnpm`, the user's shell may have no `pnpm`.
+  const isInsideNpm = process.env.npm_config_local_prefix !== undefined;
+  return process.env.npm_config_user_agent?.startsWith('pnpm/') && !isInsideNpm ? 'pnpm weekend' : 'npx weekend';
 }
 
 /** Returns the path as the user can type it: relative if the current folder is the root of the repository. */
