@@ -29,20 +29,31 @@ export function saveSkippedStages(at: WorkspacePaths, did: string, names: readon
   recordStep(at, did, [{ file: lineupFile(at.home), text: toJson({ ...lineup, skips }) }]);
 }
 
-/** Ends the skip of a stage if the student has edited it since. `files` have just passed, and `last` is the grade before. */
-export function endSkipIfEdited(
+/** After a grade of edited `files`, ends the skip if they pass, and otherwise records the edit. `last` is the grade before. */
+export function recordReturn(
   { home }: WorkspacePaths,
   stage: Stage,
   files: GradedFiles,
   last: StageProgress | undefined,
+  hasPassed: boolean,
 ): void {
   const skip = readSkip(home, stage);
   if (!skip || skip.hasEnded) return;
   // An earlier release has not stored the hash of the skipped files. The last grade then shows whether they have changed.
   const isUnchanged = skip.hash ? skip.hash === hashFiles(files) : last && isGradeOf(last, files);
-  if (isUnchanged) return;
-  const own = { [stage.name]: { id: skip.id, hash: hashFiles(files) } };
-  withLock(home, () => writeFileAtomic(returnsFile(home), toJson({ ...readRecord(returnsFile(home)), ...own })));
+  if (isUnchanged && !skip.isResumed) return;
+  const change = hasPassed ? { id: skip.id, hash: hashFiles(files) } : { resumedId: skip.id };
+  withLock(home, () => {
+    const all = readRecord(returnsFile(home));
+    writeFileAtomic(returnsFile(home), toJson({ ...all, [stage.name]: { ...toRecord(all[stage.name]), ...change } }));
+  });
+}
+
+/** Returns whether the stage is skipped, and the student has edited it since. A graded edit counts even after they revert it. */
+export function isEditedSinceSkip(at: WorkspacePaths, stage: Stage): boolean {
+  const skip = readSkip(at.home, stage);
+  if (!skip || skip.hasEnded) return false;
+  return skip.isResumed || (skip.hash !== undefined && skip.hash !== hashFiles(readGradedFiles(at.studentFile(stage))));
 }
 
 /** Returns whether the student's current files are those that have ended the skip of their stage. */
@@ -58,6 +69,8 @@ const returnsFile = (home: string): string => join(home, 'returns.json');
 interface Skip {
   id: unknown;
   hasEnded: boolean;
+  /** Whether an edit has failed a grade during the skip. */
+  isResumed: boolean;
   /** The hash of the student's files when the skip began or, after its end, when it ended. */
   hash: unknown;
 }
@@ -66,7 +79,8 @@ function readSkip(home: string, { name }: Stage, lineup = readRecord(lineupFile(
   if (lineup[name] !== 'reference') return undefined;
   const { id = '', hash } = toRecord(toRecord(lineup.skips)[name]);
   const end = toRecord(readRecord(returnsFile(home))[name]);
-  return end.id === id ? { id, hasEnded: true, hash: end.hash } : { id, hasEnded: false, hash };
+  const hasEnded = end.id === id;
+  return { id, hasEnded, isResumed: end.resumedId === id, hash: hasEnded ? end.hash : hash };
 }
 
 const hashFiles = (files: GradedFiles | undefined): string => hashText(`${files?.text}\0${files?.helpersHash}`);
