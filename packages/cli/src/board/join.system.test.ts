@@ -1,4 +1,4 @@
-/** Tests the row and the first report that `weekend join` creates. */
+/** Tests the row and the reports of a student who runs `weekend join`. */
 import { execFile } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -27,6 +27,17 @@ test('a student who joins in the middle of a later stage is reported in that sta
   const { stderr } = await promisify(execFile)(process.execPath, args, { cwd: folder });
   expect(stderr).not.toContain('not updated');
   expect(readMembership(join(folder, '.weekend/membership.json'))?.on?.stage).toBe('kv-store');
+});
+
+test('catch-up and undo send a report, unless they change nothing', async () => {
+  const [cwd, folder] = [copyRepository(), temporaryFolder()];
+  const board = await openBoard({ folder, host: '127.0.0.1', port: 0, language: 'en', curriculum: curriculum() });
+  onTestFinished(() => board.close());
+  for (const command of [`join 127.0.0.1:${board.port}/${board.code} --name Ada`, 'catch-up 01', 'undo --list', 'undo'])
+    await promisify(execFile)(process.execPath, ['packages/cli/bin/weekend.js', ...command.split(' ')], { cwd });
+  const lines = readFileSync(join(folder, 'journal'), 'utf8').trim().split('\n');
+  const reported = lines.flatMap((line) => JSON.parse(line).report?.on.stage ?? []);
+  expect(reported).toEqual(['concurrency', 'consistency', 'concurrency']);
 });
 
 test('a student keeps one row, and a copy of their folder gets another', async () => {

@@ -9,7 +9,7 @@ export const boardWords = {
     'Only this machine can reach the board. Use --lan to open it to the local network. Press Ctrl-C to close it.',
   'board-closed': 'The board is closed. Its data is saved.',
   'board-joined':
-    'You joined the board as {name}. After each grade, your mentor sees your step, your time on it, the milestones that you passed, and whether your file loads, crashes or breaks a rule. No code and no answers are sent. If you join a table later, your node’s role, its messages and the lines that you type are sent too. To stop sharing your progress, run "{command}".',
+    'You joined the board as {name}. Your mentor sees your step, your time on it, your passed milestones and skipped stages, and whether your file loads, crashes or breaks a rule. No code and no answers are sent. If you join a table later, your node’s role, its messages and the lines that you type are sent too. To stop sharing your progress, run "{command}".',
   'board-left': 'You left the board. Your progress is no longer sent.',
   'board-none': 'You have not joined a board.',
   'board-not-updated': 'The board was not updated: {why}. To stop sharing your progress, run "{command}".',
