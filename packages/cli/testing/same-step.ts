@@ -1,0 +1,37 @@
+/** Checks that the board's report, `grade` and the stage's page name the step that `status` names. */
+import { nextStep } from '@weekend/workbench/grades/next-step';
+import type { StageCard } from '@weekend/workbench/server';
+import { hasLoadError } from '@weekend/workshop/grade';
+import type { Course } from '@weekend/workshop/marks/course';
+import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/next-step';
+import { stepOf } from '@weekend/workshop/steps';
+import { readTask } from '@weekend/workshop/task';
+import { nextStepOf, readCurrentProgress, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { expect } from 'vitest';
+import { createReport, currentMilestone } from '../src/board/create-report.ts';
+import { formatGrade } from '../src/grade/report.ts';
+import type { RecordedStudent } from './recorded-student.ts';
+
+const membership = { url: '', name: 'Aki', keys: { publicKey: '', privateKey: '' } };
+
+export function expectSameStep(student: RecordedStudent, course: Course | undefined, cards: StageCard[]): void {
+  const { at } = student;
+  const { all } = readStageStatuses(at);
+  const status = nextStepOf(all, { course });
+  const saved = currentMilestone({ membership, number: 0 }, readCurrentProgress(at).progress, status, 1, all);
+  const { on } = createReport(saved, all, 1);
+  const place = isEnding(status) && !status.failing ? status.kind : goalOf(status)?.milestone;
+  expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(status)?.name, place]);
+  if (status.kind !== 'milestone') return;
+
+  const { stage, milestone } = status;
+  const opened = cards.find((card) => card.stage === stage.name);
+  expect(nextStep(cards, opened), 'page').toMatchObject({ stage: { stage: stage.name }, milestone });
+
+  const grade = student.grade(stage);
+  // The grade of a file that does not load names no step.
+  if (hasLoadError(grade)) return;
+  const progress = { before: milestone, next: nextStepOf(all, { course, graded: stage }) };
+  const screen = formatGrade(grade, stage, at.studentFile(stage), false, progress);
+  expect(screen, 'grade').toContain(stepOf(readTask(stage), milestone)?.heading.slice(0, 20));
+}
