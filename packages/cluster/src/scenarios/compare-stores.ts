@@ -12,6 +12,10 @@ export async function compareStores(stage: ScenarioContext, { recorder }: Client
   const written = recorder.history.flatMap(({ input }) => (input.kind === 'put' ? input.key : []));
   const spacing = Math.ceil(written.length / sampleSize);
   const keys = new Set(written.toReversed().filter((_, i) => i % spacing === 0));
+  const deleted = recorder.history.findLast(
+    ({ input, completion }) => input.kind === 'delete' && completion.kind === 'ok',
+  );
+  if (deleted) keys.add(deleted.input.key);
   const { nodes } = stage.cluster.config;
   for (const key of keys)
     await waitFor(stage, [], t('awaited-same-value', { key }), async () => {
