@@ -1,6 +1,7 @@
 /** Finds the stages in one student's submission folder, for `grade --submission FOLDER`. */
 
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { InvalidSubmission, UserError } from '@weekend/workshop/errors';
@@ -26,12 +27,13 @@ export async function findStagesInFolder(
   };
   if (submission.refused !== undefined) fail(submission.refused);
   if (submission.stages.every((each) => each.kind === 'missing' && !each.untouched))
-    fail(t('class-nothing', { names: stages.map(({ name }) => `${name}.ts`).join(', ') }));
+    fail(t('grade-folder-without', { names: stages.map(({ name }) => `${name}.ts`).join(', ') }));
   return new Map(submission.stages.map((submitted) => [submitted.stage.name, fileOf(submitted, copies, fail)]));
 }
 
 /** Returns whether the reason contains a code such as `ENOSPC`, which is a problem of this computer. */
-const isSystemError = (why: string): boolean => /\bE[A-Z]{2,}\b(?![.\w])/.test(why);
+const isSystemError = (why: string): boolean =>
+  why.split(/[^\w.]/).some((word) => Object.hasOwn(constants.errno, word));
 
 function fileOf(submitted: SubmittedStage, copies: string, fail: (why: string) => never): string {
   switch (submitted.kind) {

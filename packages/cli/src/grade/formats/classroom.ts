@@ -2,13 +2,17 @@
  * Creates the `result.json` of Classroom 50, the open-source successor of GitHub Classroom. Its runner describes the submission
  * in environment variables: https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
  */
-import type { Grade } from '@weekend/workshop/grade';
-import { milestoneTests } from './milestone-tests.ts';
+import { formatMark } from '../course-mark.ts';
+import type { TestResults } from './milestone-tests.ts';
 
-export function classroomResult(grades: readonly Grade[]): object {
+export function classroomResult({ mark, tests, remarks }: TestResults): object {
   const { CLASSROOM, ASSIGNMENT, SUBMISSION_TAG, COMMIT_URL, RELEASE_URL, REVIEW_URL } = process.env;
-  // For the runner, every failed test is a failure of the submission, even one without points.
-  const tests = milestoneTests(grades).filter(({ passed, isOptional }) => passed || !isOptional);
+  // The result has no text of its own, so the remarks stand where the student looks first.
+  const first = Math.max(
+    0,
+    tests.findIndex(({ passed }) => !passed),
+  );
+  const general = [...remarks, ...(mark ? [formatMark(mark)] : [])];
   const sum = (field: 'earned' | 'possible') => tests.reduce((total, test) => total + test[field], 0);
   return {
     schema: 'classroom50/result/v1',
@@ -19,14 +23,16 @@ export function classroomResult(grades: readonly Grade[]): object {
     release: RELEASE_URL ?? '',
     review: REVIEW_URL || COMMIT_URL || '',
     datetime: new Date().toISOString().replace(/\.\d+Z$/, 'Z'),
-    score: sum('earned'),
-    'max-score': sum('possible'),
-    tests: tests.map(({ name, passed, earned, possible, output }) => ({
+    // The runner accepts only whole numbers. They are too coarse for a small scale, so a mark becomes a percentage.
+    ...(mark?.value === undefined
+      ? { score: sum('earned'), 'max-score': sum('possible') }
+      : { score: Math.round((100 * mark.value) / mark.scale), 'max-score': 100 }),
+    tests: tests.map(({ name, passed, earned, possible, output }, i) => ({
       'test-name': name,
       passed,
       score: earned,
       'max-score': possible,
-      output,
+      output: i === first ? [output, ...general].join('\n\n').trim() : output,
     })),
   };
 }

@@ -2,15 +2,12 @@
 
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
-import { translateGrade } from '@weekend/runner/grade/translate-grade';
 import { UserError } from '@weekend/workshop/errors';
-import type { Grade } from '@weekend/workshop/grade';
-import type { Mark } from '@weekend/workshop/marks/mark';
 import { classroomResult } from './classroom.ts';
 import { gradescopeResult } from './gradescope.ts';
+import type { TestResults } from './milestone-tests.ts';
 
-/** Creates the result. `mark`: the mark by the rules of the course, if there is one. */
-type GradeFormat = (grades: readonly Grade[], mark?: Mark) => object;
+type GradeFormat = (results: TestResults) => object;
 
 const formats: Record<string, GradeFormat> = { gradescope: gradescopeResult, classroom: classroomResult };
 
@@ -24,5 +21,5 @@ export function findGradeFormat(name: string | undefined): GradeFormat | undefin
   const names = Object.keys(formats);
   if (!found)
     throw new UserError(t('grade-no-format', { word: name, meant: didYouMean(name, names), names: names.join(', ') }));
-  return (grades, mark) => found(grades.map(translateGrade), mark);
+  return found;
 }

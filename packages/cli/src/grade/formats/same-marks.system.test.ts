@@ -1,0 +1,75 @@
+/** Tests that `grade`, `class grade` and each format give the same marks. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { startWeekend } from '@weekend/workshop/testing/weekend';
+import { expect, test } from 'vitest';
+
+const afterStep = (step: number): string =>
+  readFileSync(join(root, `solutions/01-concurrency/checkpoints/step-${step}.ts`), 'utf8');
+
+const files = {
+  finished: afterStep(2),
+  half: afterStep(1),
+  wrong: afterStep(2).replace('results.push(', 'results.append('),
+};
+
+function createClass(course?: string) {
+  const folder = temporaryFolder();
+  if (course) writeFileSync(join(folder, 'course.yaml'), course);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(join(folder, 'class', name), { recursive: true });
+    writeFileSync(join(folder, 'class', name, 'concurrency.ts'), text);
+  }
+  const run = async (command: string) => (await startWeekend(command.split(' '), process.env, folder)).stdout;
+  return { folder, run, json: async (command: string) => JSON.parse(await run(command)) };
+}
+
+const scoreOf = ({ score, tests }: { score?: number; tests: { score: number }[] }): number =>
+  score ?? tests.reduce((sum, each) => sum + each.score, 0);
+
+test.for([
+  { course: undefined, marks: [18, 10, 8] },
+  { course: 'milestones: main-path\nstages: [concurrency]', marks: [100, 55.56, 44.44] },
+])(
+  'a finished, a half-done and a wrong file get $marks everywhere',
+  { tags: ['release'], timeout: 300_000 },
+  async ({ course, marks }) => {
+    const { run, json } = createClass(course);
+    const { students } = await json('class grade class --stage concurrency --no-docker --json');
+    for (const [i, name] of Object.keys(files).entries()) {
+      const command = `grade concurrency --submission class/${name}`;
+      const terminal = course
+        ? Number(/Mark: ([\d.]+)/.exec(await run(`grade --submission class/${name}`))?.[1])
+        : (await json(`${command} --json`)).points.earned;
+      const inClass = students[i].mark?.value ?? students[i].points.earned;
+      const gradescope = scoreOf(await json(`${command} --format gradescope`));
+      expect([terminal, inClass, gradescope], name).toEqual([marks[i], marks[i], marks[i]]);
+      expect(await json(`${command} --format classroom`)).toMatchObject({
+        score: Math.round(terminal),
+        'max-score': 100,
+      });
+    }
+  },
+);
+
+test('an unusable file costs only its stage, and a wrong one gets its report and its warning', async () => {
+  const { folder, json } = createClass('milestones: main-path\nstages: [concurrency]');
+  // The name looks like the code of a system error.
+  writeFileSync(join(folder, 'class/wrong/EECS-election.zip'), 'damaged');
+  const result = await json('grade concurrency election --submission class/wrong --format classroom');
+  expect(result).toMatchObject({ score: 8, 'max-score': 18 + 100 });
+  expect(result.tests[0].output).toMatch(/Expected: .*test: concurrency.ts:\d+.*Write `results.push/s);
+  expect(result.tests.at(-1)).toMatchObject({ passed: false, output: expect.stringContaining('EECS-election.zip') });
+});
+
+test('a file that is too large gets no points, but a misspelled path gets no result', async () => {
+  const { folder, run, json } = createClass('milestones: main-path');
+  writeFileSync(join(folder, 'large.ts'), ' '.repeat(2 ** 21));
+  expect(await json('grade concurrency --submission large.ts --format classroom')).toMatchObject({
+    score: 0,
+    'max-score': 18,
+  });
+  expect(await run('grade concurrency --submission larg.ts --format classroom')).toBe('');
+});
