@@ -5,18 +5,24 @@ import { classifyFailures } from './failures.ts';
 
 /** Groups students that fail exactly the same milestones, the largest group first. Leaves out groups of one student. */
 export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] {
-  const groups = new Map<string, { stage: string; milestones: string[]; students: string[]; failures: Failure[] }>();
+  const groups = new Map<string, Omit<MistakeGroup, 'message'> & { students: string[]; failures: Failure[] }>();
   for (const { student, stages } of students)
     for (const result of stages) {
       if (result.kind !== 'graded' || result.grade.problem !== undefined) continue;
-      const { mistakes, unwritten } = classifyFailures(result.grade);
+      const { mistakes, openStep, unwritten } = classifyFailures(result.grade);
       const [first] = mistakes;
       if (!first) continue;
       const milestones = result.grade.milestones.flatMap(({ id, failure }) =>
-        failure && !unwritten.includes(id) ? id : [],
+        id === first.id || (failure && !unwritten.includes(id)) ? id : [],
       );
-      const key = JSON.stringify([result.stage, milestones]);
-      const group = groups.get(key) ?? { stage: result.stage, milestones, students: [], failures: [] };
+      const key = JSON.stringify([result.stage, milestones, openStep]);
+      const group = groups.get(key) ?? {
+        stage: result.stage,
+        milestones,
+        ...(openStep && { openStep }),
+        students: [],
+        failures: [],
+      };
       group.students.push(student);
       group.failures.push(first.failure);
       groups.set(key, group);
@@ -40,22 +46,23 @@ const maxCommonMistakes = 10;
 /** Counts each kind of mistake once per student, in whichever milestones up to their step it appears. */
 export function findCommonMistakes(students: readonly StudentRow[]): CommonMistake[] {
   const failures = students.flatMap(({ student, stages }) =>
-    stages.flatMap((result) =>
-      (result.kind === 'graded' ? classifyFailures(result.grade).mistakes : []).map(({ id, failure }) => ({
-        student,
-        stage: result.stage,
-        milestone: id,
-        failure,
-      })),
-    ),
+    stages.flatMap((result) => {
+      if (result.kind !== 'graded') return [];
+      const { mistakes, openStep } = classifyFailures(result.grade);
+      return mistakes.map(({ id, failure }) => ({ student, stage: result.stage, milestone: id, failure, openStep }));
+    }),
   );
-  const groups = Map.groupBy(failures, ({ stage, failure }) => `${stage} ${failure.mistake?.id ?? failure.rule}`);
+  const groups = Map.groupBy(
+    failures,
+    ({ stage, openStep, failure }) => `${stage} ${openStep} ${failure.mistake?.id ?? failure.rule}`,
+  );
   return [...groups.values()]
     .map((group) => {
-      const { stage, student, milestone } = group.reduce((a, b) =>
+      const { stage, student, milestone, openStep } = group.reduce((a, b) =>
         b.failure.story.length < a.failure.story.length ? b : a,
       );
-      return { stage, students: [...new Set(group.map((each) => each.student))], example: { student, milestone } };
+      const affected = [...new Set(group.map((each) => each.student))];
+      return { stage, students: affected, example: { student, milestone }, ...(openStep && { openStep }) };
     })
     .sort((a, b) => b.students.length - a.students.length)
     .slice(0, maxCommonMistakes);
