@@ -13,8 +13,9 @@ jobs:
         with:
           node-version: 24
       - run: npm start
+      # A new checkout has no earlier grade, so the grader cannot see which step you have edited. --report shows its failure anyway.
       - name: Grade
         run: |
           echo '```' >> "$GITHUB_STEP_SUMMARY"
-          npx weekend grade --started 2>&1 | tee -a "$GITHUB_STEP_SUMMARY" || true
+          npx weekend grade --started --report 2>&1 | tee -a "$GITHUB_STEP_SUMMARY" || true
           echo '```' >> "$GITHUB_STEP_SUMMARY"
