@@ -26,13 +26,18 @@ test('the keys survive an old copy of a disk, a restore, and a replacement in a 
   }
   const [, plain, { Session: _, ...released }] = JSON.parse(await ask(basePort, 'kv/?recurse'));
   await succeed('backup', 'live');
+  writeFileSync(join(folder, 'cut'), readFileSync(join(folder, 'live')).subarray(0, 60));
+  expect((await cluster('up', '--restore=cut')).stderr).toMatch(
+    /cut is damaged or incomplete. Use another backup.\s*$/,
+  );
+  expect((await cluster('up', '--restore=live')).stderr).toContain('cluster down');
 
   const [data, copy] = [join(home, 'n2', 'data'), join(folder, 'copy')];
   await succeed('kill', 'n2');
   cpSync(data, copy, { recursive: true });
   const listFiles = () => readdirSync(data).map((name) => [name, statSync(join(data, name)).mtimeMs]);
   const files = listFiles();
-  expect(await succeed('backup', 'survivor', '--from-folder=n2')).toContain('(keys: 2,');
+  expect(await succeed('backup', 'survivor', '--from-folder=n2')).toMatch(/\(last term: [1-9].*\(keys: 2,/s);
   expect(listFiles()).toEqual(files);
   await succeed('start', 'n2');
   await succeed('kill', 'n2');

@@ -6,20 +6,37 @@ import type Docker from 'dockerode';
 import { type Extract, extract } from 'tar-stream';
 import { dataFolder } from '../container.ts';
 import { archive, type Item } from './archive.ts';
+import { ignoreNotFound } from './errors.ts';
 
 /** The user who runs the node, as in the Dockerfile. */
 const nodeUser = 1000;
 
-export async function uploadData(container: Docker.Container, folder: string): Promise<void> {
+export async function hasData(container: Docker.Container): Promise<boolean> {
+  const response = await container.infoArchive({ path: `${dataFolder}/CURRENT` }).catch(ignoreNotFound);
+  // An open response would keep this process running.
+  response?.destroy();
+  return Boolean(response);
+}
+
+export async function uploadData(
+  container: Docker.Container,
+  folder: string,
+  abortSignal?: AbortSignal,
+): Promise<void> {
   const items = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path): Item => {
     const [name, from] = [path.replaceAll(sep, '/'), join(folder, path)];
     return statSync(from).isDirectory() ? { kind: 'folder', name, mode: 0o755 } : { kind: 'file', name, from };
   });
-  await container.putArchive(archive(items, nodeUser), { path: dataFolder });
+  await container.putArchive(archive(items, nodeUser), { path: dataFolder, abortSignal });
 }
 
-export async function uploadText(container: Docker.Container, name: string, text: string): Promise<void> {
-  await container.putArchive(archive([{ kind: 'text', name, text }], nodeUser), { path: dataFolder });
+export async function uploadText(
+  container: Docker.Container,
+  name: string,
+  text: string,
+  abortSignal: AbortSignal,
+): Promise<void> {
+  await container.putArchive(archive([{ kind: 'text', name, text }], nodeUser), { path: dataFolder, abortSignal });
 }
 
 /** Copies only regular files, because a link could point to a file of this computer. */
