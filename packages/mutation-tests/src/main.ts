@@ -15,7 +15,7 @@ Without flags, grades each known wrong solution in the milestone of its mistake,
   --machine   instead, grades generated mutants of each reference solution; survivors must be explained in survivors.json
   --lineups   instead, runs clusters whose nodes use the stages of different correct solutions
   --points    instead, grades all solutions in all milestones, writes points.txt, and shows the changed lines
-  --new       with --points: grades only the solutions that have no line yet
+  --new       with --points: grades only the solutions that have no line yet, and recalculates the sums of the others
   --seed N    first seed of the random runs (1)
   --seeds N   number of seeds that a correct solution must pass (100)
 Exit code 0 if all wrong solutions fail and all correct ones pass, otherwise 1.`;
