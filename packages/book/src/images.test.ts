@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import type { Page } from './pages.ts';
 import { renderPage } from './render.ts';
 import { createDeck } from './slides/from-chapter.ts';
@@ -10,6 +10,7 @@ import { renderTalk } from './slides/talk.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'weekend-images-'));
 afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
 
 const page: Page = { language: 'en', part: 'mentor', source: join(folder, 'a.md'), route: 'a.md', title: 'A' };
 const chapter: Page = { ...page, source: 'book/en/a.md' };
@@ -31,13 +32,23 @@ describe('a talk', () => {
     ['![a](a.gif)', 'gif'],
     ['![a](a.webp)', 'webp'],
     ['![w:90](a.png)', 'png'],
-    ['![bg](a.png)', 'png'],
     ['- Look: ![a](写真.png)', 'png'],
     ['![a](a.png) ![b](a.JPG)', 'jpeg'],
     ["<img width=90 src='a.png'>", 'png'],
   ])('embeds the photo of %s', (text, type) => {
-    expect(talkWith(text)).toContain(`src="data:image/${type};base64,${photo.toString('base64')}"`);
+    const warn = vi.spyOn(console, 'warn');
+    expect(talkWith(text).replaceAll("'", '"')).toContain(
+      `src="data:image/${type};base64,${photo.toString('base64')}"`,
+    );
+    expect(warn).not.toHaveBeenCalled();
   });
+
+  test.each(['![bg](a.png)', '![bg right:40%](写真.png)', '![bg fit](<R&D (1).jpeg>)'])(
+    'embeds %s as a background',
+    (text) => {
+      expect(talkWith(text)).toMatch(/<figure style="background-image:url\(&quot;data:image\/\w+;base64,if8A&quot;/);
+    },
+  );
 
   test.each(['a.svg', 'bare.svg'])('keeps the styles of %s', (file) => {
     expect(talkWith(`![a](${file})`)).toContain(`<img src="data:image/svg+xml;base64,${btoa(drawing)}"`);
@@ -54,11 +65,14 @@ describe('a talk', () => {
   });
 
   test.each([
-    ['![a](b.png)', 'b.png is missing'],
-    ['See ![a](b.svg)', 'b.svg is missing'],
-    ['![a](a.heic)', 'a.heic has an unsupported format'],
-  ])('refuses %s', (text, message) => {
-    expect(() => talkWith(text)).toThrow(message);
+    ['![a](b.png)', 'b.png is missing', 'src="b.png"'],
+    ['![bg](b.png)', 'b.png is missing', 'url(&quot;b.png&quot;)'],
+    ['See ![a](b.svg)', 'b.svg is missing', 'src="b.svg"'],
+    ['![a](a.heic)', 'a.heic has an unsupported format', 'src="a.heic"'],
+  ])('warns of %s, and keeps the address', (text, message, html) => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    expect(talkWith(text)).toContain(html);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(message)]]);
   });
 
   test.each(['```text\n![a](b.png)\n```', '<!--\n![a](b.png)\n-->', '`![a](b.png)`'])('keeps %j as text', (text) => {

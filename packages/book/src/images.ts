@@ -24,10 +24,19 @@ export const imageFile = (address: string, { source }: Page): string =>
 
 export const isImage = (file: string): boolean => typeOf(file) !== undefined && existsSync(file);
 
+/** Returns the data URL of a slide's image. Otherwise warns and returns undefined: the image may lie beside the built slides. */
+export function embedImage(address: string, page: Page): string | undefined {
+  const file = imageFile(address, page);
+  if (isImage(file)) return readDataUrl(file);
+  const problem = existsSync(file)
+    ? 'has an unsupported format. To embed it, save it as PNG, JPEG or SVG'
+    : 'is missing. To embed it, put it there, or correct its path';
+  console.warn(`Warning in docs/${page.source}: the image ${file} ${problem}. The slide keeps the address ${address}.`);
+  return undefined;
+}
+
 /** Returns an image as a data URL. In an `<img>`, an SVG keeps its own styles, and they do not affect the page. */
 export function readDataUrl(file: string): string {
-  if (!existsSync(file)) throw new Error(`The image ${file} is missing. Put it there, or correct its path`);
-  if (!isImage(file)) throw new Error(`The image ${file} has an unsupported format. Save it as PNG, JPEG or SVG`);
   // A browser shows an SVG file only if it declares its namespace.
   const svg = readSvg(file)?.replace(/<svg(?=[\s>])(?![^>]*\sxmlns\s*=)/, '$& xmlns="http://www.w3.org/2000/svg"');
   return `data:image/${typeOf(file)};base64,${(svg ? Buffer.from(svg) : readFileSync(file)).toString('base64')}`;

@@ -24,9 +24,9 @@ describe('a talk', { tags: ['browser'] }, () => {
     };
   });
 
-  async function open(talk: Talk, owner: BrowserContext = context): Promise<Page> {
+  async function open(talk: Talk, owner: BrowserContext = context, text?: string): Promise<Page> {
     const file = join(folder, 'talk.html');
-    writeFileSync(file, renderTalk(talk));
+    writeFileSync(file, renderTalk(talk, text));
     const page = await owner.newPage();
     onTestFinished(() => page.close());
     await page.goto(pathToFileURL(file).href);
@@ -42,13 +42,20 @@ describe('a talk', { tags: ['browser'] }, () => {
       const expectedOutputs = output && /^> /m.test(slide) ? ['?', output] : [output];
       for (const expected of expectedOutputs) {
         if (expected) expect((await page.locator('.now pre').last().innerText()).trim(), title).toBe(expected.trim());
-        expect.soft(await slideProblems(page.locator('.now section')), title).toEqual([]);
+        expect.soft(await slideProblems(page.locator('.now section[id]')), title).toEqual([]);
         await page.keyboard.press('ArrowRight');
       }
     }
     expect(await page.locator('.notes:visible').count()).toBe(0);
     if (splitSlides(readPage(talk)).every((slide) => slide.includes('<!--\n')))
       expect(await page.locator('.notes:empty').count()).toBe(0);
+  });
+
+  test('shows one slide at a time, also with a background', async () => {
+    const page = await open(talkPages()[0] as Talk, context, '# A\n\n---\n\n![bg](../../../figures/talk.png)\n');
+    expect(await page.locator('figure').isVisible()).toBe(false);
+    await page.keyboard.press('ArrowRight');
+    expect(await page.locator('figure').isVisible()).toBe(true);
   });
 
   test('turns in two windows together, and only one shows the notes', async () => {
