@@ -47,10 +47,13 @@ export function encode({ setup, actions, moment }: RunAddress): string {
     .join('&');
 }
 
+/** The seed of a new run: n1 wins the first election, as the only candidate. A shared address without a seed means seed 1. */
+const firstSeed = 503;
+
 /** Uses the default for missing and invalid parts, so that every URL works. */
 export function decode(query: URLSearchParams, otherwise: Lineup = evenLineup('kv-store', 'reference')): RunAddress {
   const nodes = Math.min(maxNodes, Math.max(1, Math.trunc(Number(query.get('nodes') ?? 3)) || 3));
-  const seed = Number(query.get('seed') ?? 1);
+  const seed = Number(query.get('seed') ?? (query.size === 0 ? firstSeed : 1));
   const words = query.get('who')?.split('.') ?? [];
   const setup: Setup = {
     ...evenSetup(nodes, Number.isSafeInteger(seed) ? seed : 1, otherwise),

@@ -1,5 +1,5 @@
 /** Lists the modules that the nodes of a run need, and creates the nodes from them. */
-import { type Address, checkHandlers, type Protocol } from '@weekend/protocol';
+import type { Address, Protocol } from '@weekend/protocol';
 import {
   type Election,
   emptyKeyValueStore,
@@ -9,6 +9,7 @@ import {
   type Replication,
   raftNode,
 } from '@weekend/raft';
+import { createCheckedNode } from './checked-node.ts';
 import { address, type Lineup, type Setup, type StageName, stageNames, type Who } from './setup.ts';
 
 /** What the module of a stage exports. If a module exports anything else, the playground reports an error. */
@@ -43,13 +44,12 @@ function nodeOf(lineup: Lineup, modules: Modules): Protocol<Raft> {
     if (!module) throw new Error(`Cannot start a node: ${stage} by ${who} was not loaded`);
     return module;
   };
-  const node = raftNode({
+  const stages = {
     election: (at('election') ?? nobodyLeads) as Election,
     replication: (at('log-replication') ?? heartbeatOnlyReplication) as Replication,
     keyValue: (at('kv-store') ?? emptyKeyValueStore) as KeyValue,
-  });
-  // Checks student code, because a run can only be repeated if its handlers use no clocks and no variables outside the state.
-  return stageNames.some((stage) => lineup[stage] === 'mine') ? checkHandlers(node) : node;
+  };
+  return stageNames.some((stage) => lineup[stage] === 'mine') ? createCheckedNode(stages) : raftNode(stages);
 }
 
 /** An election stage that does nothing, for a node without any stage. */

@@ -2,8 +2,9 @@
  * The data of simulated runs, and sessions that control a run. Contains no user interface: the page shows a run, and a
  * worker executes it.
  */
-export type { Moment, UserAction } from './action.ts';
+export { client, type Moment, type UserAction } from './action.ts';
 export { decode, encode, type RunAddress } from './address.ts';
+export { StageError } from './checked-node.ts';
 export { keyOf, type Modules, needed, type StageModule } from './code.ts';
 export type { Frame } from './frame.ts';
 export type { RunEvent, RunUpdate } from './run-event.ts';

@@ -1,6 +1,7 @@
 import { election } from '@solutions/03-election/election.ts';
 import type { Election } from '@weekend/raft';
 import { describe, expect, test } from 'vitest';
+import { decode, encode } from './address.ts';
 import { Session } from './session.ts';
 import { evenLineup, evenSetup, type StageName } from './setup.ts';
 import { modulesBy } from './testing.ts';
@@ -74,12 +75,37 @@ describe('a session', () => {
     expect(session.view().nodes[0]).toMatchObject(down);
   });
 
-  test('shows a candidate whose code has left out its votes', () => {
-    const onElectionTimeout = (state: object): undefined => void Object.assign(state, { role: { kind: 'candidate' } });
-    const modules = modulesBy('mine', { election: { ...election, onElectionTimeout } });
-    const session = new Session(evenSetup(3, 1, evenLineup('election', 'mine'), 'quick'), modules);
-    session.act({ kind: 'fire', node: 'n1', timer: 'election' });
-    expect(session.view().nodes[0]).toMatchObject({ role: 'candidate', votes: 0 });
+  test.for([2, 3, 5, 9])('begins a new run of %i nodes with one candidate, who wins', (nodes) => {
+    const { seed } = decode(new URLSearchParams()).setup;
+    const session = new Session(evenSetup(nodes, seed, evenLineup('kv-store', 'reference')), reference);
+    session.advance(600);
+    const updates = session.happenings.flatMap(({ update }) => (update ? `${update.node} ${update.kind}` : []));
+    expect(updates).toEqual(['n1 stands', 'n1 leads', 'n1 commits']);
+  });
+});
+
+describe('a delayed message', () => {
+  function open(query: string): Session {
+    const { setup, actions, moment } = decode(new URLSearchParams(query));
+    const session = new Session(setup, reference, actions);
+    session.goTo(moment);
+    return session;
+  }
+  const dueOf = (session: Session): number => session.view().packets.find(({ id }) => id === 1)?.due ?? Number.NaN;
+
+  test('arrives later after each delay, also in the shared run', () => {
+    const session = open('do=f1-0!0&at=rt');
+    const due = dueOf(session);
+    session.delay(1, 200);
+    session.delay(1, 200);
+    expect(dueOf(session)).toBeCloseTo(due + 400, 6);
+    const query = encode({ setup: session.setup, actions: session.branch.actions, moment: session.moment });
+    expect(seen(open(query))).toBe(seen(session));
+  });
+
+  test('keeps its time in an address of 0.13.0 that has two delays and no seed', () => {
+    const session = open('do=f1-0!0~w1-200!0_1~w1-200!0_2&at=0_3');
+    expect([session.setup.seed, dueOf(session)]).toEqual([1, 200]);
   });
 });
 

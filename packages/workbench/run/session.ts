@@ -211,6 +211,12 @@ export class Session {
     return true;
   }
 
+  /** Makes a message arrive `extra` milliseconds later. The action `hold` counts from now, and shared addresses rely on that. */
+  delay(id: number, extra: Millis): void {
+    const due = this.sim.packets.find((packet) => packet.id === id)?.due ?? this.now;
+    this.act({ kind: 'hold', id, by: Number((due - this.now + extra).toFixed(3)) });
+  }
+
   /** Repeats the run with other code up to the same moment, or until the new code fails. */
   reload(modules: Modules): void {
     const moment = this.#wanted ?? this.moment;

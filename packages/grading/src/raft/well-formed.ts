@@ -4,7 +4,7 @@
  * are allowed.
  */
 import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
-import { checkReceiver } from '@weekend/protocol/contract-violation';
+import { checkPlain, checkReceiver } from '@weekend/protocol/contract-violation';
 import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../failures/contract-violation.ts';
 import { failure } from './check.ts';
@@ -200,6 +200,16 @@ function checkState(state: State, appendedAfter: Index): void {
   const last = appendedAfter - 1;
   if (last >= 0 && last < log.length && !isEntry(log[last]))
     throw failure('invalid-entry', { node: state.me, index: last + 1, json: formatValue(log[last]) });
+}
+
+/** Throws if the state is malformed. Also checks each entry of the log, which would be too slow for the suites. */
+export function checkWholeState(state: State): void {
+  const { me, log, commitIndex } = state;
+  checkState(state, Array.isArray(log) ? log.findIndex((each) => !isEntry(each)) + 1 : 0);
+  checkFields('state', { log: listOf(entry), lastApplied: whole, peers: listOf(text) }, state);
+  for (const { command } of log) checkFields('command', { kind: commandKind }, command ?? {});
+  if (commitIndex > log.length) throw failure('commit-beyond-log', { node: me, index: commitIndex, last: log.length });
+  checkPlain(state, 'state');
 }
 
 const oneOf = (kinds: Fields): string =>

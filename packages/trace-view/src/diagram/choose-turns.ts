@@ -42,6 +42,19 @@ export function chooseTurns(all: readonly Turn[], { deciding, keep, maxEvents }:
   return turns.filter((turn) => chosen.has(turn));
 }
 
+/** Leaves out each repeated heartbeat, and each repeated reply, that changes nothing. The newest turn stays. */
+export function withoutRepeatedHeartbeats(turns: readonly Turn[]): Turn[] {
+  const seen = new Set<string>();
+  return turns.filter((turn) => {
+    const { event } = turn;
+    if (!('message' in event) || !`${event.message?.kind}`.startsWith('AppendEntries')) return true;
+    const content = JSON.stringify([event.kind, event.from, event.to, event.message]);
+    const isRepeated = seen.has(content);
+    seen.add(content);
+    return !isRepeated || turn === turns.at(-1) || ['story', 'change'].includes(weigh(turn));
+  });
+}
+
 /** `story`: a fault, a client's message, or a change of the leader. `change`: another change of a node. */
 type Weight = 'story' | 'change' | 'message' | 'routine';
 

@@ -2,10 +2,12 @@
  * Explains why a run has stopped: a broken invariant, an error or an endless loop in a handler, or a file that cannot be loaded.
  */
 
+import { needed } from '../../../../run/index.ts';
 import { words } from '../../../messages/words.ts';
+import { GradeLink } from '../../finish/grade-link.tsx';
 import { InlineCode } from '../../parts/inline-code.tsx';
 import { formatEvent } from '../format-event.ts';
-import { again, back, busy, reloadMs, scene, trouble, useReference } from '../model.ts';
+import { again, back, busy, reloadMs, scene, setup, trouble, useReference } from '../model.ts';
 import type { PlaygroundError } from '../playground-error.ts';
 
 interface Notice {
@@ -14,13 +16,15 @@ interface Notice {
   title: string;
   /** The text of a notice: sentences, and code that can be copied. */
   lines: readonly (string | { code: string })[];
+  /** The student's stages that can have caused the problem. The notice links to the grade of one of them. */
+  stages?: readonly string[];
   button?: { text: string; press: () => void };
 }
 
 /** The buttons change the run, which only the playground allows. */
 export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
   <div class="notices">
-    {current().map(({ key, tone, title, lines, button }) => (
+    {current().map(({ key, tone, title, lines, stages, button }) => (
       <div key={key} class={`notice ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
         <strong>
           <InlineCode text={title} />
@@ -34,6 +38,7 @@ export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
             <code key={i}>{line.code}</code>
           ),
         )}
+        {stages && hasButtons ? <GradeLink stages={stages} /> : null}
         {button && hasButtons ? (
           <button type="button" onClick={button.press}>
             {button.text}
@@ -58,6 +63,7 @@ function ofTrouble(): Notice | undefined {
         tone: 'bad',
         title: w.neverReturned,
         lines: [w.loops(now.index, words.value.run.upcoming(now.what)), w.allIsKept],
+        stages: listOwnStages(),
         button: { text: w.stepBefore, press: () => void again(now.index) },
       };
     case 'hung-at-load':
@@ -66,6 +72,7 @@ function ofTrouble(): Notice | undefined {
         tone: 'bad',
         title: w.neverEnds(w.file(now.stage, now.who)),
         lines: [w.loopsOutside, w.loadedOnSave],
+        stages: now.who === 'mine' ? [now.stage] : [],
         button: toReference(now.stage, now.who),
       };
     case 'not-loaded':
@@ -74,6 +81,7 @@ function ofTrouble(): Notice | undefined {
         tone: 'bad',
         title: w.notLoaded(w.file(now.stage, now.who)),
         lines: [words.value.shell.ended(whyNotLoaded(now.why)), w.loadedOnSave],
+        stages: now.who === 'mine' ? [now.stage] : [],
         button: toReference(now.stage, now.who),
       };
     case 'internal-error':
@@ -122,14 +130,16 @@ function ofBroken(): Notice | undefined {
 function ofThrown(): Notice | undefined {
   const thrown = scene.value?.thrown;
   if (!thrown) return undefined;
-  const { node, message, encoded, notWritten } = thrown;
+  const { node, message, encoded, stage, isNotWritten } = thrown;
   const w = words.value.beside;
+  const title = stage ? w.causedError(w.file(stage, 'mine'), w.stages[stage], node) : w.threw(node);
   return {
     key: 'thrown',
     tone: 'bad',
-    title: notWritten === undefined ? w.threw(node) : w.needsUnwritten(node),
-    lines: [{ code: formatEvent(message, encoded) }, w.othersGoOn],
-    ...(notWritten === undefined ? {} : { button: toReference(notWritten, 'mine') }),
+    title: isNotWritten ? w.needsUnwritten(node) : title,
+    lines: [encoded ? formatEvent(message, encoded) : { code: formatEvent(message) }, w.othersGoOn],
+    stages: stage ? [stage] : listOwnStages(),
+    ...(stage && { button: toReference(stage, 'mine') }),
   };
 }
 
@@ -150,6 +160,8 @@ function ofReload(): Notice | undefined {
 function ofBusy(): Notice | undefined {
   return busy.value ? { key: 'busy', tone: 'plain', title: words.value.beside.running, lines: [] } : undefined;
 }
+
+const listOwnStages = (): string[] => needed(setup.value).flatMap(({ stage, who }) => (who === 'mine' ? stage : []));
 
 const toReference = (stage: string, who: string) => ({
   text: words.value.beside.useReference,

@@ -1,7 +1,7 @@
 /** The messages between the page and the worker that runs the students' code, as plain data. */
 
 import type { Millis } from '@weekend/protocol';
-import type { Moment, RunAddress, RunEvent, TimerView, UserAction, View } from '../../../../run/index.ts';
+import type { Moment, RunAddress, RunEvent, StageName, TimerView, UserAction, View } from '../../../../run/index.ts';
 import type { Drawing } from '../draw.ts';
 
 /**
@@ -19,6 +19,7 @@ export type Command =
   | { kind: 'seek'; index: number }
   | { kind: 'switch'; branch: number }
   | { kind: 'act'; action: UserAction }
+  | { kind: 'delay'; id: number; extra: Millis }
   | { kind: 'select'; node: string | undefined }
   | { kind: 'draw' }
   | { kind: 'export' };
@@ -69,8 +70,8 @@ export interface Scene {
   isNewRun: boolean;
   /** The message of the broken invariant. */
   broken?: string;
-  /** The error of a handler. `notWritten`: the stage, if its function is not written yet. */
-  thrown?: { node: string; message: string; encoded?: string; notWritten?: string };
+  /** The error of a handler. `stage` is only set if the student's file of this stage has caused it. */
+  thrown?: { node: string; message: string; encoded?: string; stage?: StageName; isNotWritten: boolean };
   /** The state of the selected node. */
   selected?: { node: string; state: unknown };
   /** The next event. */

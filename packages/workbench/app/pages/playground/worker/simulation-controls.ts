@@ -1,7 +1,7 @@
 /**
  * Runs the playground's simulation in a web worker: executes the commands of the page, and returns what the page shows.
  */
-import { ContractViolation, copyPlainData, stageExportName } from '@weekend/protocol';
+import { type ContractViolation, copyPlainData, stageExportName } from '@weekend/protocol';
 import { encodeText } from '@weekend/protocol/encoded-text';
 import type { State } from '@weekend/raft';
 import {
@@ -12,11 +12,11 @@ import {
   needed,
   type RunEvent,
   Session,
+  StageError,
   type StageModule,
 } from '../../../../run/index.ts';
 import { draw } from '../draw.ts';
 import type { Answer, CodeUrls, Command, NotLoadedWhy, Scene, Upcoming } from './messages.ts';
-import { stageIn } from './stage-in.ts';
 
 export interface SimulationHost {
   load(url: string): Promise<Record<string, unknown>>;
@@ -38,8 +38,6 @@ class NotLoaded extends Error {
 
 export class SimulationControls {
   readonly #machine: SimulationHost;
-  /** The stage of each loaded module, by its address. */
-  readonly #stages = new Map<string, string>();
   #run: Session | undefined;
   #selected: string | undefined;
   /** The last event that was sent to the page. */
@@ -103,7 +101,6 @@ export class SimulationControls {
       const key = keyOf(each);
       const url = code[key];
       if (!url) throw new NotLoaded(key, { kind: 'no-file' });
-      this.#stages.set(url, each.stage);
       this.#machine.about(0, { kind: 'load' }, key);
       const module = await this.#machine.load(url).catch((error: unknown) => {
         throw new NotLoaded(key, { kind: 'failed', message: error instanceof Error ? error.message : String(error) });
@@ -132,7 +129,7 @@ export class SimulationControls {
       newEvents,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
-      ...(thrown === undefined ? {} : { thrown: failureOf(thrown, this.#stages) }),
+      ...(thrown === undefined ? {} : { thrown: failureOf(thrown, run) }),
       ...(this.#selected === undefined || !state ? {} : { selected: { node: this.#selected, state: shown(state) } }),
       next: upcoming(run.sim),
     };
@@ -179,6 +176,9 @@ function move(
     case 'switch':
       run.switchTo(command.branch);
       break;
+    case 'delay':
+      run.delay(command.id, command.extra);
+      break;
     case 'act':
       run.act(command.action);
       break;
@@ -196,16 +196,17 @@ function upcoming(sim: Frame['sim']): Upcoming {
     : { kind: 'timer', timer: next.timer, node: next.node };
 }
 
-const failureOf = (
-  { node, error }: { node: string; error: unknown },
-  stages: ReadonlyMap<string, string>,
-): Scene['thrown'] => ({
-  node,
-  message: error instanceof Error ? error.message : String(error),
-  ...(error instanceof ContractViolation &&
-    error.mistake && { encoded: encodeText(error.mistake.id, error.mistake.values) }),
-  ...(error instanceof Error && error.name === 'NotWritten' && { notWritten: stageIn(error.stack ?? '', stages) }),
-});
+function failureOf({ node, error }: { node: string; error: unknown }, { setup, sim }: Session): Scene['thrown'] {
+  const { stage, cause } = error instanceof StageError ? error : { stage: undefined, cause: error };
+  const { name, mistake } = Object(cause) as Partial<ContractViolation>;
+  return {
+    node,
+    message: error instanceof Error ? error.message : String(error),
+    isNotWritten: name === 'NotWritten',
+    ...(mistake && { encoded: encodeText(mistake.id, mistake.values) }),
+    ...(stage && setup.lineups[sim.nodes.indexOf(node)]?.[stage] === 'mine' && { stage }),
+  };
+}
 
 /** Shortens long arrays to their first and last items, because the state is sent for every frame. */
 function shown(state: State): unknown {
