@@ -1,5 +1,5 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
-import { readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadCourse } from '@weekend/workshop/marks/course';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
@@ -70,6 +70,17 @@ test('a student’s page contains no path, no other student and no reference sol
   expect(read('comparisons/3-ben.html')).not.toContain('<script');
   expect(read('mistakes.html')).toContain('students: 2');
   expect(read('mistakes.html')).not.toContain('adalbert');
+});
+
+test('a second report deletes the outdated pages, but not the mentor’s copy of a page', async () => {
+  const { out, grade } = await classOf({ ada: referenceText, ben: referenceText });
+  const report = await grade();
+  writeReports(report, report, 'class', { out });
+  cpSync(join(out, 'students/1-ada.html'), join(out, 'students/1-ada-sent.html'));
+  const smaller = { ...report, students: report.students.slice(1) };
+  writeReports(smaller, smaller, 'class', { out });
+  expect(readdirSync(join(out, 'students'))).toEqual(['1-ada-sent.html', '1-ben.html']);
+  expect(readdirSync(join(out, 'comparisons'))).toEqual(['1-ben.html']);
 });
 
 test('a rule of the course applies to exactly one student', async () => {

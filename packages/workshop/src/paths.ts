@@ -1,5 +1,5 @@
 /** The root of the repository, and functions for paths. */
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -25,3 +25,7 @@ export function isSameFile(first: string, second: string): boolean {
     return false;
   }
 }
+
+/** Returns whether a path leads to the folder or to something in it. False if one does not exist. */
+export const isInside = (path: string, folder: string): boolean =>
+  existsSync(path) && existsSync(folder) && join(realpathSync(path), sep).startsWith(join(realpathSync(folder), sep));

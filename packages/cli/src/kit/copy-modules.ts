@@ -1,6 +1,6 @@
 /** Copies the third-party packages that a kit needs from the `node_modules` of this repository. Needs no network. */
 import { cpSync, existsSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
 import { root } from '@weekend/workshop/paths';
 import { readManifest } from '../student-folder/package-json.ts';
@@ -17,11 +17,14 @@ export function copyModules(kit: string): void {
       const folder = findModule(name, next.folder);
       if (folder === undefined || copied.has(folder)) continue;
       copied.add(folder);
-      cpSync(folder, join(kit, relative(root, folder)), { recursive: true, filter: (from) => !from.endsWith('.map') });
+      cpSync(folder, join(kit, relative(root, folder)), { recursive: true, filter: isNeeded });
       const { dependencies, optionalDependencies } = readManifest(folder);
       queue.push({ folder, names: Object.keys({ ...dependencies, ...optionalDependencies }) });
     }
 }
+
+/** A folder `.bin` contains links, whose copies would lead into this repository. */
+const isNeeded = (path: string): boolean => !path.endsWith('.map') && basename(path) !== '.bin';
 
 /** Finds a package like Node.js does. Returns `undefined` for an optional package that is not installed. */
 function findModule(name: string, from: string): string | undefined {

@@ -13,6 +13,7 @@ const [file = resolve(import.meta.dirname, '../../../../solutions/01-concurrency
 const processors = availableParallelism();
 
 try {
+  if (svg && resolve(svg) === resolve(file)) throw new Error('the picture would replace it. Choose another name');
   // Includes more threads than processors, to show where the speed-up ends.
   const measured = await measure(pathToFileURL(resolve(file)).href, {
     most: Math.max(4, Math.min(processors + 2, 16)),

@@ -1,4 +1,4 @@
-/** Stores the changes by `reset` and `catch-up` for `undo`, newest last. */
+/** Stores the changes by `reset`, `catch-up` and `npm run stubs` for `undo`, newest last. */
 import { rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
