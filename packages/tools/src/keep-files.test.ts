@@ -1,0 +1,14 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '@weekend/workshop/paths';
+import { expect, test } from 'vitest';
+import { otherCommands, writingCommands } from '../testing/writing-commands.ts';
+import { formatCommands } from './manual/commands-page.ts';
+
+test('each command and npm script has an entry in packages/tools/testing/writing-commands.ts', async () => {
+  const commands = (await formatCommands()).match(/(?<=^npx )weekend( [a-z][a-z-]*)+/gm) ?? [];
+  const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const existing = [...commands, ...Object.keys(scripts).map((name) => `npm run ${name}`), 'generate-compose.ts'];
+  const listed = [...new Set(writingCommands.map(({ name }) => name)), ...Object.values(otherCommands).flat()];
+  expect(listed.sort()).toEqual(existing.sort());
+});
