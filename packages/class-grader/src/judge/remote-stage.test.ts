@@ -112,6 +112,14 @@ test.for<[string, unknown]>([
   expect(() => stageOf(answer).onTimer({ term: 1 }, 'tick', world())).toThrow(JudgeEnded);
 });
 
+test('an unhandled rejection in the sandbox reaches the judge, with the student’s line', () => {
+  const rejection = { name: 'TypeError', message: 'no vote', frames: ['at file:///submission/election.ts:7:1'] };
+  const { remote } = stageOf(['settled', rejection], ['settled', null]);
+  const stacks = remote.settle().map((error) => (error as Error).stack);
+  expect(stacks).toEqual([expect.stringMatching(/^TypeError: no vote\s+at file:...class.ada.election.ts:7:1$/)]);
+  expect(remote.settle()).toEqual([]);
+});
+
 test('only a handler with a world can use it', () => {
   expect(() => stageOf(withEffects(['send', 'n2', {}])).onTimer({})).toThrow(JudgeEnded);
 });

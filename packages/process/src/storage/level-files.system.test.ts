@@ -119,3 +119,15 @@ test('a folder without data from an interrupted first start counts as new', () =
   mkdirSync(join(folder, 'lost+found'));
   expect(findDamage(folder)).toBeUndefined();
 });
+
+test.each([/^MANIFEST/, /\.log$/])(
+  'an error of the system while reading %s is not reported as damage',
+  async (pattern) => {
+    const folder = await crashedFolder(3);
+    const file = join(folder, readdirSync(folder).find((name) => pattern.test(name)) as string);
+    // Unlike a file without permissions, a folder is also unreadable for root.
+    rmSync(file);
+    mkdirSync(file);
+    expect(() => findDamage(folder)).toThrow('EISDIR');
+  },
+);
