@@ -2,18 +2,17 @@
 import { t } from '@weekend/messages/t';
 import { nodeCountIn } from './first-voters.ts';
 
-/** The factor of a new compose file. A container on a laptop can wait longer for a processor than Raft's election timeout. */
-const newComposeFactor = 5;
+/** The factor of a new file. A container on a laptop can wait longer for a processor than Raft's election timeout. */
+const newFileFactor = 5;
 
 /** Returns the factor of the flag, or else that of the `earlier` file. A generated file without a factor runs with 1. */
 export function chooseTimeoutFactor(
-  kind: 'compose' | 'stack',
   requested: number | undefined,
   earlier = '',
 ): { settings: { timeoutFactor?: number }; warnings: string[] } {
   const isNew = nodeCountIn(earlier) === undefined;
   const written = Number(/^ +WEEKEND_TIMEOUT_FACTOR: +["']?(\d+)/m.exec(earlier)?.[1]) || undefined;
-  const timeoutFactor = requested ?? (isNew && kind === 'compose' ? newComposeFactor : written);
+  const timeoutFactor = requested ?? (isNew ? newFileFactor : written);
   const [before, after] = [written ?? 1, timeoutFactor ?? 1];
   return {
     settings: timeoutFactor ? { timeoutFactor } : {},
