@@ -1,6 +1,7 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { loadCourse } from '@weekend/workshop/marks/course';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -11,6 +12,7 @@ import { readClassFolder } from './collect/students.ts';
 import { collectClass } from './collect/submission.ts';
 import { type ClassOrder, gradeClass } from './grade-class.ts';
 import type { SubmissionGrader } from './graders.ts';
+import { GraderUnavailable } from './judge-submission.ts';
 import { createMarker } from './marking/marker.ts';
 import { RemainingTime } from './remaining-time.ts';
 import { classCsv } from './report/csv.ts';
@@ -55,6 +57,17 @@ test('a problem of the computer leaves the points blank and is not stored', asyn
   grader.mockRejectedValueOnce(new Error('no memory'));
   expect(classCsv(await grade())).toMatch(/ada,,100.*no memory/);
   expect(classCsv(await grade())).toContain('ada,10,100');
+});
+
+test('an unavailable grader stops the run, but a running job is still stored', async () => {
+  const { grader, grade } = await classOf({ ada: referenceText, ben: `${referenceText};`, cy: `${referenceText};;` });
+  grader.mockImplementationOnce(({ file }) => setImmediate(gradeWithPoints(file, 20)));
+  grader.mockRejectedValueOnce(new GraderUnavailable('no machine'));
+  const printLine = vi.fn();
+  await expect(grade({ jobs: 2, printLine })).rejects.toThrow('no machine');
+  expect(printLine).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('ada'));
+  expect(grader).toHaveBeenCalledTimes(2);
+  expect(classCsv(await grade())).toMatch(/ada,20,100.*ben,10,100.*cy,10,100/s);
 });
 
 test('a student’s page contains no path, no other student and no reference solution', async () => {
