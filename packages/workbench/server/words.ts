@@ -8,6 +8,8 @@ const en = {
   mayNotWrite:
     'You have no write permission for packages/workbench, where the pages are stored. Ask the owner of this folder to open the workbench once.',
   inTheBook: 'Read more in the book: ',
+  needsClone:
+    'The commands in this chapter do not run on this site. They need a terminal and a clone of the repository.',
   internalError: 'an internal error occurred in the workbench',
   noSuch: (path: string) => `${path} does not exist`,
   noLanguage: 'the language does not exist',
@@ -34,6 +36,7 @@ const ja: ServerWords = {
   mayNotWrite:
     'ページを保存する packages/workbench への書き込み権限がありません。フォルダーの所有者に、ワークベンチを一度開いてもらってください。',
   inTheBook: '本で詳しく読む：',
+  needsClone: 'この章のコマンドは、このサイトでは実行できません。ターミナルと、リポジトリのクローンが必要です。',
   internalError: 'ワークベンチで内部エラーが起きました',
   noSuch: (path) => `${path} は存在しません`,
   noLanguage: 'その言語はありません',

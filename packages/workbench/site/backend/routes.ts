@@ -9,7 +9,7 @@ import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
 import { readPredictions, savePrediction } from '../work/predictions.ts';
-import { closeEnding, withProgress } from '../work/progress.ts';
+import { closeEnding, skipStage, withProgress } from '../work/progress.ts';
 
 export const events: EventTarget = new EventTarget();
 
@@ -36,6 +36,11 @@ routes.post('/language/:language', (c) => c.body(null, 204));
 routes.get('/stages', async (c) => c.json(await loadCards()));
 routes.post('/endings/:name/:how', async (c) => {
   closeEnding(c.req.param('name'), c.req.param('how'), await loadCards());
+  return c.json({ ok: true, message: '' });
+});
+// Only the site has this route. With a terminal, `weekend catch-up` skips a stage.
+routes.post('/skip/:stage', (c) => {
+  skipStage(c.req.param('stage'));
   return c.json({ ok: true, message: '' });
 });
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));

@@ -1,6 +1,6 @@
 /**
  * Stores the whole site for offline use. The build adds `files` and `version`. A new version starts when all tabs of the old one
- * are closed, so that an open page always finds its own scripts.
+ * are closed, so that an open page always finds its own scripts. It also starts when the learner accepts it in `new-version.tsx`.
  */
 const prefix = `raft-weekend ${self.registration.scope} `;
 const cacheName = prefix + version;
@@ -9,6 +9,8 @@ self.addEventListener('install', (event) => {
   const requests = [new Request('./', { cache: 'reload' }), ...files];
   event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(requests)));
 });
+
+self.addEventListener('message', () => self.skipWaiting());
 
 self.addEventListener('activate', (event) => event.waitUntil(replaceOldVersions()));
 

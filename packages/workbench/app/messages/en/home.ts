@@ -26,6 +26,7 @@ export const home = {
   extras: 'Extras, not part of the mark',
   extra: (title: string) => `${title} (an extra)`,
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
+  skipped: 'skipped',
   done: 'done',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,
 };

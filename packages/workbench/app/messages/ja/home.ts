@@ -27,6 +27,7 @@ export const home: TranslatedWords<'home'> = {
   extras: '任意のステージ（成績には含めません）',
   extra: (title) => `${title}（任意）`,
   legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
+  skipped: 'スキップ',
   done: '完了',
   progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,
 };

@@ -1,10 +1,11 @@
-/** The three hints of a milestone, shown one at a time. The comparison with the solution follows the last hint. */
+/** The three hints of a milestone, shown one at a time. The comparison with the solution, or the site's offer to skip, follows the last hint. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Hints as ShownHints } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
+import { SkipStage } from '../parts/skip-stage.tsx';
 import { isAnswer, post } from '../server.ts';
 import { Comparison } from './comparison.tsx';
 import { shown } from './grades.ts';
@@ -51,6 +52,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
             {isGrading ? w.hintsAfterGrade : label}
           </button>
         )}
+        {left === 0 && <SkipStage />}
         {children}
       </div>
       {trouble.value && <p class="quiet">{trouble.value}</p>}
