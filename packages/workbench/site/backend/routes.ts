@@ -39,8 +39,10 @@ routes.post('/endings/:name/:how', async (c) => {
   return c.json({ ok: true, message: '' });
 });
 // Only the site has this route. With a terminal, `weekend catch-up` skips a stage.
-routes.post('/skip/:stage', (c) => {
-  skipStage(c.req.param('stage'));
+routes.post('/skip/:stage', async (c) => {
+  const card = (await loadCards()).find(({ stage }) => stage === c.req.param('stage'));
+  if (!card) return c.notFound();
+  skipStage(card);
   return c.json({ ok: true, message: '' });
 });
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));
