@@ -48,7 +48,11 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
         {left === 0 ? (
           now?.hasReference && <Comparison stage={stage} milestone={milestone} />
         ) : (
-          <button type="button" disabled={isGrading} onClick={() => void oneMore(path, key)}>
+          <button
+            type="button"
+            disabled={isGrading}
+            onClick={({ currentTarget }) => void oneMore(path, key, currentTarget.parentElement)}
+          >
             {isGrading ? w.hintsAfterGrade : label}
           </button>
         )}
@@ -60,10 +64,12 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
   );
 };
 
-async function oneMore(path: string, key: string): Promise<void> {
+async function oneMore(path: string, key: string, row: Element | null): Promise<void> {
   const given = await post<ShownHints>(`/api/hint/${path}`);
   trouble.value = isAnswer(given) ? given.message : '';
   if (isAnswer(given)) return;
   shownHints.value = { ...shownHints.value, [key]: given };
   announce(given.hints.at(-1) ?? '');
+  // The last hint can push the offer below it out of view.
+  if (given.hints.length === given.most) requestAnimationFrame(() => row?.scrollIntoView({ block: 'nearest' }));
 }
