@@ -5,7 +5,7 @@
 import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { type Milestone, runMilestoneSafely } from '@weekend/grading/milestones';
-import { callsOfFailure, repeatFailure } from '@weekend/grading/repeat-failure';
+import { callsOfFailure, markedCalls, repeatFailure } from '@weekend/grading/repeat-failure';
 import type { Handlers } from '@weekend/grading/stages';
 import { stageExportName } from '@weekend/protocol';
 import { recordCalls, startRecording } from '@weekend/protocol/execution';
@@ -42,9 +42,9 @@ async function reportExample(session: Session, milestone: Milestone<Handlers>, r
   const load = async (file: string): Promise<Handlers> =>
     (await import(pathToFileURL(file).href))[stageExportName(job.stage)];
   const reference = await load(referenceFile);
-  const calls: CapturedCall[] = [];
+  const calls: (CapturedCall & { isMarked: boolean })[] = [];
   const replay = await prepareReplay(session, milestone);
-  await replay?.((name, args) => void calls.unshift(captureCall(name, args)));
+  await replay?.((name, args, isMarked) => void calls.unshift({ ...captureCall(name, args), isMarked }));
   // Correct functions can differ from the reference too. Prefers those whose replacement makes the milestone pass.
   const causes = new Set<string>();
   for (const name of new Set(calls.map((call) => call.name))) {
@@ -52,12 +52,19 @@ async function reportExample(session: Session, milestone: Milestone<Handlers>, r
     if ((await runMilestoneSafely(milestone, replaced, randomOptions, environment)).kind === 'passed') causes.add(name);
   }
   const suspects = calls.filter(({ name }) => causes.size === 0 || causes.has(name));
-  const example = findExample(suspects, await load(job.file), reference);
+  const marked = suspects.filter(({ isMarked }) => isMarked);
+  const own = await load(job.file);
+  const example = findExample(marked, own, reference) ?? findExample(suspects, own, reference);
   if (example) session.report({ kind: 'example', example });
 }
 
-/** Runs the milestone again. `intercept` sees each call of the failing run, and may return another stage to run it. */
-type Replay = (intercept: (name: string, args: unknown[]) => Handlers | undefined) => Promise<unknown>;
+/**
+ * Runs the milestone again. `intercept` sees each call of the failing run, and may return another stage to run it.
+ * `isMarked`: whether the call belongs to the event that the report marks.
+ */
+type Replay = (
+  intercept: (name: string, args: unknown[], isMarked: boolean) => Handlers | undefined,
+) => Promise<unknown>;
 
 async function prepareReplay(session: Session, milestone: Milestone<Handlers>): Promise<Replay | undefined> {
   const { job, stage, randomOptions, environment } = session;
@@ -66,10 +73,11 @@ async function prepareReplay(session: Session, milestone: Milestone<Handlers>): 
   const repeated = await repeatFailure(outcome, milestone, copy, randomOptions, environment);
   if (!repeated) return undefined;
   const numbers = new Set(callsOfFailure(repeated.report).map(({ number }) => number));
+  const marked = new Set(markedCalls(repeated.report).map(({ number }) => number));
   return (intercept) => {
     startRecording();
     const routed = recordCalls(copy, ({ number, name }, args) =>
-      numbers.has(number) ? intercept(name, args) : undefined,
+      numbers.has(number) ? intercept(name, args, marked.has(number)) : undefined,
     );
     return runMilestoneSafely(milestone, routed, repeated.randomOptions, environment);
   };
