@@ -77,3 +77,10 @@ export const changeOperators = (text: string): string[] =>
       const operator = node.operator === '<' ? '<=' : '<';
       return applyEdits(text, [[node.left.end, node.right.start, ` ${operator} /* changed */ `]]);
     });
+
+/** Renames the first local variable, or the first parameter of a method. Adds a variable to a file without one. */
+export function renameVariable(text: string): string {
+  const [, name] = /^ +(?:const|let) (\w+)/m.exec(text) ?? /^ {2}\w+\((\w+)/m.exec(text) ?? [];
+  if (!name) return `${text}export const added = 1;\n`;
+  return text.replaceAll(new RegExp(`(?<![.\\w])${name}\\b`, 'g'), 'renamed');
+}

@@ -29,6 +29,7 @@ test.each([
   ['grade', '--json', 'with', '--format=gradescope'],
   ['grade', '--all-failures', 'with', '--json'],
   ['grade', '--all-failures', 'with', '--format=classroom'],
+  ['grade', '--report', 'with', '--json'],
   ['grade', '--course=course.yaml', 'with', '--milestone=majority'],
   ['quiz election', '--answers', 'with', '--json'],
   ['diff election', '--patch', 'with', '--json'],
