@@ -4,7 +4,7 @@ import { weekendCommand } from './command-line.ts';
 
 test.for([
   ['pnpm', 'pnpm weekend', undefined],
-  ['npx pnpm', 'npx weekend', '/home/aki/raft-weekend'],
+  ['npx pnpm', 'npx weekend', 'raft-weekend'],
 ])('after %s, the command is %s', ([, expected, prefix]) => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('npm_config_user_agent', 'pnpm/12 npm/?');
