@@ -1,7 +1,6 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { loadCourse } from '@weekend/workshop/marks/course';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -61,7 +60,11 @@ test('a problem of the computer leaves the points blank and is not stored', asyn
 
 test('an unavailable grader stops the run, but a running job is still stored', async () => {
   const { grader, grade } = await classOf({ ada: referenceText, ben: `${referenceText};`, cy: `${referenceText};;` });
-  grader.mockImplementationOnce(({ file }) => setImmediate(gradeWithPoints(file, 20)));
+  grader.mockImplementationOnce(async ({ file }) => {
+    // Lets all pending promises continue, so that the second job fails first.
+    await new Promise(setImmediate);
+    return gradeWithPoints(file, 20);
+  });
   grader.mockRejectedValueOnce(new GraderUnavailable('no machine'));
   const printLine = vi.fn();
   await expect(grade({ jobs: 2, printLine })).rejects.toThrow('no machine');
