@@ -96,8 +96,8 @@ describe('a delayed message', () => {
   test('arrives later after each delay, also in the shared run', () => {
     const session = open('do=f1-0!0&at=rt');
     const due = dueOf(session);
-    session.delay(1, 200);
-    session.delay(1, 200);
+    session.delayMessage(1, 200);
+    session.delayMessage(1, 200);
     expect(dueOf(session)).toBeCloseTo(due + 400, 6);
     const query = encode({ setup: session.setup, actions: session.branch.actions, moment: session.moment });
     expect(seen(open(query))).toBe(seen(session));

@@ -212,7 +212,7 @@ export class Session {
   }
 
   /** Makes a message arrive `extra` milliseconds later. The action `hold` counts from now, and shared addresses rely on that. */
-  delay(id: number, extra: Millis): void {
+  delayMessage(id: number, extra: Millis): void {
     const due = this.sim.packets.find((packet) => packet.id === id)?.due ?? this.now;
     this.act({ kind: 'hold', id, by: Number((due - this.now + extra).toFixed(3)) });
   }

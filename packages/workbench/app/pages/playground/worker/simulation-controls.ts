@@ -177,7 +177,7 @@ function move(
       run.switchTo(command.branch);
       break;
     case 'delay':
-      run.delay(command.id, command.extra);
+      run.delayMessage(command.id, command.extra);
       break;
     case 'act':
       run.act(command.action);
