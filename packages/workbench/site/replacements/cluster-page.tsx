@@ -4,6 +4,7 @@ import { language } from '../../app/messages/words.ts';
 import { InlineCode } from '../../app/pages/parts/inline-code.tsx';
 import { useJson } from '../../app/pages/use-json.ts';
 import { route } from '../../app/router.ts';
+import type { StageCard } from '../../server/http-types.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
 import { downloadAll } from '../work/transfer.ts';
@@ -11,6 +12,8 @@ import '../../app/pages/book/book.css';
 
 export const Cluster: FunctionComponent = () => {
   const ending = useJson<string>(`/api/ending/${language.value}`);
+  // The zip does not record skips. Without `catch-up`, a real cluster would run a file that the learner has given up.
+  const skipped = useJson<StageCard[]>('/api/stages')?.filter(({ caughtUp }) => caughtUp) ?? [];
   const w = texts.value;
   // The ending of a later stage links to `#/cluster/STAGE`.
   const isLater = route.value.rest.length > 0;
@@ -26,7 +29,7 @@ export const Cluster: FunctionComponent = () => {
       <p>
         <InlineCode text={w.unpack} />
       </p>
-      <pre>npm start</pre>
+      <pre>{['npm start', ...skipped.map(({ stage }) => `npx weekend catch-up ${stage}`)].join('\n')}</pre>
       {/* This HTML is safe: the build creates it from Markdown and escapes all HTML in it. */}
       {!isLater && <div dangerouslySetInnerHTML={{ __html: ending ?? '' }} />}
     </article>

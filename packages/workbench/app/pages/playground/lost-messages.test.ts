@@ -1,7 +1,7 @@
 /** Tests that lost messages stay visible long enough to be noticed. */
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { LostView, RunEvent } from '../../../run/index.ts';
-import { addLostMessage, forgetLost, strength, visibleLostMessages } from './lost-messages.ts';
+import { addLostMessage, forgetLost, showsReason, strength, visibleLostMessages } from './lost-messages.ts';
 
 const loss = (id: number): LostView => ({
   id,
@@ -41,4 +41,12 @@ test('while the run is paused, the lost messages of the selected event stay visi
   expect(idsAt(1e9)).toEqual([2, 3]);
   addLostMessage(4, [event(4, 1)], false);
   expect(idsAt(1e9)).toEqual([1]);
+});
+
+test('while the run plays, only a random loss shows its reason', () => {
+  const lost = (['lost', 'cut', 'down'] as const).map((why, id) => ({ ...loss(id), why }));
+  addLostMessage(1, [{ ...event(1), lost }], true);
+  expect(visibleLostMessages(now).map(showsReason)).toEqual([true, false, false]);
+  addLostMessage(2, [{ ...event(2), lost }], false);
+  expect(visibleLostMessages(now).map(showsReason)).toEqual([true, true, true]);
 });

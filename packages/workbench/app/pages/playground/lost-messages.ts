@@ -37,6 +37,9 @@ export function visibleLostMessages(now: number): readonly LostMessage[] {
   return broken;
 }
 
+/** Returns false for a broken link or a crash while the run plays. The picture shows both, and their many notes would overlap. */
+export const showsReason = ({ since, why }: LostMessage): boolean => since === undefined || why === 'lost';
+
 /** Returns the opacity from 1 to 0. It decreases in the last third. */
 export const strength = ({ since }: LostMessage, now: number): number =>
   since === undefined ? 1 : Math.min(1, Math.max(0, (3 * (moment - (now - since))) / moment));
