@@ -8,8 +8,7 @@ import { claimFolder } from './claim-folder.ts';
 const ownScopes = ['@weekend', '@exercises', '@solutions'];
 
 /** Returns the folder of the copy. It is deleted after the test. */
-export function copyRepository(): string {
-  const folder = claimFolder();
+export function copyRepository(folder = claimFolder()): string {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const copy = (path: string) =>
     cpSync(join(root, path), join(folder, path), {
@@ -25,3 +24,9 @@ export function copyRepository(): string {
     else symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   return folder;
 }
+
+/**
+ * Returns a copy that the test can import. All such copies of one process have the same path, because the stage loader of the
+ * first copy stays active, and redirects the imports of any other copy to its own folder.
+ */
+export const copyForImports = (): string => copyRepository(claimFolder(process.pid));
