@@ -1,12 +1,12 @@
 /** The code that runs in a `GradingThread`. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { stageExportName } from '@weekend/protocol';
-import { Random } from '@weekend/simulator';
 import { describeThrown, type Outcome, runMilestone } from '../run-milestone.ts';
 import type { Handlers } from '../stage-definition.ts';
 import { defaultRandomOptions } from '../suite.ts';
 import { loadSuite } from '../suites.ts';
 import type { ThreadOutcome, ThreadRequest } from './grading-thread.ts';
+import { seedMathRandom } from './seed-math-random.ts';
 
 /** Rejected promises of the submission that were not handled. */
 const failed: unknown[] = [];
@@ -27,12 +27,6 @@ const suiteThrew = (error: unknown): ThreadOutcome => ({
   kind: 'suite-threw',
   message: error instanceof Error ? `${error.stack}` : String(error),
 });
-
-/** Makes the results of mutants that call `Math.random` repeatable. */
-function seedMathRandom(): void {
-  const random = new Random(1, 'Math.random');
-  Math.random = () => random.below(2 ** 32) / 2 ** 32;
-}
 
 async function run({ stage, submission, milestone: id, randomOptions }: ThreadRequest): Promise<Outcome> {
   const milestone = (await loadSuite(stage)).milestones.find((each) => each.id === id);
