@@ -35,7 +35,7 @@ export function listenToKeys(): () => void {
  * button again.
  */
 function keepFocus(event: MouseEvent): void {
-  const button = event.target instanceof Element && event.target.closest('.playground button:not(.node)');
+  const button = event.target instanceof Element && event.target.closest('.playground :is(button:not(.node), summary)');
   if (!button) return;
   event.preventDefault();
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();

@@ -16,16 +16,21 @@ import { visibleLostMessages } from '../lost-messages.ts';
 import { chosenMessage } from '../message-choice.ts';
 import { advance, isIdle, latest, playing, scene, select, selected, speed } from '../model.ts';
 
-export const RingCard: FunctionComponent<{ hasClient?: boolean }> = ({ hasClient = true }) => {
+interface LiveRingProps {
+  hasClient?: boolean;
+  hasMessages?: boolean;
+}
+
+export const LiveRing: FunctionComponent<LiveRingProps> = ({ hasClient = true, hasMessages = true }) => {
   const view = scene.value?.view;
-  const layout = layOutRing(view?.nodes.map(({ address }) => address) ?? [], hasClient, 300);
+  if (!view) return null;
+  const names = view.nodes.map(({ address }) => address);
+  const layout = layOutRing(names, hasClient, 300);
   return (
-    <section class="card ring-card" aria-label={words.value.playground.cluster}>
-      <div class="live-ring" style={`--ratio:${ringWidth / layout.height}`} onPointerDown={selectMessage}>
-        {view && <MovingRing layout={layout} />}
-        {view && <NodeButtons {...{ view, layout }} />}
-      </div>
-    </section>
+    <div class="live-ring" style={`--ratio:${ringWidth / layout.height}`} onPointerDown={selectMessage}>
+      <MovingRing {...{ layout, hasMessages }} />
+      <NodeButtons {...{ view, layout }} />
+    </div>
   );
 };
 
@@ -35,16 +40,18 @@ export const Logs: FunctionComponent = () => {
   // Most events change no log.
   const content = JSON.stringify(nodes.map(({ role, term, isPaused, log }) => [role, term, isPaused, log]));
   const table = useMemo(() => <LogTable nodes={nodes} />, [content]);
+  if (!view) return null;
+  const hasNoOp = nodes.some(({ log }) => log.some(({ text }) => text === ''));
   return (
     <section class="card logs" aria-label={words.value.playground.logs}>
-      <h2>{words.value.playground.logs}</h2>
       {table}
       <LegendLine hasLog />
+      {hasNoOp && <p class="quiet">{words.value.playground.noOp}</p>}
     </section>
   );
 };
 
-const MovingRing: FunctionComponent<{ layout: RingLayout }> = ({ layout }) => {
+const MovingRing: FunctionComponent<{ layout: RingLayout; hasMessages: boolean }> = ({ layout, hasMessages }) => {
   const moment = useSignal<Moment | undefined>(undefined);
   useEffect(() => animate(moment), []);
   if (!moment.value) return null;
@@ -55,7 +62,7 @@ const MovingRing: FunctionComponent<{ layout: RingLayout }> = ({ layout }) => {
       nodes={toDrawnNodes(view, now)}
       cut={view.cuts}
       focus={selected.value}
-      messages={toDrawnMessages(view, now, chosenMessage.value)}
+      messages={hasMessages ? toDrawnMessages(view, now, chosenMessage.value) : []}
     />
   );
 };
