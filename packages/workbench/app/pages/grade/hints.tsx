@@ -56,7 +56,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
             {isGrading ? w.hintsAfterGrade : label}
           </button>
         )}
-        {left === 0 && <SkipStage />}
+        {left === 0 && <SkipStage look="button" />}
         {children}
       </div>
       {trouble.value && <p class="quiet">{trouble.value}</p>}
