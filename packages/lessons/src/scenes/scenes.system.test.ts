@@ -8,6 +8,11 @@ import { loaders } from './play.ts';
 describe.each(Object.keys(loaders))('%s', (stage) => {
   const steps = stepsOf(stage);
 
+  test('the texts begin with the first scene', async () => {
+    const { scenes = {} } = (await loaders[stage]?.()) ?? {};
+    expect(Object.keys(stageTexts[stage]?.en.scenes ?? {})[0]).toBe(Object.keys(scenes)[0]);
+  });
+
   test.each(steps)('the scene of step $number fails before the step, and works after it', async (step) => {
     const playAfter = async (number: number) =>
       (await play(stage, await checkpoint(stage, number))).find(({ milestone }) => milestone === step.milestone);
@@ -51,7 +56,9 @@ test('only the first scene of a stage says that the reference stands in', async 
   const scenes = await play('election', await checkpoint('election', 2));
   const milestones = ['newer-term', 'stand-for-election'].map((id) => ({ id, passed: true }));
   const notes = milestones.map(({ id }) => sceneOfStep({ stage: 'election', milestones, scenes }, [id], 'en')?.note);
-  expect(notes).toEqual([expect.stringContaining('the reference solution stands in'), undefined]);
+  expect(notes).toEqual([expect.stringContaining('use the reference solution'), undefined]);
+  const laterGrade = { stage: 'election', milestones, scenes: scenes.slice(1) };
+  expect(sceneOfStep(laterGrade, ['stand-for-election'], 'en')).not.toHaveProperty('note');
 });
 
 test('a scene that works is not shown for a step that fails', async () => {

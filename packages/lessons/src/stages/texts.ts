@@ -27,7 +27,7 @@ import { ja as snapshotsJa } from './snapshots/ja.ts';
 
 export interface StageTexts {
   /**
-   * By the scene's milestone: one text per outcome. `matters` says why the deciding beat of a film matters. Only `after` may state a
+   * By the scene's milestone, in the order of the steps: one text per outcome. `matters` says why the deciding beat of a film matters. Only `after` may state a
    * rule that the student must find. `goal` then replaces it until the step has passed.
    */
   scenes: Readonly<Record<string, Readonly<Record<string, string>>>>;
