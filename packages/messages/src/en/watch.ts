@@ -1,7 +1,7 @@
 /** The texts of `weekend watch` and its questions. */
 
 export const watchWords = {
-  'key-enter-page': 'Enter page {number} of {all}',
+  'key-enter-page': 'Enter next page',
   'key-enter-skip': 'Enter skip',
   'key-enter-continue': 'Enter continue',
   'key-enter-next-step': 'Enter next step',

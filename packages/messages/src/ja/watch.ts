@@ -1,7 +1,7 @@
 /** The texts of `weekend watch` and its questions, in Japanese. */
 
 export const watchWords = {
-  'key-enter-page': 'Enter 次のページ {number}/{all}',
+  'key-enter-page': 'Enter 次のページ',
   'key-enter-skip': 'Enter 飛ばす',
   'key-enter-continue': 'Enter 次へ',
   'key-enter-next-step': 'Enter 次のステップ',
