@@ -58,6 +58,15 @@ describe('a talk', { tags: ['browser'] }, () => {
     expect(await page.locator('figure').isVisible()).toBe(true);
   });
 
+  test('has one heading of the first level in the main landmark, on the cover and on each slide', async () => {
+    const talk = talkPages()[0] as Talk;
+    const page = await open(talk, context, '# A\n\n---\n\n## B\n\n---\n\nNo title\n');
+    for (const title of ['A', talk.title, talk.title]) {
+      expect(await page.getByRole('main').getByRole('heading', { level: 1 }).allTextContents()).toEqual([title]);
+      await page.keyboard.press('ArrowRight');
+    }
+  });
+
   test('turns in two windows together, and only one shows the notes', async () => {
     const talk = talkPages()[0] as Talk;
     const [projector, laptop] = [await open(talk), await open(talk)];
