@@ -264,6 +264,22 @@ describe('a run stops at', () => {
     expect(session.thrown).toBeUndefined();
   });
 
+  test('an earlier error at the moment of an address, unless its node runs again', () => {
+    const onElectionTimeout = (): never => {
+      throw new Error('no idea');
+    };
+    const session = new Session(alone, modulesBy('mine', { election: { ...election, onElectionTimeout } }));
+    session.act({ kind: 'fire', node: 'n1', timer: 'election' });
+    session.act({ kind: 'crash', node: 'n2' });
+    session.goTo({ at: 10, nth: 0 });
+    expect(session.thrown).toMatchObject({ node: 'n1', error: { message: 'no idea' } });
+    session.advance(20);
+    expect([session.now, session.thrown]).toEqual([20, undefined]);
+    session.act({ kind: 'restart', node: 'n1' });
+    session.goTo({ at: 30, nth: 0 });
+    expect(session.thrown).toBeUndefined();
+  });
+
   test('a variable outside the state, because a replay would have other results', () => {
     let calls = 0;
     const counting: Election = {

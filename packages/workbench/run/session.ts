@@ -126,7 +126,7 @@ export class Session {
 
   /**
    * The first error that a handler threw during the current command. If the command runs its events one by one, only
-   * errors of its last event count.
+   * errors of its last event count. After `goTo`, it is the last error of a node that is down, because the user has not seen it.
    */
   get thrown(): { node: string; error: unknown } | undefined {
     return this.#frame.sim.failures[this.#failures];
@@ -185,6 +185,8 @@ export class Session {
     this.#stepTo(index);
     while (this.#frame.nextAt(actions) <= at && (this.moment.at < at || this.moment.nth < nth) && this.#takeAlone());
     if (this.#frame.nextAt(actions) > at) this.#frame.pass(at);
+    const lastCrash = this.sim.failures.findLastIndex(({ node }) => !this.sim.isUp(node));
+    if (lastCrash >= 0) this.#failures = lastCrash;
   }
 
   switchTo(id: number): void {
