@@ -1,4 +1,4 @@
-/** Tests what the projector's page draws for given states of a table. */
+/** Tests what the mentor's pages draw for given states of a table and of a class. */
 // @module-tag release
 
 import { openBoard } from '@weekend/progress-board/server';
@@ -16,16 +16,26 @@ function seatOf(name: string, role: string, term: number, count: number) {
   return { node: name, publicKey: name, name, isCut, view };
 }
 
+async function openPages(language: 'en' | 'ja') {
+  const board = await openBoard({ folder: temporaryFolder(), host: '127.0.0.1', port: 0, curriculum: [], language });
+  onTestFinished(() => board.close());
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  page.setDefaultTimeout(120_000);
+  async function show(path: string, view: unknown): Promise<void> {
+    const body = `data: ${JSON.stringify(view)}\n\n`;
+    await page.route('**/events', (route) => route.fulfill({ contentType: 'text/event-stream', body }));
+    await page.goto(`http://127.0.0.1:${board.port}${path}?key=${board.mentorKey}`);
+  }
+  return { page, show };
+}
+
 test.for(['en', 'ja'] as const)(
   'a split table with a waiting student (%s)',
   { tags: ['browser'] },
   async (language) => {
-    const board = await openBoard({ folder: temporaryFolder(), host: '127.0.0.1', port: 0, curriculum: [], language });
-    onTestFinished(() => board.close());
-    const browser = await launch();
-    onTestFinished(() => browser.close());
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-    page.setDefaultTimeout(120_000);
+    const { page, show } = await openPages(language);
 
     /** Returns the logs of the old and the new leader, as `index@term`, with `✓` for a committed entry. */
     async function drawLogs(oldCount: number, newCount: number) {
@@ -34,9 +44,7 @@ test.for(['en', 'ja'] as const)(
         seatOf('Ben', 'leader', 2, newCount),
         seatOf('Cleo', 'follower', 2, newCount),
       ];
-      const body = `data: ${JSON.stringify([{ table: 1, seats, waiting: ['Dan'], missing: 0 }])}\n\n`;
-      await page.route('**/tables/events', (route) => route.fulfill({ contentType: 'text/event-stream', body }));
-      await page.goto(`http://127.0.0.1:${board.port}/tables?key=${board.mentorKey}`);
+      await show('/tables', [{ table: 1, seats, leader: 'Ben', waiting: ['Dan'], missing: 0 }]);
       await page.locator('.seat').first().waitFor();
       return page.locator('.log').evaluateAll((logs) =>
         logs.slice(0, 2).map((log) =>
@@ -54,5 +62,27 @@ test.for(['en', 'ja'] as const)(
     expect(await drawLogs(1, 8)).toEqual(['41@1 … 45 46 47 48', '41@2✓ … 45@2✓ 46@2✓ 47@2✓ 48@2✓']);
     expect(await drawLogs(2, 9)).toEqual(['41@1 42@1 … 47 48 49', '41@?✓ 42@2✓ … 47@2✓ 48@2✓ 49@2✓']);
     expect((await page.locator('.seat svg').first().boundingBox())?.height).toBeGreaterThan(80);
+    expect(await page.locator('[data-role=leader] .name').allTextContents()).toEqual(['Ben']);
+
+    const seats = [seatOf('Ada', 'leader', 1, 1), { node: 'Ben', name: 'Ben' }, seatOf('Cleo', 'candidate', 3, 0)];
+    await show('/tables', [{ table: 1, seats, waiting: [], missing: 1 }]);
+    expect(await page.locator('.seat').first().getAttribute('data-role')).toBe('oldLeader');
   },
 );
+
+test('the board shows the whole Remove button, and five stages need no scrolling', { tags: ['browser'] }, async () => {
+  const { page, show } = await openPages('en');
+  const weekend = ['concurrency', 'consistency', 'election', 'log-replication', 'kv-store'];
+  for (const names of [weekend, [...weekend, ...weekend, ...weekend]]) {
+    const stages = names.map((stage, i) => ({ stage, passed: 10, of: 10, isExtra: i < 2 }));
+    const on = { stage: 'election', title: 'A candidate counts its votes', problem: 'breaks-rule', forMs: 6e6 };
+    await show('/', { shared: [], rows: [{ publicKey: 'a', name: 'Ada Lovelace', on, stages, quietForMs: 6e6 }] });
+    const { hidden, scrolls } = await page.locator('.scrolls', { hasText: 'Remove' }).evaluate((box) => {
+      const button = box.querySelector('button') as Element;
+      const hidden = button.getBoundingClientRect().right - box.getBoundingClientRect().right;
+      return { hidden, scrolls: box.scrollWidth > box.clientWidth };
+    });
+    expect(hidden).toBeLessThanOrEqual(0);
+    expect(scrolls).toBe(names !== weekend);
+  }
+});

@@ -37,3 +37,17 @@ export function termColour(term: number): string {
   const [light, dark] = termColours[term % termColours.length] ?? termColours[0] ?? [];
   return `light-dark(${light}, ${dark})`;
 }
+
+/** The term is missing if the picture does not know it. */
+type RoleAndTerm = { role: string; term?: number | undefined };
+
+/**
+ * Returns whether a leader is drawn as an old leader: a later term has begun, and that term has a leader or has taken this leader's
+ * majority. A later term alone is not enough, because a node that is cut off raises its term while the leader still commits.
+ */
+export function isOldLeader({ role, term = 0 }: RoleAndTerm, nodes: readonly RoleAndTerm[]): boolean {
+  const ahead = nodes.filter((other) => (other.term ?? 0) > term);
+  if (role !== 'leader' || ahead.length === 0) return false;
+  const supporters = nodes.filter((other) => other.term !== undefined && other.term <= term);
+  return ahead.some((other) => other.role === 'leader') || supporters.length <= nodes.length / 2;
+}

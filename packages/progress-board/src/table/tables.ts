@@ -1,6 +1,7 @@
 /** The board's side of the tables. It passes on the bytes between the nodes of each table, and runs no code of students. */
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
+import { isOldLeader } from '@weekend/trace-view/symbols';
 import { isSignedBy } from '../identity.ts';
 import { type Members, withUniqueNames } from '../members.ts';
 import { tableLimits } from './limits.ts';
@@ -36,6 +37,8 @@ export interface TableView {
   table: number;
   /** The nodes of the round. Empty before the first start, and when all of its laptops have left. `view` is missing while the laptop is away. */
   seats: { node: string; publicKey: string | null; name: string; isCut: boolean; view: SeatView | undefined }[];
+  /** The node that leads. Missing if there is none, or only an old leader. */
+  leader: string | undefined;
   /** The names of the connected students who are not in the round. */
   waiting: string[];
   /** How many more students must connect before the table can start. */
@@ -139,7 +142,7 @@ export class Tables {
           return { node: nodeId(i), publicKey, name: nameOf(publicKey), isCut, view: view && { ...view, line } };
         });
         const waiting = laptops.filter((laptop) => !this.#nodeOf(laptop)).map(({ publicKey }) => nameOf(publicKey));
-        return { table, seats, waiting, missing: this.#countMissing(table) };
+        return { table, seats, leader: findLeader(seats), waiting, missing: this.#countMissing(table) };
       });
   }
 
@@ -239,6 +242,12 @@ export class Tables {
     const names = new Map(members.map(({ publicKey, name }) => [publicKey, name]));
     return (publicKey) => names.get(publicKey ?? '') ?? '';
   }
+}
+
+function findLeader(seats: TableView['seats']): string | undefined {
+  // A node that starts or has crashed reports term 0, because its real term is unknown.
+  const nodes = seats.map(({ node, view }) => ({ node, role: view?.role ?? 'away', term: view?.term || undefined }));
+  return nodes.find((each) => each.role === 'leader' && !isOldLeader(each, nodes))?.node;
 }
 
 const hasCrashed = ({ view }: Laptop): boolean => view?.role === 'crashed';
