@@ -32,7 +32,7 @@ export const frame = {
   symbols: 'Symbols',
   colours: 'Each term has its own colour. A message has the term of its sender, unless it names another term.',
   legend: {
-    oldLeader: 'old leader: a later term has a leader too',
+    oldLeader: 'old leader: other nodes have moved on to a later term',
     stored: 'stored, but not committed here',
     changed: 'has just changed',
     focus: 'the node to watch',

@@ -33,7 +33,7 @@ export const frame: TranslatedWords<'frame'> = {
   symbols: '凡例',
   colours: '色はタームを表します。タームの表示がないメッセージは、送信元と同じタームです。',
   legend: {
-    oldLeader: '旧リーダー（より新しいタームのリーダーがいる）',
+    oldLeader: '旧リーダー（ほかのノードは新しいタームに進んでいる）',
     stored: '保存済み、ここでは未コミット',
     changed: '直前に変化した箇所',
     focus: '注目するノード',

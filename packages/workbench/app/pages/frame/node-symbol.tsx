@@ -1,9 +1,9 @@
 /** Draws a node. Its shape shows its role, and its colour its term. */
-import { crownColour, nodeShapes, nodeViewBox } from '@weekend/trace-view/symbols';
+import { crownColour, isOldLeader, nodeShapes, nodeViewBox } from '@weekend/trace-view/symbols';
 import type { FunctionComponent } from 'preact';
 import { words } from '../../messages/words.ts';
-import { classes, type DrawnNode, isOutdated, termStyle } from './drawn.ts';
-import { type Point, ringWidth } from './geometry.ts';
+import { classes, type DrawnNode, termStyle } from './drawn.ts';
+import { type LabelPlace, type Point, placeRole, ringWidth } from './geometry.ts';
 import './symbols.css';
 
 /** A node on the ring is larger than its icon, so that it has room for a term of this width. */
@@ -22,7 +22,7 @@ interface NodeProps {
 export function describeRole(node: DrawnNode, nodes: readonly DrawnNode[]): string {
   const w = words.value.frame;
   if (node.hasRestarted) return w.restarted;
-  const role = isOutdated(node, nodes) ? w.oldLeader : hasRival(node, nodes) ? w.rivalLeader : w.roles[node.role];
+  const role = isOldLeader(node, nodes) ? w.oldLeader : hasRival(node, nodes) ? w.rivalLeader : w.roles[node.role];
   return node.isPaused ? w.pausedRole(role) : role;
 }
 
@@ -32,7 +32,7 @@ export const hasRival = ({ name, role, term }: DrawnNode, nodes: readonly DrawnN
 
 const classOf = ({ node, nodes }: NodeProps): string =>
   classes(`node-symbol is-${node.role}`, {
-    'is-old': isOutdated(node, nodes),
+    'is-old': isOldLeader(node, nodes),
     'has-rival': hasRival(node, nodes),
     'has-restarted': node.hasRestarted,
   });
@@ -102,20 +102,11 @@ export const NodeSymbol: FunctionComponent<NodeProps & { place: Point; width: nu
   );
 };
 
-type LabelPlace = { x: number; y: number; 'text-anchor': string };
-
 /** Returns the position of the role on a wide ring: beside the node, where no link passes. */
 function placeOutside([x, y]: Point, width: number): LabelPlace {
   const isCentre = Math.abs(x - width / 2) < 1;
   const isLeft = !isCentre && x < width / 2;
   return { x: isLeft ? -41 : 41, y: y < 50 ? -26 : isCentre ? 16 : 0, 'text-anchor': isLeft ? 'end' : 'start' };
-}
-
-/** Returns the position of the role: below the node, or above it in the top row, where arrows leave downwards. */
-function placeRole([x, y]: Point): LabelPlace {
-  const isRight = x > ringWidth - 80;
-  if (y < 60) return { x: isRight ? -30 : 30, y: -31, 'text-anchor': isRight ? 'end' : 'start' };
-  return { x: 0, y: 48, 'text-anchor': 'middle' };
 }
 
 export const TimerArc: FunctionComponent<{ share: number; isUrgent?: boolean }> = ({ share, isUrgent }) => (
