@@ -37,9 +37,11 @@ export const LiveRing: FunctionComponent<LiveRingProps> = ({ hasClient = true, h
 export const Logs: FunctionComponent = () => {
   const view = scene.value?.view;
   const nodes = view ? toDrawnNodes(view, view.at) : [];
+  // Without a column, the table would not say that it shows logs.
+  const isEmpty = nodes.every(({ log }) => log.length === 0);
   // Most events change no log.
   const content = JSON.stringify(nodes.map(({ role, term, isPaused, log }) => [role, term, isPaused, log]));
-  const table = useMemo(() => <LogTable nodes={nodes} />, [content]);
+  const table = useMemo(() => <LogTable nodes={nodes} {...(isEmpty && { columns: [1] })} />, [content]);
   if (!view) return null;
   const hasNoOp = nodes.some(({ log }) => log.some(({ text }) => text === ''));
   return (
