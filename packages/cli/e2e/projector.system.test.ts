@@ -78,8 +78,8 @@ test('the board shows the whole Remove button, and five stages need no scrolling
     const on = { stage: 'election', title: 'A candidate counts its votes', problem: 'breaks-rule', forMs: 6e6 };
     await show('/', { shared: [], rows: [{ publicKey: 'a', name: 'Ada Lovelace', on, stages, quietForMs: 6e6 }] });
     const { hidden, scrolls } = await page.locator('.scrolls', { hasText: 'Remove' }).evaluate((box) => {
-      const button = box.querySelector('button') as Element;
-      const hidden = button.getBoundingClientRect().right - box.getBoundingClientRect().right;
+      const button = box.querySelector('button');
+      const hidden = Number(button?.getBoundingClientRect().right) - box.getBoundingClientRect().right;
       return { hidden, scrolls: box.scrollWidth > box.clientWidth };
     });
     expect(hidden).toBeLessThanOrEqual(0);

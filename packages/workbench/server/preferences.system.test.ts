@@ -12,6 +12,12 @@ test('a change keeps the other preferences', async () => {
   expect((await askInside('/')).text).toContain('<html data-preferences="weekend-theme=dark&weekend-puzzle-a=won">');
 });
 
+test('stores the playground’s switch for the next start', async () => {
+  const { askInside, root } = await openDesk();
+  await askInside('/api/preferences/weekend-details/on', post);
+  expect(readPreferences(root)).toEqual([['weekend-details', 'on']]);
+});
+
 test.for(['{"wee', 'null', '[1]', '{"weekend-theme":"<b>","weekend-language":1}'])('replaces %s', async (text) => {
   const { askInside, root } = await openDesk({ [file]: text });
   expect((await askInside('/')).text).toContain('<html>');
