@@ -2,7 +2,7 @@
 import type { AnyNode } from 'acorn';
 import { hasKind } from './aliases.ts';
 import { callsProvidedMethod, isChainCallback, isResultUsed, needsResult, rejected } from './conditions.ts';
-import { lastName, type ParsedFile } from './parsed-file.ts';
+import { contains, lastName, type ParsedFile } from './parsed-file.ts';
 import type { Finder } from './rule.ts';
 
 /** Finds `list.filter(…);`. A callback with a block can be a loop in disguise. */
@@ -89,15 +89,37 @@ export const findMissingBraces: Finder = (node, file) => {
 
 /** Finds a variable that is used after the block that declares it. */
 export const findUseOutsideBlock: Finder = (node, file) => {
-  if (node.type !== 'Identifier' || !rejected(node, file) || file.declaration(node)) return undefined;
-  const isInEarlierBlock = (name: AnyNode): boolean =>
-    file.isDeclaration(name) &&
-    name.start < node.start &&
-    file.closest(name, /Function/) === file.closest(node, /Function/);
-  return file.occurrences(node).some(isInEarlierBlock)
-    ? { start: node.start, end: node.end, instead: `let ${node.name};`, isSketch: true }
+  const declared = findEndedDeclaration(node, file);
+  return declared && !belongsInLoop(declared, file)
+    ? { start: node.start, end: node.end, instead: `let ${file.text(node)};`, isSketch: true }
     : undefined;
 };
+
+/** Finds a loop's variable that is used after the loop. With `let` before the loop, the statement would still run only once. */
+export const findUseAfterLoop: Finder = (node, file) => {
+  const declared = findEndedDeclaration(node, file);
+  return declared && belongsInLoop(declared, file)
+    ? { start: node.start, end: node.end, instead: 'for (…) { … }', isSketch: true }
+    : undefined;
+};
+
+/** For a name that the compiler does not know, returns the nearest earlier declaration in a function around it. */
+function findEndedDeclaration(node: AnyNode, file: ParsedFile): AnyNode | undefined {
+  if (node.type !== 'Identifier' || !rejected(node, file) || file.declaration(node)) return undefined;
+  const isInEarlierBlock = (name: AnyNode): boolean =>
+    file.isDeclaration(name) && name.start < node.start && contains(file.closest(name, /Function|Program/), node);
+  return file
+    .occurrences(node)
+    .filter(isInEarlierBlock)
+    .sort((a, b) => b.start - a.start)[0];
+}
+
+/** Returns whether a loop declares the name in its head. The counter of a search is left out, because it is the result. */
+function belongsInLoop(name: AnyNode, file: ParsedFile): boolean {
+  const loop = file.closest(name, /Statement/);
+  if (loop?.type === 'ForStatement') return !/\bbreak\b|^[{}\s;]*$/.test(file.text(loop.body));
+  return loop?.type === 'ForOfStatement' || loop?.type === 'ForInStatement';
+}
 
 /** Finds `a, b = x, y;` and `a, b = pair;`, with any number of targets. JavaScript assigns only to the last target. */
 export const findTupleAssignment: Finder = (node, file) => {
