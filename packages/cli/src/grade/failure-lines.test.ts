@@ -1,8 +1,8 @@
-/** Tests which events a report leaves out to fit on a screen. */
+/** Tests which events and lines a report leaves out to fit on a screen. */
 import type { Failure } from '@weekend/workshop/grade';
 import { findStage } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
-import { failureLines } from './failure-lines.ts';
+import { failureLines, failureSections } from './failure-lines.ts';
 
 const events = Array.from({ length: 40 }, (_, i) => ({ text: `Event ${i}.` }));
 const common = { kind: 'broken', rule: '', hint: '' } as const;
@@ -20,4 +20,28 @@ function countEvents(fields: Partial<Failure>): number {
 test('a report keeps all events only of a protocol without words of its own', () => {
   expect(countEvents({})).toBeLessThan(40);
   expect(countEvents({ isAnyProtocol: true })).toBe(40);
+});
+
+test('a shortened excerpt keeps the last line that ran, although it is far from the new lines', () => {
+  const lines = Array.from({ length: 20 }, (_, i) => ({
+    file: 'gossip.ts',
+    line: i + 1,
+    text: `step${i}();`,
+    isNew: i < 3,
+    isLast: i === 15,
+  }));
+  const code = { text: '', functions: ['onPing'], lines, changes: [] };
+  const shown = {
+    stage: findStage('gossip', 'test'),
+    file: 'gossip.ts',
+    explanation: { ...common, id: 'precedence', title: '', found: 'Wrong.', events: [], code },
+    failure: { ...common, message: '', story: [], replay: '' },
+  };
+  const section = failureSections(shown, { columns: 80, rows: 24 }).find(({ kind }) => kind === 'code');
+  expect(
+    section
+      ?.shorten?.(5)
+      .join()
+      .match(/step\d+/g),
+  ).toEqual(['step0', 'step1', 'step2', 'step15']);
 });
