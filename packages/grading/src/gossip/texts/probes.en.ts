@@ -88,6 +88,12 @@ export const probeMistakes = {
     hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
     suspect: 'onProbeTimeout',
   }),
+  'accused-before-help': ({ node, target, status }: Accused) => ({
+    found: `${node} lists ${target} as ${status} after half of the period, before any helper can reply.`,
+    expected: `${target} stays alive until the period ends, because a helper may still reach it.`,
+    hint: '`onProbeTimeout` only asks the helpers. Which function runs when the period ends?',
+    suspect: 'onProbeTimeout',
+  }),
   'relayed-ack-ignored': ({ node, target, helper, status }: Accused & { helper: string }) => ({
     found: `${node} asked the helper ${helper} to ping ${target}. ${helper} forwarded the ack in time. But now ${node} lists ${target} as ${status}.`,
     expected: `${target} stays alive, because a forwarded ack counts like a direct ack.`,

@@ -76,6 +76,11 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     expected: '確認はすでに成功しているので、誰にも頼みません。',
     hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
   }),
+  'accused-before-help': ({ node, target, status }) => ({
+    found: `${node} は、周期の半分の時点で、ping を頼んだメンバーの返信を待たずに ${target} を ${status} としています。`,
+    expected: `周期が終わるまでは \`alive\` のままです。ほかのメンバーからは ${target} に届くかもしれません。`,
+    hint: '`onProbeTimeout` では ping を頼むだけです。周期が終わるときに動く関数はどれですか。',
+  }),
   'relayed-ack-ignored': ({ node, target, helper, status }) => ({
     found: `${helper} が ${target} の ack を伝えましたが、${node} は ${target} を ${status} としています。`,
     expected: '`alive` のままです。どの経路で届いた ack も有効です。',
