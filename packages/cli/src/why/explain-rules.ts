@@ -4,6 +4,7 @@ import { sceneOfStep } from '@weekend/lessons/scenes';
 import { language } from '@weekend/messages/language';
 import { translateMilestone } from '@weekend/messages/milestones';
 import { t } from '@weekend/messages/t';
+import { failureMessage } from '@weekend/runner/grade/translate-grade';
 import { chooseFailure, type Grade, type Result } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
 import { stepOf } from '@weekend/workshop/steps';
@@ -41,8 +42,12 @@ export function explainRules(stage: Stage, file: string, grade: Grade): WhyRepor
     const next = t('why-next-grade', { command: commandFor('grade', stage, file) });
     return { lines, keyParts: [paragraph(t('why-rules-above'), '')], next, json, hasMistake: false };
   }
+  const next = t('why-next', { command: commandFor('grade', stage, file) });
+  if (failed.failure?.kind === 'threw') {
+    const lines = paragraph(failureMessage(stage.name, failed.failure), '✘ ');
+    return { lines, keyParts: [lines], next, json, hasMistake: true };
+  }
   const scene = sceneOfStep(grade, stepOf(readTask(stage), failed.id)?.milestones ?? [], language());
   const sceneLines = sectionsOf(scene).flatMap(({ lines }) => (lines.length > 0 ? ['', ...lines] : []));
-  const next = t('why-next', { command: commandFor('grade', stage, file) });
   return { lines: [...ruleLines(failed), ...sceneLines], keyParts: [ruleLines(failed)], next, json, hasMistake: true };
 }

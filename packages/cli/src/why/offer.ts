@@ -7,9 +7,9 @@ import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize } from '@weekend/workshop/terminal/text';
 
-/** Returns undefined for other stages than 03 to 05, and if the code broke no rule. */
+/** Returns undefined for other stages than 03 to 05, and if the code broke no rule or only threw an error. */
 export function offerWhy(stage: Stage, file: string, milestone: string, failure: Failure): string | undefined {
-  const purpose = brokeRule(failure) ? purposeOf(stage.name, milestone, failure.mistake) : undefined;
+  const purpose = failure.kind === 'broken' ? purposeOf(stage.name, milestone, failure.mistake) : undefined;
   return purpose && t(`why-offer-${purpose}`, { command: colorize('cyan', commandFor('why', stage, file)) });
 }
 

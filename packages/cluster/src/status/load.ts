@@ -2,7 +2,9 @@
 import { t } from '@weekend/messages/t';
 import { maxTimeoutFactor } from '@weekend/process/flags';
 import { adviceKey } from '../attach/advice.ts';
+import type { RunningCluster } from '../running-cluster.ts';
 import type { NodeObservation } from './cluster-status.ts';
+import { listCrashReasons } from './crash.ts';
 
 /** Single delays are normal, for example while the nodes start. */
 const minDelaysPerNode = 3;
@@ -19,9 +21,13 @@ export function describeLoad(
 }
 
 /** Returns the failure, followed by the load if the computer was busy. The failure is first, because the load may not be its cause. */
-export function appendLoad(failure: string, now: readonly NodeObservation[], timeoutFactor?: number): string {
-  const load = describeLoad(now, timeoutFactor);
-  return load ? `${failure} ${load}` : failure;
+export async function appendLoad(
+  failure: string,
+  cluster: RunningCluster,
+  now: readonly NodeObservation[],
+): Promise<string> {
+  const load = describeLoad(now, cluster.config.timeoutFactor);
+  return load && (await listCrashReasons(cluster, now)).length === 0 ? `${failure} ${load}` : failure;
 }
 
 /** Returns how often these nodes have waited more than 100 ms for a processor or a disk. */
