@@ -89,3 +89,14 @@ test('random runs start from given disks, and are left out after a given state',
   const n1 = { saved: { count: 900 }, state: { peers: [], count: 0, heard: 0 } };
   expect(explore({ ...options, start: { nodes: { n1 } } }).kind).toBe('budget-spent');
 });
+
+test.for([
+  [2, undefined, 'Nothing more happens.'],
+  [2, 'fifo', 'Nothing more happens.'],
+  [99, undefined, '…'],
+] as const)('an unreached goal shows a run and the type check (%i counts, network %s)', ([maxCount, network, end]) => {
+  const goals = [{ name: 'never', isReached: () => false }];
+  expect(() => checkProtocol({ ...counters(maxCount), ...(network && { network }), goals })).toThrow(
+    new RegExp(`without faults:\\n +1 +timer tick at [^✘]*count=2[^✘]*${end}\\n.*npx tsc -p exercises$`),
+  );
+});

@@ -128,7 +128,7 @@ function walkRandomly<S extends Shape>(sim: Simulation<S>, options: ModelOptions
 }
 
 /** A timer can fire late, but never early, and never before another timer of its node that is due first. */
-function fireNextTimer<S extends Shape>(sim: Simulation<S>, node: Address): void {
+export function fireNextTimer<S extends Shape>(sim: Simulation<S>, node: Address): void {
   const [next] = sim.timers(node).toSorted((a, b) => a.due - b.due);
   if (!next) return;
   sim.run({ until: next.due });
