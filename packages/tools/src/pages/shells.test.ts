@@ -79,3 +79,20 @@ test('a block that generates a compose file also works after the block of anothe
   expect(commands).not.toEqual([]);
   expect(commands.filter(({ line }) => !line.includes('--force'))).toEqual([]);
 });
+
+test('a curl that retries gives up within a minute, and prints the error', () => {
+  const lines = pages.flatMap(({ text }) => text.match(/curl .*--retry .*/g) ?? []);
+  expect(lines).not.toEqual([]);
+  for (const line of lines) {
+    const [timeout = Infinity, retries = 0, delay, deadline] = [
+      '-m',
+      '--retry',
+      '--retry-delay',
+      '--retry-max-time',
+    ].map((flag) => Number(new RegExp(` ${flag} (\\d+)`).exec(line)?.[1]) || undefined);
+    // By default, curl waits for one second, and doubles this time.
+    const seconds = delay && deadline ? deadline + delay + timeout : 2 ** retries - 1 + (retries + 1) * timeout;
+    expect(seconds, line).toBeLessThanOrEqual(60);
+    expect(line).not.toContain(' -s ');
+  }
+});
