@@ -56,12 +56,12 @@ function wordsToRead(path: readonly Stage[], chapters: readonly string[]): numbe
   return countWords([...[...chapters, ...links].map(readBook), ...tasks, ...path.map(mainComments)].join('\n'));
 }
 
-/** Counts lines of code. An import is one line, however it is wrapped. */
+/** Counts lines of code. An import is one line, however it is wrapped. A line with only a brace does not count. */
 const countLines = (code: string): number =>
   withoutComments(code)
     .replaceAll(/^import [^;]*;/gm, 'import')
     .split('\n')
-    .filter((line) => line.trim() !== '' && !line.includes('notWritten(')).length;
+    .filter((line) => !/^[{}]?$/.test(line.trim()) && !line.includes('notWritten(')).length;
 
 /** Counts words, also in tables and code. Slides are comments, which a reader does not see. */
 const countWords = (markdown: string): number =>

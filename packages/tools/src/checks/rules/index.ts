@@ -13,13 +13,14 @@ import { readme } from './readme.ts';
 import { releaseVersion } from './release-version.ts';
 import { rootFiles } from './root-files.ts';
 import { rootScripts } from './root-scripts.ts';
+import { sampleBraces } from './sample-braces.ts';
 import { scripts } from './scripts.ts';
 import { sleeps } from './sleeps.ts';
 import { todos } from './todos.ts';
 import { untranslatedMessages } from './untranslated-messages.ts';
 
 /** The rules that a teacher's own course need not follow. */
-export const houseRules = [citations, folderSize, manualLength, plainLanguage, untranslatedMessages];
+export const houseRules = [citations, folderSize, manualLength, plainLanguage, sampleBraces, untranslatedMessages];
 
 export const rules = [
   ...houseRules,
