@@ -44,3 +44,10 @@ export const filesOf = (commit) =>
       return [path, { mode, hash }];
     }),
   );
+
+/** Returns the paths that differ between two commits, or between one commit and the saved files. */
+export const listChanges = (...commits) => listOf(['diff', '--name-only', '--no-renames', ...commits, '--']);
+
+/** Returns the options that let Git commit for a user who has set no name. */
+export const identityOptions = () =>
+  tryGit(['var', 'GIT_COMMITTER_IDENT']) ? [] : ['-c', 'user.name=Raft Weekend', '-c', 'user.email=weekend@localhost'];

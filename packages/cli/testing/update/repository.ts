@@ -9,6 +9,7 @@ type Files = Record<string, string | Buffer>;
 /** A command returns its output, which ends with "exit N" after a failure. */
 export interface Repository {
   path: string;
+  run(program: string, ...args: string[]): string;
   git(...args: string[]): string;
   write(files: Files): void;
   read(file: string): string;
@@ -39,6 +40,7 @@ export function repository(path: string, author = 'ada'): Repository {
   };
   return {
     path,
+    run,
     git,
     write,
     update,
