@@ -1,10 +1,14 @@
-# Grades the started stages on each push and shows the points in the summary of the run.
+# Grades the started stages on each push to a branch, and shows the points in the summary of the run.
+# To turn it off, set the Actions variable WEEKEND_GRADE of the repository or the organization to `off`.
 name: Grade
-on: push
+on:
+  push:
+    branches: ["**"]
 permissions:
   contents: read
 jobs:
   grade:
+    if: vars.WEEKEND_GRADE != 'off'
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
