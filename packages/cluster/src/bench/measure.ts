@@ -4,7 +4,7 @@ import { t } from '@weekend/messages/t';
 import { type Load, measureRate, quantile, type Rate } from './load.ts';
 import type { Store } from './store.ts';
 
-export type Workload = 'write' | 'consistent read' | 'stale read';
+export type Workload = 'write' | 'consistent read' | 'stale read' | 'warm write';
 
 export interface Measured extends Rate {
   work: Workload;
@@ -18,12 +18,16 @@ export const workloads: readonly (readonly [Workload, readonly number[]])[] = [
   ['write', [1, 16, 64, 256]],
   ['consistent read', [1, 64, 256]],
   ['stale read', [1, 64, 256]],
+  // The first workload again. It ran on new nodes, whose code V8 had not optimized yet.
+  ['warm write', [1]],
 ];
 
 export function describeWorkload(work: Workload): string {
   switch (work) {
     case 'write':
       return t('bench-write');
+    case 'warm write':
+      return t('bench-warm-write');
     case 'consistent read':
       return t('bench-consistent-read');
     case 'stale read':
@@ -104,6 +108,7 @@ async function measureOne(store: Store, load: Load): Promise<Part> {
 function requestFor(store: Store, work: Workload): Load['sendRequest'] {
   switch (work) {
     case 'write':
+    case 'warm write':
       return (turn) => store.put(`key-${turn % keyCount}`, value);
     case 'consistent read':
       return (turn) => store.get(`key-${turn % keyCount}`, true);

@@ -30,6 +30,14 @@ test('with etcd, each line ends with the ratio', () => {
   expect(text).toContain('median 0.25 s, maximum 0.40 s; etcd median 0.30 s, maximum 2.00 s');
 });
 
+test('the writes on warm nodes have their own line and ratio', () => {
+  const results = (cold: number) => ({ loads: [load(cold), { ...load(800), work: 'warm write' as const }] });
+  const text = reportLines({ ...report(true), clusters: [{ nodes: 3, ours: results(400), etcd: results(800) }] }).join(
+    '\n',
+  );
+  expect(text).toMatch(/writes +16 +400 .* 0\.5 ×\n +writes on warm nodes +16 +800 .* 900 .* 1\.0 ×/);
+});
+
 test('without etcd, the table explains how to install it and shows no ratio', () => {
   const text = reportLines(report(false)).join('\n');
   expect(text).toContain('apt-get install etcd-server');

@@ -8,7 +8,7 @@ import type { HttpCluster, HttpNode } from './http-cluster.ts';
 import { LoadClient } from './load-client.ts';
 import { processorMicros, residentMegabytes } from './process-usage.ts';
 
-type HttpWorkload = Workload | 'read';
+type HttpWorkload = Exclude<Workload, 'warm write'> | 'read';
 
 export interface HttpResults {
   name: string;
