@@ -6,9 +6,11 @@ import { modules, root } from '../../cli/bootstrap/places.js';
 import { run } from '../../cli/bootstrap/run.js';
 import { setup } from '../../cli/bootstrap/setup.js';
 
+const printUserErrors = new URL('../../cli/bootstrap/print-user-errors.js', import.meta.url);
+
 await setup();
 const [program, ...args] = process.argv.slice(2);
 process.env.PATH = [dirname(nodeAlong()), join(modules, '.bin'), process.env.PATH].join(delimiter);
 process.exitCode = /[.][jt]s$/.test(program)
-  ? await run(nodeAlong(), [join(root, program), ...args])
+  ? await run(nodeAlong(), [`--import=${printUserErrors}`, join(root, program), ...args])
   : await run(program, args, { shell: process.platform === 'win32' });

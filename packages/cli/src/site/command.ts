@@ -6,6 +6,7 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
 import { print } from '@weekend/workshop/terminal/output';
+import { checkStubs } from '../check-stubs.ts';
 import { createWorkbenchBackend } from '../workbench/workbench-backend.ts';
 
 export async function site(path: string): Promise<ExitCode> {
@@ -14,6 +15,7 @@ export async function site(path: string): Promise<ExitCode> {
   const { writeSite } = await import('@weekend/workbench/site');
   const folder = resolve(path);
   const course = await loadCourse();
+  checkStubs();
   await writeSite(folder, createWorkbenchBackend(course));
   print(formatCourse(course));
   print(t('site-written', { folder }));

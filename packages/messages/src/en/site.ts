@@ -7,4 +7,6 @@ export const siteWords = {
   'site-not-empty': 'the folder contains other files. Choose a new or empty folder',
   'site-needs-repository':
     'Cannot write the site from a starter or a kit. Run this command in the Raft Weekend repository.',
+  'stubs-outdated':
+    'Cannot hand out the course: the check of the stubs failed. Run `npm run stubs`, and then repeat this command.\n{details}',
 } as const;

@@ -8,4 +8,6 @@ export const siteWords = {
   'site-not-empty': 'フォルダーにほかのファイルがあります。新しいフォルダーか空のフォルダーを指定してください',
   'site-needs-repository':
     'スターターやキットからはサイトを書き出せません。Raft Weekend のリポジトリで実行してください。',
+  'stubs-outdated':
+    'コースを配布できません：スタブの検査に失敗しました。`npm run stubs` を実行してから、このコマンドをもう一度実行してください。\n{details}',
 } as const;

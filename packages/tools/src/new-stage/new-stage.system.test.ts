@@ -2,7 +2,7 @@
 // @module-tag release
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
@@ -57,4 +57,32 @@ test('a new stage works without an edit', () => {
   );
   const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '99-unused-name');
   expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('4 passed') });
+});
+
+test('the commands name a teacher’s mistakes, and keep an earlier release', () => {
+  const cwd = join(temporaryFolder(), 'repository');
+  createGitRepository(cwd);
+  const env = { ...process.env, WEEKEND_LANG: 'en', INIT_CWD: undefined };
+  const npm = (script: string, ...args: string[]) =>
+    spawnSync('npm', ['run', '--silent', script, '--', ...args], { cwd, env, encoding: 'utf8' });
+  const edit = (file: string, before: string | RegExp, after: string): void =>
+    writeFileSync(join(cwd, file), readFileSync(join(cwd, file), 'utf8').replace(before, after));
+  const reference = 'solutions/10-coordinates/coordinates.ts';
+
+  edit('exercises/03-election/election.ts', 'notWritten(', 'console.log(');
+  edit(reference, '// stub: ', '// stub: now ');
+  mkdirSync(join(cwd, 'release/create/earlier'), { recursive: true });
+  for (const { status, stderr } of [npm('release'), npm('start', 'kit', 'out'), npm('start', 'site', 'out')]) {
+    expect(stderr).toMatch(/`npm run stubs`.*coordinates\.ts\.txt/s);
+    expect(stderr).not.toMatch(/election\.ts|^ +at /m);
+    expect(status).toBe(2);
+  }
+  expect(['release/create/earlier', 'out'].map((path) => existsSync(join(cwd, path)))).toEqual([true, false]);
+
+  edit(reference, /^ {2}\/\/ step 1\n/m, '');
+  expect(npm('stubs', '10').stderr).toContain(`has no "// step N" above it in ${reference}`);
+
+  edit('packages/grading/src/coordinates/stage.ts', 'points: {', 'points: { added: 0,');
+  for (const result of [npm('stubs'), npm('start', 'grade', '10')])
+    expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/^Cannot .* added has no text.*\n$/) });
 });

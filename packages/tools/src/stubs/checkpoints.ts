@@ -7,10 +7,16 @@ import { countSteps, exported, fileAfterStep, removeUnused } from './file-after-
 export const deriveCheckpoints = (model: string, reference: string): string[] =>
   Array.from({ length: countSteps(model) }, (_, index) => deriveCheckpoint(model, reference, index + 1));
 
+/** Returns the functions of the reference that are still not written after the last step. */
+export function functionsWithoutStep(model: string, reference: string): string[] {
+  const written = functionNames(fileAfterStep(model, countSteps(model)));
+  return functionNames(reference).filter((name) => !written.includes(name));
+}
+
 function deriveCheckpoint(model: string, reference: string, step: number): string {
   const code = removeComments(fileAfterStep(model, step));
   const { object } = exported(parseSync('stage.ts', code).program, 'a checkpoint');
-  const written = object.properties.map((each) => code.slice(each.start).match(/^(?:async )?(\w+)/)?.[1]);
+  const written = functionNames(code);
   const unwritten = [...instructionsOf(reference)]
     .filter(([name]) => !written.includes(name))
     .map(([name, instruction]) => `${name}: () => notWritten('${instruction}'),\n`);
@@ -21,6 +27,11 @@ function deriveCheckpoint(model: string, reference: string, step: number): strin
   const header = `/** A correct file after step ${step}. \`npm run stubs\` generates it. */`;
   return `${header}\n${removeUnused(missingImport + filled.replaceAll("from './", "from '../").trim()).trim()}\n`;
 }
+
+const functionNames = (code: string): string[] =>
+  exported(parseSync('stage.ts', code).program, 'a solution').object.properties.flatMap(
+    (each) => code.slice(each.start).match(/^(?:async )?(\w+)/)?.[1] ?? [],
+  );
 
 const removeComments = (source: string): string =>
   parseSync('stage.ts', source).comments.reduceRight(

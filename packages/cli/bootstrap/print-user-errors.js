@@ -1,0 +1,8 @@
+// Prints an uncaught `UserError` without its stack. A mistake in a stage's definition throws one while the modules load,
+// before a command can catch it.
+import { isMainThread } from 'node:worker_threads';
+import { fail } from './fail.js';
+
+process.on('uncaughtExceptionMonitor', (error) => {
+  if (isMainThread && error?.name === 'UserError') fail(error.message, error.message);
+});
