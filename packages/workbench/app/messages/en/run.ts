@@ -20,7 +20,7 @@ export const run = {
       case 'leads-no-longer':
         return `${update.node} no longer leads.`;
       case 'commits':
-        return `${update.node} commits entry ${update.index}.`;
+        return `${update.node} commits entry ${update.index} (${update.entry}).`;
       default:
         return update satisfies never;
     }

@@ -25,7 +25,7 @@ export const run: TranslatedWords<'run'> = {
       case 'leads-no-longer':
         return `${update.node} はもうリーダーではありません。`;
       case 'commits':
-        return `${update.node} がエントリ ${update.index} をコミットしました。`;
+        return `${update.node} がエントリ ${update.index}（${update.entry}）をコミットしました。`;
       default:
         return update satisfies never;
     }

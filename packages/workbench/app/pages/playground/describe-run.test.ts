@@ -1,8 +1,10 @@
 /** Changes a run as the experiments do, and reads the caption. */
+import { completeTranslation } from '@weekend/protocol/language';
 import { expect, test } from 'vitest';
 import { decode, Session } from '../../../run/index.ts';
 import { modulesBy } from '../../../run/testing.ts';
 import { en } from '../../messages/en.ts';
+import { ja } from '../../messages/ja.ts';
 import { describeRun } from './describe-run.ts';
 
 /** Returns a run in which n1 has been elected. */
@@ -34,28 +36,38 @@ function start(nodes: number) {
 test('names an election and a commit, and stays the same during heartbeats', () => {
   const { caption, wait } = start(3);
   wait(500);
-  expect(caption()).toBe('n1 is the leader of term 1. n1 commits entry 1.');
+  expect(caption()).toBe('n1 is the leader of term 1. n1 commits entry 1 (no-op).');
   expect(caption([])).toBe('n1 is the leader of term 1.');
 });
 
 test('a single node stores an entry before it commits it', () => {
   const { caption, write } = start(1);
   write('n1', 'A');
-  expect(caption()).toBe('n1 stores x=A. n1 commits entry 2.');
+  expect(caption()).toBe('n1 stores x=A. n1 commits entry 2 (x=A).');
 });
 
 test('a leader that is cut off commits nothing, and later replaces its entry', () => {
   const { caption, wait, write, changeLinks, leader } = start(3);
   changeLinks('cut', 'n1');
-  expect(caption()).toBe('n1 commits entry 1. n1 cannot reach n2 and n3.');
+  expect(caption()).toBe('n1 commits entry 1 (no-op). n1 cannot reach n2 and n3.');
   write('n1', 'A');
   expect(caption()).toBe('The client sends x=A to n1. n1 stores x=A.');
   wait(600);
   write(leader(), 'B');
   changeLinks('join', 'n1');
-  expect(caption()).toBe(`${leader()} commits entry 3. All links work again.`);
+  expect(caption()).toBe(`${leader()} commits entry 3 (x=B). All links work again.`);
   wait(200);
   expect(caption()).toBe('n1 no longer leads. n1 replaces x=A with no-op, x=B.');
+});
+
+test('says which entry is committed, if the old leader stores another one at that index', () => {
+  const { run, caption, wait, write, changeLinks, leader } = start(3);
+  changeLinks('cut', 'n1');
+  write('n1', 'A');
+  wait(600);
+  expect(caption()).toContain(`${leader()} commits entry 2 (no-op).`);
+  const [, japanese] = describeRun(run.happenings, run.view(), completeTranslation(en, ja), 'ja');
+  expect(japanese).toBe(`${leader()} がエントリ 2（no-op）をコミットしました。`);
 });
 
 test('does not call an old leader the leader after the new one has crashed', () => {
