@@ -73,9 +73,10 @@ export const findAsyncForEach: Finder = (node, file) => {
   return { start: node.start, end: node.callee.end, instead, isSketch: true };
 };
 
+const columnOf = ({ loc }: AnyNode): number => loc?.start.column ?? 0;
+
 /** Finds a second statement that is indented as if it belonged to an `if` or a loop. */
 export const findMissingBraces: Finder = (node, file) => {
-  const columnOf = ({ loc }: AnyNode): number => loc?.start.column ?? 0;
   const parent = file.parent(node);
   const inner = node.type === 'IfStatement' ? (node.alternate ?? node.consequent) : undefined;
   const body = /^(For|While)/.test(node.type) && 'body' in node ? (node.body as AnyNode) : inner;
@@ -90,7 +91,7 @@ export const findMissingBraces: Finder = (node, file) => {
 /** Finds a variable that is used after the block that declares it. */
 export const findUseOutsideBlock: Finder = (node, file) => {
   const declared = findEndedDeclaration(node, file);
-  return declared && !belongsInLoop(declared, file)
+  return declared && !findIntendedLoop(node, declared, file)
     ? { start: node.start, end: node.end, instead: `let ${file.text(node)};`, isSketch: true }
     : undefined;
 };
@@ -98,9 +99,9 @@ export const findUseOutsideBlock: Finder = (node, file) => {
 /** Finds a loop's variable that is used after the loop. With `let` before the loop, the statement would still run only once. */
 export const findUseAfterLoop: Finder = (node, file) => {
   const declared = findEndedDeclaration(node, file);
-  return declared && belongsInLoop(declared, file)
-    ? { start: node.start, end: node.end, instead: 'for (…) { … }', isSketch: true }
-    : undefined;
+  const loop = declared && findIntendedLoop(node, declared, file);
+  const keyword = loop?.type === 'WhileStatement' ? 'while' : 'for';
+  return loop && { start: node.start, end: node.end, instead: `${keyword} (…) { … }`, isSketch: true };
 };
 
 /** For a name that the compiler does not know, returns the nearest earlier declaration in a function around it. */
@@ -114,8 +115,18 @@ function findEndedDeclaration(node: AnyNode, file: ParsedFile): AnyNode | undefi
     .sort((a, b) => b.start - a.start)[0];
 }
 
+/** Returns the loop in which a use belongs. A variable of the loop's body can be a result, so there the indentation decides. */
+function findIntendedLoop(use: AnyNode, declared: AnyNode, file: ParsedFile): AnyNode | undefined {
+  const loop = file.closest(declared, /^(For|While)/);
+  if (!loop || isLoopVariable(declared, file)) return loop;
+  const block = file.parent(loop);
+  const statement = block?.type === 'BlockStatement' && block.body.find((each) => contains(each, use));
+  if (!statement || statement.loc?.start.line === loop.loc?.end.line) return undefined;
+  return columnOf(statement) > columnOf(loop) ? loop : undefined;
+}
+
 /** Returns whether a loop declares the name in its head. The counter of a search is left out, because it is the result. */
-function belongsInLoop(name: AnyNode, file: ParsedFile): boolean {
+function isLoopVariable(name: AnyNode, file: ParsedFile): boolean {
   const loop = file.closest(name, /Statement/);
   if (loop?.type === 'ForStatement') return !/\bbreak\b|^[{}\s;]*$/.test(file.text(loop.body));
   return loop?.type === 'ForOfStatement' || loop?.type === 'ForInStatement';
