@@ -2,11 +2,12 @@
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import type { StageCard } from '@weekend/workbench/server';
 import { hasLoadError } from '@weekend/workshop/grade';
+import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/learner/next-step';
 import type { Course } from '@weekend/workshop/marks/course';
-import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/next-step';
 import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
-import { nextStepOf, readCurrentProgress, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { viewLearner } from '@weekend/workshop/workspace/learner-store';
+import { nextStepOf, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
 import { expect } from 'vitest';
 import { createReport, currentMilestone } from '../src/board/create-report.ts';
 import { formatGrade } from '../src/grade/report.ts';
@@ -16,9 +17,9 @@ const membership = { url: '', name: 'Aki', keys: { publicKey: '', privateKey: ''
 
 export function expectSameStep(student: RecordedStudent, course: Course | undefined, cards: StageCard[]): void {
   const { at } = student;
-  const { all } = readStageStatuses(at);
+  const all = readStageStatuses(at);
   const status = nextStepOf(all, { course });
-  const saved = currentMilestone({ membership, number: 0 }, readCurrentProgress(at).progress, status, 1, all);
+  const saved = currentMilestone({ membership, number: 0 }, viewLearner(at), status, 1, all);
   const { on } = createReport(saved, all, 1);
   const place = isEnding(status) && !status.failing ? status.kind : goalOf(status)?.milestone;
   expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(status)?.name, place]);

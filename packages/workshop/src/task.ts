@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { type Language, language } from '@weekend/messages/language';
 import { root } from './paths.ts';
 import type { Stage } from './stages.ts';
-import { parseTask, type Task } from './steps.ts';
+import type { StepStart } from './step-start.ts';
+import { functionsOf, parseTask, type Task } from './steps.ts';
 
 /** Returns a path relative to the root. */
 export function taskFile({ folder }: { folder: string }, expected: Language = language()): string {
@@ -23,4 +24,14 @@ export function readTask(stage: Stage, expected: Language = language()): Task {
   const task = known?.text === text ? known.task : parseTask(text);
   parsed.set(file, { text, task });
   return task;
+}
+
+/** Returns the steps without their texts. */
+export function readStepOutlines(stage: Stage): StepStart['steps'] {
+  const task = readTask(stage);
+  return task.steps.map((step) => ({
+    number: step.number,
+    milestones: step.milestones,
+    functions: functionsOf(task, step, stage.handlers),
+  }));
 }

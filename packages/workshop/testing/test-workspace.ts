@@ -1,7 +1,10 @@
 /** Temporary student files for tests. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { stages } from '../src/stages.ts';
+import type { Grade } from '../src/grade.ts';
+import { findStage, stages } from '../src/stages.ts';
+import { readGradedFiles } from '../src/workspace/read-work.ts';
+import { saveGrade } from '../src/workspace/save-grade.ts';
 import type { WorkspacePaths } from '../src/workspace/workspace-paths.ts';
 import { temporaryFolder } from './submissions.ts';
 
@@ -23,4 +26,11 @@ export function createTestWorkspace(): WorkspacePaths {
     }
   }
   return workspace;
+}
+
+/** Writes the student's file, and saves its grade. Returns the note of `saveGrade`. */
+export function saveGraded(at: WorkspacePaths, grade: Grade, text = 'written'): string | undefined {
+  const file = at.studentFile(findStage(grade.stage, 'test'));
+  writeFileSync(file, text);
+  return saveGrade(grade, readGradedFiles(file), at);
 }

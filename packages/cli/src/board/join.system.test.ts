@@ -7,7 +7,7 @@ import { openBoard } from '@weekend/progress-board/server';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
-import { progressFile } from '@weekend/workshop/workspace/progress';
+import { progressFile } from '@weekend/workshop/workspace/learner-store';
 import { expect, onTestFinished, test } from 'vitest';
 import { curriculum } from './curriculum.ts';
 import { identifyFolder, isCopied, readMembership, type SavedMembership } from './membership.ts';

@@ -3,8 +3,9 @@ import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { afterEach, expect, test, vi } from 'vitest';
+import { BoardReporter } from './board-reporter.ts';
 import { endMembership, readMembership, saveMembership } from './membership.ts';
-import { BackgroundReporter, reportProgress } from './report-progress.ts';
+import { reportProgress } from './report-progress.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -24,8 +25,8 @@ function joinBoard(): string {
 test('a command that keeps running warns, and sends the report again until the board has it', async () => {
   const fetch = vi.fn().mockRejectedValue(new Error('lost'));
   vi.stubGlobal('fetch', fetch).useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-  const reporter = new BackgroundReporter();
-  reporter.report({ kind: 'done' }, joinBoard());
+  const reporter = new BoardReporter();
+  reporter.report(joinBoard());
   await expect.poll(() => reporter.warning).toContain('does not respond');
   expect(fetch).toHaveBeenCalledTimes(2);
 
@@ -42,6 +43,6 @@ test('a student who leaves during a report is not joined again', async () => {
     endMembership(file);
     throw new Error('lost');
   });
-  await reportProgress({ kind: 'done' }, file);
+  await reportProgress(undefined, file);
   expect(readMembership(file)).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import { comparisonTable } from '@weekend/class-grader/comparison-table';
 import { type Comparison, compareFunctions } from '@weekend/workshop/comparison';
 import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
+import { maxHints } from '@weekend/workshop/learner/record';
 import { findUnwritten } from '@weekend/workshop/main-path';
 import {
   builtInStages,
@@ -18,9 +19,9 @@ import {
 import { readTask } from '@weekend/workshop/task';
 import { displayWidth } from '@weekend/workshop/terminal/text';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
-import { maxHints, nextHint } from '@weekend/workshop/workspace/hint-steps';
-import { progressFile, recordGrade } from '@weekend/workshop/workspace/progress';
-import { saveStart } from '@weekend/workshop/workspace/stored-start';
+import { nextHint } from '@weekend/workshop/workspace/hint-steps';
+import { readGradedFiles } from '@weekend/workshop/workspace/read-work';
+import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -51,8 +52,7 @@ function graded(stage: Stage, passedSteps: number) {
   const grade = { stage: stage.name, passed, points: { earned: 1, possible: 100 }, milestones } as unknown as Grade;
   const save = (code: string) => writeFileSync(at.studentFile(stage), code);
   save(text);
-  saveStart(at, grade, text);
-  recordGrade(grade, progressFile(at.home), { text });
+  saveGrade(grade, readGradedFiles(at.studentFile(stage)), at);
   return {
     at,
     grade,

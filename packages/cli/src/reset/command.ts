@@ -9,7 +9,7 @@ import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize } from '@weekend/workshop/terminal/text';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
-import { forgetBegunSteps } from '@weekend/workshop/workspace/stored-start';
+import { dispatch } from '@weekend/workshop/workspace/learner-store';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
@@ -24,7 +24,7 @@ export function reset(
   const text = readTextIfExists(file);
   const changed = text !== originalText;
   try {
-    forgetBegunSteps(at, stage, text ?? '');
+    dispatch({ kind: 'reset', stage }, at);
     if (changed) recordStep(at, `reset ${stage.name}`, [{ file, text: originalText }]);
   } catch (error) {
     const attempt = t('do-run', { command: `reset ${stage.name}` });

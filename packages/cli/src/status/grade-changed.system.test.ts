@@ -10,7 +10,7 @@ test('a file from another computer is graded once, and again after it has change
   const pointsAfter = async (text: string): Promise<number | undefined> => {
     writeFileSync(at.studentFile(election), text);
     expect(await gradeChanged(at)).toEqual([]);
-    return readStageStatuses(at).all.find(({ stage }) => stage === election)?.points.earned;
+    return readStageStatuses(at).find(({ stage }) => stage === election)?.points.earned;
   };
   expect(await pointsAfter(referenceText)).toBe(100);
   writeFileSync(at.studentFile(election), referenceText.replaceAll('\n', '\r\n'));

@@ -3,6 +3,7 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { setAsideDamagedProgress } from '@weekend/workshop/workspace/learner-store';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { describeReturn } from '@weekend/workshop/workspace/skip-note';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
@@ -10,7 +11,7 @@ import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace
 
 /** Returns a note for each stage that still has no grade, or is no longer skipped. */
 export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
-  const notes: string[] = [];
+  const notes = [setAsideDamagedProgress(at.home) ?? []].flat();
   for (const { stage, files } of findUngraded(at)) {
     process.stderr.write(`${t('status-grading', { stage: stage.name })}\n`);
     // Loading the grader takes long, and most calls do not need it.

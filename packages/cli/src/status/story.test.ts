@@ -1,6 +1,7 @@
 /** Tests that the start screen leads from the first weekend through each ending to Vault. */
+
+import { findNextStep } from '@weekend/workshop/learner/next-step';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
-import { findNextStep } from '@weekend/workshop/next-step';
 import { mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
@@ -10,7 +11,7 @@ import { formatStatus } from './screen.ts';
 
 /** Returns the screen of a student who has passed the main path of these stages, in this order. */
 function screenAfter(done: readonly Stage[], finished: readonly string[] = []): string {
-  const all = readStageStatuses(createTestWorkspace()).all.map((status): StageStatus => {
+  const all = readStageStatuses(createTestWorkspace()).map((status): StageStatus => {
     const passed = done.includes(status.stage) ? mainPathMilestones(status.stage) : [];
     const milestones = status.milestones.map((each) =>
       passed.includes(each.id) ? { ...each, state: 'passed' as const } : each,

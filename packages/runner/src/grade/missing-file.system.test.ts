@@ -1,14 +1,14 @@
 /** An editor or Git can remove a file while its grade starts. That must fail only this grade, and not the process. */
 import { rmSync } from 'node:fs';
 import { findStage } from '@weekend/workshop/stages';
-import { parseStart } from '@weekend/workshop/step-start';
+import { openStart } from '@weekend/workshop/step-start';
 import { readTask } from '@weekend/workshop/task';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { gradeSubmission } from './grade-submission.ts';
 
 const stage = findStage('kv-store', 'test');
-const start = parseStart(stage, readTask(stage).steps, undefined, '');
+const start = openStart(stage, readTask(stage).steps, undefined, '');
 
 test.each([
   ['without a step', {}],

@@ -1,13 +1,14 @@
 /** Follows the main path as a student does: from the start screen to put, kill and get in Docker. */
 
 import { execFile } from 'node:child_process';
-import { appendFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePorts } from '@weekend/cluster/ports';
+import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { mainPathStages, type Stage } from '@weekend/workshop/stages';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
-import { readProgress } from '@weekend/workshop/workspace/progress';
+import { progressFile } from '@weekend/workshop/workspace/learner-store';
 import { expect, test } from 'vitest';
 import { createFolder } from '../pages/reader-folder.ts';
 import { solveMainPath } from './solve.ts';
@@ -28,7 +29,9 @@ test('files that solve only the main path pass the hands-on scenarios', {
     writeFileSync(fileOf(stage), solveMainPath(stage));
     const next = mainPathStages[index + 1];
     expect(await weekend(`grade ${stage.name} --seeds 3`)).toContain(next ? `watch ${next.name}` : 'cluster up');
-    const { progress } = readProgress(join(folder, '.weekend', 'progress.json'));
+    const progress: { stages: Record<string, SavedGrade> } = JSON.parse(
+      readFileSync(progressFile(join(folder, '.weekend')), 'utf8'),
+    );
     const states = progress.stages[stage.name]?.milestones ?? {};
     for (const id of mainPathMilestones(stage)) expect(states[id], id).toBe('passed');
     expect(Object.values(states)).not.toContain('failed');

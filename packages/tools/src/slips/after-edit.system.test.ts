@@ -7,7 +7,7 @@ import type { Outcome } from '@weekend/grading';
 import { type Edit, editedFileUrl } from '@weekend/mutation-tests/edited-file';
 import { Pool } from '@weekend/mutation-tests/pool';
 import { checkpointFile, checkpointFiles, mainPathStages, type Stage } from '@weekend/workshop/stages';
-import { applyStart, parseStart, serializeNextStart } from '@weekend/workshop/step-start';
+import { applyStart, openStart, type SavedStart, startAfterGrade } from '@weekend/workshop/step-start';
 import { readTask } from '@weekend/workshop/task';
 import { renameVariable } from '@weekend/workshop/testing/code-edits';
 import { afterAll, expect, test } from 'vitest';
@@ -46,13 +46,13 @@ async function run(stage: Stage, step: number, file: string, edit: Edit): Promis
 }
 
 /** Returns the screens of `grade` and `watch`, and the start that the save stores. */
-function save(stage: Stage, text: string, outcomes: Outcomes, stored?: string) {
+function save(stage: Stage, text: string, outcomes: Outcomes, stored?: SavedStart) {
   const file = checkpointFile(stage, 1);
-  const start = parseStart(stage, readTask(stage).steps, stored, text);
+  const start = openStart(stage, readTask(stage).steps, stored, text);
   const grade = applyStart(stage, start, gradeOfOutcomes(stage, file, outcomes, { start, text }), text);
   const before = start.steps[start.step - 1]?.milestones[0];
   const screens = [formatOwnGrade(stage, grade, before), firstScreen(stage, file, grade, before, 60).join('\n')];
-  return { screens, stored: serializeNextStart(stage, start, grade, text) };
+  return { screens, stored: startAfterGrade(stage, start, grade, text) };
 }
 
 test.for(steps)('$name, step $step: each slip gets its report, and a rename no ✘', async ({ stage, step }) => {

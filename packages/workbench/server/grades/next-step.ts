@@ -1,5 +1,5 @@
 /** Gives the list of stages that a page has loaded to `findNextStep`. */
-import { findNextStep, type NextStep } from '@weekend/workshop/next-step';
+import { findNextStep, type NextStep } from '@weekend/workshop/learner/next-step';
 import type { StageCard } from '../http-types.ts';
 
 /** `opened`: the stage that the page shows. */

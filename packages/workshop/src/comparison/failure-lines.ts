@@ -1,15 +1,15 @@
 /** Lists the lines of the student's files that ran in a failure. */
-import { posix } from 'node:path';
 import type { Execution } from '@weekend/grading/executed-lines';
 import type { CodeLine } from './read-functions.ts';
 
 /** Groups of `FILE:LINE`: the lines of the blamed functions, then those of the deciding event, then those of earlier events. */
 export type FailureLines = readonly (readonly string[])[];
 
-/** `folder`: the stage's folder, if the paths of the failure begin with it. */
-export function listFailureLines({ blamed, executed = [] }: Execution, folder = '.'): FailureLines {
+/** `mainFile`: the stage's file, if the paths of the failure begin with its folder. */
+export function listFailureLines({ blamed, executed = [] }: Execution, mainFile = ''): FailureLines {
+  const folder = mainFile.replace(/[^/]*$/, '');
   return [...(blamed ? [blamed] : []), ...executed].map(({ lines }) =>
-    lines.map((each) => placeOf({ ...each, file: posix.relative(folder, each.file) })),
+    lines.map((each) => placeOf({ ...each, file: each.file.replace(folder, '') })),
   );
 }
 

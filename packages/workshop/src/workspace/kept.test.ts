@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
+import { maxHints } from '../learner/record.ts';
 import { writeFileAtomic } from './atomic-file.ts';
 import { readBestVersion, saveBestVersion } from './best-version.ts';
-import { maxHints, nextHint } from './hint-steps.ts';
+import { nextHint } from './hint-steps.ts';
 import { readPredictions, savePrediction } from './predictions.ts';
 
 const grade = (earned: number): Grade => ({

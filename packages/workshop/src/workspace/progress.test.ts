@@ -1,10 +1,11 @@
 /** Tests the progress file: its content, and files that are damaged or cannot be written. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../testing/submissions.ts';
+import { election } from '../../testing/submissions.ts';
+import { createTestWorkspace, saveGraded } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
-import { lastMistake, readProgress, recordGrade } from './progress.ts';
+import { progressFile, setAsideDamagedProgress, viewLearner } from './learner-store.ts';
+import { hashText } from './read-work.ts';
 
 const grade = (passed: boolean): Grade => ({
   stage: 'election',
@@ -18,40 +19,39 @@ const grade = (passed: boolean): Grade => ({
 
 const failure = { kind: 'broken', rule: '', message: '', story: [], replay: '', hint: '' } as const;
 
-const progressFile = () => join(temporaryFolder(), '.weekend', 'progress.json');
-
 test('stores a grade, and replaces it by a later one', () => {
-  const file = progressFile();
-  recordGrade(grade(true), file);
-  recordGrade(grade(false), file);
-  expect(readProgress(file)).toEqual({
-    progress: {
-      version: 1,
-      stages: {
-        election: {
-          passed: false,
-          points: { earned: 0, possible: 10 },
-          milestones: { majority: 'failed' },
-          shown: { id: 'majority', kind: 'broken' },
-        },
+  const at = createTestWorkspace();
+  saveGraded(at, grade(true));
+  saveGraded(at, grade(false));
+  expect(JSON.parse(readFileSync(progressFile(at.home), 'utf8'))).toEqual({
+    version: 1,
+    stages: {
+      election: {
+        passed: false,
+        points: { earned: 0, possible: 10 },
+        milestones: { majority: 'failed' },
+        shown: { id: 'majority', kind: 'broken' },
+        hash: hashText('written'),
+        helpersHash: hashText(''),
       },
     },
   });
-  expect(readdirSync(dirname(file))).toEqual(['lock', 'progress.json']);
+  expect(readdirSync(at.home)).toEqual(['lock', 'passed', 'progress.json', 'steps']);
 });
 
 test('keeps the mistake of a milestone until the next grade', () => {
-  const file = progressFile();
+  const at = createTestWorkspace();
   const mistake = { id: 'not-plain-data', values: { path: 'state.votes' } };
   const milestones = grade(false).milestones.map((result) => ({ ...result, failure: { ...failure, mistake } }));
-  recordGrade({ ...grade(false), milestones }, file);
-  expect(lastMistake('election', 'majority', file)).toEqual(mistake);
-  recordGrade(grade(true), file);
-  expect(lastMistake('election', 'majority', file)).toBeUndefined();
+  saveGraded(at, { ...grade(false), milestones });
+  expect(viewLearner(at).gradeOf(election)?.mistakes?.majority).toEqual(mistake);
+  saveGraded(at, grade(true));
+  expect(viewLearner(at).gradeOf(election)?.mistakes?.majority).toBeUndefined();
 });
 
 test('returns empty progress if there is no file', () => {
-  expect(readProgress(progressFile())).toEqual({ progress: { version: 1, stages: {} } });
+  const at = createTestWorkspace();
+  expect([viewLearner(at).gradeOf(election), setAsideDamagedProgress(at.home)]).toEqual([undefined, undefined]);
 });
 
 test.for([
@@ -62,18 +62,20 @@ test.for([
   '{"version":2,"stages":{}}',
   '{"version":1,"stages":{"election":{}}}',
 ])('renames a damaged file (%s) and reports it', (text) => {
-  const file = progressFile();
-  mkdirSync(dirname(file));
+  const at = createTestWorkspace();
+  const file = progressFile(at.home);
+  mkdirSync(at.home);
   writeFileSync(file, text);
-  const { progress, note } = readProgress(file);
-  expect(progress.stages).toEqual({});
-  expect(note).toContain('was renamed to');
+  expect(viewLearner(at).gradeOf(election)).toBeUndefined();
+  expect(setAsideDamagedProgress(at.home)).toContain('was renamed to');
   expect(readFileSync(`${file}.damaged`, 'utf8')).toBe(text);
   expect(existsSync(file)).toBe(false);
+  writeFileSync(file, text);
+  expect(saveGraded(at, grade(true))).toContain('was renamed to');
 });
 
 test('returns a note if the progress cannot be saved', () => {
-  const file = progressFile();
-  writeFileSync(dirname(file), 'a file where the folder should be');
-  expect(recordGrade(grade(true), file)).toContain('Your progress was not saved');
+  const at = createTestWorkspace();
+  writeFileSync(at.home, 'a file where the folder should be');
+  expect(saveGraded(at, grade(true))).toContain('Your progress was not saved');
 });

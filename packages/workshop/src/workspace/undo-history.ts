@@ -2,6 +2,7 @@
 import { rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { progressChanges } from './changes.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 /** A change by one command: the content of each file before and after. Undefined if the file did not exist. */
@@ -49,6 +50,7 @@ export function undo({ home }: WorkspacePaths): UndoResult | undefined {
       put(file, before);
     }
     writeSteps(home, steps);
+    progressChanges.emit('change');
     return { step, kept };
   });
 }

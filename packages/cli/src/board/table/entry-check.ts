@@ -6,8 +6,7 @@ import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { isGradeOf, progressFile, readGradedFiles, readProgress } from '@weekend/workshop/workspace/progress';
-import { readSkippedStages } from '@weekend/workshop/workspace/skipped-stages';
+import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 export interface TableFile {
@@ -19,19 +18,17 @@ export interface TableFile {
 
 /** A student's file runs if exactly its current files have passed the main path of its stage, and it is not skipped. */
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
-  const { progress } = readProgress(progressFile(at.home));
+  const learner = viewLearner(at);
   return stages
     .filter((stage) => courseRowOf(stage).runsInSharedCluster)
     .map((stage) => {
-      if (readSkippedStages(at).includes(stage.name))
-        return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
-      const grade = progress.stages[stage.name];
+      if (learner.usesReference(stage)) return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
+      const grade = learner.gradeOf(stage);
       // After an endless loop in a further step, the main path can pass, but a node could still run that loop.
       const untested = Object.keys(grade?.kept ?? {});
       const milestone = [...mainPathMilestones(stage), ...untested].find((id) => grade?.milestones[id] !== 'passed');
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
-      const files = readGradedFiles(at.studentFile(stage));
-      const needsGrade = !(grade?.hash && files && isGradeOf(grade, files));
+      const needsGrade = !grade?.hash || learner.checkOf(stage) === 'ungraded';
       const whyReplaced = needsGrade
         ? t(grade ? 'seat-changed' : 'seat-not-graded', { command: `${weekendCommand()} grade ${stage.number}` })
         : milestone && t('seat-not-passed', { step: step?.number ?? 1 });

@@ -1,9 +1,9 @@
 /** Tests the end of the main path, and courses. `workspace/stage-progress.test.ts` tests the choice of the next stage. */
 import { expect, test } from 'vitest';
-import { mainPathMilestones, passesMainPath, type StageOutline } from './main-path.ts';
-import { countedMilestones } from './marks/mark.ts';
+import { mainPathMilestones, passesMainPath, type StageOutline } from '../main-path.ts';
+import { countedMilestones } from '../marks/mark.ts';
+import { findStage, type Stage, stages } from '../stages.ts';
 import { findNextStep } from './next-step.ts';
-import { findStage, type Stage, stages } from './stages.ts';
 import { mainPathProgress, type Standing, standingsIn } from './standing.ts';
 
 /** Returns the standings of a student who has passed the main path of these stages. */

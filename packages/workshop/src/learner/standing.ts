@@ -1,6 +1,6 @@
 /** Derives the state of a stage and its open milestone from a student's results. */
-import { type Part, partOf } from './course-table.ts';
-import { chooseMilestone, mainPathMilestones, type StageOutline } from './main-path.ts';
+import { type Part, partOf } from '../course-table.ts';
+import { chooseMilestone, mainPathMilestones, type StageOutline } from '../main-path.ts';
 
 export type MilestoneState = 'passed' | 'failed' | 'not-written' | 'not-graded';
 

@@ -1,6 +1,6 @@
 /** Finds where a student is in their course, and which stage follows. `next-step.ts` puts the endings between the stages. */
-import { byCourseOrder, clusterEnding, type Part, partOf } from './course-table.ts';
-import type { StageOutline } from './main-path.ts';
+import { byCourseOrder, clusterEnding, type Part, partOf } from '../course-table.ts';
+import type { StageOutline } from '../main-path.ts';
 import {
   type Goal,
   listEdited,

@@ -2,8 +2,8 @@
  * Decides what a student does next. All commands and pages show this answer. `listDueSteps` has the rules, and `next-stage.ts`
  * chooses the next stage.
  */
-import { clusterEnding, courseRowOf, vaultEnding, vaultFeatures } from './course-table.ts';
-import { isGoingFurther, type StageOutline } from './main-path.ts';
+import { clusterEnding, courseRowOf, vaultEnding, vaultFeatures } from '../course-table.ts';
+import { isGoingFurther, type StageOutline } from '../main-path.ts';
 import {
   type CoursePosition,
   findCoursePosition,

@@ -1,0 +1,72 @@
+/** Everything that changes the learner's record. Only the two stores call `apply`. */
+import type { Grade } from '../grade.ts';
+import { passesMainPath } from '../main-path.ts';
+import { openStart, type SavedStart, type StepStart, startAfterGrade, withBegunStep } from '../step-start.ts';
+import { type ClosedEnding, type Learner, maxHints, type NamedStage, type Work } from './record.ts';
+import { toSavedGrade } from './saved-grade.ts';
+import { skipAfterGrade, usesReference } from './skips.ts';
+import type { StageFiles } from './stage-files.ts';
+
+export type LearnerEvent =
+  | Graded
+  | { kind: 'asked-for-report'; stage: NamedStage; milestone: string }
+  | { kind: 'reset'; stage: NamedStage }
+  | { kind: 'opened-hints'; key: string; count: number }
+  | { kind: 'skipped' | 'taken-back'; stages: readonly NamedStage[] }
+  | { kind: 'closed-ending'; ending: ClosedEnding };
+
+/** `files`: the files at the start of the grade. */
+type Graded = { kind: 'graded'; stage: NamedStage; grade: Grade; files: StageFiles };
+
+/** Returns the new record. Unchanged values stay the same objects, so a store can see what it must write. */
+export function apply(learner: Learner, event: LearnerEvent, work: Work): Learner {
+  const startOf = (stage: NamedStage, text = work.filesOf(stage)?.text ?? ''): StepStart =>
+    openStart(stage, work.stepsOf(stage), learner.starts[stage.name], text);
+  switch (event.kind) {
+    case 'graded':
+      return applyGrade(learner, event, startOf(event.stage, event.files.text));
+    case 'asked-for-report':
+      return withStart(learner, event.stage, withBegunStep(startOf(event.stage), event.milestone));
+    case 'reset':
+      // The reached step stays, because `undo` can restore the file.
+      return withStart(learner, event.stage, { ...startOf(event.stage), passed: [], begun: [] });
+    case 'opened-hints': {
+      const count = Math.min((learner.hints[event.key] ?? 0) + event.count, maxHints);
+      return { ...learner, hints: { ...learner.hints, [event.key]: count } };
+    }
+    case 'skipped':
+    case 'taken-back': {
+      const skips = { ...learner.skips };
+      for (const stage of event.stages) skips[stage.name] = { kind: event.kind, hash: work.filesOf(stage)?.stageHash };
+      return { ...learner, skips };
+    }
+    case 'closed-ending': {
+      // A finished ending stays finished.
+      const isFinished = learner.endings.some(({ name, how }) => name === event.ending.name && how === 'finish');
+      return isFinished ? learner : { ...learner, endings: [...learner.endings, event.ending] };
+    }
+    default:
+      return event satisfies never;
+  }
+}
+
+function applyGrade(learner: Learner, { stage, grade, files }: Graded, start: StepStart): Learner {
+  const { grades, skips, endings } = learner;
+  const { name } = stage;
+  const hasPassed = passesMainPath(stage, grade.milestones);
+  const skip = skips[name] && skipAfterGrade(skips[name], files, grades[name], hasPassed);
+  // An ending that ran without this stage is offered again.
+  const reopened = hasPassed && !usesReference(skip) && endings.find(({ without }) => without.includes(name));
+  return {
+    ...withStart(learner, stage, startAfterGrade(stage, start, grade, files.text)),
+    // In step 0, the learner has started the stage again, so its last grade says nothing about this file.
+    grades: { ...grades, [name]: toSavedGrade(stage, grade, files, start.step === 0 ? undefined : grades[name]) },
+    skips: { ...skips, [name]: skip },
+    endings: reopened ? endings.filter((each) => each.name !== reopened.name) : endings,
+  };
+}
+
+const withStart = (learner: Learner, { name }: NamedStage, start: SavedStart): Learner => ({
+  ...learner,
+  starts: { ...learner.starts, [name]: start },
+});

@@ -1,0 +1,101 @@
+/** Everything that commands and pages can read from the learner's record and files. */
+import { partOf, vaultEnding } from '../course-table.ts';
+import { mainPathMilestones } from '../main-path.ts';
+import { historyMarks, openStart, type StepStart } from '../step-start.ts';
+import { type Learner, maxHints, type NamedStage, type Work } from './record.ts';
+import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
+import { hasJustReturned, isResumed, usesReference } from './skips.ts';
+import { listEdited, type MilestoneStanding, type Standing } from './standing.ts';
+
+export interface LearnerView {
+  /** Returns the input of `findNextStep`. */
+  statuses<Stage extends NamedStage>(stages: readonly Stage[]): Status<Stage>[];
+  /** Returns the last grade. It does not count while its file is reset or deleted, and counts again after `undo`. */
+  gradeOf(stage: NamedStage): SavedGrade | undefined;
+  /** Returns the reached step of the file `text`. Default: the current file. */
+  startOf(stage: NamedStage, text?: string): StepStart;
+  checkOf(stage: NamedStage): FileCheck;
+  usesReference(stage: NamedStage): boolean;
+  hasJustReturned(stage: NamedStage): boolean;
+  hasFinished(ending: string): boolean;
+  countHints(key: string): number;
+  hasReadLastHint(stage: NamedStage, milestone: string): boolean;
+}
+
+/** What the tests of the main path say about exactly the current files. */
+export type FileCheck = 'untouched' | 'ungraded' | 'failed' | 'passed';
+
+export interface Status<Stage extends NamedStage> extends Standing<Stage> {
+  passed: boolean;
+  graded: boolean;
+  caughtUp: boolean;
+  points: { earned: number; possible: number };
+  milestones: (MilestoneStanding & Stage['milestones'][number])[];
+  /** The encoded error, if the file does not load. Empty for the grade of an earlier release. */
+  loadError?: string;
+}
+
+export function view({ grades, starts, skips, hints, endings }: Learner, work: Work): LearnerView {
+  const startOf = (stage: NamedStage, text = work.filesOf(stage)?.text ?? ''): StepStart =>
+    openStart(stage, work.stepsOf(stage), starts[stage.name], text);
+
+  function gradeOf(stage: NamedStage): SavedGrade | undefined {
+    const grade = grades[stage.name];
+    if (grade?.hash === undefined) return grade;
+    const { text = '', hash } = work.filesOf(stage) ?? {};
+    if (grade.hash !== hash && work.editedAt(stage) === undefined) return undefined;
+    if (grade.shown?.kind !== 'broken') return grade;
+    // The learner can ask for the report after its grade.
+    return { ...grade, shown: { ...grade.shown, ...historyMarks(startOf(stage, text), grade.shown.id, text) } };
+  }
+
+  function checkOf(stage: NamedStage): FileCheck {
+    const grade = grades[stage.name];
+    if (work.editedAt(stage) === undefined) return 'untouched';
+    if (!isGradeOf(grade, work.filesOf(stage))) return 'ungraded';
+    return mainPathMilestones(stage).every((id) => grade?.milestones[id] === 'passed') ? 'passed' : 'failed';
+  }
+
+  function statuses<Stage extends NamedStage>(stages: readonly Stage[]): Status<Stage>[] {
+    const all = stages.map(
+      (stage): Status<Stage> => ({
+        ...describeGrade(stage, gradeOf(stage)),
+        caughtUp: usesReference(skips[stage.name]),
+        editedAt: work.editedAt(stage),
+        closedEndings: endings
+          .map(({ name }) => name)
+          .filter((name) => name === stage.number || (name === vaultEnding && partOf(stage) === 'story')),
+      }),
+    );
+    const [last] = listEdited(all);
+    if (last?.caughtUp) last.isResumed = isResumed(skips[last.stage.name], work.filesOf(last.stage));
+    return all;
+  }
+
+  return {
+    statuses,
+    gradeOf,
+    startOf,
+    checkOf,
+    usesReference: ({ name }) => usesReference(skips[name]),
+    hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
+    hasFinished: (ending) => endings.some(({ name, how }) => name === ending && how === 'finish'),
+    countHints: (key) => hints[key] ?? 0,
+    hasReadLastHint: ({ name }, milestone) =>
+      Object.entries(hints).some(([key, count]) => count === maxHints && `${key}/`.startsWith(`${name}/${milestone}/`)),
+  };
+}
+
+function describeGrade<Stage extends NamedStage>(stage: Stage, grade?: SavedGrade): Omit<Status<Stage>, 'caughtUp'> {
+  const milestones = stage.milestones.map((milestone) => ({ ...milestone, ...standingOf(grade, milestone.id) }));
+  const sum = (of: typeof milestones): number => of.reduce((total, { points }) => total + points, 0);
+  return {
+    stage,
+    milestones,
+    points: { earned: sum(milestones.filter(({ state }) => state === 'passed')), possible: sum(milestones) },
+    // A newer release can have more milestones than the saved grade.
+    passed: grade?.passed === true && milestones.every(({ state, points }) => state === 'passed' || points === 0),
+    graded: grade !== undefined,
+    ...(grade?.doesNotLoad && { loadError: grade.loadError ?? '' }),
+  };
+}

@@ -1,0 +1,66 @@
+/** Keeps the learner's record in `.weekend`. It has no rules: see `../learner`. */
+import { join } from 'node:path';
+import { apply, type LearnerEvent } from '../learner/apply.ts';
+import type { Learner } from '../learner/record.ts';
+import { listChanged, parseStart, serializeStart } from '../learner/stored-json.ts';
+import { type LearnerView, view } from '../learner/view.ts';
+import { stages } from '../stages.ts';
+import { tryRead, tryReadJson, withLock, writeFileAtomic, writeJson } from './atomic-file.ts';
+import { progressChanges } from './changes.ts';
+import { endingsFile, readEndings, writeEndings } from './formats/endings-file.ts';
+import { readGrades, writeGrades } from './formats/progress-file.ts';
+import { lineupFile, readSkips, writeSkips } from './formats/skip-files.ts';
+import { workIn } from './read-work.ts';
+import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
+
+export { progressFile, setAsideDamagedProgress } from './formats/progress-file.ts';
+
+export const viewLearner = (at: WorkspacePaths = workspacePaths): LearnerView => view(read(at), workIn(at));
+
+/** Throws if the record cannot be written. */
+export function dispatch(event: LearnerEvent, at: WorkspacePaths = workspacePaths): void {
+  withLock(at.home, () => {
+    const before = read(at);
+    write(at, before, apply(before, event, workIn(at)));
+  });
+  if (event.kind !== 'opened-hints') progressChanges.emit('change');
+}
+
+/** Returns false if the record cannot be written, so that a full disk does not hide a report or a result. */
+export function tryDispatch(event: LearnerEvent, at: WorkspacePaths = workspacePaths): boolean {
+  try {
+    dispatch(event, at);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the files with which another process can change the next step without a grade. */
+export const listWatchedFiles = ({ home }: WorkspacePaths): string[] => [endingsFile(home), lineupFile(home)];
+
+/** A damaged file counts as empty. */
+function read({ home }: WorkspacePaths): Learner {
+  const hints = Object.entries(tryReadJson(hintsFile(home)) ?? {});
+  return {
+    grades: readGrades(home) ?? {},
+    starts: Object.fromEntries(stages.map(({ name }) => [name, parseStart(tryRead(startFile(home, name)))])),
+    skips: readSkips(home),
+    hints: Object.fromEntries(hints.filter(([, count]) => Number.isInteger(count))) as Learner['hints'],
+    endings: readEndings(home),
+  };
+}
+
+function write(at: WorkspacePaths, before: Learner, after: Learner): void {
+  const { home } = at;
+  if (after.grades !== before.grades) writeGrades(home, after.grades);
+  for (const [name, start] of listChanged(before.starts, after.starts))
+    writeFileAtomic(startFile(home, name), serializeStart(start));
+  writeSkips(at, listChanged(before.skips, after.skips));
+  if (after.hints !== before.hints) writeJson(hintsFile(home), after.hints);
+  if (after.endings !== before.endings) writeEndings(home, after.endings);
+}
+
+const startFile = (home: string, stage: string): string => join(home, 'steps', `${stage}.json`);
+
+const hintsFile = (home: string): string => join(home, 'hints.json');
