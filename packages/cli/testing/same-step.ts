@@ -20,7 +20,7 @@ export function expectSameStep(student: RecordedStudent, course: Course | undefi
   const all = readStageStatuses(at);
   const status = nextStepOf(all, { course });
   const saved = currentMilestone({ membership, number: 0 }, viewLearner(at), status, 1, all);
-  const { on } = createReport(saved, all, 1);
+  const { on } = createReport(saved, all, 1, viewLearner(at));
   const place = isEnding(status) && !status.failing ? status.kind : goalOf(status)?.milestone;
   expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(status)?.name, place]);
   if (status.kind !== 'milestone') return;

@@ -97,6 +97,7 @@ test('catch-up does not say that a cluster runs an unfinished file', () => {
   writeFileSync(desk.studentFile(election), unwritten);
   catchUp(['kv-store'], {}, desk);
   expect(printed).toMatch(/election +the reference solution\n.*log-replication +your file/);
+  expect(printed).toMatch(/Next: 03 .*\n.*watch election\S*\n$/);
 });
 
 test('catch-up changes only the named stages to the reference', () => {

@@ -72,7 +72,7 @@ export function registerEditingCommands(program: Command, end: (code: ExitCode) 
     .option('--mine', t('opt-mine'))
     .option('--json', t('opt-json'))
     .action(async (stages: string[], options: CatchUpOptions) =>
-      end((await import('../catch-up/command.ts')).catchUp(stages, options)),
+      end(await (await import('../catch-up/command.ts')).catchUpInCourse(stages, options)),
     );
 
   program

@@ -6,8 +6,9 @@ import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
 import { print } from '@weekend/workshop/terminal/output';
+import { viewNewLearner } from '@weekend/workshop/workspace/learner-store';
 import { checkStubs } from '../check-stubs.ts';
-import { createWorkbenchBackend } from '../workbench/workbench-backend.ts';
+import { createWorkbenchBackend, listCards } from '../workbench/workbench-backend.ts';
 
 export async function site(path: string): Promise<ExitCode> {
   // A student's folder contains neither the site's sources nor its libraries.
@@ -16,7 +17,7 @@ export async function site(path: string): Promise<ExitCode> {
   const folder = resolve(path);
   const course = await loadCourse();
   checkStubs();
-  await writeSite(folder, createWorkbenchBackend(course));
+  await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewLearner(), course) });
   print(formatCourse(course));
   print(t('site-written', { folder }));
   return exitCodes.passed;

@@ -6,7 +6,7 @@ import { stageExportName } from '@weekend/protocol';
 import { submissionOptions } from '@weekend/runner/grade/type-check';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { stages, stubFile } from '@weekend/workshop/stages';
-import { readTask } from '@weekend/workshop/task';
+import { readStepOutlines, readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { dirname, join } from 'pathe';
 import { minifySync } from 'vite';
@@ -21,12 +21,13 @@ const read = (path: string, folder = root): string => readFileSync(join(folder, 
 /** Uses the original stubs, because `exercises` can contain the mentor's own work. */
 export const collectStages = (): EditorData['stages'] =>
   stages.map((stage) => {
-    const { name, imports } = stage;
+    const { name, imports, handlers } = stage;
     const [file, stub] = [displayPath(stubFile(stage)), workspacePaths.originalStub(stage)];
     const fields = [
       ...new Set(readTask(stage, 'en').steps.flatMap(({ markdown }) => markdown.match(/(?<=[.`])[a-z]\w+/g) ?? [])),
     ];
-    return { name, imports, exportName: stageExportName(name), file, stub, compiledStub: compile(file, stub), fields };
+    const outline = { name, imports, handlers, steps: readStepOutlines(stage), exportName: stageExportName(name) };
+    return { ...outline, file, stub, compiledStub: compile(file, stub), fields };
   });
 
 /** Also minifies the file, so that a learner does not read a solution by accident. */

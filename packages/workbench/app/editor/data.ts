@@ -1,4 +1,6 @@
 /** Loads the files that the build prepares for the editor. */
+
+import type { StepStart } from '@weekend/workshop/step-start';
 import type { Import } from '../../server/code/strip.ts';
 import type { SourceFiles } from '../../server/http-types.ts';
 
@@ -19,6 +21,8 @@ export interface EditorStage {
   file: string;
   stub: string;
   compiledStub: CompiledFile;
+  handlers: readonly string[];
+  steps: StepStart['steps'];
   /** The fields that the task's code names. The editor offers them first. */
   fields: readonly string[];
 }

@@ -12,6 +12,7 @@ function bench() {
   const messages: string[] = [];
   const grades = new Grades(
     {
+      stages: () => [],
       grade: (_stage, _hear, signal) => new Promise((resolve, reject) => waiting.push({ resolve, reject, signal })),
       language: () => undefined,
     },

@@ -3,13 +3,15 @@
 import { predictionKey } from '@weekend/workshop/steps';
 import { Hono } from 'hono/tiny';
 import { language } from '../../app/messages/words.ts';
+import { progressVersion } from '../../app/pages/progress.ts';
 import { parseStoryId } from '../../server/grades/story-id.ts';
 import type { StageCard } from '../../server/http-types.ts';
 import { Grades } from '../../server/live/grades.ts';
 import { loadData } from '../data.ts';
 import { texts } from '../texts.ts';
 import { readPredictions, savePrediction } from '../work/predictions.ts';
-import { closeEnding, skipStage, withProgress } from '../work/progress.ts';
+import { stored } from '../work/storage.ts';
+import { otherTabs, type TabMessage } from './other-tabs.ts';
 
 export const events: EventTarget = new EventTarget();
 
@@ -21,12 +23,33 @@ const grader = (): Promise<typeof import('./grades.ts')> => import('./grades.ts'
 
 const listCode = async (): Promise<object> => (await import('./list-code.ts')).listCode();
 
-const loadCards = async (): Promise<StageCard[]> => (await loadData(`cards/${language.peek()}`)).map(withProgress);
+const learner = (): Promise<typeof import('./learner.ts')> => import('./learner.ts');
+
+/** A first visit loads neither the record's rules nor the stubs. */
+const loadCards = async (): Promise<readonly StageCard[]> =>
+  Object.keys(stored.peek()).length === 0
+    ? loadData(`cards/${language.peek()}`)
+    : (await (await learner()).openStore()).cards();
 
 const grades = new Grades(
-  { language: () => language.peek(), grade: async (...args) => (await grader()).gradeStage(...args) },
+  {
+    language: () => language.peek(),
+    stages: loadCards,
+    grade: async (...args) => (await grader()).gradeStage(...args),
+  },
   (event) => send('grade', event),
 );
+
+// Another tab has changed the record. Its keystrokes change only `exercises/` and `edited/`.
+addEventListener(
+  'storage',
+  ({ key }) => /:(grades|skipped|endings|hints)\//.test(key ?? '') && progressVersion.value++,
+);
+otherTabs.onmessage = async ({ data }: MessageEvent<TabMessage>) => {
+  if (data.kind === 'graded' && !grades.standing(data.grade.stage).running)
+    void grades.start(data.grade.stage, 'saved', async () => (await grader()).showGrade(data.grade));
+  send('code', await listCode());
+};
 
 export const routes: Hono = new Hono().basePath('/api');
 
@@ -35,14 +58,15 @@ routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoa
 routes.post('/language/:language', (c) => c.body(null, 204));
 routes.get('/stages', async (c) => c.json(await loadCards()));
 routes.post('/endings/:name/:how', async (c) => {
-  closeEnding(c.req.param('name'), c.req.param('how'), await loadCards());
-  return c.json({ ok: true, message: '' });
+  const ok = await (await learner()).closeEnding(c.req.param('name'), c.req.param('how'));
+  return c.json({ ok, message: '' });
 });
 // Only the site has this route. With a terminal, `weekend catch-up` skips a stage.
 routes.post('/skip/:stage', async (c) => {
-  const card = (await loadCards()).find(({ stage }) => stage === c.req.param('stage'));
-  if (!card) return c.notFound();
-  skipStage(card);
+  const { stages, dispatch } = await (await learner()).openStore();
+  const stage = stages.find(({ name }) => name === c.req.param('stage'));
+  if (!stage) return c.notFound();
+  dispatch({ kind: 'skipped', stages: [stage] });
   return c.json({ ok: true, message: '' });
 });
 routes.get('/book/:language', async (c) => c.json(await loadData(`book/${c.req.param('language')}`)));
@@ -64,11 +88,15 @@ routes.post('/grade/:stage', async (c) => {
   const begin = c.req.query('begin');
   if (begin) await (await grader()).beginStep(c.req.param('stage'), begin);
   void grades.start(c.req.param('stage'), 'asked');
+  otherTabs.postMessage({ kind: 'saved' } satisfies TabMessage);
   send('code', await listCode());
   return c.json({ ok: true, message: '' }, 202);
 });
+routes.get('/hint/:stage/:milestone', async (c) =>
+  c.json(await (await learner()).openHints(c.req.param('stage'), c.req.param('milestone'), 0)),
+);
 routes.post('/hint/:stage/:milestone', async (c) =>
-  c.json((await grader()).showNextHint(c.req.param('stage'), c.req.param('milestone'))),
+  c.json(await (await learner()).openHints(c.req.param('stage'), c.req.param('milestone'), 1)),
 );
 routes.get('/predictions', (c) => c.json(readPredictions()));
 routes.post('/predictions/:stage/:milestone/:choice', (c) => {

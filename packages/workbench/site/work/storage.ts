@@ -4,8 +4,7 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import { addVersion, isWorthKeeping, type Version } from '../../server/editor/versions.ts';
-
-type Entries = Readonly<Record<string, string>>;
+import { type Entries, withEditTimes } from './edit-times.ts';
 
 const prefix = 'raft-weekend:';
 const versionsPrefix = 'raft-weekend-versions:';
@@ -17,7 +16,8 @@ export const unsaved: Signal<Entries> = signal({});
 export const stored: Signal<Entries> = signal(readAll());
 
 /** Saves these entries, and retries the unsaved ones. */
-export function store(entries: Entries): void {
+export function store(changes: Entries): void {
+  const entries = withEditTimes(stored.peek(), changes);
   for (const [path, after] of Object.entries(entries)) {
     const text = path.startsWith('exercises/') ? stored.peek()[path] : undefined;
     if (text && isWorthKeeping({ at: Date.now(), text }, after, readVersions(path)[0])) keepVersion(path, text);

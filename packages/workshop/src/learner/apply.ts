@@ -1,7 +1,7 @@
 /** Everything that changes the learner's record. Only the two stores call `apply`. */
 import type { Grade } from '../grade.ts';
 import { passesMainPath } from '../main-path.ts';
-import { openStart, type SavedStart, type StepStart, startAfterGrade, withBegunStep } from '../step-start.ts';
+import { openStart, type SavedStart, type StepStart, startAfterGrade, withRequestedReport } from '../step-start.ts';
 import { type ClosedEnding, type Learner, maxHints, type NamedStage, type Work } from './record.ts';
 import { toSavedGrade } from './saved-grade.ts';
 import { skipAfterGrade, usesReference } from './skips.ts';
@@ -26,7 +26,7 @@ export function apply(learner: Learner, event: LearnerEvent, work: Work): Learne
     case 'graded':
       return applyGrade(learner, event, startOf(event.stage, event.files.text));
     case 'asked-for-report':
-      return withStart(learner, event.stage, withBegunStep(startOf(event.stage), event.milestone));
+      return withStart(learner, event.stage, withRequestedReport(startOf(event.stage), event.milestone));
     case 'reset':
       // The reached step stays, because `undo` can restore the file.
       return withStart(learner, event.stage, { ...startOf(event.stage), passed: [], begun: [] });

@@ -29,7 +29,7 @@ export interface CoursePosition<Stage extends StageOutline> {
   all: readonly StageFacts<Stage>[];
   /** The started stages, the last edited one first. */
   started: readonly StageFacts<Stage>[];
-  /** The last edited stage. Before the first edit, the last skipped stage or else the first stage. */
+  /** The last edited stage. Before the first edit, the last skipped stage that is no side trip, or else the first stage. */
   current: StageFacts<Stage>;
 }
 
@@ -43,7 +43,7 @@ export function findCoursePosition<Stage extends StageOutline>(
     .sort((a, b) => byCourseOrder(a.stage, b.stage));
   const shown = all.filter(({ stage, state }) => stage.number === opened && state === 'unfinished');
   const started = [...shown, ...listEdited(all)];
-  const current = started[0] ?? all.findLast((each) => !isOpen(each)) ?? all[0];
+  const current = started[0] ?? all.findLast((each) => !isOpen(each) && each.part !== 'side-trips') ?? all[0];
   return current && { all, started, current };
 }
 

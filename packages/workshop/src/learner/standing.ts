@@ -59,7 +59,8 @@ export function stateOfStage(standing: Standing): StageState {
 }
 
 /** Returns whether the student has skipped a stage, and does not work in it now. */
-export const isSkipped = ({ caughtUp = false, isResumed }: Partial<Standing> = {}): boolean => caughtUp && !isResumed;
+export const isSkipped = ({ caughtUp = false, isResumed }: Pick<Standing, 'caughtUp' | 'isResumed'> = {}): boolean =>
+  caughtUp && !isResumed;
 
 /** Returns the started stages, the last edited one first. */
 export const listEdited = <Each extends Standing>(all: readonly Each[]): Each[] =>
@@ -106,6 +107,21 @@ export const stateOf = ({
   failure?: { kind: string } | undefined;
 }): Exclude<MilestoneState, 'not-graded'> =>
   failure === undefined ? 'passed' : failure.kind === 'not-written' ? 'not-written' : 'failed';
+
+/** Returns a milestone with its result in a grade that still runs, and that the record does not have yet. */
+export const withEarlyResult = <Each extends MilestoneStanding>(
+  milestone: Each,
+  result: EarlyResult | undefined,
+): Each =>
+  !result || isUntested(result)
+    ? milestone
+    : { ...milestone, state: stateOf(result), keptState: undefined, isCurrent: result.isCurrent, part: result.part };
+
+type EarlyResult = Parameters<typeof stateOf>[0] & Pick<MilestoneStanding, 'isCurrent' | 'part'>;
+
+/** Returns whether the learner has edited, graded or skipped the stage. */
+export const hasActivity = (stage: Pick<Standing, 'editedAt' | 'caughtUp'> & { graded: boolean }): boolean =>
+  Boolean(stage.graded || stage.editedAt || stage.caughtUp);
 
 /** Counts the milestones of the main path in these stages. A skipped stage counts as passed. */
 export function mainPathProgress(all: readonly Standing[]): { passed: number; all: number } {

@@ -1,6 +1,6 @@
 /** Everything that commands and pages can read from the learner's record and files. */
 import { partOf, vaultEnding } from '../course-table.ts';
-import { mainPathMilestones } from '../main-path.ts';
+import { findFileState, findUnwritten, mainPathMilestones } from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
 import { type Learner, maxHints, type NamedStage, type Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
@@ -15,6 +15,7 @@ export interface LearnerView {
   /** Returns the reached step of the file `text`. Default: the current file. */
   startOf(stage: NamedStage, text?: string): StepStart;
   checkOf(stage: NamedStage): FileCheck;
+  describeFile(stage: NamedStage): FileFacts;
   usesReference(stage: NamedStage): boolean;
   hasJustReturned(stage: NamedStage): boolean;
   hasFinished(ending: string): boolean;
@@ -24,6 +25,14 @@ export interface LearnerView {
 
 /** What the tests of the main path say about exactly the current files. */
 export type FileCheck = 'untouched' | 'ungraded' | 'failed' | 'passed';
+
+export interface FileFacts {
+  check: FileCheck;
+  /** The functions that call `notWritten` in the graded file or, without a grade, in the current one. */
+  unwritten: readonly string[];
+  /** Whether a cluster runs the learner's file. */
+  runsOwnFile: boolean;
+}
 
 export interface Status<Stage extends NamedStage> extends Standing<Stage> {
   passed: boolean;
@@ -56,6 +65,15 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     return mainPathMilestones(stage).every((id) => grade?.milestones[id] === 'passed') ? 'passed' : 'failed';
   }
 
+  function describeFile(stage: NamedStage): FileFacts {
+    const text = work.filesOf(stage)?.text ?? '';
+    return {
+      check: checkOf(stage),
+      unwritten: findUnwritten(stage, gradeOf(stage) ? startOf(stage).latest : text).map(({ name }) => name),
+      runsOwnFile: findFileState(stage, text, usesReference(skips[stage.name])) === 'yours',
+    };
+  }
+
   function statuses<Stage extends NamedStage>(stages: readonly Stage[]): Status<Stage>[] {
     const all = stages.map(
       (stage): Status<Stage> => ({
@@ -77,6 +95,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     gradeOf,
     startOf,
     checkOf,
+    describeFile,
     usesReference: ({ name }) => usesReference(skips[name]),
     hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
     hasFinished: (ending) => endings.some(({ name, how }) => name === ending && how === 'finish'),

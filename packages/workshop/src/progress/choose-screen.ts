@@ -1,6 +1,7 @@
 /**
  * Decides what a student sees after a grade. Unfinished and wrong code can fail alike. So an edit decides whether views show
- * such a failure, but never whether it is a mistake.
+ * such a failure, but never whether it is a mistake. In `grade`, a rename can thus reveal the next step's rule. We accept this,
+ * because guessing from the source would hide wrong attempts.
  */
 import { isWritten } from '../grade.ts';
 import type { ResultOutline, StepPosition } from '../step-position.ts';

@@ -1,7 +1,9 @@
 /** Keeps the learner's record in `.weekend`. It has no rules: see `../learner`. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { apply, type LearnerEvent } from '../learner/apply.ts';
 import type { Learner } from '../learner/record.ts';
+import { newLearner } from '../learner/record.ts';
 import { listChanged, parseStart, serializeStart } from '../learner/stored-json.ts';
 import { type LearnerView, view } from '../learner/view.ts';
 import { stages } from '../stages.ts';
@@ -10,12 +12,15 @@ import { progressChanges } from './changes.ts';
 import { endingsFile, readEndings, writeEndings } from './formats/endings-file.ts';
 import { readGrades, writeGrades } from './formats/progress-file.ts';
 import { lineupFile, readSkips, writeSkips } from './formats/skip-files.ts';
-import { workIn } from './read-work.ts';
+import { untouchedWork, workIn } from './read-work.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 export { progressFile, setAsideDamagedProgress } from './formats/progress-file.ts';
 
 export const viewLearner = (at: WorkspacePaths = workspacePaths): LearnerView => view(read(at), workIn(at));
+
+/** Reads neither `.weekend` nor the exercises, so a built site contains nothing of the mentor's own work. */
+export const viewNewLearner = (): LearnerView => view(newLearner, untouchedWork);
 
 /** Throws if the record cannot be written. */
 export function dispatch(event: LearnerEvent, at: WorkspacePaths = workspacePaths): void {
@@ -41,10 +46,11 @@ export const listWatchedFiles = ({ home }: WorkspacePaths): string[] => [endings
 
 /** A damaged file counts as empty. */
 function read({ home }: WorkspacePaths): Learner {
+  const reached = stages.filter(({ name }) => existsSync(startFile(home, name)));
   const hints = Object.entries(tryReadJson(hintsFile(home)) ?? {});
   return {
     grades: readGrades(home) ?? {},
-    starts: Object.fromEntries(stages.map(({ name }) => [name, parseStart(tryRead(startFile(home, name)))])),
+    starts: Object.fromEntries(reached.map(({ name }) => [name, parseStart(tryRead(startFile(home, name)))])),
     skips: readSkips(home),
     hints: Object.fromEntries(hints.filter(([, count]) => Number.isInteger(count))) as Learner['hints'],
     endings: readEndings(home),

@@ -9,13 +9,19 @@ import { findStage, type Stage } from '../stages.ts';
 import { readStepOutlines } from '../task.ts';
 import { isUntouched } from '../untouched-stub.ts';
 import { readTextIfExists, tryRead } from './atomic-file.ts';
-import type { WorkspacePaths } from './workspace-paths.ts';
+import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 export const workIn = (at: WorkspacePaths): Work => ({
   filesOf: ({ name }) => readGradedFiles(at.studentFile(findStage(name, name))),
   editedAt: ({ name }) => editedAt(at, findStage(name, name)),
   stepsOf: ({ name }) => readStepOutlines(findStage(name, name)),
 });
+
+export const untouchedWork: Work = {
+  ...workIn(workspacePaths),
+  filesOf: ({ name }) => identifyFiles(workspacePaths.originalStub(findStage(name, name)), [], hashText),
+  editedAt: () => undefined,
+};
 
 /** Identifies the text of a file. Ignores the kind of line break, which Git changes on Windows. */
 export const hashText = (text: string): string => hash('sha256', text.replaceAll('\r\n', '\n'), 'base64url');

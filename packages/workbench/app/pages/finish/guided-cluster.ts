@@ -38,6 +38,8 @@ export interface GuidedCluster {
   describe(): string;
   /** Returns the stages for which the nodes do not run the student's file. */
   references(): readonly string[];
+  /** Returns the stage of a function that threw. */
+  thrownIn?(): string | undefined;
   close(): void;
   Notices: FunctionComponent<NoticesProps>;
   Logs: FunctionComponent;

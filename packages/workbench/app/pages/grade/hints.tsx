@@ -1,12 +1,14 @@
 /** The three hints of a milestone, shown one at a time. The comparison with the solution, or the site's offer to skip, follows the last hint. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
 import type { Hints as ShownHints } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
-import { words } from '../../messages/words.ts';
+import { language, words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { SkipStage } from '../parts/skip-stage.tsx';
-import { isAnswer, post } from '../server.ts';
+import { progressVersion } from '../progress.ts';
+import { getJson, isAnswer, post } from '../server.ts';
 import { Comparison } from './comparison.tsx';
 import { shown } from './grades.ts';
 
@@ -33,6 +35,14 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
   const label = left === undefined ? w.showHint : w.oneMore(left);
   // The server chooses hints for the mistake in the last finished grade. During a grade, that can be another mistake.
   const isGrading = shown.value[stage]?.running === true;
+  useEffect(() => {
+    // If this request fails, the button still shows the opened hints together with the next one.
+    if (!isGrading)
+      getJson<ShownHints>(`/api/hint/${path}`).then(
+        (given) => show(key, given),
+        () => {},
+      );
+  }, [key, isGrading, language.value, progressVersion.value]);
   return (
     <div class="hints">
       {now && (
@@ -64,11 +74,16 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
   );
 };
 
+function show(key: string, given: ShownHints): void {
+  if (given.hints.length >= (shownHints.value[key]?.hints.length ?? 1))
+    shownHints.value = { ...shownHints.value, [key]: given };
+}
+
 async function oneMore(path: string, key: string, row: Element | null): Promise<void> {
   const given = await post<ShownHints>(`/api/hint/${path}`);
   trouble.value = isAnswer(given) ? given.message : '';
   if (isAnswer(given)) return;
-  shownHints.value = { ...shownHints.value, [key]: given };
+  show(key, given);
   announce(given.hints.at(-1) ?? '');
   // The last hint can push the offer below it out of view.
   if (given.hints.length === given.most) requestAnimationFrame(() => row?.scrollIntoView({ block: 'nearest' }));

@@ -16,7 +16,7 @@ interface Notice {
   title: string;
   /** The text of a notice: sentences, and code that can be copied. */
   lines: readonly (string | { code: string })[];
-  /** The student's stages that can have caused the problem. The notice links to the grade of one of them. */
+  /** The student's stages that can have caused the problem. The notice links to their grades. */
   stages?: readonly string[];
   button?: { text: string; press: () => void };
 }
@@ -38,7 +38,9 @@ export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
             <code key={i}>{line.code}</code>
           ),
         )}
-        {stages && hasButtons ? <GradeLink stages={stages} /> : null}
+        {stages && hasButtons ? (
+          <GradeLink run={{ kind: 'failed', thrownIn: scene.value?.thrown?.stage }} stages={stages} />
+        ) : null}
         {button && hasButtons ? (
           <button type="button" onClick={button.press}>
             {button.text}

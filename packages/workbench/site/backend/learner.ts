@@ -1,0 +1,44 @@
+/** Opens the learner's record for the site's backend, and passes the pages' requests to it. */
+
+import { judgeEnding } from '@weekend/workshop/learner/endings';
+import { hintKey } from '@weekend/workshop/learner/record';
+import { language } from '../../app/messages/words.ts';
+import { readPreference } from '../../app/preferences.ts';
+import type { Hints } from '../../server/http-types.ts';
+import { loadData } from '../data.ts';
+import { type BrowserStore, createBrowserStore } from '../work/learner-store.ts';
+import { store, stored } from '../work/storage.ts';
+
+export async function openStore(): Promise<BrowserStore> {
+  const [sources, cards] = await Promise.all([loadData('stages'), loadData(`cards/${language.peek()}`)]);
+  const keys = { read: () => stored.peek(), write: store, lastStage: readPreference('weekend-stage') };
+  return createBrowserStore(keys, sources, cards);
+}
+
+/** Returns whether the ending is closed now. */
+export async function closeEnding(name: string, how: string): Promise<boolean> {
+  const { stages, view, dispatch } = await openStore();
+  if (how === 'skip') {
+    dispatch({ kind: 'closed-ending', ending: { name, how, without: [] } });
+    return true;
+  }
+  const learner = view();
+  const all = learner.statuses(stages).map((status) => ({ ...status.stage, ...status }));
+  const outcome = judgeEnding(name, learner, all, (stage) => learner.describeFile(stage).runsOwnFile);
+  if (outcome.kind === 'finished') dispatch({ kind: 'closed-ending', ending: outcome.ending });
+  return view().hasFinished(name);
+}
+
+/** Opens `count` more hints, and returns all opened ones. */
+export async function openHints(name: string, milestone: string, count: number): Promise<Hints> {
+  const { stages, view, dispatch } = await openStore();
+  const stage = stages.find((each) => each.name === name);
+  const mistake = stage && view().gradeOf(stage)?.mistakes?.[milestone];
+  const key = hintKey(name, milestone, mistake);
+  if (count > 0) dispatch({ kind: 'opened-hints', key, count });
+  const opened = view().countHints(key);
+  // The texts are large, so they load with the first hint.
+  const all =
+    opened > 0 ? (await import('@weekend/messages/milestones')).milestoneHints(name, milestone, '', mistake) : [];
+  return { language: language.peek(), hints: all.slice(0, opened), most: all.length, hasReference: false };
+}

@@ -1,0 +1,83 @@
+/** Translates between the learner's record and the keys in the browser, which `docs/FORMATS.md` lists. */
+import { isRecord, parseJson } from '@weekend/protocol/json';
+import type { Learner, Skip } from '@weekend/workshop/learner/record';
+import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
+import {
+  isSavedGrade,
+  listChanged,
+  listEndingNames,
+  parseEndings,
+  parseStart,
+  serializeStart,
+} from '@weekend/workshop/learner/stored-json';
+import type { Entries } from './edit-times.ts';
+
+/** `hashOf` returns the hash of a stage whose main file has this text, or is the stub. */
+export function readLearner(
+  entries: Entries,
+  names: readonly string[],
+  hashOf: (name: string, text?: string) => string | undefined,
+): Learner {
+  const byName = <Value>(read: (name: string) => Value): Record<string, Value> =>
+    Object.fromEntries(names.map((name) => [name, read(name)]));
+  function readSkip(name: string): Skip | undefined {
+    const skip = parseJson(entries[`skipped/${name}`] || 'null');
+    if (!isRecord(skip)) return undefined;
+    // Release 0.14.0 has stored the skipped text instead of a hash.
+    const hash = skip.hash ?? hashOf(name, skip.text?.toString());
+    return { kind: skip.kind === 'resumed' ? 'resumed' : 'skipped', hash: String(hash) };
+  }
+  return {
+    grades: byName((name) => readGrade(entries, name)),
+    starts: byName((name) => parseStart(entries[`steps/${name}`])),
+    skips: byName(readSkip),
+    hints: Object.fromEntries(listBelow(entries, 'hints/').map(([key, count]) => [key, Number(count) || 0])),
+    endings: parseEndings(listBelow(entries, 'endings/')),
+  };
+}
+
+/** Returns the keys to write. An empty value removes what the key has said. */
+export function listChanges(before: Learner, after: Learner): Entries {
+  const changes: Record<string, string> = {};
+  for (const [name, grade] of listChanged(before.grades, after.grades)) {
+    changes[`grades/${name}`] = JSON.stringify(grade);
+    for (const [id, state] of Object.entries({ ...grade.milestones, ...grade.kept }))
+      changes[`progress/${name}/${id}`] = state;
+  }
+  for (const [name, start] of listChanged(before.starts, after.starts))
+    changes[`steps/${name}`] = serializeStart(start);
+  for (const [name, skip] of listChanged(before.skips, after.skips))
+    changes[`skipped/${name}`] = skip.kind === 'skipped' || skip.kind === 'resumed' ? JSON.stringify(skip) : '';
+  for (const [key, count] of listChanged(before.hints, after.hints)) changes[`hints/${key}`] = `${count}`;
+  for (const name of before.endings.flatMap(listEndingNames)) changes[`endings/${name}`] = '';
+  for (const ending of after.endings)
+    for (const name of listEndingNames(ending)) changes[`endings/${name}`] = ending.how;
+  return changes;
+}
+
+function readGrade(entries: Entries, name: string): SavedGrade | undefined {
+  const states = listBelow(entries, `progress/${name}/`);
+  const grade = parseJson(entries[`grades/${name}`] ?? 'null');
+  // Releases up to 0.14.0 write only the other keys. A tab with such a release can still be open.
+  if (
+    isSavedGrade(grade) &&
+    states.every(([id, state]) => (grade.kept?.[id] ?? grade.milestones[id] ?? state) === state)
+  )
+    return grade;
+  if (states.length === 0) return undefined;
+  const parts = entries[`parts/${name}`]?.split(' ').map((each) => each.split('=')) ?? [];
+  return {
+    // `view` checks each milestone, and counts the points itself.
+    passed: true,
+    points: { earned: 0, possible: 0 },
+    milestones: Object.fromEntries(states) as SavedGrade['milestones'],
+    current: entries[`current/${name}`]?.split(' ') ?? [],
+    parts: Object.fromEntries(parts.map(([id, next]) => [id, { next }])),
+  };
+}
+
+/** Returns the entries whose keys begin with `prefix`, without it. Leaves out empty values. */
+export const listBelow = (entries: Entries, prefix: string): [string, string][] =>
+  Object.entries(entries).flatMap(([key, value]) =>
+    key.startsWith(prefix) && value ? [[key.slice(prefix.length), value]] : [],
+  );

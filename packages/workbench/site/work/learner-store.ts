@@ -1,0 +1,70 @@
+/** Keeps the learner's record in the browser. It has no rules: see `workshop/src/learner`. */
+import { checksum } from '@weekend/log-store';
+import { apply, type LearnerEvent } from '@weekend/workshop/learner/apply';
+import type { Learner, NamedStage, Work } from '@weekend/workshop/learner/record';
+import { identifyFiles, type StageFiles } from '@weekend/workshop/learner/stage-files';
+import { type LearnerView, view } from '@weekend/workshop/learner/view';
+import { withoutComments } from '@weekend/workshop/main-path';
+import type { EditorStage } from '../../app/editor/data.ts';
+import type { StageCard } from '../../server/http-types.ts';
+import { type Entries, editKey } from './edit-times.ts';
+import { listBelow, listChanges, readLearner } from './learner-keys.ts';
+
+interface Keys {
+  read(): Entries;
+  write(changes: Entries): void;
+  /** The last edited stage. Releases up to 0.14.0 have stored only this, and no times. */
+  lastStage: string | null;
+}
+
+export interface BrowserStore {
+  stages: readonly (StageCard & NamedStage)[];
+  work: Work;
+  view(): LearnerView;
+  dispatch(event: LearnerEvent): void;
+  cards(): StageCard[];
+}
+
+type Source = Pick<EditorStage, 'name' | 'file' | 'stub' | 'handlers' | 'steps'>;
+
+/** `blank`: the cards of a new learner. */
+export function createBrowserStore(keys: Keys, sources: readonly Source[], blank: readonly StageCard[]): BrowserStore {
+  const sourceOf = (name: string): Source => sources.find((each) => each.name === name) as Source;
+  const textOf = (name: string): string => keys.read()[sourceOf(name).file] ?? sourceOf(name).stub;
+  const stages = blank.map((card) => ({ ...card, name: card.stage, handlers: sourceOf(card.stage).handlers }));
+
+  function identify(name: string, text = sourceOf(name).stub): StageFiles {
+    const files = listBelow(keys.read(), sourceOf(name).file.replace(/[^/]*$/, ''));
+    return identifyFiles(text, files.filter(([path]) => path !== `${name}.ts`).sort(), (each) => `${checksum(each)}`);
+  }
+
+  function editedAt({ name }: NamedStage): number | undefined {
+    const time = Number(keys.read()[editKey(sourceOf(name).file)]);
+    if (!time && keys.lastStage === name) return 2;
+    return codeOf(textOf(name)) === codeOf(sourceOf(name).stub) ? undefined : time || 1;
+  }
+
+  const work: Work = {
+    filesOf: ({ name }) => identify(name, textOf(name)),
+    editedAt,
+    stepsOf: ({ name }) => sourceOf(name).steps,
+  };
+  const names = sources.map(({ name }) => name);
+  const read = (): Learner => readLearner(keys.read(), names, (name, text) => identify(name, text).stageHash);
+  return {
+    stages,
+    work,
+    view: () => view(read(), work),
+    dispatch(event) {
+      const before = read();
+      keys.write(listChanges(before, apply(before, event, work)));
+    },
+    cards() {
+      const { statuses, describeFile } = view(read(), work);
+      return statuses(stages).map(({ stage, ...status }) => ({ ...stage, ...status, ...describeFile(stage) }));
+    },
+  };
+}
+
+/** Leaves out comments, imports and layout, like `isUntouched`, whose parser is too large for the site. */
+const codeOf = (text: string): string => withoutComments(text).replaceAll(/^import .*|\s/gm, '');
