@@ -2,7 +2,8 @@
 
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { ControlledProcess } from '@weekend/cluster/process/controlled-process';
+import type { Readable } from 'node:stream';
+import { ControlledProcess, waitFor } from '@weekend/cluster/process/controlled-process';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { formatHostPort, type HostPort } from '@weekend/process';
@@ -25,9 +26,13 @@ const outputFile = `${folder}.log`;
 /** Separates the student's `console.log` from these messages. */
 const consoleToStderr = 'data:text/javascript,globalThis.console=new console.Console(process.stderr)';
 
+const maxCrashLength = 10_000;
+
 export class StudentProcess extends ControlledProcess {
   readonly name: string;
   #isLeaving = false;
+  #stderr: Readable | undefined;
+  #stderrTail = '';
 
   constructor(name: string) {
     super(folder);
@@ -41,7 +46,19 @@ export class StudentProcess extends ControlledProcess {
     const args = ['--import', consoleToStderr, weekend, 'gossip', 'join', formatHostPort(seed), ...flags];
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const output = openSync(outputFile, 'w');
-    await this.start(args, { stdio: ['ignore', output, 'inherit'] }).finally(() => closeSync(output));
+    await this.start(args, { stdio: ['ignore', output, 'pipe'] }, ({ stderr }) => {
+      this.#stderr = stderr?.setEncoding('utf8').on('data', (text: string) => {
+        process.stderr.write(text);
+        this.#stderrTail = (this.#stderrTail + text).slice(-maxCrashLength);
+      });
+    }).finally(() => closeSync(output));
+  }
+
+  /** Returns the last output of a crashed member, which contains the error's stack. Empty if the member has not crashed. */
+  async readCrash(): Promise<string> {
+    if (!this.hasCrashed()) return '';
+    await waitFor(() => !this.#stderr?.readable);
+    return this.#stderrTail;
   }
 
   /** Returns whether the member has called this function, which is not written yet. */

@@ -4,7 +4,7 @@
  * stuck in an endless loop. Requests are empty files beside the lock (see control-hook.ts).
  */
 
-import type { SpawnOptions } from 'node:child_process';
+import type { ChildProcess, SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { getCompileCacheDir } from 'node:module';
@@ -32,12 +32,17 @@ export class ControlledProcess {
   }
 
   /** Runs Node.js with `args`. Returns the process id when the process holds its lock or has ended. */
-  async start(args: readonly string[], options: SpawnOptions): Promise<number> {
+  async start(
+    args: readonly string[],
+    options: SpawnOptions,
+    onSpawn?: (child: ChildProcess) => void,
+  ): Promise<number> {
     mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
     for (const name of this.#files()) rmSync(join(this.#folder, name), { force: true });
     const env = { ...environmentWithCache(), CONTROL_FOLDER: this.#folder };
     const child = startProgram(process.execPath, ['--import', controlHook, ...args], { ...options, env });
     await once(child, 'spawn');
+    onSpawn?.(child);
     const hasEnded = (): boolean => (child.exitCode ?? child.signalCode) !== null;
     await waitFor(() => this.#pid() !== undefined || hasEnded(), Number.POSITIVE_INFINITY);
     child.unref();
