@@ -138,6 +138,20 @@ test.for([
   expect(opened()).toBe(expected);
 });
 
+test('only a grade of newer files supersedes the files that another tab is grading', () => {
+  const [site, stage] = [openSite(), findStage('03', 'test')];
+  const grade = new RecordedStudent().grade(stage);
+  function type(text: string) {
+    site.write({ [pathOf(stage)]: text });
+    return site.work.filesOf(stage) ?? expect.unreachable();
+  }
+  const [older, newer] = [type('older'), type('newer')];
+  const check = () => [older, newer].map((files) => site.view().isSuperseded(stage, files));
+  expect(check()).toEqual([false, false]);
+  site.dispatch({ kind: 'graded', stage, grade, files: newer });
+  expect(check()).toEqual([true, false]);
+});
+
 function summarize(cards: StageCard[]) {
   const goal = goalOf(nextStep(cards));
   return {

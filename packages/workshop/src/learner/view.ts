@@ -5,6 +5,7 @@ import { historyMarks, openStart, type StepStart } from '../step-start.ts';
 import { type Learner, maxHints, type NamedStage, type Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
 import { hasJustReturned, isResumed, usesReference } from './skips.ts';
+import type { StageFiles } from './stage-files.ts';
 import { listEdited, type MilestoneStanding, type Standing } from './standing.ts';
 
 export interface LearnerView {
@@ -15,6 +16,8 @@ export interface LearnerView {
   /** Returns the reached step of the file `text`. Default: the current file. */
   startOf(stage: NamedStage, text?: string): StepStart;
   checkOf(stage: NamedStage): FileCheck;
+  /** Returns whether `files` have changed since, and the current files already have a grade. */
+  isSuperseded(stage: NamedStage, files: StageFiles): boolean;
   describeFile(stage: NamedStage): FileFacts;
   usesReference(stage: NamedStage): boolean;
   hasJustReturned(stage: NamedStage): boolean;
@@ -95,6 +98,8 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     gradeOf,
     startOf,
     checkOf,
+    isSuperseded: (stage, files) =>
+      isGradeOf(grades[stage.name], work.filesOf(stage)) && !isGradeOf(grades[stage.name], files),
     describeFile,
     usesReference: ({ name }) => usesReference(skips[name]),
     hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
