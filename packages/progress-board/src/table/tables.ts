@@ -1,4 +1,8 @@
-/** The board's side of the tables. It passes on the bytes between the nodes of each table, and runs no code of students. */
+/**
+ * The board's side of the tables. It passes on the bytes between the nodes of each table, because classroom firewalls block direct
+ * connections. It runs no code of students, and checks no message: a wrong reply often causes an error on a correct node, so the board
+ * could blame the wrong student. Instead, each laptop runs a file only if its exact text has passed.
+ */
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { isOldLeader } from '@weekend/trace-view/symbols';
