@@ -122,7 +122,7 @@ test('both stores agree after each action of generated walks', () => {
       for (const [name, number] of walk) act(name, findStage(number ?? opened(), 'test'));
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true });
+  return fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true });
 });
 
 test.for([

@@ -72,6 +72,7 @@ function readGrade(entries: Entries, name: string): SavedGrade | undefined {
     points: { earned: 0, possible: 0 },
     milestones: Object.fromEntries(states) as SavedGrade['milestones'],
     current: entries[`current/${name}`]?.split(' ') ?? [],
+    unwritten: entries[`unwritten/${name}`]?.split(' '),
     parts: Object.fromEntries(parts.map(([id, next]) => [id, { next }])),
   };
 }

@@ -33,6 +33,8 @@ export interface SavedGrade {
   hash?: string;
   /** The hash of the graded helper files. Missing in the files of earlier releases. */
   helpersHash?: string;
+  /** The graded file's unwritten functions. Only the site of 0.14.0 and earlier has stored them. */
+  unwritten?: readonly string[] | undefined;
 }
 
 export const toSavedGrade = (

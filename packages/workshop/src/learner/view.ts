@@ -70,9 +70,10 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
 
   function describeFile(stage: NamedStage): FileFacts {
     const text = work.filesOf(stage)?.text ?? '';
+    const grade = gradeOf(stage);
     return {
       check: checkOf(stage),
-      unwritten: findUnwritten(stage, gradeOf(stage) ? startOf(stage).latest : text).map(({ name }) => name),
+      unwritten: grade?.unwritten ?? findUnwritten(stage, grade ? startOf(stage).latest : text).map(({ name }) => name),
       runsOwnFile: findFileState(stage, text, usesReference(skips[stage.name])) === 'yours',
     };
   }
