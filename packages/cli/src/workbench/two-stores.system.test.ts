@@ -152,6 +152,15 @@ test('only a grade of newer files supersedes the files that another tab is gradi
   expect(check()).toEqual([true, false]);
 });
 
+test('an upload of several stages opens the last one, until the learner edits another', () => {
+  const site = openSite();
+  const openAfter = (...numbers: string[]) => {
+    site.write(Object.fromEntries(numbers.map((number) => [pathOf(findStage(number, 'test')), 'written'])));
+    return stageToOpen(nextStep(site.cards()))?.number;
+  };
+  expect([openAfter('03', '05', '04'), openAfter('03')]).toEqual(['05', '03']);
+});
+
 function summarize(cards: StageCard[]) {
   const goal = goalOf(nextStep(cards));
   return {

@@ -13,7 +13,7 @@ import { inEnglish, problemText } from '../isolation/problem-text.ts';
 import { findImpureLines } from './impure-lines.ts';
 import { findStudentFrames } from './student-frames.ts';
 
-interface StageFiles {
+interface GradedFiles {
   stage: Stage;
   file: string;
   otherStages?: Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ interface StageFiles {
 
 /** Returns undefined if the milestone passed. `seed` is the first seed of the random runs. */
 export function failureFrom(
-  request: StageFiles,
+  request: GradedFiles,
   { id, rule, hint }: MilestoneInfo,
   seed: number,
   outcome: Outcome,
@@ -120,7 +120,7 @@ type ThrownOutcome = Extract<Outcome, { kind: 'threw' }>;
  * Returns the command that replays a failure. The command names the submission and the files of the other stages,
  * unless they are the defaults.
  */
-export function replayCommand({ stage, file, otherStages = {} }: StageFiles, milestone: string, seed: number): string {
+export function replayCommand({ stage, file, otherStages = {} }: GradedFiles, milestone: string, seed: number): string {
   const ownOwner = ownerOf(stage, file);
   const otherSubmissions = Object.entries(otherStages).map(
     ([name, otherFile]) => `${name}=${ownerOf(findStage(name, 'replay'), otherFile)}`,
