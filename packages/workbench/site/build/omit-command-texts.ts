@@ -1,8 +1,8 @@
-/** The site starts no cluster and grades no class, so it needs no texts of these commands. */
+/** The site has no command line, starts no cluster and grades no class, so it needs no texts of these commands. */
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vite';
 
-const unusedCatalogue = /\/messages\/src\/(en|ja)\/(cluster\/|(class|hand-ins|gossip|doctor)\.ts$)/;
+const unusedCatalogue = /\/messages\/src\/(en|ja)\/(cluster\/|(class|hand-ins|gossip|doctor|help|experiments)\.ts$)/;
 
 /** Returns a plugin that empties these catalogues. The build fails if a module imports `t` and names one of their keys. */
 export function omitCommandTexts(): Plugin {
