@@ -1,7 +1,8 @@
 /** Tests that a folder opens if it has lost only unsynced deletions, and is refused if it has lost a synced batch. */
 import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { ClassicLevel } from 'classic-level';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../test/test-nodes.ts';
 import { LevelStore } from './level-store.ts';
 
@@ -11,6 +12,9 @@ const put = (key: string) => ({ type: 'put' as const, key, value: 'v'.repeat(100
 
 /** Writes 50 keys that stay, then deletes many others. Returns the length of the log after each of these batches. */
 async function createFolder(): Promise<{ folder: string; ends: number[]; store: LevelStore }> {
+  // The power fails before the compaction, which would begin a new log.
+  const compactRange = vi.spyOn(ClassicLevel.prototype, 'compactRange').mockResolvedValue();
+  onTestFinished(() => compactRange.mockRestore());
   const folder = temporaryFolder();
   const store = await open(folder);
   await store.batch(Array.from({ length: 500 }, (_, i) => put(`old/${i}/${'x'.repeat(100)}`)));
