@@ -44,6 +44,10 @@ export interface FrameworkState<State> {
   receivers?: Record<Address, Partial<State>>;
   /** The size of the entries that were applied since the last snapshot was started, in characters. */
   appliedSize?: number;
+  /** The `appliedSize` at which `raftNode` next compares the log with the size of the store. */
+  nextSizeCheck?: number;
+  /** The number of keys that were added or deleted since the last snapshot was started. */
+  changedKeys?: number;
   /** The snapshot that `raftNode` is writing. */
   writing?: { request: SnapshotRequest; chunks: string[]; next: Cursor };
   /** On a leader: the last part of a snapshot that was sent to each follower. */

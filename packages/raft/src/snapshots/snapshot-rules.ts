@@ -62,7 +62,10 @@ export const snapshotRules =
       const compacted = state.snapshot?.lastIndex ?? 0;
       if (index <= compacted)
         throw new RangeError(`Cannot apply entry ${index}: the snapshot contains the entries up to ${compacted}`);
-      if (stages.snapshots) state.appliedSize = (state.appliedSize ?? 0) + sizeOf(entry);
+      if (!stages.snapshots) return inner.apply(node, entry, index);
+      state.appliedSize = (state.appliedSize ?? 0) + sizeOf(entry);
+      const keysBefore = state.kv.machine.pairs.length;
       inner.apply(node, entry, index);
+      state.changedKeys = (state.changedKeys ?? 0) + Math.abs(state.kv.machine.pairs.length - keysBefore);
     },
   });

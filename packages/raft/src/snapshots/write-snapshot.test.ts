@@ -1,8 +1,11 @@
 /** Tests when a node asks its stage for a snapshot. */
 import { Turn } from '@weekend/protocol';
 import { expect, test } from 'vitest';
+import type { Pair } from '../kv/client-data.ts';
+import type { Node, Rules } from '../rules.ts';
 import type { Snapshots, Stages } from '../stages.ts';
-import { bootedState, type Raft } from '../state.ts';
+import { bootedState, type Raft, type State } from '../state.ts';
+import { snapshotRules } from './snapshot-rules.ts';
 import { startSnapshot } from './write-snapshot.ts';
 
 const members = { version: 0, voters: ['n1'], learners: [] };
@@ -33,6 +36,49 @@ test('a log with a few large entries is compacted, unless the last snapshot is l
   expect([63, 64].map((size) => starts(10, size * million))).toEqual([false, true]);
   const chunks = Array.from({ length: 70 }, () => 'x'.repeat(million));
   expect([69, 70].map((size) => starts(10, size * million, chunks))).toEqual([false, true]);
+});
+
+/** Returns a node that has applied ten entries, and stores this many keys with values of this size. */
+function nodeWith(keys: number, size: number): State {
+  const state = { ...bootedState('n1', [], {}), lastApplied: 10 };
+  const pair = { key: '', value: 'x'.repeat(size), flags: 0, createIndex: 1, modifyIndex: 1 };
+  state.kv.machine.pairs = Array.from({ length: keys }, () => pair);
+  return state;
+}
+
+function startsWith(state: State, changes: Partial<State>): boolean {
+  startSnapshot(stages, Object.assign(state, changes), new Turn<Raft>(0, () => 0));
+  return state.writing !== undefined;
+}
+
+test('a log with large entries is compacted only if it is three times as large as the store', () => {
+  const million = 1024 * 1024;
+  const state = nodeWith(60, million);
+  // The store is measured again after each 64 MB.
+  const sizes = [64, 128, 191, 192];
+  expect(sizes.map((size) => startsWith(state, { appliedSize: size * million }))).toEqual([false, false, false, true]);
+  expect(startsWith(nodeWith(60, million), { appliedSize: 180 * million })).toBe(true);
+});
+
+test.for([
+  [10_000, 20_000],
+  [15_000, 30_000],
+  [5, 20_000],
+] as const)('with a threshold of %i entries, %i new or deleted keys cause a snapshot', ([compactAfter, keys]) => {
+  const starts = (changedKeys: number) => startsWith(nodeWith(100_000, 1), { compactAfter, changedKeys });
+  expect([starts(keys - 1), starts(keys)]).toEqual([false, true]);
+});
+
+test('new and deleted keys are counted, but overwritten ones are not', () => {
+  const state = nodeWith(3, 1);
+  const { pairs } = state.kv.machine;
+  const counts = [() => pairs.push(pairs[0] as Pair), () => {}, () => pairs.splice(0, 2)].map((apply) => {
+    const rules = snapshotRules(1)({ apply } as unknown as Rules);
+    rules.apply?.({ stages, state } as Node, { term: 1, command: { kind: 'no-op' } }, 11);
+    return state.changedKeys;
+  });
+  expect(counts).toEqual([1, 1, 3]);
+  expect([startsWith(state, { lastApplied: 10_000 }), state.changedKeys]).toEqual([true, 0]);
 });
 
 test('a snapshot keeps the addresses of added nodes, also if the stage leaves them out', () => {

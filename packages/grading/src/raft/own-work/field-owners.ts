@@ -58,6 +58,8 @@ export const fieldOwners: Readonly<Record<StateField, Owners>> = {
   receivers: framework,
   compactAfter: framework,
   appliedSize: framework,
+  nextSizeCheck: framework,
+  changedKeys: framework,
   writing: framework,
   chunksSent: framework,
   locks: framework,
