@@ -1,10 +1,10 @@
 /** Tests that a node compacts its data, also data of format version 1, which has no snapshots. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Gateway, type NodeHandle, runNode, type StateSummary } from '@weekend/process';
 import type { Raft, Reply, Write } from '@weekend/raft';
-import { deploy, describe } from '@weekend/raft/deploy';
+import { chunkedField, deploy, describe } from '@weekend/raft/deploy';
 import { expect, onTestFinished, test } from 'vitest';
 import { solution } from '../test/cluster.ts';
 
@@ -41,6 +41,7 @@ async function run(data: string, files: Record<string, string>, writes: readonly
   const anyPort = { host: '127.0.0.1', port: 0 };
   const node = await runNode<Raft>({
     ...{ id: 'n1', peers: {}, listen: anyPort, data, logStore, clusterKey: 'a key for this test', protocol, describe },
+    chunkedField,
     gateway(handle) {
       nodeHandle = handle;
       return gateway;
@@ -87,6 +88,17 @@ test.each<[what: string, write: (i: number) => Write]>([
   expect((await run(folder, { ...stages, snapshots }, [])).pairs).toEqual(['k0=v0']);
 });
 
+test('large values survive snapshots and restarts, also if stage 07 parses the chunks itself', async () => {
+  const folder = createFolder();
+  const files = { ...stages, snapshots: solution('07-snapshots/variants/parses-the-chunks-itself.ts') };
+  const large = (i: number): Write => ({ kind: 'put', key: `k${i % 7}`, value: `${i}\0"ÿ`.repeat(5_000), flags: 0 });
+  const writes = Array.from({ length: 80 }, (_, i) => large(i));
+  const written = await run(folder, files, writes, 50);
+  expect(written.pairs).toContain(`k2=${'79\0"ÿ'.repeat(5_000)}`);
+  expect(readdirSync(join(folder, 'values'))).toEqual(['0']);
+  expect((await run(folder, files, [])).pairs).toEqual(written.pairs);
+});
+
 test('a data folder without snapshots opens completely and is compacted', async () => {
   const folder = createFolder();
   const format = join(folder, 'FORMAT');
@@ -101,7 +113,7 @@ test('a data folder without snapshots opens completely and is compacted', async 
 
   const opened = await run(folder, { ...stages, snapshots }, []);
   expect(opened.pairs).toEqual(before.pairs);
-  expect(readFileSync(format, 'utf8')).toBe('5\n');
+  expect(readFileSync(format, 'utf8')).toBe('6\n');
 
   const written = await run(folder, { ...stages, snapshots }, [put(0)], 101);
   expect(written.snapshotIndex).toBeGreaterThan(100);

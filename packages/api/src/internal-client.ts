@@ -3,7 +3,7 @@
  * nodes.
  */
 import { RetryingClient } from '@weekend/client/gateway';
-import { clientAddress, type NodeHandle } from '@weekend/process';
+import { type EncodedSend, internalAddress, type NodeHandle } from '@weekend/process';
 import type { NodeReply, Raft, Reply } from '@weekend/raft';
 
 export class InternalClient {
@@ -12,7 +12,7 @@ export class InternalClient {
   readonly #unwatch: () => void;
 
   constructor(node: NodeHandle<Raft>, instanceId: string) {
-    this.address = clientAddress(node.id, `${instanceId}/http`);
+    this.address = internalAddress(node.id, instanceId);
     this.retryingClient = new RetryingClient({
       send: (to, request) => {
         node.post(this.address, to ?? node.id, request);
@@ -28,8 +28,8 @@ export class InternalClient {
     });
   }
 
-  deliver(text: string): void {
-    this.retryingClient.onReply(JSON.parse(text) as Reply | NodeReply);
+  deliver(reply: EncodedSend): void {
+    this.retryingClient.onReply((reply.copy ?? JSON.parse(reply.text)) as Reply | NodeReply);
   }
 
   close(): void {

@@ -3,7 +3,7 @@ import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { type MockInstance, onTestFinished, vi } from 'vitest';
 
-export function spyOnFiles(name: 'open' | 'readFile' | 'writeFile'): MockInstance {
+export function spyOnFiles(name: 'mkdir' | 'open' | 'readdir' | 'readFile' | 'rm' | 'writeFile'): MockInstance {
   const spy = vi.spyOn(files, name);
   syncBuiltinESMExports();
   onTestFinished(() => {

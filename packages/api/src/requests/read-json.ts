@@ -8,7 +8,9 @@ export type Fields = Record<string, unknown>;
 
 export function parseJsonBody(body: Buffer): unknown {
   try {
-    return JSON.parse(body.toString(), withAllDigits as Parameters<typeof JSON.parse>[1]);
+    const text = body.toString();
+    // A reviver makes parsing several times slower, and only a number with 16 digits needs it.
+    return JSON.parse(text, /\d{16}/.test(text) ? (withAllDigits as Parameters<typeof JSON.parse>[1]) : undefined);
   } catch (error) {
     throw badRequest(`Cannot read the body as JSON: ${(error as Error).message}`);
   }

@@ -9,6 +9,12 @@ const prefix = 'client/';
 /** Returns the address of a client that is connected to `node`. The gateway of this node chooses `name`. */
 export const clientAddress = (node: Address, name: string): Address => `${prefix}${node}/${name}`;
 
+/** Returns the address of a client inside `node`. It receives the messages of this node as copies, which is faster than JSON. */
+export const internalAddress = (node: Address, name: string): Address => clientAddress(node, `${name}/http`);
+
+export const isInternal = (client: Address, node: Address | undefined): boolean =>
+  client.endsWith('/http') && nodeOfClient(client) === node;
+
 /** Returns the node to which this client is connected, or undefined if `address` does not belong to a client. */
 export function nodeOfClient(address: Address): Address | undefined {
   if (!address.startsWith(prefix)) return undefined;

@@ -1,4 +1,5 @@
 /** Frames on a TCP connection: the length (4 bytes, big-endian), then that many bytes. A frame can be empty. */
+import { findTexts } from './packed-message.ts';
 
 const headerBytes = 4;
 
@@ -65,14 +66,21 @@ export class FrameReader {
 
 /** Encodes each text as a frame and returns all frames in one buffer, for a single write. */
 export function framesOf(texts: readonly string[]): Buffer {
-  const lengths = texts.map((text) => Buffer.byteLength(text));
+  const lengths = texts.map(byteLengthOf);
   const bytes = Buffer.allocUnsafe(lengths.reduce((sum, length) => sum + headerBytes + length, 0));
   let at = 0;
   texts.forEach((text, i) => {
     at = bytes.writeUInt32BE(lengths[i] as number, at);
-    at += bytes.write(text, at);
+    const jsonEnd = findTexts(text);
+    at += bytes.write(text.slice(0, jsonEnd), at);
+    if (jsonEnd < text.length) at += bytes.write(text.slice(jsonEnd), at, 'latin1');
   });
   return bytes;
+}
+
+function byteLengthOf(text: string): number {
+  const jsonEnd = findTexts(text);
+  return Buffer.byteLength(text.slice(0, jsonEnd)) + text.length - jsonEnd;
 }
 
 /** An empty frame: a ping, and also the reply to it. */

@@ -2,58 +2,50 @@
  * Stores the chunks of a snapshot as files in the node's data folder. LevelDB would copy such large values several times while
  * it sorts them, and delay other writes meanwhile.
  */
-import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { ChunkStore, ClearableStore } from '@weekend/log-store';
+import { NumberedFiles } from './numbered-files.ts';
 import { syncFolder, withFile } from './open-file.ts';
 
 /** The length of the CRC-32 checksum at the beginning of each file. */
 const checksumLength = 4;
 
 export class ChunkFiles implements ChunkStore {
-  readonly #folder: string;
+  readonly #files: NumberedFiles;
 
-  private constructor(folder: string) {
-    this.#folder = folder;
+  private constructor(files: NumberedFiles) {
+    this.#files = files;
   }
 
   /** Uses the subfolder `name` of a data folder. Creates it if it is missing. */
   static async open(data: string, name: string): Promise<ChunkFiles> {
-    const folder = join(data, name);
-    if ((await mkdir(folder, { recursive: true })) !== undefined) await syncFolder(data);
-    return new ChunkFiles(folder);
+    return new ChunkFiles(await NumberedFiles.open(join(data, name)));
   }
 
-  async list(): Promise<number[]> {
-    return (await readdir(this.#folder)).filter((name) => /^\d+$/.test(name)).map(Number);
+  list(): Promise<number[]> {
+    return this.#files.list();
   }
 
   async read(number: number): Promise<string> {
-    const file = this.#fileOf(number);
-    const content = await readFile(file).catch((error: NodeJS.ErrnoException) => {
-      throw error.code === 'ENOENT' ? new Error(`the file ${file} is missing`) : error;
-    });
+    const content = await this.#files.read(number);
     const chunk = content.subarray(checksumLength);
-    if (!content.subarray(0, checksumLength).equals(checksumOf(chunk))) throw new Error(`the file ${file} is damaged`);
+    if (!content.subarray(0, checksumLength).equals(checksumOf(chunk)))
+      throw new Error(`the file ${this.#files.pathOf(number)} is damaged`);
     return chunk.toString();
   }
 
   async write(number: number, chunk: string): Promise<void> {
     const bytes = Buffer.from(chunk);
-    await withFile(this.#fileOf(number), 'w', async (file) => {
+    await withFile(this.#files.pathOf(number), 'w', async (file) => {
       await file.writeFile(Buffer.concat([checksumOf(bytes), bytes]));
       await file.datasync();
     });
-    await syncFolder(this.#folder);
+    await syncFolder(this.#files.folder);
   }
 
-  async delete(number: number): Promise<void> {
-    await rm(this.#fileOf(number), { force: true });
-  }
-
-  #fileOf(number: number): string {
-    return join(this.#folder, String(number));
+  delete(number: number): Promise<void> {
+    return this.#files.delete(number);
   }
 }
 

@@ -38,6 +38,8 @@ export interface TurnLoopOptions<S extends Shape> {
   describe(state: S['State']): StateSummary;
   /** The messages that may leave early. By default, every message waits until the saves before it are durable. */
   earlySends?: EarlySends<S> | undefined;
+  /** Encodes a message to another node. By default, it becomes JSON, like all other messages. */
+  encodeForPeer?: typeof encode;
   /**
    * Sends messages. `description` describes the state after the handler calls that sent them. It is missing for early
    * messages and after a failure, because this state is not durable.
@@ -197,11 +199,11 @@ export class TurnLoop<S extends Shape> {
 
   #takeTurn(call: Call<S>): void {
     if (call.kind === 'timer' && !this.#timers.claim(call.timer)) return;
-    const { protocol, clock, me, counters, earlySends } = this.#options;
+    const { protocol, clock, me, counters, earlySends, encodeForPeer } = this.#options;
     const isWaiting = this.#group.saves || this.#closed.length > 0;
     const limitEarly =
       earlySends && isWaiting ? (message: S['Message']) => earlySends.limit(message, this.#durable) : undefined;
-    const turn = new EncodingTurn<S>(clock(), draw, this.#cluster, protocol.dynamicMembers, limitEarly);
+    const turn = new EncodingTurn<S>(clock(), draw, this.#cluster, protocol.dynamicMembers, limitEarly, encodeForPeer);
     try {
       this.#state = runHandler(protocol, this.#state, call, turn);
       this.#saves.add(turn.saves);

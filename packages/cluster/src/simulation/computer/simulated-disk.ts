@@ -30,7 +30,14 @@ export class SimulatedDisk {
 
   open(owner: SimulatedProcess): DataFolder {
     const done = () => Promise.resolve();
-    return { store: this.#store(owner), openChunks: async () => this.#chunks(owner), check: done, close: done };
+    return {
+      store: this.#store(owner),
+      openChunks: async () => this.#chunks(owner),
+      // This disk has no files to append to. `value-files.ts` has a crash test of its own.
+      addValueFiles: async (log) => log,
+      check: done,
+      close: done,
+    };
   }
 
   /** Keeps only the first of the unsynced operations. The last one that is kept can be torn. */
