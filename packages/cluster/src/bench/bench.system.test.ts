@@ -44,7 +44,14 @@ test('measures the HTTP API beside Consul and removes its data', { tags: ['consu
   );
   const machine = { processors: 1, model: '', syncsPerSecond: 1 };
   expect(httpReportLines({ ...report, machine, valueBytes: 256 }).join('\n')).toMatch(
-    /Consul v[\s\S]*stale reads +64( +\S+){9}/,
+    /Consul v[\s\S]*stale reads +64( +\S+){9}[\s\S]*writes of 500 kB +8( +\S+){9}[\s\S]*Consul: elections during the measurement: 0/,
   );
+  for (const results of [report.clusters[0]?.ours, report.clusters[0]?.consul])
+    expect(results?.sizes.loads.map(({ work, bytes, requests }) => [work, bytes, requests])).toEqual([
+      ['list', 256, 1],
+      ['read', 100_000, 4],
+      ['write', 32_000, 5],
+      ['write', 500_000, 2],
+    ]);
   expect(readdirSync(home)).toEqual([]);
 });

@@ -31,6 +31,26 @@ export async function measureRate({ inFlight, measured, warmUp, sendRequest }: L
     }
   };
   await Promise.all(Array.from({ length: inFlight }, sendRequests));
+  return rateOf(durations, measured);
+}
+
+/** Measures a fixed number of requests, without a warm-up. */
+export async function measureCount(count: number, inFlight: number, sendRequest: Load['sendRequest']): Promise<Rate> {
+  const durations: number[] = [];
+  let turn = 0;
+  const startTime = performance.now();
+  const sendRequests = async (): Promise<void> => {
+    while (turn < count) {
+      const sent = performance.now();
+      await sendRequest(turn++);
+      durations.push(performance.now() - sent);
+    }
+  };
+  await Promise.all(Array.from({ length: inFlight }, sendRequests));
+  return rateOf(durations, performance.now() - startTime);
+}
+
+function rateOf(durations: readonly number[], measured: number): Rate {
   const sorted = Float64Array.from(durations).sort();
   return { perSecond: sorted.length / (measured / 1000), p50: quantile(sorted, 0.5), p99: quantile(sorted, 0.99) };
 }

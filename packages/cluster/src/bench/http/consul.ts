@@ -28,12 +28,16 @@ interface Server extends HttpNode {
   raftAddress: string;
 }
 
+interface AgentSelf {
+  Stats: { raft: { term: string } };
+}
+
 /** Starts the servers n1, n2 and so on. `down` removes `folder`. */
 export async function startConsul(folder: string, count: number, signal: AbortSignal): Promise<HttpCluster> {
   mkdirSync(folder, { recursive: true });
   const basePort = await findFreePorts(3 * count, t('do-start-consul'));
   const servers = Array.from({ length: count }, (_, i) => startServer(folder, basePort, i, count));
-  return {
+  const cluster: HttpCluster = {
     name: 'Consul',
     async nodes() {
       const check = async (): Promise<Server | null | undefined> =>
@@ -42,11 +46,17 @@ export async function startConsul(folder: string, count: number, signal: AbortSi
       if (leader) return [leader, ...servers.filter((server) => server !== leader)];
       throw new UserError(t('bench-consul-failed', { log: readFileSync(join(folder, 'log'), 'utf8').slice(-1000) }));
     },
+    async term() {
+      const [{ port }] = await cluster.nodes();
+      const self = (await (await fetch(`http://${host}:${port}/v1/agent/self`)).json()) as AgentSelf;
+      return Number(self.Stats.raft.term);
+    },
     async down() {
       await Promise.all(servers.filter(isRunning).map(({ child }) => child.kill('SIGKILL') && once(child, 'exit')));
       rmSync(folder, { recursive: true, force: true });
     },
   };
+  return cluster;
 }
 
 const isRunning = ({ child }: Server): boolean => child.exitCode === null && child.signalCode === null;

@@ -4,6 +4,8 @@ export interface HttpCluster {
   name: string;
   /** Waits until the nodes agree on a leader. Returns all nodes, the leader first. */
   nodes(): Promise<[HttpNode, ...HttpNode[]]>;
+  /** Returns the term of the leader. Each election raises it. */
+  term(): Promise<number>;
   down(): Promise<void>;
 }
 

@@ -3,9 +3,10 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { forEachParallel } from '../../for-each-parallel.ts';
 import { measureRate, type Rate } from '../load.ts';
-import { describeWorkload, measureAlternately, partOf, valueBytes, type Workload } from '../measure.ts';
+import { describeWorkload, keyCount, measureAlternately, partOf, valueBytes, type Workload } from '../measure.ts';
 import type { HttpCluster, HttpNode } from './http-cluster.ts';
 import { LoadClient } from './load-client.ts';
+import { measureSizes, type SizeResults } from './measure-sizes.ts';
 import { processorMicros, residentMegabytes } from './process-usage.ts';
 
 type HttpWorkload = Exclude<Workload, 'warm write'> | 'read';
@@ -15,9 +16,12 @@ export interface HttpResults {
   loads: (HttpRate & { work: HttpWorkload; inFlight: number })[];
   /** The resident memory of the leader: before the first request, and the highest value after a part of a workload. */
   megabytes: { idle: number; loaded: number };
+  sizes: SizeResults;
+  /** The number of new terms during all workloads. */
+  elections: number;
 }
 
-interface HttpRate extends Rate {
+export interface HttpRate extends Rate {
   /** The processor time of all nodes together. */
   microsPerRequest: number;
 }
@@ -52,15 +56,18 @@ export async function measureHttp(clusters: readonly HttpCluster[], options: Htt
       const rates = await measureAlternately(targets, (target) => target.measurePart(work, inFlight));
       for (const [i, rate] of rates.entries()) targets[i]?.results.loads.push({ work, inFlight, ...rate });
     }
-  return targets.map(({ results }) => results);
+  const results: HttpResults[] = [];
+  for (const target of targets) results.push(await target.finish());
+  return results;
 }
 
 /** One cluster and its results. */
 class Target {
-  readonly results: HttpResults;
+  readonly results: Omit<HttpResults, 'sizes' | 'elections'>;
   readonly #cluster: HttpCluster;
   readonly #options: HttpOptions;
   #requestCount = 0;
+  #firstTerm = 0;
 
   constructor(cluster: HttpCluster, options: HttpOptions) {
     this.#cluster = cluster;
@@ -70,6 +77,7 @@ class Target {
 
   async createKeys(): Promise<void> {
     const [leader] = await this.#cluster.nodes();
+    this.#firstTerm = await this.#cluster.term();
     this.results.megabytes.idle = residentMegabytes(leader.pid);
     const turns = Array.from({ length: this.#options.keys }, (_, turn) => turn);
     await this.#withClient(leader, 'write', (send) => forEachParallel(turns, send));
@@ -85,6 +93,12 @@ class Target {
     const { megabytes } = this.results;
     megabytes.loaded = Math.max(megabytes.loaded, residentMegabytes(leader.pid));
     return { ...rate, microsPerRequest: (usedMicros() - microsBefore) / (this.#requestCount - countBefore) };
+  }
+
+  /** Measures the large values. They come last, because they fill the memory. */
+  async finish(): Promise<HttpResults> {
+    const sizes = await measureSizes(this.#cluster, { ...this.#options, scale: this.#options.keys / keyCount });
+    return { ...this.results, sizes, elections: (await this.#cluster.term()) - this.#firstTerm };
   }
 
   async #withClient<T>(

@@ -11,8 +11,12 @@ export function processorMicros(pid: number): number {
   return (Number(user) + Number(system)) * microsPerTick;
 }
 
-export const residentMegabytes = (pid: number): number =>
-  Number(/^VmRSS:\s*(\d+)/m.exec(readProc(pid, 'status'))?.[1]) / 1024;
+export const residentMegabytes = (pid: number): number => readMegabytes(pid, /^VmRSS:\s*(\d+)/m);
+
+/** Returns the highest resident memory since the start of the process. */
+export const peakMegabytes = (pid: number): number => readMegabytes(pid, /^VmHWM:\s*(\d+)/m);
+
+const readMegabytes = (pid: number, line: RegExp): number => Number(line.exec(readProc(pid, 'status'))?.[1]) / 1024;
 
 function readProc(pid: number, name: string): string {
   const path = `/proc/${pid}/${name}`;
