@@ -69,8 +69,8 @@ interface LogProgress {
 }
 
 /**
- * Throws if a synced batch is missing. A gap is harmless if it contained only the unsynced deletions of `clear`: then no synced
- * batch follows, or the next one has the next number.
+ * Throws if a synced batch is missing. A gap is harmless if it contained only the unsynced deletions of an earlier release: then no
+ * synced batch follows, or the next one has the next number.
  */
 function checkBatches(name: string, file: Buffer, progress: LogProgress): void {
   for (const { records, gapAt } of readLevelLog(file)) {

@@ -12,9 +12,8 @@ const put = (key: string) => ({ type: 'put' as const, key, value: 'v'.repeat(100
 
 /** Writes 50 keys that stay, then deletes many others. Returns the length of the log after each of these batches. */
 async function createFolder(): Promise<{ folder: string; ends: number[]; store: LevelStore }> {
-  // The power fails before the compaction, which would begin a new log.
-  const compactRange = vi.spyOn(ClassicLevel.prototype, 'compactRange').mockResolvedValue();
-  onTestFinished(() => compactRange.mockRestore());
+  const batch = vi.spyOn(ClassicLevel.prototype, 'batch');
+  onTestFinished(() => batch.mockRestore());
   const folder = temporaryFolder();
   const store = await open(folder);
   await store.batch(Array.from({ length: 500 }, (_, i) => put(`old/${i}/${'x'.repeat(100)}`)));
@@ -23,7 +22,8 @@ async function createFolder(): Promise<{ folder: string; ends: number[]; store: 
     await store.batch([put(`kept/${i}`)]);
     ends.push(statSync(logOf(folder)).size);
   }
-  await store.clear({ gte: 'old/', lt: 'old0' });
+  // A folder of format 5 can end with such unsynced deletions.
+  await (batch.mock.contexts.at(-1) as ClassicLevel).clear({ gte: 'old/', lt: 'old0' });
   return { folder, ends, store };
 }
 

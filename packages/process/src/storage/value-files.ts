@@ -70,7 +70,7 @@ export class ValueFiles implements CompactedLog {
     const unneeded = Array.isArray(changes.log) ? this.#takeUnneededFiles() : [];
     await this.#written;
     await this.#log.save(small, after);
-    // If a deletion fails, the next run deletes the file.
+    // If a deletion fails, the first snapshot of the next run deletes the file.
     for (const file of unneeded) this.#cleanup = this.#cleanup.then(() => this.#files.delete(file)).catch(() => {});
   }
 
