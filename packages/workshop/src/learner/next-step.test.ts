@@ -4,7 +4,7 @@ import { mainPathMilestones, passesMainPath, type StageOutline } from '../main-p
 import { countedMilestones } from '../marks/mark.ts';
 import { findStage, type Stage, stages } from '../stages.ts';
 import { findNextStep } from './next-step.ts';
-import { mainPathProgress, type Standing, standingsIn } from './standing.ts';
+import { isMainPathComplete, type Standing } from './standing.ts';
 
 /** Returns the standings of a student who has passed the main path of these stages. */
 const after = (...numbers: string[]): Standing<Stage>[] =>
@@ -86,10 +86,10 @@ test('a course without stage 05 does not end with the cluster', () => {
   expect(nextAfter(all, [stage('03')])).toEqual({ kind: 'done' });
 });
 
-test('the progress counts only the main path', () => {
-  expect(mainPathProgress(after('01', '02')).passed).toBe(4);
-  const { passed, all } = mainPathProgress(standingsIn('first-weekend', after(...mainPath)));
-  expect(passed).toBe(all);
+test('the first weekend is complete when the main path of each stage has passed or is skipped', () => {
+  const unfinished = after('01', '02', '03', '04');
+  const skipped = unfinished.map((each) => ({ ...each, caughtUp: each.stage.number === '05' }));
+  expect([unfinished, skipped, after(...mainPath)].map((all) => isMainPathComplete(all))).toEqual([false, true, true]);
 });
 
 test.for([

@@ -1,6 +1,6 @@
 /** Derives the state of a stage and its open milestone from a student's results. */
 import { type Part, partOf } from '../course-table.ts';
-import { chooseMilestone, mainPathMilestones, type StageOutline } from '../main-path.ts';
+import { chooseMilestone, findUnpassed, type StageOutline } from '../main-path.ts';
 
 export type MilestoneState = 'passed' | 'failed' | 'not-written' | 'not-graded';
 
@@ -54,7 +54,7 @@ export type StageState = 'skipped' | 'unfinished' | 'needs-points' | 'done';
 
 export function stateOfStage(standing: Standing): StageState {
   if (isSkipped(standing)) return 'skipped';
-  if (mainPathMilestones(standing.stage).some((id) => stateIn(standing, id) !== 'passed')) return 'unfinished';
+  if (!passesMainPart(standing)) return 'unfinished';
   return standing.needsAllPoints && openMilestone(standing) ? 'needs-points' : 'done';
 }
 
@@ -123,18 +123,12 @@ type EarlyResult = Parameters<typeof stateOf>[0] & Pick<MilestoneStanding, 'isCu
 export const hasActivity = (stage: Pick<Standing, 'editedAt' | 'caughtUp'> & { graded: boolean }): boolean =>
   Boolean(stage.graded || stage.editedAt || stage.caughtUp);
 
-/** Counts the milestones of the main path in these stages. A skipped stage counts as passed. */
-export function mainPathProgress(all: readonly Standing[]): { passed: number; all: number } {
-  const results = all.flatMap((each) =>
-    mainPathMilestones(each.stage).map((id) => each.caughtUp || stateIn(each, id) === 'passed'),
-  );
-  return { passed: results.filter(Boolean).length, all: results.length };
-}
-
-export const isMainPathComplete = (all: readonly Standing[], part: Part = 'first-weekend'): boolean => {
-  const progress = mainPathProgress(standingsIn(part, all));
-  return progress.passed === progress.all;
-};
-
 /** Returns whether the student has passed or skipped the stage's part of the main path. */
-export const isMainPartDone = (standing: Standing): boolean => isMainPathComplete([standing], partOf(standing.stage));
+export const isMainPartDone = (standing: Standing): boolean => standing.caughtUp || passesMainPart(standing);
+
+export const isMainPathComplete = (all: readonly Standing[], part: Part = 'first-weekend'): boolean =>
+  standingsIn(part, all).every(isMainPartDone);
+
+/** Returns whether the student's own file has passed the stage's part of the main path. */
+export const passesMainPart = (standing: Standing): boolean =>
+  !findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');

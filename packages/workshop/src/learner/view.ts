@@ -1,6 +1,6 @@
 /** Everything that commands and pages can read from the learner's record and files. */
 import { partOf, vaultEnding } from '../course-table.ts';
-import { findFileState, findUnwritten, mainPathMilestones } from '../main-path.ts';
+import { findFileState, findUnpassed, findUnwritten } from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
 import { type Learner, maxHints, type NamedStage, type Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
@@ -65,7 +65,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     const grade = grades[stage.name];
     if (work.editedAt(stage) === undefined) return 'untouched';
     if (!isGradeOf(grade, work.filesOf(stage))) return 'ungraded';
-    return mainPathMilestones(stage).every((id) => grade?.milestones[id] === 'passed') ? 'passed' : 'failed';
+    return findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ? 'failed' : 'passed';
   }
 
   function describeFile(stage: NamedStage): FileFacts {

@@ -2,7 +2,7 @@
 
 import { t } from '@weekend/messages/t';
 import { courseRowOf } from '@weekend/workshop/course-table';
-import { mainPathMilestones } from '@weekend/workshop/main-path';
+import { findUnpassed } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
@@ -25,8 +25,8 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       if (learner.usesReference(stage)) return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
       const grade = learner.gradeOf(stage);
       // After an endless loop in a further step, the main path can pass, but a node could still run that loop.
-      const untested = Object.keys(grade?.kept ?? {});
-      const milestone = [...mainPathMilestones(stage), ...untested].find((id) => grade?.milestones[id] !== 'passed');
+      const [untested] = Object.keys(grade?.kept ?? {});
+      const milestone = findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ?? untested;
       const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
       const needsGrade = !grade?.hash || learner.checkOf(stage) === 'ungraded';
       const whyReplaced = needsGrade
