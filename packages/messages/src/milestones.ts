@@ -18,10 +18,10 @@ export function translateMilestone(stage: string, id: string, fallback: Mileston
   return { title: text.title, rule: isOwnRule ? text.rule : fallback.rule };
 }
 
-/** Returns three hints: the one of the mistake, then those of the milestone. Returns only `first` for an unknown milestone. */
-export function milestoneHints(stage: string, id: string, first: string, mistake?: Mistake): readonly string[] {
+/** Returns all hints: that of the mistake, then those of the milestone. */
+export function milestoneHints(stage: string, id: string, mistake?: Mistake): readonly string[] {
   const own = mistake && mistakeText(stage, mistake, language())?.hint;
   const topic = (mistake && mistakeText(stage, mistake, 'en')?.hintsOf) ?? id;
-  const general = (milestoneText(stage, topic, language()) ?? milestoneText(stage, id, language()))?.hints ?? [first];
+  const general = (milestoneText(stage, topic, language()) ?? milestoneText(stage, id, language()))?.hints ?? [];
   return own === undefined ? general : [own, ...general.filter((hint) => hint !== own).slice(-2)];
 }

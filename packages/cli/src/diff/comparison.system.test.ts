@@ -5,7 +5,6 @@ import { comparisonTable } from '@weekend/class-grader/comparison-table';
 import { type Comparison, compareFunctions } from '@weekend/workshop/comparison';
 import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
-import { maxHints } from '@weekend/workshop/learner/record';
 import { findUnwritten } from '@weekend/workshop/main-path';
 import {
   builtInStages,
@@ -94,7 +93,7 @@ test('the next step appears after an edit, or after its last hint', () => {
   save(`${after(election, 2)}// An attempt.`);
   expect(differing(compared())).toEqual(['onRequestVote']);
   save(after(election, 2));
-  nextHint(at, 'election', 'one-vote-a-term', undefined, maxHints - 1);
+  nextHint(at, 'election', 'one-vote-a-term', undefined, 2);
   expect(differing(compared())).toEqual([]);
   nextHint(at, 'election', 'one-vote-a-term');
   expect([compared().step, differing(compared())]).toEqual([3, ['onRequestVote']]);
@@ -102,7 +101,7 @@ test('the next step appears after an edit, or after its last hint', () => {
 
 test('a step that is not reached appears after its last hint, unless another step is open', () => {
   const { at, compared } = graded(election, 1);
-  nextHint(at, 'election', 'one-vote-a-term', undefined, maxHints);
+  nextHint(at, 'election', 'one-vote-a-term', undefined, 3);
   expect([compared().step, differing(compared())[0]]).toEqual([3, 'onRequestVote']);
   expect(compare('03', { against: 'reference', milestone: 'stand-for-election' }, at).byFunction?.step).toBe(2);
 });
@@ -124,7 +123,7 @@ test('a function that goes further appears when it is written, or after its last
   const { at, save, compared } = graded(stage, 2);
   save(after(stage, 2).replace(/countPrimes: .*/, 'countPrimes: () => 0,'));
   expect(differing(compared())).toEqual(['countPrimes', 'isPrime']);
-  nextHint(at, stage.name, 'at-most', undefined, maxHints);
+  nextHint(at, stage.name, 'at-most', undefined, 3);
   expect(differing(compared())).toEqual(['atMost', 'countPrimes', 'isPrime']);
 });
 

@@ -26,8 +26,7 @@ export interface RevealedHints {
 export function revealHints(round: Round, count: CountHint): RevealedHints | undefined {
   const failing = firstFailure(round);
   if (!failing) return undefined;
-  const hint = round.milestones.find(({ id }) => id === failing.id)?.hint ?? '';
   const mistake = failing.failure?.mistake;
-  const hints = milestoneHints(round.stage.name, failing.id, hint, mistake).slice(0, count(failing.id, mistake));
+  const hints = milestoneHints(round.stage.name, failing.id, mistake).slice(0, count(failing.id, mistake));
   return { milestone: failing.id, mistake: mistake?.id, hints };
 }

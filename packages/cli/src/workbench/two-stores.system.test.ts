@@ -91,7 +91,7 @@ function createLearner() {
     mine: (stage) => send({ kind: 'taken-back', stages: [stage] }),
     ask: (stage) =>
       send({ kind: 'asked-for-report', stage, milestone: goalOf(nextStep(site.cards()))?.milestone ?? '' }),
-    hint: ({ name }) => send({ kind: 'opened-hints', key: name, count: 2 }),
+    hint: ({ name }) => send({ kind: 'opened-hints', key: name, count: 2, total: 3 }),
     finish: close('finish'),
     leave: close('skip'),
   };

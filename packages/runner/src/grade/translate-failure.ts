@@ -18,7 +18,7 @@ export function translateFailure(stage: string, id: string, failure: Failure): F
     rule,
     message: failureMessage(stage, failure),
     story: story.map((line) => (line.startsWith('✘ ') ? `✘ ${rule}` : translate(line))),
-    hint: text?.hint ?? (isOfMilestone ? milestoneHints(stage, id, hint)[0] : undefined) ?? translate(hint),
+    hint: text?.hint ?? (isOfMilestone ? milestoneHints(stage, id)[0] : undefined) ?? translate(hint),
   };
 }
 

@@ -35,10 +35,10 @@ export async function openHints(name: string, milestone: string, count: number):
   const stage = stages.find((each) => each.name === name);
   const mistake = stage && view().gradeOf(stage)?.mistakes?.[milestone];
   const key = hintKey(name, milestone, mistake);
-  if (count > 0) dispatch({ kind: 'opened-hints', key, count });
-  const opened = view().countHints(key);
   // The texts are large, so they load with the first hint.
-  const all =
-    opened > 0 ? (await import('@weekend/messages/milestones')).milestoneHints(name, milestone, '', mistake) : [];
-  return { language: language.peek(), hints: all.slice(0, opened), most: all.length, hasReference: false };
+  const texts = count + view().countHints(key) > 0 ? await import('@weekend/messages/milestones') : undefined;
+  const all = texts?.milestoneHints(name, milestone, mistake) ?? [];
+  if (count > 0) dispatch({ kind: 'opened-hints', key, count, total: all.length });
+  const hints = all.slice(0, view().countHints(key));
+  return { language: language.peek(), hints, most: all.length, hasReference: false };
 }

@@ -2,7 +2,7 @@
 import type { Grade } from '../grade.ts';
 import { passesMainPath } from '../main-path.ts';
 import { openStart, type SavedStart, type StepStart, startAfterGrade, withRequestedReport } from '../step-start.ts';
-import { type ClosedEnding, type Learner, maxHints, type NamedStage, type Work } from './record.ts';
+import type { ClosedEnding, Learner, NamedStage, Work } from './record.ts';
 import { toSavedGrade } from './saved-grade.ts';
 import { skipAfterGrade, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
@@ -11,7 +11,7 @@ export type LearnerEvent =
   | Graded
   | { kind: 'asked-for-report'; stage: NamedStage; milestone: string }
   | { kind: 'reset'; stage: NamedStage }
-  | { kind: 'opened-hints'; key: string; count: number }
+  | { kind: 'opened-hints'; key: string; count: number; total: number }
   | { kind: 'skipped' | 'taken-back'; stages: readonly NamedStage[] }
   | { kind: 'closed-ending'; ending: ClosedEnding };
 
@@ -31,7 +31,7 @@ export function apply(learner: Learner, event: LearnerEvent, work: Work): Learne
       // The reached step stays, because `undo` can restore the file.
       return withStart(learner, event.stage, { ...startOf(event.stage), passed: [], begun: [] });
     case 'opened-hints': {
-      const count = Math.min((learner.hints[event.key] ?? 0) + event.count, maxHints);
+      const count = Math.min((learner.hints[event.key] ?? 0) + event.count, event.total);
       return { ...learner, hints: { ...learner.hints, [event.key]: count } };
     }
     case 'skipped':

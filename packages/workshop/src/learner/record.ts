@@ -43,8 +43,6 @@ export interface Work {
   stepsOf(stage: NamedStage): StepStart['steps'];
 }
 
-export const maxHints = 3;
-
 /** Each mistake has its own hints. */
 export const hintKey = (stage: string, milestone: string, mistake?: { id: string }): string =>
   `${stage}/${milestone}${mistake ? `/${mistake.id}` : ''}`;

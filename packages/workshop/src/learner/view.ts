@@ -2,7 +2,7 @@
 import { partOf, vaultEnding } from '../course-table.ts';
 import { findFileState, findUnpassed, findUnwritten } from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
-import { type Learner, maxHints, type NamedStage, type Work } from './record.ts';
+import type { Learner, NamedStage, Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
 import { hasJustReturned, isResumed, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
@@ -23,7 +23,8 @@ export interface LearnerView {
   hasJustReturned(stage: NamedStage): boolean;
   hasFinished(ending: string): boolean;
   countHints(key: string): number;
-  hasReadLastHint(stage: NamedStage, milestone: string): boolean;
+  /** Returns whether the learner has opened `count` hints for any one mistake of the milestone. */
+  hasOpenedHints(stage: NamedStage, milestone: string, count: number): boolean;
 }
 
 /** What the tests of the main path say about exactly the current files. */
@@ -106,8 +107,8 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
     hasFinished: (ending) => endings.some(({ name, how }) => name === ending && how === 'finish'),
     countHints: (key) => hints[key] ?? 0,
-    hasReadLastHint: ({ name }, milestone) =>
-      Object.entries(hints).some(([key, count]) => count === maxHints && `${key}/`.startsWith(`${name}/${milestone}/`)),
+    hasOpenedHints: ({ name }, id, count) =>
+      Object.entries(hints).some(([key, opened = 0]) => opened >= count && `${key}/`.startsWith(`${name}/${id}/`)),
   };
 }
 

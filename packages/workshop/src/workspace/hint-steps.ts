@@ -1,12 +1,15 @@
 /** Opens the hints of a milestone one after the other. */
 import type { Mistake } from '@weekend/grading/texts';
+import { milestoneHints } from '@weekend/messages/milestones';
 import { hintKey } from '../learner/record.ts';
 import { dispatch, viewLearner } from './learner-store.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
-/** Opens `count` more hints, and returns the number of opened ones. */
-export function nextHint(at: WorkspacePaths, stage: string, milestone: string, mistake?: Mistake, count = 1): number {
-  const key = hintKey(stage, milestone, mistake);
-  if (count > 0) dispatch({ kind: 'opened-hints', key, count }, at);
-  return viewLearner(at).countHints(key);
+type OpenedHints = { hints: readonly string[]; most: number };
+
+/** Opens `count` more hints of the milestone `id`. Returns the opened ones, and the number of all. */
+export function nextHint(at: WorkspacePaths, stage: string, id: string, mistake?: Mistake, count = 1): OpenedHints {
+  const [key, all] = [hintKey(stage, id, mistake), milestoneHints(stage, id, mistake)];
+  if (count > 0) dispatch({ kind: 'opened-hints', key, count, total: all.length }, at);
+  return { hints: all.slice(0, viewLearner(at).countHints(key)), most: all.length };
 }

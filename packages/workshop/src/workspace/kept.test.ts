@@ -4,11 +4,13 @@ import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
-import { maxHints } from '../learner/record.ts';
+import { apply } from '../learner/apply.ts';
+import { newLearner } from '../learner/record.ts';
 import { writeFileAtomic } from './atomic-file.ts';
 import { readBestVersion, saveBestVersion } from './best-version.ts';
 import { nextHint } from './hint-steps.ts';
 import { readPredictions, savePrediction } from './predictions.ts';
+import { untouchedWork } from './read-work.ts';
 
 const grade = (earned: number): Grade => ({
   stage: 'election',
@@ -38,11 +40,16 @@ test('stores the version with the most points, and the latest one if several hav
 
 test('each milestone and mistake has its own count of shown hints, up to three', () => {
   const workspace = createTestWorkspace();
-  const steps = ['majority', 'majority', 'storms', 'majority', 'majority'].map((id) =>
-    nextHint(workspace, 'election', id),
+  const steps = ['majority', 'majority', 'storms', 'majority', 'majority'].map(
+    (id) => nextHint(workspace, 'election', id).hints.length,
   );
-  expect(steps).toEqual([1, 2, 1, 3, maxHints]);
-  expect(nextHint(workspace, 'election', 'majority', { id: 'another-mistake', values: {} })).toBe(1);
+  expect(steps).toEqual([1, 2, 1, 3, 3]);
+  expect(nextHint(workspace, 'election', 'majority', { id: 'another-mistake', values: {} }).hints).toHaveLength(1);
+});
+
+test('the count ends at the length of the list of hints', () => {
+  const open = (total: number) => apply(newLearner, { kind: 'opened-hints', key: 'a', count: 9, total }, untouchedWork);
+  expect([open(2).hints, open(4).hints]).toEqual([{ a: 2 }, { a: 4 }]);
 });
 
 test('keeps the first prediction of each question, but replaces a skip', () => {

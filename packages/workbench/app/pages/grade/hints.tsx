@@ -1,4 +1,4 @@
-/** The three hints of a milestone, shown one at a time. The comparison with the solution, or the site's offer to skip, follows the last hint. */
+/** The hints of a milestone, shown one at a time. The comparison with the solution, or the site's offer to skip, follows the last hint. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
