@@ -66,5 +66,6 @@ export function createBrowserStore(keys: Keys, sources: readonly Source[], blank
   };
 }
 
-/** Leaves out comments, imports and layout, like `isUntouched`, whose parser is too large for the site. */
-const codeOf = (text: string): string => withoutComments(text).replaceAll(/^import .*|\s/gm, '');
+/** What `isUntouched` ignores besides comments. Its parser is too large for the site, so `started.test.ts` compares both rules. */
+const ignored = /^import [^']*'.*?'|notWritten\(\s*'.*?'|,(?=\s*[)}\]])|[\s;]/gm;
+const codeOf = (text: string): string => withoutComments(text).replaceAll('"', "'").replaceAll(ignored, '');

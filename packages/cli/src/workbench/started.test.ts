@@ -1,0 +1,44 @@
+/** Compares the two rules for a started stage. The site has its own, because the terminal's rule needs a parser. */
+import { existsSync, readFileSync } from 'node:fs';
+import { createBrowserStore } from '@weekend/workbench/site/learner-store';
+import { checkpointFile, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
+import { readStepOutlines } from '@weekend/workshop/task';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { workIn } from '@weekend/workshop/workspace/read-work';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, test } from 'vitest';
+
+/** Returns whether the terminal and the site count a stage with this file as started. */
+function readStarted(stage: Stage, text: string): boolean[] {
+  const file = submission(text);
+  const at = { ...workspacePaths, studentFile: () => file };
+  const source = { ...stage, file: 'main.ts', stub: workspacePaths.originalStub(stage), steps: [] };
+  const site = createBrowserStore({ read: () => ({ 'main.ts': text }), write() {}, lastStage: null }, [source], []);
+  return [workIn(at), site.work].map((work) => work.editedAt(stage) !== undefined);
+}
+
+const formats: Record<string, (text: string) => string> = {
+  unchanged: (text) => text,
+  'with a comment': (text) => `// It's mine.\n${text}`,
+  'without comments': (text) => text.replaceAll(/^ *\/\/.*\n/gm, ''),
+  'with tabs and CRLF': (text) => text.replaceAll(/^ {2}/gm, '\t').replaceAll('\n', '\r\n'),
+  'with double quotes': (text) => text.replaceAll(/(?<=[( ])'([^'"\n]*)'(?=[),;])/g, '"$1"'),
+  'without semicolons': (text) => text.replaceAll(/;$/gm, ''),
+  'without trailing commas': (text) => text.replaceAll(/,(?=\s*[)}\]])/g, ''),
+  'with wrapped imports': (text) => text.replaceAll(/^import .*/gm, (line) => line.replaceAll(/[{,]/g, '$&\n')),
+  'with another import': (text) => `import { majority } from '@weekend/raft';\n${text}`,
+  'with other instructions': (text) => text.replaceAll("notWritten('", "notWritten('Write this: "),
+};
+
+test.for(Object.entries(formats))('no stub is started, %s', ([, format]) => {
+  for (const stage of stages)
+    expect(readStarted(stage, format(workspacePaths.originalStub(stage))), stage.name).toEqual([false, false]);
+});
+
+test.for(stages)('$name is started by each checkpoint, by the solution, and by a small edit', (stage) => {
+  const checkpoints = readStepOutlines(stage).map(({ number }) => checkpointFile(stage, number));
+  const texts = [...checkpoints.filter(existsSync), referenceFile(stage)].map((file) => readFileSync(file, 'utf8'));
+  const stub = workspacePaths.originalStub(stage);
+  const edits = [stub.replace(/^ +notWritten\(/m, 'work(); $&'), `${stub}function helper() {}`, `${stub}{`];
+  for (const text of [...texts, ...edits]) expect(readStarted(stage, text), text).toEqual([true, true]);
+});
