@@ -21,7 +21,7 @@ export type Screen =
 export interface ViewState {
   /** The milestone whose report the student has asked for, or `true` for any milestone. */
   askedFor?: string | boolean | undefined;
-  /** Whether the student has not left the passed step, and their edit has changed no result. */
+  /** Whether the student has not left the passed step, and `listChangedResults` finds nothing. */
   isTidied?: boolean | undefined;
 }
 

@@ -1,5 +1,5 @@
 /** Decides whether a save leads away from a passed step. */
-import { describeResults } from '@weekend/workshop/progress/describe';
+import { describeResults, listChangedResults } from '@weekend/workshop/progress/describe';
 import { stateOfStep } from '@weekend/workshop/step-position';
 import type { StageCard, TaskStep, WireGrade } from '../../../server/http-types.ts';
 
@@ -19,20 +19,14 @@ export function findChangedStep(
   if (!grade || stateOfStep(before.card, shown) !== 'passed') return undefined;
   const { position, failed, isMistake } = describeResults(card, steps, { results: grade.milestones, grade });
   const failing = steps.find(({ milestones }) => isMistake && milestones.includes(failed?.id ?? ''));
+  const ids = before.grade
+    ? listChangedResults(before.grade.milestones, grade.milestones)
+    : (failing?.milestones ?? []);
   const hasChanged = (step: TaskStep): boolean =>
-    stateOfStep(before.card, step) !== stateOfStep(card, step) ||
-    (before.grade ? summarize(before.grade, step) !== summarize(grade, step) : step === failing);
+    stateOfStep(before.card, step) !== stateOfStep(card, step) || step.milestones.some((id) => ids.includes(id));
   const changed = steps.filter((step) => hasChanged(step) && !position?.ahead.includes(step.milestones[0] ?? ''));
-  const [first] = changed;
+  const [first = ids.length > 0 ? position?.step : undefined] = changed;
   const isNewPass = first && stateOfStep(card, first) === 'passed' && !grade.problem;
   const target = !isNewPass && failing && changed.includes(failing) ? failing : first;
   return target === shown ? undefined : target;
-}
-
-/** Leaves out the values of a mistake, because a measured time differs in each grade. */
-function summarize({ milestones }: WireGrade, step: TaskStep): string {
-  const results = milestones.filter(({ id }) => step.milestones.includes(id));
-  return JSON.stringify(
-    results.map(({ failure, part }) => [failure?.kind, failure?.mistake?.id, failure?.handler, part]),
-  );
 }
