@@ -1,11 +1,12 @@
 /** Everything that changes the learner's record. Only the two stores call `apply`. */
 import type { Grade } from '../grade.ts';
 import { passesMainPath } from '../main-path.ts';
-import { openStart, type SavedStart, type StepStart, startAfterGrade, withRequestedReport } from '../step-start.ts';
+import { type SavedStart, type StepStart, startAfterGrade, withRequestedReport } from '../step-start.ts';
 import type { ClosedEnding, Learner, NamedStage, Work } from './record.ts';
 import { toSavedGrade } from './saved-grade.ts';
 import { skipAfterGrade, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
+import { view } from './view.ts';
 
 export type LearnerEvent =
   | Graded
@@ -20,8 +21,7 @@ type Graded = { kind: 'graded'; stage: NamedStage; grade: Grade; files: StageFil
 
 /** Returns the new record. Unchanged values stay the same objects, so a store can see what it must write. */
 export function apply(learner: Learner, event: LearnerEvent, work: Work): Learner {
-  const startOf = (stage: NamedStage, text = work.filesOf(stage)?.text ?? ''): StepStart =>
-    openStart(stage, work.stepsOf(stage), learner.starts[stage.name], text);
+  const { startOf } = view(learner, work);
   switch (event.kind) {
     case 'graded':
       return applyGrade(learner, event, startOf(event.stage, event.files.text));

@@ -14,9 +14,11 @@ import type { StageFiles } from './stage-files.ts';
 
 export const usesReference = (skip: Skip | undefined): boolean => skip?.kind === 'skipped' || skip?.kind === 'resumed';
 
-/** Returns whether the next step leads back to a skipped stage that was edited last. A graded edit counts even if it is reverted. */
-export const isResumed = (skip: Skip | undefined, files: StageFiles | undefined): boolean =>
-  skip?.kind === 'resumed' || (skip?.kind === 'skipped' && skip.hash !== undefined && skip.hash !== files?.stageHash);
+/** Returns what a skip means for the stage that was edited last. A graded edit resumes it, even if the edit is reverted. */
+export function describeSkip(skip: Skip | undefined, files?: StageFiles): { caughtUp: boolean; isResumed: boolean } {
+  const isEdited = skip?.kind === 'skipped' && skip.hash !== undefined && skip.hash !== files?.stageHash;
+  return { caughtUp: usesReference(skip), isResumed: isEdited || skip?.kind === 'resumed' };
+}
 
 /** Returns whether these files have ended the skip. */
 export const hasJustReturned = (skip: Skip | undefined, files: StageFiles | undefined): boolean =>

@@ -4,7 +4,7 @@ import { findFileState, findUnpassed, findUnwritten } from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
 import type { Learner, NamedStage, Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
-import { hasJustReturned, isResumed, usesReference } from './skips.ts';
+import { describeSkip, hasJustReturned, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
 import { listEdited, type MilestoneStanding, type Standing } from './standing.ts';
 
@@ -91,7 +91,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
       }),
     );
     const [last] = listEdited(all);
-    if (last?.caughtUp) last.isResumed = isResumed(skips[last.stage.name], work.filesOf(last.stage));
+    if (last?.caughtUp) Object.assign(last, describeSkip(skips[last.stage.name], work.filesOf(last.stage)));
     return all;
   }
 
