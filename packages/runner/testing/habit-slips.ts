@@ -159,6 +159,16 @@ export const names: Slip[] = [
 export const promises: Slip[] = [
   ['early-call', 'await «lock.run(cell.write(1))»; return cell.read();', 1],
   ['early-call', 'const get = async () => 1; return «lock.run(get())»;', 1],
+  ['call-result', 'const get = async () => 1; return cell.write(1).then(«get()»);', 1],
+  ['call-result', 'const get = async () => 1; return cell.write(1).then(«await get()»);', 1],
+  ['call-result', 'const double = (n: number) => 2 * n; return [1].map(«double()»);', [2]],
+  ['call-result', 'for (const task of tasks) { const next: Task<number> = «task()»; return next(); }', 1],
+  ['call-result', 'const all: (() => void)[] = []; const done = () => {}; return all.push(«done()»);', 1],
+  [
+    'call-result',
+    'const done = () => {}; function get(): () => void { return «done()»; } return get() === done;',
+    true,
+  ],
   ['no-call', 'return «Promise.all(tasks)»;', [1, 2]],
   ['no-call', 'for (const task of tasks) return «await task»;', 1],
   ['no-await', '«const value = cell.read();» return value + 1;', 1],

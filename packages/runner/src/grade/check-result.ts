@@ -2,7 +2,13 @@
 import { parseText } from '@weekend/protocol/encoded-text';
 import type { Warning } from '@weekend/workshop/grade';
 import { inEnglish } from '../isolation/problem-text.ts';
-import { type Diagnostic, type ExplainedDiagnostic, habitCode, isMissingImport } from './diagnostics.ts';
+import {
+  type Diagnostic,
+  type ExplainedDiagnostic,
+  habitCode,
+  isMissingImport,
+  missingBlockCode,
+} from './diagnostics.ts';
 
 /** The result of the compiler. Its strings can contain encoded texts. */
 export type TypeCheckResult =
@@ -23,7 +29,7 @@ const parseCodes = new Set([
 ]);
 
 /** The codes of syntax that Node.js cannot run, such as an enum or a repeated `const`. Each of these errors has its own cause. */
-const unsupportedCodes = new Set([1294, 1308, 1484, 2451]);
+const unsupportedCodes = new Set([missingBlockCode, 1294, 1308, 1484, 2451]);
 
 /** Returns whether the compiler lost its place in the file. The errors after such an error are not reliable. */
 export const isParseError = ({ code }: Diagnostic): boolean => parseCodes.has(code);

@@ -25,6 +25,8 @@ export const habitCode = 0;
 
 export const invalidCharacterCode = 1127;
 export const conflictMarkerCode = 1185;
+/** A declaration is the whole body of a loop or a branch. */
+export const missingBlockCode = 1156;
 
 const firstLine = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/;
 

@@ -4,6 +4,7 @@
  */
 import { getLineInfo, tokenizer } from 'acorn';
 import { problemText } from '../isolation/problem-text.ts';
+import { explainCharacter, toAscii } from './wrong-character.ts';
 
 export interface SyntaxCause {
   /** The offset in the source. */
@@ -64,12 +65,25 @@ function findUnmatched(source: string, firstLine: number): Pick<SyntaxCause, 'st
     return findUnmatchedBracket(brackets) ?? findHelperInObject(source, brackets, firstLine);
   } catch (error) {
     const { message, pos: start } = error as SyntaxError & { pos: number };
-    if (message.startsWith('Unterminated string'))
-      return { start, explanation: problemText('compile-open-string', { quote: source.charAt(start) }) };
+    if (message.startsWith('Unterminated string')) return findStringEnd(source, start);
     return message.startsWith('Unterminated comment')
       ? { start, explanation: problemText('compile-open-comment') }
       : undefined;
   }
+}
+
+/** Explains the open string at `start`. A wrong quote can be earlier in its line, because the next string's quote closes that string. */
+function findStringEnd(source: string, start: number): Pick<SyntaxCause, 'start' | 'explanation'> {
+  const quote = source.charAt(start);
+  const lineStart = source.lastIndexOf('\n', start) + 1;
+  const [line = ''] = source.slice(lineStart).split('\n', 1);
+  // Before a word, the character is an apostrophe or a part of the text.
+  const ends = [...line.matchAll(/\P{ASCII}(?!\s*[\p{L}\d])/gu)];
+  const wrong = ends.find(({ 0: found, index }) => toAscii(found) === quote && index > line.indexOf(quote));
+  const explanation = wrong && explainCharacter(wrong[0]);
+  return wrong && explanation
+    ? { start: lineStart + wrong.index, explanation }
+    : { start, explanation: problemText('compile-open-string', { quote }) };
 }
 
 /** Returns the declaration in `line` if it stands between the functions of the exported object. */

@@ -5,6 +5,8 @@ import { problemText } from '../isolation/problem-text.ts';
 const lookAlikes: Readonly<Record<string, string>> = {
   '‘': "'",
   '’': "'",
+  '´': "'",
+  '′': "'",
   '“': '"',
   '”': '"',
   '、': ',',
@@ -16,11 +18,20 @@ const lookAlikes: Readonly<Record<string, string>> = {
   '−': '-',
   '–': '-',
   '—': '-',
+  '―': '-',
+  '‐': '-',
   '×': '*',
   '≤': '<=',
   '≥': '>=',
+  '≦': '<=',
+  '≧': '>=',
+  '⇒': '=>',
+  '÷': '/',
   '≠': '!==',
 };
+
+/** Returns what the student meant by a character. A character without such a meaning stays outside ASCII. */
+export const toAscii = (character: string): string => lookAlikes[character] ?? character.normalize('NFKC');
 
 /** Returns an encoded text if the first word or sign of `text` has such a character. */
 export function explainCharacter(text: string): string | undefined {
@@ -28,6 +39,6 @@ export function explainCharacter(text: string): string | undefined {
   if (found === undefined) return undefined;
   const code = `U+${found.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}`;
   if (/\p{Cf}/u.test(found)) return problemText('compile-invisible', { code });
-  const meant = lookAlikes[found] ?? found.normalize('NFKC');
+  const meant = toAscii(found);
   return /^[!-~]+$/.test(meant) ? problemText('compile-character', { found, code, meant }) : undefined;
 }

@@ -2,7 +2,7 @@
 import type { AnyNode, BinaryExpression } from 'acorn';
 import { hasKind, resolveAlias } from './aliases.ts';
 import { isPosition, rejected } from './conditions.ts';
-import { lastName, type ParsedFile } from './parsed-file.ts';
+import { contains, lastName, type ParsedFile } from './parsed-file.ts';
 import type { Advice, Finder } from './rule.ts';
 
 const order = /^[<>]=?$/;
@@ -155,4 +155,20 @@ export const findPromiseAsValue: Finder = (node, file) => {
   return hasKind(node, 'promise', file)
     ? replace(node, parent?.type === 'MemberExpression' ? `(${code})` : code)
     : undefined;
+};
+
+/** The codes of a value whose type does not fit its variable, its parameter, or any overload. */
+const mismatchCodes = [2322, 2345, 2769];
+
+/** Finds `promise.then(work())`. A method is left out, because it would lose its `this`. */
+export const findResultAsFunction: Finder = (node, file) => {
+  const call = node.type === 'AwaitExpression' ? node.argument : node;
+  if (call.type !== 'CallExpression' || call.callee.type !== 'Identifier' || call.arguments.length > 0)
+    return undefined;
+  const place = file.parent(node);
+  if (!file.errors.some((error) => mismatchCodes.includes(error.code) && contains(place, error))) return undefined;
+  // A call that returns a function is intended, even if its result needs an `await` or does not fit.
+  const { name } = call.callee;
+  const kinds = file.ask(node, `null! as Awaited<ReturnType<typeof ${name}>>`);
+  return kinds && !kinds.includes('function') ? replace(node, name) : undefined;
 };

@@ -8,6 +8,7 @@ import {
   habitCode,
   helpfulErrors,
   invalidCharacterCode,
+  missingBlockCode,
 } from '../grade/diagnostics.ts';
 import { findSyntaxCause, findZeroWidthSpace } from '../grade/syntax-error.ts';
 import { applyRules } from './apply-rules.ts';
@@ -50,6 +51,9 @@ export async function addHabits<Found extends ExplainedDiagnostic>(
     const cause = habit ? undefined : findSyntaxCause(project.sources.get(first.path) ?? '', first.line);
     return [habit ?? { ...first, ...(cause && { ...cause, end: cause.start + 1 }) }];
   }
+  // The compiler cannot find the declared names in the next statements, and would suggest other names.
+  const missingBlocks = errors.filter(({ code }) => code === missingBlockCode);
+  if (missingBlocks.length > 0) return missingBlocks;
   const found: (Found | FoundHabit)[] = errors.filter(({ path }) => !project.sources.has(path));
   const byPath = Map.groupBy(errors, ({ path }) => path);
   for (const path of project.sources.keys()) found.push(...(await explainFile(path, byPath.get(path) ?? [], project)));
@@ -69,7 +73,11 @@ async function explainFile<Found extends ExplainedDiagnostic>(
     return { start, end: start + 1 };
   };
   const typeErrors = errors.filter((error) => !isSyntaxError(error));
-  const file = parse(source, project, typeErrors.map(placeOf));
+  const file = parse(
+    source,
+    project,
+    typeErrors.map((error) => ({ ...placeOf(error), code: error.code })),
+  );
   if (!file) {
     // The file has a syntax error that the compiler tolerates, or it exceeds a limit.
     const cause = typeErrors.slice(0, 5).find(({ line }) => findForeignSyntax(source, line));
@@ -125,7 +133,7 @@ async function explainSyntax(error: ExplainedDiagnostic, project: Project): Prom
 }
 
 /** Returns undefined after a syntax error, and for a file that exceeds a limit. */
-function parse(source: string, { strip }: Project, errors: readonly Range[] = []): ParsedFile | undefined {
+function parse(source: string, { strip }: Project, errors: ParsedFile['errors'] = []): ParsedFile | undefined {
   try {
     return source.length > maxLength ? undefined : new ParsedFile(source, strip(source), errors);
   } catch {

@@ -18,8 +18,8 @@ const maxOccurrences = 500;
 
 export class ParsedFile {
   readonly source: string;
-  /** The places of the compiler's errors. */
-  readonly errors: readonly Range[];
+  /** The places and codes of the compiler's errors. */
+  readonly errors: readonly (Range & { code: number })[];
   readonly questions = new Map<string, Question>();
   /** Each node comes before the nodes that it contains. */
   readonly nodes: readonly AnyNode[];
@@ -31,7 +31,7 @@ export class ParsedFile {
   readonly #scopes: Map<AnyNode, AnyNode | undefined>;
 
   /** `javaScript` is `source` with spaces in place of its types. Throws after a syntax error. */
-  constructor(source: string, javaScript: string, errors: readonly Range[]) {
+  constructor(source: string, javaScript: string, errors: ParsedFile['errors']) {
     this.source = source;
     this.errors = errors;
     const fields = [...source.matchAll(/\b\w+(?= *:)/g)].filter(({ index }) => javaScript[index] === ' ');
