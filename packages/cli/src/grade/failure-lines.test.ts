@@ -1,7 +1,9 @@
 /** Tests which events and lines a report leaves out to fit on a screen. */
+import { t } from '@weekend/messages/t';
 import type { Failure } from '@weekend/workshop/grade';
 import { findStage } from '@weekend/workshop/stages';
-import { expect, test } from 'vitest';
+import { displayWidth } from '@weekend/workshop/terminal/text';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { failureLines, failureSections } from './failure-lines.ts';
 
 const events = Array.from({ length: 40 }, (_, i) => ({ text: `Event ${i}.` }));
@@ -44,4 +46,19 @@ test('a shortened excerpt keeps the last line that ran, although it is far from 
       .join()
       .match(/step\d+/g),
   ).toEqual(['step0', 'step1', 'step2', 'step15']);
+});
+
+test.for(['en', 'ja'])('in %s, the hint and the commands begin in one column', (language) => {
+  vi.stubEnv('WEEKEND_LANG', language);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const texts = { hint: 'TEXT', prevents: 'TEXT', replay: 'TEXT' };
+  const lines = failureLines({
+    stage: findStage('gossip', 'test'),
+    file: 'gossip.ts',
+    link: 'TEXT',
+    explanation: { ...common, ...texts, id: 'precedence', title: '', found: 'Wrong.', events: [] },
+    failure: { ...common, message: '', story: [], replay: '' },
+  }).filter((line) => line.includes('TEXT'));
+  expect(lines.at(-1)).toContain(t('report-replay'));
+  expect(lines.map((line) => displayWidth(line))).toEqual([14, 14, 14, 14]);
 });

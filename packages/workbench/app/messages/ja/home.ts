@@ -18,7 +18,7 @@ export const home: TranslatedWords<'home'> = {
     store: '代わりに模範解答のストアで Vault を動かす',
   },
   wayOn: 'コースの続き：',
-  mainPath: '最初の週末',
+  mainPath: '1 回目の週末',
   story: '2 回目の週末：ゴシップから Vault まで',
   vault: '自分のコードで本物の Vault を動かす',
   vaultStore: 'Vault に必要なフラグと一覧をストアに追加する',
