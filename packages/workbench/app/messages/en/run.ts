@@ -18,9 +18,14 @@ export const run = {
       case 'stands':
         return `${update.node} starts an election in term ${update.term}.`;
       case 'leads-no-longer':
-        return `${update.node} no longer leads.`;
-      case 'commits':
-        return `${update.node} commits entry ${update.index} (${update.entry}).`;
+        return update.cause
+          ? `${update.node} steps down, because ${update.cause.from} has the higher term ${update.cause.term}.`
+          : `${update.node} steps down.`;
+      case 'commits': {
+        const { node, index, entry, majority } = update;
+        const reason = majority ? `, because a majority (${majority.count} of ${majority.size}) stores it` : '';
+        return `${node} commits entry ${index} (${entry})${reason}.`;
+      }
       default:
         return update satisfies never;
     }

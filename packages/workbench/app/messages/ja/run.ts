@@ -23,9 +23,14 @@ export const run: TranslatedWords<'run'> = {
       case 'stands':
         return `${update.node} がターム ${update.term} の候補者になりました。`;
       case 'leads-no-longer':
-        return `${update.node} はもうリーダーではありません。`;
-      case 'commits':
-        return `${update.node} がエントリ ${update.index}（${update.entry}）をコミットしました。`;
+        return update.cause
+          ? `${update.cause.from} のターム ${update.cause.term} のほうが大きいので、${update.node} は退任しました。`
+          : `${update.node} はリーダーを退任しました。`;
+      case 'commits': {
+        const { node, index, entry, majority } = update;
+        const reason = majority ? `過半数（${majority.size} 台中 ${majority.count} 台）が保存したので、` : '';
+        return `${reason}${node} がエントリ ${index}（${entry}）をコミットしました。`;
+      }
       default:
         return update satisfies never;
     }

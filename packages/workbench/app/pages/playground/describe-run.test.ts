@@ -1,5 +1,8 @@
 /** Changes a run as the experiments do, and reads the caption. */
+import { election } from '@solutions/03-election/election.ts';
+import { logReplication } from '@solutions/04-log-replication/log-replication.ts';
 import { completeTranslation } from '@weekend/protocol/language';
+import type { Election, LogReplication } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { decode, Session } from '../../../run/index.ts';
 import { modulesBy } from '../../../run/testing.ts';
@@ -8,8 +11,11 @@ import { ja } from '../../messages/ja.ts';
 import { describeRun } from './describe-run.ts';
 
 /** Returns a run in which n1 has been elected. */
-function start(nodes: number) {
-  const run = new Session(decode(new URLSearchParams(`nodes=${nodes}&net=quick`)).setup, modulesBy('reference'));
+function start(nodes: number, instead: Parameters<typeof modulesBy>[1] = {}) {
+  const run = new Session(
+    decode(new URLSearchParams(`nodes=${nodes}&net=quick`)).setup,
+    modulesBy('reference', instead),
+  );
   const caption = (events = run.happenings) => describeRun(events, run.view(), en, 'en').join(' ').trim();
   const wait = (ms: number) => run.advance(run.now + ms);
   function elect(node: string): void {
@@ -36,28 +42,34 @@ function start(nodes: number) {
 test('names an election and a commit, and stays the same during heartbeats', () => {
   const { caption, wait } = start(3);
   wait(500);
-  expect(caption()).toBe('n1 is the leader of term 1. n1 commits entry 1 (no-op).');
+  expect(caption()).toBe(
+    'n1 is the leader of term 1. n1 commits entry 1 (no-op), because a majority (2 of 3) stores it.',
+  );
   expect(caption([])).toBe('n1 is the leader of term 1.');
 });
 
 test('a single node stores an entry before it commits it', () => {
   const { caption, write } = start(1);
   write('n1', 'A');
-  expect(caption()).toBe('n1 stores x=A. n1 commits entry 2 (x=A).');
+  expect(caption()).toBe('n1 stores x=A. n1 commits entry 2 (x=A), because a majority (1 of 1) stores it.');
 });
 
 test('a leader that is cut off commits nothing, and later replaces its entry', () => {
   const { caption, wait, write, changeLinks, leader } = start(3);
   changeLinks('cut', 'n1');
-  expect(caption()).toBe('n1 commits entry 1 (no-op). n1 cannot reach n2 and n3.');
+  expect(caption()).toBe(
+    'n1 commits entry 1 (no-op), because a majority (2 of 3) stores it. n1 cannot reach n2 and n3.',
+  );
   write('n1', 'A');
   expect(caption()).toBe('The client sends x=A to n1. n1 stores x=A.');
   wait(600);
   write(leader(), 'B');
   changeLinks('join', 'n1');
-  expect(caption()).toBe(`${leader()} commits entry 3 (x=B). All links work again.`);
+  expect(caption()).toBe(
+    `${leader()} commits entry 3 (x=B), because a majority (2 of 3) stores it. All links work again.`,
+  );
   wait(200);
-  expect(caption()).toBe('n1 no longer leads. n1 replaces x=A with no-op, x=B.');
+  expect(caption()).toMatch(/^n1 steps down, because n[23] has the higher term 2\. n1 replaces x=A with no-op, x=B\.$/);
 });
 
 test('says which entry is committed, if the old leader stores another one at that index', () => {
@@ -65,9 +77,9 @@ test('says which entry is committed, if the old leader stores another one at tha
   changeLinks('cut', 'n1');
   write('n1', 'A');
   wait(600);
-  expect(caption()).toContain(`${leader()} commits entry 2 (no-op).`);
+  expect(caption()).toContain(`${leader()} commits entry 2 (no-op), because a majority (2 of 3) stores it.`);
   const [, japanese] = describeRun(run.happenings, run.view(), completeTranslation(en, ja), 'ja');
-  expect(japanese).toBe(`${leader()} がエントリ 2（no-op）をコミットしました。`);
+  expect(japanese).toBe(`過半数（3 台中 2 台）が保存したので、${leader()} がエントリ 2（no-op）をコミットしました。`);
 });
 
 test('does not call an old leader the leader after the new one has crashed', () => {
@@ -84,4 +96,30 @@ test('names the node that was cut off last, and an impossible action as such', (
   expect(caption()).toMatch(/n2 cannot reach n1, n3, n4 and n5\.$/);
   run.act({ kind: 'resume', node: 'n3' });
   expect(caption()).toMatch(/resume n3, which was not possible$/);
+});
+
+test('names no majority if wrong code commits without one', () => {
+  const commitsAlone: LogReplication = {
+    ...logReplication,
+    sendEntries(state, peer, world) {
+      state.commitIndex = state.log.length;
+      logReplication.sendEntries(state, peer, world);
+    },
+  };
+  const { caption, wait, write, changeLinks } = start(3, { 'log-replication': commitsAlone });
+  changeLinks('cut', 'n1');
+  write('n1', 'A');
+  wait(60);
+  expect(caption()).toMatch(/n1 commits entry 2 \(x=A\)\.$/);
+});
+
+test('names no higher term if wrong code steps down without one', () => {
+  const resigns: Election = {
+    ...election,
+    onRequestVoteReply(state, from, message, world) {
+      if (state.role.kind === 'leader') state.role = { kind: 'follower', leader: null };
+      else election.onRequestVoteReply(state, from, message, world);
+    },
+  };
+  expect(start(3, { election: resigns }).caption()).toContain('n1 steps down.');
 });

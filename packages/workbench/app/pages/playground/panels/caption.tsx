@@ -1,4 +1,4 @@
-/** The line above the ring: the last event in bold, and the previous one in grey. */
+/** The lines above the ring: the last event in bold, and the previous one in grey. */
 import type { FunctionComponent } from 'preact';
 import type { View } from '../../../../run/index.ts';
 import { language, words } from '../../../messages/words.ts';
