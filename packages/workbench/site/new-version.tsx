@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { type FunctionComponent, render } from 'preact';
 import { texts } from './texts.ts';
-import { unsaved } from './work/storage.ts';
+import { hasUnsaved } from './work/storage.ts';
 import './new-version.css';
 
 const offered: Signal<ServiceWorker | undefined> = signal(undefined);
@@ -29,7 +29,7 @@ function watchWorker(worker: ServiceWorker | null): void {
 
 /** The offer waits while a reload would lose work. */
 const Offer: FunctionComponent = () =>
-  offered.value && Object.keys(unsaved.value).length === 0 ? (
+  offered.value && !hasUnsaved.value ? (
     <p class="notice new-version" role="status">
       {texts.value.newVersion}
       <button type="button" onClick={() => offered.value?.postMessage('activate')}>

@@ -133,6 +133,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
       </p>
       <VersionsDialog
         open={versionsOpen}
+        stage={stage.name}
         file={file}
         text={files[file] ?? ''}
         stub={file === stage.file ? stage.stub : undefined}

@@ -11,6 +11,7 @@ import { workspace } from './workspace.tsx';
 
 interface VersionsProps {
   open: Signal<boolean>;
+  stage: string;
   file: string;
   /** The current text of the file. */
   text: string;
@@ -24,7 +25,7 @@ export const VersionsDialog: FunctionComponent<VersionsProps> = (props) => (
   </Dialog>
 );
 
-const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) => {
+const Versions: FunctionComponent<VersionsProps> = ({ open, stage, file, text, stub }) => {
   const selected = useSignal(0);
   const w = words.value.editor;
   const versions = useSignal<readonly Version[] | 'loading' | 'failed'>('loading');
@@ -47,7 +48,7 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) 
   const choice = choices[selected.value];
   if (!choice) return <p>{w.noVersions}</p>;
   const restore = (): void => {
-    workspace.restore(file, choice.text, text);
+    workspace.restore(file, choice.text, text, stage);
     open.value = false;
   };
   return (
@@ -62,7 +63,9 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, file, text, stub }) 
           {w.restore}
         </button>
       </div>
-      <p class="quiet">{w.currentIsKept}</p>
+      <p class="quiet">
+        {w.markedPart} {workspace.keepsVersions() && w.currentIsKept}
+      </p>
       <Scroller class="scroll" label={choice.label}>
         <Preview text={choice.text} current={text} />
       </Scroller>

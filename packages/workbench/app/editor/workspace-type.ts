@@ -22,8 +22,10 @@ export interface Workspace {
   edit(file: string, text: string): void;
   /** Returns the earlier versions, newest first. */
   versionsOf(file: string): Promise<Version[]>;
-  /** Keeps the `current` text as a version, and replaces it. */
-  restore(file: string, text: string, current: string): void;
+  /** Returns false if there is no room for another version. */
+  keepsVersions(): boolean;
+  /** Keeps the `current` text as a version, and replaces it. `stage` is the name of the file's stage. */
+  restore(file: string, text: string, current: string, stage: string): void;
   isSaved(stage: EditorStage): boolean;
   saveAndGrade(stage: EditorStage): Promise<void>;
   menuItems(open: OpenFile): MenuItem[];

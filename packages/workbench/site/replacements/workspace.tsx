@@ -3,10 +3,11 @@ import { useSignal } from '@preact/signals';
 import { basename, dirname } from 'pathe';
 import { createRef, type RefObject } from 'preact';
 import type { MenuItem, Workspace } from '../../app/editor/workspace-type.ts';
+import { words } from '../../app/messages/words.ts';
 import { gradeNow } from '../../app/pages/grade/grades.ts';
 import { texts } from '../texts.ts';
 import { filesOf } from '../work/files.ts';
-import { keepVersion, readVersions, remove, store, unsaved } from '../work/storage.ts';
+import { hasUnsaved, keepVersion, readVersions, remove, store } from '../work/storage.ts';
 import { downloadAll, uploadFiles } from '../work/transfer.ts';
 
 const picker: RefObject<HTMLInputElement | null> = createRef();
@@ -20,9 +21,12 @@ export const workspace: Workspace = {
   isReadOnly: () => false,
   edit: (file, text) => store({ [file]: text }),
   versionsOf: async (file) => readVersions(file),
-  restore(file, text, current) {
+  keepsVersions: () => !hasUnsaved.value,
+  restore(file, text, current, stage) {
     keepVersion(file, current);
     store({ [file]: text });
+    // Without a new grade, the page would keep the results of the replaced text.
+    void gradeNow(stage);
   },
   isSaved: () => true,
   saveAndGrade: ({ name }) => gradeNow(name),
@@ -35,17 +39,19 @@ export const workspace: Workspace = {
     if (file !== stage.file) items.push([w.remove, () => confirm(w.askRemove(basename(file))) && remove(file)]);
     return items;
   },
-  Status: () => texts.value.saved,
+  Status: () => (hasUnsaved.value ? <strong>{words.value.editor.notSaved}</strong> : texts.value.saved),
   Notices({ stages, stage }) {
     const notice = useSignal('');
     async function upload(input: HTMLInputElement): Promise<void> {
+      const before = JSON.stringify(filesOf(stage));
       notice.value = await uploadFiles([...(input.files ?? [])], stages, dirname(stage.file));
       input.value = '';
+      if (JSON.stringify(filesOf(stage)) !== before) await gradeNow(stage.name);
     }
     return (
       <>
         <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => upload(currentTarget)} />
-        {Object.keys(unsaved.value).length > 0 && (
+        {hasUnsaved.value && (
           <p class="notice bad" role="alert">
             {texts.value.notSaved}
           </p>

@@ -2,7 +2,7 @@
  * Stores the learner's files and progress in `localStorage`. Each file has its own key, so that two tabs can edit different
  * files. Later versions of the site must keep these keys.
  */
-import { type Signal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { addVersion, isWorthKeeping, type Version } from '../../server/editor/versions.ts';
 import { type Entries, withEditTimes } from './edit-times.ts';
 
@@ -10,7 +10,9 @@ const prefix = 'raft-weekend:';
 const versionsPrefix = 'raft-weekend-versions:';
 
 /** The entries that the browser refused to store. */
-export const unsaved: Signal<Entries> = signal({});
+const unsaved: Signal<Entries> = signal({});
+
+export const hasUnsaved: ReadonlySignal<boolean> = computed(() => Object.keys(unsaved.value).length > 0);
 
 /** All entries by their paths, including the unsaved ones. */
 export const stored: Signal<Entries> = signal(readAll());
@@ -84,5 +86,5 @@ addEventListener('storage', refresh);
 // A page in the browser's back-forward cache receives no storage events.
 addEventListener('pageshow', refresh);
 addEventListener('beforeunload', (event) => {
-  if (Object.keys(unsaved.peek()).length > 0) event.preventDefault();
+  if (hasUnsaved.peek()) event.preventDefault();
 });

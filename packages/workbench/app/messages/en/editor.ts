@@ -13,8 +13,8 @@ export const editor = {
   changedLine: (line: number, text: string) => `line ${line}: ${text}`,
   removedAt: (line: number) => `text removed at line ${line}`,
   restore: 'Restore this version',
-  currentIsKept:
-    'The marked part differs from your current text. Your current text becomes an earlier version, so you can return to it.',
+  markedPart: 'The marked part differs from your current text.',
+  currentIsKept: 'Your current text becomes an earlier version, so you can return to it.',
   loading: 'Loading the editor …',
   notLoaded: 'The editor did not load. Check your connection and reload the page.',
   saved: 'Saved.',
