@@ -2,7 +2,7 @@
 import { election } from '@solutions/03-election/election.ts';
 import { logReplication } from '@solutions/04-log-replication/log-replication.ts';
 import { completeTranslation } from '@weekend/protocol/language';
-import type { Election, LogReplication } from '@weekend/raft';
+import type { Election, Replication } from '@weekend/raft';
 import { expect, test } from 'vitest';
 import { decode, Session } from '../../../run/index.ts';
 import { modulesBy } from '../../../run/testing.ts';
@@ -99,7 +99,7 @@ test('names the node that was cut off last, and an impossible action as such', (
 });
 
 test('names no majority if wrong code commits without one', () => {
-  const commitsAlone: LogReplication = {
+  const commitsAlone: Replication = {
     ...logReplication,
     sendEntries(state, peer, world) {
       state.commitIndex = state.log.length;
