@@ -2,7 +2,8 @@
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vite';
 
-const unusedCatalogue = /\/messages\/src\/(en|ja)\/(cluster\/|(class|hand-ins|gossip|doctor|help|experiments)\.ts$)/;
+const unusedCatalogue =
+  /\/messages\/src\/(en|ja)\/(cluster\/|(class|hand-ins|gossip|doctor|help|experiments|board|secrets|student-folder|watch|course|pages|site)\.ts$)/;
 
 /** Returns a plugin that empties these catalogues. The build fails if a module imports `t` and names one of their keys. */
 export function omitCommandTexts(): Plugin {
