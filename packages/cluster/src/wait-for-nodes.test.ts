@@ -16,3 +16,8 @@ test.each([0, 1, 2])('finds the whole error if the last dated line follows %i of
 test('ignores the error of an earlier start', async () => {
   expect(await read(dated('down failure=handler'), ...error, dated('up listen=x'))).toBe('');
 });
+
+test('returns only the error of the last failed start', async () => {
+  const last = ['Cannot load: second', '    at line 2'];
+  expect(await read(dated('down failure=handler'), ...error, 'Cannot load: first', ...last)).toBe(last.join('\n'));
+});

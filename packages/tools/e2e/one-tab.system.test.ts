@@ -237,11 +237,25 @@ describe('the weekend in one tab', { tags: ['browser'], timeout: 600_000 }, () =
     await page.locator('.spinner').waitFor({ state: 'detached' });
     await goTo('finish');
     await page.locator('.outdated-code button').click();
+    const notice = page.locator('.untested-code', { hasText: 'Your stage 04 has not passed its tests' });
+    expect(await notice.getByRole('link').getAttribute('href')).toBe('#/grade/log-replication');
     await click('Put the key');
     const main = page.locator('.finish .primary');
     await main.getByText('Grade stage 04').waitFor();
     expect(await main.count()).toBe(1);
     expect(await main.getAttribute('href')).toBe('#/grade/log-replication');
+
+    // The error is about the earlier version of the file.
+    const text = readFileSync(file, 'utf8');
+    writeFileSync(file, `${text}\nconst broken = (;`);
+    await page.getByRole('alert').waitFor({ state: 'detached' });
+    await page.locator('.outdated-code button').click();
+    await page.getByRole('alert').getByText('log-replication.ts').waitFor();
+    writeFileSync(file, text);
+    await page.getByRole('alert').waitFor({ state: 'detached' });
+    await page.locator('.outdated-code button').click();
+    await click('Put the key');
+    await main.getByText('Grade stage 04').waitFor();
 
     // Without a majority, the failure says nothing about the student's code.
     for (const node of ['n1', 'n2', 'n3']) weekend('cluster', 'kill', node);

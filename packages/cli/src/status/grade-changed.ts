@@ -3,6 +3,7 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { finishPostponedEnding } from '@weekend/workshop/workspace/finish-ending';
 import { setAsideDamagedProgress } from '@weekend/workshop/workspace/learner-store';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { describeReturn } from '@weekend/workshop/workspace/skip-note';
@@ -27,5 +28,6 @@ export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise
     const returnNote = describeReturn(stage, at);
     if (returnNote) notes.push(returnNote);
   }
+  await finishPostponedEnding(at);
   return notes;
 }

@@ -23,6 +23,7 @@ function watchCluster({
   const cluster = {
     config: { timeoutFactor, lineup: {} },
     groups: async (): ReturnType<RunningCluster['groups']> => [],
+    listChangedFiles: async (_ids): Promise<string[]> => [],
     logs: async (_id, write) => write(log),
   } as RunningCluster;
   let nodes: NodeObservation[] = [];

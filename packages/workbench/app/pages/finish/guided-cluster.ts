@@ -1,5 +1,6 @@
 /** What the guide needs of five nodes. Real processes and the simulation both provide it. */
 import { effect } from '@preact/signals';
+import type { FailedRun } from '@weekend/workshop/learner/endings';
 import type { FunctionComponent } from 'preact';
 import type { Survival } from '../../../server/http-types.ts';
 import type { Runtime } from '../cluster/start-options.tsx';
@@ -38,8 +39,8 @@ export interface GuidedCluster {
   describe(): string;
   /** Returns the stages for which the nodes do not run the student's file. */
   references(): readonly string[];
-  /** Returns the stage of a function that threw. */
-  thrownIn?(): string | undefined;
+  /** Returns what is known about a failure. */
+  describeFailure(): FailedRun;
   close(): void;
   Notices: FunctionComponent<NoticesProps>;
   Logs: FunctionComponent;
@@ -53,6 +54,8 @@ export interface NoticesProps {
   expectsOutage: boolean;
   /** Runs `restart`, which starts all nodes again, and then continues with the put. */
   onRestart(restart: () => Promise<unknown>): void;
+  /** Called when a file of the nodes has changed, so that an error about its earlier version disappears. */
+  onCodeChanged(): void;
 }
 
 export interface GuidedNode {
