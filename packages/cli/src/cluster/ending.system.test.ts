@@ -55,6 +55,18 @@ test(
   },
 );
 
+test('if a file that has passed crashes a node, the screen says how to find its stage', options, async () => {
+  const { file, type, weekend } = await startWithStore((text) => text);
+  await type('stop');
+  // The grader forbids `process.argv`, so only a real node gets the mistake.
+  const mistake = "kvStore.onElected = () => { throw new Error('my mistake'); }";
+  appendFileSync(file, `try { if (Reflect.get(globalThis, 'process').argv) ${mistake}; } catch {}\n`);
+  await weekend('grade', 'kv-store');
+  const advice = /my mistake.*Your files have passed.* --lineup STAGE=reference STAGE is one of: kv-store/;
+  expect(await type('up', 1)).toMatch(advice);
+  expect(await type('status', 1)).toMatch(advice);
+});
+
 test('a start names only the file of the function that is not written', options, async () => {
   const workspace = await startWorkspace();
   const lineup = 'election=reference,log-replication=mine,kv-store=mine';
