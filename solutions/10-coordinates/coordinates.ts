@@ -3,39 +3,35 @@
  *
  * All times are in seconds.
  */
-import { type Coordinate, type CoordinateState, type Coordinates, maxError, minHeight } from '@weekend/gossip';
-import type { Address } from '@weekend/protocol';
+import { type Coordinates, maxError, minHeight } from '@weekend/gossip';
 
 export const coordinates: Coordinates = {
   // step 1
   /** Returns the estimated round-trip time between two members. */
   distance(a, b) {
     // stub: estimate the round-trip time between two members
-    const raw = rawDistance(a, b);
-    const corrected = raw + a.adjustment + b.adjustment;
-    return corrected > 0 ? corrected : raw;
+    const difference = a.vector.map((x, i) => x - (b.vector[i] ?? 0));
+    const length = Math.hypot(...difference);
+    const plain = length + a.height + b.height;
+    const total = plain + a.adjustment + b.adjustment;
+    return total > 0 ? total : plain;
   },
 
   // step 2
   /** Returns `own` after a spring pushed it away from `other` by `force` seconds. A negative force pulls. */
   applyForce(own, force, other, choose) {
     // stub: move a coordinate away from another one, or towards it
-    const difference = own.vector.map((x, i) => x - (other.vector[i] as number));
+    const difference = own.vector.map((x, i) => x - (other.vector[i] ?? 0));
     const length = Math.hypot(...difference);
     // step 3
-    if (length < closest) {
+    if (length < 0.000001) {
       const axis = choose(own.vector.map((_, i) => i));
-      const direction = choose([-1, 1]);
-      return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + direction * force : x)) };
+      return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + force : x)) };
     }
+    const moved = { ...own, vector: own.vector.map((x, i) => x + (force * (difference[i] ?? 0)) / length) };
     // step 3
-    const height = own.height + (force * (own.height + other.height)) / length;
-    return {
-      ...own,
-      vector: own.vector.map((x, i) => x + (force * (difference[i] as number)) / length),
-      // step 3
-      height: Math.max(height, minHeight),
-    };
+    moved.height = Math.max(own.height + (force * (own.height + other.height)) / length, minHeight);
+    return moved;
   },
 
   // step 4
@@ -43,48 +39,35 @@ export const coordinates: Coordinates = {
   onRoundTrip(state, from, other, seconds, choose) {
     // stub: improve the coordinate of this member with a measured round trip
     // step 5
-    if (!isValid(other, state.own) || !(seconds >= 0 && seconds <= maxSeconds)) return;
-    // step 4 to 5 only: const time = Math.max(seconds, closest);
+    if (!Number.isFinite(seconds) || seconds < 0 || seconds > 10) return;
+    // step 5
+    if (other.vector.length !== state.own.vector.length) return;
+    // step 5
+    if (![...other.vector, other.height, other.error, other.adjustment].every((x) => Number.isFinite(x))) return;
     // step 6
-    const time = Math.max(filterLatency(state, from, seconds), closest);
-    const { own } = state;
-
-    const weight = own.error / Math.max(own.error + other.error, closest);
-    const estimate = coordinates.distance(own, other);
+    const times = [...(state.latencies[from] ?? []), seconds].slice(-3);
+    // step 6
+    state.latencies[from] = times;
+    // step 6
+    const sorted = [...times].sort((a, b) => a - b);
+    // step 4 only: const time = seconds;
+    // step 5 only: const time = Math.max(seconds, 0.000001);
+    // step 6
+    const time = Math.max(sorted[Math.floor(sorted.length / 2)] ?? seconds, 0.000001);
+    const estimate = coordinates.distance(state.own, other);
+    const errorSum = Math.max(state.own.error + other.error, 0.000001);
+    const weight = state.own.error / errorSum;
+    const force = 0.25 * weight * (time - estimate);
+    state.own = coordinates.applyForce(state.own, force, other, choose);
     const wrong = Math.abs(estimate - time) / time;
-    const error = wrong * caution * weight + own.error * (1 - caution * weight);
-    const moved = coordinates.applyForce(own, caution * weight * (time - estimate), other, choose);
-    state.own = { ...moved, error: Math.min(error, maxError) };
-
+    state.own.error = Math.min(state.own.error + 0.25 * weight * (wrong - state.own.error), maxError);
     // step 7
-    state.adjustmentSamples.push(time - rawDistance(state.own, other));
+    const plain = coordinates.distance({ ...state.own, adjustment: 0 }, { ...other, adjustment: 0 });
     // step 7
-    if (state.adjustmentSamples.length > adjustmentWindow) state.adjustmentSamples.shift();
+    state.adjustmentSamples = [...state.adjustmentSamples, time - plain].slice(-20);
     // step 7
     const sum = state.adjustmentSamples.reduce((total, sample) => total + sample, 0);
     // step 7
-    state.own.adjustment = sum / (2 * adjustmentWindow);
+    state.own.adjustment = sum / state.adjustmentSamples.length / 2;
   },
 };
-
-/** How far one measurement can change the position and the error: `cc` and `ce` in the paper. */
-const caution = 0.25;
-/** Below this distance, two positions are the same. */
-const closest = 1e-6;
-const maxSeconds = 10;
-const adjustmentWindow = 20;
-const latencyWindow = 3;
-
-const rawDistance = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number))) + a.height + b.height;
-
-/** Returns the median of the last three round-trip times, so that a single slow one changes nothing. */
-function filterLatency(state: CoordinateState, from: Address, seconds: number): number {
-  const latencies = [...(state.latencies[from] ?? []), seconds].slice(-latencyWindow);
-  state.latencies[from] = latencies;
-  return latencies.toSorted((a, b) => a - b)[Math.floor(latencies.length / 2)] as number;
-}
-
-/** Returns whether a received coordinate can be used. Its sender can be broken, or run other software. */
-const isValid = ({ vector, height, error, adjustment }: Coordinate, own: Coordinate): boolean =>
-  vector.length === own.vector.length && [...vector, height, error, adjustment].every(Number.isFinite);

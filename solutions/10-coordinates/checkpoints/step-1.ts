@@ -1,18 +1,17 @@
 /** A correct file after step 1. `npm run stubs` generates it. */
 
-import { type Coordinate, type CoordinateState, type Coordinates, maxError, minHeight } from '@weekend/gossip';
+import { type Coordinates, maxError, minHeight } from '@weekend/gossip';
 import { notWritten } from '@weekend/protocol';
 
 export const coordinates: Coordinates = {
   distance(a, b) {
-    const raw = rawDistance(a, b);
-    const corrected = raw + a.adjustment + b.adjustment;
-    return corrected > 0 ? corrected : raw;
+    const difference = a.vector.map((x, i) => x - (b.vector[i] ?? 0));
+    const length = Math.hypot(...difference);
+    const plain = length + a.height + b.height;
+    const total = plain + a.adjustment + b.adjustment;
+    return total > 0 ? total : plain;
   },
 
   applyForce: () => notWritten('applyForce – move a coordinate away from another one, or towards it'),
   onRoundTrip: () => notWritten('onRoundTrip – improve the coordinate of this member with a measured round trip'),
 };
-
-const rawDistance = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number))) + a.height + b.height;

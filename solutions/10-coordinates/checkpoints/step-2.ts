@@ -1,26 +1,23 @@
 /** A correct file after step 2. `npm run stubs` generates it. */
 
-import { type Coordinate, type CoordinateState, type Coordinates, maxError, minHeight } from '@weekend/gossip';
+import { type Coordinates, maxError, minHeight } from '@weekend/gossip';
 import { notWritten } from '@weekend/protocol';
 
 export const coordinates: Coordinates = {
   distance(a, b) {
-    const raw = rawDistance(a, b);
-    const corrected = raw + a.adjustment + b.adjustment;
-    return corrected > 0 ? corrected : raw;
+    const difference = a.vector.map((x, i) => x - (b.vector[i] ?? 0));
+    const length = Math.hypot(...difference);
+    const plain = length + a.height + b.height;
+    const total = plain + a.adjustment + b.adjustment;
+    return total > 0 ? total : plain;
   },
 
   applyForce(own, force, other, choose) {
-    const difference = own.vector.map((x, i) => x - (other.vector[i] as number));
+    const difference = own.vector.map((x, i) => x - (other.vector[i] ?? 0));
     const length = Math.hypot(...difference);
-    return {
-      ...own,
-      vector: own.vector.map((x, i) => x + (force * (difference[i] as number)) / length),
-    };
+    const moved = { ...own, vector: own.vector.map((x, i) => x + (force * (difference[i] ?? 0)) / length) };
+    return moved;
   },
 
   onRoundTrip: () => notWritten('onRoundTrip – improve the coordinate of this member with a measured round trip'),
 };
-
-const rawDistance = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number))) + a.height + b.height;

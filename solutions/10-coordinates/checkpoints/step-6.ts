@@ -1,58 +1,41 @@
 /** A correct file after step 6. `npm run stubs` generates it. */
-import { type Coordinate, type CoordinateState, type Coordinates, maxError, minHeight } from '@weekend/gossip';
-import type { Address } from '@weekend/protocol';
+import { type Coordinates, maxError, minHeight } from '@weekend/gossip';
 
 export const coordinates: Coordinates = {
   distance(a, b) {
-    const raw = rawDistance(a, b);
-    const corrected = raw + a.adjustment + b.adjustment;
-    return corrected > 0 ? corrected : raw;
+    const difference = a.vector.map((x, i) => x - (b.vector[i] ?? 0));
+    const length = Math.hypot(...difference);
+    const plain = length + a.height + b.height;
+    const total = plain + a.adjustment + b.adjustment;
+    return total > 0 ? total : plain;
   },
 
   applyForce(own, force, other, choose) {
-    const difference = own.vector.map((x, i) => x - (other.vector[i] as number));
+    const difference = own.vector.map((x, i) => x - (other.vector[i] ?? 0));
     const length = Math.hypot(...difference);
-    if (length < closest) {
+    if (length < 0.000001) {
       const axis = choose(own.vector.map((_, i) => i));
-      const direction = choose([-1, 1]);
-      return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + direction * force : x)) };
+      return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + force : x)) };
     }
-    const height = own.height + (force * (own.height + other.height)) / length;
-    return {
-      ...own,
-      vector: own.vector.map((x, i) => x + (force * (difference[i] as number)) / length),
-      height: Math.max(height, minHeight),
-    };
+    const moved = { ...own, vector: own.vector.map((x, i) => x + (force * (difference[i] ?? 0)) / length) };
+    moved.height = Math.max(own.height + (force * (own.height + other.height)) / length, minHeight);
+    return moved;
   },
 
   onRoundTrip(state, from, other, seconds, choose) {
-    if (!isValid(other, state.own) || !(seconds >= 0 && seconds <= maxSeconds)) return;
-    const time = Math.max(filterLatency(state, from, seconds), closest);
-    const { own } = state;
-
-    const weight = own.error / Math.max(own.error + other.error, closest);
-    const estimate = coordinates.distance(own, other);
+    if (!Number.isFinite(seconds) || seconds < 0 || seconds > 10) return;
+    if (other.vector.length !== state.own.vector.length) return;
+    if (![...other.vector, other.height, other.error, other.adjustment].every((x) => Number.isFinite(x))) return;
+    const times = [...(state.latencies[from] ?? []), seconds].slice(-3);
+    state.latencies[from] = times;
+    const sorted = [...times].sort((a, b) => a - b);
+    const time = Math.max(sorted[Math.floor(sorted.length / 2)] ?? seconds, 0.000001);
+    const estimate = coordinates.distance(state.own, other);
+    const errorSum = Math.max(state.own.error + other.error, 0.000001);
+    const weight = state.own.error / errorSum;
+    const force = 0.25 * weight * (time - estimate);
+    state.own = coordinates.applyForce(state.own, force, other, choose);
     const wrong = Math.abs(estimate - time) / time;
-    const error = wrong * caution * weight + own.error * (1 - caution * weight);
-    const moved = coordinates.applyForce(own, caution * weight * (time - estimate), other, choose);
-    state.own = { ...moved, error: Math.min(error, maxError) };
+    state.own.error = Math.min(state.own.error + 0.25 * weight * (wrong - state.own.error), maxError);
   },
 };
-
-const caution = 0.25;
-const closest = 1e-6;
-const maxSeconds = 10;
-
-const latencyWindow = 3;
-
-const rawDistance = (a: Coordinate, b: Coordinate): number =>
-  Math.hypot(...a.vector.map((x, i) => x - (b.vector[i] as number))) + a.height + b.height;
-
-function filterLatency(state: CoordinateState, from: Address, seconds: number): number {
-  const latencies = [...(state.latencies[from] ?? []), seconds].slice(-latencyWindow);
-  state.latencies[from] = latencies;
-  return latencies.toSorted((a, b) => a - b)[Math.floor(latencies.length / 2)] as number;
-}
-
-const isValid = ({ vector, height, error, adjustment }: Coordinate, own: Coordinate): boolean =>
-  vector.length === own.vector.length && [...vector, height, error, adjustment].every(Number.isFinite);

@@ -4,7 +4,7 @@ import { checkSameData, countRestoredSaves, type ExpectedSaves } from './check-r
 import { type Crash, formatCrash, minimumAfterCrash } from './crashes.ts';
 import type { LogStoreScenario } from './scenario.ts';
 import type { Session } from './session.ts';
-import type { StoreEvent } from './simulated-store.ts';
+import { durableEvents, type StoreEvent } from './simulated-store.ts';
 
 /**
  * Checks that the crash leaves all successful saves, only complete saves, and no gap. With `continues`, the log must also work
@@ -65,5 +65,13 @@ export function expectedSavesAt(tape: readonly StoreEvent[], moment: number): Ex
     // A save without changes may succeed at once, because it has no data that could be lost.
     if (each.kind === 'done' && !withoutChanges.has(each.save)) least = Math.max(least, each.save + 1);
   }
-  return { least, most };
+  return { least, most, wasSynced: !resolvedEarly(tape, least - 1) };
+}
+
+/** Returns whether a write was not durable when `save` resolved. Ignores a later write that can belong to a later save. */
+function resolvedEarly(tape: readonly StoreEvent[], save: number): boolean {
+  const done = tape.findIndex((each) => each.kind === 'done' && each.save === save);
+  const nextCall = tape.findIndex((each) => each.kind === 'called' && each.save > save);
+  const end = nextCall < 0 ? tape.length : Math.max(done, nextCall);
+  return done >= 0 && tape.slice(durableEvents(tape, done), end).some(({ kind }) => kind === 'operation');
 }

@@ -10,6 +10,8 @@ import type { DataTopic, Difference } from './texts/mistakes.en.ts';
 export interface ExpectedSaves {
   least: number;
   most: number;
+  /** Whether the last of the `least` saves resolved with nothing left to sync. Then its moment is not to blame for a loss. */
+  wasSynced: boolean;
 }
 
 export const isSameData = (a: unknown, b: unknown): boolean => findDifference(a, b, 'saved') === undefined;
@@ -32,11 +34,15 @@ export function checkSameData(
 const ownFields = (saved: unknown): Saved => Object.assign(Object.create(null), saved);
 
 /** Returns how many saves were restored. `states[n]` is the data after the first n saves. */
-export function countRestoredSaves(restored: Saved, states: readonly Saved[], { least, most }: ExpectedSaves): number {
+export function countRestoredSaves(
+  restored: Saved,
+  states: readonly Saved[],
+  { least, most, wasSynced }: ExpectedSaves,
+): number {
   const count = states.findLastIndex((state, saves) => saves <= most && isSameData(state, restored));
   if (count >= least) return count;
   if (count >= 0 || (least === most && least > 0))
-    throw failure('resolved-save-lost', { ...firstDifference(restored, states[least]), save: least });
+    throw failure('resolved-save-lost', { ...firstDifference(restored, states[least]), save: least, wasSynced });
   const possible = states.slice(least, most + 1).map((state, index) => ({ save: least + index, data: shown(state) }));
   throw failure('incomplete-saves', { restored: shown(restored), possible });
 }

@@ -5,7 +5,14 @@ import type { Mistake } from '../texts/texts.ts';
 import { event } from './check.ts';
 import type { TraceLine } from './trace.ts';
 
-type Values = { save?: number; topic?: string; path?: string; found?: string | null; overwritten?: string };
+type Values = {
+  save?: number;
+  topic?: string;
+  path?: string;
+  found?: string | null;
+  overwritten?: string;
+  wasSynced?: boolean;
+};
 
 export function reportedEvents(trace: readonly TraceLine[], mistake: Mistake | undefined): EventLine[] {
   const [id, values] = [mistake?.id ?? '', (mistake?.values ?? {}) as Values];
@@ -44,7 +51,7 @@ function withoutRoutine(lines: readonly TraceLine[], id: string, { save }: Value
 /** Lines are of the same kind if they use the same sentence. */
 const kindOf = (line: string): string => line.split(',')[0] ?? line;
 
-function findDeciding(lines: readonly TraceLine[], id: string, { save, overwritten }: Values): number {
+function findDeciding(lines: readonly TraceLine[], id: string, { save, overwritten, wasSynced }: Values): number {
   const kinds = lines.map(({ source }) => source?.kind ?? '');
   const lastResolved = kinds.lastIndexOf('done');
   if (id === 'unhandled-rejection') return -1;
@@ -53,7 +60,7 @@ function findDeciding(lines: readonly TraceLine[], id: string, { save, overwritt
   const overwrite = lines.findLastIndex(({ sentence }) => sentence?.includes('overwrites-key'));
   if (overwritten !== undefined) return overwrite;
   const isOverwritten = id === 'resolved-save-lost' && overwrite >= 0;
-  if (save !== undefined && !isOverwritten) {
+  if (save !== undefined && !isOverwritten && !wasSynced) {
     const results = [event('save-resolves', { save }), event('save-rejects', { save })];
     return lines.findLastIndex(({ sentence = '' }) => results.includes(sentence));
   }

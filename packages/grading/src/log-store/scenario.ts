@@ -44,6 +44,7 @@ export class LogStoreScenario {
     const calls = last?.session.store.tape.slice(0, last.until).filter(({ kind }) => kind === 'called') ?? [];
     const earlierSaves = (last?.session.earlierSaves ?? 0) + calls.length;
     const session = new Session(this.#stage, 'durable' in remains ? remains : { durable: remains }, earlierSaves, pick);
+    session.earlierStores = this.#processes.map((process) => process.session.store);
     this.#processes.push({ session, before });
     return session;
   }
@@ -83,9 +84,14 @@ export class LogStoreScenario {
   }
 
   report(failed?: CheckFailed): FailureReport {
+    // Step 1 has no syncs and no crashes yet, so its reports do not mention them.
+    const namesSyncs = this.#processes.some(
+      ({ session, before }) =>
+        before.some((cause) => cause !== event('restart')) || session.store.tape.some(({ kind }) => kind === 'synced'),
+    );
     const lines = this.#processes.flatMap(({ session, before, until }): TraceLine[] => [
       ...before.map((line) => ({ sentence: typeof line === 'string' ? line : line() })),
-      ...formatTape(session.store.tape.slice(0, until), session.earlierSaves, session.store.durable.keys()),
+      ...formatTape(session.store.tape.slice(0, until), session.earlierSaves, session.store.durable.keys(), namesSyncs),
     ]);
     const story = lines.flatMap(({ notation, sentence }) => notation ?? sentence ?? []);
     return {

@@ -23,6 +23,8 @@ export class Session {
   readonly saves: CallStatus<void>[] = [];
   /** The number of saves in earlier processes. Reports count on from there. */
   readonly earlierSaves: number;
+  /** The stores of the earlier processes. */
+  earlierStores: readonly SimulatedStore[] = [];
   readonly #stage: LogStore;
   readonly #pick: Pick;
   readonly #arguments = new ArgumentCopies();
@@ -46,7 +48,7 @@ export class Session {
   /** Opens the log and returns a copy of the saved data. Throws the mistake if `open` fails or never settles. */
   async open(): Promise<Saved> {
     const opened = await this.tryToOpen();
-    if (opened.kind === 'failed') throw openFailed(opened.error);
+    if (opened.kind === 'failed') throw openFailed(opened.error, this.#isIntact());
     return opened.value;
   }
 
@@ -192,6 +194,16 @@ export class Session {
     return this.states.at(-1) as Saved;
   }
 
+  /** Returns whether each value in the store is exactly as an earlier process wrote it. */
+  #isIntact(): boolean {
+    const events = this.earlierStores.flatMap(({ tape }) => tape);
+    const written = events.flatMap((each) =>
+      'operation' in each && each.operation.type === 'put' ? each.operation.value : [],
+    );
+    const isWritten = (value: string): boolean => written.includes(value);
+    return events.every(({ kind }) => kind !== 'failed') && [...this.store.contents.values()].every(isWritten);
+  }
+
   get #openLog(): OpenedLog {
     if (!this.#log) throw new Error('Cannot use a log that was not opened');
     return this.#log;
@@ -235,9 +247,9 @@ function checkLog(log: OpenedLog | undefined): OpenedLog {
   return log as OpenedLog;
 }
 
-function openFailed(error: unknown): Error {
+function openFailed(error: unknown, isIntact: boolean): Error {
   if (error instanceof Error && error.name === 'SyntaxError')
-    return failure('invalid-value-used', { error: `${error}` });
+    return failure(isIntact ? 'open-failed' : 'invalid-value-used', { error: `${error}` });
   return isOwnError(error) ? failure('open-failed', { error: error.message }) : new StageError(error);
 }
 

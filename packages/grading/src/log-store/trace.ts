@@ -13,7 +13,13 @@ export interface TraceLine {
 }
 
 /** `earlierSaves`: the number of saves in earlier processes. The numbers of saves continue after a restart. */
-export function formatTape(tape: readonly StoreEvent[], earlierSaves = 0, oldKeys: Iterable<string> = []): TraceLine[] {
+export function formatTape(
+  tape: readonly StoreEvent[],
+  earlierSaves = 0,
+  oldKeys: Iterable<string> = [],
+  namesSyncs = true,
+): TraceLine[] {
+  const unsynced = namesSyncs ? 'key-unsynced' : 'key-changed';
   const keys = new Set(oldKeys);
   return tape.map((source, at) => {
     if (source.kind !== 'operation') return { ...formatEvent(source, tape, at, earlierSaves), source };
@@ -25,7 +31,7 @@ export function formatTape(tape: readonly StoreEvent[], earlierSaves = 0, oldKey
     const text = operation.type === 'put' ? `put ${key} = ${asText(operation.value)}` : `del ${key}`;
     // Batch 0 contains the operations of an earlier process that were not durable.
     if (batch === 0) return { notation: `unsynced: ${text}` };
-    const sentence = event(isSyncedAtOnce(tape, at) ? 'key-synced' : 'key-unsynced', {
+    const sentence = event(isSyncedAtOnce(tape, at) ? 'key-synced' : unsynced, {
       action: event(action, { key }),
     });
     return { sentence, notation: `batch ${batch}: ${text}`, source };

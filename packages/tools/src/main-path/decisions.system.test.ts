@@ -16,7 +16,7 @@ return {
     waiting.push(encode(changes));
     if (waiting.length === 1) durable = durable.then(async () => { running = flush(); await running; running = undefined; });
     await (running ?? durable);`;
-const median = 'Math.floor(latencies.length / 2)';
+const median = 'Math.floor(sorted.length / 2)';
 
 const decisions: readonly WrongDecision[] = [
   [
@@ -31,9 +31,9 @@ const decisions: readonly WrongDecision[] = [
   ['log-store', 6, 'a key may be missing', ' || key !== keyOf(next)', ''],
   ['coordinates', 4, 'a short estimate pulls', '(time - estimate)', '(estimate - time)'],
   ['coordinates', 4, 'each force pushes', '(time - estimate)', 'Math.abs$&'],
-  ['coordinates', 4, 'the reliable member moves more', 'weight = own.error', 'weight = other.error'],
+  ['coordinates', 4, 'the reliable member moves more', 'weight = state.own.error', 'weight = other.error'],
   ['coordinates', 6, 'the shortest time counts', median, '0'],
-  ['coordinates', 6, 'the longest time counts', median, 'latencies.length - 1'],
+  ['coordinates', 6, 'the longest time counts', median, 'sorted.length - 1'],
   ['scheduling', 5, 'each used machine is a conflict', 'if (machine && ', '$&machine.tasks.length === 0 && '],
   ['scheduling', 5, 'a conflict rejects the rest', 'if (machine && ', '$&rejected.length === 0 && '],
   ['scheduling', 5, 'half of a job keeps running', /for \(.* of started\).*/, ''],
@@ -61,4 +61,11 @@ test('in log-store, each save may schedule a batch, because the `flush` of the t
   const finished = replace(readFileSync(checkpointFile(stage, 7), 'utf8'), /function flush.*/, start);
   const file = submission(replace(finished, 'if (waiting.length === 1) ', ''), 'log-store.ts');
   expect((await gradeSubmission({ stage, file, lines: false })).points.earned).toBe(100);
+});
+
+test.for([1, 3, 4, 6])('in coordinates, the solution of step %i has the lines that the task gives', (step) => {
+  const stage = findStage('coordinates', 'test');
+  const sample = /```ts\n(.*?)\n```/s.exec(readTask(stage, 'en').steps[step - 1]?.markdown ?? '')?.[1];
+  const solution = readFileSync(checkpointFile(stage, step), 'utf8').replaceAll(/^ +/gm, '');
+  expect(solution).toContain(sample);
 });

@@ -50,7 +50,7 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
   ping: ['{from} が {to} に ping {sequence} を送信', 'ping {sequence}'],
   ack: ['{from} が {to} に ping {sequence} の ack を送信', 'ack {sequence}'],
   'indirect-ping': [
-    '{from} が {to} に、ping {sequence} の代理で {target} への ping を依頼',
+    '{from} が {to} に {target} への ping を依頼（シーケンス番号 {sequence}）',
     '{target} への ping を依頼',
   ],
   gossip: ['{from} が {to} にゴシップを送信', 'ゴシップ'],
@@ -62,13 +62,13 @@ export const messages: Record<keyof typeof en.messages, readonly [sentence: stri
 };
 
 export const phrases: Record<keyof typeof en.phrases, string> = {
-  'last-entry': '最後のエントリはターム {term} の {index}',
+  'last-entry': 'lastLogIndex {index}、lastLogTerm {term}',
   'empty-log': 'ログは空',
   'sender-has-no-log': '候補者のログは空',
   'entry-term': 'エントリのターム {terms}',
   'entry-terms': '各エントリのターム [{terms}]',
-  'after-entry': '直前はターム {term} のエントリ {index}',
-  'snapshot-end': 'ターム {term} のエントリ {index} まで',
+  'after-entry': 'prevLogIndex {index}、prevLogTerm {term}',
+  'snapshot-end': 'スナップショットはターム {term} のエントリ {index} まで',
   session: 'セッション {session}、リクエスト {seq}',
   round: 'ラウンド {round}',
   'known-members': '依頼のバージョンは {version}',
@@ -76,7 +76,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   clock: 'ベクトルクロック {clock}',
   backup: 'バックアップ {backup}',
   member: '{member} はインカーネーション {incarnation} で {status}',
-  'user-event': '時刻 {time} のイベント {name} {payload}',
+  'user-event': '時刻 {time} のイベント {name}、ペイロード {payload}',
   'more-items': 'ほか {count} 件',
   follower: 'ターム {term} のフォロワー',
   candidate: 'ターム {term} の候補者',
@@ -97,7 +97,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   'has-snapshot': 'スナップショットはエントリ {index} まで',
   'has-empty-log': 'ログは空',
   'has-no-later-entries': 'スナップショットの後のエントリはなし',
-  'has-log': 'ログは {terms}',
+  'has-log': 'ログのタームは {terms}',
   'has-long-log': 'ログの最後はターム {term} のエントリ {last}',
   'has-value': '{name} = {value}',
   'has-fields': '`{fields}`',

@@ -46,8 +46,8 @@ export const en = {
       rule: 'Vivaldi, Figure 3: the size of a move depends on both errors',
       hints: [
         'Compare the estimate with the measured time. Must the two members move apart, or closer together? How large is the force, and which sign does it have?',
-        'The weight is your error divided by the sum of both errors. It scales both your move and the change of your error, so you change little if your error is much smaller than the other member’s error.',
-        'Before you move, calculate the estimate, and the weight `state.own.error / errorSum`. Store the result of `applyForce` for the force `0.25 * weight * (time - estimate)`. Add `0.25 * weight * (Math.abs(estimate - time) / time - state.own.error)` to `state.own.error`, and limit it to `maxError`.',
+        'A positive force pushes your member away from the other one, and the move must bring the estimate closer to the time. A member with a high error must move further than a reliable one, and its error must change faster.',
+        'Before you move, calculate the estimate, and the weight `state.own.error / errorSum`. Set `state.own` to the result of `applyForce` for the force `0.25 * weight * (time - estimate)`. Then add `0.25 * weight * (Math.abs(estimate - time) / time - state.own.error)` to `state.own.error`, and limit it to `maxError`.',
       ],
     },
     'invalid-data': {
@@ -61,11 +61,11 @@ export const en = {
     },
     'latency-filter': {
       title: 'A member ignores a single slow ping, but follows a changed route',
-      rule: 'Serf: the median of the last three times of each member',
+      rule: 'Step 6: a member chooses one of the last three times of each other member',
       hints: [
         'The last times are 50, 50 and 2,000 ms. Which of them do you believe? And if they are 50, 200 and 200 ms?',
-        'One slow ping among three raises the mean, but the median, the middle time after sorting, is still one of the normal times. Each member has its own path, so do not mix the times of different members.',
-        'Keep the last three valid times of each member in `state.latencies`, in the order of their arrival. Sort a copy as numbers, and use the middle one as the time.',
+        'One unusual ping can be the longest or the shortest of three times, but two similar times describe the route. Your choice must also work while the list has only one or two times.',
+        'After the checks of step 5, add the three lines of step 6. Take the middle time, the median: `sorted[Math.floor(sorted.length / 2)] ?? seconds`. Raise it to at least 0.000001, and use it as `time` in all later lines.',
       ],
     },
     adjustment: {
@@ -73,8 +73,8 @@ export const en = {
       rule: 'Serf: the adjustment is half of the mean of the last 20 samples',
       hints: [
         'Some paths make a detour, which no position can explain. What is the difference between the measured time and the distance of the coordinates?',
-        'Both members add their adjustment to the distance. Which part of the difference belongs to each of them?',
-        'After the move, append the time minus the distance without adjustments to `state.adjustmentSamples`, and keep the last 20. Set the adjustment to half of their mean.',
+        'A sample is the part of `time` that positions and heights do not explain. Both members add their adjustment to the distance, so each one corrects half of the mean.',
+        'After the move, calculate the new distance with the heights, but without the adjustments. Append `time` minus this distance to `state.adjustmentSamples`, and keep the last 20. Set `state.own.adjustment` to half of their mean.',
       ],
     },
     'cloud-regions': {
@@ -82,7 +82,7 @@ export const en = {
       rule: 'Vivaldi: the estimates fit the measured times',
       hints: [
         'This test repeats `onRoundTrip` many times. Print your estimate for one pair after each ping. Does it approach the measured time, jump, or stay the same?',
-        'If a move is too large, each ping undoes the fit to all other members. Two numbers in the task keep the moves small.',
+        'If the moves are too large, each ping undoes the fit to the other members. If they are too small, the members do not reach their places in time.',
         'Multiply the force by both 0.25 and the weight. Store the new position and the new error in `state.own` after each round trip.',
       ],
     },

@@ -4,8 +4,10 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 import { both, type Call, type Fields, type PositionCause, type Results, type WrongStep } from './values.ts';
 
 const positionHints: Record<PositionCause, string> = {
-  unknown: 'Print the difference of the positions and its length. Do you use all eight axes?',
-  opposite: 'Your move has the right length, but the opposite direction. Which position do you subtract from which?',
+  unknown:
+    'Print the difference of the positions, its length, and the move on each axis. Compare them with the worked case of step 2.',
+  opposite:
+    'Your move has the right length, but the opposite direction. Print the difference, `force` and the move, and compare their signs with the worked case of step 2.',
   'not-a-unit': 'The force is the length of the move. What is the length of your direction vector?',
 };
 
@@ -18,27 +20,28 @@ const called = ({ name, amount, coordinates: [own, other] }: Call): string =>
     : `\`own\` is at position ${own.position}, and \`other\` is at ${other.position}.${otherAxes(own, other)} The test called \`${name}\` with a ${name === 'applyForce' ? 'force' : 'time'} of ${amount}.`;
 
 const measured = ({ coordinates: [own, other], estimate, time }: WrongStep): string =>
-  `Member n1 has the error ${own.error} and pings n2, which has the error ${other.error}. The estimate is ${estimate}, and the filtered time of the ping is ${time}.`;
+  `Member n1 has the error ${own.error} and pings n2, which has the error ${other.error}. The estimate is ${estimate}, and the time is ${time}.`;
 
 export const mistakes = {
   'argument-changed': (v: Call) => ({
     found: `${called(v)} Your code changed a coordinate that it got as an argument.`,
     expected: 'the arguments stay unchanged, because the caller still uses them.',
-    hint: 'Which line assigns to an argument or to its `vector`? Copy it first.',
+    hint: 'Which line changes a coordinate that you received, or its `vector`? An assignment makes no copy, and `{ ...own }` still shares the `vector` with `own`.',
     suspect: v.name,
   }),
   'not-a-coordinate': (v: Call & Values<'field' | 'value'>) => ({
     found: `${called(v)} The errors of the two members were ${both(v, 'error').join(' and ')}. In the new coordinate, \`${v.field}\` is ${v.value}.`,
     expected: 'the new coordinate has eight dimensions, and all of its numbers are finite.',
-    hint: 'Dividing by 0 gives NaN or Infinity. Which of your divisors is 0 for these values?',
+    hint: /NaN|Infinity/.test(v.value)
+      ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0 gives NaN or Infinity. Calculating with `undefined`, such as a missing item of an array, gives NaN.'
+      : 'Print the new coordinate, and compare its fields with those of the old one. A function without `return` gives `undefined`.',
     suspect: v.name,
   }),
   'wrong-distance': (v: Call & Results & Values<'gap'> & { isNegative: boolean }) => ({
     found: `${called(v)} The heights are ${both(v, 'height').join(' and ')}. The adjustments are ${both(v, 'adjustment').join(' and ')}. Your code returned ${v.result}.`,
     expected: `${v.expected}. The positions are ${v.gap} apart in a straight line. Add both heights${v.isNegative ? '. Leave out the adjustments, because the sum with them would not be above 0' : ' and both adjustments to this'}.`,
-    hint: v.isNegative
-      ? 'What does your code return if the sum is 0 or negative?'
-      : 'Print the three parts: the straight line, the heights and the adjustments. Which one differs?',
+    hint: `Print the straight line, the heights, the adjustments and their total, and compare them with the numbers above. What does your code return if the total is ${v.isNegative ? '0 or negative' : 'above 0'}?`,
+    hintsOf: 'distance',
   }),
   'wrong-position': (v: Call & Results & { cause: PositionCause }) => ({
     found: `${called(v)} Your code returned the position ${v.result}.`,
@@ -60,58 +63,64 @@ export const mistakes = {
   'not-pushed-apart': ({ force, moved }: Values<'force' | 'moved'>) => ({
     found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` to move \`own\` by ${force}. Your code moved it by ${moved}.`,
     expected: `\`own\` moves by ${force} in a random direction. Otherwise members that start at the same position never separate.`,
-    hint: 'What does your code do if the positions are equal? Build a direction of length 1 with `choose`.',
+    hint: 'Print the old and the new vector. If the positions are equal, exactly one number must change, by `force`.',
   }),
   'too-few-directions': ({ pushes, axes }: Values<never, 'pushes' | 'axes'>) => ({
     found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` ${pushes} times. Your random moves used only ${axes} of the 8 axes.`,
     expected: 'the random moves use all 8 axes. Otherwise the members never spread over all dimensions of the map.',
-    hint: 'Which options do you pass to `choose`? Can the result lead to each of the axes?',
+    hint: 'Print the options that you pass to `choose`, and the axis that moves. Can it be each index of the vector?',
   }),
   'wrong-height': (v: Call & Results & Values<'gap' | 'formula'>) => ({
     found: `\`own\` and \`other\` are ${v.gap} apart. Their heights are ${both(v, 'height').join(' and ')}. The test called \`applyForce\` with a force of ${v.amount}. Your code returned the height ${v.result}.`,
     expected: v.formula.endsWith(`= ${v.expected}`)
       ? `${v.expected}. The formula of the task gives ${v.formula}.`
       : `${v.expected}. A height is never below \`minHeight\` (0.01 ms).${v.formula && ` The formula alone gives too little: ${v.formula}.`}`,
-    hint: 'Compare your code with the formula for the height. Do you apply `minHeight` afterwards?',
+    hint: v.formula
+      ? 'Print each number of your formula for the height, and the height that you return. Compare them with the numbers above.'
+      : 'The positions are equal here, so the height of `own` must stay. Which line changes it?',
   }),
   'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({
     found: `${measured(v)} n2 is at ${v.coordinates[1].position}. \`onRoundTrip\` moved n1 from ${v.own} to ${v.result}.`,
-    expected: `n1 moves to ${v.expected}. The weight is ${v.weight}. So the force is 0.25 × weight × (${v.time} − ${v.estimate}) = ${v.force}.`,
-    hint: 'Print your estimate, weight and force, and compare them with the numbers above. Do you store the whole result of `applyForce`?',
+    expected:
+      v.force === '0 ms'
+        ? `n1 stays at ${v.expected}.`
+        : `n1 moves ${v.force.startsWith('-') ? 'towards' : 'away from'} n2, to ${v.expected}.`,
+    hint: 'Print `estimate`, the weight, the force, and `state.own` after the move. Do they fit the worked case of step 4, and your answers to its cases A to C?',
     suspect: 'onRoundTrip',
   }),
   'wrong-error': (v: WrongStep & Values<'unlimited'>) => ({
     found: `${measured(v)} After \`onRoundTrip\`, the error of n1 is ${v.result}.`,
     expected: `the error is ${v.expected}. The weight is ${v.weight}. With this weight, the formula for the new error gives ${v.unlimited}${v.unlimited === v.expected ? '' : ', but the error is limited to `maxError`'}.`,
-    hint: 'Does your code store the new error in `state.own.error` after the move, and limit it to `maxError`? Use the same `time` as for the force.',
+    hint: 'Print `wrong`, the weight, and `state.own.error` at the end of `onRoundTrip`. Compare them with items 2 and 3 of step 4, which use the same `estimate` and `time` as the force.',
     suspect: 'onRoundTrip',
+    hintsOf: 'confidence',
   }),
   'invalid-stored': ({ field, value }: Values<'field' | 'value'>) => ({
     found: `The test called \`onRoundTrip\` with an invalid measurement: \`${field}\` was ${value}. Your code changed \`state\`.`,
     expected: `\`onRoundTrip\` ignores the measurement and leaves \`state\` unchanged. ${field === 'seconds' ? 'A time must be from 0 to 10 seconds' : 'A coordinate must have 8 dimensions, and only finite numbers'}.`,
-    hint: `Do you check \`${field}\` before you store anything?`,
+    hint: `Print the result of your check of \`${field}\` for this value. Does \`onRoundTrip\` then return before its first change of \`state\`?`,
     suspect: 'onRoundTrip',
   }),
   'valid-ignored': ({ time }: Values<'time'>) => ({
     found: `A round trip of ${time} did not change the coordinate.`,
     expected: 'a move, because every time from 0 to 10 s is possible.',
-    hint: 'Does your check accept both limits themselves?',
+    hint: 'Print the result of each of your checks for this time. Both 0 and 10 are valid.',
   }),
   'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
-    found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. \`onRoundTrip\` then calculated its move with a time of ${result}.`,
-    expected: `\`onRoundTrip\` uses ${expected}, ${times.includes(',') ? `the median of these times${times.split(',').length > 3 ? '. The task lets you keep three or five times, and your earlier moves matched five' : ''}` : `the only time of ${name}. Times of other members do not count`}.`,
-    hint: `Print \`state.latencies.${name}\`: does it hold exactly these times, the oldest first? How do you find the middle one?`,
+    found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. The move that \`onRoundTrip\` then made matches a time of ${result}.`,
+    expected: `\`onRoundTrip\` uses ${expected}${times.includes(',') ? `. A member must ignore one unusual ping, but follow a route that has changed${times.split(',').length > 3 ? '. The task keeps three times, but your earlier moves matched the last five, so the test compares five' : ''}` : `, the only time of ${name}. Times of other members do not count`}.`,
+    hint: `Print \`state.latencies.${name}\`, \`sorted\`, and the time that your force uses. Is the stored list as above, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
     suspect: 'onRoundTrip',
   }),
   'too-many-times': ({ name, count }: { name: string; count: number }) => ({
     found: `\`state.latencies\` has ${count} times for ${name}.`,
-    expected: 'only the last three or five times.',
+    expected: 'only the last three times.',
     hint: 'Which line removes the oldest time from the stored list?',
   }),
   'wrong-adjustment': ({ count, sum, result, expected, padded }: Results & Values<'sum' | 'padded', 'count'>) => ({
-    found: `Each ping gives one sample: the measured time minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,
+    found: `Each ping gives one sample: the \`time\` of step 6, minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,
     expected: `${expected}, which is half of ${count === 1 ? 'this sample' : 'the mean of these samples'}.${padded ? ` ${padded} is also correct, if you take the mean of 20 samples and count the missing ones as 0.` : ''}`,
-    hint: 'Print `state.adjustmentSamples`, and compare it with the numbers above. Do you take half of the mean of the last 20 samples?',
+    hint: 'Print `state.adjustmentSamples` and their sum, and compare them with the numbers above. If they differ, check items 1 and 2 of step 7. Otherwise, check item 3.',
     suspect: 'onRoundTrip',
   }),
   'wrong-map': ({ rounds, error, largest }: Values<never, 'rounds' | 'error' | 'largest'>) => ({

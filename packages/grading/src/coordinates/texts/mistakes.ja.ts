@@ -4,8 +4,9 @@ import type { mistakes as en } from './mistakes.en.ts';
 import { both, type Call, type PositionCause, type WrongStep } from './values.ts';
 
 const positionHints: Record<PositionCause, string> = {
-  unknown: '位置の差とその長さを表示してください。8 本の軸をすべて使っていますか。',
-  opposite: '動く距離は合っていますが、向きが逆です。どちらの位置からどちらを引いていますか。',
+  unknown: '位置の差、その長さ、軸ごとの移動量を表示して、ステップ 2 の例題と比べてください。',
+  opposite:
+    '動く距離は合っていますが、向きが逆です。差、`force`、移動量を表示して、その符号をステップ 2 の例題と比べてください。',
   'not-a-unit': '力は、動く距離そのものです。方向ベクトルの長さはいくつですか。',
 };
 
@@ -13,25 +14,25 @@ const called = ({ name, amount, coordinates: [own, other] }: Call): string =>
   `テストは、位置 ${own.position} のメンバーと位置 ${other.position} の相手について、${amount && `${name === 'applyForce' ? '力' : '時間'} ${amount} で `}\`${name}\` を呼びました。`;
 
 const measured = ({ coordinates: [own, other], estimate, time }: WrongStep): string =>
-  `誤差 ${own.error} のメンバー n1 が、位置 ${other.position}、誤差 ${other.error} の n2 に ping を送ります。推定は ${estimate}、フィルター後の時間は ${time} です。`;
+  `誤差 ${own.error} のメンバー n1 が、位置 ${other.position}、誤差 ${other.error} の n2 に ping を送ります。推定は ${estimate}、時間は ${time} です。`;
 
 export const mistakes: MistakesTranslation<typeof en> = {
   'argument-changed': (v) => ({
     found: `${called(v)}コードは、引数の座標を書き換えました。`,
     expected: '引数は呼び出し側がまだ使うので、変えません。',
-    hint: '引数やその `vector` に代入しているのはどの行ですか。先にコピーしてください。',
+    hint: '受け取った座標やその `vector` を変更しているのは、どの行ですか。代入ではコピーは作られません。`{ ...own }` も、`vector` は `own` と共有したままです。',
   }),
   'not-a-coordinate': (v) => ({
     found: `${called(v)}2 つの誤差は ${both(v, 'error').join(' と ')} でした。新しい座標の \`${v.field}\` は ${v.value} です。`,
     expected: '新しい座標は 8 次元で、値はすべて有限の数です。',
-    hint: '0 で割ると NaN や Infinity になります。この値で 0 になる除数はどれですか。',
+    hint: /NaN|Infinity/.test(v.value)
+      ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。0 で割ると NaN や Infinity になります。配列にない要素など、`undefined` を使った計算も NaN になります。'
+      : '新しい座標を表示して、そのフィールドを元の座標と比べてください。`return` のない関数は `undefined` を返します。',
   }),
   'wrong-distance': (v) => ({
     found: `${called(v)}高さは ${both(v, 'height').join(' と ')}、補正値は ${both(v, 'adjustment').join(' と ')} です。戻り値は ${v.result} でした。`,
     expected: `${v.expected} を返します。位置の間の直線距離 ${v.gap} に、両方の高さ${v.isNegative ? 'を足します。補正値は、足すと合計が 0 以下になるので足しません' : 'と補正値を足します'}。`,
-    hint: v.isNegative
-      ? '合計が 0 以下のとき、何を返していますか。'
-      : '直線距離、高さ、補正値の 3 つを表示してください。違うのはどれですか。',
+    hint: `直線距離、高さ、補正値とその合計を表示して、上の値と比べてください。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
   }),
   'wrong-position': (v) => ({
     found: `${called(v)}返された位置は ${v.result} でした。`,
@@ -51,54 +52,59 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'not-pushed-apart': ({ force, moved }) => ({
     found: `\`own\` と \`other\` は同じ位置にいます。テストは、\`own\` を ${force} 動かす力で \`applyForce\` を呼びました。動いたのは ${moved} でした。`,
     expected: `ランダムな方向に ${force} 動きます。そうしないと、同じ位置のメンバーが離れません。`,
-    hint: '位置が同じとき、コードは何をしますか。`choose` で長さ 1 の方向を作ってください。',
+    hint: '元のベクトルと新しいベクトルを表示してください。位置が同じときは、1 つの数だけが `force` だけ変わります。',
   }),
   'too-few-directions': ({ pushes, axes }) => ({
     found: `\`own\` と \`other\` は同じ位置にいます。テストは \`applyForce\` を ${pushes} 回呼びました。ランダムな移動に使われた軸は、8 本のうち ${axes} 本だけでした。`,
     expected: '8 本の軸をすべて使います。そうしないと、メンバーが地図のすべての次元に広がりません。',
-    hint: '`choose` にどんな選択肢を渡していますか。どの軸も選ばれますか。',
+    hint: '`choose` に渡す選択肢と、動いた軸を表示してください。ベクトルのどのインデックスも選ばれることがありますか。',
   }),
   'wrong-height': (v) => ({
     found: `\`own\` と \`other\` は ${v.gap} 離れていて、高さは ${both(v, 'height').join(' と ')} です。テストは力 ${v.amount} で \`applyForce\` を呼びました。返された高さは ${v.result} でした。`,
     expected: v.formula.endsWith(`= ${v.expected}`)
       ? `${v.expected} です。課題の式では ${v.formula} です。`
       : `${v.expected} です。高さは \`minHeight\`（0.01 ms）より低くしません。${v.formula && `式だけでは ${v.formula} となり、低すぎます。`}`,
-    hint: 'コードを高さの式と比べてください。その後で `minHeight` を適用していますか。',
+    hint: v.formula
+      ? '高さの式に使う数と、返す高さを表示して、上の値と比べてください。'
+      : 'ここでは位置が同じなので、`own` の高さは変えません。変えているのはどの行ですか。',
   }),
   'wrong-move': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` は n1 を ${v.own} から ${v.result} に動かしました。`,
-    expected: `${v.expected} に動きます。重みは ${v.weight} なので、力は 0.25 × 重み × (${v.time} − ${v.estimate}) = ${v.force} です。`,
-    hint: '推定、重み、力を表示して、上の値と比べてください。`applyForce` の結果をすべて保存していますか。',
+    expected:
+      v.force === '0 ms'
+        ? `n1 は ${v.expected} にとどまります。`
+        : `n1 は n2 ${v.force.startsWith('-') ? 'に近づいて' : 'から離れて'}、${v.expected} に動きます。`,
+    hint: '`estimate`、重み、力と、動いた後の `state.own` を表示してください。ステップ 4 の例題や、A から C へのあなたの答えと合っていますか。',
   }),
   'wrong-error': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` の後、n1 の誤差は ${v.result} です。`,
     expected: `誤差は ${v.expected} です。重みは ${v.weight} で、誤差の式の結果は ${v.unlimited} です。上限は \`maxError\` です。`,
-    hint: '動いた後で、新しい誤差を `maxError` 以下にして `state.own.error` に保存していますか。`time` は、力の計算と同じ値を使います。',
+    hint: '`wrong`、重み、`onRoundTrip` の最後の `state.own.error` を表示して、ステップ 4 の手順 2 と 3 と比べてください。`estimate` と `time` は、力の計算と同じ値を使います。',
   }),
   'invalid-stored': ({ field, value }) => ({
     found: `テストは、\`${field}\` が ${value} の不正な測定で \`onRoundTrip\` を呼びました。コードは \`state\` を変えました。`,
     expected: `この測定は無視して、\`state\` を変えません。${field === 'seconds' ? '時間は 0 から 10 秒までです' : '座標は 8 次元で、値はすべて有限の数です'}。`,
-    hint: `何かを保存する前に、\`${field}\` を確かめていますか。`,
+    hint: `この値について、\`${field}\` の検査の結果を表示してください。その後、\`onRoundTrip\` は \`state\` を変える前に戻っていますか。`,
   }),
   'valid-ignored': ({ time }) => ({
     found: `${time} の往復で、座標が変わりませんでした。`,
     expected: '0 から 10 秒までの時間はありえるので、座標が動きます。',
-    hint: '範囲の両端の値も受け入れていますか。',
+    hint: 'この時間について、それぞれの検査の結果を表示してください。0 も 10 も有効です。',
   }),
   'wrong-median': ({ name, times, result, expected }) => ({
-    found: `メンバー ${name} への最近の ping は、順に ${times} でした。\`onRoundTrip\` は、時間を ${result} として移動を計算しました。`,
-    expected: `${name} の時間だけの中央値である ${expected} を使います。${times.split(',').length > 3 ? 'これまでの移動は 5 回分の中央値と一致したので、5 回分で比べます。' : ''}`,
-    hint: `\`state.latencies.${name}\` に、これらの時間だけが古い順に入っていますか。中央の値をどう求めていますか。`,
+    found: `メンバー ${name} への最近の ping は、順に ${times} でした。その後の \`onRoundTrip\` の移動は、時間 ${result} に相当します。`,
+    expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、これまでの移動は最後の 5 回分と一致したので、5 回分で比べます。' : ''}`,
+    hint: `\`state.latencies.${name}\`、\`sorted\`、力の計算に使う時間を表示してください。保存したリストは、上と同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
   }),
   'too-many-times': ({ name, count }) => ({
     found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,
-    expected: '最後の 3 個か 5 個だけを残します。',
+    expected: '最後の 3 個だけを残します。',
     hint: '保存したリストから最も古い時間を取り除くのは、どの行ですか。',
   }),
   'wrong-adjustment': ({ count, sum, result, expected, padded }) => ({
-    found: `ping ごとに、測った時間から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
+    found: `ping ごとに、ステップ 6 の \`time\` から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
     expected: `サンプルの平均の半分、${expected} です。${padded ? `20 個に足りない分を 0 と数えるなら、${padded} も正しい値です。` : ''}`,
-    hint: '`state.adjustmentSamples` を表示して、上の値と比べてください。最後の 20 個の平均の半分にしていますか。',
+    hint: '`state.adjustmentSamples` とその合計を表示して、上の値と比べてください。違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
   }),
   'wrong-map': ({ rounds, error, largest }) => ({
     found: `クラウドの 20 のリージョンのメンバーが、それぞれ ${rounds} 回 ping を送りました。推定を実際の往復時間と比べると、半数が ${error}% 以上ずれていました。`,

@@ -12,7 +12,7 @@ export const en = {
       hints: [
         'The store contains texts, sorted by their keys. Which key does each save get, so that `open` can read the saves in order?',
         'Each save becomes one record with the next number as its key. The saved data is the result of all records, applied in order.',
-        'Encode each save before the first `await`, and give it its own key. In `open`, begin with a new object, apply the decoded values in the order of their keys, and continue with the key after the last one.',
+        'Before the first `await` of `save`, call `encode`, take the next key, and increase your counter. In `open`, begin with a new object, and apply each decoded value to it. Continue with the key after the last one.',
       ],
     },
     'list-tails': {
@@ -20,8 +20,8 @@ export const en = {
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver 3 and 4',
       hints: [
         'The change `{ from: 2, items: [entry] }` describes the whole list from position 2 on. Which old items stay?',
-        'Print the keys and values that `open` reads. Are they in the order of the saves, and is a removed field still there?',
-        'Give all keys the same length, and store each change with the `encode` of step 1. In `open`, read each value with `decode`, and pass the result to `applyChanges`.',
+        'Each save needs its own key, also if it begins before the previous one has ended. The keys must sort in the order of the saves, and a record must also name the fields that its save removes.',
+        'Give all keys the same length. Before the first `await` of `save`, take the next key, increase your counter, and call the `encode` of step 1. In `open`, read each change with `decode`, and pass it to `applyChanges`.',
       ],
     },
     durable: {
@@ -37,9 +37,9 @@ export const en = {
       title: 'Saves take effect in the order of their calls',
       rule: 'Step 2: saves keep their order',
       hints: [
-        'The store can finish two running batches in any order. How many batches does your code run at the same time?',
-        'A caller can call `save` three times without waiting. The order is safe if each call takes its place at once, and only one batch runs at a time.',
-        'Turn the changes into text and fix their place in the order before the first `await` of `save`. Start each write after the previous one has ended.',
+        'The store can finish two running batches in any order. What decides the order in which `open` applies their saves?',
+        'A caller can call `save` three times without waiting. `open` reads the records in the order of their keys, so each call must take its place at once.',
+        'Encode the changes, and give them their place before the first `await` of `save`: the next key, or from step 3 on the end of `waiting`.',
       ],
     },
     'group-commit': {
@@ -47,8 +47,8 @@ export const en = {
       rule: 'Step 3: waiting saves share a sync; Raft dissertation §10.2.2',
       hints: [
         'More saves arrive while the disk is busy. Which event can all of them wait for?',
-        'One sync is enough for any number of saves. Which part of your code starts it, and with which saves?',
-        'Add each save to `waiting`. Only the first save in this list schedules a batch, with `durable = durable.then(flush)`. After that, every save waits for `durable`.',
+        'All saves that wait during a batch belong in the next record, one per line. None of them is durable before the batch of that record has ended.',
+        'Add each save to `waiting`. If it is the first one there, schedule a batch with `durable = durable.then(flush)`. After that, every save waits for `durable`. In `flush`, take the next key for each record. In `open`, decode each line of a record.',
       ],
     },
     close: {
@@ -64,9 +64,9 @@ export const en = {
       title: 'After a crash, a save exists completely or not at all',
       rule: 'Step 5: `open` restores a whole save or none of it',
       hints: [
-        'A crash can keep the first operation of a batch and lose the second. How does `open` notice that one is missing?',
-        'How many operations does your code need for one save? What would be different with a single one?',
-        'Put all fields of a save into one value, and write it with a single `put`.',
+        'This test tears no record, but a crash can lose the last writes. Does `open` apply each record that is left?',
+        'A save survives as a whole if it is in one record, and `open` accepts that record. Print the stored checksum, and the one that you compare it with. For a complete record, they must be equal.',
+        'Keep each save in one record, and run one batch at a time. When you write and when you read, calculate the checksum from the same text, and pad it to eight digits. Decode only the text after these digits.',
       ],
     },
     'torn-tail': {
@@ -74,7 +74,7 @@ export const en = {
       rule: 'Step 5: `open` ignores a torn record',
       hints: [
         'After a crash, the last value can be cut off. Or it has the right length, but its end is filled with null characters (`\\0`). What can you store with each value to recognize both cases?',
-        'Calculate `checksum` for a text, and for its first half. How can `open` compare these numbers?',
+        'The stored checksum of a torn record differs from the checksum of its text. Such a record counts as never written, but all records before it stay valid.',
         'Store a checksum with each value. In `open`, ignore the last value if its checksum is wrong, and give its key to the next record.',
       ],
     },
@@ -84,7 +84,7 @@ export const en = {
       hints: [
         'A crash can only tear the last write. How does `open` notice that a damaged or missing value was not the last one?',
         'The keys are consecutive numbers, so a gap shows a missing record. A damaged record that another one follows was already durable.',
-        'Check all values before `open` changes the store. If a key is missing, or if another value follows a damaged one, throw an `Error` with a sentence that describes the damage.',
+        'Read all records before `open` changes the store, and do not catch a failed read. If a key is not the next number, or if any record follows a bad one, throw an `Error` with a sentence that describes the damage. Still ignore a bad last record.',
       ],
     },
     'disk-full': {

@@ -18,6 +18,7 @@ export const events = {
   'writes-key': 'writes the key "{key}"',
   'overwrites-key': 'overwrites the key "{key}"',
   'deletes-key': 'deletes the key "{key}"',
+  'key-changed': 'Your code {action}',
   'key-synced': 'Your code {action} with a sync',
   'key-unsynced': 'Your code {action}. This change is not synced yet',
   'sync-ends': 'A sync ends. All writes so far are durable',

@@ -21,6 +21,7 @@ export const events: EventsTranslation<typeof en> = {
   'writes-key': 'キー「{key}」を書き込みます',
   'overwrites-key': 'キー「{key}」を上書きします',
   'deletes-key': 'キー「{key}」を削除します',
+  'key-changed': 'あなたのコードが{action}',
   'key-synced': 'あなたのコードが sync 付きで{action}',
   'key-unsynced': 'あなたのコードが{action}。この変更はまだ sync されていません',
   'sync-ends': 'sync が終わります。ここまでの書き込みはすべて永続化されました',

@@ -1,6 +1,8 @@
 /** The messages about mistakes in stage 06, in English. They count saves from 1, as the list of events does. */
 import type { MistakeTexts } from '../../texts/texts.ts';
 
+const printRecords = 'Print each key and value that `save` writes, and each change that `open` applies.';
+
 /** What a scenario did before `open` returned wrong data. */
 const topics = {
   empty: {
@@ -10,59 +12,59 @@ const topics = {
   },
   values: {
     situation: 'The test saved data and restarted the process.',
-    hint: 'Does `save` write this change to the store exactly as it is? Does `open` read it back unchanged?',
+    hint: 'Where is this change lost or altered?',
   },
   lists: {
     situation: 'The test saved changes to a list and restarted the process.',
-    hint: 'A change `{ from, items }` replaces all items from index `from` to the end. Does your code remove the old ones?',
+    hint: 'A change `{ from, items }` replaces all items from index `from` to the end. Does each change reach `applyChanges` once, in the order of the saves?',
   },
   many: {
     situation: 'The test made many saves and restarted the process.',
-    hint: 'The store sorts keys as texts, so 10 comes before 9. Does `open` read all your keys in the order of the saves?',
+    hint: 'Does `open` apply every save, in order? The store sorts keys as texts, so 10 comes before 9.',
   },
   restarts: {
     situation: 'The test saved data and restarted the process, several times.',
-    hint: 'Which key does the first save after a restart get? Is that key still free?',
+    hint: 'Does the first save after a restart get the next free key, and does `open` apply every save?',
   },
   recovered: {
     situation: 'After a crash or a disk error, the test opened the log and saved once more. Then the power failed.',
-    hint: 'What did the first failure leave in the store? Which key does the next save get, and does `open` read that key?',
+    hint: 'What did the first failure leave in the store? Which key does the next save get, and does `open` apply that record?',
   },
   order: {
     situation:
       'The test called `save` without waiting for the disk. When all saves had resolved, the process restarted.',
     reason: 'because saves take effect in the order of their calls',
-    hint: 'Does your code write every save? Does it fix their order before its first `await`?',
+    hint: 'Does `open` apply every save once, in the order of the calls?',
   },
   closed: {
     situation: 'The test closed the log and restarted the process.',
     reason: 'because the log stores every save before `close`, and no save after it',
-    hint: 'Does your code write every save that was called before `close`, and no later one?',
+    hint: 'Does `open` apply every save that was called before `close`, and no later one?',
   },
   copy: {
     situation:
       'The test called `save`, and changed the passed data right after the call. Later, the process restarted.',
     reason: 'because `save` must store the data as it was during the call',
-    hint: 'Does `save` copy or encode its argument at once, before it waits for anything?',
+    hint: 'Is each save there, as it was during its call? The caller can change its object as soon as `save` waits.',
   },
   reused: {
     situation: 'The test saved an object, changed it, and saved the same object again. Then the process restarted.',
-    hint: 'Does your code remember an object from an earlier save? Its content can be different at the next call.',
+    hint: 'Is each save there, as it was during its call? The same object can have another content at the next call.',
   },
   result: {
     situation: 'The test changed the object `log.saved`, and made more saves. Then the process restarted.',
     reason: 'because only `save` may change the stored data',
-    hint: 'Does your code still read `log.saved` after `open` has returned?',
+    hint: 'Does a value contain something from `log.saved`, which belongs to the caller?',
   },
   busy: {
     situation: 'The test called `save` while the store was still writing an earlier save. Then the process restarted.',
-    hint: 'What happens to a save that arrives during the `await` of a batch? Does a later batch write it?',
+    hint: 'Is a save that arrives during a batch written too, without overwriting another one?',
   },
   'two-logs': {
     situation:
       'Two logs were open at the same time, each on its own store. The test saved data in both, and opened one of them again.',
     reason: 'because each log contains exactly its own saves',
-    hint: 'Which of your variables is declared outside `open`? Both logs share such a variable.',
+    hint: 'Is each save in its own log, and does none overwrite another one? Both logs share a variable that is declared outside `open`.',
   },
 };
 
@@ -85,24 +87,24 @@ export const mistakes = {
   'wrong-result-of-open': ({ result }: { result: string }) => ({
     found: `\`open\` returned ${result}.`,
     expected: '`open` returns an object with `saved`, `save` and `close`.',
-    hint: 'Compare the object that `open` returns with the interface `OpenedLog` in `log-store.ts`.',
+    hint: 'Compare what `open` returns with the sample in step 1.',
   }),
   'no-plain-data': ({ path }: { path: string }) => ({
     found: `\`open\` returned a value that is not plain data. Look at \`${path}\`.`,
     expected: 'the data has only objects, arrays, strings, numbers, booleans and null.',
-    hint: 'Which kind of value is there: a `Map`, a `Set`, a date? The saved data contained only what JSON can represent.',
+    hint: 'Print the value at this place. Which line puts it there? The saves contained only what JSON can represent.',
   }),
   'open-failed': ({ error }: { error: string }) => ({
     found: `The store contained only data that your code had written. But \`open\` failed with the error "${error}".`,
     expected:
       '`open` succeeds. `open` must be able to read whatever your saves leave in the store, also after a crash or a full disk.',
-    hint: 'Find the key that causes this error in the events. Should `open` accept this key, or should `save` have written something else?',
+    hint: 'Print each key and value that `save` writes, and each one that `open` reads. At which record does `open` fail? Compare this record, and the ones before it, with what your code expects there.',
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
     found: `\`open\` used a value from the store that was not valid. This caused the error "${error}".`,
     expected:
       '`open` detects the invalid value before it uses the value. If this is the last write, `open` ignores it. Otherwise, `open` throws its own `Error`.',
-    hint: 'Does `open` compare each whole value with its `checksum` before it parses the value?',
+    hint: 'Print the value that causes this error. Does `open` compare its stored checksum with the `checksum` of its whole text? If they differ, does `open` still decode the text?',
   }),
   'open-hangs': () => ({
     found: 'The store had finished all its work, but `open` was still waiting.',
@@ -112,7 +114,7 @@ export const mistakes = {
   'save-failed': ({ save, error }: { save: number; error: string }) => ({
     found: `Save ${save} failed with the error "${error}". But the store had reported no error.`,
     expected: `save ${save} resolves.`,
-    hint: 'Search for this error in your code. Which save does your code refuse there, and why?',
+    hint: 'Which line throws this error, or passes it on? Print the values that this line and its condition use.',
   }),
   'argument-changed': () => ({
     found: '`save` changes the object that it receives as its argument.',
@@ -121,7 +123,7 @@ export const mistakes = {
   }),
   'save-hangs': ({ save, hasFailed }: { save: number; hasFailed?: boolean }) => ({
     found: `${hasFailed ? 'A call of `store.batch` failed' : 'The store had finished all its work'}. Save ${save} never resolved and never failed.`,
-    expected: `save ${save} ${hasFailed ? 'fails if its data cannot be written' : 'resolves as soon as its data is durable'}. Otherwise, its caller waits forever.`,
+    expected: `save ${save} ${hasFailed ? 'fails if its data cannot be written' : 'resolves when its batch has ended'}. Otherwise, its caller waits forever.`,
     hint: `Follow the promise that this \`save\` returned. Which line of your code ${hasFailed ? 'rejects' : 'resolves'} it?`,
   }),
   'endless-writes': ({ steps }: { steps: number }) => ({
@@ -144,22 +146,23 @@ export const mistakes = {
   'closed-too-early': ({ save }: { save: number }) => ({
     found: `Save ${save} was still running. But a call of \`close\` already resolved.`,
     expected: 'every call of `close` waits for all earlier saves, because the process may end right after `close`.',
-    hint: 'Does `close` also wait for saves whose write has not begun? Does a second call of `close` wait too?',
+    hint: 'Which promise does `close` wait for? Does it include the saves whose write has not begun? Does a second call of `close` wait too?',
   }),
   'save-dropped-by-close': () => ({
     found: 'Save 1 was running, and the test called `close`. Save 1 did not resolve.',
     expected: 'save 1 resolves, because it began before `close`.',
+    hint: 'Follow this save after the call of `close`. Which line stops it? Only a save that is called after `close` must fail.',
   }),
   'saved-after-close': ({ save }: { save: number }) => ({
     found: `The test called \`close\`, and then began save ${save}. This save did not fail.`,
     expected: `save ${save} fails, because the log accepts no saves after the call of \`close\`.`,
-    hint: 'Does `close` mark the log as closed before it waits? Does `save` check this before anything else?',
+    hint: 'Does `close` mark the log as closed before it waits? Does `save` check this before anything else, and throw an error?',
   }),
   'other-log-closed': () => ({
     found:
       'Two logs were open, each on its own store. The test closed the second log. After that, a save in the first log did not resolve.',
     expected: 'the save resolves, because the first log is still open.',
-    hint: topics['two-logs'].hint,
+    hint: 'Which line stops this save? Both logs share a variable that is declared outside `open`.',
   }),
 
   // Data that is found when the log is opened
@@ -171,7 +174,7 @@ export const mistakes = {
     return {
       found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)} \`open\` returned ${dataWith(values.path, values.found)}.`,
       expected: `${expectedData(values)}, ${reason}.`,
-      hint,
+      hint: values.topic === 'empty' ? hint : `${printRecords} ${hint}`,
       suspect: /^(order|busy|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',
     };
   },
@@ -179,19 +182,24 @@ export const mistakes = {
     found: `After a crash, \`open\` returned ${dataWith(path, expected)}. Then the power failed. The next \`open\` returned ${dataWith(path, found)}.`,
     expected:
       'both calls of `open` return the same data. `open` must make its data durable before it returns, because the node acts on this data.',
-    hint: 'A killed process can leave unsynced data. Does `open` always sync before it returns, and fail if this sync fails?',
+    hint: 'A killed process can leave unsynced data. Does `open` always wait for a sync before it returns, and fail if this sync fails?',
   }),
-  'resolved-save-lost': (values: Difference & { save: number }) => ({
+  'resolved-save-lost': (values: Difference & { save: number; wasSynced?: boolean }) => ({
     found: `Save ${values.save} resolved. Later, the process crashed and restarted. \`open\` returned ${dataWith(values.path, values.found)}.`,
     expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.`,
-    hint: 'Is all data of a save written and synced before the save resolves? Can a later write destroy this data?',
-    suspect: 'save',
+    ...(values.wasSynced
+      ? {
+          hint: `${printRecords} Is save ${values.save} still in the store after the crash? If so, why does \`open\` not return it?`,
+        }
+      : {
+          hint: 'A write was not synced yet when this save resolved. Which promise does the save wait for, and does it include the write and its sync?',
+          suspect: 'save',
+        }),
   }),
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
     found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. This data is not the result of complete saves.`,
     expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} (the data ${save === 0 ? 'before save 1' : `after save ${save}`})`).join(' or ')}. A crash may lose the newest saves, but never only a part of a save.`,
-    hint: 'A crash can keep some of your writes and lose the others. How does `open` notice that a part is missing?',
-    suspect: 'save',
+    hint: `${printRecords} Which save is missing, or only partly there? A crash can keep some of the writes that are not synced, and lose the others.`,
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
     found: `\`open\` returned the object \`log.saved\`. During a later save, your code changed \`${path}\` in this object.`,
@@ -222,7 +230,7 @@ export const mistakes = {
   'unclear-error': ({ error }: { error: string }) => ({
     found: `The test damaged durable data. \`open\` failed with the error "${error}".`,
     expected: '`open` throws an `Error` with a whole sentence that describes the damage.',
-    hint: 'Which record is damaged? What does a person need to know to find it?',
+    hint: 'Do you throw `new Error(…)`, and is its message a sentence that names the damaged record?',
   }),
   'damaged-store-changed': () => ({
     found: 'The test damaged durable data, and `open` correctly failed. But `open` also changed the store.',
@@ -243,7 +251,7 @@ export const mistakes = {
   'save-postponed': ({ save, later }: { save: number; later: number }) => ({
     found: `The test began save ${save}, and then ${later} more saves. The disk was working all this time. But save ${save} had still not resolved.`,
     expected: `save ${save} resolves as soon as its own data is synced. It must not wait for later saves.`,
-    hint: 'When does your code resolve a save: after its own sync, or when no other save is left?',
+    hint: 'Print when the batch of this save ends, and when the save resolves. What does it wait for in between?',
   }),
   'writes-too-much': ({ saves, size, length, written, most }: WriteCost) => ({
     found: `The log had ${length} entries. Then the test made ${saves} small saves, with ${size} characters in total. For these saves, your code wrote ${written} characters to the store.`,

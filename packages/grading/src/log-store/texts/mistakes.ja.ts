@@ -2,6 +2,8 @@
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { Difference, mistakes as en, SavePattern } from './mistakes.en.ts';
 
+const printRecords = '`save` が書くキーと値、`open` が適用する変更を、すべて表示してください。';
+
 const topics = {
   empty: {
     situation: 'ストアは空でした。',
@@ -10,58 +12,58 @@ const topics = {
   },
   values: {
     situation: 'テストはデータを保存し、プロセスを再起動しました。',
-    hint: '`save` はこの変更をそのままストアに書いていますか。`open` はそれを変えずに読んでいますか。',
+    hint: 'この変更は、どこで失われたり変わったりしていますか。',
   },
   lists: {
     situation: 'テストはリストの変更を保存し、プロセスを再起動しました。',
-    hint: '変更 `{ from, items }` は、インデックス `from` 以降の要素をすべて置き換えます。古い要素を削除していますか。',
+    hint: '変更 `{ from, items }` は、インデックス `from` 以降の要素をすべて置き換えます。どの変更も、save の順に 1 回ずつ `applyChanges` に渡っていますか。',
   },
   many: {
     situation: 'テストは何度も保存し、プロセスを再起動しました。',
-    hint: 'ストアはキーを文字列として並べるので、10 は 9 より前です。`open` はすべてのキーを save の順に読んでいますか。',
+    hint: '`open` は、すべての save を順に適用していますか。ストアはキーを文字列として並べるので、10 は 9 より前です。',
   },
   restarts: {
     situation: 'テストは、保存とプロセスの再起動を繰り返しました。',
-    hint: '再起動後の最初の save は、どのキーを使いますか。そのキーは空いていますか。',
+    hint: '再起動後の最初の save は、次の空いているキーを使っていますか。`open` は、すべての save を適用していますか。',
   },
   recovered: {
     situation: 'クラッシュやディスクのエラーの後、テストはログを開いてもう一度保存しました。その後、停電が起きました。',
-    hint: '最初の障害はストアに何を残しましたか。次の save はどのキーを使い、`open` はそのキーを読みますか。',
+    hint: '最初の障害はストアに何を残しましたか。次の save はどのキーを使い、`open` はそのレコードを適用しますか。',
   },
   order: {
     situation: 'テストはディスクを待たずに `save` を呼び出しました。すべて成功した後、プロセスが再起動しました。',
     reason: 'save は呼び出しの順に反映されるからです',
-    hint: 'すべての save を書いていますか。その順番を、最初の `await` より前に決めていますか。',
+    hint: '`open` は、すべての save を、呼び出しの順に 1 回ずつ適用していますか。',
   },
   closed: {
     situation: 'テストはログを閉じ、プロセスを再起動しました。',
     reason: '`close` より前の save だけがすべて保存されるからです',
-    hint: '`close` の前に呼び出された save はすべて書き、後の save は書かないようになっていますか。',
+    hint: '`open` は、`close` の前に呼び出された save だけを、すべて適用していますか。',
   },
   copy: {
     situation: 'テストは `save` を呼び出した直後に、渡したデータを変更しました。その後、プロセスが再起動しました。',
     reason: '`save` は呼び出された時点のデータを保存するからです',
-    hint: '`save` は、何かを待つ前に、引数をすぐにコピーまたは文字列化していますか。',
+    hint: 'どの save も、呼び出された時点の内容で残っていますか。`save` が何かを待つと、呼び出し元はオブジェクトを変更できます。',
   },
   reused: {
     situation:
       'テストはオブジェクトを保存し、変更してから、同じオブジェクトをもう一度保存しました。その後、プロセスが再起動しました。',
-    hint: '前の save のオブジェクトを覚えていませんか。次の呼び出しでは、内容が変わっていることがあります。',
+    hint: 'どの save も、呼び出された時点の内容で残っていますか。同じオブジェクトでも、次の呼び出しでは内容が変わっていることがあります。',
   },
   result: {
     situation: 'テストはオブジェクト `log.saved` を変更し、さらに保存しました。その後、プロセスが再起動しました。',
     reason: '保存されたデータを変えるのは `save` だけだからです',
-    hint: '`open` が返った後も、`log.saved` を読んでいませんか。',
+    hint: '呼び出し元のものである `log.saved` の内容が、値に入っていませんか。',
   },
   busy: {
     situation:
       'ストアが前の save を書き込んでいる間に、テストは `save` を呼びました。その後、プロセスを再起動しました。',
-    hint: 'バッチを `await` している間に届いた save は、どうなりますか。後のバッチがそれを書き込みますか。',
+    hint: 'バッチの途中で届いた save も、ほかの save を上書きせずに書かれていますか。',
   },
   'two-logs': {
     situation: '2 つのログが、別々のストアで同時に開いていました。テストは両方に保存し、片方を開き直しました。',
     reason: 'ログには、そのログへの save だけがすべて入るからです',
-    hint: '`open` の外で宣言している変数はどれですか。そのような変数は 2 つのログで共有されます。',
+    hint: 'どの save も、ほかの save を上書きせずに、自分のログに入っていますか。`open` の外で宣言した変数は、2 つのログで共有されます。',
   },
 };
 
@@ -79,22 +81,22 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-result-of-open': ({ result }) => ({
     found: `\`open\` が ${result} を返しました。`,
     expected: '`saved`、`save`、`close` を持つオブジェクトを返します。',
-    hint: '`open` が返すオブジェクトを、`log-store.ts` のインターフェース `OpenedLog` と比べてください。',
+    hint: '`open` が返すものを、ステップ 1 のコード例と比べてください。',
   }),
   'no-plain-data': ({ path }) => ({
     found: `\`open\` が返した値に、プレーンなデータではないものがあります。\`${path}\` を確認してください。`,
     expected: 'オブジェクト、配列、文字列、数値、真偽値、null だけを返します。',
-    hint: 'そこにあるのは `Map`、`Set`、日付のどれですか。保存したデータには、JSON で表せるものしかありませんでした。',
+    hint: 'この場所の値を表示してください。それを入れているのはどの行ですか。保存したデータには、JSON で表せるものしかありませんでした。',
   }),
   'open-failed': ({ error }) => ({
     found: `ストアには、あなたのコードが書いたデータしかありませんでした。しかし \`open\` はエラー「${error}」で失敗しました。`,
     expected: '`open` は成功します。クラッシュや容量不足の後でも、save がストアに残したものを読めなければなりません。',
-    hint: 'このエラーの原因のキーをイベントの中で探してください。`open` が受け入れるべきですか。それとも `save` が別のものを書くべきでしたか。',
+    hint: '`save` が書くキーと値と、`open` が読むキーと値を、すべて表示してください。`open` はどのレコードで失敗しますか。そのレコードとそれより前のレコードを、コードがそこで想定しているものと比べてください。',
   }),
   'invalid-value-used': ({ error }) => ({
     found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error}」が起きました。`,
     expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
-    hint: '`open` は、値を解析する前に、値の全体を `checksum` と比べていますか。',
+    hint: 'このエラーを起こす値を表示してください。`open` は、保存されたチェックサムを、本文全体の `checksum` と比べていますか。合わないときも、本文をデコードしていませんか。',
   }),
   'open-hangs': () => ({
     found: 'ストアの処理はすべて終わりましたが、`open` が完了しません。',
@@ -104,7 +106,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-failed': ({ save, error }) => ({
     found: `ストアはエラーを報告していませんが、save ${save} がエラー「${error}」で失敗しました。`,
     expected: 'save は成功します。',
-    hint: 'このエラーをコードの中から探してください。どんな save を、なぜ拒否していますか。',
+    hint: 'このエラーを投げている、または伝えているのはどの行ですか。その行と条件が使う値を表示してください。',
   }),
   'argument-changed': () => ({
     found: '`save` が、引数として受け取ったオブジェクトを書き換えています。',
@@ -113,7 +115,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'save-hangs': ({ save, hasFailed }) => ({
     found: `${hasFailed ? '`store.batch` の呼び出しが失敗しました' : 'ストアの処理はすべて終わりました'}。save ${save} は成功も失敗もしませんでした。`,
-    expected: `save ${save} は、${hasFailed ? 'データを書けなければ失敗します' : 'データが永続化されたら成功します'}。そうしないと、呼び出し元が待ち続けます。`,
+    expected: `save ${save} は、${hasFailed ? 'データを書けなければ失敗します' : 'そのバッチが終わったら成功します'}。そうしないと、呼び出し元が待ち続けます。`,
     hint: `この \`save\` が返したプロミスを追ってください。それを${hasFailed ? '失敗させる' : '解決する'}のは、コードのどの行ですか。`,
   }),
   'endless-writes': ({ steps }) => ({
@@ -136,22 +138,23 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'closed-too-early': ({ save }) => ({
     found: `save ${save} をまだ書き込んでいる間に、\`close\` が完了しました。`,
     expected: 'それまでの save をすべて待ちます。直後にプロセスが終了することがあるからです。',
-    hint: '`close` は、書き込みがまだ始まっていない save も待ちますか。2 回目の `close` も待ちますか。',
+    hint: '`close` はどのプロミスを待っていますか。書き込みがまだ始まっていない save も含まれますか。2 回目の `close` も待ちますか。',
   }),
   'save-dropped-by-close': () => ({
     found: 'save 1 を書き込んでいる間に `close` を呼び出すと、save 1 が成功しませんでした。',
     expected: 'save 1 は `close` より前に始まったので、成功します。',
+    hint: '`close` が呼ばれた後のこの save を追ってください。止めているのはどの行ですか。失敗させるのは、`close` の後に呼ばれた save だけです。',
   }),
   'saved-after-close': ({ save }) => ({
     found: `\`close\` の後に呼び出した save ${save} が失敗しませんでした。`,
     expected: 'ログは閉じているので、失敗します。',
-    hint: '`close` は、待つ前にログを閉じた状態にしていますか。`save` は、最初にそれを確認していますか。',
+    hint: '`close` は、待つ前にログを閉じた状態にしていますか。`save` は、最初にそれを確認して、エラーを投げていますか。',
   }),
   'other-log-closed': () => ({
     found:
       '2 つのログが別々のストアで開いていました。テストが 2 つ目のログを閉じると、1 つ目のログへの save が成功しませんでした。',
     expected: '1 つ目のログは開いたままなので、save は成功します。',
-    hint: topics['two-logs'].hint,
+    hint: 'この save を止めているのはどの行ですか。`open` の外で宣言した変数は、2 つのログで共有されます。',
   }),
 
   // Data that is found when the log is opened
@@ -163,24 +166,26 @@ export const mistakes: MistakesTranslation<typeof en> = {
     return {
       found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)}\`open\` は${dataWith(values.path, values.found)}を返しました。`,
       expected: `${expectedData(values)}${reason}。`,
-      hint,
+      hint: values.topic === 'empty' ? hint : `${printRecords}${hint}`,
     };
   },
   'opened-data-changed': ({ path, found, expected }) => ({
     found: `クラッシュの後、\`open\` は${dataWith(path, expected)}を返しました。その後に停電が起きました。次の \`open\` は${dataWith(path, found)}を返しました。`,
     expected:
       'どちらの `open` も同じデータを返します。ノードはそのデータに基づいて動くので、`open` は返る前にデータを永続化します。',
-    hint: '強制終了されたプロセスは、sync していないデータを残します。`open` は返る前に必ず sync し、その失敗時には失敗しますか。',
+    hint: '強制終了されたプロセスは、sync していないデータを残すことがあります。`open` は返る前に必ず sync を待ち、その sync が失敗したら失敗しますか。',
   }),
   'resolved-save-lost': (values) => ({
     found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。\`open\` は${dataWith(values.path, values.found)}を返しました。`,
     expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。`,
-    hint: 'save が成功する前に、そのデータをすべて書いて sync していますか。後の書き込みがそのデータを壊しませんか。',
+    hint: values.wasSynced
+      ? `${printRecords}クラッシュの後も、save ${values.save} はストアに残っていますか。残っているなら、\`open\` がそれを返さないのはなぜですか。`
+      : 'この save が成功したとき、まだ sync されていない書き込みがありました。save はどのプロミスを待っていますか。そこに、書き込みとその sync は含まれていますか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
     found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。これは、完全な save の結果ではありません。`,
     expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。クラッシュで最新の save が失われてもかまいませんが、save の一部だけが失われてはいけません。`,
-    hint: 'クラッシュでは、書き込みの一部だけが残ることがあります。一部が欠けていることを、`open` はどうやって見分けますか。',
+    hint: `${printRecords}欠けている save や、一部しかない save はどれですか。クラッシュでは、sync されていない書き込みの一部だけが残ることがあります。`,
   }),
   'returned-data-changed': ({ path }) => ({
     found: `\`open\` が呼び出し元に返した \`${path}\` を、後の save が変更しました。`,
@@ -210,7 +215,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'unclear-error': ({ error }) => ({
     found: `永続化されたデータが壊れていて、\`open\` がエラー「${error}」で失敗しました。`,
     expected: '何が問題かを 1 つの文で伝える `Error` を投げます。',
-    hint: '壊れているのはどのレコードですか。それを見つけるには、どんな情報が必要ですか。',
+    hint: '`new Error(…)` を投げていますか。そのメッセージは、壊れたレコードを示す文になっていますか。',
   }),
   'damaged-store-changed': () => ({
     found: '`open` は壊れたストアを拒否しましたが、ストアのデータも変更しました。',
@@ -226,7 +231,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-postponed': ({ save, later }) => ({
     found: `ディスクが動き続け、その間にさらに ${later} 回の save が呼び出されましたが、save ${save} はまだ完了していません。`,
     expected: 'データを永続化した sync の後で完了します。後から来た save は待ちません。',
-    hint: 'save をいつ解決していますか。その save の sync の後ですか、ほかの save がなくなったときですか。',
+    hint: 'この save のバッチが終わる時点と、save が成功する時点を表示してください。その間、何を待っていますか。',
   }),
   'writes-too-much': ({ saves, size, length, written, most }) => ({
     found: `${length} エントリのログに、合計 ${size} 文字の save を ${saves} 回行うと、ストアに ${written} 文字が書き込まれました。`,

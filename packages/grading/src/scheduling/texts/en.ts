@@ -8,7 +8,7 @@ export const en = {
   milestones: {
     'bin-packing': {
       title: 'A task starts only on a machine on which it fits, and a fuller machine has a better score',
-      rule: 'Borg §3.2; Nomad: the bin-packing score is (20 − 10^freeCpu − 10^freeMemory) / 18',
+      rule: 'Borg §3.2; Nomad: the bin-packing score is `(20 - 10 ** cpu - 10 ** memory) / 18`',
       hints: [
         'A task needs CPU and memory. Can free memory replace missing CPU?',
         'The formula uses the fractions of the machine’s total CPU and memory that are free after the task has started. A machine that is then half full scores 0.760.',
@@ -20,7 +20,7 @@ export const en = {
       rule: 'Step 2: the score is the mean of the parts that apply',
       hints: [
         'The final score is a mean. Which scores apply to this machine, and how many are there?',
-        'Anti-affinity applies only if a task of the same job already runs on the machine. Do you count the new task too?',
+        'Anti-affinity applies only if a task of the same job already runs on the machine. Affinity applies whenever the task has affinities, even if none of their labels matches.',
         'Begin with the score of step 1. If the job already runs on the machine, add the part `-(collisions + 1) / task.count`. If `task.affinities` is not empty, add a part: the sum of the matching weights, divided by the sum of all absolute weights. Return the mean of these parts.',
       ],
     },
@@ -39,16 +39,16 @@ export const en = {
       hints: [
         'Two tasks start in the same pass. When you place the second task, have you already subtracted what the first one uses?',
         'Each task must see the machines as the earlier tasks have left them. A task that fits nowhere waits, but does not block the tasks behind it.',
-        'Sort a copy of the queue from high to low priority. For each task, call `select`, and skip the task if it fits nowhere. Otherwise subtract its CPU and memory, and add it to `tasks`. In `finish`, undo this only if the task is on the machine.',
+        'Sort a copy of the queue from high to low priority. For each task, call `select`, and skip the task if it fits nowhere. Otherwise subtract its CPU and memory, add it to `tasks`, and add its placement to your result. In `finish`, undo this only if the task is on the machine.',
       ],
     },
     'optimistic-commit': {
-      title: 'A plan from an old snapshot is checked before it takes effect',
+      title: 'A plan from an old copy is checked before it takes effect',
       rule: 'Omega §3.4: check each placement against the machines as they are now',
       hints: [
         'The plan was made earlier. Which state of the machines decides now whether a task fits?',
-        'Two tasks of the same plan can need the same machine. Does the check of the second task include the resources of the first?',
-        'Reject a placement if its machine is missing or has no room. Start each other task before you check the next one, and return the rejected placements. After a rejection in the mode `all-or-nothing`, finish the tasks that you have started, and return the whole plan.',
+        'Each check must see the machines as the earlier tasks of the plan have left them. In the end, exactly the tasks that you do not return must be running.',
+        'Reject a placement if its machine is missing or has no room. Start each other task before you check the next one, and return the rejected placements. After a rejection in the mode `all-or-nothing`, call `finish` for the tasks that you have started, and return the whole plan.',
       ],
     },
     preemption: {
@@ -70,11 +70,11 @@ export const en = {
       ],
     },
     'late-binding': {
-      title: 'A worker requests its next task when it has a free slot',
+      title: 'A worker requests its next task when it has room for one',
       rule: 'Sparrow §3: late binding',
       hints: [
-        'A job reserves twice as many slots as it has tasks. What does the worker do when the job has no task left?',
-        'A reservation without a task is used up, and the worker tries the next one. It must stop at the first task, because a slot runs only one.',
+        'A job has twice as many reservations as tasks. What does the worker do when the job has no task left?',
+        'A reservation without a task is used up, and the worker tries the next one. It must stop at the first task, because it has room for only one.',
         'Remove one reservation at a time from the front, and ask its job for a task. Return at the first task, and leave the other reservations in the list.',
       ],
     },

@@ -6,7 +6,7 @@ import { clip, formatArray, formatParts, formatScores, quote } from './values.ts
 
 const resultTypes: Record<Values.ResultType, string> = {
   boolean: '`true` or `false`',
-  number: 'a number',
+  number: 'a finite number',
   machine: 'the id of a machine, or `undefined` if the task fits on no machine',
   placements: 'an array of placements, each with a `task` and the id of a `machine`',
   ids: 'an array with the ids of tasks, or `undefined`',
@@ -65,21 +65,21 @@ export const mistakes = {
   'wrong-type': ({ call, type, returned }: { call: string; type: Values.ResultType; returned: string }) => ({
     found: `\`${call}\` returned ${returned}.`,
     expected: `${resultTypes[type]}.`,
-    hint: 'Compare your result with its type in `packages/scheduling/src/stage.ts`. Does every path return one?',
+    hint: /^-?(NaN|Infinity)$/.test(returned)
+      ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
+      : 'Print your result before each `return`, and compare it with the description above. A path without `return` gives `undefined`.',
   }),
   'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
     expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
-    hint: 'Look for an assignment, or for `sort`, `shift` or `splice`. Also look in the functions that you call.',
+    hint: 'Look for an assignment, or for a method that changes an array, such as `sort`, `push` or `splice`. Also look in the functions that you call. A copy of an array still shares its items.',
   }),
   'wrong-fit': ({ free, needs, fits }: Values.Room & { fits: boolean }) => ({
     found: `A machine has ${size(free)} free. A task needs ${size(needs)}. \`fits\` returned ${fits}.`,
     expected: fits
       ? `false, because the machine has too little free ${needs.cpu > free.cpu ? 'CPU' : 'memory'}.`
       : 'true, because the task needs no more than what is free.',
-    hint: fits
-      ? 'Do you compare the task with both `freeCpu` and `freeMemory`?'
-      : 'What does your comparison return if both numbers are equal, or 0?',
+    hint: 'Print the numbers that you compare for the CPU and for the memory, and both results. The task fits if it needs at most what is free, of both.',
   }),
   'wrong-packing-score': ({
     total,
@@ -89,40 +89,37 @@ export const mistakes = {
     expected,
   }: Values.Room & Values.Scores & { total: Values.Size }) => ({
     found: `A machine has ${size(total)} in total. Of these, ${size(free)} are free. A task needs ${size(needs)}. \`score\` returned ${score.toFixed(3)}.`,
-    expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: freeCpu = ${free.cpu - needs.cpu}/${total.cpu} and freeMemory = ${free.memory - needs.memory}/${total.memory}.`,
+    expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: \`cpu\` = ${free.cpu - needs.cpu}/${total.cpu} and \`memory\` = ${free.memory - needs.memory}/${total.memory}.`,
     hint: 'Print your two fractions. If they are correct, compare your formula with the one in the task.',
   }),
   'wrong-score': (v: Values.WrongScore) => ({
     found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,
     expected: `${v.expected.toFixed(3)}, the mean of the parts that apply. ${formatParts(v, (name, part) => `${partNames[name]} is ${part}.`).join(' ')}`,
-    hint: 'Print each part of your score, and compare it with the parts above. Do you divide their sum by the number of parts that apply?',
+    hint: 'Print the parts that your score uses, and compare them with the parts above. If they agree, print their sum and the number that you divide it by.',
   }),
   'wrong-machine': (v: Values.WrongMachine) => ({
     found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
     expected: v.best ? `${v.best}. ${choice(v)}` : 'undefined, because no machine has room for the task.',
-    hint:
-      v.candidates.includes(v.chosen ?? '') || v.scores.some((score) => score <= 0)
-        ? 'Do you always keep the machine with the highest score? A score can be 0 or negative.'
-        : 'Do you skip the machines without room, and stop after `limit` machines with room?',
+    hint: v.best
+      ? 'Print the machines that you compare, their scores, and the one that you keep. Compare them with the report above. A score can be 0 or negative.'
+      : 'Print the result of `fits` for each machine. What does your code return if none is true?',
     suspect: 'select',
   }),
   'wrong-start': (v: Values.WrongStart) => ({
     found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
     expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
-    hint:
-      v.best && !v.chosen && v.queue.length > 1
-        ? 'In which order does your loop take the tasks? Does it continue after a task that does not fit?'
-        : 'Does each task get its own call of `select`, with all machines and the given `limit`? Do you update the machine after each start?',
+    hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report above?',
     suspect: 'schedule',
   }),
   'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
     found: `The result of \`${call}\` contains "${id}" twice, or "${id}" is not in the arguments.`,
     expected: 'the result uses only the given tasks and machines, and each task at most once.',
+    hint: 'Print your result. Which line adds this item, and where does its value come from?',
   }),
   'wrong-resources': (v: Values.Update<number> & { resource: string }) => ({
     found: `At first, \`${v.resource}\` of machine ${v.machine} was ${v.before}. ${update(v)} Afterwards, \`${v.resource}\` is ${v.after}.`,
     expected: `\`${v.resource}\` ${v.expected === v.before ? `stays ${v.before}, because no resources were taken or freed` : `is ${v.expected}, because ${list(v.tasks)} ${v.call === 'finish' ? `frees ${v.expected - v.before}` : `used up ${v.before - v.expected}`} ${v.resource === 'freeCpu' ? 'CPU' : 'GB'}`}.`,
-    hint: 'Do you update both `freeCpu` and `freeMemory`, once for each task that really starts or ends?',
+    hint: `Print \`${v.resource}\` of the machine that you received, before and after each change. It must fall once for each task that starts, and rise once for each task that is removed.`,
     suspect: v.call,
   }),
   'wrong-tasks': (v: Values.Update<Values.Ids>) => ({
@@ -130,8 +127,8 @@ export const mistakes = {
     expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? `each started task is added once, and ${v.rejected?.length ? 'a rejected task must not start' : 'no other task is added'}` : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
     hint:
       v.call === 'finish'
-        ? 'Do you remove the task with exactly this id, and no other task? What happens if no task has this id?'
-        : 'Do you add each started task to `tasks` once? Does a rejected task stay there?',
+        ? 'Print `machine.tasks` before and after `finish`. Only the task with exactly this id must be gone. If no task has it, nothing changes.'
+        : 'Print the `tasks` of the machine that you received, after each change. In the end, they must include each started task once, and no task that waits or is rejected.',
     suspect: v.call,
   }),
   'needless-conflict': (v: Values.Start & { mode: string }) => ({
@@ -149,7 +146,7 @@ export const mistakes = {
   'conflict-accepted': (v: Values.Start & { isMissing: boolean; mode?: string }) => ({
     found: `A plan${v.mode ? ` in the mode \`${v.mode}\`` : ''} puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
     expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
-    hint: 'Do you check the planned machine, after the earlier tasks of the plan have started? Do you return each placement that fails this check?',
+    hint: 'Print the free resources of the planned machine when you check this placement, and your result. Are they as above, and do you return the placement?',
     suspect: 'commit',
   }),
   'machine-added-or-removed': ({ machine }: { machine: string }) => ({
@@ -162,7 +159,7 @@ export const mistakes = {
       v.lower.length > 0
         ? `a list of tasks to evict. Evicting the lower-priority ${named('task', v.lower)} leaves ${size(v.left)} free, which is enough for t1.`
         : 'an empty list, because t1 already fits.',
-    hint: 'Before you return undefined, do you add up the free resources and those of all lower-priority tasks?',
+    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there, and compare them with the numbers above. An exact fit is enough.',
     suspect: 'preempt',
   }),
   'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
@@ -176,13 +173,13 @@ export const mistakes = {
     expected: v.isPossible
       ? '`preempt` evicts enough lower-priority tasks for t1 to fit.'
       : 'undefined, because t1 does not fit even if all lower-priority tasks are evicted.',
-    hint: 'Do you check both CPU and memory after the evictions? What do you return if one of them is not enough?',
+    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Compare them with the numbers above. Both must be enough.',
     suspect: 'preempt',
   }),
   'needless-eviction': (v: Values.Preemption & { task: string; others: Values.Ids; left: Values.Size }) => ({
     found: preemption(v),
     expected: `${v.task} keeps running. Evicting ${v.others.length > 0 ? 'only ' : ''}${list(v.others)} leaves ${size(v.left)} free, which is enough for t1.`,
-    hint: 'Do you count the resources that are already free? At the end, do you check for each evicted task whether it can stay?',
+    hint: `Which line chooses ${v.task}? Print the room that you count there, and compare it with the numbers above. Evicting a later task can make an earlier eviction needless.`,
     suspect: 'preempt',
   }),
   'evicts-the-wrong-task': (
@@ -198,13 +195,13 @@ export const mistakes = {
     expected: `${count(v.call === 'probe' ? 2 * v.tasks : v.tasks, 'different worker')} from the given list, ${v.call === 'probe' ? 'two' : 'one'} for each task.`,
     hint:
       v.unknown === undefined
-        ? 'How many workers does your code take? Do you remove duplicates before you count?'
-        : 'Do you return the number of each worker, or its position in the list?',
+        ? 'Print your list of workers after each line that builds it. Where does it get a worker twice, or the wrong length?'
+        : 'Which line adds this number? The result needs items of the given list, not their positions or queue lengths.',
   }),
   'long-queues': (v: Values.Workers & Record<'lengths' | 'shortest' | 'best', readonly number[]>) => ({
     found: `${workers(v)} The returned workers have the queue lengths ${list(v.lengths)}.`,
     expected: `${formatArray(v.best)}, because these workers have the shortest queues. Their queue lengths are ${list(v.shortest)}.`,
-    hint: 'Do you compare the queue lengths of all workers, as numbers? Does each length stay with its worker?',
+    hint: 'Print each worker with the queue length that you use for it, in the order in which you choose. Do the shortest of all queues come first?',
   }),
   'worker-never-probed': ({ worker }: { worker: number }) => ({
     found: `The test called \`probe\` 12 times. Each time, \`draws\` had the workers 0, 1 and 2, in varying order. \`probe\` never returned worker ${worker}.`,
@@ -221,8 +218,8 @@ export const mistakes = {
   }),
   'task-lost': ({ jobs, task, other }: { jobs: Values.Ids; task: string; other: string }) => ({
     found: `${reserved(jobs)} \`nextTask\` got task "${task}" from \`requestTask\`. In the same call, it also took task "${other}".`,
-    expected: `\`nextTask\` returns "${task}" and requests nothing more. A slot runs only one task, so "${other}" would be lost.`,
-    hint: 'Does your loop stop when `requestTask` returns a task?',
+    expected: `\`nextTask\` returns "${task}" and requests nothing more. The worker has room for only one task, so "${other}" would be lost.`,
+    hint: 'Print each call of `requestTask`. Each call can take a task from its job, so keep its result, and return the first task that you get.',
   }),
   'idle-slot': ({ jobs, job, isRemoved }: { jobs: Values.Ids; job: string; isRemoved: boolean }) => ({
     found: `${reserved(jobs)} Job "${job}" has a task left. \`nextTask\` ${isRemoved ? `removed an unused reservation of job "${job}", so the next call found no task` : `returned without calling \`requestTask\` for job "${job}"`}.`,
@@ -248,7 +245,7 @@ export const mistakes = {
     found: `${reserved(jobs)} Job "${job}" has ${count(jobs.filter((each) => each === job).length, 'reservation')}, but \`nextTask\` called \`requestTask\` for this job ${count(requests, 'time')}.`,
     expected:
       'one request for each reservation. `nextTask` removes a reservation when it uses it, even if the job has no task left.',
-    hint: 'Do you remove each used reservation from the array `reservations` itself?',
+    hint: 'Print `reservations` at each call of `requestTask`. Each call must use up one reservation, which you remove from this array itself.',
   }),
   'newer-reservation-first': ({ jobs, job, expected }: { jobs: Values.Ids; job: string; expected: string }) => ({
     found: `${reserved(jobs)} \`nextTask\` took a task of job "${job}".`,

@@ -6,7 +6,7 @@ import { clip, formatArray, formatParts, formatScores, quote } from './values.ts
 
 const resultTypes: Record<Values.ResultType, string> = {
   boolean: '`true` か `false` を返します',
-  number: '数値を返します',
+  number: '有限の数値を返します',
   machine: 'マシンの id を返します。空きのあるマシンがなければ `undefined` を返します',
   placements: '`task` と `machine`（マシンの id）を持つ配置の配列を返します',
   ids: 'タスクの id の配列か `undefined` を返します',
@@ -47,64 +47,61 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-type': ({ call, type, returned }) => ({
     found: `\`${call}\` は ${returned} を返しました。`,
     expected: `${resultTypes[type]}。`,
-    hint: '結果を `packages/scheduling/src/stage.ts` の型と比べてください。どの分岐でも値を返していますか。',
+    hint: /^-?(NaN|Infinity)$/.test(returned)
+      ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。空の合計など、0 で割ると NaN や Infinity になります。`undefined` を使った計算も NaN になります。'
+      : 'それぞれの `return` の前で結果を表示して、上の説明と比べてください。`return` のない分岐は `undefined` を返します。',
   }),
   'changed-argument': ({ call, argument }) => ({
     found: `\`${call}\` が引数 \`${argument}\` の中身を変更しました。`,
     expected: `\`${argument}\` は呼び出し元がまだ使うので、変更しません。`,
-    hint: '代入や、`sort`、`shift`、`splice` を探してください。呼び出している関数の中も見てください。',
+    hint: '代入や、`sort`、`push`、`splice` のように配列を変更するメソッドを探してください。呼び出している関数の中も見てください。配列をコピーしても、要素は共有されたままです。',
   }),
   'wrong-fit': ({ free, needs, fits }) => ({
     found: `マシンの空きは ${size(free)} です。タスクには ${size(needs)} が必要です。\`fits\` は ${fits} を返しました。`,
     expected: fits
       ? `${needs.cpu > free.cpu ? 'CPU ' : 'メモリー'}の空きが足りないので、false を返します。`
       : '必要な量は空きを超えないので、true を返します。',
-    hint: fits
-      ? 'タスクを `freeCpu` と `freeMemory` の両方と比べていますか。'
-      : '2 つの数が等しいときや 0 のとき、比較の結果はどうなりますか。',
+    hint: 'CPU とメモリーのそれぞれについて、比べている数とその結果を表示してください。どちらも必要な量が空き以下のとき、タスクは入ります。',
   }),
   'wrong-packing-score': ({ total, free, needs, score, expected }) => ({
     found: `マシン全体は ${size(total)} で、空きは ${size(free)} です。タスクには ${size(needs)} が必要です。\`score\` は ${score.toFixed(3)} を返しました。`,
-    expected: `${expected.toFixed(3)} を返します。式には、タスクが始まった後の空きの割合 freeCpu = ${free.cpu - needs.cpu}/${total.cpu} と freeMemory = ${free.memory - needs.memory}/${total.memory} を使います。`,
+    expected: `${expected.toFixed(3)} を返します。式には、タスクが始まった後の空きの割合 \`cpu\` = ${free.cpu - needs.cpu}/${total.cpu} と \`memory\` = ${free.memory - needs.memory}/${total.memory} を使います。`,
     hint: '2 つの割合を表示してください。正しければ、式を課題の式と比べてください。',
   }),
   'wrong-score': (v) => ({
     found: `新しいタスクのジョブにはタスクが ${v.count} 個あり、そのうち ${v.collisions} 個がマシンで動いています。${v.affinities.length > 0 ? affinities(v) : ''}\`score\` は ${v.score.toFixed(3)} を返しました。`,
     expected: `当てはまる部分の平均 ${v.expected.toFixed(3)} を返します。${formatParts(v, (name, part) => `${partNames[name]}は ${part} です。`).join('')}`,
-    hint: 'スコアの各部分を表示して、上の値と比べてください。合計を、当てはまる部分の数で割っていますか。',
+    hint: 'スコアに使っている各部分を表示して、上の値と比べてください。合っていれば、その合計と、割る数を表示してください。',
   }),
   'wrong-machine': (v) => ({
     found: `\`select\` はマシン ${list(v.machines)} と \`limit\` = ${v.limit} を受け取りました。タスクが入るマシンは ${list(v.withRoom)} です。\`select\` は ${v.chosen} を返しました。`,
     expected: v.best ? `${v.best} を返します。${choice(v)}` : '空きのあるマシンがないので、undefined を返します。',
-    hint:
-      v.candidates.includes(v.chosen ?? '') || v.scores.some((score) => score <= 0)
-        ? 'スコアが最も高いマシンを、いつも選んでいますか。スコアは 0 や負にもなります。'
-        : '空きのないマシンを飛ばし、空きのある `limit` 台で止めていますか。',
+    hint: v.best
+      ? '比べているマシン、そのスコア、残したマシンを表示して、上の説明と比べてください。スコアは 0 や負にもなります。'
+      : 'マシンごとに `fits` の結果を表示してください。どれも true でないとき、何を返していますか。',
   }),
   'wrong-start': (v) => ({
     found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` は ${v.task} を${v.chosen ? `マシン ${v.chosen} で始めました` : '始めませんでした'}。`,
     expected: `${v.task} は${v.best ? ` ${v.best} で始まります` : '待ちます'}。${v.best && v.chosen ? choice(v) : `優先度の高い順、同じならキューの順に始め、入らないタスクは飛ばします。${room(v)}`}`,
-    hint:
-      v.best && !v.chosen && v.queue.length > 1
-        ? 'ループはどの順番でタスクを取りますか。入らないタスクの後も続けますか。'
-        : 'タスクごとに、すべてのマシンと渡された `limit` で `select` を呼んでいますか。始めるたびにマシンを更新していますか。',
+    hint: 'ループのタスクごとに、`select` の引数と結果、自分の結果に加えるものを表示してください。順番、空き、選んだマシンのどれが、最初に上の説明と違いますか。',
   }),
   'unexpected-id': ({ call, id }) => ({
     found: `\`${call}\` の結果にある「${id}」は、重複しているか、引数にありません。`,
     expected: '渡されたタスクとマシンだけを使い、どのタスクも 1 回までにします。',
+    hint: '結果を表示してください。この要素を加えているのはどの行で、その値はどこから来ていますか。',
   }),
   'wrong-resources': (v) => ({
     found: `最初、マシン ${v.machine} の \`${v.resource}\` は ${v.before} でした。${update(v)}その後、\`${v.resource}\` は ${v.after} です。`,
     expected: `実際に始まったタスクと終わったタスクの分だけ変わるので、\`${v.resource}\` は ${v.expected} です。`,
-    hint: '実際に始まるか終わるタスクごとに 1 回、`freeCpu` と `freeMemory` の両方を更新していますか。',
+    hint: `受け取ったマシンの \`${v.resource}\` を、変更の前後で表示してください。タスクが始まるたびに 1 回減り、タスクを取り除くたびに 1 回増えなければなりません。`,
   }),
   'wrong-tasks': (v) => ({
     found: `最初、マシン ${v.machine} のタスクは ${list(v.before)} でした。${update(v)}その後、\`${v.machine}.tasks\` は ${list(v.after)} です。`,
     expected: `${v.call === 'finish' ? 'この id のタスクがあれば、それだけを取り除く' : v.rejected?.length ? '拒否したタスクは始めず、始まったタスクだけを加える' : '始まったタスクだけを加える'}ので、\`${v.machine}.tasks\` は ${list(v.expected)} です。`,
     hint:
       v.call === 'finish'
-        ? 'この id のタスクだけを取り除いていますか。そのタスクがマシンにないと、どうなりますか。'
-        : '始めたタスクを、`tasks` に 1 回ずつ加えていますか。拒否したタスクが残っていませんか。',
+        ? '`finish` の前後で `machine.tasks` を表示してください。なくなるのは、ちょうどこの id のタスクだけです。そのタスクがなければ、何も変わりません。'
+        : '受け取ったマシンの `tasks` を、変更のたびに表示してください。最後には、始まったタスクが 1 回ずつ入り、待つタスクや拒否したタスクは入っていない必要があります。',
   }),
   'needless-conflict': (v) => ({
     found: `\`${v.mode}\` の計画で、タスク ${v.task} を ${v.machine} に置きます。${room(v)}\`commit\` は ${v.task} を、拒否した配置として返しました。`,
@@ -119,7 +116,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'conflict-accepted': (v) => ({
     found: `${v.mode ? `\`${v.mode}\` の` : ''}計画では、タスク ${v.task} を ${v.machine} に置きます。${v.isMissing ? `マシン ${v.machine} は \`cell\` にありません。` : room(v)}\`commit\` は ${v.task} を、拒否した配置として返しませんでした。`,
     expected: `${v.task} は ${v.machine} で始められないので、拒否して、その配置を返します。`,
-    hint: '同じ計画の前のタスクを始めた後で、計画したマシンを確かめていますか。そこで入らない配置をすべて返していますか。',
+    hint: 'この配置を確かめる時点の、計画したマシンの空きと、あなたの結果を表示してください。空きは上の説明と同じですか。この配置を返していますか。',
   }),
   'machine-added-or-removed': ({ machine }) => ({
     found: `\`commit\` が、\`cell\` の ${machine} を追加または削除しました。`,
@@ -131,7 +128,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       v.lower.length > 0
         ? `追い出すタスクのリストを返します。優先度の低い ${list(v.lower)} を追い出すと、空きは ${size(v.left)} になり、t1 が入ります。`
         : 't1 はそのまま入るので、空のリストを返します。',
-    hint: 'undefined を返す前に、空きと、優先度の低いすべてのタスクの資源を足していますか。',
+    hint: '`undefined` を返しているのはどの分岐ですか。そこで使えると数えている CPU とメモリーを表示して、上の値と比べてください。ちょうど入れば十分です。',
   }),
   'evicts-an-important-task': (v) => ({
     found: preemption(v),
@@ -143,12 +140,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: v.isPossible
       ? 't1 が入るまで、優先度の低いタスクを追い出します。'
       : '優先度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
-    hint: '追い出した後の CPU とメモリーの両方を確かめていますか。足りなければ何を返しますか。',
+    hint: '返す id と、それらのタスクを除いた後の空きとして数えている CPU とメモリーを表示して、上の値と比べてください。両方とも足りている必要があります。',
   }),
   'needless-eviction': (v) => ({
     found: preemption(v),
     expected: `${v.task} は残します。${v.task} を残しても、空きは ${size(v.left)} になり、t1 が入ります。`,
-    hint: 'すでにある空きを数えていますか。最後に、追い出すタスクごとに、残せないかを確かめていますか。',
+    hint: `${v.task} を選んでいるのはどの行ですか。そこで数えている空きを表示して、上の値と比べてください。後のタスクを追い出すと、先に選んだタスクの追い出しが不要になることがあります。`,
   }),
   'evicts-the-wrong-task': (v) => ({
     found: preemption(v),
@@ -160,13 +157,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `渡されたリストから、タスクごとに ${v.call === 'probe' ? 2 : 1} 台の異なるワーカーを返します。`,
     hint:
       v.unknown === undefined
-        ? 'ワーカーを何台選んでいますか。数える前に、重複を除いていますか。'
-        : '返しているのは、ワーカーの番号ですか、リストの中の位置ですか。',
+        ? 'ワーカーのリストを作る行ごとに、リストを表示してください。どこでワーカーが重複したり、長さが違ったりしますか。'
+        : 'この数を加えているのはどの行ですか。結果に入れるのは渡されたリストの要素で、その位置やキューの長さではありません。',
   }),
   'long-queues': (v) => ({
     found: `${workers(v)}返したワーカーのキューの長さは ${list(v.lengths)} です。`,
     expected: `キューが最も短い ${formatArray(v.best)} を返します。そのキューの長さは ${list(v.shortest)} です。`,
-    hint: 'すべてのワーカーのキューの長さを、数値として比べていますか。長さとワーカーの対応は保たれていますか。',
+    hint: '選ぶ順に、ワーカーと、そのワーカーのものとして使っているキューの長さを表示してください。すべてのキューのうち、短いものが先になっていますか。',
   }),
   'worker-never-probed': ({ worker }) => ({
     found: `テストは \`probe\` を 12 回呼びました。\`draws\` には毎回、ワーカー 0、1、2 がさまざまな順で入っていました。\`probe\` はワーカー ${worker} を一度も返しませんでした。`,
@@ -183,8 +180,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'task-lost': ({ jobs, task, other }) => ({
     found: `${reserved(jobs)}\`nextTask\` は \`requestTask\` からタスク "${task}" を受け取り、同じ呼び出しで "${other}" も受け取りました。`,
-    expected: `"${task}" を返し、それ以上は要求しません。1 つのスロットで動くタスクは 1 つなので、"${other}" が失われます。`,
-    hint: '`requestTask` がタスクを返したら、ループを止めていますか。',
+    expected: `"${task}" を返し、それ以上は要求しません。ワーカーの空きはタスク 1 つ分なので、"${other}" が失われます。`,
+    hint: '`requestTask` の呼び出しをすべて表示してください。呼ぶたびにジョブからタスクが取り出されるので、結果を保存し、最初に得たタスクを返します。',
   }),
   'idle-slot': ({ jobs, job, isRemoved }) => ({
     found: `${reserved(jobs)}ジョブ "${job}" にはタスクが残っています。\`nextTask\` は${isRemoved ? 'その予約を使わずに取り除いたので、次の呼び出しでタスクが見つかりませんでした' : 'そのタスクを要求せずに終わりました'}。`,
@@ -201,7 +198,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'reservation-used-twice': ({ jobs, job, requests }) => ({
     found: `${reserved(jobs)}\`nextTask\` は、ジョブ "${job}" の \`requestTask\` を予約の数より多い ${requests} 回呼びました。`,
     expected: '1 つの予約で要求するのは 1 回です。タスクがなくても、使った予約は取り除きます。',
-    hint: '使った予約を、配列 `reservations` そのものから取り除いていますか。',
+    hint: '`requestTask` を呼ぶたびに `reservations` を表示してください。1 回の呼び出しで予約を 1 つ使い、その予約をこの配列そのものから取り除きます。',
   }),
   'newer-reservation-first': ({ jobs, job, expected }) => ({
     found: `${reserved(jobs)}\`nextTask\` はジョブ "${job}" のタスクを受け取りました。`,

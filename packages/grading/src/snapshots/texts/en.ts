@@ -10,8 +10,9 @@ import type { StageTexts } from '../../texts/texts.ts';
 import { events } from './events.en.ts';
 import { mistakes } from './mistakes.en.ts';
 
-export const otherDataHint =
-  'Does each snapshot contain the whole `machine`, and does a node restore all of it? The provided code adds fields to it, such as the locks.';
+/** Replaces the hints of stages 04 and 05, which are about their own handlers. */
+const clusterHint =
+  'The other stages are correct in this run. Print `lastApplied`, `commitIndex` and the fields of `state.kv.machine` whenever a node takes, installs or restores a snapshot. The provided code adds fields to the machine, such as the locks, and they must survive too.';
 
 export const en = {
   title: 'Snapshots',
@@ -21,7 +22,7 @@ export const en = {
       rule: 'Raft §7; §8 for the client sessions',
       hints: [
         'A node that restarts reads keys and values from its snapshot. What else did the node know from the removed entries?',
-        'A client repeats a write because it received no reply. Which part of `state.kv.machine` prevents the write from running twice?',
+        'The entries since the previous snapshot decide when the next one is due. It then describes the last applied entry: its index and term, the members at that entry, and the whole data with the client sessions.',
         'Return `null` until `state.compactAfter` entries were applied since the last snapshot. Then return `state.lastApplied`, the term of that entry, and the whole `state.kv.machine`. Pass the same index to `membersAt`, so that later changes of the members are left out.',
       ],
     },
@@ -39,7 +40,7 @@ export const en = {
       rule: 'Raft §7; Figure 12',
       hints: [
         'The snapshot replaces the entries up to `snapshot.lastIndex`. Which entries does your new log contain?',
-        'Entries arrived while the snapshot was written, and some are not committed yet. Are they still in your log?',
+        'Entries can arrive while the snapshot is written, and some are not committed yet. The new log must keep them all, both in `state` and on the disk.',
         'Build the new log with `logAfter`, from the snapshot and all entries after its `lastIndex`. Set `state.log` and `state.snapshot`, and save both in one call.',
       ],
     },
@@ -57,8 +58,8 @@ export const en = {
       rule: 'Raft §7; Figure 13, InstallSnapshot RPC',
       hints: [
         'Go through the cases of step 4. Which followers already have everything that the snapshot replaces?',
-        'In stage 04, one comparison showed whether two logs are equal up to an index. Which entry can the follower compare here? If it differs, can the later entries be the leader’s?',
-        'Keep your log if `termAt(state.log, snapshot.lastIndex)` is `snapshot.lastTerm`. Otherwise, set `state.snapshot` and `logAfter(snapshot, [])`, save both, and restore as after a restart. In both cases, reply with success and `lastIndex`.',
+        'The leader sends its snapshot unchanged, and the follower always replies. One comparison shows whether two logs are equal up to an index. Which entry can the follower compare? If it differs, can the later entries be the leader’s?',
+        'Copy `sendSnapshot` from step 4. In `onInstallSnapshot`, keep your log and your data if `termAt(state.log, snapshot.lastIndex)` is `snapshot.lastTerm`. Otherwise, set `state.snapshot`, set `state.log` to `logAfter(snapshot, [])`, save both, and restore as after a restart. In both cases, reply with success and `lastIndex`.',
       ],
     },
     'outdated-snapshot': {
@@ -67,7 +68,7 @@ export const en = {
       hints: [
         'A snapshot can come from a replaced leader, or arrive late. Which numbers show each of these cases?',
         'A replaced leader has a lower term, and must learn yours. A late snapshot ends with an entry that you already have.',
-        'Reply to an older term with your own term, and change nothing. If you have already committed `lastIndex`, keep your data, and reply with success.',
+        'If `message.term` is lower than your term, send the reply of step 5, and return without a change. If your log has the snapshot’s last entry, keep your log, your data and both indexes, and reply with success.',
       ],
     },
     chunks: {
@@ -75,8 +76,8 @@ export const en = {
       rule: 'Raft §7; Figure 13: offset, data and done',
       hints: [
         'The same part can arrive twice. How do you recognize the copy?',
-        'The number of stored parts is also the number of the next part that you need. But this count belongs to one snapshot of one leader.',
-        'Start a new list of parts when the term or `lastIndex` changes. Add a part only if it is the next one. Request the first missing part until you have all. The leader sends the part that this follower has requested last for this snapshot, or otherwise part 0.',
+        'The number of stored parts is also the number of the next part that the follower needs. But this count, like the leader’s copy of the request, belongs to one follower and one snapshot of one leader.',
+        'Start a new list of parts when the term or `lastIndex` changes. Add a part only if it is the next one. Request the first missing part and return, until you have all. Then install all of them. The leader sends the part that this follower has requested last for this snapshot, or otherwise part 0.',
       ],
     },
     'random-faults': {
@@ -94,7 +95,9 @@ export const en = {
     ...clients,
     ...store,
     ...mistakes,
-    'data-differs': withHint(store['data-differs'], otherDataHint),
+    'data-differs': withHint(store['data-differs'], clusterHint),
+    'client-without-reply': withHint(clients['client-without-reply'], clusterHint),
+    'not-linearizable': withHint(clients['not-linearizable'], clusterHint),
   },
   events,
 } satisfies StageTexts;

@@ -8,8 +8,8 @@ import type { en } from './en.ts';
 import { events } from './events.ja.ts';
 import { mistakes } from './mistakes.ja.ts';
 
-const otherDataHint =
-  'スナップショットに `machine` の全体が入り、ノードはその全体を復元していますか。用意されたコードは、ロックなどのフィールドを `machine` に加えます。';
+const clusterHint =
+  'この実行では、ほかのステージは正しく動いています。ノードがスナップショットを作る、取り込む、復元するたびに、`lastApplied`、`commitIndex`、`state.kv.machine` のフィールドを表示してください。用意されたコードはロックなどのフィールドを `machine` に加えるので、それらも残す必要があります。';
 
 export const ja: Translation<typeof en> = {
   title: 'スナップショット',
@@ -19,7 +19,7 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §7。クライアントのセッションは §8',
       hints: [
         '再起動したノードは、スナップショットからキーと値を読み込みます。削除したエントリからは、ほかに何が分かっていましたか。',
-        '返信を受け取れなかったクライアントは、同じ書き込みを送り直します。2 回実行されるのを防いでいるのは、`state.kv.machine` のどの部分ですか。',
+        '次のスナップショットの時期は、前のスナップショットより後のエントリの数で決まります。スナップショットが表すのは、最後に適用したエントリの時点です。そのインデックスとターム、その時点のメンバー、クライアントのセッションを含むデータ全体が入ります。',
         '前のスナップショットの後に `state.compactAfter` 個のエントリを適用するまでは、`null` を返します。その後は、`state.lastApplied`、そのエントリのターム、`state.kv.machine` 全体を返します。`membersAt` にも同じインデックスを渡し、それより後のメンバー変更を除きます。',
       ],
     },
@@ -37,7 +37,7 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §7、図 12',
       hints: [
         'スナップショットが置き換えるのは `snapshot.lastIndex` までのエントリです。新しいログにはどのエントリが入りますか。',
-        'スナップショットを書いている間にもエントリが届き、まだコミットされていないものもあります。それらはログに残っていますか。',
+        'スナップショットを書いている間にもエントリが届き、まだコミットされていないものもあります。新しいログは、`state` でもディスクでも、それらをすべて残します。',
         'スナップショットと、その `lastIndex` より後のすべてのエントリから、`logAfter` で新しいログを作ってください。`state.log` と `state.snapshot` を設定し、両方を 1 回の呼び出しで保存します。',
       ],
     },
@@ -55,8 +55,8 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §7、図 13「InstallSnapshot RPC」',
       hints: [
         'ステップ 4 の例を順に見てください。スナップショットが置き換える内容をすでに全部持っているのは、どのフォロワーですか。',
-        'ステージ 04 では、1 回の比較で、あるインデックスまでログが等しいかが分かりました。ここではどのエントリを比べられますか。それが違うとき、後ろのエントリがリーダーと同じことはありえますか。',
-        '`termAt(state.log, snapshot.lastIndex)` が `snapshot.lastTerm` なら、ログを残します。そうでなければ、`state.snapshot` と `logAfter(snapshot, [])` を設定して両方を保存し、再起動のときと同じように復元します。どちらの場合も、成功と `lastIndex` を返信します。',
+        'リーダーはスナップショットをそのまま送り、フォロワーは必ず返信します。あるインデックスまで 2 つのログが等しいかは、1 回の比較で分かります。フォロワーは、どのエントリを比べられますか。それが違うとき、後ろのエントリがリーダーと同じことはありえますか。',
+        '`sendSnapshot` は、ステップ 4 から写してください。`onInstallSnapshot` では、`termAt(state.log, snapshot.lastIndex)` が `snapshot.lastTerm` なら、ログもデータも残します。そうでなければ、`state.snapshot` を設定し、`state.log` を `logAfter(snapshot, [])` にして両方を保存し、再起動のときと同じように復元します。どちらの場合も、成功と `lastIndex` を返信します。',
       ],
     },
     'outdated-snapshot': {
@@ -65,7 +65,7 @@ export const ja: Translation<typeof en> = {
       hints: [
         'スナップショットは、交代済みのリーダーから届くことも、遅れて届くこともあります。それぞれ、どの数で分かりますか。',
         '交代済みのリーダーはタームが小さいので、あなたのタームを知らせる必要があります。遅れたスナップショットは、あなたがすでに持っているエントリで終わっています。',
-        '古いタームには自分のタームを返信し、何も変更しないでください。`lastIndex` をコミット済みなら、データはそのままにして成功を返信します。',
+        '`message.term` が自分のタームより小さければ、ステップ 5 の返信を送り、何も変えずに戻ってください。スナップショットの最後のエントリがログにあれば、ログ、データ、2 つのインデックスをそのままにして、成功を返信します。',
       ],
     },
     chunks: {
@@ -73,8 +73,8 @@ export const ja: Translation<typeof en> = {
       rule: 'Raft §7、図 13「offset」「data」「done」',
       hints: [
         '同じ部分が 2 回届くことがあります。どうすれば見分けられますか。',
-        '保存済みの部分の数が、次に必要な部分の番号です。ただし、この数は、1 台のリーダーの 1 つのスナップショットについてのものです。',
-        'タームか `lastIndex` が変わったら、部分のリストを新しく始めてください。次の番号の部分だけを追加し、すべてそろうまで、足りない最初の部分を要求します。リーダーは、そのフォロワーがこのスナップショットについて最後に要求した部分を送り、要求がなければ部分 0 を送ります。',
+        '保存済みの部分の数が、フォロワーが次に必要とする部分の番号です。ただし、この数も、リーダーが覚えている要求も、1 台のフォロワーと、1 台のリーダーの 1 つのスナップショットについてのものです。',
+        'タームか `lastIndex` が変わったら、部分のリストを新しく始めてください。次の番号の部分だけを追加し、すべてそろうまで、足りない最初の部分を要求して戻ります。そろったら、すべての部分を取り込みます。リーダーは、そのフォロワーがこのスナップショットについて最後に要求した部分を送り、要求がなければ部分 0 を送ります。',
       ],
     },
     'random-faults': {
@@ -92,7 +92,9 @@ export const ja: Translation<typeof en> = {
     ...clients,
     ...store,
     ...mistakes,
-    'data-differs': withHint(store['data-differs'], otherDataHint),
+    'data-differs': withHint(store['data-differs'], clusterHint),
+    'client-without-reply': withHint(clients['client-without-reply'], clusterHint),
+    'not-linearizable': withHint(clients['not-linearizable'], clusterHint),
   },
   events,
 };

@@ -24,6 +24,12 @@ const faults = {
   restart: 'The follower restarted and lost the parts that it had. ',
 };
 
+const printRequest =
+  'Print the request that `onInstallSnapshotReply` stores, the one that `sendSnapshot` reads, and the `chunk` that it sends. Only the latest request of this follower for this snapshot should decide.';
+
+const printDue =
+  'In `take`, print `state.lastApplied`, the index at which the previous snapshot ends, and the result of your comparison. Only their difference and `state.compactAfter` should decide whether it returns a snapshot.';
+
 const meanings: Record<string, string> = { pairs: ' (the keys)', graves: ' (the deleted keys)' };
 
 const named = (field: string): string => `\`${field}\`${meanings[field.split('.').at(-1) ?? ''] ?? ''}`;
@@ -84,21 +90,23 @@ export const mistakes = {
     found: `${node} applied ${applied} entries that are not in a snapshot yet. But \`take\` returned no snapshot.`,
     expected: `\`take\` returns a snapshot. \`state.compactAfter\` is ${limit}, so a snapshot is needed after about ${limit} entries.`,
     rule: 'Raft §7: when to take a snapshot',
-    hint: 'Which condition makes `take` return `null` here? Only the number of applied entries since the last snapshot should decide.',
+    hint: printDue,
     suspect: 'take',
+    hintsOf: 'content',
   }),
   'too-early': ({ node, applied, limit }: Of<'applied' | 'limit'>) => ({
     found: `${node} took a snapshot after only ${applied} new ${applied === 1 ? 'entry' : 'entries'}.`,
     expected: `\`take\` waits for about ${limit} new entries (\`state.compactAfter\`), because each snapshot writes all data again.`,
     rule: 'Raft §7: when to take a snapshot',
-    hint: 'Which of the applied entries does the last snapshot already contain? Compare the number of the other entries with `state.compactAfter`.',
+    hint: printDue,
     suspect: 'take',
+    hintsOf: 'content',
   }),
   'wrong-snapshot-field': ({ node, index, field, found, expected }: Of<'index'> & WrongField) => ({
     found: `${node} took a snapshot up to entry ${index}. In this snapshot, ${named(field)} ${isWrong(found, expected)}.`,
     expected: `\`${field}\` ${is(expected)}. The snapshot must hold the exact state at entry ${index}, because the node removes the entries up to ${index}.`,
     hint: field.startsWith('members')
-      ? 'Which members were valid at the last entry of the snapshot? Look at the second argument of `membersAt`.'
+      ? 'Print the `members` that `take` returns. They must be the field `members` of what `membersAt` returns for the last applied entry.'
       : 'Does `take` return all of `state.kv.machine`, unchanged?',
     hintsOf: 'content',
     suspect: 'take',
@@ -118,6 +126,7 @@ export const mistakes = {
   'wrong-last-index': ({ node, found, expected }: Values<'node'> & Numbers) => ({
     found: `${node} applied the entries up to ${expected}. Then \`take\` returned a snapshot. Its \`lastIndex\` ${is(found)}.`,
     expected: `\`lastIndex\` is ${expected}, because the data contains exactly the applied entries.${Number(found) > expected ? ` Otherwise, the entries up to ${found} are removed, and the last ones are never applied.` : ''}`,
+    hintsOf: 'last-included',
     suspect: 'take',
     hint: 'Which field of `state` names the last entry that has changed the data?',
   }),
@@ -133,11 +142,12 @@ export const mistakes = {
     expected: `the disk contains the snapshot up to entry ${lastIndex}, because ${node} needs this snapshot after a crash.`,
     hint: 'Does `onWritten` always pass the snapshot to `world.save`, unchanged?',
     suspect: 'onWritten',
+    hintsOf: 'compaction',
   }),
   'log-length': ({ node, found, expected, lastIndex }: Of<'lastIndex' | 'found' | 'expected'>) => ({
     found: `The log of ${node} ended at entry ${expected}. Then \`onWritten\` received a snapshot up to entry ${lastIndex}. Now the log ends at entry ${found}.`,
     expected: `the log still ends at entry ${expected}. The entries after the snapshot stay, and each entry keeps its index.`,
-    hint: 'Which entries do you pass to `logAfter`? The log needs exactly those after `snapshot.lastIndex`.',
+    hint: 'Is `state.log` the result of `logAfter`? Print the entries that you pass to it. The log needs exactly those that the old log has after `snapshot.lastIndex`.',
     hintsOf: 'compaction',
     suspect: 'onWritten',
   }),
@@ -154,7 +164,7 @@ export const mistakes = {
   'log-not-saved': ({ node, index }: Of<'index'>) => ({
     found: `The log on the disk of ${node} differs from \`state.log\`. The first difference is at entry ${index}.`,
     expected: `the disk contains the same log as \`state.log\`, because ${node} may crash now.`,
-    hint: 'After a crash, a node has only what it saved. Do you save the log whenever you change it?',
+    hint: 'Print the log that you pass to `world.save`, and `state.log` at the end of your handler. Each new log must be saved, together with its snapshot.',
   }),
   'snapshot-differs': ({ node, onDisk, inMemory }: Of<'onDisk' | 'inMemory'>) => ({
     found: `${node} has ${snapshotUpTo(inMemory)} in \`state.snapshot\`. But its disk contains ${snapshotUpTo(onDisk)}.`,
@@ -172,26 +182,31 @@ export const mistakes = {
   'wrong-machine': ({ node, lastApplied, field, found, expected }: Of<'lastApplied'> & WrongField) => ({
     found: `The data of ${node} is wrong. Its \`lastApplied\` is ${lastApplied}, but ${named(field)} ${isWrong(found, expected)}.`,
     expected: `\`${field}\` ${is(expected)}. This is the result of applying each of the entries 1 to ${lastApplied} once.`,
-    hint: 'Where do you set `state.kv.machine` and `lastApplied`? Both must come from one complete snapshot, with its parts in order.',
+    hint: 'Print `lastApplied` before and after your handler, and the snapshot’s `lastIndex`. If the node had already applied that entry, its data and `lastApplied` must both stay. Otherwise, restoring sets both, from all parts of one snapshot in their order.',
   }),
   'applied-uncommitted': ({ node, lastApplied, commitIndex }: Of<'lastApplied' | 'commitIndex'>) => ({
     found: `The \`lastApplied\` of ${node} is ${lastApplied}, but its \`commitIndex\` is only ${commitIndex}.`,
     expected: `\`commitIndex\` is at least ${lastApplied}, because a node applies only committed entries.`,
-    hint: 'A snapshot contains committed, applied entries. Which two indexes must show that?',
-    hintsOf: 'restart',
+    hint: 'Print both indexes before and after your handler. Restoring a snapshot sets both of them. A node that keeps its log must lower neither.',
   }),
   'wrong-entry': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
     found: `The leader’s entry ${index} has term ${expected}. ${node} has confirmed this entry. But now, ${found === null ? `the log of ${node} ends before entry ${index}` : `entry ${index} has term ${found} in the log of ${node}`}.`,
     expected: `${node} keeps entry ${index} with term ${expected}, because the leader relies on each confirmed entry.`,
-    hint: 'Do you build the new log with `logAfter`? Do you pass all entries that the log has after the snapshot at this moment?',
+    hint: 'Print `state.log` before and after your handler. `onWritten` must pass all entries that now follow the snapshot to `logAfter`. For `onInstallSnapshot`, look at case B of step 4.',
   }),
-  'not-installed': ({ node, lastIndex, matched, lastApplied }: Confirmed & Of<'lastApplied'>) => ({
+  'not-installed': ({
+    node,
+    lastIndex,
+    matched,
+    lastApplied,
+    hadEntries,
+  }: Confirmed & Of<'lastApplied'> & { hadEntries?: boolean }) => ({
     found: `The leader offered ${node} a snapshot up to entry ${lastIndex}, and sent each part that ${node} asked for. ${confirmed(node, matched)}. Its \`lastApplied\` is ${lastApplied}.`,
-    expected: `${node} ${lastApplied > lastIndex ? 'keeps its newer data' : 'installs the snapshot'}. Then it sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}.`,
+    expected: `${node} ${hadEntries ? 'keeps its log, which already has these entries' : lastApplied > lastIndex ? 'keeps its newer data' : 'installs the snapshot'}. Then it sends a successful AppendEntriesReply with \`matchIndex\` ${lastIndex}.`,
     hint:
-      lastApplied >= lastIndex
-        ? 'What does `onInstallSnapshot` reply after the last part?'
-        : 'Which condition makes `onInstallSnapshot` skip this part or this snapshot? Each part needs a reply, also a repeated one.',
+      Number(matched) >= lastIndex
+        ? 'The node has confirmed the snapshot, but `lastApplied` is not its `lastIndex`. After you set the new log, do you restore as in step 3?'
+        : 'Follow each message through `onInstallSnapshot`, and print what it stores and replies. Each message needs a reply to `from`, also if it is repeated, or if the node keeps its log.',
     suspect: 'onInstallSnapshot',
   }),
   'conflict-kept': ({ node, lastIndex, found }: Of<'lastIndex' | 'found'>) => ({
@@ -210,13 +225,13 @@ export const mistakes = {
     hint:
       sent === null
         ? 'Which condition stops `sendSnapshot` from sending? If it is never called, does your code change `matchIndex` or `nextIndex`?'
-        : 'How does `sendSnapshot` choose the part? Only the latest request of this follower for this snapshot should decide.',
+        : printRequest,
     suspect: 'sendSnapshot',
   }),
   'transfer-restarts': ({ node, peer, lost, chunk }: Values<'node' | 'peer', 'lost' | 'chunk'>) => ({
     found: `Part ${lost} was lost. Then ${node} sent part ${chunk} to ${peer}. Your \`onInstallSnapshot\` drops the stored parts in this case, so one lost part restarts the whole transfer.`,
     expected: `${node} sends part ${lost} to ${peer} at each heartbeat, until ${peer} asks for another part.`,
-    hint: 'How does `sendSnapshot` choose the part? Only the latest request of this follower for this snapshot should decide.',
+    hint: printRequest,
     suspect: 'sendSnapshot',
   }),
   'needless-parts': ({ node, peer, receivers }: Values<'node' | 'peer'> & { receivers: string[] }) => ({
@@ -237,11 +252,12 @@ export const mistakes = {
   'does-not-continue': ({ node, lastIndex, sent }: Of<'lastIndex'> & { sent: string | null }) => ({
     found: `A follower confirmed the snapshot up to entry ${lastIndex}. At the next heartbeat, the leader ${node} sent this follower ${sent ? `an ${sent} message without the next entries` : 'nothing'}.`,
     expected: `${node} sends AppendEntries with the entries after ${lastIndex}.`,
+    hint: 'Print `matchIndex` and `nextIndex` of this follower after its reply. Does one of your lines change them?',
   }),
   'part-skipped': ({ node, requested, missing }: Of<'requested' | 'missing'>) => ({
     found: `${node} asked the leader for part ${requested} of a snapshot. But ${node} has never received part ${missing} of this snapshot.`,
     expected: `${node} asks for part ${missing}, the first missing part. The leader sends only the part that \`nextChunk\` names.`,
-    hint: 'How do you calculate `nextChunk`? A part can arrive twice, arrive too early, or belong to another snapshot.',
+    hint: 'For each message, print `message.chunk`, the number of stored parts, and your `nextChunk`. A part can arrive twice, arrive too early, or belong to another snapshot.',
   }),
   'outdated-not-acknowledged': ({ node, lastIndex, applied, matched }: Confirmed & Of<'applied'>) => ({
     found: `${node} had applied the entries up to ${applied}. Then an older snapshot up to entry ${lastIndex} arrived. ${confirmed(node, matched)}.`,
@@ -256,16 +272,16 @@ export const mistakes = {
   'outdated-leader-obeyed': ({ node, oldTerm, term, field, found, expected }: OlderLeader & WrongField) => ({
     found: `${node} was in term ${term}. An outdated leader of term ${oldTerm} sent ${node} a part of a snapshot. Your code ${changed(field, expected, found)}.`,
     expected: `${node} changes nothing and only replies with its term ${term}, because the sender is no longer the leader.`,
-    hint: 'Do you check the term of the message before you change anything?',
+    hint: 'Print `message.term` and your term. Do you compare them before you change anything, and return after your reply?',
   }),
   'outdated-leader-unaware': ({ node, oldTerm, term }: OlderLeader) => ({
     found: `${node} is in term ${term}. An outdated leader of term ${oldTerm} sent ${node} a part of a snapshot. ${node} did not refuse this part with a reply of term ${term}.`,
     expected: `${node} sends an InstallSnapshotReply with term ${term}, so that the outdated leader steps down.`,
-    hint: 'Do you check the term of the message first (Figure 13, receiver 1)? What do you reply to an outdated leader?',
+    hint: 'Print each reply to this message, and its receiver. Compare them with the sample in step 5.',
   }),
   'wrong-match-index': ({ node, index, found, expected }: Of<'index'> & Numbers) => ({
     found: `${node} sent the leader a successful reply with \`matchIndex\` ${index}. But the log of ${node} ${found === null ? `has no entry ${index}` : `differs there: entry ${index} has term ${found} on ${node}, and term ${expected} on the leader`}.`,
     expected: `${node} confirms only entries that match the leader’s log. Otherwise, the leader continues after a wrong entry, and counts a copy that does not exist.`,
-    hint: 'Is `matchIndex` the snapshot’s `lastIndex`? If so, which condition made your code keep this log? Compare the cases B and C of step 4.',
+    hint: 'Print `matchIndex` and `state.log` at this reply. Confirm only the snapshot’s `lastIndex`, and only when the node has installed the snapshot, or may keep its log. The cases of step 4 show when it may.',
   }),
 } satisfies MistakeTexts;
