@@ -1,8 +1,8 @@
-/** Helpers for the mutants and variants: the algorithm of the reference with other rules. */
+/** Helpers for the mutants and variants: Serf's form of the algorithm, with other rules. */
 
 import { type Coordinate, type CoordinateState, type Coordinates, maxError } from '@weekend/gossip';
 import type { Address } from '@weekend/protocol';
-import { coordinates as reference } from './coordinates.ts';
+import { coordinates as likeSerf } from './variants/calculates-like-serf.ts';
 
 export interface Rules {
   isValid(other: Coordinate, own: Coordinate, seconds: number): boolean;
@@ -35,11 +35,11 @@ const usual: Rules = {
   },
 };
 
-/** The reference with some rules replaced. `functions`: its `distance` or `applyForce`, if they differ too. */
+/** Returns that form with some rules replaced. `functions`: its `distance` or `applyForce`, if they differ too. */
 export function withRules(changed: Partial<Rules>, functions: Partial<Coordinates> = {}): Coordinates {
   const rules = { ...usual, ...changed };
   const stage: Coordinates = {
-    ...reference,
+    ...likeSerf,
     ...functions,
     onRoundTrip(state, from, other, seconds, choose) {
       if (!rules.isValid(other, state.own, seconds)) return;

@@ -1,7 +1,7 @@
 /** Draws all generated figures into docs/figures. Two runs write identical files. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { coordinates } from '@solutions/10-coordinates/coordinates.ts';
+import { coordinates } from '@solutions/10-coordinates/variants/calculates-like-serf.ts';
 import { placeRegions } from '@weekend/lessons/place-regions';
 import { languages } from '../languages.ts';
 import { docs } from '../paths.ts';
