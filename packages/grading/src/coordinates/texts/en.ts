@@ -65,7 +65,7 @@ export const en = {
       hints: [
         'The last times are 50, 50 and 2,000 ms. Which of them do you believe? And if they are 50, 200 and 200 ms?',
         'One unusual ping can be the longest or the shortest of three times, but two similar times describe the route. Your choice must also work while the list has only one or two times.',
-        'After the checks of step 5, add the three lines of step 6. Take the middle time, the median: `sorted[Math.floor(sorted.length / 2)] ?? seconds`. Raise it to at least 0.000001, and use it as `time` in all later lines.',
+        'After the checks of step 5, add the three lines of step 6. Take the middle time of `sorted`, the median, at the index `Math.floor(sorted.length / 2)`. Raise it to at least 0.000001, and use it as `time` in all later lines.',
       ],
     },
     adjustment: {
