@@ -4,7 +4,6 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { chunkedLogStore, compactingLogStore, type OpenedLog, type Saved } from '@weekend/log-store';
@@ -23,6 +22,9 @@ type Fault = (typeof faults)[number];
 
 const seeds = [1, 2, 3, 4, 5, 6];
 const savesPerRun = 12;
+
+/** Resolves when the storage code has done all that it can do without the disk. */
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 
 /** One data folder, and what was saved in it. */
 class Node {
