@@ -40,7 +40,7 @@ export const mistakes = {
   'wrong-distance': (v: Call & Results & Values<'gap'> & { isNegative: boolean }) => ({
     found: `${called(v)} The heights are ${both(v, 'height').join(' and ')}. The adjustments are ${both(v, 'adjustment').join(' and ')}. Your code returned ${v.result}.`,
     expected: `${v.expected}. The positions are ${v.gap} apart in a straight line. Add both heights${v.isNegative ? '. Leave out the adjustments, because the sum with them would not be above 0' : ' and both adjustments to this'}.`,
-    hint: `Print the straight line, the heights, the adjustments and their total, and compare them with the numbers above. What does your code return if the total is ${v.isNegative ? '0 or negative' : 'above 0'}?`,
+    hint: `Print the straight line, the heights, the adjustments and their total, and compare them with the numbers in the report. What does your code return if the total is ${v.isNegative ? '0 or negative' : 'above 0'}?`,
     hintsOf: 'distance',
   }),
   'wrong-position': (v: Call & Results & { cause: PositionCause }) => ({
@@ -76,7 +76,7 @@ export const mistakes = {
       ? `${v.expected}. The formula of the task gives ${v.formula}.`
       : `${v.expected}. A height is never below \`minHeight\` (0.01 ms).${v.formula && ` The formula alone gives too little: ${v.formula}.`}`,
     hint: v.formula
-      ? 'Print each number of your formula for the height, and the height that you return. Compare them with the numbers above.'
+      ? 'Print each number of your formula for the height, and the height that you return. Compare them with the numbers in the report.'
       : 'The positions are equal here, so the height of `own` must stay. Which line changes it?',
   }),
   'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({
@@ -109,7 +109,7 @@ export const mistakes = {
   'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
     found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. The move that \`onRoundTrip\` then made matches a time of ${result}.`,
     expected: `\`onRoundTrip\` uses ${expected}${times.includes(',') ? `. A member must ignore one unusual ping, but follow a route that has changed${times.split(',').length > 3 ? '. The task keeps three times, but your earlier moves matched the last five, so the test compares five' : ''}` : `, the only time of ${name}. Times of other members do not count`}.`,
-    hint: `Print \`state.latencies.${name}\`, \`sorted\`, and the time that your force uses. Is the stored list as above, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
+    hint: `Print \`state.latencies.${name}\`, \`sorted\`, and the time that your force uses. Is the stored list as in the report, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
     suspect: 'onRoundTrip',
   }),
   'too-many-times': ({ name, count }: { name: string; count: number }) => ({
@@ -120,7 +120,7 @@ export const mistakes = {
   'wrong-adjustment': ({ count, sum, result, expected, padded }: Results & Values<'sum' | 'padded', 'count'>) => ({
     found: `Each ping gives one sample: the \`time\` of step 6, minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,
     expected: `${expected}, which is half of ${count === 1 ? 'this sample' : 'the mean of these samples'}.${padded ? ` ${padded} is also correct, if you take the mean of 20 samples and count the missing ones as 0.` : ''}`,
-    hint: 'Print `state.adjustmentSamples` and their sum, and compare them with the numbers above. If they differ, check items 1 and 2 of step 7. Otherwise, check item 3.',
+    hint: 'Print `state.adjustmentSamples` and their sum, and compare them with the numbers in the report. If they differ, check items 1 and 2 of step 7. Otherwise, check item 3.',
     suspect: 'onRoundTrip',
   }),
   'wrong-map': ({ rounds, error, largest }: Values<never, 'rounds' | 'error' | 'largest'>) => ({

@@ -32,7 +32,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-distance': (v) => ({
     found: `${called(v)}高さは ${both(v, 'height').join(' と ')}、補正値は ${both(v, 'adjustment').join(' と ')} です。戻り値は ${v.result} でした。`,
     expected: `${v.expected} を返します。位置の間の直線距離 ${v.gap} に、両方の高さ${v.isNegative ? 'を足します。補正値は、足すと合計が 0 以下になるので足しません' : 'と補正値を足します'}。`,
-    hint: `直線距離、高さ、補正値とその合計を表示して、上の値と比べてください。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
+    hint: `直線距離、高さ、補正値とその合計を表示して、レポートの値と比べてください。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
   }),
   'wrong-position': (v) => ({
     found: `${called(v)}返された位置は ${v.result} でした。`,
@@ -65,7 +65,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       ? `${v.expected} です。課題の式では ${v.formula} です。`
       : `${v.expected} です。高さは \`minHeight\`（0.01 ms）より低くしません。${v.formula && `式だけでは ${v.formula} となり、低すぎます。`}`,
     hint: v.formula
-      ? '高さの式に使う数と、返す高さを表示して、上の値と比べてください。'
+      ? '高さの式に使う数と、返す高さを表示して、レポートの値と比べてください。'
       : 'ここでは位置が同じなので、`own` の高さは変えません。変えているのはどの行ですか。',
   }),
   'wrong-move': (v) => ({
@@ -94,7 +94,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-median': ({ name, times, result, expected }) => ({
     found: `メンバー ${name} への最近の ping は、順に ${times} でした。その後の \`onRoundTrip\` の移動は、時間 ${result} に相当します。`,
     expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、これまでの移動は最後の 5 回分と一致したので、5 回分で比べます。' : ''}`,
-    hint: `\`state.latencies.${name}\`、\`sorted\`、力の計算に使う時間を表示してください。保存したリストは、上と同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
+    hint: `\`state.latencies.${name}\`、\`sorted\`、力の計算に使う時間を表示してください。保存したリストは、レポートと同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
   }),
   'too-many-times': ({ name, count }) => ({
     found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,
@@ -104,7 +104,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-adjustment': ({ count, sum, result, expected, padded }) => ({
     found: `ping ごとに、ステップ 6 の \`time\` から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
     expected: `サンプルの平均の半分、${expected} です。${padded ? `20 個に足りない分を 0 と数えるなら、${padded} も正しい値です。` : ''}`,
-    hint: '`state.adjustmentSamples` とその合計を表示して、上の値と比べてください。違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
+    hint: '`state.adjustmentSamples` とその合計を表示して、レポートの値と比べてください。違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
   }),
   'wrong-map': ({ rounds, error, largest }) => ({
     found: `クラウドの 20 のリージョンのメンバーが、それぞれ ${rounds} 回 ping を送りました。推定を実際の往復時間と比べると、半数が ${error}% 以上ずれていました。`,

@@ -12,7 +12,7 @@ export const en = {
       hints: [
         'The store contains texts, sorted by their keys. Which key does each save get, so that `open` can read the saves in order?',
         'Each save becomes one record with the next number as its key. The saved data is the result of all records, applied in order.',
-        'Before the first `await` of `save`, call `encode`, take the next key, and increase your counter. In `open`, begin with a new object, and apply each decoded value to it. Continue with the key after the last one.',
+        'Before the first `await` of `save`, call `encode`, take the next key, and increase your counter. In `open`, begin with a new object, and apply each decoded value to it. Continue with the key after the last one. Declare all variables inside `open`, because several logs can be open.',
       ],
     },
     'list-tails': {

@@ -67,7 +67,7 @@ export const mistakes = {
     expected: `${resultTypes[type]}.`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
       ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
-      : 'Print your result before each `return`, and compare it with the description above. A path without `return` gives `undefined`.',
+      : 'Print your result before each `return`, and compare it with the description in the report. A path without `return` gives `undefined`.',
   }),
   'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
@@ -95,20 +95,20 @@ export const mistakes = {
   'wrong-score': (v: Values.WrongScore) => ({
     found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,
     expected: `${v.expected.toFixed(3)}, the mean of the parts that apply. ${formatParts(v, (name, part) => `${partNames[name]} is ${part}.`).join(' ')}`,
-    hint: 'Print the parts that your score uses, and compare them with the parts above. If they agree, print their sum and the number that you divide it by.',
+    hint: 'Print the parts that your score uses, and compare them with the parts in the report. If they agree, print their sum and the number that you divide it by.',
   }),
   'wrong-machine': (v: Values.WrongMachine) => ({
     found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
     expected: v.best ? `${v.best}. ${choice(v)}` : 'undefined, because no machine has room for the task.',
     hint: v.best
-      ? 'Print the machines that you compare, their scores, and the one that you keep. Compare them with the report above. A score can be 0 or negative.'
+      ? 'Print the machines that you compare, their scores, and the one that you keep. Compare them with the report. A score can be 0 or negative.'
       : 'Print the result of `fits` for each machine. What does your code return if none is true?',
     suspect: 'select',
   }),
   'wrong-start': (v: Values.WrongStart) => ({
     found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
     expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
-    hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report above?',
+    hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
     suspect: 'schedule',
   }),
   'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
@@ -146,7 +146,7 @@ export const mistakes = {
   'conflict-accepted': (v: Values.Start & { isMissing: boolean; mode?: string }) => ({
     found: `A plan${v.mode ? ` in the mode \`${v.mode}\`` : ''} puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
     expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
-    hint: 'Print the free resources of the planned machine when you check this placement, and your result. Are they as above, and do you return the placement?',
+    hint: 'Print the free resources of the planned machine when you check this placement, and your result. Are they as in the report, and do you return the placement?',
     suspect: 'commit',
   }),
   'machine-added-or-removed': ({ machine }: { machine: string }) => ({
@@ -159,7 +159,7 @@ export const mistakes = {
       v.lower.length > 0
         ? `a list of tasks to evict. Evicting the lower-priority ${named('task', v.lower)} leaves ${size(v.left)} free, which is enough for t1.`
         : 'an empty list, because t1 already fits.',
-    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there, and compare them with the numbers above. An exact fit is enough.',
+    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there, and compare them with the numbers in the report. An exact fit is enough.',
     suspect: 'preempt',
   }),
   'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
@@ -173,13 +173,13 @@ export const mistakes = {
     expected: v.isPossible
       ? '`preempt` evicts enough lower-priority tasks for t1 to fit.'
       : 'undefined, because t1 does not fit even if all lower-priority tasks are evicted.',
-    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Compare them with the numbers above. Both must be enough.',
+    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Compare them with the numbers in the report. Both must be enough.',
     suspect: 'preempt',
   }),
   'needless-eviction': (v: Values.Preemption & { task: string; others: Values.Ids; left: Values.Size }) => ({
     found: preemption(v),
     expected: `${v.task} keeps running. Evicting ${v.others.length > 0 ? 'only ' : ''}${list(v.others)} leaves ${size(v.left)} free, which is enough for t1.`,
-    hint: `Which line chooses ${v.task}? Print the room that you count there, and compare it with the numbers above. Evicting a later task can make an earlier eviction needless.`,
+    hint: `Which line chooses ${v.task}? Print the room that you count there, and compare it with the numbers in the report. Evicting a later task can make an earlier eviction needless.`,
     suspect: 'preempt',
   }),
   'evicts-the-wrong-task': (

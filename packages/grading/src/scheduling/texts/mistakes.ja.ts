@@ -49,7 +49,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `${resultTypes[type]}。`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
       ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。空の合計など、0 で割ると NaN や Infinity になります。`undefined` を使った計算も NaN になります。'
-      : 'それぞれの `return` の前で結果を表示して、上の説明と比べてください。`return` のない分岐は `undefined` を返します。',
+      : 'それぞれの `return` の前で結果を表示して、レポートの説明と比べてください。`return` のない分岐は `undefined` を返します。',
   }),
   'changed-argument': ({ call, argument }) => ({
     found: `\`${call}\` が引数 \`${argument}\` の中身を変更しました。`,
@@ -71,19 +71,19 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-score': (v) => ({
     found: `新しいタスクのジョブにはタスクが ${v.count} 個あり、そのうち ${v.collisions} 個がマシンで動いています。${v.affinities.length > 0 ? affinities(v) : ''}\`score\` は ${v.score.toFixed(3)} を返しました。`,
     expected: `当てはまる部分の平均 ${v.expected.toFixed(3)} を返します。${formatParts(v, (name, part) => `${partNames[name]}は ${part} です。`).join('')}`,
-    hint: 'スコアに使っている各部分を表示して、上の値と比べてください。合っていれば、その合計と、割る数を表示してください。',
+    hint: 'スコアに使っている各部分を表示して、レポートの値と比べてください。合っていれば、その合計と、割る数を表示してください。',
   }),
   'wrong-machine': (v) => ({
     found: `\`select\` はマシン ${list(v.machines)} と \`limit\` = ${v.limit} を受け取りました。タスクが入るマシンは ${list(v.withRoom)} です。\`select\` は ${v.chosen} を返しました。`,
     expected: v.best ? `${v.best} を返します。${choice(v)}` : '空きのあるマシンがないので、undefined を返します。',
     hint: v.best
-      ? '比べているマシン、そのスコア、残したマシンを表示して、上の説明と比べてください。スコアは 0 や負にもなります。'
+      ? '比べているマシン、そのスコア、残したマシンを表示して、レポートの説明と比べてください。スコアは 0 や負にもなります。'
       : 'マシンごとに `fits` の結果を表示してください。どれも true でないとき、何を返していますか。',
   }),
   'wrong-start': (v) => ({
     found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` は ${v.task} を${v.chosen ? `マシン ${v.chosen} で始めました` : '始めませんでした'}。`,
     expected: `${v.task} は${v.best ? ` ${v.best} で始まります` : '待ちます'}。${v.best && v.chosen ? choice(v) : `優先度の高い順、同じならキューの順に始め、入らないタスクは飛ばします。${room(v)}`}`,
-    hint: 'ループのタスクごとに、`select` の引数と結果、自分の結果に加えるものを表示してください。順番、空き、選んだマシンのどれが、最初に上の説明と違いますか。',
+    hint: 'ループのタスクごとに、`select` の引数と結果、自分の結果に加えるものを表示してください。順番、空き、選んだマシンのどれが、最初にレポートの説明と違いますか。',
   }),
   'unexpected-id': ({ call, id }) => ({
     found: `\`${call}\` の結果にある「${id}」は、重複しているか、引数にありません。`,
@@ -116,7 +116,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'conflict-accepted': (v) => ({
     found: `${v.mode ? `\`${v.mode}\` の` : ''}計画では、タスク ${v.task} を ${v.machine} に置きます。${v.isMissing ? `マシン ${v.machine} は \`cell\` にありません。` : room(v)}\`commit\` は ${v.task} を、拒否した配置として返しませんでした。`,
     expected: `${v.task} は ${v.machine} で始められないので、拒否して、その配置を返します。`,
-    hint: 'この配置を確かめる時点の、計画したマシンの空きと、あなたの結果を表示してください。空きは上の説明と同じですか。この配置を返していますか。',
+    hint: 'この配置を確かめる時点の、計画したマシンの空きと、あなたの結果を表示してください。空きはレポートの説明と同じですか。この配置を返していますか。',
   }),
   'machine-added-or-removed': ({ machine }) => ({
     found: `\`commit\` が、\`cell\` の ${machine} を追加または削除しました。`,
@@ -128,7 +128,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       v.lower.length > 0
         ? `追い出すタスクのリストを返します。優先度の低い ${list(v.lower)} を追い出すと、空きは ${size(v.left)} になり、t1 が入ります。`
         : 't1 はそのまま入るので、空のリストを返します。',
-    hint: '`undefined` を返しているのはどの分岐ですか。そこで使えると数えている CPU とメモリーを表示して、上の値と比べてください。ちょうど入れば十分です。',
+    hint: '`undefined` を返しているのはどの分岐ですか。そこで使えると数えている CPU とメモリーを表示して、レポートの値と比べてください。ちょうど入れば十分です。',
   }),
   'evicts-an-important-task': (v) => ({
     found: preemption(v),
@@ -140,12 +140,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: v.isPossible
       ? 't1 が入るまで、優先度の低いタスクを追い出します。'
       : '優先度の低いタスクをすべて追い出しても足りないので、undefined を返します。',
-    hint: '返す id と、それらのタスクを除いた後の空きとして数えている CPU とメモリーを表示して、上の値と比べてください。両方とも足りている必要があります。',
+    hint: '返す id と、それらのタスクを除いた後の空きとして数えている CPU とメモリーを表示して、レポートの値と比べてください。両方とも足りている必要があります。',
   }),
   'needless-eviction': (v) => ({
     found: preemption(v),
     expected: `${v.task} は残します。${v.task} を残しても、空きは ${size(v.left)} になり、t1 が入ります。`,
-    hint: `${v.task} を選んでいるのはどの行ですか。そこで数えている空きを表示して、上の値と比べてください。後のタスクを追い出すと、先に選んだタスクの追い出しが不要になることがあります。`,
+    hint: `${v.task} を選んでいるのはどの行ですか。そこで数えている空きを表示して、レポートの値と比べてください。後のタスクを追い出すと、先に選んだタスクの追い出しが不要になることがあります。`,
   }),
   'evicts-the-wrong-task': (v) => ({
     found: preemption(v),

@@ -181,7 +181,7 @@ export const mistakes = {
   }),
   'wrong-machine': ({ node, lastApplied, field, found, expected }: Of<'lastApplied'> & WrongField) => ({
     found: `The data of ${node} is wrong. Its \`lastApplied\` is ${lastApplied}, but ${named(field)} ${isWrong(found, expected)}.`,
-    expected: `\`${field}\` ${is(expected)}. This is the result of applying each of the entries 1 to ${lastApplied} once.`,
+    expected: `the data and \`lastApplied\` match. ${lastApplied === 0 ? 'Before any entry is applied' : `After each entry up to ${lastApplied} is applied once`}, \`${field}\` ${is(expected)}.`,
     hint: 'Print `lastApplied` before and after your handler, and the snapshot’s `lastIndex`. If the node had already applied that entry, its data and `lastApplied` must both stay. Otherwise, restoring sets both, from all parts of one snapshot in their order.',
   }),
   'applied-uncommitted': ({ node, lastApplied, commitIndex }: Of<'lastApplied' | 'commitIndex'>) => ({
@@ -206,7 +206,7 @@ export const mistakes = {
     hint:
       Number(matched) >= lastIndex
         ? 'The node has confirmed the snapshot, but `lastApplied` is not its `lastIndex`. After you set the new log, do you restore as in step 3?'
-        : 'Follow each message through `onInstallSnapshot`, and print what it stores and replies. Each message needs a reply to `from`, also if it is repeated, or if the node keeps its log.',
+        : 'Follow each message through `onInstallSnapshot`, and print the result of each condition, what it stores, and what it replies. Why does `from` not get the expected reply? The sender is the current leader. It needs a reply also to a repeated message, and if the follower keeps its log.',
     suspect: 'onInstallSnapshot',
   }),
   'conflict-kept': ({ node, lastIndex, found }: Of<'lastIndex' | 'found'>) => ({
