@@ -27,7 +27,7 @@ const lockOnly = [
 ];
 
 /** The large window finds text that the pages repeat from the sources. A higher quality takes much longer. */
-const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_LGWIN]: 24 } };
+const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 } };
 
 /** `into`: where the package is written. */
 export async function buildStarter(into: string, { lockfile, writeFolder }: StarterOptions): Promise<void> {
