@@ -1,4 +1,5 @@
 /** A running cluster with Consul's HTTP API: ours or Consul. */
+import type { Rate } from '../load.ts';
 
 export interface HttpCluster {
   name: string;
@@ -13,4 +14,9 @@ export interface HttpNode {
   /** The HTTP port on 127.0.0.1. */
   port: number;
   pid: number;
+}
+
+export interface HttpRate extends Rate {
+  /** The processor time of all nodes together. */
+  microsPerRequest: number;
 }

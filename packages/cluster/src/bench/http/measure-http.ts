@@ -2,9 +2,9 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { forEachParallel } from '../../for-each-parallel.ts';
-import { measureRate, type Rate } from '../load.ts';
+import { measureRate } from '../load.ts';
 import { describeWorkload, keyCount, measureAlternately, partOf, valueBytes, type Workload } from '../measure.ts';
-import type { HttpCluster, HttpNode } from './http-cluster.ts';
+import type { HttpCluster, HttpNode, HttpRate } from './http-cluster.ts';
 import { LoadClient } from './load-client.ts';
 import { measureSizes, type SizeResults } from './measure-sizes.ts';
 import { processorMicros, residentMegabytes } from './process-usage.ts';
@@ -19,11 +19,6 @@ export interface HttpResults {
   sizes: SizeResults;
   /** The number of new terms during all workloads. */
   elections: number;
-}
-
-export interface HttpRate extends Rate {
-  /** The processor time of all nodes together. */
-  microsPerRequest: number;
 }
 
 interface HttpOptions {

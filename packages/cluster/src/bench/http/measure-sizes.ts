@@ -8,8 +8,7 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { measureCount } from '../load.ts';
 import { valueBytes } from '../measure.ts';
-import type { HttpCluster } from './http-cluster.ts';
-import type { HttpRate } from './measure-http.ts';
+import type { HttpCluster, HttpRate } from './http-cluster.ts';
 import { peakMegabytes, processorMicros } from './process-usage.ts';
 
 interface SizeWorkload {
