@@ -37,5 +37,6 @@ test('a save that is lost during a write does not look like a variable that two 
   const right =
     "splice(0).join('\\n');\n      return store.batch([{ type: 'put', key: keyOf(next++), value }], { sync: true })";
   const wrong = `${right.replace('splice(0).', '')}.then(() => void waiting.splice(0))`;
-  expect(await reportOf('log-store', 3, 'save-and-restore', right, wrong)).toContain('during the `await` of a batch');
+  const report = await reportOf('log-store', 3, 'save-and-restore', right, wrong);
+  expect(report.replaceAll(/\s+/g, ' ')).toContain('Is a save that arrives during a batch written too');
 });
