@@ -67,3 +67,16 @@ test('no backup is taken from two clusters, from the folder of a running node, o
   expect(await refuse('backup', 'keys.backup', '--from-folder=n2')).toContain('n2 is still running');
   expect(await refuse('backup', 'keys.backup', '--from-folder=n3')).toContain('n3 has no data');
 });
+
+test('the only voter is not removed, even if other nodes run', async () => {
+  const refuse = await startMockCluster({ ...leader, state: { ...leader.state, voters: 'n1' } }, follower);
+  expect(await refuse('remove', 'n1')).toContain('it is the only node.');
+});
+
+test.for([
+  ['without a leader', follower, 'no leader with a majority responds.'],
+  ['from a leader without the route for backups', leader, 'n1 runs an earlier release.'],
+] as const)('no backup is taken %s', async ([, n1, error]) => {
+  const refuse = await startMockCluster(n1, follower);
+  expect(await refuse('backup', 'keys.backup')).toContain(error);
+});
