@@ -70,7 +70,7 @@ test('no backup is taken from two clusters, from the folder of a running node, o
 
 test('the only voter is not removed, even if other nodes run', async () => {
   const refuse = await startMockCluster({ ...leader, state: { ...leader.state, voters: 'n1' } }, follower);
-  expect(await refuse('remove', 'n1')).toContain('it is the only node.');
+  expect(await refuse('remove', 'n1')).toContain('it is the only voter.');
 });
 
 test.for([
