@@ -74,7 +74,7 @@ test.for([earlierRelease, lostDisk, stopped])('the state of the replaced node do
 
 test('the only voter cannot leave, even if there are other nodes', async () => {
   const { cluster } = mockCluster({ ...leader, state: { ...leader.state, voters: 'n1' } }, follower);
-  await expect(checkMajorityWithout(cluster, 'n1', 'test', neverAborted)).rejects.toThrow('the only node');
+  await expect(checkMajorityWithout(cluster, 'n1', 'test', neverAborted)).rejects.toThrow('the only voter');
 });
 
 test('if the leader refuses to remove a node, the node keeps its data, and the error has the reason', async () => {

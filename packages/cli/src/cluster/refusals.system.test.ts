@@ -68,11 +68,6 @@ test('no backup is taken from two clusters, from the folder of a running node, o
   expect(await refuse('backup', 'keys.backup', '--from-folder=n3')).toContain('n3 has no data');
 });
 
-test('the only voter is not removed, even if other nodes run', async () => {
-  const refuse = await startMockCluster({ ...leader, state: { ...leader.state, voters: 'n1' } }, follower);
-  expect(await refuse('remove', 'n1')).toContain('it is the only voter.');
-});
-
 test.for([
   ['without a leader', follower, 'no leader with a majority responds.'],
   ['from a leader without the route for backups', leader, 'n1 runs an earlier release.'],
