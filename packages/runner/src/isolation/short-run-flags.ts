@@ -16,7 +16,7 @@ export const shortRunFlags: readonly string[] =
 export const studentCodeFlags: readonly string[] = [
   ...shortRunFlags,
   // The suites create many short-lived objects. A larger young generation needs fewer garbage collections.
-  // In `bench grade 01 03 04 05 --runs 10 --against FOLDER`, it saved 3 % of the time. It costs up to 70 MB.
+  // In `bench grade 01 03 04 05 --runs 10 --against FOLDER`, it saved 3 % of the time. It needs up to 70 MB more memory.
   '--min-semi-space-size=32',
   // On a computer with few cores, more helper threads of V8 take time from the suite.
   '--v8-pool-size=1',

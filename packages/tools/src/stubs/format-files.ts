@@ -11,7 +11,7 @@ export interface GeneratedFile {
   text: string;
 }
 
-/** Returns the files with formatted texts. Writes only to a temporary folder. */
+/** Returns the files with formatted texts. Works in a temporary folder, so only the root's `biome.json` applies. */
 export function formatFiles<File extends GeneratedFile>(files: readonly File[]): File[] {
   const folder = mkdtempSync(join(tmpdir(), 'weekend-format-'));
   try {
