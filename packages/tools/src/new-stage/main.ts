@@ -2,8 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { formatFiles } from '../stubs/format-files.ts';
-import { absolute } from '../stubs/stubs.ts';
+import { absolute, formatted } from '../stubs/stubs.ts';
 import { createStageFiles, type StageFile } from './stage-files.ts';
 import { exampleCommand, parseStageName, type StageName } from './stage-name.ts';
 
@@ -21,7 +20,9 @@ try {
 
 function addStage(stage: StageName): void {
   // Prepares all files before it writes one, so that an error changes nothing.
-  const files = formatFiles(createStageFiles(stage).map((each) => ({ ...each, file: each.path })));
+  const files = createStageFiles(stage).map((file) =>
+    file.path.endsWith('.md') ? file : { ...file, text: formatted(file.text, file.path) },
+  );
   for (const { path, text } of files) {
     mkdirSync(dirname(absolute(path)), { recursive: true });
     writeFileSync(absolute(path), text);
