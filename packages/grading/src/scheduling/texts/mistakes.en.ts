@@ -106,7 +106,7 @@ export const mistakes = {
     suspect: 'select',
   }),
   'wrong-start': (v: Values.WrongStart) => ({
-    found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. \`schedule\` ${v.chosen ? `started ${v.task} on machine ${v.chosen}` : `did not start ${v.task}`}.`,
+    found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. The result of \`schedule\` ${v.chosen ? `has ${v.task} on machine ${v.chosen}` : `does not contain ${v.task}`}.`,
     expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
     hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
     suspect: 'schedule',

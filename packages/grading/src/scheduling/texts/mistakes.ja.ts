@@ -81,7 +81,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       : 'マシンごとに `fits` の結果を表示してください。どれも true でないとき、何を返していますか。',
   }),
   'wrong-start': (v) => ({
-    found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` は ${v.task} を${v.chosen ? `マシン ${v.chosen} で始めました` : '始めませんでした'}。`,
+    found: `キューのタスクは順に ${list(v.queue)} で、優先度は ${list(v.priorities)} です。\`schedule\` の結果${v.chosen ? `では、${v.task} はマシン ${v.chosen} にあります` : `には、${v.task} がありません`}。`,
     expected: `${v.task} は${v.best ? ` ${v.best} で始まります` : '待ちます'}。${v.best && v.chosen ? choice(v) : `優先度の高い順、同じならキューの順に始め、入らないタスクは飛ばします。${room(v)}`}`,
     hint: 'ループのタスクごとに、`select` の引数と結果、自分の結果に加えるものを表示してください。順番、空き、選んだマシンのどれが、最初にレポートの説明と違いますか。',
   }),
