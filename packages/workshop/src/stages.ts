@@ -21,15 +21,17 @@ export const storyStages: readonly Stage[] = stagesIn('story', stages);
  * message, in the user's language.
  */
 export function findStage(nameOrNumber: string, attempt: string, accepted: AcceptedPaths = 'related'): Stage {
-  const found =
-    stages.find(({ name, number, folder }) => [name, folder, number, String(Number(number))].includes(nameOrNumber)) ??
-    stageOfPath(nameOrNumber, attempt, accepted);
+  const found = stageNamed(nameOrNumber) ?? stageOfPath(nameOrNumber, attempt, accepted);
   if (found) return found;
   const names = stages.map(({ name }) => name);
   throw new UserError(
     t('no-stage', { attempt, word: nameOrNumber, meant: didYouMean(nameOrNumber, names), names: names.join(', ') }),
   );
 }
+
+/** Returns the stage that `election`, `03-election`, `03` or `3` names. */
+export const stageNamed = (word: string): Stage | undefined =>
+  stages.find(({ name, number, folder }) => [name, folder, number, String(Number(number))].includes(word));
 
 /** Returns the named stages in their order, each once. Without names: all stages. */
 export function findStages(names: readonly string[], attempt: string): readonly Stage[] {

@@ -1,27 +1,34 @@
 /** Reads the file for `weekend check`, and finds the value of an option in the list of allowed values. */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { decodeText } from '@weekend/checkers';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import { stageNamed } from '@weekend/workshop/stages';
+import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 
 export function parseFile<T>(file: string, parse: (text: string) => T): T {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new UserError(
-      t('check-unreadable', { file: resolve(file), code: (error as Error).message.replace(/, .*/s, '') }),
-    );
+    const problem = t('check-unreadable', { file: resolve(file), code: (error as Error).message.replace(/, .*/s, '') });
+    throw new UserError([problem, ...suggestGrade(file)].join('\n'));
   }
   try {
     return parse(decodeText(bytes));
   } catch (error) {
-    if (error instanceof SyntaxError)
-      throw new UserError(t('check-no-log', { file: resolve(file), why: error.message }));
-    throw error;
+    if (!(error instanceof SyntaxError)) throw error;
+    const problem = t('check-no-log', { file: resolve(file), why: error.message });
+    throw new UserError([problem, ...(file.endsWith('.ts') ? suggestGrade(file) : [])].join('\n'));
   }
+}
+
+/** Returns advice for a user who has named a stage instead of a file. */
+function suggestGrade(file: string): string[] {
+  const stage = stageNamed(basename(file, '.ts'));
+  return stage ? [t('advice-grade', { command: `${weekendCommand()} grade ${stage.name}` })] : [];
 }
 
 export const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException).code);

@@ -31,6 +31,8 @@ test('the keys survive an old copy of a disk, a restore, and a replacement in a 
     /cut is damaged or incomplete. Use another backup.\s*$/,
   );
   expect((await cluster('up', '--restore=live')).stderr).toContain('cluster down');
+  expect((await cluster('restore', 'live')).stderr).toMatch(/no compose file .* cluster up --restore live/s);
+  expect((await cluster('restore', 'live', '--compose=.')).stderr).not.toContain('no compose file');
 
   const [data, copy] = [join(home, 'n2', 'data'), join(folder, 'copy')];
   await succeed('kill', 'n2');

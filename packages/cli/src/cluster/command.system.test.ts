@@ -20,7 +20,7 @@ test.for([
   ['scenario leader-down --nodes 2', 'the number of nodes is "2"', 'Expected: a whole number from 3 to 253'],
   ['scenario steady --base-port 0', '--base-port is "0"', 'Expected: a whole number from 1 to 65526'],
   ['scenario steady --nodes 3 --base-port 808O', '--base-port is "808O"', 'from 1 to 65530'],
-  ['kill', "missing required argument 'node'", 'weekend cluster --help'],
+  ['kill', "missing required argument 'node'", 'weekend cluster kill --help'],
 ])('weekend cluster %s: %s', async ([args, what, wanted]) => {
   const { code, stdout, stderr } = await weekend('cluster', ...(args as string).split(' '));
   expect(stderr).toContain(what);

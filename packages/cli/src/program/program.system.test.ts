@@ -27,6 +27,11 @@ test.for([
   expect(code).toBe(2);
 });
 
+test('`check` suggests `grade` for a stage, but not for another missing file', async () => {
+  for (const word of ['election', '03']) expect((await runInProcess('check', word)).stderr).toContain('grade election');
+  expect((await runInProcess('check', 'election.edn')).stderr).not.toContain('grade');
+});
+
 test('--help ends with exit code 0', async () => {
   const { code, stdout, stderr } = await weekend('--help');
   for (const command of ['status', 'grade', 'replay', 'cluster', 'doctor']) expect(stdout).toContain(`\n  ${command}`);

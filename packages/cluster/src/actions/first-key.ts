@@ -1,6 +1,6 @@
 /** Shows how to put a key into a new cluster, kill its leader, and get the key. */
 import { t } from '@weekend/messages/t';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { curlCommand, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize } from '@weekend/workshop/terminal/text';
 import { findLeader, type NodeObservation } from '../status/cluster-status.ts';
 
@@ -8,8 +8,7 @@ import { findLeader, type NodeObservation } from '../status/cluster-status.ts';
 export function firstKeyLines(observations: readonly NodeObservation[], platform = process.platform): string[] {
   const leader = findLeader(observations);
   const node = observations.find(({ id }) => id !== leader?.id) ?? observations[0];
-  // In Windows PowerShell, `curl` is another command.
-  const curl = platform === 'win32' ? 'curl.exe' : 'curl';
+  const curl = curlCommand(platform);
   const url = `${node?.url}/v1/kv/greeting`;
   const canLoseLeader = observations.length >= 3;
   const commands = [

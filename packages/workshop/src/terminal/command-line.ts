@@ -9,6 +9,10 @@ export function weekendCommand(): string {
   return process.env.npm_config_user_agent?.startsWith('pnpm/') && !isInsideNpm ? 'pnpm weekend' : 'npx weekend';
 }
 
+/** Returns the name of curl. In Windows PowerShell, `curl` is another command. */
+export const curlCommand = (platform: NodeJS.Platform = process.platform): string =>
+  platform === 'win32' ? 'curl.exe' : 'curl';
+
 /** Returns the path as the user can type it: relative if the current folder is the root of the repository. */
 export function formatPath(file: string): string {
   return quoteArgument(isSameFile(process.cwd(), root) ? displayPath(file) : file);
