@@ -2,10 +2,14 @@
 import type Docker from 'dockerode';
 import { expect, test } from 'vitest';
 import { findBaseImage, isSameProcessor } from './base-image.ts';
+import { DockerOperationFailed, toDockerError } from './errors.ts';
+
+const limit = 'toomanyrequests: You have reached your pull rate limit';
+const limitAdvice = /"toomanyrequests: .*\nDocker Hub limits .*"docker login" and "docker pull node:24-slim"/;
 
 /** Returns an engine without images, on a system that cannot run the local Node.js. `status`: that of `/distribution`. */
 function createEngine(status: number, pulled: string[], pullReports: object[] = []): Docker {
-  const respond = async (statusCode: number) => statusCode === 200 || Promise.reject({ statusCode });
+  const respond = async (statusCode: number) => statusCode === 200 || Promise.reject({ statusCode, message: limit });
   return {
     info: async () => ({ OSType: 'windows', Architecture: 'x86_64' }),
     getImage: () => ({ inspect: () => respond(404), distribution: () => respond(status) }),
@@ -47,4 +51,15 @@ test.each([
   });
   const engine = Object.assign(createEngine(500, []), { getImage });
   expect(await findBaseImage(engine, 'start')).toEqual({ name: expect.stringMatching(expected) });
+});
+
+test('quotes Docker’s reason, and names the limit on pulls only if the registry does', async () => {
+  await expect(findBaseImage(createEngine(500, []), 'start')).rejects.toThrow(limitAdvice);
+  const offline = createEngine(404, [], [{ error: 'no route to host' }]);
+  await expect(findBaseImage(offline, 'start')).rejects.toThrow(/"no route to host".*\nGet the image with/);
+});
+
+test('a build that reaches the limit gets the same advice, and another failed build gets none', () => {
+  expect(() => toDockerError('start')(new DockerOperationFailed(limit))).toThrow(limitAdvice);
+  expect(() => toDockerError('start')(new DockerOperationFailed('no space left'))).toThrow(/"no space left"$/);
 });

@@ -5,6 +5,7 @@ import { UserError } from '@weekend/workshop/errors';
 import type Docker from 'dockerode';
 import { usualBase } from '../container.ts';
 import { archive } from './archive.ts';
+import { adviseOnPull, type EngineError, reasonOf } from './errors.ts';
 import { findLocalNode, localNodeFiles } from './local-node-image.ts';
 import { waitForDocker } from './progress.ts';
 
@@ -23,10 +24,11 @@ export async function findBaseImage(docker: Docker, attempt: string): Promise<Ba
   const node = findLocalNode();
   const localBaseImage = nameReplacement(node.version);
   if (await isLocal(docker, localBaseImage)) return { name: localBaseImage };
-  if (await isOffered(docker, usualBase)) return { name: usualBase };
-  await refuseOtherMachines(docker, attempt);
+  const reason = await requestImage(docker, usualBase).then(() => undefined, reasonOf);
+  if (reason === undefined) return { name: usualBase };
+  await refuseOtherMachines(docker, attempt, reason);
   await importBase(docker, localBaseImage, localNodeFiles(node.file));
-  return { name: localBaseImage, done: t('engine-own-base', { usual: usualBase, own: localBaseImage }) };
+  return { name: localBaseImage, done: t('engine-own-base', { usual: usualBase, own: localBaseImage, reason }) };
 }
 
 /** Returns an image with exactly this version of Node.js, or `undefined` if the engine has none and cannot pull one. */
@@ -37,7 +39,7 @@ export async function findExactImage(
 ): Promise<BaseImage | undefined> {
   const image = `node:${version}-slim`;
   for (const name of [image, nameReplacement(version)]) if (await isLocal(docker, name)) return { name };
-  if (!(await isOffered(docker, image))) return undefined;
+  if (!(await succeeds(requestImage(docker, image)))) return undefined;
   report(t('engine-pulls', { image }));
   return (await succeeds(pull(docker, image))) ? { name: image } : undefined;
 }
@@ -49,12 +51,12 @@ const pull = async (docker: Docker, name: string): Promise<void> => waitForDocke
 const isLocal = (docker: Docker, name: string): Promise<boolean> => succeeds(docker.getImage(name).inspect());
 
 /** Asks the registry for the image, which the build then downloads. Podman has no route for this question, so it pulls the image. */
-async function isOffered(docker: Docker, name: string): Promise<boolean> {
+async function requestImage(docker: Docker, name: string): Promise<void> {
   try {
     await docker.getImage(name).distribution();
-    return true;
   } catch (error) {
-    return (error as { statusCode?: number }).statusCode === 404 && succeeds(pull(docker, name));
+    if ((error as EngineError).statusCode !== 404) throw error;
+    await pull(docker, name);
   }
 }
 
@@ -65,13 +67,14 @@ const succeeds = (request: Promise<unknown>): Promise<boolean> =>
   );
 
 /** Throws if Docker runs on another system or processor type, because the local Node.js could not run there. */
-async function refuseOtherMachines(docker: Docker, attempt: string): Promise<void> {
+async function refuseOtherMachines(docker: Docker, attempt: string, reason: string): Promise<void> {
   const engine = await docker.info();
   const enginePlatform = `${engine.OSType} ${engine.Architecture}`;
   if (process.platform === 'linux' && engine.OSType === 'linux' && isSameProcessor(process.arch, engine.Architecture))
     return;
   const platformName = `${process.platform} ${process.arch}`;
-  throw new UserError(t('engine-no-base', { attempt, base: usualBase, here: platformName, there: enginePlatform }));
+  const problem = t('engine-no-base', { attempt, base: usualBase, reason, here: platformName, there: enginePlatform });
+  throw new UserError(`${problem}\n${adviseOnPull(reason)}`);
 }
 
 /** Compares Node's name of a processor with the engine's. Docker uses the names of Linux, and Podman those of Go. */

@@ -2,6 +2,7 @@
 
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import { usualBase } from '../container.ts';
 
 /** An error of the engine, as the client library throws it. */
 export interface EngineError extends Error {
@@ -23,11 +24,22 @@ export const toDockerError =
   (attempt: string) =>
   (error: EngineError): never => {
     if (!(error instanceof DockerOperationFailed) && error.statusCode === undefined) throw error;
-    const words = (error.json?.message ?? error.message).trim();
+    const words = reasonOf(error);
+    if (needsLogin(words)) throw new UserError(`${t('engine-says', { attempt, words })}\n${adviseOnPull(words)}`);
     // Rootless Docker cannot load the kernel module that separates the containers of a network.
     const needsModule = /br_netfilter|bridge-nf-call|restrict inter-container/.test(words);
     throw new UserError(t(needsModule ? 'engine-needs-netfilter' : 'engine-says', { attempt, words }));
   };
+
+/** Returns Docker's own words, without the status code that the client library adds. */
+export const reasonOf = (error: EngineError): string => (error.json?.message ?? error.message).trim();
+
+/** Returns whether the registry limits anonymous pulls. Docker Hub counts them per address, which a whole room can share. */
+const needsLogin = (reason: string): boolean => /too ?many ?requests|rate limit/i.test(reason);
+
+/** Says how to get the base image. Our own requests do not use the login, so the user must also pull the image. */
+export const adviseOnPull = (reason: string): string =>
+  t(needsLogin(reason) ? 'engine-pull-limit' : 'engine-pull-yourself', { base: usualBase });
 
 /** Thrown if a build or import started successfully but failed later. */
 export class DockerOperationFailed extends Error {
