@@ -27,6 +27,7 @@ test('`up`, `status` and `down` name the stage that fails its tests', options, a
   expect(started).toMatch(notice);
   await type('kill n1');
   expect(await type('status', 1)).toMatch(new RegExp(`${notice.source} All nodes are stopped`));
+  expect(JSON.parse(await type('status --json', 1)).codeNotice).toMatch(new RegExp(notice, 's'));
   expect(await type('down')).toMatch(/Grading your changed files.*not finished yet.* grade kv-store/);
 });
 
