@@ -4,7 +4,11 @@ import { chooseFirstVoters, type FirstVoters } from './first-voters.ts';
 import { type ComposeOptions, parseOptions } from './options.ts';
 
 const file = (nodes: number, first: FirstVoters = {}): string =>
-  composeFile({ ...(parseOptions([String(nodes)]) as ComposeOptions), ...first }, '.', 'project');
+  composeFile(
+    { ...(parseOptions(['--subnet=10.77.0.0/24', String(nodes)]) as ComposeOptions), ...first },
+    '.',
+    'project',
+  );
 
 const three = ['node1', 'node2', 'node3'];
 const strict = { firstStart: 'all' } as const;

@@ -47,7 +47,7 @@ test('accepts the limits: 1 and 253 nodes, the last port, the smallest subnet', 
   expect(composeOptions(['1']).nodes).toBe(1);
   expect(composeOptions(['253']).nodes).toBe(253);
   expect(composeOptions(['3', '--base-port', '65533']).basePort).toBe(65533);
-  expect(composeOptions(['5', '--subnet', '10.0.0.0/29']).subnet.size).toBe(8);
+  expect(composeOptions(['5', '--subnet', '10.0.0.0/29']).subnet?.size).toBe(8);
 });
 
 test('a stack has its own file name, so that it does not replace a compose file', () => {

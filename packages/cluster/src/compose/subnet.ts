@@ -32,6 +32,9 @@ export const showSubnet = ({ first, size }: Subnet): string => `${showAddress(fi
 /** Returns the address at a position of the subnet. Position 0 is the network address. */
 export const addressAt = ({ first }: Subnet, position: number): string => showAddress(first + position);
 
+/** Returns the number of addresses for nodes: all except the network address, the gateway and the broadcast address. */
+export const roomIn = ({ size }: Subnet): number => Math.max(0, size - 3);
+
 export const overlap = (a: Subnet, b: Subnet): boolean => a.first < b.first + b.size && b.first < a.first + a.size;
 
 const showAddress = (address: number): string =>

@@ -1,10 +1,8 @@
 /** Finds the networks that this machine uses: its own interfaces and, if Docker may be contacted, Docker's networks. */
 import { networkInterfaces } from 'node:os';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
 import type Docker from 'dockerode';
-import { commandDescription } from './options.ts';
-import { overlap, type Subnet, showSubnet, subnetAround } from './subnet.ts';
+import { type Subnet, subnetAround } from './subnet.ts';
 
 export interface UsedNetwork {
   /** A description for messages, such as `the network bridge of Docker`. */
@@ -40,32 +38,8 @@ export async function findUsedNetworks(
   ].flat();
 }
 
-export function checkNoOverlap(subnet: Subnet, networks: readonly UsedNetwork[]): void {
-  const conflict = networks.find((network) => overlap(subnet, network.subnet));
-  if (!conflict) return;
-  const free = freeSubnet(subnet.size, networks);
-  const advice = free ? t('compose-free-subnet', { subnet: showSubnet(free) }) : '';
-  throw new UserError(
-    t('compose-overlap', {
-      attempt: commandDescription(),
-      subnet: showSubnet(subnet),
-      other: showSubnet(conflict.subnet),
-      whose: conflict.owner,
-      advice,
-    }),
-  );
-}
-
 /** Returns a list with this network, or an empty list for an IPv6 address. */
 function toUsedNetwork(owner: string, cidr: string | null | undefined): UsedNetwork[] {
   const subnet = cidr ? subnetAround(cidr) : undefined;
   return subnet ? [{ owner, subnet }] : [];
-}
-
-/** Finds the first free subnet of this size in 10.0.0.0/8, starting at 10.77.0.0. */
-function freeSubnet(size: number, networks: readonly UsedNetwork[]): Subnet | undefined {
-  const start = subnetAround('10.77.0.0/16')?.first as number;
-  for (let first = start - (start % size); first + size <= 11 * 2 ** 24; first += size)
-    if (!networks.some(({ subnet }) => overlap(subnet, { first, size }))) return { first, size };
-  return undefined;
 }

@@ -80,19 +80,13 @@ test('a block that generates a compose file also works after the block of anothe
   expect(commands.filter(({ line }) => !line.includes('--force'))).toEqual([]);
 });
 
-test('a curl that retries gives up within a minute, and prints the error', () => {
-  const lines = pages.flatMap(({ text }) => text.match(/curl .*--retry .*/g) ?? []);
-  expect(lines).not.toEqual([]);
-  for (const line of lines) {
-    const [timeout = Infinity, retries = 0, delay, deadline] = [
-      '-m',
-      '--retry',
-      '--retry-delay',
-      '--retry-max-time',
-    ].map((flag) => Number(new RegExp(` ${flag} (\\d+)`).exec(line)?.[1]) || undefined);
-    // By default, curl waits for one second, and doubles this time.
-    const seconds = delay && deadline ? deadline + delay + timeout : 2 ** retries - 1 + (retries + 1) * timeout;
-    expect(seconds, line).toBeLessThanOrEqual(60);
-    expect(line).not.toContain(' -s ');
-  }
+test('Compose waits for the nodes, so no curl retries', () => {
+  expect(pages.flatMap(({ text }) => text.match(/curl .*--retry.*|compose up -d --build.*/g) ?? [])).toEqual([]);
+});
+
+test('a recipe with a student’s files shows the status before its curl, which has a timeout', () => {
+  const blocks = pages.flatMap(({ text }) => commandsIn(text)).map(({ block = '' }) => block);
+  const recipes = blocks.filter((block) => /generate-compose.*--lineup mine.*curl/s.test(block));
+  expect(recipes).not.toEqual([]);
+  for (const recipe of recipes) expect(recipe).toMatch(/cluster status\ncurl -m 10 /);
 });
