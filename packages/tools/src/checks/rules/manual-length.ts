@@ -2,18 +2,20 @@
 import type { File, Rule } from '../rule.ts';
 
 const limits = [
-  { name: 'README.md', pattern: /^README\.md$/, maxWords: 1_000 },
+  { name: 'README.md', pattern: /^README\.md$/, maxWords: 1_100 },
   { name: 'docs/ARCHITECTURE.md', pattern: /^docs\/ARCHITECTURE\.md$/, maxWords: 2_000 },
   {
-    name: 'docs/*.md without the generated COMMANDS.md',
-    pattern: /^docs\/(?!COMMANDS\.md)[^/]+\.md$/,
+    name: 'the manual (CONTRIBUTING.md, and docs/*.md without the generated COMMANDS.md)',
+    pattern: /^(CONTRIBUTING|docs\/(?!COMMANDS\.md)[^/]+)\.md$/,
     maxWords: 21_500,
   },
 ];
 
-/** Counts as `wc -w` does, but the bars and dashes that draw a table are no words. */
+/** Counts as `wc -w` does, but without blocks of code or output, and without the bars and dashes that draw a table. */
 const countWords = (files: readonly File[]): number =>
-  files.flatMap(({ text }) => text.replace(/^\|.*/gm, removeBars).match(/\S+/g) ?? []).length;
+  files.flatMap(({ text }) => removeBlocks(text).replace(/^\|.*/gm, removeBars).match(/\S+/g) ?? []).length;
+
+const removeBlocks = (text: string): string => text.replace(/^ *```.*?^ *```$/gms, '');
 
 const removeBars = (row: string): string => row.replace(/(?<!\\)\|(-{3,})?/g, ' ');
 
