@@ -25,6 +25,7 @@ const minStableChecks = 10;
  */
 const minFailedChecks = 6;
 
+/** The maximum number of sessions of failed nodes that one check ends. Later checks end the others. */
 const maxSessionsPerCheck = 500;
 
 /** Starts the checks. Returns a function that stops them. */

@@ -5,6 +5,7 @@ import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { progressChanges } from '@weekend/workshop/workspace/changes';
 
+/** The time after which `watch` and the workbench repeat a report that the board has not accepted. */
 const resendMs = 10_000;
 
 export class BoardReporter {

@@ -41,6 +41,7 @@ export interface Card {
   decidingMove: number;
 }
 
+/** The limits of the search. If it reaches them, `quiz` asks fewer questions than requested. */
 const maxChanges = 250;
 const callsPerChange = 8_000;
 const maxMoves = 16;

@@ -6,7 +6,10 @@ export interface ConnectionLimits {
   unauthenticated: number;
 }
 
-/** The files that HTTP clients cannot use: for the database, the peers, and the connections in the handshake. */
+/**
+ * The files that HTTP clients cannot use: for the database, about 40 peers, and the connections in the handshake.
+ * If `ulimit -Hn` is less than twice this number, the node reserves half of its files instead.
+ */
 const reservedFiles = 256;
 
 let ownLimit: number | undefined;

@@ -33,6 +33,7 @@ export const silenceTimeout = 10_000;
 
 /**
  * The maximum number of messages that wait for a disconnected peer. It is low, because old messages are of little use.
+ * If there are more, the oldest are dropped.
  */
 export const maxQueuedMessages = 100;
 

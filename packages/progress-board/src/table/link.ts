@@ -5,9 +5,9 @@ import { StringDecoder } from 'node:string_decoder';
 export const linkLimits = {
   /** A laptop that sleeps does not close its connection, so this time without a byte ends it. */
   silenceMs: 3_000,
-  /** Fits 64 kB in Base64, which is the most that Node.js reads from a socket at once. */
+  /** Fits 64 kB in Base64, which is the most that Node.js reads from a socket at once. A longer message ends the connection. */
   messageBytes: 100_000,
-  /** What may wait for a receiver that does not read. */
+  /** What may wait for a receiver that does not read. More than this ends the connection. */
   unreadBytes: 4_000_000,
   /** What the board reads from one laptop. A short message counts as `minMessageCost` bytes. */
   bytesPerSecond: 500_000,

@@ -51,6 +51,7 @@ export interface TableView {
 
 type NameOf = (publicKey: string | null) => string;
 
+/** A laptop must prove its key within this time. Otherwise, the board closes the connection, and `cluster join` tries again. */
 const proofTimeoutMs = 5_000;
 
 export class Tables {

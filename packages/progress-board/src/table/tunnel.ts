@@ -6,7 +6,7 @@ import { linkLimits } from './link.ts';
 import type { Packet } from './messages.ts';
 
 const host = '127.0.0.1';
-/** Two nodes need two connections. A few more exist while they reconnect. */
+/** Two nodes need two connections. A few more exist while they reconnect. Further ones are ignored. */
 const maxStreamsPerPeer = 16;
 
 /** Sends a packet. Returns a promise if the caller must wait before it sends more. */

@@ -9,7 +9,10 @@ import type { State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
 import { findConflict, hasConflict, resolveConflict } from './conflict.ts';
 
-/** Up to this many compacted entries, every search is quick, and the stage works alone. */
+/**
+ * Up to this many compacted entries, every search is quick, and the stage works alone.
+ * A stage that copies the whole log still gets slower as the index grows.
+ */
 const maxSearched = 1_000;
 
 export const longLogRepairRules: Extension = (inner) => ({

@@ -2,7 +2,10 @@
 import type { Outcome } from '@weekend/grading';
 import type { Job } from './events.ts';
 
-/** About 5 MB of JSON. Sending a much larger trace can exceed the time limit of its milestone. */
+/**
+ * About 5 MB of JSON. Sending a much larger trace can exceed the time limit of its milestone.
+ * Without its trace, the page lists the events of a failure, and draws no diagram.
+ */
 const maxValues = 500_000;
 
 export function withoutTrace(outcome: Outcome): Outcome {

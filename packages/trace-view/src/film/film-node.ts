@@ -4,6 +4,7 @@ import { type Entry, formatEntry, shortText } from '../state/entries.ts';
 import { type NodeState, readNode } from '../state/read-node.ts';
 import type { FilmEntry, FilmNode, Phrase } from './film.ts';
 
+/** A film shows this many of the last entries of a log. */
 const maxEntries = 12;
 
 /** Returns a node of a Raft stage or of stage 09, with the named facts. Throws an error if the state is malformed. */

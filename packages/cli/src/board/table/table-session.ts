@@ -22,6 +22,7 @@ export interface TableSettings {
 
 type Topic = 'files' | 'board' | 'role';
 
+/** The board shows this many of the last lines in each laptop's log. */
 const projectedLines = 6;
 
 export class TableSession {
