@@ -8,7 +8,7 @@ export interface CodeBlock {
   code: string;
   /** The nearest heading above the block. */
   heading: string;
-  /** The output that the chapter prints below the block. */
+  /** The `text` or `json` block directly below this block, unless it is marked `not-run`. */
   output: string | undefined;
 }
 
@@ -18,19 +18,23 @@ const codeBlockPattern = /^( *)```(\w+)(?: not-run: ([^\n]*))?\n(.*?)^\1```$/gms
 export function findCodeBlocks(markdown: string): CodeBlock[] {
   const matches = [...markdown.matchAll(codeBlockPattern)];
   return matches.map((match, index) => {
-    const [whole, indent = '', language = '', notRun, code = ''] = match;
+    const [whole, , language = '', notRun] = match;
     const next = matches[index + 1];
     const textUntilNextBlock = next && markdown.slice(match.index + whole.length, next.index);
+    const hasOutput = (next?.[2] === 'text' || next?.[2] === 'json') && !next[3] && textUntilNextBlock?.trim() === '';
     return {
       language,
       notRun,
-      code: code.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
+      code: codeOf(match),
       heading:
         markdown
           .slice(0, match.index)
           .match(/^#+ .*$/gm)
           ?.at(-1) ?? '',
-      output: next?.[2] === 'text' && textUntilNextBlock?.trim() === '' ? next[4] : undefined,
+      output: hasOutput ? codeOf(next) : undefined,
     };
   });
 }
+
+const codeOf = ([, indent = '', , , code = '']: RegExpExecArray): string =>
+  code.replaceAll(new RegExp(`^${indent}`, 'gm'), '');

@@ -1,7 +1,7 @@
 /** Finds all texts for students, mentors and contributors, and the commands in them. */
 import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { findCodeBlocks } from '@weekend/book/code-blocks';
+import { type CodeBlock, findCodeBlocks } from '@weekend/book/code-blocks';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 
@@ -13,10 +13,8 @@ export interface Document {
 
 export interface PageCommand {
   line: string;
-  /** The code of the block that contains the command. Missing for a command in a sentence. */
-  block?: string;
-  /** The page's reason why tests do not run the command. */
-  notRun?: string | undefined;
+  /** The block that contains the command. Missing for a command in a sentence. */
+  block?: CodeBlock;
 }
 
 const read = (pattern: string): Document[] =>
@@ -47,12 +45,14 @@ function stringsIn(value: unknown): string[] {
 /** Returns the commands of `sh` and `bash` blocks and of sentences in reading order, without comments. */
 export function commandsIn(text: string): PageCommand[] {
   const blockOrInline = /^( *)```.*?^\1```$|[`"]((?:npx|npm|pnpm|\.\/weekend)\s[^`"]+)[`"]/gms;
+  const blocks = findCodeBlocks(text);
   return [...text.matchAll(blockOrInline)].flatMap(([whole, , inline]): PageCommand[] => {
     if (inline) return [{ line: inline.replaceAll(/\s+/g, ' ') }];
-    const [block] = findCodeBlocks(whole);
+    // A block knows its output only if it was found in the whole page.
+    const [block] = blocks.splice(0, findCodeBlocks(whole).length);
     if (block?.language !== 'sh' && block?.language !== 'bash') return [];
     const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/\S.*/g) ?? [];
-    return lines.map((line) => ({ line: line.trim(), block: block.code, notRun: block.notRun }));
+    return lines.map((line) => ({ line: line.trim(), block }));
   });
 }
 

@@ -1,4 +1,4 @@
-/** Defines one test for each command of a page, which runs it where the page's reader is. */
+/** Defines one test for each step of a page, which runs it where the page's reader is, and checks the output that the page shows. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PagePlan } from './plan.ts';
 import { prepareFolder } from './reader-folder.ts';
 import { ReaderShell } from './reader-shell.ts';
+import { findMissingLines } from './shown-output.ts';
 
 const timeout = 300_000;
 const attempt = 'test the pages';
@@ -31,7 +32,7 @@ function testPage(plan: PagePlan, folder: () => string): void {
     await prepareFolder(folder(), plan);
     shell = new ReaderShell(folder(), await findFreePorts(20, attempt));
     // The registry of the default base image may be unreachable.
-    if (plan.commands.some(({ tags }) => tags.includes('compose')))
+    if (plan.steps.some(({ tags }) => tags.includes('compose')))
       await shell.run(`export WEEKEND_BASE=${(await findBaseImage(await engine(attempt), attempt)).name}`);
   }, timeout);
 
@@ -40,15 +41,18 @@ function testPage(plan: PagePlan, folder: () => string): void {
     if (existsSync(join(folder(), 'docker-compose.yml'))) await shell.run('docker compose down -v --rmi local');
   }, timeout);
 
-  for (const { line, tags } of plan.commands)
-    test(line, { tags, timeout }, async ({ signal }) => {
+  for (const { lines, tags, shown, language } of plan.steps)
+    test(lines.join('; '), { tags, timeout }, async ({ signal }) => {
+      let printed = '';
       // Follows the commands that a hint prints: the next hints, and finally those for the reference solution.
       const follow = async (command: string): Promise<void> => {
-        const { succeeded, output } = await shell.run(command, signal);
+        const { succeeded, output } = await shell.run(command, { signal, shown, language });
         expect(succeeded, `${command}\n${output}`).toBe(true);
-        if (command.includes('weekend hint'))
+        printed += `${output}\n`;
+        if (shown === undefined && command.includes('weekend hint'))
           for (const next of output.match(/(?<=^ +)npx weekend .*/gm) ?? []) await follow(next);
       };
-      await follow(line);
+      for (const line of lines) await follow(line);
+      expect(findMissingLines(shown ?? '', printed), `The page shows lines that are not in:\n${printed}`).toEqual([]);
     });
 }
