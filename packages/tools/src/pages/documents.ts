@@ -4,6 +4,7 @@ import { join, sep } from 'node:path';
 import { type CodeBlock, findCodeBlocks } from '@weekend/book/code-blocks';
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
+import { isEdit } from './apply-edit.ts';
 
 export interface Document {
   /** The path relative to the root of the repository. */
@@ -15,6 +16,8 @@ export interface PageCommand {
   line: string;
   /** The block that contains the command. Missing for a command in a sentence. */
   block?: CodeBlock;
+  /** The code that the reader saves before this command: see apply-edit.ts. */
+  edit?: string | undefined;
 }
 
 const read = (pattern: string): Document[] =>
@@ -26,7 +29,7 @@ export const documents: readonly Document[] = [
   '*.md',
   'exercises/[0-9]*/*.md',
   'docs/**/*.md',
-  'packages/grading/README.md',
+  'packages/{cli,grading}/README.md',
 ].flatMap(read);
 
 /** The documents, the READMEs of the starter and the kit, and the hints of each stage. */
@@ -46,13 +49,16 @@ function stringsIn(value: unknown): string[] {
 export function commandsIn(text: string): PageCommand[] {
   const blockOrInline = /^( *)```.*?^\1```$|[`"]((?:npx|npm|pnpm|\.\/weekend)\s[^`"]+)[`"]/gms;
   const blocks = findCodeBlocks(text);
+  const remaining = [...blocks];
   return [...text.matchAll(blockOrInline)].flatMap(([whole, , inline]): PageCommand[] => {
     if (inline) return [{ line: inline.replaceAll(/\s+/g, ' ') }];
     // A block knows its output only if it was found in the whole page.
-    const [block] = blocks.splice(0, findCodeBlocks(whole).length);
+    const [block] = remaining.splice(0, findCodeBlocks(whole).length);
     if (block?.language !== 'sh' && block?.language !== 'bash') return [];
     const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/\S.*/g) ?? [];
-    return lines.map((line) => ({ line: line.trim(), block }));
+    const previous = blocks[blocks.indexOf(block) - 1];
+    const edit = previous && isEdit(previous) ? previous.code : undefined;
+    return lines.map((line, index) => ({ line: line.trim(), block, edit: index === 0 ? edit : undefined }));
   });
 }
 

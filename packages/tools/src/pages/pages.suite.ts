@@ -41,8 +41,9 @@ function testPage(plan: PagePlan, folder: () => string): void {
     if (existsSync(join(folder(), 'docker-compose.yml'))) await shell.run('docker compose down -v --rmi local');
   }, timeout);
 
-  for (const { lines, tags, shown, language } of plan.steps)
+  for (const { edit, lines, tags, shown, language } of plan.steps)
     test(lines.join('; '), { tags, timeout }, async ({ signal }) => {
+      if (edit) shell.save(edit);
       let printed = '';
       // Follows the commands that a hint prints: the next hints, and finally those for the reference solution.
       const follow = async (command: string): Promise<void> => {
