@@ -93,7 +93,7 @@ export const equalCases: Record<string, RequestLine[]> = {
   ],
 };
 
-/** The differences that remain on purpose, by their name in docs/API.md. The response to the last request differs. */
+/** The differences that remain on purpose, by their name in packages/api/README.md. The response to the last request differs. */
 export const differentCases: Record<string, RequestLine[]> = {
   'unclean paths': ['PUT kv/a//b x'],
   'unprintable keys': ['PUT kv/a%09b x'],

@@ -43,7 +43,7 @@ test.for(Object.entries(equalCases))('equals Consul: %s', options, async ([, lin
 });
 
 test.for(Object.entries(differentCases))('differs from Consul as documented: %s', options, async ([name, lines]) => {
-  expect(readFileSync(new URL('../../../../docs/API.md', import.meta.url), 'utf8')).toContain(`\n| ${name} |`);
+  expect(readFileSync(new URL('../../../api/README.md', import.meta.url), 'utf8')).toContain(`\n| ${name} |`);
   const send = await startBoth();
   for (const [i, line] of lines.entries()) {
     const [ours, theirs] = await send(line);

@@ -1,4 +1,4 @@
-/** Generates random requests for the comparison with Consul. It avoids the differences that docs/API.md lists. */
+/** Generates random requests for the comparison with Consul. It avoids the differences that packages/api/README.md lists. */
 import { Random } from '@weekend/simulator';
 import { durations, keyPath, oddKeys } from './cases.ts';
 import { type RequestLine, transaction } from './comparison.ts';

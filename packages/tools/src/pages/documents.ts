@@ -29,7 +29,7 @@ export const documents: readonly Document[] = [
   '*.md',
   'exercises/[0-9]*/*.md',
   'docs/**/*.md',
-  'packages/{cli,grading}/README.md',
+  'packages/{api,cli,explorer,grading}/README.md',
 ].flatMap(read);
 
 /** The documents, the READMEs of the starter and the kit, and the hints of each stage. */
@@ -55,7 +55,8 @@ export function commandsIn(text: string): PageCommand[] {
     // A block knows its output only if it was found in the whole page.
     const [block] = remaining.splice(0, findCodeBlocks(whole).length);
     if (block?.language !== 'sh' && block?.language !== 'bash') return [];
-    const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/\S.*/g) ?? [];
+    // A text in single quotes can continue on the next lines.
+    const lines = block.code.replaceAll(/\\\n|(^| )#.*/gm, '').match(/(?=\S)(?:"[^"\n]*"|'[^']*'|.)+/g) ?? [];
     const previous = blocks[blocks.indexOf(block) - 1];
     const edit = previous && isEdit(previous) ? previous.code : undefined;
     return lines.map((line, index) => ({ line: line.trim(), block, edit: index === 0 ? edit : undefined }));

@@ -25,6 +25,11 @@ test.each([
   expect(await findMistake(line, false)).toContain(mistake);
 });
 
+test('a command continues until its single quote closes', () => {
+  const lines = ["curl -d '[\n  1\n]'", `echo "it's"`, "echo 'a'"];
+  expect(commandsIn(['```bash', ...lines, '```'].join('\n')).map(({ line }) => line)).toEqual(lines);
+});
+
 test('finds commands in sentences and in blocks, in reading order', () => {
   const text = 'Run `npm\nstart`.\n  ```sh\n  # first\n  a \\\n  b # why\n  ```\n```text\n`npm no`\n```\n`npm test`';
   expect(commandsIn(text).map(({ line }) => line)).toEqual(['npm start', 'a b', 'npm test']);

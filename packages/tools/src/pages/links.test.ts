@@ -18,6 +18,12 @@ const linksOf = (page: string) =>
     ([, path, anchor]) => ({ page, file: path ? posix.join(posix.dirname(page), decodeURI(path)) : page, anchor }),
   );
 
+const anchorsOf = (page: string) =>
+  texts
+    .get(page)
+    ?.match(/(?<=^#+ ).*/gm)
+    ?.map(slug);
+
 const languageOf = (path: string) => (/\bja\b/.test(path) ? 'ja' : 'en');
 
 const isAddedTask = (path: string) => addedStages.some(({ folder }) => path.startsWith(`exercises/${folder}/`));
@@ -51,11 +57,30 @@ describe.each([
 
 test('each link leads to a file, and each anchor to a heading', () => {
   const links = [...texts.keys()].flatMap(linksOf);
-  const anchorsOf = (page: string) =>
-    texts
-      .get(page)
-      ?.match(/(?<=^#+ ).*/gm)
-      ?.map(slug);
   expect(links.filter(({ file }) => !existsSync(join(root, file)))).toEqual([]);
   expect(links.filter(({ file, anchor }) => anchor && anchorsOf(file)?.includes(anchor) === false)).toEqual([]);
+});
+
+/** Released messages, compose files and pages name these headings. If a subject moves, its heading stays, with a link to the new place. */
+const releasedAnchors = {
+  'docs/API.md': ['checkprotocol', 'libraries', 'monitoring', 'which-packages-are-public', 'your-own-protocol'],
+  'docs/CLUSTERS.md': [
+    'after-a-quorum-loss',
+    'backup-and-restore',
+    'change-the-size-of-a-cluster',
+    'compose-file',
+    'docker',
+    'gossip',
+    'how-nodes-detect-lost-data',
+    'replace-a-node',
+    'snapshots',
+    'two-clusters',
+    'when-something-fails',
+    'your-own-protocol',
+  ],
+  'docs/DEBUGGING.md': ['compiler-errors', 'simulating-a-whole-cluster'],
+};
+
+test.each(Object.entries(releasedAnchors))('%s keeps the headings that releases link to', (page, anchors) => {
+  expect(anchors.filter((anchor) => !anchorsOf(page)?.includes(anchor))).toEqual([]);
 });
