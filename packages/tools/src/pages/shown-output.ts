@@ -25,7 +25,7 @@ export function findMissingLines(shown: string, real: string): string[] {
 }
 
 /** Matches the words with which a report or `cluster status` announces a failure, in both languages. */
-const failure = /✘|Nothing commits|コミットが進みません/;
+const failure = /✘|Nothing commits|is stuck|コミットが進みません/;
 
 /** Returns whether a command has printed a failure that the page shows too. Such a command may exit with 1. */
 export const isShownFailure = (shown: string, real: string): boolean => failure.test(shown) && failure.test(real);
