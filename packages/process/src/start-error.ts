@@ -21,4 +21,4 @@ export function describeSystemError(error: unknown): string {
 }
 
 /** Follows the error of a log store that cannot open. */
-export const lostDataAdvice = 'If its data is lost, replace the node: see docs/CLUSTERS.md.';
+export const lostDataAdvice = 'If its data is lost, replace the node: see docs/OPERATIONS.md.';

@@ -74,7 +74,7 @@ async function refuseOtherMachines(docker: Docker, attempt: string, reason: stri
     return;
   const platformName = `${process.platform} ${process.arch}`;
   const problem = t('engine-no-base', { attempt, base: usualBase, reason, here: platformName, there: enginePlatform });
-  throw new UserError(`${problem}\n${adviseOnPull(reason)}`);
+  throw new UserError([problem, adviseOnPull(reason)].join('\n'));
 }
 
 /** Compares Node's name of a processor with the engine's. Docker uses the names of Linux, and Podman those of Go. */

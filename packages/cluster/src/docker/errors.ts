@@ -25,7 +25,7 @@ export const toDockerError =
   (error: EngineError): never => {
     if (!(error instanceof DockerOperationFailed) && error.statusCode === undefined) throw error;
     const words = reasonOf(error);
-    if (needsLogin(words)) throw new UserError(`${t('engine-says', { attempt, words })}\n${adviseOnPull(words)}`);
+    if (needsLogin(words)) throw new UserError([t('engine-says', { attempt, words }), adviseOnPull(words)].join('\n'));
     // Rootless Docker cannot load the kernel module that separates the containers of a network.
     const needsModule = /br_netfilter|bridge-nf-call|restrict inter-container/.test(words);
     throw new UserError(t(needsModule ? 'engine-needs-netfilter' : 'engine-says', { attempt, words }));

@@ -19,7 +19,7 @@ test('a node reports the working nodes that dial it, until they have been silent
   shakeHands(n3, n1);
   now += silenceTimeout - 1;
   shakeHands(n2, n1);
-  expect(n1.otherCluster.explain()).toMatch(/^Two clusters .* \(n2, n3\) names this node\. Find out .*CLUSTERS/);
+  expect(n1.otherCluster.explain()).toMatch(/^Two clusters .* \(n2, n3\) names this node\. Find out .*OPERATIONS/);
   expect([n1.otherCluster.served, n2.otherCluster.explain()]).toEqual(['data', undefined]);
   now += 1;
   expect(n1.otherCluster.nodes).toEqual(['n2']);

@@ -25,6 +25,6 @@ export const listRestoreSteps = (targets: readonly RestoreTarget[]): (() => Prom
 export async function checkRestoreIsComplete(folder: string): Promise<void> {
   if (await readFile(join(folder, restoreMarkName), 'utf8').catch(() => ''))
     throw new StartError(
-      `Cannot use the data folder ${folder}: a restore was interrupted. Run "docker compose down -v", and restore the backup again as docs/CLUSTERS.md shows.`,
+      `Cannot use the data folder ${folder}: a restore was interrupted. Run "docker compose down -v", and restore the backup again as docs/OPERATIONS.md shows.`,
     );
 }

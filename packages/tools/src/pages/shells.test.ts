@@ -85,7 +85,7 @@ test('Compose waits for the nodes, so no curl retries', () => {
 });
 
 test('a recipe with a student’s files shows the status before its curl, which has a timeout', () => {
-  const blocks = pages.flatMap(({ text }) => commandsIn(text)).map(({ block = '' }) => block);
+  const blocks = pages.flatMap(({ text }) => commandsIn(text)).map(({ block }) => block?.code ?? '');
   const recipes = blocks.filter((block) => /generate-compose.*--lineup mine.*curl/s.test(block));
   expect(recipes).not.toEqual([]);
   for (const recipe of recipes) expect(recipe).toMatch(/cluster status\ncurl -m 10 /);
