@@ -2,13 +2,12 @@ import { expect, test } from 'vitest';
 import { composeFile } from './compose-file.ts';
 import { chooseFirstVoters, type FirstVoters } from './first-voters.ts';
 import { type ComposeOptions, parseOptions } from './options.ts';
+import { parseSubnet, type Subnet } from './subnet.ts';
+
+const subnet = parseSubnet('10.77.0.0/24') as Subnet;
 
 const file = (nodes: number, first: FirstVoters = {}): string =>
-  composeFile(
-    { ...(parseOptions(['--subnet=10.77.0.0/24', String(nodes)]) as ComposeOptions), ...first },
-    '.',
-    'project',
-  );
+  composeFile({ ...(parseOptions([String(nodes)]) as ComposeOptions), subnet, ...first }, '.', 'project');
 
 const three = ['node1', 'node2', 'node3'];
 const strict = { firstStart: 'all' } as const;

@@ -19,7 +19,7 @@ async function findUncheckedOutputs(page: Document): Promise<string[]> {
   });
 }
 
-const guides = documents.filter(({ path }) => /^(README|docs\/)[^/]+$/.test(path));
+const guides = documents.filter(({ path }) => /^(README|CONTRIBUTING|docs\/)[^/]+$/.test(path));
 
 test.each(guides)('each output in $path directly follows commands that run, or is marked not-run', async (page) => {
   // See readme-report.system.test.ts.
