@@ -11,13 +11,16 @@ test.for(Object.entries(synonyms))(
   },
 );
 
-test.for(Object.values(explained).flat())('`%s` gets advice with valid commands, and no guess', async (phrase) => {
-  const [complaint, ...advice] = String(await parseOnly(phrase)).split('\n');
-  expect(complaint).toMatch(/unknown command '\w+'$/);
-  expect(advice).not.toEqual([]);
-  for (const command of advice.join('\n').match(/(?<=weekend )[^"\n]+/g) ?? [])
-    expect(await parseOnly(command)).toBeUndefined();
-});
+test.for(Object.values(explained).flat())(
+  '`%s` gets advice with valid commands, and no similar spelling',
+  async (phrase) => {
+    const [complaint, ...advice] = String(await parseOnly(phrase)).split('\n');
+    expect(complaint).toMatch(/unknown command '\w+'($| \(did you mean ")/);
+    expect(advice).not.toEqual([]);
+    for (const command of advice.join('\n').match(/(?<=weekend )[^"\n]+/g) ?? [])
+      expect(await parseOnly(command)).toBeUndefined();
+  },
+);
 
 test.for([
   ['cluster restart n1', /cluster stop n1\n.* cluster start n1/],
@@ -26,7 +29,11 @@ test.for([
   ['member remove n2', /mean "\w+ weekend cluster remove NODE"\?/],
   ['cluster snapshot save keys.backup', /cluster backup FILE/],
   ['stop', /mean "\w+ weekend cluster stop"\?/],
-  ['cluster down -v', /cluster down" already deletes .*\n.* cluster stop" .* keeps the data/],
+  ['cluster down -v', /already deletes the data, while "cluster stop" keeps it.*docker compose down -v/s],
+  ['cluster down n2', /--help"\.\nTo stop/],
+  ['cluster delete n2', /^.*cluster remove NODE/],
+  ['cluster up -d', /in the background/],
+  ['cluster up --nodes 3', /--help"\.$/],
   ['cluster start', /cluster up/],
   ['cluster start n1 n2', /cluster start --help"\.$/],
   ['check', /weekend grade/],
