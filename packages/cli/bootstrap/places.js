@@ -1,6 +1,6 @@
 // The root of the repository and the folders of its packages.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..');
@@ -13,6 +13,12 @@ export const dataFolder = join(root, '.weekend');
 export const isStudentFolder = existsSync(join(root, 'packages/sealed/key.txt'));
 
 export const isKit = existsSync(join(root, 'kit/links.js'));
+
+/** Returns the second checkout below the root that contains `folder`, such as a Git worktree. */
+export const findInnerCheckout = (folder) => {
+  if (!folder.startsWith(root + sep)) return undefined;
+  return existsSync(join(folder, 'packages/cli/bin/weekend.js')) ? folder : findInnerCheckout(dirname(folder));
+};
 
 /** Ignores a byte order mark, as npm does. */
 export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, ''));
