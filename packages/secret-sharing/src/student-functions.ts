@@ -97,7 +97,7 @@ const isEqual = (a: readonly Byte[], b: readonly Byte[]): boolean => a.every((by
  */
 function callStudent<Result>(problem: Problem, run: () => Result): { result: Result } | undefined {
   const original = { ...console };
-  for (const method of ['log', 'info', 'debug', 'warn', 'error', 'table', 'dir'] as const) console[method] = () => {};
+  for (const method of Object.keys(original)) Reflect.set(console, method, () => {});
   try {
     return { result: run() };
   } catch (error) {

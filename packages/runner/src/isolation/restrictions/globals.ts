@@ -5,6 +5,7 @@
 
 import { isRecording, recordOutput } from '@weekend/protocol/execution';
 import { RestrictionError } from '../problem-text.ts';
+import { createConsole } from './console.ts';
 import { freezeIntrinsics } from './freeze-intrinsics.ts';
 import { createJumpingDate } from './jumping-date.ts';
 import { explainMissingApi } from './suggested-api.ts';
@@ -63,13 +64,11 @@ function substitute(name: string): unknown {
 
 function printing({ format, write }: Output): object {
   let printed = 0;
-  const print = (...args: unknown[]): void => {
+  return createConsole((...args) => {
     if (isRecording()) recordOutput(format(...args));
     if (isRecording() || printed > maxPrintedBytes) return;
     const text = `${format(...args)}\n`;
     printed += text.length;
     write(text);
-  };
-  const names = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'table'];
-  return Object.freeze(Object.fromEntries(names.map((name) => [name, print])));
+  });
 }

@@ -27,7 +27,7 @@ export interface WhyAnswer {
 }
 
 // The search calls the student's handlers many thousand times, and each call may print.
-for (const name of ['log', 'info', 'debug', 'warn', 'error'] as const) console[name] = () => {};
+for (const name of Object.keys(console)) Reflect.set(console, name, () => {});
 
 addEventListener('message', ({ data }: MessageEvent<WhyJob>) => {
   search(data).then(postMessage, (error: unknown) => postMessage({ error: String(error) }));
