@@ -11,4 +11,8 @@ export async function checkUploads(page: Page): Promise<void> {
   }
   const key = 'raft-weekend-versions:exercises/06-log-store/log-store.ts';
   expect(await page.evaluate((name) => localStorage.getItem(name), key)).toContain('// uploaded 2');
+
+  const twin = { name: 'log-store.ts', mimeType: 'text/plain', buffer: Buffer.from('// twin') };
+  await page.locator('input[type=file]').setInputFiles([twin, twin]);
+  await page.getByText('two files have this name').waitFor();
 }

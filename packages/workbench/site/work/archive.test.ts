@@ -4,10 +4,15 @@ import { expect, test } from 'vitest';
 import { createZip, readUpload } from './archive.ts';
 
 const [election, gossip] = ['exercises/03-election/election.ts', 'exercises/09-gossip/gossip.ts'] as const;
-const read = (name: string, bytes: Uint8Array) => readUpload(name, bytes, [election, gossip], 'exercises/03-election');
+const read = (name: string, bytes: Uint8Array, stored: string[] = []) =>
+  readUpload(name, bytes, [election, gossip], 'exercises/03-election', stored);
 
 test('reads its own download', () => {
-  const files = { [election]: '// 選挙', 'exercises/09-gossip/lib/ring.ts': '' };
+  const files = {
+    [election]: '// 選挙',
+    'exercises/03-election/src/election.ts': 'a',
+    'exercises/09-gossip/lib/ring.ts': '',
+  };
   expect(read('work.zip', createZip(files))).toEqual(files);
 });
 
@@ -24,6 +29,15 @@ test("takes only the learner's source files from a whole folder", () => {
 test("puts a stage's file into its stage, and a helper into the open stage", () => {
   expect(read('gossip.ts', strToU8('\uFEFFa\r\nb'))).toEqual({ [gossip]: 'a\nb' });
   expect(read('votes.ts', strToU8('a'))).toEqual({ 'exercises/03-election/votes.ts': 'a' });
+});
+
+test.each([
+  ['votes.ts', 'exercises/03-election/lib/votes.ts'],
+  ['gossip.ts', 'exercises/03-election/lib/gossip.ts'],
+  ['election.ts', election],
+])('puts %s at %s if the open stage has a module of this name', (name, path) => {
+  const stored = [`exercises/09-gossip/${name}`, `exercises/03-election/lib/${name}`];
+  expect(read(name, strToU8('a'), stored)).toEqual({ [path]: 'a' });
 });
 
 test.each(['election (1).ts', 'election(2).ts', 'election copy.ts', 'election - Copy (2).ts', 'election.ts.txt'])(

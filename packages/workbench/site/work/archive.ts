@@ -13,17 +13,20 @@ export type UploadError = 'not-source' | 'too-large' | 'not-text' | 'damaged';
 
 /**
  * Returns the source files of an upload, or why it is refused. `stageFiles` are the paths of all stubs. A single helper file goes
- * to `folder`.
+ * to `folder`, or replaces the module of its name among `storedPaths` below this folder.
  */
 export function readUpload(
   name: string,
   bytes: Uint8Array,
   stageFiles: readonly string[],
   folder: string,
+  storedPaths: readonly string[],
 ): SourceFiles | UploadError {
   // Browsers and file managers rename a second copy: `election (1).ts`, `election copy.ts`, `election.ts.txt`.
   const original = name.replace(/( ?\(\d+\)|( -)? (copy|コピー)( \d+)?|のコピー)*(\.m?[jt]s)(\.txt)?$/i, '$5');
-  const single = stageFiles.find((file) => basename(file) === original) ?? `${folder}/${original}`;
+  const inFolder = [...stageFiles, ...storedPaths].filter((path) => path.startsWith(`${folder}/`));
+  const known = [...inFolder.sort((a, b) => a.length - b.length), ...stageFiles];
+  const single = known.find((file) => basename(file) === original) ?? `${folder}/${original}`;
   let count = 0;
   let isTooLarge = false;
   const accepts = (path: string, size: number): boolean => {
