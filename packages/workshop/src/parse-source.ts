@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type { Comment, Program } from 'acorn';
+import { completeSpecifier } from './loader/load-student-file.ts';
 
 const require = createRequire(import.meta.url);
 
@@ -36,9 +37,11 @@ export function parseSource(text: string, comments: Comment[] = []): Program | u
 
 /**
  * Returns each string in the code that is a relative path of a source file. The code without types gives all imports that
- * run. The original text adds the imports of types, and those before a syntax error.
+ * run. The original text adds the imports of types, and those before a syntax error. An incomplete path such as `./votes` gives
+ * each file that it may mean, so that a copy of the solution gets the same advice as the original.
  */
 export function relativeImports(text: string): string[] {
+  if (!text.includes('./')) return [];
   const { tokenizer, tokTypes }: typeof import('acorn') = require('acorn');
   const found = new Set<string>();
   for (const read of [() => stripTypes(text), () => text]) {
@@ -50,5 +53,7 @@ export function relativeImports(text: string): string[] {
       // The grade reports the syntax error.
     }
   }
-  return [...found].filter((path) => /^\.{1,2}\/.{1,200}\.[cm]?[jt]s$/.test(path));
+  return [...found]
+    .filter((path) => /^\.{1,2}\/.{1,204}$/.test(path))
+    .flatMap((path) => (/\.([cm]?ts|cjs)$/.test(path) ? path : completeSpecifier(path)));
 }

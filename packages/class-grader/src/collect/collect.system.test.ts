@@ -3,7 +3,7 @@
  * submissions.
  */
 import { once } from 'node:events';
-import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { relativeImports } from '@weekend/workshop/parse-source';
@@ -48,6 +48,61 @@ test('the imports of the stage are copied if they lie in its folder, and nothing
     'ada/secret.ts': '',
   });
   expect((await collect(folder)).paths).toEqual(['election.ts', 'parts/won.ts', 'votes.ts']);
+});
+
+const from = (path: string): string => `export { election } from '${path}';\n`;
+const allFrom = (path: string): string => `export * from '${path}';\n`;
+const typeFrom = (path: string): string => `import type { A } from '${path}';\n${code}`;
+
+test.for<[string, Record<string, string>, string, string[]?]>([
+  ['a module of the same name', { 'election.ts': from('./src/election.ts'), 'src/election.ts': code }, 'election.ts'],
+  [
+    'an indirect import',
+    { 'election.ts': from('./a.ts'), 'a.ts': from('./election-2.ts'), 'election-2.ts': code },
+    'election.ts',
+  ],
+  ['export *', { 'election.ts': allFrom('./rules.ts'), 'rules.ts': code, 'draft.ts': code }, 'election.ts'],
+  [
+    'a cycle',
+    { 'election.ts': from('./election-core.ts'), 'election-core.ts': typeFrom('./election.ts') },
+    'election.ts',
+  ],
+  ['a wrapper of the main file', { 'election.ts': code, 'election-debug.ts': from('./election.ts') }, 'election.ts'],
+  ['a script that uses it', { 'a/election.ts': code, 'run-election.ts': "import './a/election.ts';" }, 'a/election.ts'],
+  ['a renamed main file', { 'homework.ts': from('./a.ts'), 'a.ts': code }, 'homework.ts'],
+  [
+    'a copy that nothing imports',
+    {
+      'election.ts': from('./src/election.ts'),
+      'election (1).ts': allFrom('./src/election.ts'),
+      'src/election.ts': code,
+    },
+    'election (1).ts',
+    ['election.ts'],
+  ],
+])('finds the main file with %s, if each file is newer than the one before', async ([, files, file, others = []]) => {
+  const folder = classWith(Object.fromEntries(Object.entries(files).map(([path, text]) => [`ada/${path}`, text])));
+  for (const [i, path] of Object.keys(files).entries()) utimesSync(join(folder, 'ada', path), 0, 1e9 + i * 600);
+  expect((await collect(folder)).source).toMatchObject({ file, others });
+});
+
+test('an import may leave the folder of the stage and return to it', async () => {
+  const files = { 'ada/03-election/election.ts': from('../03-election/a.ts'), 'ada/03-election/a.ts': code };
+  expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'a.ts']);
+});
+
+test('a file in the folder of another stage counts only if it exports this stage', async () => {
+  const path = 'ada/04-log-replication/election.ts';
+  expect((await collect(classWith({ [path]: 'export const majority = 2;' }))).paths).toBeUndefined();
+  expect((await collect(classWith({ [path]: code }))).paths).toEqual(['election.ts']);
+});
+
+test.for([
+  ['./lib', 'lib/index.ts'],
+  ['./lib.js', 'lib.ts'],
+] as const)('the import %s copies %s, so that the advice can name it', async ([specifier, path]) => {
+  const folder = classWith({ 'ada/election.ts': from(specifier), [`ada/${path}`]: code });
+  expect((await collect(folder)).paths).toEqual(['election.ts', path]);
 });
 
 test('a file of another stage is not this stage, even if its name contains this one', async () => {

@@ -1,4 +1,4 @@
-/** Reads what a student's file exports. */
+/** Reads what a student's file exports and imports. */
 import { parseSource } from '@weekend/workshop/parse-source';
 import type { ExportNamedDeclaration } from 'acorn';
 
@@ -7,6 +7,15 @@ export function exportsName(text: string, name: string): boolean {
   const body = text.includes(name) ? parseSource(text)?.body : [];
   if (!body) return text.includes(`export const ${name}`);
   return body.some((node) => node.type === 'ExportNamedDeclaration' && namesOf(node).includes(name));
+}
+
+export const hasStarExport = (text: string): boolean =>
+  parseSource(text)?.body.some(({ type }) => type === 'ExportAllDeclaration') ?? false;
+
+/** Returns whether the file imports more than types from the specifier. */
+export function importsValues(text: string, specifier: string): boolean {
+  const body = text.includes(specifier) ? parseSource(text)?.body : [];
+  return body?.some((node) => 'source' in node && node.source?.value === specifier) ?? false;
 }
 
 function namesOf({ declaration, specifiers }: ExportNamedDeclaration): string[] {

@@ -7,7 +7,7 @@ import { isInImage } from '@weekend/cluster/docker/context';
 import { t } from '@weekend/messages/t';
 import { translate } from '@weekend/messages/translate';
 import { typeCheck } from '@weekend/runner/grade/type-check';
-import { problemText } from '@weekend/runner/isolation/problem-text';
+import { explainMissingImport } from '@weekend/runner/isolation/restrictions/imports';
 import { decodeUnicode } from '@weekend/workshop/decode-unicode';
 import { UserError } from '@weekend/workshop/errors';
 import { moduleFormats } from '@weekend/workshop/load-student-file';
@@ -35,7 +35,7 @@ function followImports(entry: string, needsImage: boolean): { files: string[]; p
       const refuse = (why: string): number =>
         problems.push(t('cluster-protocol-import', { file: displayPath(file), specifier, why }));
       const target = findImported(specifier, file);
-      if (!target) refuse(explainMissing(specifier, file));
+      if (!target) refuse(explainMissingImport(specifier, (name) => findImported(name, file) !== undefined));
       else if (needsImage && !isInImage(target)) refuse(t('cluster-import-not-in-image'));
       else if (extname(target) in moduleFormats) files.add(target);
     }
@@ -60,13 +60,6 @@ function findImported(specifier: string, importer: string): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-function explainMissing(specifier: string, importer: string): string {
-  const stem = specifier.replace(/\.m?js$|\/$/, '');
-  const names = [stem, `${stem}/index`].flatMap((each) => Object.keys(moduleFormats).map((ending) => each + ending));
-  const name = names.find((each) => findImported(each, importer));
-  return name ? problemText('import-extension', { name }) : problemText('import-missing');
 }
 
 async function findSyntaxErrors(entry: string, loadedFiles: readonly string[]): Promise<string[]> {

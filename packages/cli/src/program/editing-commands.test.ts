@@ -1,9 +1,11 @@
 /** Tests the output and exit codes of `diff`, `reset`, `catch-up` and `undo` with temporary files. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { checkpointFile } from '@weekend/workshop/stages';
 import { election, unwritten } from '@weekend/workshop/testing/submissions';
 import { createTestWorkspace, freshText } from '@weekend/workshop/testing/test-workspace';
+import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { saveBestVersion } from '@weekend/workshop/workspace/best-version';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { catchUp } from '../catch-up/command.ts';
@@ -69,6 +71,17 @@ test('compares with the stub, the best version and the reference', () => {
   printed = '';
   diff('election', { against: 'reference', ...json }, desk);
   expect(JSON.parse(printed)).toMatchObject({ same: false, patch: expect.stringContaining('-passed\n+right') });
+});
+
+test('a best version of release 0.16.0 has no modules, so diff names them and does not report the same', () => {
+  const desk = createTestWorkspace();
+  const text = "import './votes.ts';\n";
+  const stored = { points: { earned: 10, possible: 100 }, at: '2026-12-01T10:00:00.000Z', text };
+  writeFileAtomic(join(desk.home, 'passed/election.json'), JSON.stringify(stored));
+  writeFileSync(desk.studentFile(election), text);
+  writeFileSync(join(desk.studentFile(election), '../votes.ts'), '');
+  diff('election', { against: 'pass', ...json }, desk);
+  expect(JSON.parse(printed)).toMatchObject({ same: false, patch: '', leftOut: ['votes.ts'] });
 });
 
 test.for([

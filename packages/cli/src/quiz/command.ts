@@ -8,6 +8,7 @@ import { searchSubmission } from '@weekend/runner/lessons/search-submission';
 import { isSealed } from '@weekend/sealed/file';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { readModules } from '@weekend/workshop/files/solution';
 import { isWritten } from '@weekend/workshop/grade';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { print, printJson } from '@weekend/workshop/terminal/output';
@@ -31,11 +32,12 @@ export async function quiz(word: string, options: QuizOptions): Promise<ExitCode
   );
   if (isOpen) throw new UserError(t('quiz-not-passed', { command: commandFor('grade', stage, file) }));
   if (isSealed(readFileSync(file, 'utf8'))) throw new UserError(t('quiz-sealed'));
-  if (!options.json) print(paragraph(t('quiz-start', { file: grade.submission }), '').join('\n'));
+  const leftOut = Object.keys(readModules(file));
+  if (!options.json) printStart(grade.submission, leftOut);
   const cards = await searchSubmission(stage, file, { kind: 'cards', seed, count: options.cards });
   if (options.json) {
     const withTexts = cards.map((card) => ({ ...card, text: tellCard(card, 'en') }));
-    printJson({ stage: stage.name, submission: grade.submission, seed, cards: withTexts });
+    printJson({ stage: stage.name, submission: grade.submission, seed, cards: withTexts, leftOut });
     return exitCodes.passed;
   }
   const asks = !options.answers && process.stdin.isTTY && process.stdout.isTTY;
@@ -48,9 +50,17 @@ export async function quiz(word: string, options: QuizOptions): Promise<ExitCode
     asks || options.answers
       ? t('quiz-more', { command: `${command} ${seed + 1}` })
       : t('quiz-answers', { command: `${command} ${seed} --cards ${options.cards} --answers` });
-  print(`\n${cards.length === 0 ? t('quiz-no-cards') : last}`);
+  print(`\n${cards.length === 0 ? explainNoCards(leftOut) : last}`);
   return exitCodes.passed;
 }
+
+function printStart(file: string, leftOut: readonly string[]): void {
+  print(paragraph(t('quiz-start', { file }), '').join('\n'));
+  if (leftOut.length > 0) print(paragraph(t('quiz-modules', { files: leftOut.join(', ') }), '').join('\n'));
+}
+
+const explainNoCards = (leftOut: readonly string[]): string =>
+  t(leftOut.length > 0 ? 'quiz-no-cards-in-main' : 'quiz-no-cards');
 
 /** Any line of input continues. Ctrl-C and Ctrl-D end the quiz. */
 async function askAll(cards: readonly Card[]): Promise<void> {

@@ -3,11 +3,12 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { readModules } from '@weekend/workshop/files/solution';
 import { displayPath } from '@weekend/workshop/paths';
 import { findStage } from '@weekend/workshop/stages';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize } from '@weekend/workshop/terminal/text';
+import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { dispatch } from '@weekend/workshop/workspace/learner-store';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
@@ -23,6 +24,7 @@ export function reset(
   const originalText = at.originalStub(stage);
   const text = readTextIfExists(file);
   const changed = text !== originalText;
+  const leftOut = Object.keys(readModules(file));
   try {
     dispatch({ kind: 'reset', stage }, at);
     if (changed) recordStep(at, `reset ${stage.name}`, [{ file, text: originalText }]);
@@ -30,11 +32,12 @@ export function reset(
     const attempt = t('do-run', { command: `reset ${stage.name}` });
     throw new UserError(t('not-done', { attempt, why: (error as Error).message }));
   }
-  if (json) printJson({ stage: stage.name, file: displayPath(file), changed });
+  if (json) printJson({ stage: stage.name, file: displayPath(file), changed, leftOut });
   else if (changed)
     print(
       [t('reset-done', { file: displayPath(file) }), `  ${colorize('cyan', `${weekendCommand()} undo`)}`].join('\n'),
     );
   else print(t('reset-nothing', { file: displayPath(file) }));
+  if (!json && leftOut.length > 0) print(wrapText(t('reset-modules', { files: leftOut.join(', ') })).join('\n'));
   return exitCodes.passed;
 }

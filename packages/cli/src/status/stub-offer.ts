@@ -1,10 +1,10 @@
 /** Offers the imports and helpers that a step uses, if the student's file began with an earlier stub or has lost them. */
 import { t } from '@weekend/messages/t';
+import { readModules, readSource } from '@weekend/workshop/files/solution';
 import { displayPath } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import type { Step } from '@weekend/workshop/steps';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** Returns the text of a step. It includes the offers that the file needs. */
@@ -21,8 +21,8 @@ export function findOffers(
 ): Record<'helpers' | 'imports', string[]> {
   const stub = at.originalStub(stage);
   const file = displayPath(at.studentFile(stage));
-  // A file in UTF-16 has a zero byte after each letter.
-  const text = readTextIfExists(at.studentFile(stage))?.replaceAll('\0', '') ?? stub;
+  const main = at.studentFile(stage);
+  const text = [readSource(main) ?? stub, ...Object.values(readModules(main))].join('\n');
   const code = markdown.match(/```.*?```|`.*?`/gs)?.join('\n') ?? '';
   const isMissing = (name: string): boolean =>
     new RegExp(`(?<![.\\w'-])${name}\\b(?!-)`).test(code) &&

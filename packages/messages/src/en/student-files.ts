@@ -3,6 +3,8 @@
 export const studentFilesWords = {
   'diff-stub': 'the original stub',
   'diff-pass': 'your version with {earned} of {possible} points ({at})',
+  'diff-main-same': 'No line of {file} differs from {other}.',
+  'diff-not-compared': 'These imported modules were not compared: {files}',
   'diff-same': '{file} is the same as {other}.',
   'opt-diff-all': 'After a failed grade, show all functions that differ from the reference solution',
   'opt-diff-patch': 'Print a patch, also in a terminal. For the reference, it shows all steps',
@@ -26,6 +28,7 @@ export const studentFilesWords = {
   'no-side': 'Cannot diff against "{word}"{meant}. Expected: {sides}.',
   'not-done': 'Cannot {attempt}: {why}. Nothing was changed.',
   'reset-done': 'Restored the stub in {file}. Your version is saved:',
+  'reset-modules': 'These modules stay as they are, and the stub does not import them: {files}',
   'reset-nothing': '{file} is already the stub. Nothing was changed.',
   'undo-done': 'Undone: {did} ({at}).',
   'undo-kept': 'You changed {file} after the command that was undone. Your version is saved as {as}.',

@@ -3,6 +3,8 @@
 export const studentFilesWords = {
   'diff-stub': '最初の日のスタブ',
   'diff-pass': '{possible} 点中 {earned} 点を取ったときのファイル（{at}）',
+  'diff-main-same': '{file} には「{other}」と異なる行はありません。',
+  'diff-not-compared': 'import している次のモジュールは比較していません：{files}',
   'diff-same': '{file} は「{other}」と同じです。',
   'opt-diff-all': '採点で失敗した後も、模範解答と違う関数をすべて表示する',
   'opt-diff-patch': 'ターミナルでもパッチを出力する。模範解答との比較では、全ステップが表示される',
@@ -27,6 +29,7 @@ export const studentFilesWords = {
   'no-side': '"{word}" との差分は出せません{meant}。次のどれかを指定してください：{sides}',
   'not-done': '{attempt}できません：{why}。何も変更していません。',
   'reset-done': '{file} をスタブに戻しました。元の内容は残してあります：',
+  'reset-modules': '次のモジュールはそのまま残ります。スタブはこれらを import しません：{files}',
   'reset-nothing': '{file} はすでにスタブのままです。何も変更していません。',
   'undo-done': '取り消しました：{did}（{at}）',
   'undo-kept': 'その後 {file} は変更されていました。その内容は {as} に残してあります。',

@@ -63,6 +63,7 @@ test.each([
     3,
   ],
   ['an import of a library', `import x from 'lodash';\nx;\n`, /"lodash", which a stage cannot use/, 1],
+  ['an import of a folder', `import './lib';\n`, /write the whole name, "\.\/lib\/index\.ts"/, 1],
   ['an import without file extension', `import './numbers';\n`, /write the whole name, "\.\/numbers\.ts"/, 1],
   [
     'an import of the solution',
@@ -77,7 +78,11 @@ test.each([
     1,
   ],
 ])('%s is reported with the student’s file and the position', async (_, text, message, line) => {
-  const desk = await openDesk({ [stub]: text });
+  const desk = await openDesk({
+    [stub]: text,
+    'exercises/03-election/numbers.ts': '',
+    'exercises/03-election/lib/index.ts': '',
+  });
   const { mine, troubles } = await codeOf(desk);
   expect(mine).toBe('');
   expect(troubles).toMatchObject([

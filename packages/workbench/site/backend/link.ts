@@ -27,9 +27,10 @@ export function linkModules(
   function resolve(specifier: string, file: string): string {
     if (packages.includes(specifier)) return dataUrl(`code/${basename(specifier)}.js`);
     const target = join(dirname(file), specifier);
-    checkImport(specifier, { parentURL: fileUrl(file), conditions: [], importAttributes: {} }, () => {
-      if (!files[target]) throw new Error(`${target} does not exist`);
-      return { url: fileUrl(target) };
+    checkImport(specifier, { parentURL: fileUrl(file), conditions: [], importAttributes: {} }, (name) => {
+      const path = join(dirname(file), name);
+      if (!files[path]) throw new Error(`${path} does not exist`);
+      return { url: fileUrl(path) };
     });
     const address = linked.has(target) ? linked.get(target) : link(target);
     if (address === undefined) throw new RestrictionError(problemText('import-cycle', { file, specifier }));

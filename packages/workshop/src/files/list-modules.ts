@@ -1,4 +1,4 @@
-/** Decides which files belong to a stage. The progress, the watcher, the editor and the comparison all use this list. */
+/** Lists the modules in a stage's folder, also those that nothing imports yet. The progress, the watcher and the editor use this list. */
 import { type Dirent, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 

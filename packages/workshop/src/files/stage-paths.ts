@@ -1,14 +1,13 @@
 /** Finds the stage that a path in a command stands for. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Stage, stages } from '@weekend/grading/stages';
 import { t } from '@weekend/messages/t';
 import { UserError } from '../errors.ts';
-import { decodeUnicode } from '../loader/decode-unicode.ts';
-import { relativeImports } from '../parse-source.ts';
 import { displayPath, isSameFile, root } from '../paths.ts';
 import { stubFile } from '../stage-files.ts';
 import { isModule } from './list-modules.ts';
+import { readModules } from './solution.ts';
 
 /** Returns the stage whose folder in `exercises` is or contains this folder. */
 export const stageOfFolder = (path: string): Stage | undefined =>
@@ -45,16 +44,6 @@ export const isOwnPath = (path: string, mainFile: string): boolean =>
 export function isRelatedPath(path: string, mainFile: string): boolean {
   if (/^README(\.\w+)?\.md$|\.test\.\w+$/.test(basename(path)))
     return existsSync(path) && path.startsWith(dirname(mainFile));
-  const files = new Set([mainFile]);
-  for (const file of files) for (const imported of readImports(file)) files.add(imported);
-  return [...files].some((file) => isSameFile(file, path));
-}
-
-/** Returns no imports for a file that cannot be read, because the grade reports that. */
-function readImports(file: string): string[] {
-  try {
-    return relativeImports(decodeUnicode(readFileSync(file))).map((path) => join(dirname(file), path));
-  } catch {
-    return [];
-  }
+  const names = [basename(mainFile), ...Object.keys(readModules(mainFile))];
+  return names.some((name) => isSameFile(join(dirname(mainFile), name), path));
 }

@@ -12,6 +12,12 @@ export const moduleFormats: Readonly<Record<string, string>> = {
   '.mjs': 'module',
 };
 
+/** Returns the names that a bundler would try for a specifier. Node.js tries none of them. */
+export function completeSpecifier(specifier: string): string[] {
+  const stem = specifier.replace(/\.m?[jt]s$|\/$/, '');
+  return [stem, `${stem}/index`].flatMap((each) => Object.keys(moduleFormats).map((ending) => each + ending));
+}
+
 export const loadStudentFile: LoadHookSync = (url, context, next) => {
   const format = moduleFormats[extname(fileURLToPath(url))];
   if (format === undefined) return next(url, context);

@@ -7,7 +7,7 @@ import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { loadStudentFile, moduleFormats } from '@weekend/workshop/load-student-file';
+import { completeSpecifier, loadStudentFile, moduleFormats } from '@weekend/workshop/load-student-file';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { problemText, RestrictionError } from '../problem-text.ts';
 
@@ -26,8 +26,8 @@ export function restrictImports(submission: string, framework: readonly string[]
       const found = checkImport(specifier, {
         importer: displayPath(fileURLToPath(parentURL)),
         framework,
-        find() {
-          url = next(specifier, context).url;
+        find(name) {
+          url = next(name, context).url;
           return realpathSync(fileURLToPath(url));
         },
         isAllowed: (file) => !isInside(file, root) || isInside(file, submissionFolder),
@@ -44,8 +44,8 @@ interface ImportContext {
   /** The importing file, as messages show it. */
   readonly importer: string;
   readonly framework: readonly string[];
-  /** Returns the real path of the imported file. Throws if it does not exist. */
-  find(): string;
+  /** Returns the real path of the file that a specifier names. Throws if it does not exist, or is a folder. */
+  find(specifier: string): string;
   isAllowed(file: string): boolean;
 }
 
@@ -60,16 +60,27 @@ export function checkImport(specifier: string, { importer, framework, find, isAl
   if (!/^[./]|^file:/.test(specifier)) return refuse(problemText('import-package'));
   let file: string;
   try {
-    file = find();
+    file = find(specifier);
   } catch (error) {
     // A sandbox cannot resolve the path of a file that it may not read.
     if ((error as { code?: string }).code === 'ERR_ACCESS_DENIED')
       return refuse(problemText(extname(specifier) in moduleFormats ? 'import-outside' : 'import-format'));
-    if (!/^\.js$|^$/.test(extname(specifier))) return refuse(problemText('import-missing'));
-    return refuse(problemText('import-extension', { name: `${specifier.replace(/\.js$/, '')}.ts` }));
+    return refuse(explainMissingImport(specifier, (name) => isAllowed(find(name))));
   }
   if (!(extname(file) in moduleFormats)) return refuse(problemText('import-format'));
   return isAllowed(file) ? { file } : refuse(problemText('import-outside'));
+}
+
+/** Names the module that a bundler would find for a specifier, if there is one. `canImport` may throw for a missing file. */
+export function explainMissingImport(specifier: string, canImport: (name: string) => boolean): string {
+  for (const name of completeSpecifier(specifier)) {
+    try {
+      if (canImport(name)) return problemText('import-extension', { name });
+    } catch {
+      // The next name may exist.
+    }
+  }
+  return problemText('import-missing');
 }
 
 /**
