@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { findFreePorts } from '@weekend/cluster/ports';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { referenceText } from '@weekend/workshop/testing/submissions';
+import { election, referenceText } from '@weekend/workshop/testing/submissions';
 import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
@@ -20,7 +21,7 @@ ${referenceText.replace('state.role.votes.length <= clusterSize / 2', '!isMajori
 `,
 };
 
-test('each command uses all files of a solution, or names those that it leaves out', { timeout: 300_000 }, () => {
+test('each command uses all files of a solution, or names those that it leaves out', { timeout: 300_000 }, async () => {
   const cwd = copyRepository();
   const folder = join(cwd, 'exercises/03-election');
   const main = join(folder, 'election.ts');
@@ -62,4 +63,8 @@ test('each command uses all files of a solution, or names those that it leaves o
   expect(tableFile()?.whyReplaced).toContain('grade 03');
   expect(run('why election')).toContain('return votes > 0;');
   expect(run('replay election --milestone majority')).toContain('return votes > 0;');
+
+  writeFileAtomic(join(folder, 'src/election.ts'), workspacePaths.originalStub(election));
+  const basePort = await findFreePorts(6, 'test a cluster');
+  expect(run(`cluster up 3 --base-port ${basePort}`)).toContain('--lineup election=reference');
 });
