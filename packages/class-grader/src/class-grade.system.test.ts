@@ -65,6 +65,20 @@ test.for(['\ufeff', ''])('a file in UTF-16 that begins with %j passes at home, a
   expect(passed).toBe(true);
 });
 
+test('a large class shows its progress, and the last screen has the counts, the actions and the report', async () => {
+  const folder = classFolder();
+  for (let i = 100; i < 200; i++) mkdirSync(join(folder, `s${i}`), { recursive: true });
+  const { stdout, stderr } = await weekend('class', 'grade', folder, '--no-docker', '--stage', 'election');
+  expect(stderr).toMatch(/Collecting the submissions: 100\/100.*pages: 100\/100/s);
+  expect(
+    stdout
+      .match(/.{1,80}|^$/gm)
+      ?.slice(-24)
+      .join('\n'),
+  ).toMatch(/Submissions: 100\n.*your action: 100\n {2}No grade \(100\): s100; [^\n]*…\n.*these files:/s);
+  expect(stdout.trim().split('\n').at(-3)).toBe(`  ${folder}-graded/class.html`);
+});
+
 test('an empty folder ends with one sentence and exit code 2', async () => {
   const { code, stderr } = await weekend('class', 'grade', temporaryFolder(), '--no-docker');
   expect([code, stderr]).toEqual([

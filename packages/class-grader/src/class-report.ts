@@ -1,12 +1,12 @@
 /** Builds the report of a class from the results of all students. */
 import { findCommonMistakes, groupByMistake } from './report/common-mistakes.ts';
-import type { ClassReport, Outline, Source, StageRow, StudentRow } from './report/document.ts';
-import { findSimilarCode } from './report/similarity.ts';
+import type { ClassReport, Outline, StageRow, StudentRow } from './report/document.ts';
+import { joinSimilarCode, type SimilarCode } from './report/similarity.ts';
 
 export function classReport(
   outlines: readonly Outline[],
   rows: readonly Omit<StudentRow, 'passed' | 'points'>[],
-  sources: readonly Source[],
+  similarByStage: readonly SimilarCode[],
 ): ClassReport {
   const stages = outlines.map((outline) => stageRow(outline, rows));
   const possible = stages.reduce((sum, stage) => sum + stage.possible, 0);
@@ -20,7 +20,7 @@ export function classReport(
     students,
     clusters: groupByMistake(students),
     mistakes: findCommonMistakes(students),
-    ...findSimilarCode(sources),
+    ...joinSimilarCode(similarByStage),
   };
 }
 

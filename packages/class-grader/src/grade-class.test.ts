@@ -78,7 +78,7 @@ test('a student’s page contains no path, no other student and no reference sol
   const { out, grader, grade } = await classOf({ abe: `${text}\n`, adalbert: text, ben: text });
   grader.mockRejectedValueOnce(new Error(`${out} is full`));
   const report = await grade();
-  writeReports(report, report, 'class', { out });
+  await writeReports(report, report, 'class', { out });
   const read = (file: string): string => readFileSync(join(out, file), 'utf8');
   for (const secret of [out, 'adalbert', 'leadIfElected', 'checkMajority', 'href'])
     expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);
@@ -91,12 +91,27 @@ test('a student’s page contains no path, no other student and no reference sol
 test('a second report deletes the outdated pages, but not the mentor’s copy of a page', async () => {
   const { out, grade } = await classOf({ ada: referenceText, ben: referenceText });
   const report = await grade();
-  writeReports(report, report, 'class', { out });
+  await writeReports(report, report, 'class', { out });
   cpSync(join(out, 'students/1-ada.html'), join(out, 'students/1-ada-sent.html'));
   const smaller = { ...report, students: report.students.slice(1) };
-  writeReports(smaller, smaller, 'class', { out });
+  await writeReports(smaller, smaller, 'class', { out });
   expect(readdirSync(join(out, 'students'))).toEqual(['1-ada-sent.html', '1-ben.html']);
   expect(readdirSync(join(out, 'comparisons'))).toEqual(['1-ben.html']);
+});
+
+test('Ctrl-C stops collecting and writing after the current student, and keeps the last report', async () => {
+  const { out, students, grade } = await classOf({ ada: referenceText, ben: referenceText });
+  await expect(collectClass(students, [election], out, AbortSignal.abort())).rejects.toThrow('aborted');
+  expect(readdirSync(join(out, 'submissions'))).toEqual(['ada']);
+  const report = await grade();
+  const empty = { ...report, students: [], mistakes: [], clusters: [], similar: [], likeReference: [] };
+  await writeReports(empty, empty, 'class', { out });
+  // Like a real signal, this one arrives only if the event loop gets a turn.
+  const controller = new AbortController();
+  setImmediate(() => controller.abort());
+  await expect(writeReports(report, report, 'class', { out }, controller.signal)).rejects.toThrow('aborted');
+  expect(readdirSync(join(out, 'students'))).toEqual(['1-ada.html']);
+  expect(JSON.parse(readFileSync(join(out, 'class.json'), 'utf8')).students).toEqual([]);
 });
 
 test('a rule of the course applies to exactly one student', async () => {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { SubmissionGrader } from '../src/graders.ts';
 import { markClass } from '../src/marking/mark-class.ts';
 import { type MarkingOptions, planRun } from '../src/marking/plan.ts';
-import type { ClassReport } from '../src/report/document.ts';
+import type { ClassReport, CountedReport } from '../src/report/document.ts';
 import { readFilesBelow } from '../src/swarm/swarm-job.ts';
 import { gradeWithPoints } from './grades.ts';
 
@@ -26,15 +26,15 @@ const grader: SubmissionGrader = async ({ stage, file }) => {
 export async function markFolder(
   folder: string,
   options: MarkingOptions,
-): Promise<{ report: ClassReport; lines: string[] }> {
+): Promise<{ report: ClassReport; counted: CountedReport; lines: string[] }> {
   const plan = await planRun(folder, options, '1.0.0');
   mkdirSync(plan.out, { recursive: true });
-  const { report } = await markClass(plan, {
+  const { report, counted } = await markClass(plan, {
     jobs: 1,
     grader,
     signal: new AbortController().signal,
     printLine: () => {},
   });
   writeFileSync(join(plan.out, 'class.json'), JSON.stringify(report));
-  return { report, lines: [report.settings, report.changes, report.warnings].flatMap((lines) => lines ?? []) };
+  return { report, counted, lines: [report.settings, report.changes, report.warnings].flatMap((lines) => lines ?? []) };
 }

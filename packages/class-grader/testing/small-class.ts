@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { parse } from 'csv-parse/sync';
 import type { MarkingOptions } from '../src/marking/plan.ts';
-import type { ClassReport } from '../src/report/document.ts';
+import type { ClassReport, CountedReport } from '../src/report/document.ts';
 import { markFolder } from './mark-folder.ts';
 
 interface SmallClass {
@@ -15,7 +15,13 @@ interface SmallClass {
   /** `grades`: the gradebook's last column, or Moodle's. `grade`: that of the last student. */
   run(
     options?: MarkingOptions,
-  ): Promise<{ report: ClassReport; text: string; grades?: string[]; grade: string | undefined }>;
+  ): Promise<{
+    report: ClassReport;
+    counted: CountedReport;
+    text: string;
+    grades?: string[];
+    grade: string | undefined;
+  }>;
 }
 
 export function createSmallClass(): SmallClass {
@@ -29,11 +35,11 @@ export function createSmallClass(): SmallClass {
       return join(root, path);
     },
     async run(options = {}) {
-      const { report, lines } = await markFolder(join(root, 'class'), options);
+      const { report, counted, lines } = await markFolder(join(root, 'class'), options);
       const file = result('gradebook.csv');
       const [head, ...rows] = existsSync(file) ? parse(readFileSync(file), { bom: true }) : [];
       const grades = head && rows.map((row) => row.at(head.indexOf('Grade')) ?? '');
-      return { report, text: lines.join('\n'), ...(grades && { grades }), grade: grades?.at(-1) };
+      return { report, counted, text: lines.join('\n'), ...(grades && { grades }), grade: grades?.at(-1) };
     },
   };
 }

@@ -38,7 +38,7 @@ async function run(files: Record<string, string>, rules?: string, options: Marki
   const lines: string[] = [];
   const { signal } = new AbortController();
   const { report, counted } = await markClass(plan, { jobs: 1, grader, signal, printLine: (line) => lines.push(line) });
-  writeReports(report, counted, 'class', plan);
+  await writeReports(report, counted, 'class', plan);
   const read = (file: string) => readFileSync(result(file), 'utf8');
   return { report, read, table: classTable(counted), printed: lines.join('\n') };
 }
@@ -76,9 +76,14 @@ test('only the best stages of a student count', async () => {
   expect(read('students/1-ada.html')).not.toContain('is wrong');
 });
 
-test('common mistakes follow the students, and only submitted stages have a table of milestones', async () => {
+test('the students follow what needs attention, and only submitted stages have a table of milestones', async () => {
   const page = (await run(ada, 'milestones: all\nstages: 1-3')).read('class.html');
-  expect(page.match(/(?<=<h2>)[^<]+/g)?.slice(0, 2)).toEqual(['Students', 'Most common mistakes']);
+  expect(page.match(/(?<=<h2[^>]*>)[^<]+/g)?.slice(0, 4)).toEqual([
+    'Students who need your action',
+    'Most common mistakes',
+    'Similar code',
+    'All students',
+  ]);
   expect(page.match(/(?<=<details><summary>)\d+/g)).toEqual(['01', '03']);
   expect(page).toMatch(/1 submission. It does not pass.*<code>it<\/code> is wrong/s);
 });

@@ -34,7 +34,7 @@ function renderPart(part: Part): string {
   return escapeHtml(String(part));
 }
 
-export function page(title: string, body: Html): string {
+export function page(title: string, body: Html, ownStyle = ''): string {
   const document = html`<!doctype html>
 <html lang="${language()}">
 <head>
@@ -43,7 +43,7 @@ export function page(title: string, body: Html): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${title}</title>
-<style>${new Html(style + lanesStyle)}</style>
+<style>${new Html(style + lanesStyle + ownStyle)}</style>
 </head>
 <body>
 ${body}
@@ -61,15 +61,6 @@ h1, h2, h3 { line-height: 1.2; margin: 2rem 0 .5rem; }
 table { border-collapse: collapse; margin: 1rem 0; }
 th, td { border-bottom: 1px solid var(--line); padding: .3rem .7rem; text-align: left; vertical-align: top; }
 td.n, th.n { text-align: right; font-variant-numeric: tabular-nums; }
-.wide { overflow-x: auto; }
-.students tr > :first-child { position: sticky; left: 0; z-index: 1; background: Canvas; }
-body:has(.students) { max-width: 82rem; } body:has(.students) p { max-width: 72rem; }
-.students { font-size: .875rem; } .students th, .students td { padding: .3rem .35rem; }
-.students tr > :first-child { min-width: 7rem; max-width: 14rem; overflow-wrap: anywhere; }
-.students td.n, .students td b { white-space: nowrap; } .students tr > .n:not(:has(+ .n)) { padding-right: 1rem; }
-.students td[title] a { display: block; text-decoration: none; } .students a b { text-decoration: underline; }
-.students small { display: block; min-width: 4rem; font-size: .7rem; line-height: 1.3; font-weight: normal; }
-.calm { --bad: currentColor; }
 summary { cursor: pointer; margin: 1rem 0; }
 code { background: var(--soft); padding: 0 .2em; border-radius: .2rem; font-size: .9em; }
 pre { background: var(--soft); padding: .8rem 1rem; overflow-x: auto; font-size: .85rem; border-radius: .3rem; }

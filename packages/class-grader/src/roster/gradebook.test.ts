@@ -28,7 +28,7 @@ function fill(file: string | Buffer, ...submissions: string[]): { lines: string[
   const matching = matchStudents(students, roster);
   return {
     lines: fillGradebook(report, roster, matching.people, { ownGrades: {}, replaced: [] }).text.trim().split('\r\n'),
-    warnings: describeUnmatched(roster, matching),
+    warnings: describeUnmatched(matching),
   };
 }
 
@@ -62,6 +62,20 @@ test.for<[string[], string[]]>([
     '    Points Possible,,,,,100',
   ]);
   expect(rows.map((row) => row.split(',').at(-1))).toEqual(grades);
+});
+
+test.for([
+  ['Hao_Yang_73101_raft', 'Hao Yang'],
+  ['Yang_Yang_73100_raft', 'Yang Yang'],
+  ['Diego_García_López_73103_raft', 'Diego García López'],
+  ['Diego_García_López_73102_raft', undefined],
+  ['Diego_García_73103_raft', undefined],
+  ['Hao_Yang_73100_raft', undefined],
+  ['Hao_Yang_73101_Diego_García', undefined],
+] as const)('a number decides only beside its owner’s name: %s is %s', ([folder, owner]) => {
+  const names = ['Yang Yang', 'Hao Yang', 'Diego García', 'Diego García López'];
+  const { lines } = fill(stringify([['Name', 'Student number'], ...names.map((name, i) => [name, 73100 + i])]), folder);
+  expect(lines.find((line) => line.endsWith(',90'))?.split(',')[0]).toBe(owner);
 });
 
 test('ambiguous, unknown and missing students are listed', () => {

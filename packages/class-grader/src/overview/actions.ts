@@ -1,0 +1,31 @@
+/** Decides which students need the mentor before their grade is final. The page and the terminal show the same list. */
+import { t } from '@weekend/messages/t';
+import type { Action, CountedReport, StudentRow } from '../report/document.ts';
+import { explainBlank, finalGrade, nameOf, notesOf } from '../report/notes.ts';
+
+const kinds: readonly Action['kind'][] = ['blank', 'unmatched', 'check', 'missing'];
+
+/** Returns one action per student, with all their reasons. Its kind is the first of `kinds` that applies. */
+export function listActions({ students, rosterActions = [] }: CountedReport): Action[] {
+  const all = [...students.flatMap(actionsOf), ...rosterActions];
+  const byStudent = new Map<string | Action, Action>();
+  for (const action of kinds.flatMap((kind) => all.filter((each) => each.kind === kind))) {
+    const key = action.student ?? action;
+    const first = byStudent.get(key);
+    byStudent.set(key, first ? { ...first, why: `${first.why} · ${action.why}` } : action);
+  }
+  return [...byStudent.values()];
+}
+
+function actionsOf(row: StudentRow): Action[] {
+  const who = { student: row.student, name: nameOf(row) };
+  if (!finalGrade(row)) return [{ ...who, kind: 'blank', why: explainBlank(row) }];
+  // An archive that could not be opened may contain more work.
+  const isInDoubt = (row.draft || row.warnings?.length) && !row.mark?.overrides?.includes('mark');
+  return isInDoubt ? [{ ...who, kind: 'check', why: notesOf(row).join('; ') }] : [];
+}
+
+/** Returns the actions by the titles of their kinds. */
+export const groupActions = (actions: readonly Action[]): [title: string, actions: Action[]][] => [
+  ...Map.groupBy(actions, ({ kind }) => t(`class-action-${kind}`)),
+];

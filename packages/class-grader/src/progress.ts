@@ -1,0 +1,42 @@
+/** Shows how far a long run has come. A terminal gets one line that is redrawn, so that earlier warnings stay in view. */
+import { setImmediate } from 'node:timers/promises';
+import { fitLine, isPlain, stripControlCharacters } from '@weekend/workshop/terminal/text';
+
+/** A log gets one line for this many items. */
+const itemsPerLine = 100;
+
+const canRedraw = (): boolean => !isPlain() && process.stderr.isTTY;
+
+/** Maps the items one at a time, and shows their count. Throws if the signal aborts. */
+export async function mapWithProgress<Item, Result>(
+  items: readonly Item[],
+  { title, signal }: { title: string; signal: AbortSignal },
+  task: (item: Item) => Result | Promise<Result>,
+): Promise<Result[]> {
+  const results: Result[] = [];
+  for (const [i, item] of items.entries()) {
+    if (canRedraw() || (i + 1) % itemsPerLine === 0) printProgress(`${title}: ${i + 1}/${items.length}`);
+    results.push(await task(item));
+    // Node.js handles Ctrl-C only between two turns of the event loop.
+    await setImmediate();
+    signal.throwIfAborted();
+  }
+  return results;
+}
+
+export function printProgress(line: string): void {
+  if (canRedraw()) process.stderr.write(`${eraseLine}${fitLine(stripControlCharacters(line))}`);
+  else printLine(line);
+}
+
+export function clearProgress(): void {
+  if (canRedraw()) process.stderr.write(eraseLine);
+}
+
+/** Prints a line that stays. */
+export function printLine(line: string): void {
+  clearProgress();
+  process.stderr.write(`${stripControlCharacters(line)}\n`);
+}
+
+const eraseLine = '\r\x1b[K';
