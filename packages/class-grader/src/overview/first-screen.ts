@@ -11,7 +11,7 @@ export function firstScreen(report: ClassReport, actions: readonly Action[]): Ht
   const [mistake] = report.mistakes;
   return html`<div class="overview">${chart(report)}
 <nav>
-<a href="#actions" class="${actions.length > 0 && 'urgent'}">${card(actions.length, t('class-actions'), kinds.join(' · '))}</a>
+<a href="#actions" class="${actions.length > 0 && 'urgent'}">${card(actions.length, t(actions.length === 1 ? 'class-actions-one' : 'class-actions'), kinds.join(' · '))}</a>
 <a href="#mistakes">${card(report.mistakes.length, t('class-common'), mistake && mistakeLine(report, mistake))}</a>
 <a href="#similar">${card(countSimilar(report), t('class-similar-students'), t('class-similar-caution'))}</a>
 </nav></div>`;

@@ -23,6 +23,7 @@ figure li:last-child i { background: var(--good); } figure small { border-top: 1
 table { font-size: .875rem; } th, td { border-color: #8883; } tbody tr:hover { background: #8881; } th, td small { color: var(--quiet); }
 .wide table { width: 100%; margin: .3rem 0; } .actions td { min-width: 9rem; } .actions .bad { white-space: nowrap; } .actions td:last-child { min-width: 18rem; }
 .calm { --bad: currentColor; } .calm details { border-bottom: 1px solid #8883; } .calm summary { margin: .45rem 0; font-size: .875rem; }
+@media (max-width: 48rem) { .actions tr { display: block; padding: .4rem 0; } .actions td { display: inline; border: 0; padding: 0 .6rem 0 0; } .actions td:last-child { display: block; } }
 /* A header sticks only to the box that scrolls: the page, or on a narrow screen the table's own box. */
 @media screen and (max-width: 60rem) { .wide { overflow: auto; max-height: 90vh; } }
 thead { position: sticky; top: 0; z-index: 2; background: Canvas; box-shadow: 0 1px var(--line); }
