@@ -13,9 +13,7 @@ interface SmallClass {
   /** Returns the path of a file in the results folder. */
   result(name: string): string;
   /** `grades`: the gradebook's last column, or Moodle's. `grade`: that of the last student. */
-  run(
-    options?: MarkingOptions,
-  ): Promise<{
+  run(options?: MarkingOptions): Promise<{
     report: ClassReport;
     counted: CountedReport;
     text: string;
