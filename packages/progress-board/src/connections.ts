@@ -5,9 +5,9 @@ import { createRateLimiter } from './rate-limit.ts';
 import { tableProtocol } from './table/messages.ts';
 import type { Tables } from './table/tables.ts';
 
-const maxConnections = 1_000;
-/** A whole class can share one address, for example behind a second router. */
-const maxConnectionsPerAddress = 200;
+const maxConnections = 3_000;
+/** A whole class can share one address, for example behind a second router. A student needs one connection for reports, and one for a table. */
+const maxConnectionsPerAddress = 1_000;
 const upgradeLimit = { burst: 60, perSecond: 5 };
 
 /** Returns the function that ends all connections. */

@@ -23,3 +23,11 @@ test('all new visitors above a certain number share one limit', () => {
   const acceptedCount = Array.from({ length: 10_000 }, (_, i) => take(`stranger ${i}`)).filter(Boolean).length;
   expect(acceptedCount).toBeLessThanOrEqual(2_001);
 });
+
+test.for([0, 2_000])('a returned token can be used once more, after %d other visitors', (others) => {
+  const { take, giveBack } = createRateLimiter({ burst: 1, perSecond: 1 }, () => 0);
+  for (let i = 0; i < others; i++) take(`other ${i}`);
+  take('a');
+  giveBack('a');
+  expect([take('a'), take('a')]).toEqual([true, false]);
+});
