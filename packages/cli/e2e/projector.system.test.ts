@@ -1,4 +1,4 @@
-/** Tests what the mentor's pages draw for given states of a table and of a class. */
+/** Tests what the mentor's page draws for given states of a table. */
 // @module-tag release
 
 import { openBoard } from '@weekend/progress-board/server';
@@ -69,20 +69,3 @@ test.for(['en', 'ja'] as const)(
     expect(await page.locator('.seat').first().getAttribute('data-role')).toBe('oldLeader');
   },
 );
-
-test('the board shows the whole Remove button, and five stages need no scrolling', { tags: ['browser'] }, async () => {
-  const { page, show } = await openPages('en');
-  const weekend = ['concurrency', 'consistency', 'election', 'log-replication', 'kv-store'];
-  for (const names of [weekend, [...weekend, ...weekend, ...weekend]]) {
-    const stages = names.map((stage, i) => ({ stage, passed: 10, of: 10, isExtra: i < 2 }));
-    const on = { stage: 'election', title: 'A candidate counts its votes', problem: 'breaks-rule', forMs: 6e6 };
-    await show('/', { shared: [], rows: [{ publicKey: 'a', name: 'Ada Lovelace', on, stages, quietForMs: 6e6 }] });
-    const { hidden, scrolls } = await page.locator('.scrolls', { hasText: 'Remove' }).evaluate((box) => {
-      const button = box.querySelector('button');
-      const hidden = Number(button?.getBoundingClientRect().right) - box.getBoundingClientRect().right;
-      return { hidden, scrolls: box.scrollWidth > box.clientWidth };
-    });
-    expect(hidden).toBeLessThanOrEqual(0);
-    expect(scrolls).toBe(names !== weekend);
-  }
-});

@@ -37,3 +37,22 @@ export function element(tag, text, className = '') {
   made.className = className;
   return made;
 }
+
+/** Draws one copy of a template per item. Keeps the element of each key, so that a button does not disappear during a click. */
+export function drawAll(parent, template, items, drawItem, keyOf = (_, i) => `${i}`) {
+  const keys = items.map(keyOf);
+  const old = new Map([...parent.children].map((child) => [child.dataset.key, child]));
+  for (const [key, child] of old) if (!keys.includes(key)) child.remove();
+  for (const [i, key] of keys.entries()) {
+    const child = old.get(key) ?? document.getElementById(template).content.firstElementChild.cloneNode(true);
+    if (!old.has(key)) child.dataset.key = key;
+    if (parent.children[i] !== child) parent.insertBefore(child, parent.children[i] ?? null);
+    drawItem(child, items[i]);
+  }
+}
+
+export function setText(parent, selector, text) {
+  const found = parent.querySelector(selector);
+  if (found.textContent !== text) found.textContent = text;
+  return found;
+}

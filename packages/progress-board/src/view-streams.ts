@@ -2,16 +2,16 @@
 import type { Context } from 'hono';
 import { streamSSE } from 'hono/streaming';
 
-/** Limits the board's work, however often the laptops report. */
-const minIntervalMs = 100;
-
 export class ViewStreams {
   readonly #view: () => unknown;
+  readonly #minIntervalMs: number;
   /** The functions that wake the open streams. */
   readonly #streams = new Set<() => void>();
 
-  constructor(view: () => unknown) {
+  /** `minIntervalMs` limits the work of the board and of the page, however often the laptops report. */
+  constructor(view: () => unknown, minIntervalMs: number) {
     this.#view = view;
+    this.#minIntervalMs = minIntervalMs;
   }
 
   open(c: Context): Response {
@@ -26,7 +26,7 @@ export class ViewStreams {
       while (this.#streams.has(wake)) {
         changed = Promise.withResolvers();
         await stream.writeSSE({ data: JSON.stringify(this.#view()) });
-        await Promise.all([changed.promise, stream.sleep(minIntervalMs)]);
+        await Promise.all([changed.promise, stream.sleep(this.#minIntervalMs)]);
       }
     });
   }

@@ -1,7 +1,9 @@
 /** The stages, milestones and steps that the progress board shows. */
 
 import { translateMilestone } from '@weekend/messages/milestones';
+import { stageTitle } from '@weekend/messages/stage-title';
 import type { Curriculum } from '@weekend/progress-board/server';
+import { byCourseOrder } from '@weekend/workshop/course-table';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { type Course, courseSections } from '@weekend/workshop/marks/course';
 import { countsMainPathOnly } from '@weekend/workshop/marks/mark';
@@ -9,7 +11,7 @@ import { type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 
 export function curriculum(course?: Course): Curriculum {
-  if (!course) return stages.map((stage) => describeStage(stage, true));
+  if (!course) return stages.toSorted(byCourseOrder).map((stage) => describeStage(stage, true));
   return courseSections(course).flatMap(({ role, stages: listed }) =>
     listed.map((stage) => ({
       ...describeStage(stage, countsMainPathOnly(stage, course.isMainPathOnly)),
@@ -20,7 +22,8 @@ export function curriculum(course?: Course): Curriculum {
 
 const describeStage = (stage: Stage, isMainPathEnough: boolean): Curriculum[number] => ({
   stage: stage.name,
-  title: stage.title,
+  number: stage.number,
+  title: stageTitle(stage),
   milestones: stage.milestones.map(({ id, title, rule, points }) => ({
     id,
     title: translateMilestone(stage.name, id, { title, rule }).title.replaceAll('`', ''),
