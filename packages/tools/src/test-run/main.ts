@@ -1,6 +1,7 @@
 /** Runs `npm test`: all steps, even after a failure. The last line contains the totals. */
 import { Command, Option } from 'commander';
 import { findChange, isSelected } from './affected.ts';
+import { findFailedNames, formatRepeatCommand, namesOfStep, narrowStep } from './repeat.ts';
 import { requirements } from './requirements.ts';
 import { failIfSkipped, formatSlowest, formatSummary, type Result } from './results.ts';
 import { runStep, type StepReport } from './run-step.ts';
@@ -11,6 +12,7 @@ interface Options {
   all?: true;
   rest?: true | Part;
   changed?: string;
+  only?: string[];
   release: boolean;
   houseRules?: true;
   skips: boolean;
@@ -29,6 +31,7 @@ const command: Command = new Command('npm test --')
       .choices(longParts)
       .conflicts('all'),
   )
+  .option('--only <names...>', 'Run only these test files or steps. A failed run prints their names')
   .option('--no-release', 'Leave out the second tier: the tests with the tag `release`')
   .option('--house-rules', 'Add the house rules, such as complete Japanese and the limits on words')
   .option('--no-skips', 'Count a skipped test as a failure')
@@ -46,16 +49,19 @@ const files = options.changed === undefined ? findTestFiles() : selectFiles(opti
 const excludedTags = [...(options.release ? [] : ['release']), ...(options.houseRules ? [] : ['house-rules'])];
 const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, cause }) => [tag, cause]));
 const allowedCauses = options.maySkip?.flatMap((tag) => causes.get(tag) ?? []);
+const plan = planSteps(parts, files, { isComplete: options.changed === undefined, excludedTags });
+const lists = options.only ? selectSteps(options.only) : plan;
+const failedNames: string[] = [];
 
 console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
-const lists = planSteps(parts, files, { isComplete: options.changed === undefined, excludedTags });
 const reports = (await Promise.all(lists.map(runInOrder))).flat();
 const results = reports.flatMap((report) => report.results);
 console.log(`\n${formatSlowest(reports.flatMap(({ durations }) => durations))}\n`);
-if (isQuick) console.log('Not run: the system tests. `npm test -- --all` adds them.');
+if (options.only) console.log('Not run: the tests that --only does not name.');
+else if (isQuick) console.log('Not run: the system tests. `npm test -- --all` adds them.');
 else if (!options.release)
   console.log('Not run: the second tier. `.ci/run --release` and `npm test -- --all` include it.');
-console.log(formatSummary(results));
+console.log(formatSummary(results, formatRepeatCommand(process.argv.slice(2), options.only ?? [], failedNames)));
 process.exitCode = results.some(isFailed) ? 1 : 0;
 
 function chooseParts({ all, rest, changed }: Options): readonly Part[] {
@@ -73,6 +79,14 @@ function selectFiles(base: string): string[] {
   }
 }
 
+function selectSteps(names: readonly string[]): Step[][] {
+  const known = plan.flat().flatMap(namesOfStep);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    command.error(`Cannot run ${unknown}: the other options select no such test file or step.`);
+  return plan.map((steps) => steps.flatMap((step) => narrowStep(step, names)));
+}
+
 async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   const all: StepReport[] = [];
   for (const step of steps) {
@@ -85,6 +99,7 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
     console.log(
       `${results.some(isFailed) ? '✘' : mark} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,
     );
+    failedNames.push(...findFailedNames(step, results));
     all.push({ ...report, results });
   }
   return all;

@@ -25,8 +25,8 @@ const resultsOf = (status: string, ...assertionResults: ReturnType<typeof one>[]
 
 test('the summary has one line per cause, and ends with the failures and the totals', () => {
   const skipped = [one('skipped', ['docker']), one('skipped', ['browser', 'docker'])];
-  expect(formatSummary(resultsOf('failed', one('failed'), one('passed'), ...skipped))).toBe(
-    '2 skipped: no Docker.\n\n✘ a.ts: works\n    1 is not 2\n\n1 passed, 1 failed, 2 skipped',
+  expect(formatSummary(resultsOf('failed', one('failed'), one('passed'), ...skipped), 'COMMAND')).toBe(
+    '2 skipped: no Docker.\n\n✘ a.ts: works\n    1 is not 2\n\nTo repeat only what failed:\nCOMMAND\n\n1 passed, 1 failed, 2 skipped',
   );
 });
 
@@ -36,11 +36,11 @@ test('a file that cannot be loaded is a failure', () => {
 
 test('a skipped test can count as a failure', () => {
   const results = resultsOf('passed', one('passed'), one('skipped')).map((result) => failIfSkipped(result));
-  expect(formatSummary(results)).toMatch(/1 passed, 1 failed$/);
+  expect(formatSummary(results, 'COMMAND')).toMatch(/1 passed, 1 failed$/);
 });
 
 test('a script whose comparison did not run counts as skipped', () => {
-  const summaryOf = (output: string) => formatSummary(resultsOfScript('nodes', output));
+  const summaryOf = (output: string) => formatSummary(resultsOfScript('nodes', output), 'COMMAND');
   expect(summaryOf('Equal.\n')).toBe('\n1 passed, 0 failed');
   expect(summaryOf(`Equal.\n${formatSkipped('offline')}\n`)).toBe(
     '1 skipped: offline.\n\n0 passed, 0 failed, 1 skipped',

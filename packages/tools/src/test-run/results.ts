@@ -1,5 +1,5 @@
 /** Reads the results of vitest, and formats the last lines of `npm test`. */
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '@weekend/workshop/paths';
 
@@ -32,7 +32,7 @@ export function resultsOfFile(
   causes: ReadonlyMap<string, string>,
   excludedTags: readonly string[],
 ): Result[] {
-  const file = relative(root, report.name);
+  const file = relative(root, report.name).replaceAll(sep, '/');
   // Vitest reports the tests that a filter has left out as skipped.
   const selected = report.assertionResults.filter(({ tags }) => !tags.some((tag) => excludedTags.includes(tag)));
   const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
@@ -75,14 +75,15 @@ export function failIfSkipped(result: Result, allowedCauses: readonly string[] =
     : result;
 }
 
-/** Returns one line per cause of skipped tests, then the failures, then the totals. */
-export function formatSummary(results: readonly Result[]): string {
+/** Returns one line per cause of skipped tests, then the failures with the command that repeats them, then the totals. */
+export function formatSummary(results: readonly Result[], repeatCommand: string): string {
   const failed = results.filter((result) => result.kind === 'failed');
   const skipped = results.filter((result) => result.kind === 'skipped');
   const passed = results.length - failed.length - skipped.length;
   return [
     ...[...Map.groupBy(skipped, ({ cause }) => cause)].map(([cause, { length }]) => `${length} skipped: ${cause}.`),
     ...failed.map(({ name, reason }) => `\n✘ ${name}\n${formatReason(reason)}`),
+    ...(failed.length > 0 ? [`\nTo repeat only what failed:\n${repeatCommand}`] : []),
     `\n${passed} passed, ${failed.length} failed${skipped.length > 0 ? `, ${skipped.length} skipped` : ''}`,
   ].join('\n');
 }

@@ -13,7 +13,7 @@ import {
   resultsOfScript,
 } from './results.ts';
 import { runWithDeadline } from './run-with-deadline.ts';
-import type { Step } from './steps.ts';
+import { idOfStep, type Step } from './steps.ts';
 
 const temp = mkdtempSync(join(tmpdir(), 'weekend-tests-'));
 process.on('exit', () => rmSync(temp, { recursive: true, force: true }));
@@ -39,7 +39,7 @@ export async function runStep(
   causes: ReadonlyMap<string, string>,
   excludedTags: readonly string[],
 ): Promise<StepReport> {
-  const path = join(root, '.results', step.name.replaceAll(' ', '-'));
+  const path = join(root, '.results', idOfStep(step));
   const [logFile, reportFile] = [`${path}.log`, `${path}.json`];
   mkdirSync(dirname(path), { recursive: true });
   rmSync(reportFile, { force: true });

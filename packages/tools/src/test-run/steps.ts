@@ -17,6 +17,9 @@ type Program =
 /** A step that runs for `maxMinutes` counts as hanging, and fails. */
 export type Step = Program & { readonly name: string; readonly maxMinutes: number };
 
+/** Returns the name of a step in `.results` and for `--only`. */
+export const idOfStep = ({ name }: Step): string => name.replaceAll(' ', '-');
+
 export interface Scope {
   /** Whether the long checks of the whole repository run. */
   readonly isComplete: boolean;
