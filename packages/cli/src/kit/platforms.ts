@@ -3,7 +3,7 @@
  * kit, which is a student's folder that runs without a network.
  */
 
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { didYouMean } from '@weekend/messages/did-you-mean';
@@ -31,21 +31,25 @@ export function platformsFrom(text: string | undefined): readonly Platform[] {
   });
 }
 
-/** Adds a platform's Node.js and TypeScript compiler to a kit. Downloads them if they are not installed here. */
-export function addPlatform(kit: string, platform: Platform): void {
+/**
+ * Adds a platform's Node.js and TypeScript compiler to a kit. Downloads them if they are not installed here.
+ * Returns the paths of both programs in the kit.
+ */
+export function addPlatform(kit: string, platform: Platform): string[] {
   const nodePackage = nodePackages[platform];
-  const program = platform.startsWith('win32') ? 'node.exe' : 'node';
+  const extension = platform.startsWith('win32') ? '.exe' : '';
+  const program = `node${extension}`;
   const node = join(kit, 'kit', platform, program);
   mkdirSync(join(kit, 'kit', platform), { recursive: true });
   withPackage(nodePackage.name, nodePackage.version, platform, (folder) => cpSync(join(folder, 'bin', program), node));
   if (!isPinnedNode(node, nodePackage)) throw new UserError(t('kit-wrong-hash', { name: nodePackage.name, platform }));
-  chmodSync(node, 0o755);
 
   const compiler = `@typescript/typescript-${platform}`;
   const version = readManifest(join(root, 'node_modules/typescript')).version as string;
   withPackage(compiler, version, platform, (folder) =>
     cpSync(folder, join(kit, 'node_modules', compiler), { recursive: true }),
   );
+  return [`kit/${platform}/${program}`, `node_modules/${compiler}/lib/tsc${extension}`];
 }
 
 /** Calls `use` with the folder of an installed or downloaded package. */
