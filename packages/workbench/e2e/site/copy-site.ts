@@ -17,7 +17,7 @@ export async function copySite(folder: string): Promise<void> {
 }
 
 async function buildSite(): Promise<Map<string, Buffer>> {
-  const site = mkdtempSync(join(tmpdir(), 'weekend-site-'));
+  const site = join(mkdtempSync(join(tmpdir(), 'weekend-site-')), 'site');
   try {
     const stdout = expect.stringContaining('the default course');
     expect(await weekend('site', site)).toMatchObject({ code: 0, stderr: '', stdout });
@@ -26,6 +26,6 @@ async function buildSite(): Promise<Map<string, Buffer>> {
       .map(({ parentPath, name }) => join(parentPath, name));
     return new Map(files.map((file) => [relative(site, file), readFileSync(file)]));
   } finally {
-    rmSync(site, { recursive: true, force: true });
+    rmSync(dirname(site), { recursive: true, force: true });
   }
 }
