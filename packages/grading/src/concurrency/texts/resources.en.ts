@@ -17,6 +17,8 @@ type Send = { send: string } & Numbers<'capacity' | 'ahead' | 'receives'>;
 type Receive = Numbers<'receiver' | 'sent'> & Record<'found' | 'expected', string | null>;
 
 export const closed = "`{ kind: 'closed' }`";
+/** Returns whether a condition such as `if (value)` takes this printed value for a missing one. */
+export const looksMissing = (value: string | null): boolean => /^`(undefined|null|0|''|false)`$/.test(value ?? '');
 const closeRule = 'After `close`, new sends fail, and receivers get the remaining values and then `closed`';
 const onPurposeHint = 'This function is wrong on purpose. How would you write it if there were only one thread?';
 
@@ -27,6 +29,11 @@ const transfer = ([from, to, amount]: Transfer): string =>
 const attempt = ({ from, to, amount, balance }: Attempt): string =>
   `Account ${from} had a balance of ${balance}. The test started ${transfer([from, to, amount])}.`;
 const accountsOf = (ids: readonly number[]): string => `account${ids.length > 1 ? 's' : ''} ${ids.join(' and ')}`;
+
+function askAboutWaiting(receiver: number, expected: string | null): string {
+  if (looksMissing(expected)) return ` Does it also work for the value ${expected}?`;
+  return receiver > 1 ? ' Do you remove a receiver from the queue when it gets its value?' : '';
+}
 
 export const resources = {
   // Channels
@@ -43,7 +50,7 @@ export const resources = {
           ? 'Are there values left when your code returns `closed`? Also think of the values of waiting senders.'
           : found
             ? 'Does each value go to exactly one receiver, the oldest value to the oldest receiver? Can a new caller overtake a caller that was just woken?'
-            : 'Which line passes a value to a waiting receiver? Does it also work for the value `undefined`?',
+            : `Which line passes a value to a waiting receiver?${askAboutWaiting(receiver, expected)}`,
   }),
   'send-does-not-wait': (values: Send) => ({
     found: `${ahead(values)} So the channel was full. But \`${values.send}\` returned without waiting.`,

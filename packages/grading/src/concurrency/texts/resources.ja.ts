@@ -1,6 +1,6 @@
 /** Mistakes of stage 01 in Japanese: channels, accounts, workers and shared memory. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import { type Attempt, closed, type resources as en, type Transfer } from './resources.en.ts';
+import { type Attempt, closed, type resources as en, looksMissing, type Transfer } from './resources.en.ts';
 
 const closeRule = '`close` の後、新しい送信は失敗し、受信側は残りの値の後に `closed` を受け取る';
 const onPurposeHint = 'この関数はわざと間違えて書きます。スレッドが 1 つだけなら、どう書きますか。';
@@ -8,6 +8,11 @@ const onPurposeHint = 'この関数はわざと間違えて書きます。スレ
 const transfer = ([from, to, amount]: Transfer): string => `口座 ${from} から口座 ${to} への ${amount} の送金`;
 const attempt = ({ from, to, amount, balance }: Attempt): string =>
   `口座 ${from} の残高は ${balance} でした。テストは${transfer([from, to, amount])}を開始しました。`;
+
+function askAboutWaiting(receiver: number, expected: string | null): string {
+  if (looksMissing(expected)) return `値が ${expected} のときにも動きますか。`;
+  return receiver > 1 ? '値を渡した受け手を、キューから取り除いていますか。' : '';
+}
 
 export const resources: MistakesTranslation<typeof en> = {
   // Channels
@@ -24,7 +29,7 @@ export const resources: MistakesTranslation<typeof en> = {
           ? '`closed` を返すとき、値が残っていませんか。待っている送り手の値も考えてください。'
           : found
             ? 'どの値もちょうど 1 つの受け手に届き、最も古い値は最も古い受け手に届きますか。起こされたばかりの呼び出し元を、新しい呼び出し元が追い越せませんか。'
-            : '待っている受け手に値を渡すのは、どの行ですか。値が `undefined` のときにも動きますか。',
+            : `待っている受け手に値を渡すのは、どの行ですか。${askAboutWaiting(receiver, expected)}`,
   }),
   'send-does-not-wait': ({ send, capacity, ahead, receives }) => ({
     found: `チャネルの容量は ${capacity} で、先に送られた値が ${ahead} 個残っていました。つまり満杯でした。しかし、\`${send}\` は待たずに戻りました。`,
