@@ -3,7 +3,7 @@ import type { Address, TraceEvent } from '@weekend/protocol';
 import { electionTimeout, type Raft, type RequestVote, type Term } from '@weekend/raft';
 import { endOf, isUpToDate, ofKind } from '../raft/messages.ts';
 import { check, failure } from './check.ts';
-import { eventsOf, fitRequest, type Node } from './test-nodes.ts';
+import { eventsOf, fitRequest, isLeader, type Node } from './test-nodes.ts';
 import type { Logs, WhyGrant, WhyRefuse } from './texts/votes.en.ts';
 
 export function checkVoteGranted(node: Node, planned: RequestVote): void {
@@ -14,8 +14,19 @@ export function checkVoteGranted(node: Node, planned: RequestVote): void {
   const reason = whyGrant(node, request);
   check(reason.kind !== 'same-candidate', 'repeated-request-refused', named(node, request));
   if (reason.kind !== 'no-vote-yet') return;
+  checkDidNotWinAlone(node);
   const refused = findRefusedVote(node, request);
   throw failure('vote-not-granted', { ...named(node, request), reply, reason, ...(refused && { refused }) });
+}
+
+/** A leader may ignore a request (§6). But if the node leads without any reply to its own requests, its majority is wrong. */
+function checkDidNotWinAlone(node: Node): void {
+  const [events, term, size] = [eventsOf(node), node.state.currentTerm, node.peers.length + 1];
+  const timeout = events.findLast(({ kind }) => kind === 'timer');
+  const hasReply = events.some((event) => event.kind === 'deliver' && event.message.kind === 'RequestVoteReply');
+  if (!isLeader(node) || !timeout || hasReply || size === 1) return;
+  const needed = Math.floor(size / 2) + 1;
+  throw failure('leader-too-early', { node: node.me, term, votes: 1, size, needed }).at(timeout);
 }
 
 /** Returns another candidate that the node has refused in this term, although its `votedFor` names this candidate. */
