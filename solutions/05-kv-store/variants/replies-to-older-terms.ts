@@ -1,4 +1,7 @@
-/** Replies to a leader of an older term, as earlier releases of the task asked. A real cluster drops such a message. */
+/**
+ * Confirms a round of an older term with its current term. This is safe only because a real cluster drops such a message, so the
+ * file gets a note.
+ */
 import type { KeyValue } from '@weekend/raft';
 import { kvStore as reference } from '../kv-store.ts';
 

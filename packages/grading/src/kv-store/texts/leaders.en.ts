@@ -69,6 +69,11 @@ export const leaders = {
     expected: 'n1 sends only a few messages, because one round confirms all waiting reads.',
     hint: 'The timer `confirm` can start one round for many reads. Where do you send ConfirmLeader?',
   }),
+  'outdated-round-confirmed': () => ({
+    found:
+      'n3 replied to a `ConfirmLeader` of an older term. Its sender n1 had restarted, and counted the reply for a new round. So n1 answered a consistent read after another leader had changed the value.',
+    expected: '`onConfirmLeader` ignores a message of an older term, because a restarted leader reuses round numbers.',
+  }),
   'read-without-majority': ({
     request,
     reached,

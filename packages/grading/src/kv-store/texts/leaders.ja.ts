@@ -59,6 +59,12 @@ export const leaders: MistakesTranslation<typeof en> = {
     expected: '待っている読み取り全体に対して、確認は 1 回です。',
     hint: 'タイマー `confirm` を使うと、多くの読み取りを 1 回のラウンドにまとめられます。ConfirmLeader をどこで送っていますか。',
   }),
+  'outdated-round-confirmed': () => ({
+    found:
+      'n3 が古いタームの `ConfirmLeader` に返信しました。送信元の n1 は再起動しており、この返信を新しいラウンドの確認として数えました。そのため n1 は、別のリーダーが値を変えた後で consistent 読み取りに答えました。',
+    expected:
+      '再起動したリーダーはラウンド番号を再利用するので、`onConfirmLeader` は古いタームのメッセージを無視します。',
+  }),
   'read-without-majority': ({ request, reached, size, reads, ...details }) => ({
     found: reads
       ? `リーダー n1 に ${reads} 個の読み取りが同時に届きました。n1 は、どのフォロワーも応答しないうちに \`${request}\` に答えました。`
