@@ -58,9 +58,10 @@ example('a follower appends matching entries and replies with `matchIndex`', () 
   if (sim.failure) throw sim.failure.error;
   expect(sim.state('n2')?.log).toEqual(entries);
   expect(sim.disk('n2').log).toEqual(entries);
-  expect(sim.packets.map(({ to, message }) => [to, message])).toMatchObject([
-    ['n1', { kind: 'AppendEntriesReply', term: 1, success: true, matchIndex: 1 }],
-  ]);
+  expect(sim.packets.find(({ message }) => message.kind === 'AppendEntriesReply')).toMatchObject({
+    to: 'n1',
+    message: { term: 1, success: true, matchIndex: 1 },
+  });
 });
 
 example('a client’s command is committed on three nodes', () => {
@@ -72,7 +73,11 @@ example('a client’s command is committed on three nodes', () => {
   sim.run({ until: 1000 });
 
   if (sim.failure) throw sim.failure.error;
-  for (const name of sim.nodes) expect(sim.state(name)).toMatchObject({ commitIndex: 1, lastApplied: 1 });
+  // A new leader may also append a no-op.
+  const log = sim.state('n1')?.log ?? [];
+  expect(log.filter(({ command }) => command.kind === 'write')).toHaveLength(1);
+  for (const name of sim.nodes)
+    expect(sim.state(name)).toMatchObject({ commitIndex: log.length, lastApplied: log.length });
 });
 
 /** Runs an example. If it needs a handler that is not written yet, the test is skipped and names this handler. */

@@ -51,7 +51,7 @@ example('a leader proposes a write, and replies when it is applied', () => {
 
   kvStore.apply(state, { term: 1, command: proposed[0] as Command }, 1, world);
 
-  expect(world.sends).toEqual([
+  expect(world.sends).toMatchObject([
     {
       to: 'c1',
       message: { kind: 'Reply', id: { session: 's1', seq: 1 }, answer: { kind: 'written', done: true, index: 1 } },

@@ -1,9 +1,10 @@
 /** Tests the commands with which a student tests an exercise, in a copy of the repository. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Stage, stages } from '@weekend/workshop/stages';
+import { listFolder } from '@weekend/grading/list-folder';
+import { builtInStages, type Stage, stages } from '@weekend/workshop/stages';
 import { afterAll, expect, test } from 'vitest';
 import { prepareFolder } from '../pages/reader-folder.ts';
 import type { FileReport } from '../test-run/results.ts';
@@ -20,8 +21,7 @@ function runNode(args: string[], cwd: string, more: NodeJS.ProcessEnv = {}): { s
   return spawnSync(process.execPath, args, { cwd: join(folder, cwd), env, encoding: 'utf8' });
 }
 
-/** Returns the different results of all example tests. */
-function runExamples(): string[] {
+function runVitest(filters: readonly string[]): { stdout: string; files: FileReport[] } {
   const options = [
     '--reporter=verbose',
     '--reporter=json',
@@ -29,17 +29,31 @@ function runExamples(): string[] {
     '--no-isolate',
     '--maxWorkers=1',
   ];
-  const folders = stages.map((stage) => `exercises/${stage.folder}`);
-  const { stdout } = runNode(['node_modules/vitest/vitest.mjs', 'run', ...folders, ...options], '.');
+  const { stdout } = runNode(['node_modules/vitest/vitest.mjs', 'run', ...filters, ...options], '.');
+  return { stdout, files: JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8')).testResults };
+}
+
+const resultsOf = ({ message, assertionResults }: FileReport): string[] =>
+  message ? [message] : assertionResults.map(({ status }) => status);
+
+/** Returns the different results of all example tests. */
+function runExamples(): string[] {
+  const { stdout, files } = runVitest(stages.map((stage) => `exercises/${stage.folder}`));
   const named = stdout.match(/(?<=graded tests: npx weekend grade )[\w-]+/g);
   expect(named?.sort()).toEqual(stages.map(({ name }) => name).sort());
-  const files: FileReport[] = JSON.parse(readFileSync(join(folder, 'examples.json'), 'utf8')).testResults;
   expect(files).toHaveLength(stages.length);
-  return [
-    ...new Set(
-      files.flatMap(({ message, assertionResults }) => message || assertionResults.map(({ status }) => status)),
-    ),
-  ];
+  return [...new Set(files.flatMap(resultsOf))];
+}
+
+/** Writes a copy of the stage's example tests for each variant, and returns their paths. */
+function copyExamplesForVariants(stage: Stage): string[] {
+  const examples = readFileSync(join(folder, 'exercises', stage.folder, `${stage.name}.test.ts`), 'utf8');
+  const variants = `solutions/${stage.folder}/variants`;
+  return listFolder(join(folder, variants)).map((variant) => {
+    const path = `exercises/${stage.folder}/${variant}.test.ts`;
+    writeFileSync(join(folder, path), examples.replace(`'./${stage.name}.ts'`, `'../../${variants}/${variant}'`));
+    return path;
+  });
 }
 
 test('the example tests are skipped with the stubs, and pass with the reference solutions', async () => {
@@ -47,6 +61,15 @@ test('the example tests are skipped with the stubs, and pass with the reference 
   expect(runExamples()).toEqual(['skipped']);
   await solve(stages);
   expect(runExamples()).toEqual(['passed']);
+});
+
+test('the example tests pass with each variant', async () => {
+  await solve([]);
+  const copies = builtInStages.flatMap(copyExamplesForVariants);
+  const { files } = runVitest(['.ts.test.ts']);
+  expect(files).toHaveLength(copies.length);
+  const failed = files.filter((file) => resultsOf(file).some((result) => result !== 'passed'));
+  expect(failed.map(({ name }) => name)).toEqual([]);
 });
 
 test('the test script of an untouched exercise fails, but not as a part of `turbo run test`', async () => {
