@@ -81,9 +81,16 @@ test.for(['\n', '\r\n'])('splits a task whose lines end with %j', (end) => {
   });
 });
 
+test('a marked section contains the rules, and a single fold then contains the answers', () => {
+  const oneFold = readme.slice(0, readme.lastIndexOf('<details>'));
+  const marked = oneFold.replace('Why?\n', 'Why?\n\n## Rules\n<!-- rules -->\n\nSave first.\n');
+  expect(parseTask(marked)).toEqual({ ...parseTask(readme), rules: { title: 'Rules', markdown: 'Save first.' } });
+  expect(parseTask(oneFold).rules?.markdown).toBe('Because.');
+});
+
 test('a task with missing or moved lines has steps that point at their headings', async () => {
   await fc.assert(
-    fc.property(fc.shuffledSubarray(readme.split('\n')), (lines) => {
+    fc.property(fc.shuffledSubarray([...readme.split('\n'), '<!-- rules -->']), (lines) => {
       for (const { heading, line } of parseTask(lines.join('\n')).steps) expect(lines[line - 1]).toBe(`## ${heading}`);
     }),
     { seed: 1, numRuns: 500 },

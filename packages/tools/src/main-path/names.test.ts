@@ -91,7 +91,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(readTask(stage, language).introduction).not.toContain(link);
   });
 
-  test.for(builtInStages)('the task of $name ends with folded rules, and marks its commands', (stage) => {
+  test.for(builtInStages)('the task of $name has rules, ends with a fold, and marks its commands', (stage) => {
     expect(textOf(stage)).toMatch(/<\/details>\n$/);
     expect(readTask(stage, language).rules?.markdown).toBeTruthy();
     expect(withoutTerminal(textOf(stage))).not.toMatch(/\b(npx|npm|curl) /);
