@@ -44,7 +44,8 @@ class CompactingLog implements CompactedLog {
   #cleanup: Promise<void> = Promise.resolve();
 
   constructor(logStore: LogStore, store: ClearableStore, log: OpenedLog, part: number, minSaves: number) {
-    this.saved = log.saved;
+    // A copy, so that the caller can remove fields without changing the object of the student's log store.
+    this.saved = { ...log.saved };
     this.#logStore = logStore;
     this.#store = store;
     this.#minSaves = minSaves;
