@@ -46,7 +46,7 @@ export interface FrameworkState<State> {
   appliedSize?: number;
   /** The `appliedSize` at which `raftNode` next compares the log with the size of the store. */
   nextSizeCheck?: number;
-  /** The number of keys that were added or deleted since the last snapshot was started. */
+  /** The number of keys that were added or deleted since the last snapshot was started. In a small store, each counts less than 1. */
   changedKeys?: number;
   /** The snapshot that `raftNode` is writing. */
   writing?: { request: SnapshotRequest; chunks: string[]; next: Cursor };

@@ -5,7 +5,7 @@ import type { Extension } from '../rules.ts';
 import { sizeOf } from '../runtime/message-size.ts';
 import { catchUpInterval } from '../timing.ts';
 import { needsNextChunk, sendsSnapshot, withoutCompacted } from './compacted.ts';
-import { startSnapshot, writeSnapshot } from './write-snapshot.ts';
+import { startSnapshot, weighKeyChanges, writeSnapshot } from './write-snapshot.ts';
 
 export const snapshotRules =
   (chunkSize: number): Extension =>
@@ -66,6 +66,6 @@ export const snapshotRules =
       state.appliedSize = (state.appliedSize ?? 0) + sizeOf(entry);
       const keysBefore = state.kv.machine.pairs.length;
       inner.apply(node, entry, index);
-      state.changedKeys = (state.changedKeys ?? 0) + Math.abs(state.kv.machine.pairs.length - keysBefore);
+      state.changedKeys = (state.changedKeys ?? 0) + weighKeyChanges(keysBefore, state.kv.machine.pairs.length);
     },
   });

@@ -70,7 +70,7 @@ test.for([
 });
 
 test('new and deleted keys are counted, but overwritten ones are not', () => {
-  const state = nodeWith(3, 1);
+  const state = nodeWith(100_000, 1);
   const { pairs } = state.kv.machine;
   const counts = [() => pairs.push(pairs[0] as Pair), () => {}, () => pairs.splice(0, 2)].map((apply) => {
     const rules = snapshotRules(1)({ apply } as unknown as Rules);
@@ -78,8 +78,31 @@ test('new and deleted keys are counted, but overwritten ones are not', () => {
     return state.changedKeys;
   });
   expect(counts).toEqual([1, 1, 3]);
-  expect([startsWith(state, { lastApplied: 10_000 }), state.changedKeys]).toEqual([true, 0]);
+  expect([startsWith(state, { lastApplied: 400_000 }), state.changedKeys]).toEqual([true, 0]);
 });
+
+test.for([
+  { keys: 200, changed: 128, entries: 1_600, isDue: false },
+  { keys: 49_000, changed: 1_000, entries: 39, isDue: false },
+  { keys: 49_000, changed: 1_000, entries: 40, isDue: true },
+  { keys: 200_000, changed: 1_000, entries: 19, isDue: false },
+  { keys: 200_000, changed: 1_000, entries: 20, isDue: true },
+  { keys: 0, changed: 200_000, entries: 1, isDue: true },
+])(
+  '$entries entries that delete or add $changed keys beside $keys others cause a snapshot: $isDue',
+  ({ keys, changed, entries, isDue }) => {
+    const state = nodeWith(keys + changed, 1);
+    const { machine } = state.kv;
+    const [all, fewer] = [machine.pairs, machine.pairs.slice(changed)];
+    const apply = (): void => {
+      machine.pairs = machine.pairs === all ? fewer : all;
+    };
+    const rules = snapshotRules(1)({ apply } as unknown as Rules);
+    for (let index = 1; index <= entries; index++)
+      rules.apply?.({ stages, state } as Node, { term: 1, command: { kind: 'no-op' } }, index);
+    expect(startsWith(state, { lastApplied: entries })).toBe(isDue);
+  },
+);
 
 test('a snapshot keeps the addresses of added nodes, also if the stage leaves them out', () => {
   const withAddresses = { ...members, addresses: { n1: 'first:7000' } };
