@@ -18,8 +18,8 @@ export interface ConnectionOptions {
 /** If more bytes than this are waiting to be sent, the node counts as unreachable. */
 const maxBufferedBytes = 16 * 1024 * 1024;
 /**
- * A frame is sent when it has this many characters. Its size in bytes then stays below the limit, even if all characters must be
- * escaped.
+ * The maximum length of requests that share a frame. A character of their JSON has up to three bytes, so the frame stays below the
+ * limit. A longer request is sent alone.
  */
 const maxFrameCharacters = clientFrameLimit / 4;
 /** Replies can be long, for example a list of all keys. */
@@ -64,8 +64,8 @@ export class Connection {
    * it.
    */
   send(request: Request, to: string | undefined): void {
-    if (this.#texts.length > 0 && (to !== this.#receiver || this.#textLength > maxFrameCharacters)) this.#flush();
     const text = JSON.stringify(request);
+    if (to !== this.#receiver || this.#textLength + text.length > maxFrameCharacters) this.#flush();
     this.#receiver = to;
     this.#texts.push(text);
     this.#textLength += text.length;
