@@ -20,5 +20,9 @@ export function describeSystemError(error: unknown): string {
   }
 }
 
-/** Follows the error of a log store that cannot open. */
-export const lostDataAdvice = 'If its data is lost, replace the node: see docs/OPERATIONS.md.';
+/** Follows the error of a damaged data folder, or of a log store that cannot open. */
+export const lostDataAdvice =
+  'If its data is lost, use "npx weekend cluster replace", or restore a backup if this is the only node. See docs/OPERATIONS.md.';
+
+/** Removes `lostDataAdvice`, for a command that knows the cluster and gives its own advice. */
+export const removeAdvice = (message: string): string => message.replace(` ${lostDataAdvice}`, '');
