@@ -1,8 +1,11 @@
 /** Chooses the advice for a node whose data is lost. `cluster replace` needs other nodes, so the only node needs a backup. */
 import { t } from '@weekend/messages/t';
+import type { Lineup } from '@weekend/workshop/lineup';
+import { displayPath } from '@weekend/workshop/paths';
 import { adviceKey } from './attach/advice.ts';
 import { clusterCommand } from './cluster-command.ts';
 import type { ClusterConfig } from './config/cluster-config.ts';
+import { listOwnFiles } from './config/cluster-lineup.ts';
 
 /** Returns whether an error of a node says that its data folder is damaged, incomplete, or that of another node. */
 export const reportsLostData = (reason: string): boolean => /is damaged|is missing|it belongs to /.test(reason);
@@ -11,6 +14,12 @@ export const hasOneNode = ({ nodes }: ClusterConfig): boolean => nodes.length ==
 
 export const adviseRestore = (config: ClusterConfig): string =>
   t(adviceKey('only-node-restore', config), { cluster: clusterCommand() });
+
+/** Puts a warning before `advice` if the student's log store reads the data, because that file can report intact data as damaged. */
+export function warnOfOwnLogStore(lineup: Lineup, advice: string): string {
+  const file = listOwnFiles(lineup).find((own) => own === lineup['log-store']);
+  return file ? `${t('data-may-be-intact', { file: displayPath(file) })}\n${advice}` : advice;
+}
 
 export function explainMissingData(config: ClusterConfig, node: string): string {
   return hasOneNode(config)
