@@ -53,7 +53,9 @@ export function relativeImports(text: string): string[] {
       // The grade reports the syntax error.
     }
   }
+  // Node.js reads an import as a URL, in which a backslash is a slash.
   return [...found]
+    .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /^\.{1,2}\/.{1,204}$/.test(path))
     .flatMap((path) => (/\.([cm]?ts|cjs)$/.test(path) ? path : completeSpecifier(path)));
 }

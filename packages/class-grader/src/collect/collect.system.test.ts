@@ -91,6 +91,12 @@ test('an import may leave the folder of the stage and return to it', async () =>
   expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'a.ts']);
 });
 
+test('a backslash in an import counts as a slash, and reaches no file outside the folder', async () => {
+  const main = from(String.raw`./lib\\a.ts`) + allFrom(String.raw`./..\\b.ts`);
+  const files = { 'ada/work/election.ts': main, 'ada/work/lib/a.ts': code, 'ada/b.ts': '' };
+  expect((await collect(classWith(files))).paths).toEqual(['election.ts', 'lib/a.ts']);
+});
+
 test('a file in the folder of another stage counts only if it exports this stage', async () => {
   const path = 'ada/04-log-replication/election.ts';
   expect((await collect(classWith({ [path]: 'export const majority = 2;' }))).paths).toBeUndefined();
