@@ -65,6 +65,7 @@ test('each command uses all files of a solution, or names those that it leaves o
   expect(run('replay election --milestone majority')).toContain('return votes > 0;');
 
   writeFileAtomic(join(folder, 'src/election.ts'), workspacePaths.originalStub(election));
+  expect(JSON.parse(run('grade election --seeds 1 --json')).unwritten).toContain('onRequestVote');
   const basePort = await findFreePorts(6, 'test a cluster');
-  expect(run(`cluster up 3 --base-port ${basePort}`)).toContain('--lineup election=reference');
+  expect(run(`cluster up 3 --lineup election=mine --base-port ${basePort}`)).toContain('--lineup election=reference');
 });

@@ -47,6 +47,8 @@ export function createBrowserStore(keys: Keys, sources: readonly Source[], blank
   const work: Work = {
     filesOf: ({ name }) => identify(name, textOf(name)),
     editedAt,
+    // The parser that finds imports is too large for the site.
+    importedCodeOf: () => '',
     stepsOf: ({ name }) => sourceOf(name).steps,
   };
   const names = sources.map(({ name }) => name);

@@ -38,6 +38,9 @@ export function readModules(file: string, text: string = readSource(file) ?? '')
   return modules;
 }
 
+/** Returns the modules of the main file `file` as one text. */
+export const readImportedCode = (file: string): string => Object.values(readModules(file)).join('\n');
+
 /** Returns undefined for a file that cannot be read, because the grade reports that. */
 export function readSource(file: string): string | undefined {
   try {

@@ -40,6 +40,8 @@ export interface Work {
   filesOf(stage: NamedStage): StageFiles | undefined;
   /** Returns when a file of the stage was last saved. Returns undefined if the stage is not *started*: its main file is the stub. */
   editedAt(stage: NamedStage): number | undefined;
+  /** Returns the modules that the main file imports, as one text. */
+  importedCodeOf(stage: NamedStage): string;
   stepsOf(stage: NamedStage): StepStart['steps'];
 }
 

@@ -19,6 +19,8 @@ export interface LearnerView {
   /** Returns whether `files` have changed since, and the current files already have a grade. */
   isSuperseded(stage: NamedStage, files: StageFiles): boolean;
   describeFile(stage: NamedStage): FileFacts;
+  /** Adds the imported modules to the main file's `text`, unless the files have passed: they may import a stub and replace its functions. */
+  withOpenModules(stage: NamedStage, text: string): string;
   usesReference(stage: NamedStage): boolean;
   hasJustReturned(stage: NamedStage): boolean;
   hasFinished(ending: string): boolean;
@@ -69,8 +71,13 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     return findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ? 'failed' : 'passed';
   }
 
+  function withOpenModules(stage: NamedStage, text: string): string {
+    const imported = work.importedCodeOf(stage);
+    return imported === '' || checkOf(stage) === 'passed' ? text : `${text}\n${imported}`;
+  }
+
   function describeFile(stage: NamedStage): FileFacts {
-    const text = work.filesOf(stage)?.text ?? '';
+    const text = withOpenModules(stage, work.filesOf(stage)?.text ?? '');
     const grade = gradeOf(stage);
     return {
       check: checkOf(stage),
@@ -103,6 +110,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     isSuperseded: (stage, files) =>
       isGradeOf(grades[stage.name], work.filesOf(stage)) && !isGradeOf(grades[stage.name], files),
     describeFile,
+    withOpenModules,
     usesReference: ({ name }) => usesReference(skips[name]),
     hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
     hasFinished: (ending) => endings.some(({ name, how }) => name === ending && how === 'finish'),
