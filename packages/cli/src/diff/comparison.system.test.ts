@@ -190,3 +190,19 @@ test('a handler is found if its name is in quotes', () => {
   expect(text).toContain("'onNewerTerm'(");
   expect(compareText(election, text).functions).toMatchObject([{ name: 'onNewerTerm', same: true }]);
 });
+
+test.each(checkpoints)(
+  '$stage.name: a submission that completes step $step is compared with the next',
+  ({ stage, step }) => {
+    const submission = checkpointFile(stage, step);
+    const comparison = compare(stage.name, { against: 'reference', submission }).byFunction as Comparison;
+    const isLast = step === checkpointFiles(stage).length;
+    expect([comparison.step, differing(comparison).length > 0]).toEqual(isLast ? [step, false] : [step + 1, true]);
+  },
+);
+
+test('a submission with a mistake is compared with its own step', () => {
+  const { at, save } = graded(election, 1);
+  save(after(election, 1).replace('votedFor = null', "votedFor = 'n1'"));
+  expect(compare('election', { against: 'reference', submission: at.studentFile(election) }).byFunction?.step).toBe(1);
+});

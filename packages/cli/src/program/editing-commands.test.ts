@@ -85,7 +85,7 @@ test('a best version of release 0.16.0 has no modules, so diff names them and do
 });
 
 test.for([
-  { isTerminal: true, patch: false, expected: /\nCompared with the solution after step 1\./ },
+  { isTerminal: true, patch: false, expected: /\nCompared with the solution after step 2\./ },
   { isTerminal: true, patch: true, expected: /^--- / },
   { isTerminal: false, patch: false, expected: /^--- / },
 ])('only a terminal gets the comparison by function: %j', ({ isTerminal, patch, expected }, { onTestFinished }) => {
