@@ -37,3 +37,16 @@ test('--help ends with exit code 0', async () => {
   for (const command of ['status', 'grade', 'replay', 'cluster', 'doctor']) expect(stdout).toContain(`\n  ${command}`);
   expect([code, stderr]).toEqual([0, '']);
 });
+
+test.for([
+  ['join CODE --name Ben Ito', "join CODE --name 'Ben Ito'"],
+  ['join --name Ana de Souza CODE', "join --name 'Ana de Souza' CODE"],
+  ['join CODE --name=伊藤 勉', "join CODE --name '伊藤 勉'"],
+  ['class grade in --column Raft Weekend 2 --regrade', "class grade in --column 'Raft Weekend 2' --regrade"],
+  ['join CODE extra --name Ben', undefined],
+  ['join --name Ben /CODE extra', undefined],
+  ['class grade in --seed 1 2', undefined],
+] as const)('weekend %s suggests quotes: %s', async ([words, corrected]) => {
+  const { code, stderr } = await runInProcess(...words.split(' '));
+  expect([code, /quotes:\n.*?weekend (.*)/.exec(stderr)?.[1]?.replaceAll('"', "'")]).toEqual([2, corrected]);
+});
