@@ -20,9 +20,16 @@ export function listActions({ students, rosterActions = [] }: CountedReport): Ac
 function actionsOf(row: StudentRow): Action[] {
   const who = { student: row.student, name: nameOf(row) };
   if (!finalGrade(row)) return [{ ...who, kind: 'blank', why: explainBlank(row) }];
+
+  const overrides = row.mark?.overrides ?? [];
+  if (overrides.includes('mark')) return [];
+
+  const notes = notesOf(row).join('; ');
+  const needsModule = row.stages.some((each) => 'missingModule' in each && !overrides.includes(each.stage));
+  if (needsModule) return [{ ...who, kind: 'check', why: `${notes} · ${t('hand-in-restore-module')}` }];
+
   // An archive that could not be opened may contain more work.
-  const isInDoubt = (row.draft || row.warnings?.length) && !row.mark?.overrides?.includes('mark');
-  return isInDoubt ? [{ ...who, kind: 'check', why: notesOf(row).join('; ') }] : [];
+  return row.draft || row.warnings?.length ? [{ ...who, kind: 'check', why: notes }] : [];
 }
 
 /** Returns the actions by the titles of their kinds. */

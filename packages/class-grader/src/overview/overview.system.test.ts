@@ -39,12 +39,13 @@ test('each student who needs action counts once, and a low or settled grade need
   expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade (2): broken; unknown\n');
 });
 
-test('many first grades take one line, and a removed submission needs action although the roster has its grade', async () => {
+test('a first run has no changes, later first grades take one line, and a removed submission needs action although the roster has its grade', async () => {
   const { write, run, result } = createSmallClass();
   const names = ['ada', 'ben', 'cy', 'dan', 'eve', 'fay'];
   const roster = (grade: string): string =>
     write('roster.csv', ['Name,Login,Raft Weekend', ...names.map((name) => `${name},${name}1,${grade}`)].join('\n'));
   for (const name of names) write(`class/${name}/election.ts`, solution(1));
+  expect((await run({ roster: roster(''), stage })).counted.changes).toEqual([]);
   const { report, counted } = await run({ roster: roster(''), stage });
   expect([report.changes?.length, counted.changes]).toEqual([6, [expect.stringContaining('for 6 students')]]);
   expect(listActions(counted)).toEqual([]);

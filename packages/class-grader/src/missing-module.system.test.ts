@@ -1,0 +1,44 @@
+/** Tests with a real sandbox which failed imports need the mentor's action. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { gradedClass } from '../testing/class-command.ts';
+import { firstHandlerOnly } from '../testing/class-of.ts';
+import { createSmallClass } from '../testing/small-class.ts';
+import type { Entry } from './collect/entry.ts';
+import { listSubmittedFiles } from './missing-module.ts';
+import { listActions } from './overview/actions.ts';
+
+test('a missing module needs action until an override settles it, and the points stay', async () => {
+  const { write, result } = createSmallClass();
+  const imports = {
+    absent: "import './lib/logs.ts';",
+    flattened: "import './lib/logs.ts';",
+    indirect: "import './logs.ts';",
+    settled: "import './lib/logs.ts';",
+    types: "import type { Log } from './logs.ts';",
+    typo: "import './logs';",
+  };
+  for (const [name, line] of Object.entries(imports))
+    write(`class/${name}/election.ts`, `${line}\n${firstHandlerOnly}`);
+  for (const name of ['flattened', 'indirect', 'typo']) write(`class/${name}/logs.ts`, "export * from './terms.ts';");
+  const course = write(
+    'course.yaml',
+    'stages: 3\noverrides: [{ student: settled, stage: 3, points: 10, reason: exam }]',
+  );
+
+  const { stdout, points } = await gradedClass(result('../class'), '--no-docker', '--course', course);
+  expect(points()).toMatchObject({ absent: 0, flattened: 0, indirect: 0, types: 10, typo: 0 });
+  expect(listActions(JSON.parse(stdout)).map(({ kind, name, why }) => `${kind} ${name}: ${why}`)).toEqual([
+    expect.stringMatching(/^check absent: .*"\.\/lib\/logs.ts".*contains election.ts · /),
+    expect.stringMatching(/^check flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts · /),
+    expect.stringMatching(/^check indirect: .*logs.ts imports "\.\/terms.ts"/),
+  ]);
+  expect(readFileSync(result('class.html'), 'utf8')).toContain('href="#actions" class="urgent"><strong>3<');
+});
+
+test('a long list of files begins with the code beside the main file, and is cut', () => {
+  const paths = [...Array.from({ length: 30 }, (_, i) => `a/${i}.ts`), 'b/README.md', 'b/aids.ts', 'b/election.ts'];
+  const entries = paths.map((path): Entry => ({ path, kind: 'file', bytes: 0, read: async () => Buffer.alloc(0) }));
+  const listed = listSubmittedFiles(entries, 'b/election.ts');
+  expect([listed.slice(0, 3), listed.slice(20)]).toEqual([['b/election.ts', 'b/aids.ts', 'a/0.ts'], ['…']]);
+});
