@@ -40,7 +40,7 @@ function formatTime(operation: Operation<unknown, unknown>): string {
 }
 
 /** The maximum number of operations that a proof lists. */
-const maxLines = 24;
+export const maxListedOperations = 24;
 
 /** Explains why no order exists: a headline, then one operation per line. `rule` is the violated consistency model. */
 export function formatConflict<State, Input, Output>(
@@ -50,8 +50,8 @@ export function formatConflict<State, Input, Output>(
   rule: 'linearizability' | 'sequential consistency',
 ): string {
   const headline = texts.noOrder(model.name, rule, history.length - operations.length);
-  const lines = operations.slice(0, maxLines).map((index) => `  ${formatOperation(history, model, index)}`);
-  if (operations.length > maxLines) lines.push(`  ${texts.more(operations.length - maxLines)}`);
+  const lines = operations.slice(0, maxListedOperations).map((index) => `  ${formatOperation(history, model, index)}`);
+  if (operations.length > maxListedOperations) lines.push(`  ${texts.more(operations.length - maxListedOperations)}`);
   return [headline, ...lines].join('\n');
 }
 

@@ -18,12 +18,13 @@ export function overview(
     [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY],
   );
   const scale = (width - 2 * left) / Math.max(last - first, 1);
+  const inProof = new Set(proof);
   const strokes = { ok: '', info: '', fail: '', proof: '' };
   for (const [index, operation] of history.entries()) {
     const row = processes.indexOf(operation.process) % rows;
     const x = left + (operation.call - first) * scale;
     const length = Math.max(1.5, lasting(operation, last) * scale - 1);
-    const kind = proof.includes(index) ? 'proof' : operation.completion.kind;
+    const kind = inProof.has(index) ? 'proof' : operation.completion.kind;
     strokes[kind] += `M${x.toFixed(1)} ${4 + row * 5}h${length.toFixed(1)}`;
   }
   const paths = Object.entries(strokes)

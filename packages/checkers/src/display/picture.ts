@@ -9,7 +9,7 @@ import { deadline, type History, type Operation } from '../history.ts';
 import type { Model } from '../models/model.ts';
 import { texts } from '../texts/texts.ts';
 import type { Verdict } from '../verdict.ts';
-import { formatCall, formatOperation } from './format.ts';
+import { formatCall, formatOperation, maxListedOperations } from './format.ts';
 import { type Bar, type Layout, layOut } from './layout.ts';
 import { overview } from './overview.ts';
 
@@ -22,7 +22,7 @@ export function picture<State, Input, Output>(
   verdict: Verdict,
 ): string {
   const proof = verdict.kind === 'illegal' ? verdict.evidence.operations : [];
-  const shown = chooseOperations(history, model, proof);
+  const shown = chooseOperations(history, model, proof.slice(0, readable));
   const layout = layOut(history, shown, (index) => formatCall(history[index] as Operation<Input, Output>, model));
   const words = describeVerdict(verdict);
   const isWhole = shown.length === history.length;
@@ -49,6 +49,9 @@ ${bars.join('\n')}
 
 const lineHeight = 16;
 
+/** Leaves room for a list of operations with its headline and its last line. */
+const maxLines = maxListedOperations + 2;
+
 /** The colours differ for colour-blind readers too. The proof also has thick borders and numbers. */
 const style = `
 .paper{fill:#fff}text{font:12px ui-monospace,monospace;fill:#222}.name{fill:#666}.row{stroke:#ddd}.tail{stroke:#8a7a3a;stroke-dasharray:2 4}.shown{fill:#8884}
@@ -67,7 +70,9 @@ function describeVerdict(verdict: Verdict): string[] {
       return [`unknown: ${verdict.words}`];
     case 'illegal': {
       const lines = verdict.evidence.words.split('\n');
-      return lines.length <= 24 ? lines : [...lines.slice(0, 23), texts.moreLines(lines.length - 23)];
+      return lines.length <= maxLines
+        ? lines
+        : [...lines.slice(0, maxLines - 1), texts.moreLines(lines.length - maxLines + 1)];
     }
     default:
       return verdict satisfies never;
@@ -96,7 +101,7 @@ function chooseOperations<State, Input, Output>(
     .filter((index) => proof.length === 0 || (keys.has(keyOf(index)) && operationAt(index).call <= end))
     .sort((a, b) => distance(a) - distance(b))
     .slice(0, Math.max(0, readable / 2 - proof.length));
-  return [...proof.slice(0, readable), ...context].sort((a, b) => operationAt(a).call - operationAt(b).call);
+  return [...proof, ...context].sort((a, b) => operationAt(a).call - operationAt(b).call);
 }
 
 function rows({ names, rowHeight }: Layout, width: number): string {

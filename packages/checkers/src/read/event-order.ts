@@ -1,4 +1,4 @@
-/** Sorts the events of a history file: by `index` if Jepsen wrote it, otherwise by `time`, otherwise by line. */
+/** Sorts the events of a history file: by `index` if Jepsen wrote it, otherwise by `time`, otherwise by position. */
 import type { Event } from '../event.ts';
 import { texts } from '../texts/texts.ts';
 
@@ -10,8 +10,15 @@ export interface UnorderedEvent extends Omit<Event, 'time'> {
 export function inOrder(events: readonly UnorderedEvent[]): Event[] {
   if (events.every(({ index }) => index !== undefined)) return byIndex(events);
   const times = events.map(({ time }) => time);
-  const ranks = times.every((time) => time !== undefined) ? toNumbers(times) : undefined;
-  return events.map(({ index: _, ...event }, at) => ({ ...event, time: ranks?.[at] ?? event.line }));
+  const ranks = times.every((time) => time !== undefined) ? toNumbers(times) : timesByPosition(events);
+  return events.map(({ index: _, ...event }, at) => ({ ...event, time: ranks[at] as number }));
+}
+
+/** Returns a higher time for each event. If each event has its own line, its time is the number of that line. */
+function timesByPosition(events: readonly UnorderedEvent[]): number[] {
+  const times: number[] = [];
+  for (const { line } of events) times.push(Math.max(line, (times.at(-1) ?? 0) + 1));
+  return times;
 }
 
 function byIndex(events: readonly UnorderedEvent[]): Event[] {

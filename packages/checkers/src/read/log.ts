@@ -79,9 +79,10 @@ function toLog<State, Input, Output>(
   const pairs = matchReports(events);
   const history = pairs.map((pair) => toOperation(pair, format));
   const pairOf = new Map<unknown, EventPair>(history.map((operation, at) => [operation, pairs[at] as EventPair]));
+  const sharesLines = events.some(({ line }, at) => line === events[at - 1]?.line);
   const describeTime = (operation: Operation<Input, Output>): string | undefined => {
     const pair = pairOf.get(operation);
-    return pair && describeLines(pair);
+    return pair && (sharesLines ? describePositions(pair, events) : describeLines(pair));
   };
   return { history, model: { ...modelOf(history), describeTime } };
 }
@@ -89,4 +90,10 @@ function toLog<State, Input, Output>(
 function describeLines({ invocation, report }: EventPair): string {
   if (report?.type === 'ok') return texts.onLines(invocation.line, report.line);
   return texts.calledOnLine(invocation.line, report?.type === 'fail' ? 'fail' : 'info');
+}
+
+function describePositions({ invocation, report }: EventPair, events: readonly Event[]): string {
+  const first = events.indexOf(invocation) + 1;
+  if (report?.type === 'ok') return texts.inEvents(first, events.indexOf(report) + 1);
+  return texts.calledInEvent(first, report?.type === 'fail' ? 'fail' : 'info');
 }

@@ -56,6 +56,14 @@ export class ValueReader {
     return true;
   }
 
+  /** Reads up to the end of the next match of `pattern`, which needs the flag `g`. Returns the match, or null. */
+  find(pattern: RegExp): RegExpExecArray | null {
+    pattern.lastIndex = this.#at;
+    const match = pattern.exec(this.#text);
+    if (match !== null) this.#at = pattern.lastIndex;
+    return match;
+  }
+
   /** Reads the next value. Throws a SyntaxError that names the line. */
   value(): unknown {
     const next = this.peek();

@@ -50,6 +50,8 @@ export interface Search {
   /** Returns the number of operations tried and configurations compared so far. */
   steps(): number;
   bytes(): number;
+  /** Returns the first required operation that the search has never placed together with all earlier ones. */
+  firstUnplaced(): number;
 }
 
 export function search(problem: Problem): Search {
@@ -61,6 +63,7 @@ export function search(problem: Problem): Search {
   let length = 0;
   let missing = required;
   let firstMissing = 0;
+  let firstUnplaced = 0;
   let state = 0;
   let hash = 0;
   let tried = 0;
@@ -112,6 +115,7 @@ export function search(problem: Problem): Search {
   function open(): void {
     const start = depth === 0 ? 0 : (frames[(depth - 1) * frame.size + frame.end] as number);
     const enabledEnd = takeReads(start);
+    firstUnplaced = Math.max(firstUnplaced, firstMissing);
     if (missing === 0 || lookahead?.isDoomed(state, firstMissing, placed, used) === true) return;
     if (!seen.add(mixed(hash, state), state, firstMissing >>> 5, placed, used)) return;
     const top = depth++ * frame.size;
@@ -219,6 +223,7 @@ export function search(problem: Problem): Search {
     advance,
     steps,
     bytes,
+    firstUnplaced: () => firstUnplaced,
   };
 }
 

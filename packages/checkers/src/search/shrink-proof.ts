@@ -12,7 +12,8 @@
  * its results are valid too. It is faster, because the search need not remember which of these operations it has used,
  * but the proofs can be larger.
  */
-import { type History, type Operation, output } from '../history.ts';
+import { maxListedOperations } from '../display/format.ts';
+import { deadline, type History, type Operation, output } from '../history.ts';
 import type { Model } from '../models/model.ts';
 import type { Limit } from '../verdict.ts';
 import type { Part } from './part.ts';
@@ -30,13 +31,14 @@ export interface ProofAttempt {
 
 /**
  * Returns the operations of the smaller proof, as indexes into the history. `attempt` checks a part of the history
- * within the given limit.
+ * within the given limit. `failedAt` is the time at which the search failed. A proof that is too long to list begins there.
  */
 export function shrinkProof<State, Input, Output>(
   history: History<Input, Output>,
   model: Model<State, Input, Output>,
   part: Part,
   attempt: (part: Part, limit: Limit) => ProofAttempt,
+  failedAt: number = lastCompletion(history, part),
 ): readonly number[] {
   const isReadOnly = (index: number): boolean => {
     const operation = history[index] as Operation<Input, Output>;
@@ -49,25 +51,52 @@ export function shrinkProof<State, Input, Output>(
     remainingSteps -= trial.steps;
     return remainingSteps > 0 && trial.isIllegal;
   };
-  const without = (core: Part, start: number, size: number): Part =>
-    withUnknownOutcomes(history, core, start, size, isReadOnly);
-  const rough = { ...part, isRepeatable: true };
-  const first = part.required.length > minOperations && isIllegal(rough) ? shrink(rough, without, isIllegal) : part;
-  return shrink({ ...first, isRepeatable: false }, without, isIllegal).required;
+  const shrinker: Shrinker = {
+    isIllegal,
+    hasBudget: () => remainingSteps > 0,
+    without: (core, removed) => withUnknownOutcomes(history, core, removed, isReadOnly),
+  };
+  const distance = (index: number): number => Math.abs(completionTime(history, index) - failedAt);
+  const nearestFirst = (indices: readonly number[]): number[] => [...indices].sort((a, b) => distance(a) - distance(b));
+
+  const rough = part.required.length > minOperations && findRoughProof(part, nearestFirst(part.required), shrinker);
+  const first = rough ? shrink(rough, shrinker) : part;
+  const { required } = shrink({ ...first, isRepeatable: false }, shrinker);
+  return required.length > maxListedOperations ? nearestFirst(required) : required;
+}
+
+interface Shrinker {
+  /** Returns false also if the attempt exceeds its share of the budget. */
+  isIllegal(part: Part): boolean;
+  hasBudget(): boolean;
+  without(part: Part, removed: readonly number[]): Part;
 }
 
 /** The first pass is skipped for fewer operations than this. */
 const minOperations = 50;
 
-function shrink(
+/**
+ * Returns the proof with which the first pass starts. One attempt cannot search a long history, so this function tries the
+ * operation nearest to the failure, then the nearest two, four and so on.
+ */
+function findRoughProof(
   part: Part,
-  without: (core: Part, start: number, size: number) => Part,
-  isIllegal: (part: Part) => boolean,
-): Part {
+  nearestFirst: readonly number[],
+  { isIllegal, without }: Shrinker,
+): Part | undefined {
+  for (let size = 1; size < 2 * nearestFirst.length; size *= 2) {
+    const candidate = without({ ...part, isRepeatable: true }, nearestFirst.slice(size));
+    if (isIllegal(candidate)) return candidate;
+  }
+  return undefined;
+}
+
+function shrink(part: Part, { isIllegal, hasBudget, without }: Shrinker): Part {
   let core = part;
   for (let size = half(part.required.length); ; size = half(size)) {
     for (let start = 0; start < core.required.length; ) {
-      const smaller = without(core, start, size);
+      if (!hasBudget()) return core;
+      const smaller = without(core, core.required.slice(start, start + size));
       if (isIllegal(smaller)) core = smaller;
       else start += size;
     }
@@ -77,22 +106,25 @@ function shrink(
 
 const half = (size: number): number => Math.ceil(size / 2);
 
-/**
- * Returns the part with `size` fewer required operations, beginning with the one at position `start`. Reads among them
- * are left out, and the other operations become optional.
- */
+const completionTime = (history: History<unknown, unknown>, index: number): number =>
+  deadline(history[index] as Operation<unknown, unknown>);
+
+const lastCompletion = (history: History<unknown, unknown>, { required }: Part): number =>
+  required.reduce((last, index) => Math.max(last, completionTime(history, index)), Number.NEGATIVE_INFINITY);
+
+/** Returns a part that no longer requires the `removed` operations. Reads among them are left out, and the others become optional. */
 function withUnknownOutcomes(
   history: History<unknown, unknown>,
   part: Part,
-  start: number,
-  size: number,
+  removed: readonly number[],
   isReadOnly: (index: number) => boolean,
 ): Part {
-  const uncertainWrites = part.required.slice(start, start + size).filter((index) => !isReadOnly(index));
+  const removedSet = new Set(removed);
+  const uncertainWrites = removed.filter((index) => !isReadOnly(index));
   const callOf = (index: number): number => history[index]?.call ?? 0;
   return {
     ...part,
-    required: part.required.filter((_, at) => at < start || at >= start + size),
+    required: part.required.filter((index) => !removedSet.has(index)),
     optional: [...part.optional, ...uncertainWrites].sort((a, b) => callOf(a) - callOf(b) || a - b),
   };
 }

@@ -11,6 +11,8 @@ export const en = {
   calledAt: (start: number, outcome: 'fail' | 'info') => `called at ${start}, ${outcomes[outcome]}`,
   onLines: (first: Line, last: Line) => `lines ${first} to ${last}`,
   calledOnLine: (line: Line, outcome: 'fail' | 'info') => `line ${line}, ${outcomes[outcome]}`,
+  inEvents: (first: number, last: number) => `events ${first} to ${last}`,
+  calledInEvent: (event: number, outcome: 'fail' | 'info') => `event ${event}, ${outcomes[outcome]}`,
   onLine: (line: Line) => `line ${line}`,
 
   noOrder: (model: string, rule: 'linearizability' | 'sequential consistency', others: Count) => {
@@ -24,7 +26,7 @@ export const en = {
         : `. ${others === 1 ? 'The other operation does' : `The other ${others} operations do`} not change this`;
     return `No ${model} can return these results if ${rules[rule]}${rest}:`;
   },
-  more: (count: Count) => `… and ${count} more`,
+  more: (count: Count) => `… and ${count} more. The list begins where the search for an order failed.`,
   moreLines: (count: Count) => `… and ${count} more lines`,
 
   'same process': 'then, in the same process',

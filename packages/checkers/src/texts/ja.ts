@@ -17,6 +17,8 @@ export const ja: Texts = {
   calledAt: (start, outcome) => `時刻 ${start} に開始、${outcomes[outcome]}`,
   onLines: (first, last) => `${first}〜${last} 行目`,
   calledOnLine: (line, outcome) => `${line} 行目、${outcomes[outcome]}`,
+  inEvents: (first, last) => `${first}〜${last} 番目のイベント`,
+  calledInEvent: (event, outcome) => `${event} 番目のイベント、${outcomes[outcome]}`,
   onLine: (line) => `${line} 行目`,
 
   noOrder(model, rule, others) {
@@ -27,7 +29,7 @@ export const ja: Texts = {
     const rest = others === 0 ? '' : `残りの ${others} 件の操作は関係ありません。`;
     return `${rules[rule]}なら、${modelName(model)}は次の結果を返せません。${rest}`;
   },
-  more: (count) => `… ほか ${count} 件`,
+  more: (count) => `… ほか ${count} 件。この一覧は、順序の探索が行き詰まった箇所から始まります。`,
   moreLines: (count) => `… ほか ${count} 行`,
 
   'same process': '↓ 同じプロセスの後の操作',

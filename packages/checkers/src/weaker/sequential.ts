@@ -12,7 +12,7 @@
  */
 
 import { formatConflict } from '../display/format.ts';
-import type { History, Operation } from '../history.ts';
+import { deadline, type History, type Operation } from '../history.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import type { Model } from '../models/model.ts';
 import { unpartitionedModel } from '../models/unpartitioned-model.ts';
@@ -20,7 +20,7 @@ import { interleave } from '../search/interleave.ts';
 import { type Part, wholeHistory } from '../search/part.ts';
 import { type Search, search } from '../search/search.ts';
 import { findEquivalentOperations, toSearchInput } from '../search/search-input.ts';
-import { shrinkProof } from '../search/shrink-proof.ts';
+import { type ProofAttempt, shrinkProof } from '../search/shrink-proof.ts';
 import {
   type Budget,
   budgetExceeded,
@@ -54,8 +54,10 @@ export function sequential<State, Input, Output>(
   switch (ending.kind) {
     case 'ok':
       return ok(found.steps());
-    case 'illegal':
-      return illegal(found.steps(), () => evidence(history, model, part));
+    case 'illegal': {
+      const unplaced = history[part.required[found.firstUnplaced()] as number] as Operation<Input, Output>;
+      return illegal(found.steps(), () => evidence(history, model, part, deadline(unplaced)));
+    }
     case 'steps':
     case 'memory':
       return budgetExceeded(ending.kind, found.steps(), limit);
@@ -154,12 +156,14 @@ function evidence<State, Input, Output>(
   history: History<Input, Output>,
   model: Model<State, Input, Output>,
   part: Part,
+  failedAt?: number,
 ): Evidence {
-  const operations = shrinkProof(history, model, part, (smaller, limit) => {
+  const attempt = (smaller: Part, limit: Limit): ProofAttempt => {
     const trial = searchOf(history, model, smaller, limit);
     if ('disordered' in trial) return { isIllegal: true, steps: smaller.required.length };
     return { isIllegal: trial.advance(limit.steps, limit.bytes) === 'illegal', steps: trial.steps() };
-  });
+  };
+  const operations = shrinkProof(history, model, part, attempt, failedAt);
   const words = formatConflict(history, model, operations, 'sequential consistency');
   return { rule: 'sequential consistency', operations, words };
 }
