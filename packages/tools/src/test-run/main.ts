@@ -1,7 +1,7 @@
 /** Runs `npm test`: all steps, even after a failure. The last line contains the totals. */
 import { Command, Option } from 'commander';
 import { findChange, isSelected } from './affected.ts';
-import { findFailedNames, formatRepeatCommand, namesOfStep, narrowStep } from './repeat.ts';
+import { failUntestedNames, findFailedNames, formatRepeatCommand, namesOfStep, narrowStep } from './repeat.ts';
 import { requirements } from './requirements.ts';
 import { failIfSkipped, formatSlowest, formatSummary, type Result } from './results.ts';
 import { runStep, type StepReport } from './run-step.ts';
@@ -92,9 +92,10 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   for (const step of steps) {
     const start = performance.now();
     const report = await runStep(step, causes, excludedTags);
-    const results = options.skips
+    const reported = options.skips
       ? report.results
       : report.results.map((result) => failIfSkipped(result, allowedCauses));
+    const results = [...reported, ...failUntestedNames(step, options.only ?? [], { ...report, results: reported })];
     const mark = results.some(({ kind }) => kind === 'passed') ? '✔' : '–';
     console.log(
       `${results.some(isFailed) ? '✘' : mark} ${step.name} (${Math.round((performance.now() - start) / 1000)} s)`,

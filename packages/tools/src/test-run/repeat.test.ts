@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
 import { expect, test } from 'vitest';
-import { findFailedNames, formatRepeatCommand, narrowStep } from './repeat.ts';
-import { failIfSkipped, type Result, resultsOfFile } from './results.ts';
+import { failUntestedNames, findFailedNames, formatRepeatCommand, narrowStep } from './repeat.ts';
+import { failIfSkipped, findTestedFiles, type Result, resultsOfFile } from './results.ts';
 import type { Step } from './steps.ts';
 
 const files = ['a/passed.ts', 'a/failed.ts', 'a/skipped.ts', 'a/not-loaded.ts'];
@@ -39,4 +39,22 @@ test('the command keeps the options, and names each remaining failure once', () 
   expect(formatRepeatCommand(args, ['a.ts', 'b.ts'], ['b.ts', 'b.ts'])).toBe(
     'npm test -- --rest docker --no-skips --only b.ts',
   );
+});
+
+test.each([
+  ['a file that a tag leaves out', ['a/skipped.ts'], ['skipped'], ['house-rules'], ['a/skipped.ts']],
+  ['a file with only skipped tests', ['a/skipped.ts'], ['skipped'], [], ['a/skipped.ts']],
+  ['such a file beside another', ['a/passed.ts', 'a/skipped.ts'], ['passed', 'skipped'], [], ['a/skipped.ts']],
+  ['a step without a test', ['some-tests'], ['skipped'], [], ['some-tests']],
+  ['not a step in which one test ran', ['some-tests'], ['passed', 'skipped'], [], []],
+  ['not a file that has already failed', ['a/failed.ts'], ['failed'], [], []],
+  ['not the name of another step', ['unused-code'], ['skipped'], [], []],
+])('--only fails a name that ran no test: %s', (_, names, statuses, tags, expected) => {
+  const reports = statuses.map((status) => {
+    const assertionResults = [{ fullName: 'works', status, tags, failureMessages: [] }];
+    return { name: join(root, `a/${status}.ts`), startTime: 0, endTime: 1, status, message: '', assertionResults };
+  });
+  const results = reports.flatMap((report) => resultsOfFile(report, new Map(), ['house-rules']));
+  const failures = failUntestedNames(tests, names, { results, durations: [], testedFiles: findTestedFiles(reports) });
+  expect(findFailedNames(tests, failures)).toEqual(expected);
 });

@@ -32,7 +32,7 @@ export function resultsOfFile(
   causes: ReadonlyMap<string, string>,
   excludedTags: readonly string[],
 ): Result[] {
-  const file = relative(root, report.name).replaceAll(sep, '/');
+  const file = pathOf(report);
   // Vitest reports the tests that a filter has left out as skipped.
   const selected = report.assertionResults.filter(({ tags }) => !tags.some((tag) => excludedTags.includes(tag)));
   const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
@@ -45,6 +45,12 @@ export function resultsOfFile(
   const isExplained = report.status !== 'failed' || results.some(({ kind }) => kind === 'failed');
   return isExplained ? results : [...results, { kind: 'failed', name: file, reason: report.message }];
 }
+
+const pathOf = ({ name }: FileReport): string => relative(root, name).replaceAll(sep, '/');
+
+/** Returns the files in which at least one test passed. */
+export const findTestedFiles = (reports: readonly FileReport[]): string[] =>
+  reports.filter(({ assertionResults }) => assertionResults.some((each) => each.status === 'passed')).map(pathOf);
 
 /** Returns the line with which a script reports a check that did not run. `node --run` would not pass on a special exit code. */
 export const formatSkipped = (cause: string): string => `Skipped: ${cause}.`;

@@ -8,6 +8,7 @@ import {
   type Duration,
   durationOfFile,
   type FileReport,
+  findTestedFiles,
   type Result,
   resultsOfFile,
   resultsOfScript,
@@ -31,6 +32,8 @@ const env: NodeJS.ProcessEnv = {
 export interface StepReport {
   readonly results: readonly Result[];
   readonly durations: readonly Duration[];
+  /** The files in which at least one test passed. */
+  readonly testedFiles: readonly string[];
 }
 
 /** Resolves to the results of the step. For `causes` and `excludedTags`, see `resultsOfFile`. */
@@ -55,7 +58,7 @@ export async function runStep(
   if (exitCode === 'timeout') {
     const lastLines = readFileSync(logFile, 'utf8').split('\n').slice(-10).join('\n');
     const reason = `This step did not end within ${step.maxMinutes} minutes. Its last output:\n${lastLines}`;
-    return { results: [{ kind: 'failed', name, reason }], durations: [] };
+    return { results: [{ kind: 'failed', name, reason }], durations: [], testedFiles: [] };
   }
 
   const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
@@ -67,7 +70,7 @@ export async function runStep(
     const reason = output.slice(Math.max(0, output.indexOf('Unhandled Errors')));
     results.push({ kind: 'failed', name, reason });
   }
-  return { results, durations: files.map(durationOfFile) };
+  return { results, durations: files.map(durationOfFile), testedFiles: findTestedFiles(files) };
 }
 
 function argumentsOf(step: Step, reportFile: string): string[] {
