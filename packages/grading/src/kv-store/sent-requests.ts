@@ -13,7 +13,7 @@ import {
 import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
 import { formatId, formatReply, formatRequest, isSameId, keyOf } from './client-requests.ts';
-import type { Clue } from './texts/clients.en.ts';
+import type { Clue } from './texts/clues.en.ts';
 
 /** A request of a client, with the replies so far. */
 export interface ClientRequest {
@@ -71,13 +71,15 @@ export function noReply(asked: ClientRequest, ms: Millis, state?: State, lostIn?
 /** Returns what the leader's state shows about a request without a reply. */
 function findClue(
   { ask, client, id, isOneOfSeveral }: ClientRequest,
-  { kv }: State,
+  { kv, lastApplied }: State,
   isLost: boolean,
 ): Clue | undefined {
   if (!('mode' in ask)) return isOneOfSeveral && 'several-writes';
   if (ask.mode === 'stale' || !Array.isArray(kv.reads)) return undefined;
   const item = kv.reads.find((each) => each?.from === client && each.id?.seq === id.seq);
   if (item && item.round > kv.confirmed) return isLost ? 'lost-round' : 'open-round';
+  // A read with round 0 waits for a no-op instead of a round.
+  if (item && item.round > 0) return item.readIndex > lastApplied ? 'unapplied-index' : 'confirmed-round';
   return isOneOfSeveral && 'several-reads';
 }
 

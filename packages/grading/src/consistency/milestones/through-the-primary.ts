@@ -25,6 +25,7 @@ export const throughThePrimary: MilestoneTest<Consistency> = (stage, randomOptio
     ...lastValues.map(backupDies),
     lateMessagesOfDeadPrimary,
     olderView,
+    ...confirmationOrders.map(swappedConfirmations),
   ]) ??
   primaryDies(stage, needed) ??
   runRandomWalks(
@@ -217,3 +218,42 @@ const olderView = withReplicas<PrimaryBackup>(two, (cluster) => {
   cluster.says('n2', view(1, 'n1', 'n2'));
   cluster.reads('n2', 'x', 'a', 'older-view');
 });
+
+/** The numbers of two or three writes, in the order in which their confirmations arrive. */
+const confirmationOrders = [
+  [2, 1],
+  [1, 3, 2],
+  [2, 1, 3],
+  [2, 3, 1],
+  [3, 1, 2],
+  [3, 2, 1],
+];
+
+/** The backup receives the writes in order, but its confirmations overtake each other. Both copies must end with the last write. */
+const swappedConfirmations = (order: readonly number[]) =>
+  withReplicas<PrimaryBackup>(two, (cluster) => {
+    const last = `v${order.length}`;
+    const puts = order.map((_, i) => cluster.put('n1', 'x', `v${i + 1}`));
+    cluster.flows(({ to }) => to === 'n2');
+
+    for (const number of order) {
+      cluster.flows(({ message }) => message.kind === 'Replicated' && message.number === number);
+      // This read may wait, so only the check of the history judges its result.
+      cluster.get('n1', 'x');
+    }
+    cluster.flows();
+    for (const put of puts) cluster.answered(put, 'confirmations-arrived');
+    cluster.reads('n1', 'x', last, 'backup-order');
+
+    // If a late confirmation has lowered `applied`, this write gets a used number, and the backup ignores it.
+    const next = cluster.put('n1', 'y', 'a');
+    cluster.flows();
+    cluster.answered(next, 'all-arrived');
+    cluster.sim.crash('n1');
+    cluster.says('n2', view(2, 'n2', null));
+    cluster.reads('n2', 'x', last, 'confirmed-before-view');
+    cluster.reads('n2', 'y', 'a', 'confirmed-before-view');
+
+    const history = cluster.history();
+    checkConsistency(history, linearizable(history, model));
+  });

@@ -34,6 +34,8 @@ const hints: TopicHints = {
   identity: 'How does the sequencer recognize a repeated Forward? Can two different writes look the same there?',
   confirmation:
     'Which number may the backup confirm if a write is missing? Does the primary reply only to the writes up to the confirmed number?',
+  order:
+    'Confirmations can arrive in any order. Does `onReplicated` complete all writes up to the confirmed number, lowest number first?',
   failover: 'Does each write get a new number, and does the backup apply it? Does `onView` keep the data?',
   alone:
     'Without a backup, no confirmation arrives. Which handler completes new writes, and which completes all waiting ones?',

@@ -18,6 +18,7 @@ const topics = {
   early: ['highest-number', 'reordered'],
   identity: ['new-write'],
   confirmation: ['backup-behind'],
+  order: ['confirmations-arrived', 'backup-order'],
   failover: ['confirmed-before-view'],
   alone: ['no-backup'],
   immediate: ['accepts-writes', 'reads-own-copy'],

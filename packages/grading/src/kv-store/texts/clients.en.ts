@@ -3,6 +3,7 @@ import type { Role } from '@weekend/raft';
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeText, MistakeTexts } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
+import { type Clue, clues } from './clues.en.ts';
 
 export const clients = {
   'no-reply': ({ node, request, ms, role, isRetry, clue }: Unanswered) => ({
@@ -262,27 +263,6 @@ const missingReplies = {
     hint: 'Does `onRequest` propose this write? Does `apply` still find its client in `state.kv.writes`?',
   },
 };
-
-const clues = {
-  'several-reads': {
-    fact: 'Several reads were waiting at the same time.',
-    hint: 'When your code adds or answers one read, what happens to the other items of `state.kv.reads`?',
-  },
-  'several-writes': {
-    fact: 'Several writes were waiting at the same time.',
-    hint: 'Does `onRequest` propose each write? When your code adds or answers one, what happens to the other items of `state.kv.writes`?',
-  },
-  'lost-round': {
-    fact: 'The network lost a `ConfirmLeader` or its reply, and the leader did not ask again.',
-    hint: 'Does `onConfirmTimeout` set the timer `confirm` again, and repeat the messages of a running round?',
-  },
-  'open-round': {
-    fact: 'The `round` of this read is still above `state.kv.confirmed`.',
-    hint: 'Follow this round: does the timer `confirm` start it, do the peers reply, and when does the leader count a majority?',
-  },
-};
-
-export type Clue = keyof typeof clues;
 
 /** Replaces the text of a wrong reply if the same request already had a reply. */
 export const repliedTwice = (

@@ -3,6 +3,7 @@ import { roles } from '../../raft/texts/ja.ts';
 import type { MistakesTranslation, MistakeText } from '../../texts/texts.ts';
 import { quote } from '../client-requests.ts';
 import { type ExpectedReply, type clients as en, type ReplyDetails, type WrongRead, whyReply } from './clients.en.ts';
+import { clues } from './clues.ja.ts';
 
 export const clients = {
   'no-reply': ({ node, request, ms, role, isRetry, clue }) => ({
@@ -217,25 +218,6 @@ const missingReplies = {
   write: {
     expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',
     hint: '`onRequest` はこの書き込みを `propose` でログに追加していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
-  },
-};
-
-const clues = {
-  'several-reads': {
-    fact: '複数の読み取りが同時に待っていました。',
-    hint: '読み取りを 1 つ追加したり、1 つに答えたりするとき、`state.kv.reads` のほかの要素はどうなりますか。',
-  },
-  'several-writes': {
-    fact: '複数の書き込みが同時に待っていました。',
-    hint: '`onRequest` はすべての書き込みを `propose` に渡していますか。1 つ追加したり、1 つに答えたりするとき、`state.kv.writes` のほかの要素はどうなりますか。',
-  },
-  'lost-round': {
-    fact: 'ネットワークで `ConfirmLeader` かその応答が失われましたが、リーダーは再送しませんでした。',
-    hint: '`onConfirmTimeout` はタイマー `confirm` をもう一度設定し、進行中のラウンドのメッセージを再送していますか。',
-  },
-  'open-round': {
-    fact: 'この読み取りの `round` は、まだ `state.kv.confirmed` より大きいままです。',
-    hint: 'このラウンドを追ってください。タイマー `confirm` で始まりますか。ほかのノードは応答しますか。リーダーはいつ過半数と判断しますか。',
   },
 };
 
