@@ -10,7 +10,6 @@ import type { PagePlan } from './plan.ts';
 import { prepareFolder } from './reader-folder.ts';
 import { ReaderShell } from './reader-shell.ts';
 import { findMissingLines } from './shown-output.ts';
-import { maskAllNumbers } from './varying-numbers.ts';
 
 const timeout = 300_000;
 const attempt = 'test the pages';
@@ -55,9 +54,6 @@ function testPage(plan: PagePlan, folder: () => string): void {
           for (const next of output.match(/(?<=^ +)npx weekend .*/gm) ?? []) await follow(next);
       };
       for (const line of lines) await follow(line);
-      // The mentor's guide shows the results of a whole class, but the reader's folder has only one submission.
-      const isExample = lines.some((line) => line.includes('weekend class grade'));
-      const expected = isExample ? maskAllNumbers(shown ?? '') : (shown ?? '');
-      expect(findMissingLines(expected, printed), `The page shows lines that are not in:\n${printed}`).toEqual([]);
+      expect(findMissingLines(shown ?? '', printed), `The page shows lines that are not in:\n${printed}`).toEqual([]);
     });
 }

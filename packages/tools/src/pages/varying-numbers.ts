@@ -20,7 +20,7 @@ const varyingParts: readonly RegExp[] = [
   /(\bindex=|log\s+index:|X-Consul-Index:|"(Create|Modify)Index":)\s*\d+/g,
 ];
 
-export const maskAllNumbers = (text: string): string => text.replaceAll(numberPattern, anyNumber);
+const maskAllNumbers = (text: string): string => text.replaceAll(numberPattern, anyNumber);
 
 export const maskVaryingNumbers = (text: string): string =>
   varyingParts.reduce((masked, part) => masked.replaceAll(part, maskAllNumbers), text);
