@@ -9,6 +9,8 @@ let file: string;
 beforeEach(() => {
   const folder = mkdtempSync(join(tmpdir(), 'compose-'));
   file = join(folder, 'docker-compose.yml');
+  // Without a key, the generator refuses the fixture's subnet while another cluster uses it.
+  writeFileSync(join(folder, '.env'), `WEEKEND_CLUSTER_KEY=${'0'.repeat(64)}\n`);
   return () => rmSync(folder, { recursive: true, force: true });
 });
 

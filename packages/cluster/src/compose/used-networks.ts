@@ -2,7 +2,7 @@
 import { networkInterfaces } from 'node:os';
 import { t } from '@weekend/messages/t';
 import type Docker from 'dockerode';
-import { type Subnet, subnetAround } from './subnet.ts';
+import { type Subnet, showSubnet, subnetAround } from './subnet.ts';
 
 export interface UsedNetwork {
   /** A description for messages, such as `the network bridge of Docker`. */
@@ -10,32 +10,32 @@ export interface UsedNetwork {
   subnet: Subnet;
 }
 
-/**
- * Returns the networks in use. `isOwnNetwork` recognizes Docker networks of an earlier compose file in the same folder, which may be
- * replaced.
- */
-export async function findUsedNetworks(
-  docker: Docker | undefined,
-  isOwnNetwork: (labels: Record<string, string>) => boolean,
-): Promise<UsedNetwork[]> {
-  const networks = (await docker?.listNetworks()) ?? [];
-  const ownNetworks = networks.filter(({ Labels }) => isOwnNetwork(Labels ?? {}));
-  const bridges = ownNetworks.map(({ Id }) => `br-${Id.slice(0, 12)}`);
-  // Without Docker's list of networks, it is unknown whether a bridge belongs to an earlier compose file of the same folder. So all
-  // bridges are ignored.
-  const isAllowed = (name: string) => (docker ? bridges.includes(name) : /^br-[0-9a-f]{12}$/.test(name));
-  return [
-    ...networks
-      .filter((network) => !ownNetworks.includes(network))
-      .flatMap(({ Name, IPAM }) =>
-        (IPAM?.Config ?? []).map((config) =>
-          toUsedNetwork(t('compose-network-of-docker', { name: Name }), config.Subnet),
-        ),
-      ),
-    ...Object.entries(networkInterfaces())
-      .filter(([name]) => !isAllowed(name))
-      .flatMap(([name, at]) => (at ?? []).map(({ cidr }) => toUsedNetwork(t('compose-network-of', { name }), cidr))),
-  ].flat();
+/** Recognizes the network of the folder's earlier compose file, which the new file may use again. */
+interface OwnNetwork {
+  hasLabels(labels: Record<string, string>): boolean;
+  /** Decides for a bridge that Docker has not listed, whose labels are therefore unknown. */
+  mayHaveSubnet(cidr: string): boolean;
+}
+
+/** The interfaces that Docker, OrbStack and Podman create for a network. */
+const bridgeName = /^(br-[0-9a-f]{12}|bridge\d{3,}|(cni-)?podman\d+)$/;
+
+/** Returns the networks in use, without the folder's own network. */
+export async function findUsedNetworks(docker: Docker | undefined, own: OwnNetwork): Promise<UsedNetwork[]> {
+  const used: UsedNetwork[] = [];
+  const ownSubnets: string[] = [];
+  for (const { Name, IPAM, Labels } of (await docker?.listNetworks()) ?? []) {
+    const cidrs = (IPAM?.Config ?? []).flatMap((config) => config.Subnet ?? []);
+    if (own.hasLabels(Labels ?? {})) ownSubnets.push(...cidrs);
+    else used.push(...cidrs.flatMap((cidr) => toUsedNetwork(t('compose-network-of-docker', { name: Name }), cidr)));
+  }
+
+  const isOwn = (cidr: string): boolean => (docker ? ownSubnets.includes(cidr) : own.mayHaveSubnet(cidr));
+  for (const [name, addresses = []] of Object.entries(networkInterfaces())) {
+    const networks = addresses.flatMap(({ cidr }) => toUsedNetwork(t('compose-network-of', { name }), cidr));
+    used.push(...networks.filter(({ subnet }) => !(bridgeName.test(name) && isOwn(showSubnet(subnet)))));
+  }
+  return used;
 }
 
 /** Returns a list with this network, or an empty list for an IPv6 address. */
