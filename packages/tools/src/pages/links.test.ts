@@ -21,7 +21,7 @@ const linksOf = (page: string) =>
 const anchorsOf = (page: string) =>
   texts
     .get(page)
-    ?.match(/(?<=^#+ ).*/gm)
+    ?.match(/(?<=^#+ ).*|(?<=<a id=")[^"]+/gm)
     ?.map(slug);
 
 const languageOf = (path: string) => (/\bja\b/.test(path) ? 'ja' : 'en');
@@ -61,7 +61,7 @@ test('each link leads to a file, and each anchor to a heading', () => {
   expect(links.filter(({ file, anchor }) => anchor && anchorsOf(file)?.includes(anchor) === false)).toEqual([]);
 });
 
-/** Released messages, compose files and pages name these headings. If a subject moves, its heading stays, with a link to the new place. */
+/** Released messages, compose files and pages name these anchors. If a subject moves, its anchor stays, with a link to the new place. */
 const releasedAnchors = {
   'docs/API.md': ['checkprotocol', 'libraries', 'monitoring', 'which-packages-are-public', 'your-own-protocol'],
   'docs/CLUSTERS.md': [
@@ -81,6 +81,6 @@ const releasedAnchors = {
   'docs/DEBUGGING.md': ['compiler-errors', 'simulating-a-whole-cluster'],
 };
 
-test.each(Object.entries(releasedAnchors))('%s keeps the headings that releases link to', (page, anchors) => {
+test.each(Object.entries(releasedAnchors))('%s keeps the anchors that releases link to', (page, anchors) => {
   expect(anchors.filter((anchor) => !anchorsOf(page)?.includes(anchor))).toEqual([]);
 });
