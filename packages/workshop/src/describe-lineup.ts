@@ -5,8 +5,10 @@ import { displayPath } from './paths.ts';
 import { referenceFile, type Stage, stages, stubFile } from './stages.ts';
 import { wrapText } from './terminal/text.ts';
 
-/** Returns, for example, "Code in use: yours (04, 05), the reference solution (skipped: 03)." */
-export function describeLineup({ lineup, reasons }: ExplainedLineup): string {
+/** Returns, for example, "Code in use: yours (04, 05), the reference solution (skipped: 03)." `nodes`: the nodes, if only some run this code. */
+export function describeLineup({ lineup, reasons }: ExplainedLineup, nodes?: string): string {
+  const toSentence = (sources: string): string =>
+    nodes ? t('lineup-sentence-of-nodes', { nodes, sources }) : t('lineup-sentence', { sources });
   const isOwn = (stage: Stage): boolean => lineup[stage.name] === stubFile(stage);
 
   function sourceOf(stage: Stage): string {
@@ -35,11 +37,11 @@ export function describeLineup({ lineup, reasons }: ExplainedLineup): string {
 
   const running = stages.filter(({ name }) => name in lineup).sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
   if (running.every((stage) => labelOf(stage) === 'chosen' && lineup[stage.name] === referenceFile(stage)))
-    return t('lineup-sentence', { sources: t('whose-reference') });
+    return toSentence(t('whose-reference'));
   const sources = [...Map.groupBy(running, sourceOf)].map(([source, some]) =>
     t('lineup-source', { source, stages: listStages(some) }),
   );
-  return t('lineup-sentence', { sources: sources.join(t('lineup-comma')) });
+  return toSentence(sources.join(t('lineup-comma')));
 }
 
 /** Returns the sentence in lines that fit the terminal. */

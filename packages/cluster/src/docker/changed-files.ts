@@ -15,9 +15,9 @@ export interface ContainerCode extends LoadedCode {
 
 export async function listChangedCopies(nodes: readonly ContainerCode[]): Promise<string[]> {
   const changed: string[] = [];
-  const onePerImage = new Map(nodes.map((node) => [node.imageId, node]));
+  const onePerCode = new Map(nodes.map((node) => [JSON.stringify([node.imageId, node.lineup]), node]));
   // A file that cannot be read now is not known to differ.
-  for (const node of onePerImage.values())
+  for (const node of onePerCode.values())
     for (const file of listOwnModules(node)) if (await isChanged(node, file).catch(() => false)) changed.push(file);
   return changed;
 }

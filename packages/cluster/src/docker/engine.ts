@@ -23,7 +23,8 @@ export async function engine(attempt: string, flag = '--runtime docker'): Promis
   throw new UserError(t('engine-unusable', { attempt, problem: found.problem, flag }));
 }
 
-async function connect(): Promise<{ docker: Docker } | { problem: string }> {
+/** Returns the engine, or the reason why it cannot be used. */
+export async function connect(): Promise<{ docker: Docker } | { problem: string }> {
   let endpoint: Endpoint;
   try {
     endpoint = findEndpoint();

@@ -35,6 +35,7 @@ export const studentFilesWords = {
   'undo-next': 'The next undo reverts: {did} ({at}).',
   'undo-nothing': 'There is nothing to undo.',
   'lineup-sentence': 'Code in use: {sources}.',
+  'lineup-sentence-of-nodes': 'Code on {nodes}: {sources}.',
   'lineup-source': '{source} ({stages})',
   'lineup-yours': 'yours',
   'lineup-unfinished': 'not finished: {numbers}',

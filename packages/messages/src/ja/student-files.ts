@@ -36,6 +36,7 @@ export const studentFilesWords = {
   'undo-next': 'もう一度実行すると取り消されるもの：{did}（{at}）',
   'undo-nothing': '取り消すものはありません。',
   'lineup-sentence': '使用するコード：{sources}。',
+  'lineup-sentence-of-nodes': '{nodes} のコード：{sources}。',
   'lineup-source': '{source}（{stages}）',
   'lineup-yours': 'あなたのファイル',
   'lineup-unfinished': '未完成：{numbers}',
