@@ -1,5 +1,6 @@
-/** Compares the two rules for a started stage. The site has its own, because the terminal's rule needs a parser. */
-import { existsSync, readFileSync } from 'node:fs';
+/** Compares the two rules for a started stage, and for its modules. The site has its own, because the terminal's rules need a parser. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createBrowserStore } from '@weekend/workbench/site/learner-store';
 import { checkpointFile, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readStepOutlines } from '@weekend/workshop/task';
@@ -41,4 +42,23 @@ test.for(stages)('$name is started by each checkpoint, by the solution, and by a
   const stub = workspacePaths.originalStub(stage);
   const edits = [stub.replace(/^ +notWritten\(/m, 'work(); $&'), `${stub}function helper() {}`, `${stub}{`];
   for (const text of [...texts, ...edits]) expect(readStarted(stage, text), text).toEqual([true, true]);
+});
+
+test('the site reads the same modules as the terminal', () => {
+  const stage = stages[0] as Stage;
+  const main = "// import './unused.ts';\nexport * from './a.ts';";
+  const modules = { 'a.ts': 'import {\n  b,\n} from "./b"', 'b.ts': "import './a.ts';", 'unused.ts': 'work();' };
+  const file = submission(main);
+  const entries: Record<string, string> = { 'own/main.ts': main };
+  for (const [name, text] of Object.entries(modules)) {
+    writeFileSync(join(file, '..', name), text);
+    entries[`own/${name}`] = text;
+  }
+  const source = { ...stage, file: 'own/main.ts', stub: '', steps: [] };
+  const site = createBrowserStore({ read: () => entries, write() {}, lastStage: null }, [source], []);
+  for (const work of [workIn({ ...workspacePaths, studentFile: () => file }), site.work])
+    expect(work.solutionOf(stage)).toEqual({
+      text: main,
+      modules: { 'a.ts': modules['a.ts'], 'b.ts': modules['b.ts'] },
+    });
 });

@@ -9,6 +9,7 @@ import type { EditorStage } from '../../app/editor/data.ts';
 import type { StageCard } from '../../server/http-types.ts';
 import { type Entries, editKey } from './edit-times.ts';
 import { listBelow, listChanges, readLearner } from './learner-keys.ts';
+import { readModules } from './read-modules.ts';
 
 interface Keys {
   read(): Entries;
@@ -47,8 +48,7 @@ export function createBrowserStore(keys: Keys, sources: readonly Source[], blank
   const work: Work = {
     filesOf: ({ name }) => identify(name, textOf(name)),
     editedAt,
-    // The parser that finds imports is too large for the site.
-    importedCodeOf: () => '',
+    solutionOf: ({ name }) => ({ text: textOf(name), modules: readModules(keys.read(), sourceOf(name).file) }),
     stepsOf: ({ name }) => sourceOf(name).steps,
   };
   const names = sources.map(({ name }) => name);

@@ -2,6 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
+import type { Solution } from '../main-path.ts';
 import { relativeImports } from '../parse-source.ts';
 
 /** The texts of the imported modules, by their paths from the main file's folder, with `/`. */
@@ -38,8 +39,11 @@ export function readModules(file: string, text: string = readSource(file) ?? '')
   return modules;
 }
 
-/** Returns the modules of the main file `file` as one text. */
-export const readImportedCode = (file: string): string => Object.values(readModules(file)).join('\n');
+/** Reads the main file `file` and its modules. */
+export function readSolution(file: string): Solution {
+  const text = readSource(file) ?? '';
+  return { text, modules: readModules(file, text) };
+}
 
 /** Returns undefined for a file that cannot be read, because the grade reports that. */
 export function readSource(file: string): string | undefined {

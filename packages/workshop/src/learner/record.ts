@@ -1,5 +1,5 @@
 /** The learner's record, as plain data. `apply.ts` changes it, `view.ts` reads it, and a store keeps it. */
-import type { StageOutline } from '../main-path.ts';
+import type { Solution, StageOutline } from '../main-path.ts';
 import type { SavedStart, StepStart } from '../step-start.ts';
 import type { SavedGrade } from './saved-grade.ts';
 import type { StageFiles } from './stage-files.ts';
@@ -40,8 +40,7 @@ export interface Work {
   filesOf(stage: NamedStage): StageFiles | undefined;
   /** Returns when a file of the stage was last saved. Returns undefined if the stage is not *started*: its main file is the stub. */
   editedAt(stage: NamedStage): number | undefined;
-  /** Returns the modules that the main file imports, as one text. */
-  importedCodeOf(stage: NamedStage): string;
+  solutionOf(stage: NamedStage): Solution;
   stepsOf(stage: NamedStage): StepStart['steps'];
 }
 

@@ -1,6 +1,12 @@
 /** Everything that commands and pages can read from the learner's record and files. */
 import { partOf, vaultEnding } from '../course-table.ts';
-import { findFileState, findUnpassed, findUnwritten } from '../main-path.ts';
+import {
+  findFileState,
+  findUnpassed,
+  findUnwritten,
+  findUnwrittenInSolution,
+  type UnwrittenCall,
+} from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
 import type { Learner, NamedStage, Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
@@ -19,8 +25,8 @@ export interface LearnerView {
   /** Returns whether `files` have changed since, and the current files already have a grade. */
   isSuperseded(stage: NamedStage, files: StageFiles): boolean;
   describeFile(stage: NamedStage): FileFacts;
-  /** Adds the imported modules to the main file's `text`, unless the files have passed: they may import a stub and replace its functions. */
-  withOpenModules(stage: NamedStage, text: string): string;
+  /** Returns the calls of `notWritten` that count in the current files. */
+  unwrittenOf(stage: NamedStage): UnwrittenCall[];
   usesReference(stage: NamedStage): boolean;
   hasJustReturned(stage: NamedStage): boolean;
   hasFinished(ending: string): boolean;
@@ -71,18 +77,17 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     return findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ? 'failed' : 'passed';
   }
 
-  function withOpenModules(stage: NamedStage, text: string): string {
-    const imported = work.importedCodeOf(stage);
-    return imported === '' || checkOf(stage) === 'passed' ? text : `${text}\n${imported}`;
-  }
+  const unwrittenOf = (stage: NamedStage): UnwrittenCall[] =>
+    findUnwrittenInSolution(stage, work.solutionOf(stage), () => checkOf(stage) === 'passed');
 
   function describeFile(stage: NamedStage): FileFacts {
-    const text = withOpenModules(stage, work.filesOf(stage)?.text ?? '');
+    const calls = unwrittenOf(stage);
     const grade = gradeOf(stage);
     return {
       check: checkOf(stage),
-      unwritten: grade?.unwritten ?? findUnwritten(stage, grade ? startOf(stage).latest : text).map(({ name }) => name),
-      runsOwnFile: findFileState(stage, text, usesReference(skips[stage.name])) === 'yours',
+      unwritten:
+        grade?.unwritten ?? (grade ? findUnwritten(stage, startOf(stage).latest) : calls).map(({ name }) => name),
+      runsOwnFile: findFileState(calls, usesReference(skips[stage.name])) === 'yours',
     };
   }
 
@@ -110,7 +115,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     isSuperseded: (stage, files) =>
       isGradeOf(grades[stage.name], work.filesOf(stage)) && !isGradeOf(grades[stage.name], files),
     describeFile,
-    withOpenModules,
+    unwrittenOf,
     usesReference: ({ name }) => usesReference(skips[name]),
     hasJustReturned: (stage) => hasJustReturned(skips[stage.name], work.filesOf(stage)),
     hasFinished: (ending) => endings.some(({ name, how }) => name === ending && how === 'finish'),

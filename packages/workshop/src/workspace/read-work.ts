@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { listHelpers, listModules } from '../files/list-modules.ts';
-import { readImportedCode } from '../files/solution.ts';
+import { readSolution } from '../files/solution.ts';
 import type { Work } from '../learner/record.ts';
 import { identifyFiles, type StageFiles } from '../learner/stage-files.ts';
 import { findStage, type Stage } from '../stages.ts';
@@ -15,7 +15,7 @@ import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 export const workIn = (at: WorkspacePaths): Work => ({
   filesOf: ({ name }) => readGradedFiles(at.studentFile(findStage(name, name))),
   editedAt: ({ name }) => editedAt(at, findStage(name, name)),
-  importedCodeOf: ({ name }) => readImportedCode(at.studentFile(findStage(name, name))),
+  solutionOf: ({ name }) => readSolution(at.studentFile(findStage(name, name))),
   stepsOf: ({ name }) => readStepOutlines(findStage(name, name)),
 });
 
@@ -23,7 +23,7 @@ export const untouchedWork: Work = {
   ...workIn(workspacePaths),
   filesOf: ({ name }) => identifyFiles(workspacePaths.originalStub(findStage(name, name)), [], hashText),
   editedAt: () => undefined,
-  importedCodeOf: () => '',
+  solutionOf: ({ name }) => ({ text: workspacePaths.originalStub(findStage(name, name)), modules: {} }),
 };
 
 /** Identifies the text of a file. Ignores the kind of line break, which Git changes on Windows. */

@@ -1,5 +1,5 @@
 /** Gives the grader the student's step, their modules and the stub. */
-import { readImportedCode } from '../files/solution.ts';
+import { type Modules, readModules } from '../files/solution.ts';
 import { isSameFile } from '../paths.ts';
 import { type Stage, stubFile } from '../stages.ts';
 import type { StepStart } from '../step-start.ts';
@@ -10,6 +10,6 @@ import { workspacePaths } from './workspace-paths.ts';
 export const loadStart = async (stage: Stage, file: string): Promise<StepStart | undefined> =>
   isSameFile(file, stubFile(stage)) ? viewLearner().startOf(stage) : undefined;
 
-export const loadImportedCode: (file: string) => string = readImportedCode;
+export const loadModules: (file: string) => Modules = readModules;
 
 export const loadStub = async (stage: Stage): Promise<string> => workspacePaths.originalStub(stage);
