@@ -8,12 +8,13 @@ import {
   habitCode,
   isMissingImport,
   missingBlockCode,
+  sharedVariableCode,
 } from './diagnostics.ts';
 
 /** The result of the compiler. Its strings can contain encoded texts. */
 export type TypeCheckResult =
-  /** The file can run, even if it has type errors. */
-  | { kind: 'compiles'; warnings?: readonly Warning[] }
+  /** The file can run, even if it has type errors. The grade decides whether to show `sharedVariables`. */
+  | { kind: 'compiles'; warnings?: readonly Warning[]; sharedVariables?: readonly Warning[] }
   /** Syntax errors, one per line: `election.ts:12:5 …`. */
   | { kind: 'errors'; errors: readonly string[] }
   /** The compiler could not run because of a problem of this machine, so the result is unknown. */
@@ -36,6 +37,8 @@ export const isParseError = ({ code }: Diagnostic): boolean => parseCodes.has(co
 
 export const isSyntaxError = (error: Diagnostic): boolean => isParseError(error) || unsupportedCodes.has(error.code);
 
+const isSharedVariable = ({ code }: Diagnostic): boolean => code === sharedVariableCode;
+
 /** Each `path` is relative to the folder of the submission. */
 export function toCheckResult(diagnostics: readonly ExplainedDiagnostic[]): TypeCheckResult {
   const shown = diagnostics.filter((each) => !isMissingImport(each));
@@ -43,22 +46,31 @@ export function toCheckResult(diagnostics: readonly ExplainedDiagnostic[]): Type
     .filter(isSyntaxError)
     .map(({ path, line, column, explanation }) => `${path}:${line}:${column} ${explanation}`);
   if (errors.length > 0) return { kind: 'errors', errors };
-  const warnings = shown.map(
-    ({ path, line, column, code, explanation, functions }): Warning => ({
-      kind: code === habitCode ? kindOfHabit(explanation) : 'type',
-      file: path,
-      line,
-      column,
-      message: inEnglish(explanation),
-      encodedMessage: explanation,
-      ...(functions && { functions }),
-    }),
-  );
-  return { kind: 'compiles', ...(warnings.length > 0 && { warnings: warnings.slice(0, maxWarnings) }) };
+  const warnings = toWarnings(shown.filter((each) => !isSharedVariable(each)));
+  const sharedVariables = toWarnings(shown.filter(isSharedVariable));
+  return {
+    kind: 'compiles',
+    ...(warnings.length > 0 && { warnings }),
+    ...(sharedVariables.length > 0 && { sharedVariables }),
+  };
 }
 
-const kindOfHabit = (explanation: string): Warning['kind'] =>
-  parseText(explanation)?.id === 'compile-assignment' ? 'assignment' : 'habit';
+const toWarnings = (diagnostics: readonly ExplainedDiagnostic[]): Warning[] =>
+  diagnostics.slice(0, maxWarnings).map(({ path, line, column, code, explanation, functions }) => ({
+    kind: kindOf(code, explanation),
+    file: path,
+    line,
+    column,
+    message: inEnglish(explanation),
+    encodedMessage: explanation,
+    ...(functions && { functions }),
+  }));
+
+function kindOf(code: number, explanation: string): Warning['kind'] {
+  if (code === sharedVariableCode) return 'shared-variable';
+  if (code !== habitCode) return 'type';
+  return parseText(explanation)?.id === 'compile-assignment' ? 'assignment' : 'habit';
+}
 
 /** Limits the size of a stored grade. */
 const maxWarnings = 50;

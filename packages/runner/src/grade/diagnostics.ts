@@ -23,6 +23,9 @@ export interface ExplainedDiagnostic extends Diagnostic {
 /** The code of a habit from another language that the compiler accepts. The compiler has no such code. */
 export const habitCode = 0;
 
+/** Our own code for a top-level variable that a function changes. Only a failed grade shows it. */
+export const sharedVariableCode = -1;
+
 export const invalidCharacterCode = 1127;
 export const conflictMarkerCode = 1185;
 /** A declaration is the whole body of a loop or a branch. */

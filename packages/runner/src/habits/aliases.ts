@@ -3,7 +3,7 @@ import type { AnyNode, CallExpression } from 'acorn';
 import type { ParsedFile } from './parsed-file.ts';
 
 /** Limits a chain of aliases, which can be a cycle. */
-const maxDepth = 6;
+export const maxDepth = 6;
 
 /**
  * Returns whether the compiler gives the value a kind of `probes.ts`. It knows nothing about a parameter without a type, so the
@@ -27,7 +27,7 @@ export function resolveAlias(node: AnyNode, file: ParsedFile, depth = maxDepth):
 }
 
 /** Returns the value of a variable or a parameter that always receives the same code. */
-function onlyValueOf(node: AnyNode, file: ParsedFile): AnyNode | undefined {
+export function onlyValueOf(node: AnyNode, file: ParsedFile): AnyNode | undefined {
   const values = file.references(node).flatMap((name): (AnyNode | null | undefined)[] => {
     const parent = file.parent(name);
     if (parent?.type === 'UpdateExpression') return [undefined];

@@ -17,6 +17,7 @@ import { contains, lastName, ParsedFile, type Range } from './parsed-file.ts';
 import { addProbes, probeOptions, storeAnswers } from './probes.ts';
 import { findForeignSyntax } from './rewrite-line.ts';
 import { explainHabit, type Habit } from './rule.ts';
+import { findSharedVariables } from './shared-variables.ts';
 
 export type { Compile };
 
@@ -28,17 +29,18 @@ export interface Project {
   compile: Compile;
 }
 
-type FoundHabit = ExplainedDiagnostic & Range & Pick<Habit, 'instead' | 'isSketch'>;
+type Finding = ExplainedDiagnostic & Range;
+type FoundHabit = Finding & Pick<Habit, 'instead' | 'isSketch'>;
 
 /** The time of some rules grows with the square of a file's length. */
 const maxLength = 60_000;
 const maxHabits = 50;
 
-/** Returns the habits, and then the errors that no habit explains. If a file does not parse, returns only the cause. */
+/** Returns the habits, the errors that no habit explains, and the shared variables. If a file does not parse, returns only the cause. */
 export async function addHabits<Found extends ExplainedDiagnostic>(
   errors: readonly Found[],
   project: Project,
-): Promise<(Found | (ExplainedDiagnostic & Range))[]> {
+): Promise<(Found | Finding)[]> {
   const marker = errors.find(({ code }) => code === conflictMarkerCode);
   if (marker) return [marker];
   for (const [path, source] of project.sources) {
@@ -54,7 +56,7 @@ export async function addHabits<Found extends ExplainedDiagnostic>(
   // The compiler cannot find the declared names in the next statements, and would suggest other names.
   const missingBlocks = errors.filter(({ code }) => code === missingBlockCode);
   if (missingBlocks.length > 0) return missingBlocks;
-  const found: (Found | FoundHabit)[] = errors.filter(({ path }) => !project.sources.has(path));
+  const found: (Found | FoundHabit | Finding)[] = errors.filter(({ path }) => !project.sources.has(path));
   const byPath = Map.groupBy(errors, ({ path }) => path);
   for (const path of project.sources.keys()) found.push(...(await explainFile(path, byPath.get(path) ?? [], project)));
   return found;
@@ -64,7 +66,7 @@ async function explainFile<Found extends ExplainedDiagnostic>(
   path: string,
   errors: readonly Found[],
   project: Project,
-): Promise<(Found | FoundHabit)[]> {
+): Promise<(Found | FoundHabit | Finding)[]> {
   const { sources, compile } = project;
   const source = sources.get(path) ?? '';
   const lineStarts = [0, ...[...source.matchAll(/\r\n?|\n/g)].map((each) => each.index + each[0].length)];
@@ -105,7 +107,8 @@ async function explainFile<Found extends ExplainedDiagnostic>(
       // A type error stays a type error, with a better message.
       return { ...toDiagnostic(habit, path, source, explained[0]?.code), functions: findCallers(habit, file) };
     });
-  return [...habits, ...[...unexplained].map((error) => ({ ...error, functions: findCallers(placeOf(error), file) }))];
+  const others = [...unexplained].map((error) => ({ ...error, functions: findCallers(placeOf(error), file) }));
+  return [...habits, ...others, ...findSharedVariables(file, path)];
 }
 
 /** Returns the line of another language that causes the error, if the compiler can parse its translation. */

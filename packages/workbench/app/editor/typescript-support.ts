@@ -11,6 +11,7 @@ import {
 import { type LintSource, linter } from '@codemirror/lint';
 import { type Extension, Prec } from '@codemirror/state';
 import { type EditorView, type HoverTooltipSource, hoverTooltip, keymap } from '@codemirror/view';
+import { sharedVariableCode } from '@weekend/runner/grade/diagnostics';
 import { callCompiler } from '../compiler/client.ts';
 import type { EditorStage } from './data.ts';
 import { workspace } from './workspace.tsx';
@@ -20,7 +21,7 @@ export function typeScriptSupport(stage: EditorStage, file: string): Extension {
     const errors = await callCompiler('check', workspace.filesOf(stage), file);
     const { translate } = await import('@weekend/messages/translate');
     return errors
-      .filter(({ path }) => path === file)
+      .filter(({ path, code }) => path === file && code !== sharedVariableCode)
       .map(({ start, end, explanation, severity }) => ({
         from: start,
         to: end,
