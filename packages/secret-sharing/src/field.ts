@@ -27,33 +27,43 @@ export const evaluate = (coefficients: readonly Byte[], x: Byte): Byte =>
   coefficients.reduceRight((value, coefficient) => multiply(value, x) ^ coefficient, 0);
 
 export function interpolate(points: readonly Point[], x: Byte): Byte {
-  let sum = 0;
-  for (const { x: own, y } of points) {
-    let term = y;
-    for (const other of points) if (other.x !== own) term = multiply(term, divide(x ^ other.x, own ^ other.x));
-    sum ^= term;
-  }
-  return sum;
+  const bytesAt = fitPolynomials(points.map((point) => [point.y, point.x]));
+  return bytesAt(x)[0] ?? 0;
 }
 
 export const xOf = (share: Share): Byte => share.at(-1) as Byte;
 
-export const combine = (shares: readonly Share[]): Byte[] => bytesAt(shares, 0);
+export const combine = (shares: readonly Share[]): Byte[] => fitPolynomials(shares)(0);
 
 /** Returns whether each share after the first `threshold` lies on the polynomials through those. */
-export const areConsistent = (shares: readonly Share[], threshold: number): boolean =>
-  shares
-    .slice(threshold)
-    .every((share) => bytesAt(shares.slice(0, threshold), xOf(share)).every((y, i) => y === share[i]));
+export function areConsistent(shares: readonly Share[], threshold: number): boolean {
+  const bytesAt = fitPolynomials(shares.slice(0, threshold));
+  return shares.slice(threshold).every((share) => bytesAt(xOf(share)).every((y, i) => y === share[i]));
+}
 
-/** Returns the value at `x` of each byte's polynomial. */
-const bytesAt = (shares: readonly Share[], x: Byte): Byte[] =>
-  (shares[0] ?? []).slice(0, -1).map((_, i) =>
-    interpolate(
-      shares.map((share) => ({ x: xOf(share), y: share[i] as Byte })),
-      x,
-    ),
-  );
+/**
+ * Returns a function that gives the value at `x` of each byte's polynomial. The shares must differ in their x.
+ * Uses the barycentric form of Lagrange's formula, so that a call needs only one multiplication per byte of the shares.
+ */
+function fitPolynomials(shares: readonly Share[]): (x: Byte) => Byte[] {
+  const xs = shares.map(xOf);
+  const multiplyDifferences = (x: Byte): Byte =>
+    xs.reduce((product, other) => (other === x ? product : multiply(product, x ^ other)), 1);
+  const denominators = xs.map(multiplyDifferences);
+
+  return (x) => {
+    const known = shares.find((share) => xOf(share) === x);
+    if (known) return known.slice(0, -1);
+
+    const numerator = multiplyDifferences(x);
+    const bytes = (shares[0] ?? []).slice(0, -1).fill(0);
+    for (const [n, share] of shares.entries()) {
+      const weight = divide(numerator, multiply(x ^ xOf(share), denominators[n] as Byte));
+      for (let i = 0; i < bytes.length; i++) bytes[i] = (bytes[i] as Byte) ^ multiply(share[i] as Byte, weight);
+    }
+    return bytes;
+  };
+}
 
 /**
  * Returns one share for each x. `coefficients[i]` are the coefficients of byte `i` without the constant, starting with

@@ -1,6 +1,7 @@
 /** Tests that a wrong or missing function of the student neither loses nor reveals a secret. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { combine, split } from './field.ts';
+import type { Share } from './stage.ts';
 import { combineShares, type Problem, splitSecret } from './student-functions.ts';
 
 const secret = [0, 7, 255, 1, 2, 3, 4, 5];
@@ -48,6 +49,26 @@ test.each<[string, Problem, unknown]>([
 ])('a split that returns %s is refused', (_, problem, shares) => {
   const run = () => splitSecret({ split: () => shares as number[][] }, secret, options);
   expect(run).toThrow(expect.objectContaining({ problem }));
+});
+
+test.for([2, 3, 5])('with the threshold %i, one wrong bit in any byte of any share is refused', (threshold) => {
+  const coefficients = secret.map((byte) => [byte, 9, 8, 7].slice(0, threshold - 1));
+  const shares = split(secret, coefficients, xs);
+  const check = (made: readonly Share[]) => splitSecret({ split: () => [...made] }, secret, { ...options, threshold });
+  expect(check(shares).shares).toEqual(shares);
+  for (const [n, share] of shares.entries())
+    for (const i of secret.keys())
+      expect(() => check(shares.with(n, share.with(i, Number(share[i]) ^ 1)))).toThrow('split-wrong');
+});
+
+test('the check of 255 shares, which are all needed, reads each byte only a few times', () => {
+  const allXs = Array.from({ length: 255 }, (_, i) => i + 1);
+  const coefficients = secret.map((byte) => allXs.slice(1).with(0, byte));
+  const shares = split(secret, coefficients, allXs);
+  const readByte = vi.fn().mockReturnValue(shares[100]?.[0]);
+  Object.defineProperty(shares[100], 0, { get: readByte });
+  splitSecret({ split: () => shares }, secret, { shares: 255, threshold: 255, random: [] });
+  expect(readByte.mock.calls.length).toBeLessThan(10);
 });
 
 test('a combine that returns no bytes is refused', () => {

@@ -3,7 +3,7 @@
  * functions of this package if the student's are not written yet.
  */
 import { pathToFileURL } from 'node:url';
-import { combine, split } from './field.ts';
+import { areConsistent, combine, split } from './field.ts';
 import type { Byte, SecretSharing, Share } from './stage.ts';
 
 /** The exports of the student's file. */
@@ -53,14 +53,14 @@ export function splitSecret(
   if (!made) return { shares: splitBuiltIn(secret, { shares: count, threshold, random }), isBuiltIn: true };
   const shares: unknown = made.result;
   if (!areShares(shares, count, secret.length)) throw new WrongResult('split-wrong');
-  // Tests every share: for each one, combines a group of `threshold` shares that starts with it.
-  for (const [first] of shares.entries()) {
-    const group = Array.from({ length: threshold }, (_, i) => shares[(first + i) % count] as Share);
-    if (!isEqual(combine(group), secret)) throw new WrongResult('split-wrong');
-    // One share less must not recover the secret. Short secrets are not tested, because a wrong result can equal them
-    // by chance.
-    if (secret.length >= 8 && isEqual(combine(group.slice(1)), secret)) throw new WrongResult('split-insecure');
-  }
+
+  // If all shares lie on the same polynomials, each group of `threshold` shares gives the same result. So one group is enough.
+  const group = shares.slice(0, threshold);
+  if (!isEqual(combine(group), secret) || !areConsistent(shares, threshold)) throw new WrongResult('split-wrong');
+
+  // One share less must not recover the secret. Short secrets are not tested, because a wrong result can equal them
+  // by chance.
+  if (secret.length >= 8 && isEqual(combine(group.slice(1)), secret)) throw new WrongResult('split-insecure');
   // If all bytes use the same random numbers, one share reveals how the bytes of the secret differ.
   const hasOneMask = (share: Share): boolean => new Set(secret.map((byte, i) => byte ^ (share[i] as Byte))).size === 1;
   if (secret.length >= 8 && shares.every(hasOneMask)) throw new WrongResult('split-insecure');
