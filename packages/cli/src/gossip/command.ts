@@ -4,6 +4,7 @@ import type { ExitCode } from '@weekend/workshop/exit-codes';
 import type { Command } from 'commander';
 import { parsePositiveNumber } from '../program/usage-error.ts';
 import { join } from './join.ts';
+import { defaultName } from './member-command.ts';
 import { event, leave, members, rtt } from './requests.ts';
 import { scenario } from './scenario.ts';
 import { scenarios } from './scenarios.ts';
@@ -57,4 +58,4 @@ export function registerGossip(program: Command, end: (code: ExitCode) => void):
     .action(async (name, options) => end(await scenario(name, options)));
 }
 
-const withName = (command: Command): Command => command.option('--name <name>', t('opt-gossip-name'), 'student');
+const withName = (command: Command): Command => command.option('--name <name>', t('opt-gossip-name'), defaultName);

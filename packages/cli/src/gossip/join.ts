@@ -6,13 +6,13 @@ import { type ClusterView, type MemberOptions, SerfMember } from '@weekend/serf'
 import { formatLineup } from '@weekend/workshop/describe-lineup';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { interruptible } from '@weekend/workshop/terminal/interrupts';
 import { print, printWarning } from '@weekend/workshop/terminal/output';
 import { colorize, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { isHiddenFrom, parseListen, parseName, parseSeed, readKey } from './arguments.ts';
 import { type ControlRequest, isRunning, serveControl } from './control.ts';
 import { gossipLineup, type LoadedStages, loadGossip } from './load-protocol.ts';
+import { formatMemberCommand } from './member-command.ts';
 
 export interface JoinOptions {
   name: string;
@@ -29,7 +29,7 @@ export async function join(seed: string | undefined, options: JoinOptions): Prom
   if (seeds.some((each) => isHiddenFrom(each, listen))) printWarning(t('gossip-only-loopback', { ...listen }));
   const key = options.keyFile === undefined ? undefined : readKey(options.keyFile, attempt);
   if (await isRunning(name)) {
-    const leave = `${weekendCommand()} gossip leave --name ${name}`;
+    const leave = formatMemberCommand('leave', name);
     throw new UserError(t('gossip-already', { attempt, name, leave }));
   }
   const chosen = gossipLineup(options.lineup, attempt);
@@ -73,7 +73,7 @@ async function start(options: MemberOptions): Promise<SerfMember> {
 }
 
 function greet(name: string, { listen }: SerfMember, seed: string | undefined): void {
-  const command = (subcommand: string) => `${weekendCommand()} gossip ${subcommand}`;
+  const command = (subcommand: string): string => formatMemberCommand(subcommand, name);
   print(t('gossip-started', { name, address: formatHostPort(listen) }));
   if (seed !== undefined) print(t('gossip-joins', { seed }));
   const commands = { members: command('members'), event: command('event NAME'), leave: command('leave') };

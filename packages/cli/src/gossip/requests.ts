@@ -4,11 +4,11 @@ import { t } from '@weekend/messages/t';
 import { type ClusterView, eventSize, maxEventSize } from '@weekend/serf';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { print, printJson } from '@weekend/workshop/terminal/output';
 import { colorize, displayWidth, stripControlCharacters } from '@weekend/workshop/terminal/text';
 import { parseName } from './arguments.ts';
 import { askMember, type ControlRequest } from './control.ts';
+import { formatMemberCommand } from './member-command.ts';
 
 export interface RequestOptions {
   name: string;
@@ -56,7 +56,7 @@ export async function leave({ name }: RequestOptions): Promise<ExitCode> {
 
 async function ask<Reply>(name: string, request: ControlRequest, attempt: string): Promise<Reply> {
   const answer = await askMember<Reply>(parseName(name, attempt), request);
-  if (!answer) throw new UserError(t('gossip-none', { attempt, name, join: `${weekendCommand()} gossip join` }));
+  if (!answer) throw new UserError(t('gossip-none', { attempt, name, join: formatMemberCommand('join', name) }));
   return answer.reply;
 }
 
