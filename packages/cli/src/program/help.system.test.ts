@@ -72,9 +72,16 @@ describe.each([...commandNames, 'weekend'])('%s --help', (name) => {
   });
 });
 
-test('the first help page groups all commands by reader, and lists their subcommands', async () => {
+test('the first help page groups all commands by need, and lists their subcommands', async () => {
   const { stdout } = await runInProcess('--help', '--lang', 'en');
-  expect(stdout).toMatch(/For students:.* watch .*For clusters.* cluster .*For mentors:.* kit /s);
+  expect(stdout).toMatch(/For every day:.* watch .*For clusters.* cluster .*For mentors:.* kit /s);
+  const groups = stdout
+    .split('\n\n')
+    .map((section): string[] => section.match(/(?<=^ {2})\w[\w-]*/gm) ?? [])
+    .filter((names) => names.length > 0);
+  expect(groups[0]).toEqual(['watch', 'workbench', 'status', 'grade', 'hint']);
+  expect(groups.filter((names) => names.length > 6)).toEqual([]);
+  expect(groups.flat().toSorted()).toEqual([...commandNames, 'help'].toSorted());
   const { commands } = await createProgram([], () => {});
   expect(commands.map((command) => command.name())).toEqual(commandNames);
   const [, ...subcommands] = await registeredCommands('cluster');

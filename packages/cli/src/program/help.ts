@@ -24,13 +24,13 @@ export function withHelp(command: Command): Command {
     });
 }
 
-/** Sorts the commands of `weekend`, and puts each of them under the heading for its reader. */
-export function groupByReader(program: Command): void {
+/** Sorts the commands of `weekend`, and puts each of them under the heading of its group. */
+export function groupByNeed(program: Command): void {
   const position = (command: Command): number => commandNames.indexOf(command.name());
   (program.commands as Command[]).sort((a, b) => position(a) - position(b));
   for (const [title, names] of Object.entries<readonly string[]>(commandGroups))
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(t(title as PlainKey));
-  program.commandsGroup(t('help-for-students')).helpCommand('help [command]', t('help-help'));
+  program.commandsGroup(t('help-for-setup')).helpCommand('help [command]', t('help-help'));
 }
 
 function describeCommand(command: Command): string {
