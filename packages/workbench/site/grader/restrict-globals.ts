@@ -13,7 +13,7 @@ export function restrictGlobals(write: (text: string) => void): void {
     }
   removeGlobals(
     LANGUAGE_GLOBALS.filter((name) => name in globalThis),
-    { format: (...values) => values.map(formatValue).join(' '), write },
+    { format: (...values) => values.map(formatValue).join(' '), inspect: formatValue, write },
   );
 }
 

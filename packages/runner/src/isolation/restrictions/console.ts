@@ -2,9 +2,16 @@
 
 type Method = (...args: unknown[]) => void;
 
-export function createConsole(print: Method): Readonly<Record<string, Method>> {
+/** The depth of `console.dir` in Node.js. */
+const defaultDepth = 2;
+
+/** `printObject` shows `depth` levels of a value. */
+export function createConsole(
+  print: Method,
+  printObject: (value: unknown, depth: number) => void,
+): Readonly<Record<string, Method>> {
   const counts = new Map<unknown, number>();
-  const printing = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dir', 'dirxml', 'table'];
+  const printing = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'dirxml', 'table'];
   const silent = ['groupEnd', 'time', 'clear'];
   const group: Method = (...label) => {
     if (label.length > 0) print(...label);
@@ -18,6 +25,10 @@ export function createConsole(print: Method): Readonly<Record<string, Method>> {
     groupCollapsed: group,
     timeLog,
     timeEnd: timeLog,
+    dir(value, options) {
+      const { depth = defaultDepth }: { depth?: unknown } = Object(options);
+      printObject(value, depth === null ? Number.POSITIVE_INFINITY : Number(depth));
+    },
     assert(condition, ...args) {
       if (!condition)
         print(typeof args[0] === 'string' ? `Assertion failed: ${args.shift()}` : 'Assertion failed', ...args);

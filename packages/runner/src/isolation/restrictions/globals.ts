@@ -13,6 +13,8 @@ import { explainMissingApi } from './suggested-api.ts';
 /** Formats and writes what the student's code prints. */
 interface Output {
   format(...args: unknown[]): string;
+  /** Formats at least `depth` levels of a value. */
+  inspect(value: unknown, depth: number): string;
   write(text: string): void;
 }
 
@@ -62,13 +64,17 @@ function substitute(name: string): unknown {
   });
 }
 
-function printing({ format, write }: Output): object {
+function printing({ format, inspect, write }: Output): object {
   let printed = 0;
-  return createConsole((...args) => {
-    if (isRecording()) recordOutput(format(...args));
+  function print(toText: () => string): void {
+    if (isRecording()) recordOutput(toText());
     if (isRecording() || printed > maxPrintedBytes) return;
-    const text = `${format(...args)}\n`;
+    const text = `${toText()}\n`;
     printed += text.length;
     write(text);
-  });
+  }
+  return createConsole(
+    (...args) => print(() => format(...args)),
+    (value, depth) => print(() => inspect(value, depth)),
+  );
 }

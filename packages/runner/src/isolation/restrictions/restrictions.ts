@@ -1,7 +1,7 @@
 /** Restricts the current thread. Afterwards, a submission can only import the framework and its own files. */
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { format } from 'node:util';
+import { format, inspect } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import { writeAll } from '../write-all.ts';
 import { deepFreeze } from './deep-freeze.ts';
@@ -24,6 +24,7 @@ export async function applyRestrictions({ file, imports, others = [] }: Restrict
   const stdout = 1;
   removeGlobals(runInNewContext('Object.getOwnPropertyNames(globalThis)'), {
     format,
+    inspect: (value, depth) => inspect(value, { depth, customInspect: false }),
     write: (text) => writeAll(stdout, text),
   });
 }
