@@ -6,6 +6,7 @@ export { client, type Moment, type UserAction } from './action.ts';
 export { decode, encode, type RunAddress } from './address.ts';
 export { StageError } from './checked-node.ts';
 export { keyOf, type Modules, needed, type StageModule } from './code.ts';
+export { majorityOf } from './elections.ts';
 export type { Frame } from './frame.ts';
 export type { RunEvent, RunUpdate } from './run-event.ts';
 export { Session } from './session.ts';

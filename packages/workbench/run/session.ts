@@ -8,6 +8,7 @@ import type { Simulation } from '@weekend/simulator';
 import type { Action, Moment, UserAction } from './action.ts';
 import { Branch } from './branch.ts';
 import type { Modules } from './code.ts';
+import { Elections } from './elections.ts';
 import { Frame, type Taken } from './frame.ts';
 import { type Known, type RunEvent, toRunEvent } from './run-event.ts';
 import type { Setup } from './setup.ts';
@@ -46,6 +47,7 @@ export class Session {
   #recorded: Recorded = { boots: [], events: [], begins: [] };
   #older: Recorded | undefined;
   #known: Known = new Map();
+  #elections: Elections = new Elections();
   #happenings: RunEvent[] = [];
   /**
    * The moment that the last reload could not reach, because the new code failed earlier. The next reload tries to
@@ -274,6 +276,7 @@ export class Session {
     this.#older = undefined;
     this.#happenings = [];
     this.#known = new Map();
+    this.#elections = new Elections();
     for (const node of frame.sim.nodes) {
       const state = frame.sim.state(node);
       if (state) this.#known.set(node, copyPlainData(state));
@@ -305,7 +308,8 @@ export class Session {
     this.#branch.pass(this.#frame, turn);
     const marks = events.slice(from);
     begins.push({ index: this.index, from });
-    const runEvent = toRunEvent(this.index, this.now, turn, marks, this.#known);
+    const history = { known: this.#known, elections: this.#elections, past: this.#frame.past };
+    const runEvent = toRunEvent(this.index, this.now, turn, marks, history);
     this.#happenings.push(runEvent);
     this.#forgetOld();
     return runEvent;

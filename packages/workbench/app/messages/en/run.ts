@@ -13,17 +13,15 @@ export const run = {
         return `${update.node} has crashed.`;
       case 'started':
         return `${update.node} has started again.`;
-      case 'leads':
-        return `${update.node} is the leader of term ${update.term}.`;
-      case 'stands':
-        return `${update.node} starts an election in term ${update.term}.`;
       case 'leads-no-longer':
         return update.cause
           ? `${update.node} steps down, because ${update.cause.from} has the higher term ${update.cause.term}.`
           : `${update.node} steps down.`;
       case 'commits': {
         const { node, index, entry, majority } = update;
-        const reason = majority ? `, because a majority (${majority.count} of ${majority.size}) stores it` : '';
+        const reason = majority
+          ? `, because it knows that a majority (at least ${majority.count} of ${majority.size}) stores it`
+          : '';
         return `${node} commits entry ${index} (${entry})${reason}.`;
       }
       default:

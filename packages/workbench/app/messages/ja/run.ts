@@ -18,17 +18,13 @@ export const run: TranslatedWords<'run'> = {
         return `${update.node} がクラッシュしました。`;
       case 'started':
         return `${update.node} が再び起動しました。`;
-      case 'leads':
-        return `${update.node} がターム ${update.term} のリーダーになりました。`;
-      case 'stands':
-        return `${update.node} がターム ${update.term} の候補者になりました。`;
       case 'leads-no-longer':
         return update.cause
           ? `${update.cause.from} のターム ${update.cause.term} のほうが大きいので、${update.node} は退任しました。`
           : `${update.node} はリーダーを退任しました。`;
       case 'commits': {
         const { node, index, entry, majority } = update;
-        const reason = majority ? `過半数（${majority.size} 台中 ${majority.count} 台）が保存したので、` : '';
+        const reason = majority ? `過半数（${majority.size} 台中 ${majority.count} 台以上）の保存を確認したので、` : '';
         return `${reason}${node} がエントリ ${index}（${entry}）をコミットしました。`;
       }
       default:

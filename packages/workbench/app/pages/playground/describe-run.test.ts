@@ -9,6 +9,7 @@ import { modulesBy } from '../../../run/testing.ts';
 import { en } from '../../messages/en.ts';
 import { ja } from '../../messages/ja.ts';
 import { describeRun } from './describe-run.ts';
+import { describeLastWrite } from './describe-write.ts';
 
 /** Returns a run in which n1 has been elected. */
 function start(nodes: number, instead: Parameters<typeof modulesBy>[1] = {}) {
@@ -16,7 +17,9 @@ function start(nodes: number, instead: Parameters<typeof modulesBy>[1] = {}) {
     decode(new URLSearchParams(`nodes=${nodes}&net=quick`)).setup,
     modulesBy('reference', instead),
   );
-  const caption = (events = run.happenings) => describeRun(events, run.view(), en, 'en').join(' ').trim();
+  const lines = (events = run.happenings) => describeRun(events, run.view(), en, 'en');
+  const caption = (events = run.happenings) => lines(events).slice(-2).join(' ');
+  const reply = () => describeLastWrite(run.happenings, run.view(), en.playground, false);
   const wait = (ms: number) => run.advance(run.now + ms);
   function elect(node: string): void {
     run.act({ kind: 'fire', node, timer: 'election' });
@@ -36,29 +39,39 @@ function start(nodes: number, instead: Parameters<typeof modulesBy>[1] = {}) {
   }
   const leader = () => run.view().nodes.findLast(({ role }) => role === 'leader')?.address ?? '';
   elect('n1');
-  return { run, caption, wait, write, changeLinks, leader };
+  return { run, lines, reply, caption, wait, write, changeLinks, leader };
 }
 
 test('names an election and a commit, and stays the same during heartbeats', () => {
-  const { caption, wait } = start(3);
+  const { run, lines, caption, wait } = start(3);
   wait(500);
-  expect(caption()).toBe(
-    'n1 is the leader of term 1. n1 commits entry 1 (no-op), because a majority (2 of 3) stores it.',
-  );
+  expect(lines(run.happenings.slice(0, 1))).toEqual([
+    'The election timer of n1 runs out. n1 starts an election for term 1.',
+  ]);
+  expect(lines().sort()).toEqual([
+    expect.stringMatching(
+      /^n1 becomes the leader of term 1\. It has received 2 of 3 votes \(n1 and n[23]\), a majority\.$/,
+    ),
+    'n1 commits entry 1 (no-op), because it knows that a majority (at least 2 of 3) stores it.',
+    'n2 votes for n1.',
+    'n3 votes for n1.',
+  ]);
   expect(caption([])).toBe('n1 is the leader of term 1.');
 });
 
 test('a single node stores an entry before it commits it', () => {
   const { caption, write } = start(1);
   write('n1', 'A');
-  expect(caption()).toBe('n1 stores x=A. n1 commits entry 2 (x=A), because a majority (1 of 1) stores it.');
+  expect(caption()).toBe(
+    'n1 stores x=A. n1 commits entry 2 (x=A), because it knows that a majority (at least 1 of 1) stores it.',
+  );
 });
 
 test('a leader that is cut off commits nothing, and later replaces its entry', () => {
   const { caption, wait, write, changeLinks, leader } = start(3);
   changeLinks('cut', 'n1');
   expect(caption()).toBe(
-    'n1 commits entry 1 (no-op), because a majority (2 of 3) stores it. n1 cannot reach n2 and n3.',
+    'n1 commits entry 1 (no-op), because it knows that a majority (at least 2 of 3) stores it. n1 cannot reach n2 and n3.',
   );
   write('n1', 'A');
   expect(caption()).toBe('The client sends x=A to n1. n1 stores x=A.');
@@ -66,7 +79,7 @@ test('a leader that is cut off commits nothing, and later replaces its entry', (
   write(leader(), 'B');
   changeLinks('join', 'n1');
   expect(caption()).toBe(
-    `${leader()} commits entry 3 (x=B), because a majority (2 of 3) stores it. All links work again.`,
+    `${leader()} commits entry 3 (x=B), because it knows that a majority (at least 2 of 3) stores it. All links work again.`,
   );
   wait(200);
   expect(caption()).toMatch(/^n1 steps down, because n[23] has the higher term 2\. n1 replaces x=A with no-op, x=B\.$/);
@@ -77,9 +90,13 @@ test('says which entry is committed, if the old leader stores another one at tha
   changeLinks('cut', 'n1');
   write('n1', 'A');
   wait(600);
-  expect(caption()).toContain(`${leader()} commits entry 2 (no-op), because a majority (2 of 3) stores it.`);
-  const [, japanese] = describeRun(run.happenings, run.view(), completeTranslation(en, ja), 'ja');
-  expect(japanese).toBe(`過半数（3 台中 2 台）が保存したので、${leader()} がエントリ 2（no-op）をコミットしました。`);
+  expect(caption()).toContain(
+    `${leader()} commits entry 2 (no-op), because it knows that a majority (at least 2 of 3) stores it.`,
+  );
+  const japanese = describeRun(run.happenings, run.view(), completeTranslation(en, ja), 'ja').at(-1);
+  expect(japanese).toBe(
+    `過半数（3 台中 2 台以上）の保存を確認したので、${leader()} がエントリ 2（no-op）をコミットしました。`,
+  );
 });
 
 test('does not call an old leader the leader after the new one has crashed', () => {
@@ -122,4 +139,54 @@ test('names no higher term if wrong code steps down without one', () => {
     },
   };
   expect(start(3, { election: resigns }).caption()).toContain('n1 steps down.');
+});
+
+test('explains a split vote', () => {
+  const { run, lines, wait } = start(3);
+  run.act({ kind: 'crash', node: 'n1' });
+  wait(20);
+  for (const node of ['n2', 'n3']) run.act({ kind: 'fire', node, timer: 'election' });
+  wait(40);
+  run.act({ kind: 'fire', node: 'n2', timer: 'election' });
+  expect(lines()).toContain('n3 refuses to vote for n2. It has already voted for itself in term 2.');
+  expect(lines().at(-2)).toBe('No node has won term 2. n2 and n3 split the votes, and a winner needs 2.');
+});
+
+test('explains why a candidate with an older log gets no vote', () => {
+  const { run, lines, wait, write } = start(3);
+  run.act({ kind: 'crash', node: 'n3' });
+  write('n1', 'A');
+  run.act({ kind: 'restart', node: 'n3' });
+  run.act({ kind: 'fire', node: 'n3', timer: 'election' });
+  wait(20);
+  expect(lines()).toContain('n2 refuses to vote for n3. Its log is more up to date than the log of n3.');
+});
+
+test('gives no reason if wrong code refuses without one', () => {
+  const refuses: Election = {
+    ...election,
+    onRequestVote: (_state, from, { term }, world) =>
+      world.send(from, { kind: 'RequestVoteReply', term, voteGranted: false }),
+  };
+  const { run, lines } = start(3, { election: refuses });
+  run.act({ kind: 'fire', node: 'n1', timer: 'election' });
+  expect(lines()).toContain('n2 refuses to vote for n1.');
+  expect(lines().at(-2)).toBe('No node has won term 1. n1 needed 2 votes in term 1, but received only 1.');
+});
+
+test('says why a write waits, but only while the leader has no majority', () => {
+  const { run, reply, write, changeLinks } = start(5);
+  changeLinks('cut', 'n1');
+  write('n1', 'A');
+  expect(reply()).toBe(
+    'No reply yet. n1 needs a majority (3 of 5) to commit the write, but none of the other nodes can reply to it.',
+  );
+  changeLinks('join', 'n1');
+  run.act({ kind: 'crash', node: 'n2' });
+  run.act({ kind: 'pause', node: 'n3' });
+  expect(reply()).toBe('No reply yet. Let the run continue.');
+  run.act({ kind: 'cut', from: 'n4', to: 'n1' });
+  expect(reply()).toContain('only 1 of the other nodes');
+  run.act({ kind: 'pause', node: 'n1' });
+  expect(reply()).toBe('No reply yet. n1 is paused.');
 });

@@ -5,34 +5,48 @@ import type { RunEvent, UserAction, View } from '../../../run/index.ts';
 import type { Language } from '../../../server/language.ts';
 import type { Words } from '../../messages/en.ts';
 
-/** Returns two sentences, because two events can follow each other faster than the user reads. */
-export function describeRun(
-  events: readonly RunEvent[],
-  view: View,
-  { run }: Words,
-  language: Language,
-): [previous: string | undefined, last: string] {
+/** The caption keeps several lines, because events can follow each other faster than the user reads. */
+const maxLines = 4;
+
+/** Returns the lines of the caption, the newest last. */
+export function describeRun(events: readonly RunEvent[], view: View, words: Words, language: Language): string[] {
   const format = (phrase: Phrase): string => formatCaption([phrase], language).replaceAll('`', '');
-  function describeEvent({ update, byHand }: RunEvent): string | undefined {
-    if (update) return run.update(update);
-    if (!byHand) return undefined;
+  function describeEvent(event: RunEvent): string[] {
+    const { byHand } = event;
+    const news = describeNews(event, words, language);
+    if (news.length > 0 || !byHand) return news;
     const phrase = byHand.done && describeAction(byHand.action, view);
-    return phrase ? format(phrase) : run.byHand({ ...byHand, line: '' });
+    return [phrase ? format(phrase) : words.run.byHand({ ...byHand, line: '' })];
   }
-  const sentences = events.flatMap((event) => {
-    const both = [describeEvent(event), event.logChange && format(event.logChange)];
+  // The sentence about links describes their present state, so it fits only their last change.
+  const lastLinkChange = events.findLast(changesLinks);
+  const lines = events.flatMap((event) => {
+    if (changesLinks(event) && event !== lastLinkChange) return [];
+    const both = [describeEvent(event), event.logChange ? [format(event.logChange)] : []];
     // The leader of a cluster with one node stores an entry and commits it in one event.
-    return (event.update?.kind === 'commits' ? both.reverse() : both).filter((each) => each !== undefined);
+    return (event.update?.kind === 'commits' ? both.reverse() : both).flat();
   });
-  const last = sentences.at(-1) ?? format(describeCluster(view));
-  return [sentences.findLast((sentence) => sentence !== last), last];
+  if (lines.length === 0) return [format(describeCluster(view))];
+  return lines.filter((line, i) => line !== lines[i - 1]).slice(-maxLines);
 }
+
+/** Returns the important changes of an event. A screen reader announces them too. */
+export function describeNews({ update, election }: RunEvent, { run }: Words, language: Language): string[] {
+  const lines = election.map((line) => formatCaption(line, language));
+  if (!update || update.kind === 'leads' || update.kind === 'stands') return lines;
+  return [run.update(update), ...lines];
+}
+
+const linkActions: readonly string[] = ['cut', 'join', 'heal'];
+
+const changesLinks = ({ byHand }: RunEvent): boolean =>
+  byHand?.done === true && linkActions.includes(byHand.action.kind);
 
 function describeAction(action: UserAction, { cuts }: View): Phrase | undefined {
   if (action.kind === 'pause' || action.kind === 'resume') return [`${action.kind}s`, { node: action.node }];
   if (action.kind === 'ask' && action.ask.kind === 'put')
     return ['request', { text: `${action.ask.key}=${action.ask.value}`, to: action.node }];
-  if (!['cut', 'join', 'heal'].includes(action.kind)) return undefined;
+  if (!linkActions.includes(action.kind)) return undefined;
   // One button changes several links, so the sentence is about the node that now has the most broken links.
   const unreachable = (node: string): string[] => cuts.flatMap(({ from, to }) => (from === node ? to : []));
   const senders = cuts
