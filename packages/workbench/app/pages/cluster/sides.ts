@@ -1,5 +1,5 @@
 /** The sides of a partitioned network. */
-import type { ClusterView } from '../../../server/http-types.ts';
+import type { ClusterView, NodeState } from '../../../server/http-types.ts';
 
 /** Returns no side if all nodes are connected. The nodes that are in no group form one side. */
 export function listSides({ nodes, groups }: ClusterView): ClusterView['groups'] {
@@ -13,3 +13,12 @@ export const formatSides = (view: ClusterView): string =>
   listSides(view)
     .map((side) => side.join(', '))
     .join(' | ');
+
+/** Returns whether at least half of the voters are stopped, paused or on another side than this node. */
+export function isWithoutMajority(view: ClusterView, node: string, { voters }: NodeState): boolean {
+  const side = listSides(view).find((each) => each.includes(node));
+  const all = typeof voters === 'string' ? voters.split(',') : view.nodes.map(({ id }) => id);
+  const peers = view.nodes.filter(({ id }) => id !== node && all.includes(id));
+  const unreachable = peers.filter(({ id, life }) => life !== 'running' || (side && !side.includes(id)));
+  return unreachable.length >= all.length / 2;
+}
