@@ -36,20 +36,28 @@ export const Book = () => {
 
 const Search = () => (
   <search>
-    <label class="visually-hidden" for="book-search">
-      {words.value.book.search}
-    </label>
-    <input
-      id="book-search"
-      type="search"
-      placeholder={words.value.book.search}
-      value={query.value}
-      onInput={(event) => {
-        query.value = event.currentTarget.value;
-      }}
-    />
+    <form onSubmit={openFirstResult}>
+      <label class="visually-hidden" for="book-search">
+        {words.value.book.search}
+      </label>
+      <input
+        id="book-search"
+        type="search"
+        placeholder={words.value.book.search}
+        value={query.value}
+        onInput={(event) => {
+          query.value = event.currentTarget.value;
+        }}
+      />
+    </form>
   </search>
 );
+
+function openFirstResult(event: Event): void {
+  event.preventDefault();
+  const [first] = found.value;
+  if (first) location.hash = `#/book/${first.id}`;
+}
 
 const Found = () => (
   <>
@@ -62,7 +70,7 @@ const Found = () => (
           <a href={`#/book/${id}`}>
             <strong>{title}</strong>
             <span class="quiet">{name}</span>
-            <span>{excerpt}</span>
+            <span>{excerpt.map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part))}</span>
           </a>
         </li>
       ))}

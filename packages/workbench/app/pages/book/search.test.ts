@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { createSearch } from './search.ts';
+
+const filler = 'Some other words. '.repeat(20);
+const texts = {
+  'mentor-04-class': 'commitIndex commitIndex',
+  '03-raft': `Replies determine the commit of an index. ${filler} The commitIndex of a term. ${filler} 過半数の票`,
+  '04-store': 'A team.',
+};
+const search = createSearch(
+  Object.entries(texts).map(([id, text]) => ({ id, title: '', html: '', sections: [{ id: 'a', title: '', text }] })),
+);
+
+test('lists the book before the guide, and similar words only without an exact match', () => {
+  expect(search('commitIndex').map(({ id }) => id)).toEqual(['03-raft/a', 'mentor-04-class/a']);
+  expect(search('team').map(({ id }) => id)).toEqual(['04-store/a']);
+  expect(search('(*')).toEqual([]);
+});
+
+test.for([
+  ['commitIndex', 'commitIndex'],
+  ['COMMITINDEX(', 'commitIndex'],
+  ['comitindex', 'commitIndex'],
+  ['other words', 'other words'],
+  ['過半数', '過半数'],
+] as const)('the excerpt for %s marks %s', ([query, word]) => {
+  expect(search(query)[0]?.excerpt[1]).toBe(word);
+});
+
+test('prefers a word to the middle of another word', () => {
+  expect(search('term')[0]?.excerpt[0]).toMatch(/commitIndex of a $/);
+});
