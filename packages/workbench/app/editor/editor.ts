@@ -13,6 +13,7 @@ import { findChange } from '../../server/editor/versions.ts';
 import { type Marks, markedLines } from '../pages/grade/marks.ts';
 import type { EditorStage } from './data.ts';
 import { findFunction } from './find-function.ts';
+import { indentPaste } from './indent-paste.ts';
 import { enterAfterWholeWord, typeScriptSupport } from './typescript-support.ts';
 import { workspace } from './workspace.tsx';
 
@@ -96,6 +97,7 @@ function createState(stage: EditorStage, file: string): EditorState {
       // After Escape, CodeMirror leaves Tab to the browser.
       keymap.of([{ key: 'Tab', run: acceptCompletion }, indentWithTab]),
       javascript({ typescript: true }),
+      indentPaste,
       syntaxHighlighting(classHighlighter),
       typeScriptSupport(stage, file),
       marksField,

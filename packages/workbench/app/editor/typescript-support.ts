@@ -52,7 +52,11 @@ export function typeScriptSupport(stage: EditorStage, file: string): Extension {
     const dom = Object.assign(document.createElement('div'), { className: 'description', textContent });
     return textContent === '' ? null : { pos, create: () => ({ dom }) };
   };
-  return [linter(check), autocompletion({ override: [complete] }), hoverTooltip(describe)];
+  return [
+    linter(check, { hideOn: ({ docChanged }) => docChanged || null }),
+    autocompletion({ override: [complete] }),
+    hoverTooltip(describe, { hideOnChange: true }),
+  ];
 }
 
 /** Lets Enter start a new line after a word that is already complete. Must come before the keys of the completions. */

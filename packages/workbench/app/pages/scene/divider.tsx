@@ -11,22 +11,30 @@ const [minHeight, fullHeight] = [130, 290];
 /** The pixels of the window that the bars and 16 lines of code need, and those that the bars and 4 lines need. */
 const [comfortableRest, minRest] = [420, 220];
 
+/** A lower picture scales the labels of a film to less than 70 %. */
+const readableHeight = 215;
+
+/** A window that has no room for both a readable film and the code. A narrow window shows them in separate tabs. */
+const lowWindow = '(min-width: 900px) and (max-height: 599px)';
+
 const heightKey = 'weekend-scene-height';
 const chosenHeight: Signal<number> = signal(Number(readPreference(heightKey)));
 
 const maxHeight = (): number => Math.max(minHeight, innerHeight - minRest);
 const limit = (height: number): number => Math.round(Math.max(minHeight, Math.min(height, maxHeight())));
 
+export const isWindowLow = (): boolean => matchMedia(lowWindow).matches;
+
 /** Returns the picture's maximum height: the one that the student has chosen, or else one that leaves enough room for the code. */
 export function usePictureHeight(): number {
-  const windowHeight = useSignal(innerHeight);
+  const windowSize = useSignal({ innerWidth, innerHeight });
   useEffect(() => {
-    const onResize = (): number => (windowHeight.value = innerHeight);
+    const onResize = (): object => (windowSize.value = { innerWidth, innerHeight });
     addEventListener('resize', onResize);
     return () => removeEventListener('resize', onResize);
   }, []);
-  const fitting = Math.min(fullHeight, windowHeight.value - comfortableRest);
-  return limit(chosenHeight.value || fitting);
+  const fitting = Math.min(fullHeight, windowSize.value.innerHeight - comfortableRest);
+  return limit(chosenHeight.value || Math.max(fitting, readableHeight));
 }
 
 export const Divider: FunctionComponent<{ height: number }> = ({ height }) => {
