@@ -165,8 +165,9 @@ test('explains why a candidate with an older log gets no vote', () => {
 test('gives no reason if wrong code refuses without one', () => {
   const refuses: Election = {
     ...election,
-    onRequestVote: (_state, from, { term }, world) =>
-      world.send(from, { kind: 'RequestVoteReply', term, voteGranted: false }),
+    onRequestVote(_state, from, { term }, world) {
+      world.send(from, { kind: 'RequestVoteReply', term, voteGranted: false });
+    },
   };
   const { run, lines } = start(3, { election: refuses });
   run.act({ kind: 'fire', node: 'n1', timer: 'election' });

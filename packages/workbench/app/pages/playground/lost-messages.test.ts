@@ -13,7 +13,7 @@ const loss = (id: number): LostView => ({
   why: 'cut',
 });
 const event = (index: number, ...ids: number[]): RunEvent =>
-  ({ index, at: index, text: '', weight: 'plain', changes: [], lost: ids.map(loss) }) as RunEvent;
+  ({ index, at: index, text: '', weight: 'plain', election: [], changes: [], lost: ids.map(loss) }) as RunEvent;
 const idsAt = (now: number) => visibleLostMessages(now).map(({ id }) => id);
 
 let now = 0;
