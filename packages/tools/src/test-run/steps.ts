@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { kindOfTest } from './test-files.ts';
+import { checksExercises, kindOfTest } from './test-files.ts';
 
 /** The long tests consist of these parts. A CI system can run them on separate machines. */
 export const longParts = ['solutions', 'docker', 'browser', 'other'] as const;
@@ -88,7 +88,7 @@ export function planSteps(
       ),
     ],
     [
-      ...inPart('quick', [script('style', 'lint')]),
+      ...inPart('quick', [script('style', checksExercises() ? 'lint' : 'lint:framework')]),
       tests(
         'system tests that wait or need isolation',
         inPart('other', [...waiting, ...system.filter(needsOwnModules)]),

@@ -9,7 +9,10 @@ export type TestKind = 'quick' | 'system' | 'waiting' | 'solutions' | 'docker' |
 const waiting =
   /^packages\/(serf\/|cli\/src\/gossip\/|cluster\/src\/(scenarios\/|process\/gossip)|api\/src\/.*(blocking|sessions))/;
 
-/** Leaves out the example tests of `exercises`, which belong to the student. `examples.system.test.ts` runs them. */
+/** Returns whether `npm test` checks the code in `exercises`. Only CI does, because students edit this code in their clones. */
+export const checksExercises = (): boolean => process.env.CI === 'true';
+
+/** Leaves out the tests in `exercises`, which depend on the student's files. The tests in `../editor` run them in a copy. */
 export function findTestFiles(): string[] {
   const exclude = (path: string): boolean => basename(path) === 'node_modules';
   return globSync('{packages,solutions}/**/*.test.ts', { cwd: root, exclude }).map((file) => file.replaceAll(sep, '/'));
