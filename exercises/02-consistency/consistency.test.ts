@@ -5,7 +5,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { consistency } from './consistency.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade consistency');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 example('two replicas have the same data after gossip', () => {
   const node = eventualNode(consistency);

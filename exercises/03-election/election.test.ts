@@ -8,7 +8,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { election } from './election.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade election');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 /** A node with your stage. The other stages are placeholders: a leader only sends heartbeats. */
 const node: Protocol<Raft> = raftNode({

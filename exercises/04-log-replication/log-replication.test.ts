@@ -8,7 +8,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { logReplication } from './log-replication.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade log-replication');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 /**
  * n1 is the leader of term 1, and there are no other elections. You can use your own election here when it is written.

@@ -4,7 +4,7 @@ import { bootedState, type Command, type Raft, type Request } from '@weekend/raf
 import { expect, test } from 'vitest';
 import { kvStore } from './kv-store.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade kv-store');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 const put = (key: string, value: string): Request => ({
   kind: 'Request',

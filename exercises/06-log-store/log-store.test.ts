@@ -7,7 +7,7 @@ import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { logStore } from './log-store.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade log-store');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 example('saved data is there when the log is opened again', async () => {
   const store = memoryStore();

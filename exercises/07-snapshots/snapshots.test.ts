@@ -13,7 +13,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { snapshots } from './snapshots.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade snapshots');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 /** The only node of a cluster becomes leader at once. */
 const leadsAlone: Election = {

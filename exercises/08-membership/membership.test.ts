@@ -13,7 +13,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { membership } from './membership.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade membership');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 /** n1 becomes leader at once. */
 const n1Leads: Election = {

@@ -8,7 +8,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { gossip } from './gossip.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade gossip');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 const node = gossipNode(gossip);
 

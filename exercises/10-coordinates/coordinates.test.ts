@@ -4,7 +4,7 @@ import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { coordinates } from './coordinates.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade coordinates');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 example('two points on a map are 50 ms apart', () => {
   const { own } = initialCoordinates();

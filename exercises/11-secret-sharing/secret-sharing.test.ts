@@ -3,7 +3,7 @@ import { NotWritten } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { secretSharing } from './secret-sharing.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade secret-sharing');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 example('three points of a polynomial give the secret 1234', () => {
   const points = [

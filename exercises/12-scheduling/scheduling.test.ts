@@ -4,7 +4,7 @@ import type { Machine, Task } from '@weekend/scheduling';
 import { expect, test } from 'vitest';
 import { scheduling } from './scheduling.ts';
 
-console.info('These are only examples. Run the graded tests: npx weekend grade scheduling');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 const task = (id: string, size: number, priority = 0): Task => ({
   id,

@@ -4,7 +4,7 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { myStage } from './solution.ts';
 
-console.info('This is only an example. Run the graded tests: npx weekend grade my-stage');
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
 
 test('two nodes reach each other', ({ skip }) => {
   const sim = simulate({ seed: 1, nodes: { n1: myStage, n2: myStage } });

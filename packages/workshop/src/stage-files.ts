@@ -4,8 +4,17 @@ import { join } from 'node:path';
 import type { Stage } from '@weekend/grading/stages';
 import { root } from './paths.ts';
 
+export interface StagePlace {
+  folder: string;
+  name: string;
+}
+
+/** Returns the copy of the stub that students do not edit. */
+export const originalStubFile = ({ name }: StagePlace): string =>
+  join(root, 'packages/workshop/stubs', `${name}.ts.txt`);
+
 /** Returns the file that the student edits. */
-export const stubFile = ({ folder, name }: Stage): string => join(root, 'exercises', folder, `${name}.ts`);
+export const stubFile = ({ folder, name }: StagePlace): string => join(root, 'exercises', folder, `${name}.ts`);
 
 /** Returns the file of the reference solution. */
 export const referenceFile = ({ folder, name }: Stage): string => join(root, 'solutions', folder, `${name}.ts`);

@@ -7,13 +7,13 @@ const maxFolders = 50;
 
 export const isModule = (name: string): boolean => /\.m?[jt]s$/.test(name);
 
-/** Returns the sorted paths of the modules below `folder`, with `/`. Leaves out tests and hidden files, and enters no symbolic link. */
+/** Returns the sorted paths of the modules below `folder`, with `/`. Leaves out Vitest's files and hidden files, and enters no symbolic link. */
 export function listModules(folder: string): string[] {
   const modules: string[] = [];
   const prefixes = [''];
   for (const prefix of prefixes)
     for (const entry of readEntries(join(folder, prefix))) {
-      if (/^\.|\.test\.|^node_modules$/.test(entry.name)) continue;
+      if (/^\.|\.test\.|^vitest\.config\.js$|^node_modules$/.test(entry.name)) continue;
       if (isModule(entry.name)) modules.push(prefix + entry.name);
       else if (entry.isDirectory() && prefixes.length < maxFolders) prefixes.push(`${prefix}${entry.name}/`);
     }
