@@ -42,6 +42,17 @@ const elections: [name: string, handlers: Partial<Election>, expectedIds: string
     },
     ['vote-no', 'too-few-votes'],
   ],
+  [
+    'stays a candidate in a newer term',
+    {
+      onNewerTerm(state, ...rest) {
+        const { role } = state;
+        election.onNewerTerm(state, ...rest);
+        if (role.kind === 'candidate') state.role = role;
+      },
+    },
+    ['becomes-candidate', 'vote-yes'],
+  ],
 ];
 
 test.for(elections)('no sentence is false if the election %s', ([, handlers, expectedIds]) => {
@@ -91,7 +102,7 @@ function isTrue([id, values = {}]: Phrase, trace: Trace<Raft>): boolean {
   const rankOf = ({ log }: State): number => 1000 * lastTerm(log) + log.length;
   const checks: Record<string, () => boolean> = {
     'times-out': () => turn?.kind === 'timer' && turn.timer === 'election' && turn.node === node,
-    'becomes-candidate': () => hasRole(nodes, 'candidate', term),
+    'becomes-candidate': () => hasRole(nodes, 'candidate', term) && turn?.kind === 'timer',
     'vote-yes': () => hasReplied(true),
     'vote-no': () => hasReplied(false),
     'has-voted': () => votersOf(candidate, 'send').has(actor.me),
@@ -99,6 +110,7 @@ function isTrue([id, values = {}]: Phrase, trace: Trace<Raft>): boolean {
     'has-higher-term': () =>
       actor.currentTerm === term && turn?.kind === 'deliver' && 'term' in turn.message && turn.message.term < term,
     'has-newer-log': () => rankOf(actor) > rankOf(states.findLast(({ me }) => me === from) as State),
+    leads: () => hasRole(node, 'leader', term),
     wins: () =>
       hasRole(node, 'leader', term) &&
       received.size === votes &&

@@ -23,6 +23,12 @@ interface Turn {
 
 export const majorityOf = (size: number): number => Math.floor(size / 2) + 1;
 
+/** Returns false for wrong code that only keeps its role while it adopts the term of a message. With Pre-Vote, a reply starts the election. */
+function startsElection({ event, marks, before, after }: Turn): boolean {
+  if (after.currentTerm === before.currentTerm || after.role.kind === 'follower') return false;
+  return event.kind === 'timer' || marks.some((mark) => mark.kind === 'send' && mark.message.kind === 'RequestVote');
+}
+
 export class Elections {
   /** Contains only the elections whose start was observed, because the votes of the others are unknown. */
   readonly #candidacies = new Map<Address, Candidacy>();
@@ -30,8 +36,7 @@ export class Elections {
   /** Records the votes of a turn, and returns its lines of the caption. */
   observe(turn: Turn, states: ReadonlyMap<Address, State>, { leaders }: Past): Phrase[][] {
     const { event, before, after } = turn;
-    const isNewTerm = after.currentTerm !== before.currentTerm;
-    const starts = isNewTerm && after.role.kind !== 'follower';
+    const starts = startsElection(turn);
     const timesOut = event.kind === 'timer' && event.timer === 'election' && before.role.kind !== 'leader';
     const wins = after.role.kind === 'leader' && before.role.kind !== 'leader';
 
@@ -40,7 +45,7 @@ export class Elections {
     this.#receiveVote(event);
 
     const start: Phrase[] = timesOut ? [['times-out', { node: after.me }]] : [];
-    if (isNewTerm && after.role.kind === 'candidate')
+    if (starts && after.role.kind === 'candidate')
       start.push(['becomes-candidate', { nodes: after.me, term: after.currentTerm }]);
     const lines = [ending, start, this.#castVote(turn, states), wins ? [this.#describeWin(after)] : []];
     return lines.filter((line) => line.length > 0);
