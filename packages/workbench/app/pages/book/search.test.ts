@@ -30,3 +30,16 @@ test.for([
 test('prefers a word to the middle of another word', () => {
   expect(search('term')[0]?.excerpt[0]).toMatch(/commitIndex of a $/);
 });
+
+test('lists the definition of a name before a section that uses the name more often', () => {
+  const sections = [
+    { id: 'use', title: '', text: 'commitIndex commitIndex' },
+    { id: 'definition', title: '', text: `commitIndex ${filler}` },
+  ];
+  function findFirst(name: string): string | undefined {
+    const html = `<h2 id="raft/use"></h2><code>commitIndex</code><h2 id="raft/definition"></h2>${name}`;
+    return createSearch([{ id: 'raft', title: '', html, sections }])('commitIndex')[0]?.id;
+  }
+  expect(findFirst('<strong><code>commitIndex</code></strong>')).toBe('raft/definition');
+  expect(findFirst('<code>commitIndex</code>')).toBe('raft/use');
+});

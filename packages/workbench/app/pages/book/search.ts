@@ -14,7 +14,7 @@ export interface Found {
 /** The book and the guide each have this limit, so that the book cannot push the guide out of the list. */
 const maxResults = 12;
 
-/** Returns a search that lists the book's sections before the guide's. */
+/** Returns a search that lists the book's sections before the guide's, and the definition of a name first. */
 export function createSearch(chapters: readonly Chapter[]): (query: string) => Found[] {
   const index = new MiniSearch<{ id: string; title: string; text: string; chapter: string }>({
     fields: ['title', 'text'],
@@ -25,15 +25,27 @@ export function createSearch(chapters: readonly Chapter[]): (query: string) => F
   });
   for (const { id, title: chapter, sections } of chapters)
     for (const each of sections) index.add({ ...each, id: `${id}/${each.id}`, chapter });
+  const definitions = new Map(chapters.flatMap(listDefinitions));
 
   return (query) => {
     const exact = index.search(query);
     const results = exact.length > 0 ? exact : index.search(query, { fuzzy: 0.15 });
+    const definition = definitions.get(query.trim().toLowerCase());
+    results.sort((a, b) => Number(b.id === definition) - Number(a.id === definition));
     const isInGuide = ({ id }: SearchResult): boolean => id.startsWith('mentor-');
     return [results.filter((result) => !isInGuide(result)), results.filter(isInGuide)]
       .flatMap((part) => part.slice(0, maxResults))
       .map(({ id, title, text, chapter, terms }) => ({ id, title, chapter, excerpt: cutExcerpt(text, query, terms) }));
   };
+}
+
+/** Returns the names that a chapter prints as bold code, which marks their definition. */
+function listDefinitions({ html }: Chapter): [name: string, section: string][] {
+  return html.split('<h2 id="').flatMap((part) => {
+    const section = part.slice(0, part.indexOf('"'));
+    const names = part.match(/(?<=<strong><code>)\w+(?=<\/code><\/strong>)/g) ?? [];
+    return names.map((name): [string, string] => [name.toLowerCase(), section]);
+  });
 }
 
 /** Returns the text around the best match. `terms` comes last, because it also has parts of words, such as `index` of `commitIndex`. */
