@@ -1,8 +1,9 @@
 /** Tests which files Vitest selects with the root's configuration. */
 import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/workshop/paths';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 const listFiles = (folder: string, ...args: string[]): string =>
   execFileSync(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), 'list', ...args, '--filesOnly'], {
@@ -26,6 +27,17 @@ test('the name of a stage selects no system test', () => {
   const files = listFiles('.', 'gossip');
   expect(files).toContain('exercises/09-gossip/');
   expect(files).not.toContain('.system.test.ts');
+});
+
+test('the copy of an edited test that an update has saved is not selected', () => {
+  mkdirSync(join(root, '.weekend'), { recursive: true });
+  const copies = mkdtempSync(join(root, '.weekend', 'before-update-'));
+  onTestFinished(() => rmSync(copies, { recursive: true }));
+  writeFileSync(join(copies, 'election.test.ts'), '');
+
+  const files = listFiles('.', 'election');
+  expect(files).toContain('exercises/03-election/election.test.ts');
+  expect(files).not.toContain('before-update-');
 });
 
 test('a Node.js that cannot run TypeScript loads the configuration, and only exercises allow a focused test', () => {
