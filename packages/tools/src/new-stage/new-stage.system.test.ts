@@ -56,7 +56,7 @@ test('a new stage works without an edit', () => {
     `${example?.code}tests.replies = (...args) => afterCrash(...args) ?? withFaults(...args) ?? inEveryOrder(...args);`,
   );
   const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '99-unused-name');
-  expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('4 passed') });
+  expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('6 passed') });
 });
 
 test('the commands name a teacher’s mistakes, and keep an earlier release', () => {
