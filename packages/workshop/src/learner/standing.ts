@@ -54,7 +54,7 @@ export type StageState = 'skipped' | 'unfinished' | 'needs-points' | 'done';
 
 export function stateOfStage(standing: Standing): StageState {
   if (isSkipped(standing)) return 'skipped';
-  if (!passesMainPart(standing)) return 'unfinished';
+  if (!hasSavedMainPathPass(standing)) return 'unfinished';
   return standing.needsAllPoints && openMilestone(standing) ? 'needs-points' : 'done';
 }
 
@@ -124,11 +124,12 @@ export const hasActivity = (stage: Pick<Standing, 'editedAt' | 'caughtUp'> & { g
   Boolean(stage.graded || stage.editedAt || stage.caughtUp);
 
 /** Returns whether the student has passed or skipped the stage's part of the main path. */
-export const isMainPartDone = (standing: Standing): boolean => standing.caughtUp || passesMainPart(standing);
+export const isMainPathPassedOrSkipped = (standing: Standing): boolean =>
+  standing.caughtUp || hasSavedMainPathPass(standing);
 
 export const isMainPathComplete = (all: readonly Standing[], part: Part = 'first-weekend'): boolean =>
-  standingsIn(part, all).every(isMainPartDone);
+  standingsIn(part, all).every(isMainPathPassedOrSkipped);
 
-/** Returns whether the student's own file has passed the stage's part of the main path. */
-export const passesMainPart = (standing: Standing): boolean =>
+/** Returns whether the saved results pass the stage's part of the main path. A file that does not load keeps its earlier results. */
+export const hasSavedMainPathPass = (standing: Standing): boolean =>
   !findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');
