@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { election, referenceText } from '@weekend/workshop/testing/submissions';
+import { withoutComments } from '@weekend/workshop/tokens';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fortyHandIns, type HandInForm, writeHandIns } from '../testing/forty-hand-ins.ts';
 import { gradeWithPoints } from '../testing/grades.ts';
@@ -19,10 +20,10 @@ import type { ClassReport } from './report/document.ts';
 
 const points = 5;
 
-const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*|\r/g, '').trim();
+const codeOf = (text: string): string => withoutComments(text).replaceAll(/\s+/g, ' ').trim();
 
 const grader: SubmissionGrader = async ({ file }) =>
-  gradeWithPoints(file, withoutComments(readFileSync(file, 'utf8')) === withoutComments(referenceText) ? points : 0);
+  gradeWithPoints(file, codeOf(readFileSync(file, 'utf8')) === codeOf(referenceText) ? points : 0);
 
 const temp = mkdtempSync(join(tmpdir(), 'forty-hand-ins-'));
 let forms: readonly HandInForm[];

@@ -1,4 +1,5 @@
 /** Finds the lines that probably make a handler's result depend on something outside `state`, its arguments and `world`. */
+import { withoutComments } from '@weekend/workshop/tokens';
 
 const impureCall = /\b(?:new Date|Date\.now|Date\(|Math\.random|performance\.now)\b/;
 
@@ -7,7 +8,7 @@ const fileVariable = /^(?:export )?(let|var|const) (\w+)\b[^=]*=\s*(.*)/;
 
 /** Returns entries such as ``election.ts:12 (`Math.random`)``, at most three. `name`: the name of the file. */
 export function findImpureLines(source: string, name: string): string[] {
-  const lines = source.split('\n').map((line) => line.replace(/\/\/.*/, ''));
+  const lines = withoutComments(source).split('\n');
   const found = lines.flatMap((line, i) => {
     const what = impureCall.exec(line)?.[0].replace('(', '') ?? changedVariable(line, source);
     return what === undefined ? [] : [`${name}:${i + 1} (\`${what}\`)`];

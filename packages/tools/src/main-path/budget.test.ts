@@ -7,9 +7,9 @@ import { slug } from '@weekend/book/slug';
 import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
 import { builtInStages, findStage, mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
+import { withoutComments } from '@weekend/workshop/tokens';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
-import { withoutComments } from '../stubs/file-after-step.ts';
 import { solveMainPath } from './solve.ts';
 
 const addedLines = (stage: Stage): number =>

@@ -7,10 +7,10 @@ import { root } from '@weekend/workshop/paths';
 import { builtInStages, mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
+import { withoutComments } from '@weekend/workshop/tokens';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { type Node, parseSync, visitorKeys } from 'oxc-parser';
 import { describe, expect, test } from 'vitest';
-import { withoutComments } from '../stubs/file-after-step.ts';
 import { solveAllSteps, solveMainPath } from './solve.ts';
 
 /** Names that a reference uses for work that the step does not ask for, by stage or by function. */

@@ -4,6 +4,7 @@
  * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
  */
+import { withoutComments } from '@weekend/workshop/tokens';
 import {
   type ExportNamedDeclaration,
   type Node,
@@ -56,8 +57,6 @@ const removeUnmarked = (source: string): string =>
       ({ start }) => !/\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(source.slice(0, start)),
     )
     .reduceRight((code, { start, end }) => code.slice(0, start) + code.slice(end).replace(/^,/, ''), source);
-
-export const withoutComments = (code: string): string => code.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
 
 /** Removes the imports and top-level declarations that no other code uses. */
 export function removeUnused(code: string): string {
