@@ -9,7 +9,7 @@ interface Trap {
   /** Matches the command. Quoted texts are replaced by `""`, except those that a shell would change. */
   pattern: RegExp;
   why: string;
-  /** The page may have the command if it also contains this text. */
+  /** The page may have the command if it also contains this text, or links to the section on Windows that does. */
   unless?: string;
 }
 
@@ -33,7 +33,11 @@ const windowsTraps: readonly Trap[] = [
 /** A block of the language `bash` is for Unix shells only. */
 const bashTrap: Trap = { pattern: /./, why: 'the page must name a shell for Windows', unless: 'Git Bash' };
 
+const computers = pages.find(({ path }) => path === 'docs/COMPUTERS.md')?.text ?? '';
+const windowsSection = /^## Windows$.*?^## /ms.exec(computers)?.[0] ?? '';
+
 function findTraps(text: string): string[] {
+  const advice = text.includes('COMPUTERS.md#windows') ? text + windowsSection : text;
   const linesOf = (name: string): string[] =>
     findCodeBlocks(text).flatMap(({ language, code }) => (language === name && code.match(/\S.*/g)) || []);
   const inSentences = [
@@ -44,7 +48,7 @@ function findTraps(text: string): string[] {
     const words = line.replaceAll(/"[^"$`%!]*"|\{\w+\}/g, '""').split(' ');
     const command = words.filter((word) => !isPlaceholder(word)).join(' ');
     return traps
-      .filter(({ pattern, unless }) => pattern.test(command) && !(unless && text.includes(unless)))
+      .filter(({ pattern, unless }) => pattern.test(command) && !(unless && advice.includes(unless)))
       .map(({ why }) => `${line}: ${why}`);
   };
   return [
@@ -70,6 +74,14 @@ test.each([
   ['bash', 'export A=1'],
 ])('finds the trap in the %s block %s', (language, line) => {
   expect(findTraps(`\`\`\`${language}\n${line}\n\`\`\`\n`)).toHaveLength(1);
+});
+
+test.each([
+  ['COMPUTERS.md#windows', 'npm test -- --all', 0],
+  ['COMPUTERS.md#macos', 'npm test -- --all', 1],
+  ['COMPUTERS.md#windows', 'npm start && npm test', 1],
+])('with a link to %s, %s has %i traps', (link, line, count) => {
+  expect(findTraps(`[Advice](${link})\n\n\`\`\`sh\n${line}\n\`\`\`\n`)).toHaveLength(count);
 });
 
 test('a block that generates a compose file also works after the block of another page', () => {
