@@ -9,12 +9,12 @@ import { utf16Of } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
 import { compareRules } from './compare-rules.ts';
+import { courseFileNames as sharedNames } from './course-file-names.ts';
 import type { Course } from './rules.ts';
 
+export { courseFileName } from './course-file-names.ts';
 export type { Course } from './rules.ts';
 
-export const courseFileName = 'course.yaml';
-const sharedNames: readonly string[] = [courseFileName, 'course.yml'];
 const privateName = 'course.private.yaml';
 
 /** Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none. */
