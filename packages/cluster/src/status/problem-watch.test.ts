@@ -1,3 +1,4 @@
+import { UserError } from '@weekend/workshop/errors';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunningCluster } from '../running-cluster.ts';
 import type { NodeObservation } from './cluster-status.ts';
@@ -19,10 +20,11 @@ const observe = (letters: string, term: number): NodeObservation[] =>
 function watchCluster({
   timeoutFactor = 1,
   log = '',
+  groups = async (): ReturnType<RunningCluster['groups']> => [],
 } = {}): (letters: string, seconds: number, term?: number) => Promise<string> {
   const cluster = {
     config: { timeoutFactor, lineup: {} },
-    groups: async (): ReturnType<RunningCluster['groups']> => [],
+    groups,
     listChangedFiles: async (_ids): Promise<string[]> => [],
     logs: async (_id, write) => write(log),
   } as RunningCluster;
@@ -97,3 +99,29 @@ test('leaders that commit between two diagnoses count as changing, not as missin
   expect(await keep('FFF', 1, 5)).toMatch(/^The leader keeps changing.*programs\.$/s);
   expect(await keep('FFF', 30, 5)).toContain('no leader');
 });
+
+const errorWith = (fields: object): Error => Object.assign(new Error('failed'), fields);
+
+test.for([
+  errorWith({ code: 'ENOENT' }),
+  errorWith({ code: 'ECONNREFUSED' }),
+  errorWith({ code: 'ECONNRESET' }),
+  errorWith({ statusCode: 404 }),
+  errorWith({ statusCode: 409 }),
+  errorWith({ statusCode: 502 }),
+  new UserError('Docker does not respond'),
+])('a deleted cluster or a stopped Docker is no alarm: %j', async (error) => {
+  expect(await watchCluster({ groups: () => Promise.reject(error) })('L--', 4)).toBe('');
+});
+
+test.for([new TypeError('failed'), errorWith({ code: 'ERR_INVALID_ARG_TYPE' }), errorWith({ statusCode: 400 })])(
+  'shows any other error until a diagnosis succeeds: %j',
+  async (error) => {
+    let isBroken = true;
+    const keep = watchCluster({ groups: async () => (isBroken ? Promise.reject(error) : []) });
+    expect(await keep('LFF', 1)).toMatch(/^Cannot check the cluster for problems.*Error: failed$/);
+    isBroken = false;
+    await keep('LFF', 1);
+    expect(await keep('LFF', 1)).toBe('');
+  },
+);
