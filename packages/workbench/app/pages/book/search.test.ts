@@ -43,3 +43,20 @@ test('lists the definition of a name before a section that uses the name more of
   expect(findFirst('<strong><code>commitIndex</code></strong>')).toBe('raft/definition');
   expect(findFirst('<code>commitIndex</code>')).toBe('raft/use');
 });
+
+test.for([
+  ['A follower doesn’t overwrite committed entries, ', /^… (A|follower|doesn’t|overwrite|committed|entries,) /],
+  ['リーダーはスナップショットをフォロワーに送信、', /^… (リーダー|は|スナップ|ショット|を|フォロワー|に|送信)/],
+] as const)('an excerpt of %j begins at a word', ([sentence, start]) => {
+  for (let shift = 0; shift < sentence.length; shift++) {
+    const text = `${sentence.repeat(5)}${sentence.slice(0, shift)} quorum of Promise<T> ${filler}`;
+    const [found] = createSearch([{ id: 'a', title: '', html: '', sections: [{ id: 'a', title: '', text }] }])(
+      'quorum',
+    );
+    expect(found?.excerpt).toEqual([
+      expect.stringMatching(start),
+      'quorum',
+      expect.stringMatching(/^ of Promise<T> .*(Some|other|words\.) …$/),
+    ]);
+  }
+});

@@ -59,7 +59,20 @@ function cutExcerpt(text: string, query: string, terms: readonly string[]): stri
   });
   const pattern = patterns.find((each) => each.test(flat));
 
-  const start = pattern ? Math.max(0, flat.search(pattern) - 40) : 0;
-  const excerpt = `${start > 0 ? '… ' : ''}${flat.slice(start, start + 130)}${flat.length > start + 130 ? ' …' : ''}`;
+  const match = pattern ? flat.search(pattern) : 0;
+  const start = findWordStart(flat, Math.max(0, match - 40));
+  const end = findWordStart(flat, Math.max(start, match - 40) + 130);
+  const excerpt = `${start > 0 ? '… ' : ''}${flat.slice(start, end).trim()}${flat.length > end ? ' …' : ''}`;
   return pattern ? excerpt.split(pattern) : [excerpt];
+}
+
+/** Japanese has no spaces, so only a dictionary finds its words. */
+const segmenter = new Intl.Segmenter('ja', { granularity: 'word' });
+
+/** Returns the start of the word at a position, or of the word before the punctuation there. */
+function findWordStart(text: string, position: number): number {
+  const segments = segmenter.segment(text);
+  let segment = segments.containing(position);
+  while (segment && segment.index > 0 && !segment.isWordLike) segment = segments.containing(segment.index - 1);
+  return segment?.index ?? text.length;
 }
