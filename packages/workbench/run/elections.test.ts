@@ -40,8 +40,9 @@ const elections: [name: string, handlers: Partial<Election>, expectedIds: string
         state.votedFor = votedFor;
       },
     },
-    ['vote-no', 'too-few-votes'],
+    ['vote-no', 'has-old-vote', 'too-few-votes'],
   ],
+  ['stays in its term', { onNewerTerm() {} }, ['has-lower-term']],
   [
     'stays a candidate in a newer term',
     {
@@ -109,6 +110,10 @@ function isTrue([id, values = {}]: Phrase, trace: Trace<Raft>): boolean {
     'has-own-vote': () => hasRole(actor.me, 'candidate', term),
     'has-higher-term': () =>
       actor.currentTerm === term && turn?.kind === 'deliver' && 'term' in turn.message && turn.message.term < term,
+    'has-lower-term': () =>
+      actor.currentTerm === term && turn?.kind === 'deliver' && 'term' in turn.message && turn.message.term > term,
+    'has-old-vote': () => actor.votedFor === candidate && !votersOf(candidate, 'send', actor.currentTerm).has(actor.me),
+    'has-other-vote': () => actor.votedFor === candidate && candidate !== sent?.to,
     'has-newer-log': () => rankOf(actor) > rankOf(states.findLast(({ me }) => me === from) as State),
     leads: () => hasRole(node, 'leader', term),
     wins: () =>

@@ -32,6 +32,8 @@ function startsElection({ event, marks, before, after }: Turn): boolean {
 export class Elections {
   /** Contains only the elections whose start was observed, because the votes of the others are unknown. */
   readonly #candidacies = new Map<Address, Candidacy>();
+  /** For each node, the latest term in which it can have set its `votedFor`. */
+  readonly #voteTerms = new Map<Address, Term>();
 
   /** Records the votes of a turn, and returns its lines of the caption. */
   observe(turn: Turn, states: ReadonlyMap<Address, State>, { leaders }: Past): Phrase[][] {
@@ -43,6 +45,7 @@ export class Elections {
     const ending = starts && timesOut ? this.#describeEnding(before, leaders) : [];
     if (starts) this.#start(after);
     this.#receiveVote(event);
+    this.#noteVoteTerm(turn);
 
     const start: Phrase[] = timesOut ? [['times-out', { node: after.me }]] : [];
     if (starts && after.role.kind === 'candidate')
@@ -67,20 +70,31 @@ export class Elections {
       this.#find(event.to, event.message.term)?.received.add(event.from);
   }
 
-  #castVote({ event, marks, before }: Turn, states: ReadonlyMap<Address, State>): Phrase[] {
+  #noteVoteTerm(turn: Turn): void {
+    const { event, before, after } = turn;
+    const { me, votedFor, currentTerm } = after;
+    // A node can vote for the same candidate in two terms, which does not change `votedFor`.
+    const isRequested = event.kind === 'deliver' && event.message.kind === 'RequestVote' && event.from === votedFor;
+    const isNew = votedFor !== before.votedFor || isRequested || (votedFor === me && startsElection(turn));
+    if (isNew) this.#voteTerms.set(me, currentTerm);
+    else if (!this.#voteTerms.has(me)) this.#voteTerms.set(me, before.currentTerm);
+  }
+
+  #castVote(turn: Turn, states: ReadonlyMap<Address, State>): Phrase[] {
+    const { event, marks } = turn;
     if (event.kind !== 'deliver' || event.message.kind !== 'RequestVote') return [];
     const { from, to, message } = event;
     const sent = marks.flatMap((mark) => (mark.kind === 'send' && mark.to === from ? [mark.message] : []));
     const replies = sent.filter((reply) => reply.kind === 'RequestVoteReply');
     if (replies.length === 0) return [];
     if (!replies.some(({ voteGranted }) => voteGranted))
-      return [['vote-no', { from, to }], ...this.#explainRefusal(before, from, message, states.get(from))];
+      return [['vote-no', { from, to }], ...this.#explainRefusal(turn, from, message, states.get(from))];
     this.#find(from, message.term)?.granted.add(to);
     return [['vote-yes', { from, to }]];
   }
 
-  #explainRefusal(voter: State, from: Address, request: RequestVote, sender: State | undefined): Phrase[] {
-    const { me, currentTerm: term, votedFor, log } = voter;
+  #explainRefusal({ before, after }: Turn, from: Address, request: RequestVote, sender: State | undefined): Phrase[] {
+    const { me, currentTerm: term, votedFor, log } = before;
     if (term > request.term) return [['has-higher-term', { term }]];
     if (votedFor && votedFor !== from && this.#find(votedFor, request.term)?.granted.has(me))
       return [[votedFor === me ? 'has-own-vote' : 'has-voted', { candidate: votedFor, term: request.term }]];
@@ -89,7 +103,12 @@ export class Elections {
     const isAheadOf = (otherTerm: Term, index: number): boolean =>
       lastTerm(log) === otherTerm ? lastIndex(log) > index : lastTerm(log) > otherTerm;
     const isAheadOfSender = sender && isAheadOf(lastTerm(sender.log), lastIndex(sender.log));
-    return isAheadOfSender && isAheadOf(request.lastLogTerm, request.lastLogIndex) ? [['has-newer-log', { from }]] : [];
+    if (isAheadOfSender && isAheadOf(request.lastLogTerm, request.lastLogIndex)) return [['has-newer-log', { from }]];
+
+    if (after.currentTerm < request.term) return [['has-lower-term', { term: after.currentTerm }]];
+    if (!votedFor || votedFor === from || votedFor !== after.votedFor) return [];
+    const isOld = (this.#voteTerms.get(me) ?? term) < request.term;
+    return [[isOld ? 'has-old-vote' : 'has-other-vote', { candidate: votedFor }]];
   }
 
   #describeWin({ me: node, currentTerm: term, peers }: State): Phrase {

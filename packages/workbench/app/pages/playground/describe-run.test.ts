@@ -162,6 +162,40 @@ test('explains why a candidate with an older log gets no vote', () => {
   expect(lines()).toContain('n2 refuses to vote for n3. Its log is more up to date than the log of n3.');
 });
 
+test('names a vote that wrong code has kept from an older term', () => {
+  const keepsVote: Election = {
+    ...election,
+    onNewerTerm(state, term, world) {
+      const { votedFor } = state;
+      election.onNewerTerm(state, term, world);
+      state.votedFor = votedFor;
+    },
+  };
+  const { run, lines, wait } = start(3, { election: keepsVote });
+  run.act({ kind: 'crash', node: 'n1' });
+  run.act({ kind: 'fire', node: 'n2', timer: 'election' });
+  wait(20);
+  expect(lines()).toContain('n3 refuses to vote for n2. Its votedFor is still n1, from an older term.');
+  expect(describeRun(run.happenings, run.view(), en, 'ja')).toContain(
+    'n3 は n2 への投票を拒否します。古いタームの n1 への投票が votedFor に残っています。',
+  );
+});
+
+test('gives no reason if wrong code refuses after it has cleared its old vote', () => {
+  const refusesLater: Election = {
+    ...election,
+    onRequestVote(state, from, message, world) {
+      if (message.term === 1) election.onRequestVote(state, from, message, world);
+      else world.send(from, { kind: 'RequestVoteReply', term: message.term, voteGranted: false });
+    },
+  };
+  const { run, lines, wait } = start(3, { election: refusesLater });
+  run.act({ kind: 'crash', node: 'n1' });
+  run.act({ kind: 'fire', node: 'n2', timer: 'election' });
+  wait(20);
+  expect(lines()).toContain('n3 refuses to vote for n2.');
+});
+
 test('gives no reason if wrong code refuses without one', () => {
   const refuses: Election = {
     ...election,
