@@ -14,3 +14,13 @@ for (const { file, text } of await manualPages()) {
 test('the list of commands has the defaults that --help shows', async () => {
   expect(await formatCommands()).toContain('Port to listen on (default: 4870)');
 });
+
+test('a command names a shared option without its explanation, but keeps its own text for the same flag', async () => {
+  const sections = (await formatCommands()).split(/^#+ /m);
+  const sectionOf = (name: string): string | undefined => sections.find((each) => each.startsWith(`weekend ${name}\n`));
+  expect(sectionOf('watch')).toContain('Accepts `--submission`.');
+  expect(sectionOf('watch')).not.toContain('instead of your own');
+  expect(sectionOf('diff')).toContain('| `--submission <file>` | Compare this file');
+  expect(sectionOf('bench watch')).toContain('(default: "election")');
+  expect(sectionOf('status')).toContain('| `--json` | Prints `{ next,');
+});
