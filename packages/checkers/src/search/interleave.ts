@@ -17,11 +17,13 @@ export function interleave<T extends { search: Search }>(searches: readonly T[],
   let running = searches;
   while (running.length > 0) {
     const unfinished: T[] = [];
+    let bytes = bytesOf(running);
     for (const entry of running) {
       const { search } = entry;
-      const [stepsBefore, bytesOfOthers] = [search.steps(), bytesOf(running) - search.bytes()];
+      const [stepsBefore, bytesOfOthers] = [search.steps(), bytes - search.bytes()];
       const outcome = search.advance(Math.min(slice, limit.steps - steps), limit.bytes - bytesOfOthers);
       steps += search.steps() - stepsBefore;
+      bytes = bytesOfOthers + search.bytes();
       if (outcome === 'illegal') return { kind: 'illegal', steps, guilty: entry };
       if (outcome === 'full') return { kind: 'memory', steps };
       if (outcome === 'more') unfinished.push(entry);

@@ -33,7 +33,8 @@ export function toSearchInput<State, Input, Output>(
     if (model.readOnly?.(operation.input, output(operation)) === true) readOnly[at] = 1;
     operations.push(operation);
   }
-  return { required, total, calls, deadlines, readOnly, transitions: transitions(model, operations) };
+  const share = total / history.length;
+  return { required, total, calls, deadlines, readOnly, transitions: transitions(model, operations, share) };
 }
 
 /**

@@ -31,13 +31,18 @@ export interface Transitions {
 }
 
 /** The maximum number of entries in the table. Results for further states are computed each time. */
-const tableCap = 1 << 22;
+const maxEntries = 1 << 22;
+/** The maximum for the tables of all parts of a history together. */
+const maxEntriesOfHistory = 1 << 24;
 
+/** `share` is the fraction of the history that `operations` are. */
 export function transitions<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
+  share: number,
 ): Transitions {
   const width = operations.length;
+  const tableCap = Math.min(maxEntries, Math.floor(maxEntriesOfHistory * share));
   const states: State[] = [model.initial];
   const ids = new Map<Identity, StateId>([[identity(model.initial), 0]]);
   let stateBytes = 0;
