@@ -68,11 +68,14 @@ test('the proof describes the operations that have no order, and leaves out all 
 test('a search that runs out of steps returns unknown, never ok', () => {
   const verdict = linearizable(hard(9), blindKv, { steps: 5_000 });
   expect(verdict).toMatchObject({ kind: 'unknown', ranOut: 'steps', steps: 5_000 });
+  expect(verdict).toMatchObject({ words: expect.stringContaining('higher limit (`--steps`)') });
 });
 
 test('a search that runs out of memory returns unknown, never ok', () => {
   const verdict = linearizable(hard(9), blindKv, { bytes: 100_000 });
   expect(verdict).toMatchObject({ kind: 'unknown', ranOut: 'memory' });
+  // No flag raises this limit.
+  expect(verdict).toMatchObject({ words: expect.stringMatching(/memory\. Use a shorter history\.$/) });
 });
 
 test('equal histories need the same number of steps, so a budget gives the same verdict on every machine', () => {
