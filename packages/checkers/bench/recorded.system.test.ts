@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { picture } from '../src/display/picture.ts';
 import { linearizable } from '../src/linearizable/linearizable.ts';
-import { kvLog, registerLog } from '../src/read/log.ts';
+import { detectLog, kvLog, registerLog } from '../src/read/log.ts';
 import { etcdLogs, kvLogs } from './recorded.ts';
 
 describe('recorded histories', { tags: ['porcupine'] }, () => {
@@ -17,6 +17,10 @@ describe('recorded histories', { tags: ['porcupine'] }, () => {
       const { history, model } = kvLog(text);
       expect(linearizable(history, model).kind, name).toBe(verdict);
     }
+  });
+
+  test('no log gets a warning', () => {
+    for (const { name, text } of [...etcdLogs(), ...kvLogs()]) expect(detectLog(text).warnings, name).toBeUndefined();
   });
 
   test('the proof of every illegal log has few operations and is illegal on its own', () => {
