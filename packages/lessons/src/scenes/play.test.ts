@@ -6,11 +6,13 @@ function fail(thrown: unknown): never {
   throw thrown;
 }
 
-test.for([
-  ['throws an error', (): unknown => fail(new TypeError('wrong'))],
-  ['throws no error object', (): unknown => fail(null)],
+const wrongSplits: [name: string, split: () => unknown][] = [
+  ['throws an error', () => fail(new TypeError('wrong'))],
+  ['throws no error object', () => fail(null)],
   ['returns a value that the scene cannot read', () => 7],
-] as const)('leaves out a scene in which the student’s code %s', async ([, split]) => {
+];
+
+test.for(wrongSplits)('leaves out a scene in which the student’s code %s', async ([, split]) => {
   const scenes = await play('secret-sharing', { ...(await load('secret-sharing', 'secret-sharing.ts')), split });
   const milestones = scenes.map(({ milestone }) => milestone);
   expect(milestones).toContain('bytes');
