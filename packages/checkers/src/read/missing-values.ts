@@ -11,14 +11,19 @@ export function checkValues(events: readonly UnorderedEvent[], warn: Warn): void
   if (writes[0] !== undefined && !writes.some(({ hasValue }) => hasValue))
     throw lineError(writes[0].line, texts.noWriteValues);
 
-  // A recorder that reports a refused `cas` as `fail` needs no value in `ok`. Other recorders write `false` there.
-  const hasCasResults = events.some(({ type, f, hasValue }) => type === 'ok' && f === 'cas' && hasValue);
+  const needsCasResults = !reportsRefusalsAsFail(events);
   for (const { line, type, f, hasValue } of events) {
     if (hasValue) continue;
     if (type === 'invoke' && f === 'write') warn(line, 'noValue', f, null);
     if (type === 'ok' && (f === 'read' || f === 'get')) warn(line, 'noValue', f, null);
-    if (type === 'ok' && f === 'cas' && hasCasResults) warn(line, 'noValue', f, true);
+    if (type === 'ok' && f === 'cas' && needsCasResults) warn(line, 'noValue', f, true);
   }
+}
+
+/** Returns whether the recorder seems to report a refused `cas` as `fail`. Other recorders must write `false` in `ok`. */
+function reportsRefusalsAsFail(events: readonly UnorderedEvent[]): boolean {
+  const swaps = events.filter(({ f }) => f === 'cas');
+  return swaps.some(({ type }) => type === 'fail') && !swaps.some(({ type, hasValue }) => type === 'ok' && hasValue);
 }
 
 /** Warns about a completed read that has only a key: `[:r 7]`. */
