@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastSentences, wrapSentences } from './sentences.ts';
+import { wrapSentences } from './sentences.ts';
 
 const text = 'n1 is a leader. It has 2.5 ms left. It sends nothing.';
 
@@ -7,10 +7,4 @@ test('a line breaks between sentences, and inside one only if it is too long', (
   expect(wrapSentences(text, '1 ', 42)).toEqual(['1 n1 is a leader. It has 2.5 ms left.', '  It sends nothing.']);
   expect(wrapSentences('One two three. Four.', '', 9)).toEqual(['One two', 'three.', 'Four.']);
   expect(wrapSentences('起動します。停止します。', '', 16)).toEqual(['起動します。', '停止します。']);
-});
-
-test('a short form keeps the end of a text', () => {
-  expect(lastSentences(text, 100)).toBe(text);
-  expect(lastSentences(text, 30)).toBe('… It sends nothing.');
-  expect(lastSentences(text, 10)).toBe('… It send…');
 });

@@ -1,5 +1,5 @@
-/** Breaks and shortens texts between their sentences, because half a sentence is hard to read. */
-import { displayWidth, truncate, wrapText } from '@weekend/workshop/terminal/text';
+/** Breaks texts between their sentences, because half a sentence is hard to read. */
+import { displayWidth, wrapText } from '@weekend/workshop/terminal/text';
 
 /** Each sentence keeps the space that follows it. */
 const splitSentences = (text: string): string[] => text.replaceAll(/\s+/g, ' ').split(/(?<=[.?] |。)/);
@@ -14,11 +14,4 @@ export function wrapSentences(text: string, first: string, columns: number): str
     else groups.push(sentence);
   }
   return groups.flatMap((group, i) => wrapText(group, i === 0 ? first : indent, columns));
-}
-
-/** Returns the last sentences that fit, because a failure names the situation first and the wrong action last. */
-export function lastSentences(text: string, columns: number): string {
-  const sentences = splitSentences(text);
-  const endings = sentences.map((_, i) => `${i > 0 ? '… ' : ''}${sentences.slice(i).join('')}`);
-  return endings.find((ending) => displayWidth(ending) <= columns) ?? truncate(endings.at(-1) ?? '', columns);
 }
