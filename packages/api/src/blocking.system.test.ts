@@ -1,7 +1,7 @@
 /** Tests blocking queries on every node: a query waits until the data changes or its time is up. */
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../test/cluster.ts';
-import { indexOf, requestFrom } from '../test/http.ts';
+import { startTestCluster } from '../testing/cluster.ts';
+import { indexOf, requestFrom } from '../testing/http.ts';
 
 async function startStore() {
   const cluster = await startTestCluster();

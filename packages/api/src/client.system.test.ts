@@ -4,7 +4,7 @@
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
 import { freePort } from '@weekend/process/free-ports';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type Cluster, startTestCluster } from '../test/cluster.ts';
+import { type Cluster, startTestCluster } from '../testing/cluster.ts';
 
 const timeout = 120_000;
 

@@ -1,7 +1,7 @@
 /** Tests the API with the independent npm client `consul`, on a cluster whose leader is killed. */
 import Consul from 'consul';
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestCluster } from '../test/cluster.ts';
+import { startTestCluster } from '../testing/cluster.ts';
 
 async function aConsul() {
   const cluster = await startTestCluster();

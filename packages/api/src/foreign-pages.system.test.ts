@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { get } from 'node:http';
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../test/cluster.ts';
+import { startTestCluster } from '../testing/cluster.ts';
 
 test('a browser needs the name and the origin of the node; other programs need neither', async () => {
   const at = (await startTestCluster({ size: 1 })).at('n1');

@@ -3,7 +3,7 @@ import { get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import type { StateSummary } from '@weekend/process';
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../test/cluster.ts';
+import { startTestCluster } from '../testing/cluster.ts';
 import { formatIntroduction } from './home-page.ts';
 
 test('/ names the node and the leader, and has commands for the address that the client has used', async () => {

@@ -1,7 +1,7 @@
 /** Tests what a node answers while it has no leader, and after a restart. */
 import { expect, test } from 'vitest';
-import { type Cluster, startTestCluster } from '../test/cluster.ts';
-import { requestFrom } from '../test/http.ts';
+import { type Cluster, startTestCluster } from '../testing/cluster.ts';
+import { requestFrom } from '../testing/http.ts';
 
 async function readPage(cluster: Cluster, id: string, page: string): Promise<string> {
   const response = await fetch(`http://${cluster.at(id)}${page}`);

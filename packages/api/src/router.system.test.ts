@@ -4,7 +4,7 @@ import { type RequestOptions, request } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../test/cluster.ts';
+import { startTestCluster } from '../testing/cluster.ts';
 
 async function startNode(): Promise<(options: RequestOptions, body?: string) => Promise<string>> {
   const cluster = await startTestCluster({ size: 1 });

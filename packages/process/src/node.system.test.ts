@@ -1,7 +1,7 @@
 /** Tests one node from start to stop: what it restores, its error messages, and how it ends. */
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { anyPort, logStore, probe, startNode, startTwoNodes, temporaryFolder, until } from '../test/test-nodes.ts';
+import { anyPort, logStore, probe, startNode, startTwoNodes, temporaryFolder, until } from '../testing/test-nodes.ts';
 import { formatHostPort } from './index.ts';
 import { listen } from './network/listen.ts';
 

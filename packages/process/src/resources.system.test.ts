@@ -5,8 +5,8 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { main, raft, referenceElection, referenceStages, type Started, start } from '../test/processes.ts';
-import { temporaryFolder } from '../test/test-nodes.ts';
+import { main, raft, referenceElection, referenceStages, type Started, start } from '../testing/processes.ts';
+import { temporaryFolder } from '../testing/test-nodes.ts';
 import { connectionLimits } from './network/connection-limits.ts';
 import { freePort } from './network/free-ports.ts';
 

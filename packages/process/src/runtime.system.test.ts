@@ -2,7 +2,7 @@
 import type { Address } from '@weekend/protocol';
 import { type Cluster, type Running, runtimeSuite } from '@weekend/protocol/runtime.suite';
 import { describe, expect, test } from 'vitest';
-import { anyPort, clusterKey, logStore, temporaryFolder } from '../test/test-nodes.ts';
+import { anyPort, clusterKey, logStore, temporaryFolder } from '../testing/test-nodes.ts';
 import { type HostPort, type RunningNode, runNode } from './index.ts';
 
 async function run(protocols: Cluster): Promise<Running> {

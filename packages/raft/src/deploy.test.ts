@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, logOf, membersOf, withMembers } from '../test/test-node.ts';
+import { acknowledgement, heartbeat, logOf, membersOf, withMembers } from '../testing/test-node.ts';
 import { describe, earlySends, isEmpty, knownMembers } from './deploy.ts';
 import { bootedState, type State } from './state.ts';
 

@@ -1,7 +1,7 @@
 /** Tests the arguments that the handlers of the stages receive. */
 import { Turn } from '@weekend/protocol';
 import { expect, test } from 'vitest';
-import { heartbeat, leader, logOf } from '../test/test-node.ts';
+import { heartbeat, leader, logOf } from '../testing/test-node.ts';
 import type { Message } from './messages.ts';
 import { figure2 } from './node.ts';
 import { type Node, noticeRole, proposing } from './rules.ts';

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { connect } from '@weekend/client';
 import { expect, onTestFinished, test } from 'vitest';
-import { startTestCluster } from '../../test/cluster.ts';
-import { indexOf, requestFrom } from '../../test/http.ts';
+import { startTestCluster } from '../../testing/cluster.ts';
+import { indexOf, requestFrom } from '../../testing/http.ts';
 
 async function startWithLargeKeys(count: number) {
   const cluster = await startTestCluster();

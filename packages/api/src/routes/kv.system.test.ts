@@ -1,8 +1,8 @@
 /** Tests that the key-value API behaves like Consul's, on a cluster of real nodes. */
 import { connect } from '@weekend/client';
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../../test/cluster.ts';
-import { indexOf, requestFrom } from '../../test/http.ts';
+import { startTestCluster } from '../../testing/cluster.ts';
+import { indexOf, requestFrom } from '../../testing/http.ts';
 
 /** Returns functions that send requests to the leader and to a follower. */
 async function startStore() {

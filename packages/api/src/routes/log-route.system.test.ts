@@ -1,7 +1,7 @@
 /** Tests the texts of the last entries of a real node. */
 import { expect, test } from 'vitest';
-import { startTestCluster } from '../../test/cluster.ts';
-import { requestFrom } from '../../test/http.ts';
+import { startTestCluster } from '../../testing/cluster.ts';
+import { requestFrom } from '../../testing/http.ts';
 
 test('names the key of each kind of write, for the last eight entries', async () => {
   const cluster = await startTestCluster({ size: 1 });

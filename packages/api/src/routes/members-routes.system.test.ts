@@ -1,7 +1,7 @@
 /** Tests that nodes can be added and removed over HTTP, and that `/v1/status/peers` then lists the current members. */
 import { expect, test } from 'vitest';
-import { solution, startTestCluster } from '../../test/cluster.ts';
-import { requestFrom } from '../../test/http.ts';
+import { solution, startTestCluster } from '../../testing/cluster.ts';
+import { requestFrom } from '../../testing/http.ts';
 
 const path = 'operator/raft/peer';
 

@@ -1,7 +1,7 @@
 /** Tests Consul's sessions, locks and transactions over HTTP: formats, limits and missing nodes. */
 import { expect, test } from 'vitest';
-import { type Cluster, startTestCluster } from '../../test/cluster.ts';
-import { requestFrom } from '../../test/http.ts';
+import { type Cluster, startTestCluster } from '../../testing/cluster.ts';
+import { requestFrom } from '../../testing/http.ts';
 
 async function startStore(size = 1) {
   const cluster = await startTestCluster({ size });

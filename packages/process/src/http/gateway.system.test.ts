@@ -1,7 +1,7 @@
 /** Tests that a message to a client's address arrives at the gateway of its node, and only there. */
 import { expect, test } from 'vitest';
-import { RawConnection } from '../../test/raw-connection.ts';
-import { type Probe, probe, startNode, startTwoNodes, until } from '../../test/test-nodes.ts';
+import { RawConnection } from '../../testing/raw-connection.ts';
+import { type Probe, probe, startNode, startTwoNodes, until } from '../../testing/test-nodes.ts';
 import { clientAddress, nodeOfClient } from '../network/client-address.ts';
 import type { Gateway, NodeHandle } from './gateway.ts';
 

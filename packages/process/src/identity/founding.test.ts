@@ -1,8 +1,8 @@
 /** Tests when a blank folder founds or learns its cluster, and what a node does about nodes of another cluster. */
 import type { OrderedStore } from '@weekend/log-store';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { mapStore } from '../../test/map-store.ts';
-import { founding, openFolder, openRecord } from '../../test/test-identity.ts';
+import { mapStore } from '../../testing/map-store.ts';
+import { founding, openFolder, openRecord } from '../../testing/test-identity.ts';
 import { foundingDelay } from '../network/limits.ts';
 import type { Announcement } from './announcement.ts';
 import type { IdentityOptions } from './identity.ts';

@@ -1,8 +1,8 @@
 /** Tests the conversion of folders of formats 1 to 4, the choice of a founder, and the validation of announcements. */
 import type { Saved } from '@weekend/log-store';
 import { expect, test, vi } from 'vitest';
-import { mapStore } from '../../test/map-store.ts';
-import { openFolder, shakeHands } from '../../test/test-identity.ts';
+import { mapStore } from '../../testing/map-store.ts';
+import { openFolder, shakeHands } from '../../testing/test-identity.ts';
 import { DiskHistory } from '../storage/disk-history.ts';
 import { parseAnnouncement } from './announcement.ts';
 import { chooseFounder, countSupport } from './first-start.ts';

@@ -2,9 +2,9 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { mapStore } from '../../test/map-store.ts';
-import { spyOnFiles } from '../../test/spy-on-files.ts';
-import { temporaryFolder } from '../../test/test-nodes.ts';
+import { mapStore } from '../../testing/map-store.ts';
+import { spyOnFiles } from '../../testing/spy-on-files.ts';
+import { temporaryFolder } from '../../testing/test-nodes.ts';
 import { readRecord } from './folder-record.ts';
 import { importPreparedRecord, isPrepared, prepareFolders } from './prepared-folder.ts';
 

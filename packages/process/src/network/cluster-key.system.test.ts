@@ -2,7 +2,7 @@
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { clusterKey, temporaryFolder } from '../../test/test-nodes.ts';
+import { clusterKey, temporaryFolder } from '../../testing/test-nodes.ts';
 import { readClusterKey } from './cluster-key.ts';
 
 function writeKeyFile(content: string, mode: number): string {

@@ -4,9 +4,9 @@
  */
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { raft, referenceElection, referenceStages } from '../../test/processes.ts';
-import { RawConnection } from '../../test/raw-connection.ts';
-import { type Probe, probe, startNode, startTwoNodes, until } from '../../test/test-nodes.ts';
+import { raft, referenceElection, referenceStages } from '../../testing/processes.ts';
+import { RawConnection } from '../../testing/raw-connection.ts';
+import { type Probe, probe, startNode, startTwoNodes, until } from '../../testing/test-nodes.ts';
 import type { RejectionReason } from '../counters.ts';
 import { loadDeployment } from '../deployment.ts';
 import type { NodeOptions, RunningNode } from '../index.ts';

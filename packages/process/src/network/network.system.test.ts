@@ -2,8 +2,8 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { RawConnection } from '../../test/raw-connection.ts';
-import { anyPort, type Probe, probe, startNode, temporaryFolder, until } from '../../test/test-nodes.ts';
+import { RawConnection } from '../../testing/raw-connection.ts';
+import { anyPort, type Probe, probe, startNode, temporaryFolder, until } from '../../testing/test-nodes.ts';
 import { prepareFolders } from '../identity/prepared-folder.ts';
 import type { NodeOptions, RunningNode } from '../index.ts';
 import { framesOf } from './frames.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../test/test-nodes.ts';
+import { temporaryFolder } from '../../testing/test-nodes.ts';
 import { checkDataOwner } from './data-owner.ts';
 
 test('a folder belongs to the first node that opens it, also if it is from an earlier version', async () => {

@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../test/test-nodes.ts';
+import { temporaryFolder } from '../../testing/test-nodes.ts';
 import { DamagedFile } from './damage.ts';
 import { checkLevelFiles } from './level-files.ts';
 

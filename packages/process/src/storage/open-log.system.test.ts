@@ -5,7 +5,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import type { LogStore, Saved } from '@weekend/log-store';
 import { expect, test } from 'vitest';
-import { logStore, probe, referenceLogStore, startNode, temporaryFolder, until } from '../../test/test-nodes.ts';
+import { logStore, probe, referenceLogStore, startNode, temporaryFolder, until } from '../../testing/test-nodes.ts';
 import { loadLogStore } from '../deployment.ts';
 import type { RunningNode } from '../node.ts';
 

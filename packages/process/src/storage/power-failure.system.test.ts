@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { temporaryFolder } from '../../test/test-nodes.ts';
+import { temporaryFolder } from '../../testing/test-nodes.ts';
 import { LevelStore } from './level-store.ts';
 
 const open = (folder: string): Promise<LevelStore> => LevelStore.open(folder, { syncs: 0 });

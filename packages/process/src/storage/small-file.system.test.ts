@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { spyOnFiles } from '../../test/spy-on-files.ts';
-import { temporaryFolder } from '../../test/test-nodes.ts';
+import { spyOnFiles } from '../../testing/spy-on-files.ts';
+import { temporaryFolder } from '../../testing/test-nodes.ts';
 import { replaceSmallFile } from './small-file.ts';
 
 test('the folder is synced after the file has its name, except on Windows', async () => {

@@ -10,9 +10,9 @@ import { chunkedLogStore, compactingLogStore, type OpenedLog, type Saved } from 
 import { applyChanges, type Changes, copyPlainData } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import { expect, test } from 'vitest';
-import { CrashingDisk } from '../../test/crashing-disk.ts';
-import { spyOnFiles } from '../../test/spy-on-files.ts';
-import { logStore, temporaryFolder } from '../../test/test-nodes.ts';
+import { CrashingDisk } from '../../testing/crashing-disk.ts';
+import { spyOnFiles } from '../../testing/spy-on-files.ts';
+import { logStore, temporaryFolder } from '../../testing/test-nodes.ts';
 import { minLongText } from '../long-texts.ts';
 import { ChunkFiles } from './chunk-files.ts';
 import { ValueFiles } from './value-files.ts';

@@ -5,7 +5,7 @@
 import type { OpenedLog } from '@weekend/log-store';
 import type { World } from '@weekend/protocol';
 import { expect, test } from 'vitest';
-import { type Probe, probe } from '../../test/test-nodes.ts';
+import { type Probe, probe } from '../../testing/test-nodes.ts';
 import { createCounters } from '../counters.ts';
 import type { StateSummary } from '../status.ts';
 import type { EarlySends } from './early-sends.ts';

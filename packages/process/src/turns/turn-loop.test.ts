@@ -1,7 +1,7 @@
 /** Tests early messages, timers, a stalled disk and the end of the loop, in virtual time. */
 import type { Protocol, World } from '@weekend/protocol';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { Probe } from '../../test/test-nodes.ts';
+import type { Probe } from '../../testing/test-nodes.ts';
 import { createCounters } from '../counters.ts';
 import { TurnLoop } from './turn-loop.ts';
 

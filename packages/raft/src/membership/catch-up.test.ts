@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, logOf } from '../../test/test-node.ts';
+import { acknowledgement, heartbeat, logOf } from '../../testing/test-node.ts';
 import { bootedState } from '../state.ts';
 import { onCatchUpReply, sendCatchUp } from './catch-up.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { heartbeat, membersOf, testNode, withMembers } from '../../test/test-node.ts';
+import { heartbeat, membersOf, testNode, withMembers } from '../../testing/test-node.ts';
 import { fixedMemberRules } from './fixed-members.ts';
 
 const changed = withMembers(membersOf(['n1', 'n2', 'n3'], ['n4'], 1), 5);

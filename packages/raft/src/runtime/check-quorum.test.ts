@@ -7,7 +7,7 @@ import {
   testNode,
   voteRequest,
   withMembers,
-} from '../../test/test-node.ts';
+} from '../../testing/test-node.ts';
 import { checkQuorumRules } from './check-quorum.ts';
 
 /** Returns what a leader does with its heartbeat timer at `now`, after these nodes have sent `message` at 1,000 ms. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, testNode } from '../../test/test-node.ts';
+import { acknowledgement, heartbeat, testNode } from '../../testing/test-node.ts';
 import { knownCommitRules } from './known-commit.ts';
 
 test('a node keeps the highest commit index that the leader of its term has sent', () => {

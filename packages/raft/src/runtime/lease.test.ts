@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, testNode, voteRequest } from '../../test/test-node.ts';
+import { acknowledgement, heartbeat, testNode, voteRequest } from '../../testing/test-node.ts';
 import { leaseRules } from './lease.ts';
 
 const confirmation = { kind: 'ConfirmLeader', term: 2, round: 1 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, leader, logOf, testNode } from '../../test/test-node.ts';
+import { acknowledgement, heartbeat, leader, logOf, testNode } from '../../testing/test-node.ts';
 import type { AppendEntries } from '../messages.ts';
 import type { Rules } from '../rules.ts';
 import type { Snapshot } from '../snapshots/snapshot.ts';

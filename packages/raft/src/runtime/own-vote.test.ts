@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, membersOf, testNode, withMembers } from '../../test/test-node.ts';
+import { acknowledgement, membersOf, testNode, withMembers } from '../../testing/test-node.ts';
 import { ownVoteRules } from './own-vote.ts';
 
 const vote = (term = 2, voteGranted = true) => ({ kind: 'RequestVoteReply', term, voteGranted });

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { acknowledgement, heartbeat, leader, logOf, membersOf, testNode, withMembers } from '../../test/test-node.ts';
+import {
+  acknowledgement,
+  heartbeat,
+  leader,
+  logOf,
+  membersOf,
+  testNode,
+  withMembers,
+} from '../../testing/test-node.ts';
 import type { Node } from '../rules.ts';
 import type { State } from '../state.ts';
 import { readinessRules, whyNotReady } from './readiness.ts';

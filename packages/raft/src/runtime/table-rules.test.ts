@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { heartbeat, leader, logOf, testNode } from '../../test/test-node.ts';
+import { heartbeat, leader, logOf, testNode } from '../../testing/test-node.ts';
 import type { State } from '../state.ts';
 import { tableRules } from './table-rules.ts';
 

@@ -1,5 +1,5 @@
 /** A command for tests that only need some log entries. */
-import type { Command } from './kv/client-messages.ts';
+import type { Command } from '../src/kv/client-messages.ts';
 
 export const put = (value: string): Command => ({
   kind: 'write',
