@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createFolder } from '../pages/reader-folder.ts';
+import { createFolder } from '../../testing/pages/reader-folder.ts';
 import { commands, slowCommand } from './command-names.ts';
 import { publicNames } from './public-names.ts';
 import { readReleasedNames } from './released-names.ts';

@@ -30,6 +30,6 @@ test('a changed solution selects the reports of its mutants, and a changed page 
   const reports = 'packages/cli/src/grade/mutants.system.test.ts';
   expect(select(['solutions/09-gossip'], [])).toContain(reports);
   expect(select(['solutions/09-gossip'], []).join()).toContain('generated-mutants.system');
-  expect(select([], [], true)).toContain('packages/tools/src/pages/links.test.ts');
+  expect(select([], [], true)).toContain('packages/tools/testing/pages/links.test.ts');
   expect(select([], [], true)).not.toContain(reports);
 });

@@ -30,7 +30,7 @@ test('the first tier leaves out a file of the second tier, but not a file with t
 });
 
 test('the long tests repeat the quick files with house rules, but no other quick file', () => {
-  expect(contentsOf(longParts)).toContain('packages/tools/src/main-path/budget.test.ts');
-  expect(contentsOf(longParts)).toContain('packages/tools/src/checks/rules.test.ts');
-  expect(contentsOf(longParts)).not.toContain('packages/tools/src/checks/manual-length.test.ts');
+  expect(contentsOf(longParts)).toContain('packages/tools/testing/main-path/budget.test.ts');
+  expect(contentsOf(longParts)).toContain('packages/tools/testing/checks/rules.test.ts');
+  expect(contentsOf(longParts)).not.toContain('packages/tools/testing/checks/manual-length.test.ts');
 });

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { furtherHandlers } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { withoutComments } from '@weekend/workshop/tokens';
-import { replaceWithStubs } from '../stubs/derive.ts';
-import { removeUnused } from '../stubs/file-after-step.ts';
+import { replaceWithStubs } from '../../src/stubs/derive.ts';
+import { removeUnused } from '../../src/stubs/file-after-step.ts';
 
 /**
  * Returns the stage's `main-path.ts`. Without such a file, returns the reference solution with `notWritten` in the

@@ -26,7 +26,7 @@ export interface PagePlan extends Document, Place {
 
 /** Matches the commands that are only checked, on every page. */
 const notRunHere = [
-  // `../release` and the kit's test run these with a real installation.
+  // `src/release` and the kit's test run these with a real installation.
   /^p?npm (start|install|create|run release)|create-raft-weekend|weekend (update|kit)|^\.\/weekend/,
   // These take long, or would start this test again.
   /^p?npm (test|run (test:|format|typecheck|build|bench|soak|book|reports|slips|mutants|picture))/,
@@ -42,7 +42,7 @@ const usesCluster = /weekend cluster (?!scenario|simulate)|^curl /m;
 /** Matches the commands on which no later command depends. Each of them runs once per place. */
 const independent = /weekend (\w+ scenario|grade|replay|doctor|watch|workbench)|^npm |^npx vitest/;
 
-/** Matches the commands that run once in all: a scenario, and Vitest, which the tests in `../editor` run for each stage. */
+/** Matches the commands that run once in all: a scenario, and Vitest, which the tests in `src/editor` run for each stage. */
 const onceInAll = /\w+ scenario \w+|^npx vitest/;
 
 const patternsByTag = {

@@ -6,7 +6,7 @@ import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { root } from '@weekend/workshop/paths';
 import { referenceFile, stages, stubFile } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { copyStarter } from '../../testing/starter.ts';
+import { copyStarter } from '../starter.ts';
 import type { PagePlan } from './plan.ts';
 
 const git = (cwd: string, ...args: string[]): string =>
