@@ -23,6 +23,7 @@ function repository() {
 
 test.each([
   'packages/workbench/app/main.tsx',
+  'packages/workbench/server/code/packages.ts',
   'packages/trace-view/src/diagram/svg.ts',
   'packages/protocol/src/copy.ts',
   'packages/workshop/stubs/election.ts.txt',

@@ -3,7 +3,13 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { BookIndex } from '../../server/http-types.ts';
+import { checkBookExamples } from '../book-examples.ts';
 import type { Visitor } from './learner.ts';
+
+export const bookChecks: readonly [name: string, check: (visitor: Visitor, site: string) => Promise<void>][] = [
+  ['the book leaves out the mentor’s pages', checkMentorPages],
+  ['each example of the book runs', ({ page, server }) => checkBookExamples(page, server.url)],
+];
 
 /** Checks that the first chapters have no commands, and that each chapter with commands says once what they need. */
 export function checkBookCommands(site: string): void {
@@ -21,7 +27,7 @@ export function checkBookCommands(site: string): void {
 }
 
 /** Checks that the site has no page for mentors, and that the address of such a page says where it is. */
-export async function checkMentorPages({ server, page }: Visitor, site: string): Promise<void> {
+async function checkMentorPages({ server, page }: Visitor, site: string): Promise<void> {
   const books = globSync(join(site, 'assets/data-*/book/*.json')).map((path) => readFileSync(path, 'utf8'));
   expect(books.map((text) => text.includes('"id":"mentor-'))).toEqual([false, false]);
   await page.goto(`${server.url}#/book/mentor-05-marks/when-work-is-late`);

@@ -1,11 +1,7 @@
 /** Runs the students' code in a worker, where an endless loop can be ended. */
-import * as protocol from '@weekend/protocol';
-import * as raft from '@weekend/raft';
+import '../../raft-packages.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { SimulationControls } from './simulation-controls.ts';
-
-// The students' modules use these packages instead of loading a second copy.
-Object.assign(globalThis, { [Symbol.for('weekend')]: { '@weekend/protocol': protocol, '@weekend/raft': raft } });
 
 const report = (message: FromWorker): void => postMessage(message);
 
