@@ -163,9 +163,9 @@ test('no path leads out of the folder, in any encoding', async () => {
 
 test('does not follow a symbolic link out of the folder', async () => {
   const { root, askInside } = await openDesk();
-  symlinkSync(join(root, 'secret.txt'), join(root, 'pages/leak.js'));
-  symlinkSync(root, join(root, 'pages/out'));
-  for (const path of ['/leak.js', '/out/secret.txt', '/out/pages-beside/index.html'])
+  symlinkSync(join(root, 'secret.txt'), join(root, 'pages/assets/leak.js'));
+  symlinkSync(root, join(root, 'pages/assets/out'));
+  for (const path of ['/assets/leak.js', '/assets/out/secret.txt', '/assets/out/pages-beside/index.html'])
     expect((await askInside(path)).status, path).toBe(404);
 });
 
