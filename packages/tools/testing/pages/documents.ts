@@ -29,7 +29,7 @@ export const documents: readonly Document[] = [
   '*.md',
   'exercises/[0-9]*/*.md',
   'docs/**/*.md',
-  'packages/{api,cli,explorer,grading,workshop}/README.md',
+  'packages/{api,cli,cluster,explorer,grading,process,progress-board,workbench,workshop}/README.md',
 ].flatMap(read);
 
 /** The documents, the READMEs of the starter and the kit, and the hints of each stage. */

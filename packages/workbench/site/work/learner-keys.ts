@@ -1,4 +1,4 @@
-/** Translates between the learner's record and the keys in the browser, which `docs/FORMATS.md` lists. */
+/** Translates between the learner's record and the keys in the browser, which the package's README lists. */
 import { isRecord, parseJson } from '@weekend/protocol/json';
 import type { Learner, Skip } from '@weekend/workshop/learner/record';
 import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
