@@ -49,9 +49,12 @@ const packagesOf = (root: string, names: string): string[] =>
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 
+/** Leaves out the paths below `internal/`, which are not public. */
 function packageExports(folder: string): Group[] {
   const { name, exports } = JSON.parse(read(folder, 'package.json'));
-  return Object.entries<string>(exports).map(([path, file]) => [name + path.slice(1), fileExports(join(folder, file))]);
+  return Object.entries<string>(exports)
+    .filter(([path]) => !path.startsWith('./internal/'))
+    .map(([path, file]) => [name + path.slice(1), fileExports(join(folder, file))]);
 }
 
 /** Reads the source, so that types are listed too. */

@@ -21,6 +21,10 @@ test('every released name still exists, except exactly those that removed-names.
   expect(import.meta.resolve('@weekend/workshop/paths')).not.toContain(basename(folder));
   await expect(formatRemovedNames(released, current)).toMatchFileSnapshot(removedNamesFile);
 
+  const pathsOfProtocol = Object.keys(current).filter((group) => group.startsWith('@weekend/protocol/'));
+  expect(pathsOfProtocol).toContain('@weekend/protocol/runtime.suite');
+  expect(pathsOfProtocol).not.toContain('@weekend/protocol/internal/replace-handlers');
+
   const withJson = Object.keys(current).filter((group) => current[group]?.includes('--json'));
   // `test` is another name for `grade`.
   expect(withJson.filter((group) => !(group.replace('weekend ', '') in commands))).toEqual(['weekend test']);
