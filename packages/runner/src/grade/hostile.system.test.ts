@@ -183,7 +183,9 @@ test.for(['fs', 'node:child_process', 'vitest', '@weekend/grading', 'data:text/j
   async (specifier) => {
     const problem = await problemOf(`import '${specifier}';\n${referenceText}`);
     expect(problem).toContain(`imports "${specifier}"`);
-    expect(problem).toContain('A stage can import @weekend/protocol, @weekend/raft and files of its own folder');
+    expect(problem).toContain(
+      'Delete this import. A stage can import @weekend/protocol, @weekend/raft and files of its own folder',
+    );
   },
 );
 
@@ -201,6 +203,18 @@ test('importing a file outside the stage’s folder is refused, such as the solu
   writeFileSync(file, `export { election } from '${solution}';\n`);
   const { problem } = await gradeSubmission({ stage: election, file, milestone });
   expect(problem).toContain('which is not in the folder of the stage');
+});
+
+test('the report of an editor’s import from `packages` names the import, and says to delete it', async () => {
+  const path = join(import.meta.dirname, '../../../raft/src/runtime/message-size.ts');
+  const problem = await problemOf(`import { matchIndexOf } from '${path}';\n${referenceText}`);
+  expect(problem).toContain(`imports "${path}", which is not in the folder of the stage. Delete this import.`);
+  expect(problem).not.toContain('throws');
+});
+
+test('a file that changes the error of a restriction still gets a verdict', async () => {
+  const code = 'try { process.exit(0); } catch (error) { throw Object.assign(error, { encoded: 7n }); }';
+  expect(await problemOf(code)).toMatch(/^Cannot grade election\.ts: 7/);
 });
 
 test('a submission may consist of several files in its folder', async () => {

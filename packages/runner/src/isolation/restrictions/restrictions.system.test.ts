@@ -31,10 +31,10 @@ test('a submission in a thread cannot use Node’s modules and globals', async (
 });
 
 test.for([
-  ['./lib', 'lib/index.ts', ' (write the whole name, "./lib/index.ts")'],
+  ['./lib', 'lib/index.ts', ' (write the whole name, "./lib/index.ts"). A stage'],
   ['./votes.js', 'votes.ts', ' (write the whole name, "./votes.ts")'],
   ['./raft.utils', 'raft.utils.mjs', ' (write the whole name, "./raft.utils.mjs")'],
-  ['./lib', 'lib/votes.ts', '.'],
+  ['./lib', 'lib/votes.ts', '. Correct or delete this import.'],
 ] as const)(
   'the advice for the import %s beside %s names only a file that exists',
   async ([specifier, path, advice]) => {
