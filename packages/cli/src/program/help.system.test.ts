@@ -72,7 +72,7 @@ describe.each([...commandNames, 'weekend'])('%s --help', (name) => {
   });
 });
 
-test('the first help page groups all commands by need, and lists their subcommands', async () => {
+test('the first help page groups all commands by need', async () => {
   const { stdout } = await runInProcess('--help', '--lang', 'en');
   expect(stdout).toMatch(/For every day:.* watch .*For clusters.* cluster .*For mentors:.* kit /s);
   const groups = stdout
@@ -84,8 +84,19 @@ test('the first help page groups all commands by need, and lists their subcomman
   expect(groups.flat().toSorted()).toEqual([...commandNames, 'help'].toSorted());
   const { commands } = await createProgram([], () => {});
   expect(commands.map((command) => command.name())).toEqual(commandNames);
-  const [, ...subcommands] = await registeredCommands('cluster');
-  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(subcommands.map((command) => command.name()).join(', '));
+});
+
+test.for(['en', 'ja'])('the first help page has one line of at most 80 columns per command (%s)', async (language) => {
+  const { stdout } = await runInProcess('--help', '--lang', language);
+  const lines = stdout.split('\n');
+  expect(lines.filter((line) => /^ +[^ -]/.test(line))).toHaveLength([...commandNames, 'help'].length);
+  expect(lines.filter((line) => displayWidth(line) > 80)).toEqual([]);
+});
+
+test('a command’s own help shows its arguments, its subcommands and its whole description', async () => {
+  const helpOf = async (name: string): Promise<string> => (await runInProcess(name, '--help', '--lang', 'en')).stdout;
+  expect(await helpOf('why')).toMatch(/why \[options\] \[stage\].*In stages 03 to 05/s);
+  expect(await helpOf('cluster')).toContain('\n  up [options] [nodes] ');
 });
 
 /** Returns the column in which the description starts. */

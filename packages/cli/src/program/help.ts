@@ -19,24 +19,21 @@ export function withHelp(command: Command): Command {
       styleUsage: withTranslatedPlaceholders,
       styleSubcommandTerm: withTranslatedPlaceholders,
       optionDescription: described,
-      subcommandDescription: describeCommand,
       argumentDescription: ({ description }) => description,
     });
 }
 
-/** Sorts the commands of `weekend`, and puts each of them under the heading of its group. */
+/** Lists the commands of `weekend` under the headings of their groups, without arguments, so that each fits into one line. */
 export function groupByNeed(program: Command): void {
   const position = (command: Command): number => commandNames.indexOf(command.name());
   (program.commands as Command[]).sort((a, b) => position(a) - position(b));
   for (const [title, names] of Object.entries<readonly string[]>(commandGroups))
     for (const command of program.commands) if (names.includes(command.name())) command.helpGroup(t(title as PlainKey));
   program.commandsGroup(t('help-for-setup')).helpCommand('help [command]', t('help-help'));
+  program.configureHelp({ ...program.configureHelp(), subcommandTerm: formatNames });
 }
 
-function describeCommand(command: Command): string {
-  const names = command.commands.map((subcommand) => subcommand.name()).join(', ');
-  return names === '' ? command.description() : t('help-with-subcommands', { text: command.description(), names });
-}
+const formatNames = (command: Command): string => [command.name(), ...command.aliases()].join('|');
 
 /** Translated headings. The keys are the headings that Commander prints. */
 const headings: Readonly<Record<string, PlainKey>> = {

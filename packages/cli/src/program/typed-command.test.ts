@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest';
 import { parseOnly } from '../../testing/parse-only.ts';
+import { commandNames } from './command-groups.ts';
 import { createProgram } from './program.ts';
 import { version } from './version.ts';
 
-const allCommands = (await createProgram(['--help'], () => {})).commands.flatMap((group) => [
-  group.name(),
-  ...group.commands.map((command) => `${group.name()} ${command.name()}`),
-]);
+const groups = await Promise.all(
+  commandNames.map(async (name) =>
+    (await createProgram([name], () => {})).commands.filter((each) => each.name() === name),
+  ),
+);
+const allCommands = groups
+  .flat()
+  .flatMap((group) => [group.name(), ...group.commands.map((command) => `${group.name()} ${command.name()}`)]);
 
 test.for(allCommands)('a usage error of `%s` shows its own usage and help', async (name) => {
   const expected = new RegExp(`Usage: "\\w+ weekend ${name} .*See "\\w+ weekend ${name} --help"`);

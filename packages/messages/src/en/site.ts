@@ -1,6 +1,6 @@
 /** The texts of `weekend site` in English. */
 export const siteWords = {
-  'help-site': 'Writes the course as a static site, with an editor and the grader',
+  'help-site': 'Writes the course as a static site with an editor and a grader',
   'arg-site-folder': 'A new or empty folder, or the folder of an earlier site',
   'site-written': 'The site is in {folder}. Copy it to any file host. Browsers cannot open it without a web server.',
   'site-not-written': 'Cannot write the site to {folder}: {why}.',
