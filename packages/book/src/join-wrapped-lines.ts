@@ -22,12 +22,6 @@ export function joinWrappedLines(markdown: Renderer): void {
   });
 }
 
-/** Joins the lines of plain text. List items stay on their own lines. */
-export const joinWrappedText = (text: string): string =>
-  text.replaceAll(/(?<=(\S))\n *(?!(?:[-*+]|\d+\.) )(?=(\S))/gu, (match, before: string, after: string) =>
-    separatorBetween(before, after) === '' ? '' : match,
-  );
-
 function join(tokens: Token[]): void {
   for (const [at, token] of tokens.entries()) {
     if (token.type !== 'softbreak') continue;

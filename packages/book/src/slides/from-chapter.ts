@@ -17,6 +17,7 @@ export interface Slide {
   /** The Markdown of the slide, without its picture. */
   text: string;
   picture: Picture | undefined;
+  /** The speaker's notes, in Markdown. */
   notes: string;
 }
 
@@ -57,7 +58,13 @@ function slideOf(section: string): Slide | undefined {
     }
     return `${findBlock(slideText, name, title)}\n`;
   });
-  return { anchor: slug(heading), title, text: withoutFiles(text.trim()), picture, notes: notesOf(slideText) };
+  return {
+    anchor: slug(heading),
+    title,
+    text: withoutFiles(text.trim()),
+    picture,
+    notes: withoutFiles(notesOf(slideText)),
+  };
 }
 
 function pictureIn(section: string, name: 'diagram' | 'figure', title: string): Picture {
@@ -86,12 +93,12 @@ function findBlock(section: string, name: string, title: string): string {
 /** Replaces links to files of the repository by their text, because slides are used without the repository. */
 const withoutFiles = (markdown: string): string => markdown.replaceAll(/(?<!!)\[([^\]]+)\]\((?!https?:)[^)]*\)/g, '$1');
 
-/** Returns the sentences of a section, without code, tables and pictures. */
+/** Returns the sentences of a section, without code, comments, tables and pictures. */
 const notesOf = (section: string): string =>
   section
     .replaceAll(fence, '')
+    .replaceAll(/^<!--.*?-->/gms, '')
     .split(/\n{2,}/)
     .map((block) => block.trim())
     .filter((block) => block !== '' && !/^([|!<]|#)/.test(block))
-    .join('\n\n')
-    .replaceAll('--', '—');
+    .join('\n\n');
