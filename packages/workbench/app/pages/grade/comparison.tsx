@@ -79,7 +79,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
       </p>
       {refusal.value && (
         <p class="notice bad" role="alert">
-          {refusal}
+          <InlineCode text={refusal.value} />
         </p>
       )}
     </form>

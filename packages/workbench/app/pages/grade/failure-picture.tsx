@@ -23,15 +23,17 @@ export const hasPicture = ({ trace, input }: WireFailure): boolean => Boolean(tr
 const linesOf = ({ explanation }: WireFailure): string[] =>
   explanation.events.map(({ text }) => text.replaceAll('␊', '\\n'));
 
-/** A long picture opens at its deciding event. */
+/** A long picture opens at its deciding part. Without one, a picture of events opens at its end. */
 export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event, onSelect }) => {
   const { trace = [], input, explanation } = failure;
   const place = useRef<HTMLElement>(null);
   const isCut = useSignal(false);
   useLayoutEffect(() => {
     const box = place.current as HTMLElement;
-    const deciding = box.querySelector('.lanes-deciding, .marked') ?? box.lastElementChild;
-    box.scrollTop += (deciding?.getBoundingClientRect().bottom ?? 0) + 8 - box.getBoundingClientRect().bottom;
+    const hasEvents = input?.kind !== 'points' && input?.kind !== 'machines';
+    const target = box.querySelector('.lanes-deciding, .marked') ?? (hasEvents ? box.lastElementChild : null);
+    if (target) box.scrollTop += target.getBoundingClientRect().bottom + 8 - box.getBoundingClientRect().bottom;
+    else box.scrollTop = 0;
     isCut.value = box.scrollTop > 0;
   }, [failure]);
   const expected = explanation.events.find(({ isDeciding }) => isDeciding)?.expected;
@@ -47,7 +49,7 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
             trace={trace}
             deciding={failure.event}
             isAnyProtocol={failure.isAnyProtocol}
-            verdict={expected && w.expected(expected)}
+            verdict={expected && w.expected(expected.replaceAll('`', ''))}
             keep={explanation.events.flatMap((line) => line.event ?? [])}
             selected={event}
             onSelect={(index) => onSelect(selectEvent(failure, index))}

@@ -59,11 +59,13 @@ const Points: FunctionComponent<{ points: readonly Point[] }> = ({ points }) => 
           </text>
         ))}
       </svg>
-      {[...Map.groupBy(points, ({ role }) => role)].map(([role, group]) => (
-        <p key={role} class={role}>
-          {symbols[role]} {words.value.pictures.points[role]} {group.map(({ x, y }) => `(${x}, ${y})`).join(' ')}
-        </p>
-      ))}
+      <div class="points-legend">
+        {[...Map.groupBy(points, ({ role }) => role)].map(([role, group]) => (
+          <p key={role} class={role}>
+            {symbols[role]} {words.value.pictures.points[role]} {group.map(({ x, y }) => `(${x}, ${y})`).join(' ')}
+          </p>
+        ))}
+      </div>
     </div>
   );
 };
@@ -109,7 +111,7 @@ const Records: FunctionComponent<{ rows: readonly { side: Side | undefined; text
     <ol>
       {rows.map(({ side, text }, i) => (
         <li key={i} class={side}>
-          {side === 'between' ? <InlineCode text={text} /> : <code>{text}</code>}
+          <InlineCode text={text} />
         </li>
       ))}
     </ol>
