@@ -75,11 +75,11 @@ export const registerModel: Model<Value, RegisterInput, RegisterOutput> = {
   describe(input, output) {
     switch (input.kind) {
       case 'read':
-        return output === undefined ? 'read' : `read → ${output}`;
+        return output === undefined ? 'read' : `read → ${quoteText(output)}`;
       case 'write':
-        return `write ${input.value}`;
+        return `write ${quoteText(input.value)}`;
       case 'cas':
-        return `cas ${input.from} to ${input.to}${output === undefined ? '' : output ? ' → done' : ' → refused'}`;
+        return `cas ${quoteText(input.from)} to ${quoteText(input.to)}${output === undefined ? '' : output ? ' → done' : ' → refused'}`;
       default:
         return input satisfies never;
     }
@@ -96,3 +96,6 @@ export const keyedRegisterModel: Model<Value, RegisterInput, RegisterOutput> = {
   },
   describe: (input, output) => `${input.key}: ${registerModel.describe?.(input, output)}`,
 };
+
+/** Formats a value so that the text `"5"` differs from the number 5. JSON would print an infinite number as `null`. */
+const quoteText = (value: Value): string => (typeof value === 'string' ? JSON.stringify(value) : String(value));
