@@ -78,6 +78,8 @@ export class LeaderChecker {
   #commitIndex: Index;
   /** The last entry that each peer has acknowledged to this leader. */
   readonly #acknowledged = new Map<Address, Index>();
+  /** The event of each peer's last reply. */
+  readonly #lastReply = new Map<Address, object>();
   /** The first event after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
   readonly #overcounted = new Map<
     Address,
@@ -174,6 +176,7 @@ export class LeaderChecker {
     const isNew = counts && message.matchIndex > (this.#acknowledged.get(from) ?? 0);
     if (isNew) this.#acknowledged.set(from, message.matchIndex);
     this.node.hears(from, message);
+    this.#lastReply.set(from, this.node.lastEvent);
     if (isNew) this.lastSuccess = this.node.lastEvent;
     if (counts) this.#noteOvercount(from, false);
     this.#look();
@@ -229,9 +232,10 @@ export class LeaderChecker {
       return failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
     }
     const next = state.role.kind === 'leader' ? state.role.nextIndex[follower] : undefined;
+    const lastReply = this.#lastReply.get(follower) ?? this.node.lastEvent;
     if (last && this.peer(follower).behaviour.most && next && next < index)
-      return failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? this.node.lastEvent);
-    if (last && last.prevLogIndex >= index) return failure('entry-never-sent', values).at(this.node.lastEvent);
+      return failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? lastReply);
+    if (last && last.prevLogIndex >= index) return failure('entry-never-sent', values).at(lastReply);
     const ignoresNextIndex = last && index <= last.prevLogIndex + last.entries.length;
     return failure('entry-never-sent', { ...values, ...(ignoresNextIndex && { ignoresNextIndex }) }).at(
       this.lastHeartbeat,
@@ -263,9 +267,10 @@ export class LeaderChecker {
       this.round(peers);
     }
     for (const { me: follower, commitIndex: known } of followers) {
-      const sent = this.lastSent.get(follower)?.leaderCommit ?? null;
+      const last = this.lastSent.get(follower);
+      const sent = last?.leaderCommit ?? null;
       const values = { node: this.node.me, index, follower, known, heartbeats, sent, ...(despite && { despite }) };
-      if (known < index) throw failure('commit-not-announced', values).at(this.lastHeartbeat);
+      if (known < index) throw failure('commit-not-announced', values).at(last ?? this.lastHeartbeat);
     }
   }
 

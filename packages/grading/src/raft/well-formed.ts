@@ -119,8 +119,9 @@ const isEntry = (value: unknown): boolean =>
 const entry: Check = (value) => (isEntry(value) ? undefined : 'Entry');
 const commandKind: Check = (value) => (value === 'no-op' || value === 'write' ? undefined : "'no-op' | 'write'");
 
-/** Checks the saved part of the log: all of it, or the entries after `from`. */
-const tail: Check = (value) => listOf(entry)(Array.isArray(value) ? value : (value as { items?: unknown })?.items);
+/** Returns the saved part of the log: all of it, or the entries after `from`. */
+const entriesIn = (log: unknown): unknown => (Array.isArray(log) ? log : (log as { items?: unknown })?.items);
+const tail: Check = (value) => listOf(entry)(entriesIn(value));
 
 const candidacy = { term: whole, candidateId: text, lastLogIndex: whole, lastLogTerm: whole };
 const confirming = { term: whole, round: whole };
@@ -133,7 +134,8 @@ const conflict: Check = (value) => {
 
 const pair: Check = (value) => {
   const expected = { key: text, value: text, flags: whole, createIndex: whole, modifyIndex: whole };
-  return record(value) ?? (findWrongField(expected, value as object) && 'Pair');
+  const isRight = !record(value) && !findWrongField(expected, value as object);
+  return isRight ? undefined : `{ ${Object.keys(expected).join(', ')} }`;
 };
 
 const answers: Fields = {
@@ -221,6 +223,10 @@ function checkFields(path: string, checks: Readonly<Record<string, Check>>, valu
   const wrong = findWrongField(checks, value, matters);
   if (!wrong) return;
   const { name, found, type } = wrong;
+  // The wrong field of one entry says more than the type of the whole list.
+  const entries = type === 'Entry[]' && entriesIn(found);
+  const wrongEntry = Array.isArray(entries) && entries.find((each) => !record(each) && !isEntry(each));
+  if (wrongEntry) checkFields('entry', { term: whole, command: record }, wrongEntry);
   checkContract(false, 'wrong-type', { path: `${path}.${name}`, value: formatValue(found), type });
 }
 

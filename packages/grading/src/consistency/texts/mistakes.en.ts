@@ -18,7 +18,8 @@ const hints: TopicHints = {
   deletion: 'A deletion is a write of `null`. Does your code store it, send it and keep it like every other write?',
   copy: 'A message arrived twice. How does your handler recognize the copy, even much later?',
   merge: 'A version arrives for a key that already has one. Which function decides between the two?',
-  delivery: 'Does your code send this write to every replica? Does the receiver apply it, even if it arrives early?',
+  delivery:
+    'Does your code send this write to every replica? Does the receiver apply it in the end, or can it get lost there?',
   entry: 'Compare the entry that your Put handler writes with the entry that your Get handler reads.',
   session:
     'Does each request wait until the replica has all writes in `after`? Does the `after` of each reply include all that the client has seen?',
@@ -176,7 +177,10 @@ export const mistakes = {
   'invalid-value': ({ node, request, value }: { node: string; request: string; value: string }) => ({
     found: `${node} replied to \`${request}\` with the value ${value}.`,
     expected: 'a string, or `null` if there is no value.',
-    hint: 'A key that was never written has no entry. What does your code send then?',
+    hint:
+      value === 'undefined'
+        ? 'Which expression gives the `value` of your reply? A missing entry or a misspelled field gives `undefined`.'
+        : 'Which expression gives the `value` of your reply? The client expects only the text that was written.',
   }),
   'after-incomplete': ({
     node,
@@ -184,8 +188,8 @@ export const mistakes = {
     replica,
     found,
     expected,
-  }: Sent & Values<'replica', 'found' | 'expected'>) => ({
-    found: `A client sent \`${request}\` to ${node}. In the request, \`after.${replica}\` was ${expected}. In the reply of ${node}, \`after.${replica}\` is only ${found}.`,
+  }: Sent & Values<'replica', 'expected'> & { found: number | null }) => ({
+    found: `A client sent \`${request}\` to ${node}. In the request, \`after.${replica}\` was ${expected}. In the reply of ${node}, \`after.${replica}\` is ${found === null ? 'missing' : `only ${found}`}.`,
     expected: `\`after.${replica}\` is at least ${expected} in the reply. Otherwise, the client forgets a write that it has seen.`,
     hint: hints.session,
   }),

@@ -13,7 +13,7 @@ const hints: TopicHints = {
   deletion: '削除は `null` の書き込みです。ほかの書き込みと同じように保存し、送り、残し続けていますか。',
   copy: '同じメッセージが 2 回届きました。ずっと後に届いたコピーも見分けられますか。',
   merge: 'すでにバージョンのあるキーに、別のバージョンが届きます。どちらを残すかを決めるのはどの関数ですか。',
-  delivery: 'この書き込みをすべてのレプリカに送っていますか。受け取る側は、早く届いた書き込みも適用しますか。',
+  delivery: 'この書き込みをすべてのレプリカに送っていますか。受け取る側は、それをなくさずに、最後には適用しますか。',
   entry: 'Put のハンドラーが書くエントリと、Get のハンドラーが読むエントリを比べてください。',
   session:
     '返信の `after` には、クライアントが見たものがすべて入っていますか。Get も Put も、`state.applied` が `after` のすべての要素に追いつくまで待ちますか。',
@@ -166,10 +166,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'invalid-value': ({ node, request, value }) => ({
     found: `${node} が \`${request}\` に対して、値 ${value} で応答しました。`,
     expected: '文字列、または値がないことを表す `null` で応答します。',
-    hint: '一度も書き込まれていないキーには、エントリがありません。そのとき何を送っていますか。',
+    hint:
+      value === 'undefined'
+        ? '返信の `value` はどの式から来ますか。エントリがないときや、フィールド名が違うときは `undefined` になります。'
+        : '返信の `value` はどの式から来ますか。クライアントが待っているのは、書き込まれた文字列だけです。',
   }),
   'after-incomplete': ({ node, request, replica, found, expected }) => ({
-    found: `クライアントが ${node} に \`${request}\` を送りました。リクエストの \`after.${replica}\` は ${expected} でした。${node} の返信では ${found} しかありません。`,
+    found: `クライアントが ${node} に \`${request}\` を送りました。リクエストの \`after.${replica}\` は ${expected} でした。${node} の返信${found === null ? 'には、この値がありません' : `では ${found} しかありません`}。`,
     expected: `返信の \`after.${replica}\` は ${expected} 以上です。そうしないと、クライアントは見た書き込みを忘れます。`,
     hint: hints.session,
   }),
