@@ -54,7 +54,7 @@ test('21 saves lead from the introduction through "Put, kill, get" to stage 09',
   await expect.poll(terminal.window, { timeout: 240_000 }).toMatch(/^09 · .*Second weekend: 0 of.*Goal\..*q quit\s*$/s);
 
   terminal.press('l');
-  await expect.poll(terminal.window).toMatch(/✔ 05 · [^\n]*\n▸ +09 · .*Enter open · l close/s);
+  await expect.poll(terminal.window).toMatch(/✔ 05 · [^\n]*\nSecond weekend[^\n]*\n▸ +09 · .*Enter open · l close/s);
   terminal.press('Down');
   terminal.press('Enter');
   await expect.poll(terminal.window, { timeout: 240_000 }).toMatch(/^11 · /);
