@@ -79,7 +79,9 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
       </p>
       {refusal.value && (
         <p class="notice bad" role="alert">
-          <InlineCode text={refusal.value} />
+          <span>
+            <InlineCode text={refusal.value} />
+          </span>
         </p>
       )}
     </form>
