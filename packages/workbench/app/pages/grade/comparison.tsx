@@ -7,7 +7,7 @@ import { isSite } from '../../is-site.ts';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { Dialog } from '../parts/dialog.tsx';
-import { InlineCode } from '../parts/inline-code.tsx';
+import { InlineCode, MessageSpan } from '../parts/inline-code.tsx';
 import { getJson, isAnswer, postCommand } from '../server.ts';
 
 const classes: Record<string, string> = { '+': 'added', '-': 'removed', '@': 'quiet' };
@@ -79,9 +79,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
       </p>
       {refusal.value && (
         <p class="notice bad" role="alert">
-          <span>
-            <InlineCode text={refusal.value} />
-          </span>
+          <MessageSpan text={refusal.value} />
         </p>
       )}
     </form>
