@@ -1,14 +1,14 @@
 /** Formats a step of a task for the terminal. The text comes from the README. */
 
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { t } from '@weekend/messages/t';
 import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
-import { link } from '@weekend/workshop/workspace/link';
+import { colorize, isPlain, wrapText } from '@weekend/workshop/terminal/text';
 import { findOffers, markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction. */
@@ -40,8 +40,15 @@ export const stepHeading = (stage: Stage, step: Step): string[] => [
 /** Returns the place of a step in the README. The first step needs the introduction, so its place is the whole file. */
 export function taskLink(stage: Stage, step?: Step): string {
   const [file, line] = [taskFile(stage), step && step.number > 1 ? step.line : undefined];
-  return link(colorize('cyan', line ? `${file}:${line}` : file), join(root, file), line);
+  const label = colorize('cyan', line ? `${file}:${line}` : file);
+  const url = `${pathToFileURL(join(root, file)).href}${line ? `#${line}` : ''}`;
+  // Only a task gets a terminal link (OSC 8), because Windows opens a linked `.ts` file as a video.
+  return showsLinks() ? `\u001b]8;;${url}\u001b\\${label}\u001b]8;;\u001b\\` : label;
 }
+
+/** VS Code makes plain paths clickable itself. The Linux console would print a link's control characters. */
+const showsLinks = (): boolean =>
+  !isPlain() && process.env.TERM_PROGRAM !== 'vscode' && !['dumb', 'linux'].includes(process.env.TERM ?? '');
 
 /** Formats the Markdown that steps use: paragraphs, lists and code blocks. */
 export function markdownLines(markdown: string): string[] {
