@@ -1,0 +1,47 @@
+# The decision is calculated, but the reply keeps `voteGranted: false` of the sample.
+sample-false-kept:
+  step: 3
+  replace: "world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted });"
+  with: |-
+    const term = state.currentTerm;
+    world.send(from, { kind: 'RequestVoteReply', term, voteGranted: false });
+
+# The node refuses with `<=`, so it also refuses a candidate of its own term.
+refuses-its-own-term:
+  step: 3
+  replace: "message.term < state.currentTerm"
+  with: "message.term <= state.currentTerm"
+
+# The new rule is added after the vote is saved, so a refused candidate uses up the vote.
+check-after-the-vote:
+  step: 4
+  replace: |-
+    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
+    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+    if (voteGranted) {
+      state.votedFor = from;
+      world.save({ votedFor: state.votedFor });
+    }
+  with: |-
+    if (voteGranted) {
+      state.votedFor = from;
+      world.save({ votedFor: state.votedFor });
+    }
+    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
+    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+
+# After the refusal there is no `return`, so the node also grants its vote.
+no-return-after-refusal:
+  step: 4
+  replace: "if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;"
+  with: |-
+    if (message.lastLogTerm < lastTerm(state.log))
+      world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted: false });
+
+# `onElectionTimeout` does not call `checkMajority`.
+timeout-does-not-count:
+  step: 5
+  replace: |-
+    });
+    checkMajority(state, world);
+  with: "});"

@@ -1,0 +1,29 @@
+# The proposed command has `write: request` instead of `write: ask`.
+request-for-ask:
+  step: 1
+  replace: "const index = propose({ kind: 'write', id, write: ask });"
+  with: "const index = propose({ kind: 'write', id, write: request });"
+
+# A retry gets the old answer, but there is no `return`, so it changes the store.
+no-return-for-retry:
+  step: 3
+  replace: |-
+    replyToWriter(state, world, index, latest.answer);
+    return;
+  with: "replyToWriter(state, world, index, latest.answer);"
+
+# After it stores the read, `onRequest` does not return, so it also replies at once.
+no-return-after-push:
+  step: 4
+  replace: |-
+    const answer: Answer = { kind: 'not-leader', leader: null };
+    if (readIndex === null) world.send(from, { kind: 'Reply', id, answer });
+    else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
+    return;
+  with: |-
+    if (readIndex !== null) {
+      state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
+    } else {
+      world.send(from, { kind: 'Reply', id, answer: { kind: 'not-leader', leader: null } });
+      return;
+    }

@@ -1,0 +1,19 @@
+# `onInstallSnapshot` sets and saves the snapshot and log, but does not restore the data and indexes.
+no-restore:
+  step: 4
+  replace: "snapshots.onRestored(state, state.snapshot);"
+  with: ""
+
+# `onInstallSnapshot` returns early when its log already has the last entry, and so sends no reply.
+returns-without-reply:
+  step: 4
+  replace: "if (termAt(state.log, lastIndex) !== lastTerm) {"
+  with: |-
+    if (termAt(state.log, lastIndex) === lastTerm) return;
+    {
+
+# `onInstallSnapshot` refuses with <=, so it also refuses the current leader.
+less-or-equal:
+  step: 5
+  replace: "if (message.term < term) {"
+  with: "if (message.term <= term) {"

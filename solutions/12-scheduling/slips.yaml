@@ -1,0 +1,11 @@
+# `score` counts the penalty even if there is no collision.
+penalty-always:
+  step: 2
+  replace: "if (collisions > 0) scores.push(-(collisions + 1) / task.count);"
+  with: "scores.push(-(collisions + 1) / task.count);"
+
+# `commit` does not check that the planned machine still exists.
+missing-machine:
+  step: 5
+  replace: "if (machine && scheduling.fits(machine, task)) {"
+  with: "if (scheduling.fits(machine, task)) {"
