@@ -91,20 +91,17 @@ export const contract = {
     rule: 'The grader can read all values',
     hint: 'Grade the file on your own computer, and read the warnings. If it passes there without a warning, ask your mentor.',
   }),
-  /** `place`: the line of the student's file. `rewriteAt`: the line whose warning contains the corrected code. */
-  threw: ({ error, place, rewriteAt }: { error: string; place?: string; rewriteAt?: string }) => ({
-    found: `Your code threw "${error}"${place === undefined ? '' : ` at ${place}`}.`,
-    expected: 'your code handles this case without an error.',
-    hint: sendsToPosition(error)
-      ? positionHint
-      : 'Print the values that this line uses with `console.log`. Which one is not what you expected?',
+  threw: ({ error, place, caller, rewriteAt }: Thrown) => ({
+    found: `Your code threw "${error}"${place === undefined ? '' : ` at ${place}`}${caller ? `, called at ${caller}` : ''}.`,
+    expected: 'this test runs without an error.',
+    hint: thrownHints[classifyThrown({ error, caller })],
     ...(rewriteAt && { hint: `The warning for ${rewriteAt} says what to write.` }),
   }),
   'threw-elsewhere': ({ error }: { error: string }) => ({
     found: `The framework threw "${error}" while it used the results of your code.`,
     expected: 'results, messages and a state that the framework can use.',
     hint: sendsToPosition(error)
-      ? positionHint
+      ? thrownHints.position
       : 'What did your functions return, send or write to `state` just before?',
   }),
   'shared-between-nodes': ({ by, other, path }: { by: string; other: string; path: string }) => ({
@@ -122,7 +119,21 @@ export const contract = {
   }),
 } satisfies MistakeTexts;
 
-const positionHint = '`for … in` gives the positions in an array. Use `for … of` for its elements.';
+/** Lines of the student's file. `caller` has called the function of `place`. The warning at `rewriteAt` has the corrected code. */
+type Thrown = { error: string; place?: string; caller?: string | undefined; rewriteAt?: string };
+
+const thrownHints = {
+  position: '`for … in` gives the positions in an array. Use `for … of` for its elements.',
+  name: 'Check the spelling of this name. Is it imported, or declared above this line and not in another block?',
+  call: 'Print the arguments of this call with `console.log`. If they are right, print the values in the line that threw.',
+  line: 'Print the values that this line uses with `console.log`. Which one is not what you expected?',
+};
+
+export function classifyThrown({ error, caller }: Thrown): keyof typeof thrownHints {
+  if (sendsToPosition(error)) return 'position';
+  if (error.startsWith('ReferenceError')) return 'name';
+  return caller ? 'call' : 'line';
+}
 
 export const sendsToPosition = (error: string): boolean => /Cannot send \w+ to \d:/.test(error);
 

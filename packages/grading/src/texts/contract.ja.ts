@@ -1,5 +1,5 @@
 /** Mistakes that are possible in several stages, in Japanese. */
-import { type contract as en, isInStateMachine, sendsToPosition } from './contract.en.ts';
+import { classifyThrown, type contract as en, isInStateMachine, sendsToPosition } from './contract.en.ts';
 import { list } from './japanese.ts';
 import type { MistakesTranslation } from './texts.ts';
 
@@ -86,18 +86,18 @@ export const contract: MistakesTranslation<typeof en> = {
     rule: '採点プログラムがすべての値を読み取れる',
     hint: '自分のコンピューターでファイルを採点して、警告を読んでください。警告なしで通る場合は、メンターに伝えてください。',
   }),
-  threw: ({ error, place, rewriteAt }) => ({
-    found: `あなたのコードが「${error}」という例外を投げました${place === undefined ? '' : `（${place}）`}。`,
-    expected: 'この場合も、例外を投げずに処理します。',
-    hint: sendsToPosition(error)
-      ? positionHint
-      : 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',
+  threw: ({ error, place, caller, rewriteAt }) => ({
+    found: `あなたのコードが「${error}」という例外を投げました${place === undefined ? '' : `（${place}${caller ? `、呼び出し元は ${caller}` : ''}）`}。`,
+    expected: 'このテストは、例外なしで終わります。',
+    hint: thrownHints[classifyThrown({ error, caller })],
     ...(rewriteAt && { hint: `${rewriteAt} の警告に、直し方が書いてあります。` }),
   }),
   'threw-elsewhere': ({ error }) => ({
     found: `あなたのコードの結果を使っているときに、フレームワークが「${error}」という例外を投げました。`,
     expected: '戻り値、メッセージ、状態は、フレームワークが使えるものにします。',
-    hint: sendsToPosition(error) ? positionHint : 'その直前に、関数は何を返し、何を送り、`state` に何を書きましたか。',
+    hint: sendsToPosition(error)
+      ? thrownHints.position
+      : 'その直前に、関数は何を返し、何を送り、`state` に何を書きましたか。',
   }),
   'shared-between-nodes': ({ by, other, path }) => ({
     found: `${by} がイベントを処理すると、${other} の \`${path}\` が変わりました。`,
@@ -113,4 +113,9 @@ export const contract: MistakesTranslation<typeof en> = {
   }),
 };
 
-const positionHint = '`for … in` は配列の位置を返します。要素を得るには `for … of` を使ってください。';
+const thrownHints = {
+  position: '`for … in` は配列の位置を返します。要素を得るには `for … of` を使ってください。',
+  name: 'この名前のつづりを確認してください。インポートしていますか。または、別のブロックの中ではなく、この行より上で宣言していますか。',
+  call: 'この呼び出しの引数を `console.log` で表示してください。正しければ、例外を投げた行の値を表示してください。',
+  line: 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',
+};
