@@ -6,3 +6,9 @@ awaits-one-by-one:
     const results: T[] = [];
     for (const promise of tasks.map((task) => task())) results.push(await promise);
     return results;
+
+# `oneAfterAnother` collects the results, but does not return them.
+results-not-returned:
+  step: 1
+  replace: "return results;"
+  with: ""

@@ -45,3 +45,9 @@ timeout-does-not-count:
     });
     checkMajority(state, world);
   with: "});"
+
+# `onElectionTimeout` returns on every node except the leader.
+guard-reversed:
+  step: 2
+  replace: "=== 'leader'"
+  with: "!== 'leader'"

@@ -83,3 +83,15 @@ no-test-of-the-term:
   step: 6
   replace: "if (state.role.kind !== 'leader' || message.term !== state.currentTerm) return;"
   with: "if (state.role.kind !== 'leader') return;"
+
+# `sendEntries` starts at the end of the log, and not at `nextIndex`.
+sends-from-the-end:
+  step: 4
+  replace: "(state.role.nextIndex[peer] ?? 1) - 1"
+  with: "lastIndex(state.log)"
+
+# The count of the copies leaves out the leader. The compiler's warning is about the callback.
+leader-not-counted:
+  step: 6
+  replace: "1 + Object.values(state.role.matchIndex).filter((match) => match >= index).length"
+  with: "state.peers.filter((peer) => state.role.matchIndex[peer] >= index).length"

@@ -181,6 +181,7 @@ const patience = 10;
 export function makeCandidate(node: Node): void {
   const before = node.state.currentTerm;
   for (let i = 0; i < patience; i++) {
+    check(i === 0 || node.timers.has('election'), 'no-election', { node: node.me, times: i, term: before });
     check(node.fires('election'), 'no-timer', standing(node.state));
     answerPreVotes(node);
     if (node.state.currentTerm > before && node.state.role.kind !== 'follower') return;

@@ -43,8 +43,9 @@ function findRefusedVote(node: Node, { term, candidateId }: RequestVote): Addres
 
 export function checkVoteRefused(node: Node, planned: RequestVote): void {
   const request = fitRequest(node, planned);
-  if (requestFrom(node, request).some(({ voteGranted }) => voteGranted))
-    throw failure('vote-granted', { ...named(node, request), reason: whyRefuse(node, request) });
+  const grants = requestFrom(node, request).map(({ voteGranted }) => voteGranted);
+  const id = grants.includes(false) ? 'two-replies' : 'vote-granted';
+  if (grants.includes(true)) throw failure(id, { ...named(node, request), reason: whyRefuse(node, request) });
 }
 
 /** Checks that the vote is granted and saved, and that all fields of the reply are correct. */

@@ -31,7 +31,8 @@ export const logReplication: FormerMistakes = {
     position: ({ before }: { before: number }) => before + 1,
     index: ({ after }: { after: number }) => after + 1,
   }),
-  'follower-stays-behind': renamed('entry-never-sent'),
+  'follower-stays-behind': renamed('entry-never-sent', 'old-reply-counted'),
+  'entry-never-sent': renamed('entry-never-sent', 'old-reply-counted'),
   'wrong-refusal': {
     now: ['wrong-refusal'],
     values: { index: ({ append }: { append: { prevLogIndex: number } }) => append.prevLogIndex },

@@ -125,6 +125,8 @@ export class Cluster {
     this.sim.deliver(this.sim.inject(client, node, { kind: 'Request', id, ask }));
     this.#goOn();
     if (isLeased && attempts.length === 1 && asked.answers[0]?.kind === 'read') asked.hasLease = true;
+    const { round, reads } = this.sim.state(node)?.kv ?? {};
+    if ('mode' in ask && (round || reads?.[0]?.round)) asked.hasRounds = true;
     const other = this.#asked.findLast((each) => waitTogether(each, asked));
     if (other) other.isOneOfSeveral = asked.isOneOfSeveral = true;
   }

@@ -29,15 +29,18 @@ export interface ClientRequest {
   isOneOfSeveral?: true;
   /** Whether it is a read that is not stale, and the node has answered it at once, before the time in `state.kv.leaseUntil`. */
   hasLease?: true;
+  /** Whether it is a read, and its node uses the rounds of step 11. */
+  hasRounds?: true;
 }
 
 /** Returns the values with which a mistake names a request. */
-export const describe = ({ node, client, ask, id, hasLease }: ClientRequest) => ({
+export const describe = ({ node, client, ask, id, hasLease, hasRounds }: ClientRequest) => ({
   node,
   client,
   request: formatRequest(ask),
   requestId: formatId(id),
   ...(hasLease && { hasLease }),
+  ...(hasRounds && { hasRounds }),
 });
 
 /** Returns the earlier reply as a value of a mistake, if the node had refused or given up the request before its `wrong` reply. */

@@ -22,6 +22,7 @@ import { areEqualEntries, describeAppend, firstDifference, formatLog, logOf } fr
 import { answered, appliedBy, createRequest, findWronglyApplied, valueIn } from './recording-client.ts';
 import { describeSent, findWrongMessage, type PendingMessage } from './sent-messages.ts';
 import { isLeader, makeLeader, type Node, type TestNodes } from './test-nodes.ts';
+import type { NeverSent } from './texts/leaders.en.ts';
 
 export type LeaderRule = 'messages' | 'commit';
 
@@ -47,6 +48,9 @@ interface Announcement {
   /** The followers restart first, or a write arrives before each heartbeat. */
   despite?: 'restart' | 'writes';
 }
+
+/** A `matchIndex` that was too high after `reply`, or else after the election. */
+type Overcount = { event: object; matchIndex: Index; acknowledged: Index; reply: AppendEntriesReply | undefined };
 
 /** Returns a function that elects the first of `names`, whose log has entries of `terms`, among correct followers. */
 export const leaderWithRule =
@@ -81,10 +85,7 @@ export class LeaderChecker {
   /** The event of each peer's last reply. */
   readonly #lastReply = new Map<Address, object>();
   /** The first event after which the `matchIndex` of a peer was too high. It explains why that peer gets no entries. */
-  readonly #overcounted = new Map<
-    Address,
-    { event: object; matchIndex: Index; acknowledged: Index; isInitial: boolean }
-  >();
+  readonly #overcounted = new Map<Address, Overcount>();
   /** The time of the last message to each peer, and the heartbeats since. It is empty while `sendEntries` is not written. */
   readonly #silence = new Map<Address, { since: Millis; heartbeats: number }>();
   /** The last message to each peer since the last heartbeat began. */
@@ -100,7 +101,7 @@ export class LeaderChecker {
     this.#concern = concern;
     this.#term = node.state.currentTerm;
     this.#commitIndex = commitIndex;
-    for (const peer of node.peers) this.#noteOvercount(peer, true);
+    for (const peer of node.peers) this.#noteOvercount(peer);
     this.#look();
   }
 
@@ -178,16 +179,16 @@ export class LeaderChecker {
     this.node.hears(from, message);
     this.#lastReply.set(from, this.node.lastEvent);
     if (isNew) this.lastSuccess = this.node.lastEvent;
-    if (counts) this.#noteOvercount(from, false);
+    this.#noteOvercount(from, message);
     this.#look();
   }
 
-  #noteOvercount(from: Address, isInitial: boolean): void {
+  #noteOvercount(from: Address, reply?: AppendEntriesReply): void {
     const { lastEvent: event, state } = this.node;
     const matchIndex = state.role.kind === 'leader' ? (state.role.matchIndex[from] ?? 0) : 0;
     const acknowledged = this.#acknowledged.get(from) ?? 0;
     if (matchIndex > acknowledged && !this.#overcounted.has(from))
-      this.#overcounted.set(from, { event, matchIndex, acknowledged, isInitial });
+      this.#overcounted.set(from, { event, matchIndex, acknowledged, reply });
   }
 
   /** Delivers a successful reply of the leader's term, unless `changes` replaces these fields. */
@@ -227,15 +228,13 @@ export class LeaderChecker {
     const history = this.#isReelected && { isReelected: true };
     const values = { node, follower, index, heartbeats: timeout, last: last ? describeAppend(last) : null, ...history };
     const overcounted = this.#overcounted.get(follower);
-    if (overcounted && overcounted.matchIndex >= index) {
-      const { event, ...counts } = overcounted;
-      return failure('entry-never-sent', { ...values, overcounted: counts }).at(event);
-    }
+    if (overcounted && overcounted.matchIndex >= index)
+      return explainOvercount(overcounted, values, this.#term).at(overcounted.event);
     const next = state.role.kind === 'leader' ? state.role.nextIndex[follower] : undefined;
     const lastReply = this.#lastReply.get(follower) ?? this.node.lastEvent;
     if (last && this.peer(follower).behaviour.most && next && next < index)
       return failure('entry-never-sent', { ...values, next }).at(this.lastSuccess ?? lastReply);
-    if (last && last.prevLogIndex >= index) return failure('entry-never-sent', values).at(lastReply);
+    if (last && last.prevLogIndex >= index && next !== index) return failure('entry-never-sent', values).at(lastReply);
     const ignoresNextIndex = last && index <= last.prevLogIndex + last.entries.length;
     return failure('entry-never-sent', { ...values, ...(ignoresNextIndex && { ignoresNextIndex }) }).at(
       this.lastHeartbeat,
@@ -322,4 +321,10 @@ export class LeaderChecker {
     const canBeOverwritten = holders.length < size && newerTerms.size < term - entryTerm - 1;
     check(!canBeOverwritten, 'committed-older-term', { node, term, index, entryTerm });
   }
+}
+
+function explainOvercount({ matchIndex, acknowledged, reply }: Overcount, values: NeverSent, term: Term): CheckFailed {
+  if (reply && reply.term < term && reply.matchIndex === matchIndex)
+    return failure('old-reply-counted', { ...values, term, replyTerm: reply.term, matchIndex });
+  return failure('entry-never-sent', { ...values, overcounted: { matchIndex, acknowledged, isInitial: !reply } });
 }

@@ -201,7 +201,7 @@ function checkState(state: State, appendedAfter: Index): void {
   checkFields('state.role', roles[state.role.kind] ?? {}, state.role);
   const last = appendedAfter - 1;
   if (last >= 0 && last < log.length && !isEntry(log[last]))
-    throw failure('invalid-entry', { node: state.me, index: last + 1, json: formatValue(log[last]) });
+    throw failure('invalid-entry', { node: state.me, index: last + 1, json: formatValue(log[last]), role: role.kind });
 }
 
 /** Throws if the state is malformed. Also checks each entry of the log, which would be too slow for the suites. */

@@ -45,7 +45,7 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
     convention: 'asked-itself two-replies',
   },
   'log-replication': {
-    safety: 'wrong-sender wrong-previous-entry wrong-entries wrong-leader-commit entry-with-new-term',
+    safety: 'wrong-sender wrong-previous-entry wrong-entries wrong-leader-commit entry-with-new-term old-reply-counted',
     progress: `no-reply wrong-refusal entry-never-sent majority-not-committed commit-not-announced
       older-entries-not-committed no-leader too-many-steps not-committed-everywhere reply-to-wrong-node conflict-not-before
       no-append-entries no-heartbeat-timer election-data-changed refused-after-other-vote`,
@@ -77,6 +77,8 @@ const sharedPurposes: IdsByPurpose = {
 /** The mistakes whose values can show that the code broke a rule with another purpose. */
 const specialCases: Readonly<Record<string, (values: Record<string, unknown>) => Purpose | false>> = {
   'wrong-request': ({ field }) => field === 'candidateId' && 'progress',
+  'two-replies': ({ reason }) => reason !== undefined && 'safety',
+  'entry-never-sent': ({ overcounted }) => overcounted !== undefined && 'safety',
   'election-data-changed': ({ field }) => (field === 'vote' || field === 'term') && 'safety',
   'foreign-field': ({ name }) => (name === 'kv.writes' || name === 'kv.reads') && 'progress',
   'not-deterministic': ({ field }) => String(field).startsWith('state.kv.machine') && 'safety',

@@ -99,6 +99,7 @@ export const phrases = {
   'has-no-later-entries': 'has no entries after the snapshot',
   'has-log': 'has the log terms {terms}',
   'has-long-log': 'has a log that ends at entry {last} of term {term}',
+  'optional-field': 'optional {name} {value}',
   'has-value': 'has {name} = {value}',
   'has-fields': 'has `{fields}`',
   'has-voters': 'has the voters [{voters}]',

@@ -99,6 +99,7 @@ export const phrases: Record<keyof typeof en.phrases, string> = {
   'has-no-later-entries': 'スナップショットの後のエントリはなし',
   'has-log': 'ログのタームは {terms}',
   'has-long-log': 'ログの最後はターム {term} のエントリ {last}',
+  'optional-field': '任意の {name} {value}',
   'has-value': '{name} = {value}',
   'has-fields': '`{fields}`',
   'has-voters': '投票者は [{voters}]',

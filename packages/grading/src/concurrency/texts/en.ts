@@ -12,7 +12,7 @@ export const en = {
   milestones: {
     'one-after-another': {
       title: 'Tasks run one after another, or all at the same time',
-      rule: 'Each task runs once: in sequence in `oneAfterAnother`, concurrently in `allAtOnce`',
+      rule: 'Each task runs once, and the results keep the order of the tasks',
       hints: [
         'A task starts when you call it, and `await` waits for its result. How many tasks have you called before your first `await`?',
         'An `await` between two calls makes the second task wait for the first. So `oneAfterAnother` needs one after each call, and `allAtOnce` must make all calls first.',

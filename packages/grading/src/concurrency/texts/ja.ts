@@ -10,7 +10,7 @@ export const ja: Translation<typeof en> = {
   milestones: {
     'one-after-another': {
       title: 'タスクを順番に、またはすべて同時に実行する',
-      rule: '各タスクは 1 回実行する。`oneAfterAnother` では順番に、`allAtOnce` では並行に実行する',
+      rule: '各タスクは 1 回実行し、結果はタスクの順番に並べる',
       hints: [
         'タスクは呼び出すと始まり、`await` はその結果を待ちます。最初の `await` の前に、いくつのタスクを呼び出しましたか。',
         '2 つの呼び出しの間に `await` があると、2 つ目のタスクは 1 つ目を待ちます。そのため、`oneAfterAnother` では呼び出しのたびに待ち、`allAtOnce` では先にすべてを呼び出します。',

@@ -49,7 +49,9 @@ export const mistakes = {
     rule: errorRule,
     hint: values.isCopy
       ? 'Where does your code call `new Error`? Pass on the value that you received instead.'
-      : 'How does your code remember which error occurred first in time? Can a later error replace it?',
+      : values.name === 'allAtOnce'
+        ? 'Do you `await` the promises one by one? `Promise.all` waits for all together, and fails with the first error.'
+        : 'How does your code remember which error occurred first in time? Can a later error replace it?',
   }),
   'calls-share-state': ({ name, alone, together }: Strings<'name' | 'alone' | 'together'>) => ({
     found: `The test used \`${name}\` alone, and the result was ${alone}. Then the test repeated this while two other calls were running. Now the result was ${together}.`,
@@ -83,7 +85,10 @@ export const mistakes = {
   'wrong-task-results': ({ way, found, expected }: Strings<'way' | 'found' | 'expected'>) => ({
     found: `\`${way}\` returned ${found}.`,
     expected: `\`${way}\` returns ${expected}. The array has one result for each task, unchanged and in the order of the tasks.`,
-    hint: 'Where does your code put each result? Check a result that arrives early, that is `undefined`, or that is an array.',
+    hint:
+      found === 'undefined'
+        ? 'Does your function `return` the results?'
+        : 'Where does your code put each result? Check a result that arrives early, that is `undefined`, or that is an array.',
   }),
   'simultaneous-results-lost': ({ way, found, expected }: Strings<'way' | 'found' | 'expected'>) => ({
     found: `Several tasks finished at the same moment, and \`${way}\` returned ${found}.`,
@@ -93,7 +98,7 @@ export const mistakes = {
   'task-started-twice': ({ task }: Numbers<'task'>) => ({
     found: `Your code started task ${task} twice.`,
     expected: 'your code starts each task once.',
-    hint: 'Where does your code call a task? Store the promise if you need it in two places.',
+    hint: 'Does each round of your loop call its own task, and only once?',
   }),
   'task-started-late': (values: Numbers<'task' | 'found' | 'expected' | 'limit'> & { isAfterError: boolean }) => ({
     found: `The limit was ${count(values.limit, 'task')} at the same time. Your code started task ${values.task} at ${values.found} ms.`,

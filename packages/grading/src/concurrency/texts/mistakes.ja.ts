@@ -41,7 +41,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     rule: errorRule,
     hint: values.isCopy
       ? '`new Error` を呼び出しているのはどこですか。受け取った値をそのまま渡してください。'
-      : '時間的に最初に起きたエラーを、どうやって覚えていますか。後のエラーで上書きされませんか。',
+      : values.name === 'allAtOnce'
+        ? 'プロミスを 1 つずつ `await` していませんか。`Promise.all` はすべてをまとめて待ち、最初のエラーで失敗します。'
+        : '時間的に最初に起きたエラーを、どうやって覚えていますか。後のエラーで上書きされませんか。',
   }),
   'calls-share-state': ({ name, alone, together }) => ({
     found: `テストが \`${name}\` を単独で使うと、結果は ${alone} でした。ほかの 2 つの呼び出しと同時に同じことをすると、結果は ${together} でした。`,
@@ -75,7 +77,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-task-results': ({ way, found, expected }) => ({
     found: `\`${way}\` が ${found} を返しました。`,
     expected: `${expected} を返します。配列には、各タスクの結果がそのまま、タスクの順番で入ります。`,
-    hint: 'それぞれの結果をどこに入れていますか。早く届いた結果、`undefined` の結果、配列の結果を確認してください。',
+    hint:
+      found === 'undefined'
+        ? '関数は結果を `return` していますか。'
+        : 'それぞれの結果をどこに入れていますか。早く届いた結果、`undefined` の結果、配列の結果を確認してください。',
   }),
   'simultaneous-results-lost': ({ way, found, expected }) => ({
     found: `複数のタスクが同時に終わり、\`${way}\` が ${found} を返しました。`,
@@ -85,7 +90,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'task-started-twice': ({ task }) => ({
     found: `あなたのコードがタスク ${task} を 2 回開始しました。`,
     expected: 'どのタスクも 1 回だけ開始します。',
-    hint: 'タスクを呼び出しているのはどこですか。2 か所で必要なら、プロミスを変数に入れてください。',
+    hint: 'ループの各回で、その回のタスクを 1 回だけ呼び出していますか。',
   }),
   'task-started-late': ({ task, found, expected, limit, isAfterError }) => ({
     found: `同時に動かせるタスクは ${limit} 個でした。あなたのコードはタスク ${task} を ${found} ms に開始しました。`,

@@ -186,7 +186,7 @@ export const resources = {
   'count-lost': ({ times, added, found, expected }: Numbers<'times' | 'added' | 'found' | 'expected'>) => ({
     found: `The counter was 0. The test called \`addSafely(counter, ${times})\`. During this call, another thread added ${added}. In the end, the counter was ${found}.`,
     expected: `the counter is ${expected}: ${times} from your code and ${added} from the other thread.`,
-    hint: 'Another thread can change the counter between two of your accesses. Which function of `Atomics` reads and adds in one step?',
+    hint: 'Which function of `Atomics` reads and adds in one step?',
   }),
   'other-elements-changed': ({ way }: Strings<'way'>) => ({
     found: `\`${way}\` changed \`counter[1]\` or \`counter[2]\`.`,

@@ -165,7 +165,7 @@ export const resources: MistakesTranslation<typeof en> = {
   'count-lost': ({ times, added, found, expected }) => ({
     found: `カウンターは 0 でした。テストは \`addSafely(counter, ${times})\` を呼び出しました。その間に、別のスレッドが ${added} を足しました。最後に、カウンターは ${found} でした。`,
     expected: `あなたのコードの ${times} と別のスレッドの ${added} で、${expected} になります。`,
-    hint: '2 つのアクセスの間に、別のスレッドがカウンターを変えることがあります。読み取りと加算を 1 ステップで行う `Atomics` の関数はどれですか。',
+    hint: '読み取りと加算を 1 ステップで行う `Atomics` の関数はどれですか。',
   }),
   'other-elements-changed': ({ way }) => ({
     found: `\`${way}\` が \`counter[1]\` か \`counter[2]\` を変更しました。`,

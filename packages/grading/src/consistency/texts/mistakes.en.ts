@@ -14,19 +14,19 @@ type Verdict = { found: string; expected: boolean; operations: number; reason: R
 
 const hints: TopicHints = {
   time: 'Look at the `time` that your Put handler gives a new version. Is it always higher than the time of the stored version?',
-  empty: 'An empty string is falsy. Where does your code use `||` or `if (value)`?',
+  empty: '`||` and `if (value)` treat an empty string as missing. `??` replaces only `null` and `undefined`.',
   deletion: 'A deletion is a write of `null`. Does your code store it, send it and keep it like every other write?',
   copy: 'A message arrived twice. How does your handler recognize the copy, even much later?',
   merge: 'A version arrives for a key that already has one. Which function decides between the two?',
-  delivery:
-    'Does your code send this write to every replica? Does the receiver apply it in the end, or can it get lost there?',
-  entry: 'Compare the entry that your Put handler writes with the entry that your Get handler reads.',
+  delivery: 'Does your code send this write to every replica? Does the receiver store it, also if the key is new?',
+  forwarding: 'Does your gossip contain every version, also deletions and the writes of other replicas?',
+  entry: 'Does your Put handler store the version under its key? Does your Get handler reply with its `value`?',
   session:
     'Does each request wait until the replica has all writes in `after`? Does the `after` of each reply include all that the client has seen?',
   reply: 'Which replica replies to a write, and what must it have applied before?',
   view: 'Each message has the number of its view. Which of your handlers compare it with `state.view`?',
   version:
-    'Does every Put create and send a new version, even with an equal value? Does the receiver store exactly the version that `newest` chooses?',
+    'Does the receiver store exactly the version that `newest` chooses? Does every write reach it, even one with an equal value?',
   clock:
     'Does `state.applied` count each write exactly once? Do you check all of `state.early` again after each applied update?',
   served: 'Does a request stay in `state.waiting` after you have replied to it?',

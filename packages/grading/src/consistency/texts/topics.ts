@@ -8,6 +8,7 @@ const topics = {
   copy: ['old-copy', 'counts-once'],
   merge: ['older-version', 'higher-time'],
   delivery: ['all-arrived', 'update-arrived', 'written-last', 'confirmed'],
+  forwarding: ['passed-on'],
   entry: ['written-here', 'never-written', 'separate-keys'],
   session: ['client-saw-more'],
   reply: ['not-applied-here'],

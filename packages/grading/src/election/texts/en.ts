@@ -34,7 +34,7 @@ export const en = {
       ],
     },
     'one-vote-a-term': {
-      title: 'The votes of a node never give a term two leaders',
+      title: 'A node grants its vote, and refuses a second candidate of the term',
       rule: 'Raft §5.2; Figure 2, RequestVote RPC, receiver',
       hints: [
         'The network can deliver a request twice. Which field distinguishes a repeated request from that of another candidate?',
@@ -62,7 +62,7 @@ export const en = {
     },
     'yields-to-the-leader': {
       title: 'Nodes follow the leader of the current term',
-      rule: 'Raft §5.2; Figure 2, Rules for Candidates',
+      rule: 'Raft §5.2',
       hints: [
         'A candidate receives a heartbeat from a leader of its own term. Can the candidate still win this term?',
         'A term has at most one leader, so its heartbeat ends the election of that term. A heartbeat of an older term says nothing about this term.',
@@ -71,7 +71,7 @@ export const en = {
     },
     'election-timer': {
       title: 'The election timer restarts at the right events, with a random timeout',
-      rule: 'Raft §5.2; Figure 2, Rules for Followers',
+      rule: 'Raft §5.2',
       hints: [
         'List every line of your code that sets or clears the election timer. Is each one among the four cases in step 6?',
         'A follower waits as long as another node leads, or may soon lead with its vote. A refused request and an old heartbeat show neither.',
@@ -79,7 +79,7 @@ export const en = {
       ],
     },
     'survives-crashes': {
-      title: 'Term and vote survive a crash',
+      title: 'Term and vote survive the tested crashes',
       rule: 'Raft §5.1, §5.2; Figure 2, Persistent state on all servers',
       hints: [
         'After a crash, a node has only the data that it saved. Which two fields must it still know?',
@@ -97,7 +97,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'A term never has two leaders, and elections resume after faults',
+      title: 'In the random runs, no term has two leaders, and elections resume',
       rule: 'Election Safety (§5.2)',
       hints: [
         'Which votes did each leader receive in this term? If there is no leader, whose timer is not running?',

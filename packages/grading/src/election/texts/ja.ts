@@ -32,7 +32,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'one-vote-a-term': {
-      title: 'どう依頼されても、1 つのタームに 2 台のリーダーを作らない',
+      title: 'ノードは投票し、同じタームの 2 台目の候補者は拒否する',
       rule: 'Raft §5.2、図 2「RequestVote RPC」受信側',
       hints: [
         '同じ依頼がネットワークで 2 回届くことがあります。別の候補者の依頼とは、どのフィールドで見分けられますか。',
@@ -60,7 +60,7 @@ export const ja: Translation<typeof en> = {
     },
     'yields-to-the-leader': {
       title: '現在のタームのリーダーに従う',
-      rule: 'Raft §5.2、図 2「Rules for Candidates」',
+      rule: 'Raft §5.2',
       hints: [
         '候補者に、同じタームのリーダーからハートビートが届きました。この候補者は、まだこのタームで当選できますか。',
         '1 つのタームのリーダーは 1 台までなので、そのハートビートが届けば、そのタームの選挙は終わりです。古いタームのハートビートからは、このタームについて何もわかりません。',
@@ -69,7 +69,7 @@ export const ja: Translation<typeof en> = {
     },
     'election-timer': {
       title: '選挙タイマーは正しいイベントで、ランダムなタイムアウトでリセットされる',
-      rule: 'Raft §5.2、図 2「Rules for Followers」',
+      rule: 'Raft §5.2',
       hints: [
         '選挙タイマーを設定または解除している行をすべて書き出してください。どの行も、ステップ 6 の 4 つの場合に当てはまりますか。',
         'フォロワーが待つのは、ほかのノードがリーダーである間と、自分の票でまもなくリーダーになりそうな間です。断った依頼や古いハートビートは、どちらの証拠にもなりません。',
@@ -77,7 +77,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'survives-crashes': {
-      title: 'クラッシュしてもタームと投票先は失われない',
+      title: 'テストしたクラッシュで、タームと投票先が失われない',
       rule: 'Raft §5.1、§5.2、図 2「Persistent state on all servers」',
       hints: [
         'クラッシュの後、ノードには保存したデータしか残りません。覚えていなければならない 2 つのフィールドはどれですか。',
@@ -95,7 +95,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'random-faults': {
-      title: '1 つのタームにリーダーは 1 台までで、障害の後は選挙が再開する',
+      title: 'ランダムな実行で、1 つのタームのリーダーは 1 台までで、選挙が再開する',
       rule: 'Election Safety（§5.2）',
       hints: [
         'それぞれのリーダーは、このタームでどの票を受け取りましたか。リーダーがいない場合、タイマーが動いていないのはどのノードですか。',

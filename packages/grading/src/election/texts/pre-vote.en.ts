@@ -7,7 +7,7 @@ export const preVote = {
   'no-pre-vote': ({ node, to }: { node: string; to: string }) => ({
     found: `The election timer of ${node} fired, but ${node} sent no PreVote to ${to}.`,
     expected: `${node} first sends a PreVote to every other node, before each election.`,
-    hint: 'Every election begins with a PreVote, also the second one of a candidate. What does `onElectionTimeout` send?',
+    hint: 'Does `onElectionTimeout` send a PreVote every time?',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }: Standing & PreVoteCount) => ({
     found: `${preVotes(found.node, votes, size)} But ${found.node} is now ${standing(found)}.`,
@@ -32,12 +32,12 @@ export const preVote = {
   'pre-vote-reply': ({ node, candidate, reason }: { node: string; candidate: string; reason: PreVoteReason }) => ({
     found: `${candidate} asked ${node} for a pre-vote. ${node} ${preVoteReasons[reason].isYes ? 'did not grant' : 'granted'} the pre-vote.`,
     expected: `${node} ${preVoteReasons[reason].isYes ? 'grants the pre-vote' : 'refuses'}, because ${preVoteReasons[reason].because}.`,
-    hint: 'When does a node refuse a pre-vote? See §9.6 of the dissertation, and §5.4.1 of the paper for the logs.',
+    hint: 'Compare your conditions with part 1 of step 7.',
   }),
   'leader-replaced': ({ leader, term, away, now }: Leader & { away: string; now: Leader }) => ({
     found: `${leader} was the leader of term ${term}. ${away} lost its connection for a while, and now ${now.leader} is the leader of term ${now.term}.`,
     expected: `${leader} stays the leader, because a majority received its heartbeats all the time.`,
-    hint: 'Read §9.6 of Ongaro’s dissertation, "Preventing disruptions when a server rejoins the cluster". When does a node answer no?',
+    hint: 'When does your `onPreVote` refuse?',
   }),
 } satisfies MistakeTexts;
 

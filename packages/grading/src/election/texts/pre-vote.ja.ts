@@ -7,7 +7,7 @@ export const preVote: MistakesTranslation<typeof en> = {
   'no-pre-vote': ({ node, to }) => ({
     found: `${node} の選挙タイマーが切れましたが、${to} に PreVote を送っていません。`,
     expected: '選挙のたびに、まずほかのすべてのノードに PreVote を送ります。',
-    hint: '候補者の 2 回目の選挙も、PreVote から始めます。`onElectionTimeout` は何を送っていますか。',
+    hint: '`onElectionTimeout` は、毎回 PreVote を送っていますか。',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }) => ({
     found: `${found.node} は最後に送った PreVote で、ほかの ${size - 1} 台のうち ${votes - 1} 台から賛成を受け取って、${standing(found)}になりました。`,
@@ -33,13 +33,13 @@ export const preVote: MistakesTranslation<typeof en> = {
     return {
       found: `${candidate} の PreVote に、${node} は賛成し${isYes ? 'ませんでした' : 'ました'}。`,
       expected: `${isYes ? '賛成' : '反対'}します。${because}からです。`,
-      hint: 'ノードが PreVote に反対するのはどんなときですか。博士論文の §9.6 と、ログについては論文の §5.4.1 を読んでください。',
+      hint: '条件を、ステップ 7 のパート 1 と比べてください。',
     };
   },
   'leader-replaced': ({ leader, term, away, now }) => ({
     found: `${leader} がターム ${term} のリーダーでした。${away} の接続がしばらく切れた後、${now.leader} がターム ${now.term} のリーダーになりました。`,
     expected: `過半数のノードにはハートビートがずっと届いていたので、${leader} がリーダーのままです。`,
-    hint: 'Ongaro の博士論文 §9.6「Preventing disruptions when a server rejoins the cluster」を読んでください。ノードが反対するのはどんなときですか。',
+    hint: '`onPreVote` が反対するのはどんなときですか。',
   }),
 };
 

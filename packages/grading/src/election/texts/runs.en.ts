@@ -28,7 +28,7 @@ export const runs = {
     found: `${node} is the leader of term ${term}, but the log is more up to date on ${list(ahead)}.`,
     expected: `${node} cannot win, because these nodes must refuse it, and the other nodes are not a majority.`,
     rule: 'Raft §5.4.1: election restriction',
-    hint: 'A longer log can still be missing a committed entry. Which number of the last entries does your code compare first?',
+    hint: 'Which number of the last entries does your code compare first?',
     hintsOf: 'up-to-date-log',
   }),
   'term-decreased': ({ node, newer, term, kind }: { node: string; newer: number; term: number; kind: string }) => ({

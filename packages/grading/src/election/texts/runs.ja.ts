@@ -30,7 +30,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `${node} はターム ${term} のリーダーですが、${list(ahead)} のログのほうが新しいです。`,
     expected: `これらのノードは ${node} を拒否する必要があり、残りのノードでは過半数にならないので、${node} は当選できません。`,
     rule: 'Raft §5.4.1：選挙の制限',
-    hint: '長いログでも、コミット済みのエントリが欠けていることがあります。最後のエントリのどの数を、先に比べていますか。',
+    hint: '最後のエントリのどの数を、先に比べていますか。',
   }),
   'term-decreased': ({ node, newer, term, kind }) => ({
     found: `${node} はすでにターム ${newer} を見ていましたが、その後でターム ${term} のメッセージ（${kind}）を送りました。`,

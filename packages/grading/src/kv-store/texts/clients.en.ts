@@ -14,7 +14,7 @@ export const clients = {
   'client-without-reply': ({ client, request, ms }: Values<'client' | 'request', 'ms'>) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
     expected: 'every client gets a reply, because a majority works again, and its nodes can reach each other.',
-    hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply? Does that event happen?',
+    hint: 'Follow this request through your handlers. Where does it wait, and which event should cause the reply?',
   }),
   'several-replies': ({ node, request, replies }: Asked & { replies: number }) => ({
     found: `${node} received \`${request}\` once and sent ${replies} replies.`,
@@ -35,9 +35,9 @@ export const clients = {
     found: `A client sent \`${request}\` to ${node}. ${node} replied with ${reply}.`,
     expected: `${node} replies with ${expectedReplies(request)[String(reply).includes('expired') && expected === 'done' ? 'written' : expected]}`,
     hint: String(reply).includes('expired')
-      ? 'When do you reply `expired`? Every node must remember the sessions, also after an election.'
+      ? 'When do you reply `expired`?'
       : request.endsWith('(stale)')
-        ? 'Does `onRequest` check the mode of a read before the role of the node?'
+        ? 'Does `onRequest` answer a stale read in every role, and then return?'
         : expected === 'read'
           ? 'When does your leader refuse a read? If it waits for an entry of its own term, where does that entry come from?'
           : 'Which condition chose this reply? Does the reply belong to the entry of this request?',
@@ -55,14 +55,14 @@ export const clients = {
     found: `A client sent \`${read.write}\` to the leader ${read.writer}. Later, ${replied(read, 'a')}`,
     expected: `${read.node} replies with ${formatValue(read.expected)}, the result of this write.`,
     hint: read.hasSession
-      ? 'Did your code take this write for a repetition? Only `apply` may store a `seq`, and each session has its own.'
-      : 'Do you propose the write, and execute it in `apply` before you reply? Does your read look up the right key?',
+      ? 'Did your code take this new write for a retry? Store a `seq` only in `apply`, after you have compared it.'
+      : 'Do you propose this write, and does `apply` execute it unchanged? Can another entry change this key? Does the read use the right key?',
     ...(read.hasSession && { suspect: 'apply' }),
   }),
   'repetition-executed': (read: WrongRead & { write: string }) => ({
-    found: `A client sent \`${read.write}\` twice. In between, another write changed the key. Later, ${replied(read, 'a')}`,
+    found: `A client sent \`${read.write}\` twice. In between, another client wrote this key. Later, ${replied(read, 'a')}`,
     expected: `${read.node} replies with ${formatValue(read.expected)}, because a repeated write must change nothing.`,
-    hint: 'Both copies can be in the log. Does `apply` find the `session` and `seq` of the first copy when it gets the second?',
+    hint: 'Does `apply` store each new `seq`? When the same `seq` comes again, does `apply` return before it changes the store?',
     suspect: 'apply',
   }),
   'uncommitted-value': (read: WrongRead & { write: string }) => ({
@@ -74,8 +74,8 @@ export const clients = {
     read: WrongRead & ReplyDetails & { write: string; writer: string; role: keyof typeof outdatedReaders },
   ) => ({
     found: `The leader ${read.writer} confirmed \`${read.write}\`. Later, ${replied(read, 'a')}`,
-    ...outdatedReaders[read.role](read.node),
-    hint: withLeaseHint(outdatedReaders[read.role](read.node).hint, read),
+    ...outdatedReaders[read.role](read),
+    hint: withLeaseHint(outdatedReaders[read.role](read).hint, read),
     ...repliedTwice(read, `outdated data (${formatValue(read.found)})`, 'reads'),
   }),
   'flags-lost': ({ write, found, expected }: Values<'write' | 'field', 'found' | 'expected'>) => ({
@@ -87,19 +87,19 @@ export const clients = {
   'wrong-write-index': ({ write, index, reply }: Values<'write' | 'reply', 'index'>) => ({
     found: `The leader appended \`${write}\` to its log as entry ${index}. It replied to the client with ${reply}.`,
     expected: `the \`index\` of the reply is ${index}, the index of this entry.`,
-    hint: 'Which index does `apply` put into the reply? A write whose `session` is null is never a repetition.',
+    hint: 'Which index does `apply` put into the reply? Did it take this new write for a retry?',
     hintsOf: 'answered-when-applied',
   }),
   'replied-before-commit': ({ write, reply }: Values<'write' | 'reply'>) => ({
     found: `A client sent \`${write}\` to n1. This write was not committed, but n1 replied with ${reply}.`,
     expected:
-      'n1 waits until the entry is committed and applied. If n1 crashes now, the next leader may not have this write, although its client relies on the reply.',
+      'n1 waits until the entry is committed and applied. If n1 crashes now, the next leader may not have this write.',
     hint: 'Which line sends this reply? In which handler does a node know that an entry can no longer be lost?',
   }),
   'result-of-other-write': (values: Asked & Values<'client' | 'otherClient' | 'otherWrite', 'index'>) => ({
     found: `${values.node} confirmed \`${values.request}\` to ${values.client} with the \`index\` ${values.index}. But entry ${values.index} is \`${values.otherWrite}\`, the write of ${values.otherClient}.`,
-    expected: `${values.client} gets the result of its own entry. An entry after entry ${values.index} can still be lost, so ${values.client} could get a success for a write that never happens.`,
-    hint: 'How does your code choose the client for a reply? What connects a waiting client with the entry that `apply` has received?',
+    expected: `${values.client} gets the result of its own entry. Otherwise, a write that is later lost can get a success.`,
+    hint: 'How does `apply` choose the client for a reply? Which value connects that client with the entry?',
     hintsOf: 'answered-when-applied',
     suspect: 'apply',
   }),
@@ -139,7 +139,9 @@ export const clients = {
     expected: 'the repetition gets the first reply again, because the write is executed only once.',
     hint: id.includes('""')
       ? 'The name of this session is the empty string, which is false in a condition. Do you compare the session with `null`?'
-      : 'Does `apply` store the `seq` and the answer of each new write, even if it changes nothing? Does a repetition leave them unchanged, and get this answer?',
+      : older
+        ? 'What does `apply` do with a `seq` below the stored one? Such a write must change neither the store nor the session.'
+        : 'Does `apply` store the `seq` and the answer of every new write? Does a retry get this answer, and leave the session unchanged?',
     suspect: 'apply',
   }),
   'wrong-after-snapshot': ({ node, request, found, expected }: WrongRead) => ({
@@ -171,7 +173,7 @@ export const clients = {
     expected: `x has ${formatValue('second')}, because ${isLateCopy ? `entry ${index} is a late copy of an applied write` : 'the last write is a retry. A busy cluster applies this many entries while one client waits'}.`,
     hint: isLateCopy
       ? 'Here, s1 had written many more times, the term was much higher, and many entries were committed at once. Does your `apply` depend on one of these?'
-      : 'Does your `apply` remove a session because of its age, or at certain indexes? In this course, remove one only if there are more than 10,000.',
+      : 'Does your `apply` remove a session because of its age, or at certain indexes?',
     suspect: 'apply',
   }),
   'session-forgotten': ({
@@ -202,7 +204,7 @@ export const clients = {
     found: 'The replies to the listed requests contradict each other.',
     expected:
       'the cluster replies like a single store that executes each request at most once, at one moment between the request and its reply. A write with the reply `unknown` may also be executed later.',
-    hint: 'Which reply in the events contradicts the others? Look for an outdated read, a write that was executed twice, or a write that was confirmed but never committed.',
+    hint: 'Look for an outdated read, a write that was executed twice, or a write that was confirmed but never committed.',
   }),
   'not-decided': ({ why }: { why: string }) => ({
     found: `The checker could not decide whether the replies are consistent. ${why}`,
@@ -251,16 +253,16 @@ const missingReplies = {
   },
   read: {
     expected: 'the leader answers the read, because it can reach a majority of the nodes.',
-    hint: 'Does the read stay in `state.kv.reads` until it is answered? Does the code that answers it also run for a no-op?',
+    hint: 'Does the read enter `state.kv.reads`, and stay until it is answered? Does the code that answers it also run for a no-op?',
     suspect: 'onRequest',
   },
   retry: {
     expected: 'the leader also replies to a retry, because the client may not have received the first reply.',
-    hint: 'When your code recognizes a retry, does it still reply, with the `answer` that the session stores? Does `onRequest` propose a retry too?',
+    hint: 'Does `apply` also reply to a retry, with `latest.answer`? Does `onRequest` propose a retry too?',
   },
   write: {
     expected: 'the leader commits the write and replies, because it can reach a majority of the nodes.',
-    hint: 'Does `onRequest` propose this write? Does `apply` still find its client in `state.kv.writes`?',
+    hint: 'Does `onRequest` propose this write, and store its client? Does `apply` reply for each kind of write, and find this client?',
   },
 };
 
@@ -279,23 +281,28 @@ export const repliedTwice = (
       };
 
 /** Returns the hint for a read that was answered too early. A file can also keep its lease in a field of its own. */
-export function withLeaseHint(hint: string, { request, hasLease }: ReplyDetails): string {
+export function withLeaseHint(hint: string, { request, hasLease, hasRounds }: ReplyDetails): string {
   if (!request.endsWith('(default)')) return hasLease ? `${hint} A lease is only for default reads.` : hint;
   return hasLease
     ? `The lease in \`state.kv.leaseUntil\` had not ended. Does it last at most \`electionTimeout.min\`, and end in \`onDeposed\`? Only a leader that has applied an entry of its term may use it.`
-    : `${hint} If you use a lease (step 11), check when it begins and ends.`;
+    : `${hint}${hasRounds ? ' If you use a lease, check when it begins and ends.' : ''}`;
 }
 
+export const noOpHint =
+  'Which line sends this reply? Does every read that is not stale wait for its own no-op, with no reply before that?';
+
 const outdatedReaders = {
-  replaced: (node: string) => ({
+  replaced: ({ node, hasRounds }: ReplyDetails) => ({
     expected: `${node} waits or refuses the read. ${node} is an old leader, so its data is outdated.`,
-    hint: 'Does the read wait for a new no-op, and does `onDeposed` refuse it? If you use the rounds of step 11, do you check the `term` and `round` of each reply?',
+    hint: hasRounds
+      ? 'Which line sends this reply? Did more than half of the nodes, all still in this term, confirm a round that began after this read arrived?'
+      : noOpHint,
   }),
-  new: (node: string) => ({
+  new: ({ node }: ReplyDetails) => ({
     expected: `${node} waits until it has applied this write. ${node} is a new leader, so it may not know yet which entries are committed.`,
     hint: 'Does every read that is not stale wait until the leader has applied an entry of its own term?',
   }),
-  other: (node: string) => ({
+  other: ({ node }: ReplyDetails) => ({
     expected: `${node} replies with \`not-leader\`. ${node} is not the leader, so its data can be outdated.`,
     hint: 'Does `onRequest` refuse every read that is not stale if this node is not the leader?',
   }),
@@ -318,7 +325,7 @@ type Asked = Values<'node' | 'request'>;
 
 type Unanswered = Asked & { ms: number; role?: 'leader' | 'new' | 'deposed' | 'other'; isRetry?: boolean; clue?: Clue };
 
-export type ReplyDetails = Asked & { firstReply?: string; hasLease?: boolean };
+export type ReplyDetails = Asked & { firstReply?: string; hasLease?: boolean; hasRounds?: boolean };
 
 /** Null: the key has no value. */
 export type WrongRead = Asked & { found: string | null; expected: string | null };

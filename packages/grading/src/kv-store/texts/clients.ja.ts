@@ -14,7 +14,7 @@ export const clients = {
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
     expected: '過半数がまた動いていて互いに通信できるので、すべてのクライアントに返信が届きます。',
-    hint: 'このリクエストをハンドラーの中で追ってください。どこで待ち、どのイベントで返信するはずですか。そのイベントは起きますか。',
+    hint: 'このリクエストをハンドラーの中で追ってください。どこで待ち、どのイベントで返信するはずですか。',
   }),
   'several-replies': ({ node, request, replies }) => ({
     found: `${node} は \`${request}\` を 1 回受け取り、${replies} 回返信しました。`,
@@ -35,9 +35,9 @@ export const clients = {
     found: `クライアントが ${node} に \`${request}\` を送りました。${node} は ${reply} を返信しました。`,
     expected: expectedReplies(request)[String(reply).includes('expired') && expected === 'done' ? 'written' : expected],
     hint: String(reply).includes('expired')
-      ? '`expired` を返すのはどんなときですか。選挙の後も、すべてのノードがセッションを覚えている必要があります。'
+      ? '`expired` を返すのはどんなときですか。'
       : request.endsWith('(stale)')
-        ? '`onRequest` は、ノードの役割より先に読み取りのモードを確認していますか。'
+        ? '`onRequest` は、どの役割でも stale 読み取りに答えて、return していますか。'
         : expected === 'read'
           ? 'リーダーが読み取りを断るのはどんなときですか。自分のタームのエントリを待っているなら、そのエントリはどこから来ますか。'
           : 'どの条件でこの返信になりましたか。このリクエストのエントリに対する返信ですか。',
@@ -55,13 +55,13 @@ export const clients = {
     found: `クライアントがリーダー ${read.writer} に \`${read.write}\` を送りました。その後、${replied(read)}`,
     expected: `${read.node} は、この書き込みの結果である${formatValue(read.expected)}を返信します。`,
     hint: read.hasSession
-      ? 'この書き込みを再送と判断していませんか。`seq` を保存するのは `apply` だけで、セッションごとに別々です。'
-      : '書き込みを `propose` でログに追加し、返信する前に `apply` で実行していますか。読み取りは正しいキーを探していますか。',
+      ? 'この新しい書き込みを再送と判断していませんか。`seq` は、`apply` の中だけで、比べた後に保存します。'
+      : 'この書き込みを `propose` に渡し、`apply` でそのまま実行していますか。別のエントリがこのキーを変えていませんか。読み取りは正しいキーを使っていますか。',
   }),
   'repetition-executed': (read) => ({
-    found: `クライアントが \`${read.write}\` を 2 回送りました。その間に、別の書き込みがキーを変更しました。その後、${replied(read)}`,
+    found: `クライアントが \`${read.write}\` を 2 回送りました。その間に、別のクライアントがこのキーに書き込みました。その後、${replied(read)}`,
     expected: `再送された書き込みは何も変えないので、${read.node} は${formatValue(read.expected)}を返信します。`,
-    hint: 'ログには両方のコピーが入ることがあります。`apply` は 2 つ目のとき、1 つ目の `session` と `seq` を見つけられますか。',
+    hint: '`apply` は新しい `seq` を毎回保存していますか。同じ `seq` がまた来たとき、ストアを変える前に return していますか。',
   }),
   'uncommitted-value': (read) => ({
     found: `書き込み \`${read.write}\` はまだコミットされていませんでした。${replied(read)}`,
@@ -70,8 +70,8 @@ export const clients = {
   }),
   'outdated-value': (read) => ({
     found: `リーダー ${read.writer} が \`${read.write}\` の成功を返しました。その後、${replied(read)}`,
-    ...outdatedReaders[read.role](read.node),
-    hint: withLeaseHint(outdatedReaders[read.role](read.node).hint, read),
+    ...outdatedReaders[read.role](read),
+    hint: withLeaseHint(outdatedReaders[read.role](read).hint, read),
     ...repliedTwice(read, `古いデータ（${formatValue(read.found).trim()}）`, 'reads'),
   }),
   'flags-lost': ({ write, found, expected }) => ({
@@ -82,18 +82,18 @@ export const clients = {
   'wrong-write-index': ({ write, index, reply }) => ({
     found: `リーダーは \`${write}\` をエントリ ${index} としてログに追加しました。クライアントへの返信は ${reply} でした。`,
     expected: `返信の \`index\` は、このエントリのインデックス ${index} です。`,
-    hint: '`apply` は返信にどのインデックスを入れていますか。`session` が null の書き込みは再送ではありません。',
+    hint: '`apply` は返信にどのインデックスを入れていますか。この新しい書き込みを再送と判断していませんか。',
   }),
   'replied-before-commit': ({ write, reply }) => ({
     found: `\`${write}\` はコミットされていませんが、n1 はもう ${reply} を返信しました。`,
     expected:
-      'エントリがコミットされて適用されるまで待ちます。今 n1 がクラッシュすると、クライアントは返信を信じているのに、次のリーダーにはこの書き込みがないかもしれません。',
+      'エントリがコミットされて適用されるまで待ちます。今 n1 がクラッシュすると、次のリーダーにはこの書き込みがないかもしれません。',
     hint: 'この返信を送っているのは、どの行ですか。エントリがもう失われないとノードに分かるのは、どのハンドラーですか。',
   }),
   'result-of-other-write': ({ node, request, client, index, otherClient, otherWrite }) => ({
     found: `${node} は、${client} の \`${request}\` に \`index\` ${index} で成功を返しました。しかし、エントリ ${index} は ${otherClient} の書き込み \`${otherWrite}\` です。`,
-    expected: `${client} には、自分のエントリの結果を返します。エントリ ${index} より後のエントリはまだ失われることがあるので、実行されない書き込みに成功を返しかねません。`,
-    hint: '返信するクライアントを、どう選んでいますか。待っているクライアントと、`apply` に渡されたエントリを結び付けるものは何ですか。',
+    expected: `${client} には、自分のエントリの結果を返します。そうしないと、後で失われる書き込みに成功を返しかねません。`,
+    hint: '返信するクライアントを、どう選んでいますか。そのクライアントとエントリを結び付ける値はどれですか。',
   }),
   'index-not-higher': ({ request, index, before }) => ({
     found: `n1 はある書き込みに \`index\` ${before} で成功を返しました。次の書き込みは \`${request}\` でした。n1 はそれに \`index\` ${index} で返信しました。`,
@@ -125,7 +125,9 @@ export const clients = {
     expected: '書き込みは 1 回だけ実行されるので、どちらも同じ返信です。',
     hint: id.includes('""')
       ? 'このセッションの名前は空文字列で、条件式では偽になります。セッションを `null` と比べていますか。'
-      : '`apply` は、何も変えない場合も含めて、新しい書き込みの `seq` と返信を保存していますか。再送のときは、それを変えずに同じ返信を返していますか。',
+      : older
+        ? '保存した値より小さい `seq` を、`apply` はどう扱いますか。その書き込みは、ストアもセッションも変えてはいけません。'
+        : '`apply` は、すべての新しい書き込みの `seq` と返信を保存していますか。再送にはその返信を返し、セッションを変えずにいますか。',
   }),
   'wrong-after-snapshot': ({ node, request, found, expected }) => ({
     found: `${receivedSnapshot(node)}その後の \`${request}\` への返信は${formatValue(found)}でした。`,
@@ -149,7 +151,7 @@ export const clients = {
       : `最後の書き込みは再送なので、x は${formatValue('second')}です。負荷の高いクラスターは、1 つのクライアントが待つ間にこれだけのエントリを適用します。`,
     hint: isLateCopy
       ? 'ここでは、s1 がその後に何度も書き込み、タームが大きく進み、多くのエントリが一度にコミットされました。`apply` が、そのどれかに依存していませんか。'
-      : '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。この講座では、10,000 個を超えたときだけ削除してください。',
+      : '`apply` が、古いという理由や特定のインデックスで、セッションを削除していませんか。',
   }),
   'session-forgotten': ({ write, seq, last = 1, session = 's1', found, expected }) => ({
     found: `セッション ${session} が \`seq\` ${last} で書き込みました。次に、ほかの約 250 個のセッションが書き込みました。その後 ${session} が \`seq\` ${seq} で \`${write}\` を送りました。今の x は${formatValue(found)}です。`,
@@ -170,7 +172,7 @@ export const clients = {
     found: '一覧のリクエストへの返信は、互いに矛盾しています。',
     expected:
       '各リクエストを、リクエストから返信までの間のある一瞬に、多くても 1 回実行する、1 つのストアと同じ返信になります。返信が `unknown` の書き込みは、その後に実行されてもかまいません。',
-    hint: 'イベントのうち、ほかと矛盾する返信はどれですか。古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
+    hint: '古い値の読み取り、2 回実行された書き込み、成功を返したのにコミットされていない書き込みを探してください。',
   }),
   'not-decided': ({ why: _ }) => ({
     found: '返信に一貫性があるかどうかを判定できませんでした。',
@@ -209,15 +211,15 @@ const missingReplies = {
   },
   read: {
     expected: 'リーダーは過半数のノードと通信できるので、読み取りに答えます。',
-    hint: '読み取りは、答えるまで `state.kv.reads` に残っていますか。それに答えるコードは、no-op のときにも実行されますか。',
+    hint: '読み取りは `state.kv.reads` に入り、答えるまで残っていますか。それに答えるコードは、no-op のときにも実行されますか。',
   },
   retry: {
     expected: '最初の返信がクライアントに届いていないかもしれないので、リーダーは再送にも返信します。',
-    hint: '再送だと分かったときも、セッションに保存した `answer` を返信していますか。`onRequest` は再送も `propose` でログに追加していますか。',
+    hint: '`apply` は、再送にも `latest.answer` を返信していますか。`onRequest` は再送も `propose` でログに追加していますか。',
   },
   write: {
     expected: 'リーダーは過半数のノードと通信できるので、書き込みをコミットして返信します。',
-    hint: '`onRequest` はこの書き込みを `propose` でログに追加していますか。`apply` は `state.kv.writes` でクライアントを見つけられますか。',
+    hint: '`onRequest` はこの書き込みを `propose` に渡し、クライアントを保存していますか。`apply` はどの種類の書き込みでも返信し、このクライアントを見つけられますか。',
   },
 };
 
@@ -235,23 +237,28 @@ export const repliedTwice = (
         hint: `最初の返信の後で処理を終えていますか。\`apply\` がもう一度返信しないように、\`onDeposed\` で \`state.kv.${list}\` を空にしていますか。`,
       };
 
-export function withLeaseHint(hint: string, { request, hasLease }: ReplyDetails): string {
+export function withLeaseHint(hint: string, { request, hasLease, hasRounds }: ReplyDetails): string {
   if (!request.endsWith('(default)')) return hasLease ? `${hint}リースを使えるのは default 読み取りだけです。` : hint;
   return hasLease
     ? '`state.kv.leaseUntil` のリースがまだ終わっていませんでした。長さは `electionTimeout.min` 以下ですか。`onDeposed` で終了していますか。リースを使えるのは、自分のタームのエントリを適用したリーダーだけです。'
-    : `${hint}リース（ステップ 11）を使う場合は、その開始と終了も確認してください。`;
+    : `${hint}${hasRounds ? 'リースを使う場合は、その開始と終了も確認してください。' : ''}`;
 }
 
+export const noOpHint =
+  'この返信を送っているのはどの行ですか。stale 以外の読み取りはすべて、先に返信せずに、自分の no-op を待っていますか。';
+
 const outdatedReaders = {
-  replaced: (node: string) => ({
+  replaced: ({ node, hasRounds }: ReplyDetails) => ({
     expected: `${node} は待つか、読み取りを断ります。${node} は古いリーダーなので、データが古くなっています。`,
-    hint: '読み取りは新しい no-op を待っていますか。`onDeposed` はそれを拒否していますか。ステップ 11 のラウンドを使う場合は、各返信の `term` と `round` を確認していますか。',
+    hint: hasRounds
+      ? 'この返信を送っているのはどの行ですか。この読み取りが届いた後に始まったラウンドを、まだこのタームにいる過半数のノードが確認しましたか。'
+      : noOpHint,
   }),
-  new: (node: string) => ({
+  new: ({ node }: ReplyDetails) => ({
     expected: `${node} はこの書き込みを適用するまで待ちます。${node} は新しいリーダーなので、どのエントリがコミット済みかを、まだ知らないことがあります。`,
     hint: 'stale 以外の読み取りはすべて、リーダーが自分のタームのエントリを適用するまで待っていますか。',
   }),
-  other: (node: string) => ({
+  other: ({ node }: ReplyDetails) => ({
     expected: `${node} は \`not-leader\` を返信します。${node} はリーダーではないので、データが古いことがあります。`,
     hint: 'このノードがリーダーでないとき、`onRequest` は stale でない読み取りをすべて拒否していますか。',
   }),

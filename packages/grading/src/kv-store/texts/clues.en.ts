@@ -3,7 +3,7 @@
 export const clues = {
   'several-reads': {
     fact: 'Several reads were waiting at the same time.',
-    hint: 'When your code adds or answers one read, what happens to the other items of `state.kv.reads`?',
+    hint: 'Does each read enter `state.kv.reads`? Which lines remove items, and does each of them get its reply?',
   },
   'several-writes': {
     fact: 'Several writes were waiting at the same time.',

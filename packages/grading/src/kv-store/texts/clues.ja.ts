@@ -3,7 +3,7 @@
 export const clues = {
   'several-reads': {
     fact: '複数の読み取りが同時に待っていました。',
-    hint: '読み取りを 1 つ追加したり、1 つに答えたりするとき、`state.kv.reads` のほかの要素はどうなりますか。',
+    hint: 'どの読み取りも `state.kv.reads` に入りますか。要素を取り除くのはどの行で、そのすべてに返信していますか。',
   },
   'several-writes': {
     fact: '複数の書き込みが同時に待っていました。',

@@ -40,7 +40,7 @@ export const en = {
       ],
     },
     'answered-when-applied': {
-      title: 'A client can rely on the reply to its write',
+      title: 'A write gets its reply when its entry is applied',
       rule: 'Raft §5.3',
       hints: [
         'Go through the cases of step 2. From which moment on can Anna’s entry no longer be lost?',
@@ -58,7 +58,7 @@ export const en = {
       ],
     },
     'same-state-machine': {
-      title: 'Nodes that applied the same entries have the same data',
+      title: 'In the tests, the same entries give the same data',
       rule: 'Raft §2: replicated state machines',
       hints: [
         'The two nodes applied the same entries. What else does your `apply` read?',
@@ -85,7 +85,7 @@ export const en = {
       ],
     },
     'confirmed-reads': {
-      title: 'A consistent read waits until a majority confirms the leader',
+      title: 'In the tests, a consistent read waits for a majority',
       rule: 'Raft §8; dissertation §6.4',
       hints: [
         'Follow one consistent read through your handlers. Where do you store it, and which event causes its reply?',
@@ -94,7 +94,7 @@ export const en = {
       ],
     },
     'new-leader-reads': {
-      title: 'A consistent read is not outdated, even after a change of leader',
+      title: 'Consistent reads stay up to date in the tested changes of leader',
       rule: 'Raft §8',
       hints: [
         'A node has the role `leader`. In which two situations can its store still be missing a successful write?',
@@ -112,7 +112,7 @@ export const en = {
       ],
     },
     'stale-read-story': {
-      title: 'While there are two leaders, consistent reads are still correct',
+      title: 'In a run with two leaders, consistent reads are still correct',
       rule: 'Consul: consistency modes `default` and `consistent`',
       hints: [
         'Which reads use the lease in your code, and which messages does a consistent read wait for?',
@@ -121,7 +121,7 @@ export const en = {
       ],
     },
     histories: {
-      title: 'Under random faults, clients see one consistent store',
+      title: 'In the random runs, clients see one consistent store',
       rule: 'Raft §8: linearizable semantics',
       hints: [
         'The events list the requests that contradict each other. Which reply contains an old value, or one that was never written?',

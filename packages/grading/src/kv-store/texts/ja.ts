@@ -38,7 +38,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'answered-when-applied': {
-      title: 'クライアントは、書き込みへの返信を信頼できる',
+      title: '書き込みには、そのエントリを適用したときに返信する',
       rule: 'Raft §5.3',
       hints: [
         'ステップ 2 の例を順に見てください。Anna のエントリがもう失われなくなるのは、どの時点からですか。',
@@ -56,7 +56,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'same-state-machine': {
-      title: '同じエントリを適用したノードは、同じデータを持つ',
+      title: 'テストで、同じエントリから同じデータができる',
       rule: 'Raft §2：複製状態機械',
       hints: [
         '2 つのノードは同じエントリを適用しました。`apply` はほかに何を読んでいますか。',
@@ -83,7 +83,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'confirmed-reads': {
-      title: 'consistent 読み取りは、過半数がリーダーを確認するまで待つ',
+      title: 'テストで、consistent 読み取りが過半数を待つ',
       rule: 'Raft §8、博士論文 §6.4',
       hints: [
         'consistent 読み取りを 1 つ、ハンドラーの中で追ってください。どこに記録し、どのイベントで返信しますか。',
@@ -92,7 +92,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'new-leader-reads': {
-      title: 'リーダーが交代しても、consistent 読み取りは古い値を返さない',
+      title: 'テストしたリーダー交代で、consistent 読み取りが古い値を返さない',
       rule: 'Raft §8',
       hints: [
         'あるノードの役割は `leader` です。それでも、成功した書き込みがストアに欠けていることがあります。それはどんな 2 つの状況ですか。',
@@ -110,7 +110,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'stale-read-story': {
-      title: 'リーダーが 2 台いる間も、consistent 読み取りは正しい',
+      title: 'リーダーが 2 台いる実行でも、consistent 読み取りは正しい',
       rule: 'Consul：一貫性モード `default` と `consistent`',
       hints: [
         'あなたのコードでは、どの読み取りがリースを使いますか。consistent 読み取りは、どのメッセージを待ちますか。',
@@ -119,7 +119,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     histories: {
-      title: 'ランダムな障害の下でも、クライアントから見えるストアは一貫している',
+      title: 'ランダムな実行で、クライアントから見えるストアは一貫している',
       rule: 'Raft §8：線形化可能性',
       hints: [
         '矛盾するリクエストがイベントに並んでいます。古い値や、書き込まれていない値を含む返信はどれですか。',

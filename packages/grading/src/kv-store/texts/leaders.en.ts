@@ -2,7 +2,7 @@
 
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
-import { type ReplyDetails, repliedTwice, withLeaseHint } from './clients.en.ts';
+import { noOpHint, type ReplyDetails, repliedTwice, withLeaseHint } from './clients.en.ts';
 
 export const leaders = {
   'no-election': ({ nodes }: { nodes: string }) => ({
@@ -13,7 +13,7 @@ export const leaders = {
   'unsure-write-refused': ({ node, write, reply, ...details }: ReplyDetails & Values<'write' | 'reply'>) => ({
     found: `${node} appended \`${write}\` to its log, and later replied with \`not-leader\`. But the cluster committed this write.`,
     expected: `${node} replies only with \`unknown\`, because \`not-leader\` promises that this attempt never changes the store.`,
-    hint: 'What does a node know about the entry of a waiting write? Which answer does it send when it stops waiting, for example in `onDeposed`?',
+    hint: 'Which answer does a waiting write get, for example in `onDeposed`?',
     ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
   'lost-write-confirmed': ({ node, write, reply, ...details }: ReplyDetails & Values<'write' | 'reply'>) => ({
@@ -25,7 +25,7 @@ export const leaders = {
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
     expected: 'a node replies with `written` only after this write is committed.',
-    hint: 'Which handler sent this reply? Is it the result of another entry?',
+    hint: 'Which handler sent this reply, for which entry? Does `propose` get the request’s `id`?',
     rule: 'Raft §5.3, §8',
   }),
   'copy-executed': ({ node, client, id, index, first }: Values<'node' | 'client' | 'id', 'index' | 'first'>) => ({
@@ -86,7 +86,9 @@ export const leaders = {
       : `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
     expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
     hint: withLeaseHint(
-      'Does this read wait for a new no-op? If you use the rounds of step 11, each node counts once, and more than half are needed.',
+      details.hasRounds
+        ? 'Does this read wait for a new round? Each node counts once, and more than half are needed.'
+        : noOpHint,
       { request, ...details },
     ),
   }),

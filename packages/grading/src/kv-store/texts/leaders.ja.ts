@@ -1,6 +1,6 @@
 /** The messages about mistakes of leaders and clusters, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import { repliedTwice, withLeaseHint } from './clients.ja.ts';
+import { noOpHint, repliedTwice, withLeaseHint } from './clients.ja.ts';
 import type { leaders as en, Situation } from './leaders.en.ts';
 
 export const leaders: MistakesTranslation<typeof en> = {
@@ -13,7 +13,7 @@ export const leaders: MistakesTranslation<typeof en> = {
     found: `${node} は \`${write}\` を追加した後、\`not-leader\` を返信しました。しかし、クラスターはこの書き込みをコミットしました。`,
     expected:
       '`unknown` を返信します。`not-leader` は、今回届いたリクエストがストアを決して変更しないことを約束します。',
-    hint: '待っている書き込みのエントリについて、ノードには何がわかりますか。`onDeposed` などで待つのをやめるとき、何を返信していますか。',
+    hint: '`onDeposed` などで、待っている書き込みに何を返信していますか。',
     ...repliedTwice({ node, ...details }, reply, 'writes'),
   }),
   'lost-write-confirmed': ({ node, write, reply, ...details }) => ({
@@ -25,7 +25,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
     expected: '`written` は、この書き込みがコミットされてから返信します。',
-    hint: 'この返信を送ったのはどのハンドラーですか。別のエントリの結果ではありませんか。',
+    hint: 'この返信は、どのハンドラーが、どのエントリについて送りましたか。`propose` にリクエストの `id` を渡していますか。',
     rule: 'Raft §5.3、§8',
   }),
   'copy-executed': ({ node, client, id, index, first }) => ({
@@ -71,7 +71,9 @@ export const leaders: MistakesTranslation<typeof en> = {
       : `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
     expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
     hint: withLeaseHint(
-      'この読み取りは新しい no-op を待っていますか。ステップ 11 のラウンドを使う場合は、各ノードを 1 回だけ数え、半分より多くが必要です。',
+      details.hasRounds
+        ? 'この読み取りは新しいラウンドを待っていますか。各ノードを 1 回だけ数え、半分より多くが必要です。'
+        : noOpHint,
       { request, ...details },
     ),
   }),

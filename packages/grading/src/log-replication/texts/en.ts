@@ -24,7 +24,7 @@ export const en = {
     },
     'consistency-check': {
       title: 'A follower accepts entries only where its log matches the leader’s',
-      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, steps 1 and 2',
+      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, rules 1 and 2',
       hints: [
         'Go through the cases of step 2. Which followers must refuse, and how can each of them notice that?',
         'A follower refuses for two reasons: the sender leads an older term, or the follower does not have the entry just before the new ones. `prevLogIndex` and `prevLogTerm` describe that entry.',
@@ -33,7 +33,7 @@ export const en = {
     },
     'appends-what-is-new': {
       title: 'A follower stores new entries, and survives late messages',
-      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, steps 3 and 4',
+      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, rules 3 and 4',
       hints: [
         'A late message can contain fewer entries than the follower already has. Which entries does your code delete then?',
         'Two entries with the same index and term are the same entry. So the log must change only from the first index where it has no entry, or another term than the message.',
@@ -42,7 +42,7 @@ export const en = {
     },
     'follower-commits': {
       title: 'A follower commits what the leader has committed',
-      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, step 5',
+      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver, rule 5',
       hints: [
         'The leader has committed up to `message.leaderCommit`. Which of the follower’s entries are certainly the same as the leader’s?',
         'A message shows that both logs are equal only up to its own last entry, so the follower must not commit further. And a late message must not undo a commit.',
@@ -59,7 +59,7 @@ export const en = {
       ],
     },
     'sends-what-is-missing': {
-      title: 'A leader sends each follower the entries that it needs',
+      title: 'A leader sends its new entries to the followers',
       rule: 'Raft §5.3; Figure 2, AppendEntries RPC, arguments',
       hints: [
         'Which entry does this follower need first? Where does your code set this number, and where does it read it?',
@@ -86,7 +86,7 @@ export const en = {
       ],
     },
     'only-its-own-term': {
-      title: 'No later leader can replace a committed entry',
+      title: 'Committed entries survive the tested changes of leader',
       rule: 'Raft §5.4.2, Figure 8',
       hints: [
         'In the cases C and D of step 6, a majority stores entry 1. Why does n2 refuse n3 only in D?',
@@ -95,7 +95,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'Under random faults, all nodes commit the same log',
+      title: 'In the random runs, all nodes commit the same log',
       rule: 'Raft Figure 3 (§5.3, §5.4)',
       hints: [
         'Read the events from the end. Which entry is the failure about, and which nodes had it?',

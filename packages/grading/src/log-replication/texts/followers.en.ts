@@ -7,7 +7,7 @@ export const followers = {
   'no-reply': ({ node, append }: OnAppend) => ({
     found: `${received(node, append)}. The message does not match the log of ${node}, and ${node} sent no reply.`,
     expected: `${node} replies with \`success: false\`, so that the leader learns that the logs differ.`,
-    hint: 'Every path through `onAppendEntries` needs a reply. Which one returns without it?',
+    hint: noReplyHint,
   }),
   'election-data-changed': ({ node, handler, field }: Values<'node' | 'handler'> & ElectionChange) => ({
     found: `\`${handler}\` changed ${field ? electionFields[field] : 'the election timer, role, term or vote'} of ${node}.${field === 'vote' ? ' The change is in `state` or in the data for `world.save`.' : ''}`,
@@ -25,14 +25,17 @@ export const followers = {
   'wrong-refusal': ({ node, log, append, reply }: OnAppend<'log'> & { reply: 'refused' | 'none' }) => ({
     found: `${had(node, log)} ${received(node, append)}, with ${position(append)}. ${node} ${reply === 'refused' ? 'refused the message' : 'sent no reply'}.`,
     expected: `${node} accepts, because ${append.prevLogIndex === 0 ? '`prevLogIndex` 0 matches every log' : `its entry ${append.prevLogIndex} has term ${append.prevLogTerm}`}.`,
-    hint: 'Follow this message through `onAppendEntries`. Which of your conditions keeps the follower from accepting it?',
+    hint:
+      reply === 'none'
+        ? noReplyHint
+        : 'Print the values that `onAppendEntries` compares. Why is `success` false in its reply?',
     hintsOf: 'consistency-check',
     instead: `${node} accepts`,
   }),
   'refused-after-other-vote': ({ node, votedFor, leader, term }: Values<'node' | 'votedFor' | 'leader', 'term'>) => ({
     found: `${node} voted for ${votedFor} in term ${term}, but ${leader} won the election. ${leader} sent entries that fit the log of ${node}, and ${node} did not accept them.`,
-    expected: `${node} accepts. A leader needs only a majority of the votes. If the nodes that voted for another candidate refuse it, they get no entries for the whole term, and one crash can stop all commits.`,
-    hint: 'Does `onAppendEntries` read `state.votedFor`? A vote matters only in the election. Decide from the terms and the log.',
+    expected: `${node} accepts, because a leader needs only a majority of the votes. Otherwise, ${node} gets no entries for the whole term.`,
+    hint: 'Does `onAppendEntries` read `state.votedFor`? Decide from the terms and the log.',
     instead: `${node} accepts`,
     suspect: 'onAppendEntries',
   }),
@@ -51,13 +54,13 @@ export const followers = {
   'wrong-match-index': ({ node, append, found, expected }: OnAppend<never, 'found' | 'expected'>) => ({
     found: `${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex}. ${node} accepted the message and replied with \`matchIndex\` ${found}.`,
     expected: `\`matchIndex\` is ${expected}, because this message confirms ${expected === 0 ? 'no entry' : `the log up to entry ${expected}, and no further`}.`,
-    hint: '`matchIndex` is the index of the last entry that this message confirms. How do you compute it from `prevLogIndex` and `entries`?',
+    hint: 'How do you compute `matchIndex` from `prevLogIndex` and `entries`?',
     instead: `the reply has \`matchIndex\` ${expected}`,
   }),
   'acknowledged-but-not-saved': ({ node, index, log, saved }: Values<'node' | 'log' | 'saved', 'index'>) => ({
     found: `${node} replied that it stores the log up to entry ${index}, with ${terms(log)}. But its disk has ${saved === log ? 'other commands in these entries' : terms(saved)}.`,
     expected: `${node} saves the entries in the same handler that replies. Otherwise, a crash loses entries that the leader counts on.`,
-    hint: 'After a crash, a node has only the log that it saved. Do you pass the result of `replaceAfter` to `world.save`?',
+    hint: 'Do you pass the result of `replaceAfter` to `world.save`?',
   }),
   'wrong-commit-index': ({ node, before, append, found, expected }: WrongCommitIndex) => ({
     found: `${node} had ${terms(before.log)} and \`commitIndex\` ${before.commit}. ${received(node, append)}, with \`prevLogIndex\` ${append.prevLogIndex} and \`leaderCommit\` ${append.leaderCommit}. Now its \`commitIndex\` is ${found}.`,
@@ -86,17 +89,17 @@ export const followers = {
   'reply-to-wrong-node': ({ node, leader, to }: { node: string; leader: string; to: string }) => ({
     found: `${leader} sent an AppendEntries, but ${node} sent the reply to ${to}.`,
     expected: `the reply goes to ${leader}.`,
-    hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
+    hint: 'Which address do you pass to `world.send`?',
   }),
   'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
     found: `${node} is in term ${current}. But its reply to ${to} has \`term\` ${term}.`,
     expected: `\`term\` is ${current}, because a reply always has the current term of its sender.`,
-    hint: 'Look at each reply that you send. Where do its address and its `term` come from?',
+    hint: 'Which term does your code put into this reply?',
     instead: `the reply has term ${current}`,
   }),
   'conflict-not-before': ({ node, append, index, most }: OnAppend<never, 'index' | 'most'>) => ({
-    found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused. In a refusal, \`conflict.index\` is the index from which the leader should send entries next. ${node} replied with \`conflict.index\` ${index}.`,
-    expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}. After this refusal, the leader must go back to entry ${most} or an earlier entry. The first entry has index 1.`,
+    found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused. It replied with \`conflict.index\` ${index}.`,
+    expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}, because the leader sends the entries from this index next.`,
     rule: 'Raft §5.3, "If desired, the protocol can be optimized …"',
     hint: 'Read the comment of `conflict` in `messages.ts`. Which entry of the follower does it describe?',
   }),
@@ -125,6 +128,8 @@ type Decreased = Values<'node', 'before' | 'after'> & { followsRule5?: boolean }
 
 type WrongConflictTerm = OnAppend<'log', 'term'> & { expected: number | null };
 
+const noReplyHint = 'Every path through `onAppendEntries` needs a reply. Which one ends without it?';
+
 const electionFields = { term: 'the term', vote: '`votedFor`', role: 'the role', timer: 'the election timer' };
 
 /** `isWaiting`: the node is now a follower without a leader, so it only waits for its next timeout. */
@@ -150,17 +155,17 @@ const received = (node: string, append: Append): string => `${node} received ${c
 export const position = ({ term, prevLogIndex, prevLogTerm }: Append, reason?: WhyNotMatching): string =>
   reason?.kind === 'old-term' ? `\`term\` ${term}` : `\`prevLogIndex\` ${prevLogIndex}, \`prevLogTerm\` ${prevLogTerm}`;
 
-function differs({ index, expected }: Difference, { prevLogIndex, count }: Append): string {
+function differs({ index, found, expected }: Difference, { prevLogIndex, count }: Append): string {
   if (expected === null)
     return `The log ends before index ${index}. A conflict removes all later entries, and no entry is added twice`;
+  if (found === expected) return `Entry ${index} has the right term, but the command of another entry`;
   return index > prevLogIndex && index <= prevLogIndex + count
     ? `Entry ${index} must be the entry that the leader sent for index ${index}, with term ${expected}`
     : `Entry ${index} stays as it was, because nothing in the message conflicts with it`;
 }
 
 function whyCommitIndex({ prevLogIndex, count, leaderCommit }: Append, before: number, expected: number): string {
-  if (leaderCommit <= before)
-    return `\`leaderCommit\` ${leaderCommit} commits nothing new, and \`commitIndex\` never decreases`;
+  if (leaderCommit <= before) return `\`leaderCommit\` ${leaderCommit} commits nothing new`;
   if (leaderCommit === expected)
     return `the leader has committed up to entry ${expected}, and this message confirms the log at least that far`;
   if (prevLogIndex + count > expected) return 'a message that the follower must refuse commits nothing';

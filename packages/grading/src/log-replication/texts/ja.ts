@@ -22,7 +22,7 @@ export const ja: Translation<typeof en> = {
     },
     'consistency-check': {
       title: 'リーダーとログが一致する位置にだけエントリを受け入れる',
-      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 1、2',
+      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の規則 1、2',
       hints: [
         'ステップ 2 の例を順に見てください。拒否すべきフォロワーはどれで、それぞれ何からそれがわかりますか。',
         '拒否する理由は 2 つです。送信元が古いタームのリーダーであるときと、新しいエントリの直前のエントリをフォロワーが持っていないときです。`prevLogIndex` と `prevLogTerm` が、そのエントリを表します。',
@@ -31,7 +31,7 @@ export const ja: Translation<typeof en> = {
     },
     'appends-what-is-new': {
       title: '新しいエントリを保存し、遅れたメッセージでもエントリを失わない',
-      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 3、4',
+      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の規則 3、4',
       hints: [
         '遅れて届いたメッセージは、フォロワーがすでに持っているエントリの一部しか含まないことがあります。そのとき、コードはどのエントリを削除しますか。',
         'インデックスとタームが同じなら、同じエントリです。そのため、ログを変えてよいのは、エントリがないか、メッセージとタームが違う最初のインデックスからだけです。',
@@ -40,7 +40,7 @@ export const ja: Translation<typeof en> = {
     },
     'follower-commits': {
       title: 'フォロワーは、リーダーがコミットしたものをコミットする',
-      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の手順 5',
+      rule: 'Raft §5.3、図 2「AppendEntries RPC」受信側の規則 5',
       hints: [
         'リーダーは `message.leaderCommit` までコミットしました。フォロワーのエントリのうち、リーダーと確実に同じなのはどれですか。',
         'メッセージでログの一致がわかるのは、そのメッセージの最後のエントリまでなので、その先をコミットしてはいけません。また、遅れたメッセージでコミットを取り消してはいけません。',
@@ -57,7 +57,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'sends-what-is-missing': {
-      title: 'リーダーは、各フォロワーに足りないエントリを送る',
+      title: 'リーダーは、新しいエントリをフォロワーに送る',
       rule: 'Raft §5.3、図 2「AppendEntries RPC」引数',
       hints: [
         'このフォロワーに最初に必要なエントリはどれですか。コードはその数をどこで設定し、どこで読んでいますか。',
@@ -84,7 +84,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'only-its-own-term': {
-      title: 'コミットしたエントリは、後のリーダーに上書きされない',
+      title: 'テストしたリーダー交代で、コミットしたエントリが残る',
       rule: 'Raft §5.4.2、図 8',
       hints: [
         'ステップ 6 の例 C と D では、どちらも過半数がエントリ 1 を持っています。n2 が n3 を拒否するのが D だけなのは、なぜですか。',
@@ -93,7 +93,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'random-faults': {
-      title: 'ランダムな障害の下でも、すべてのノードが同じログをコミットする',
+      title: 'ランダムな実行で、すべてのノードが同じログをコミットする',
       rule: 'Raft 図 3（§5.3、§5.4）',
       hints: [
         'イベントを最後から逆に読んでください。どのエントリが問題になっていますか。どのノードがそれを持っていましたか。',

@@ -15,13 +15,13 @@ export const runs = {
     found: `The cluster took ${steps} steps within ${ms} ms.`,
     expected: 'the leader waits until it has something new to send.',
     rule: liveness,
-    hint: 'Each message causes a reply. After which replies does your leader send another message?',
+    hint: 'After which replies does your leader send another message?',
   }),
   'not-committed-everywhere': ({ heartbeats, nodes, applied }: NotEverywhere) => ({
     found: `A client sent a command, and the network worked for ${heartbeats} heartbeats. But ${applied.length === 0 ? 'no node' : `only ${list(applied)}`} applied the whole log. ${states(nodes)}`,
     expected: 'all nodes commit and apply the whole log of a stable leader.',
     rule: liveness,
-    hint: 'Follow `nextIndex` of the follower that is behind. How does each reply change it, and which entries do you send then?',
+    hint: 'Print `nextIndex`, `matchIndex` and `commitIndex` on the leader. Which of them stops rising?',
   }),
   'too-many-entries': ({ size, entries, most }: { size: number; entries: number; most: number }) => ({
     found:
@@ -34,7 +34,7 @@ export const runs = {
   'too-many-messages': ({ size, messages, most }: { size: number; messages: number; most: number }) => ({
     found: `The leader sent ${messages} AppendEntries messages to its ${size - 1} followers in this test.`,
     expected: `the leader sends at most ${most} messages. It needs to send only at a heartbeat, or when a follower is missing something.`,
-    hint: 'Each message causes a reply. After which replies does your leader send another message?',
+    hint: 'After which replies does your leader send another message?',
     suspect: 'onAppendEntriesReply',
   }),
   'whole-log-saved': ({ node, saved }: { node: string; saved: number }) => ({

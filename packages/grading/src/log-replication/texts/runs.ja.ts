@@ -15,13 +15,13 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `クラスターは ${ms} ms の間に ${steps} 回も動作しました。`,
     expected: 'リーダーは、新しく送るものができるまで待ちます。',
     rule: liveness,
-    hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
+    hint: 'リーダーは、どの返信の後でまた送りますか。',
   }),
   'not-committed-everywhere': ({ heartbeats, nodes, applied }) => ({
     found: `ハートビート ${heartbeats} 回の間ネットワークは正常で、クライアントのコマンドも届きました。しかし、ログ全体を適用したのは${applied.length === 0 ? ' 0 台' : ` ${list(applied)} だけ`}です（${states(nodes)}）。`,
     expected: '安定したリーダーのログ全体を、すべてのノードがコミットして適用します。',
     rule: liveness,
-    hint: '遅れているフォロワーの `nextIndex` を追ってください。返信のたびにどう変わり、その後どのエントリを送りますか。',
+    hint: 'リーダーで `nextIndex`、`matchIndex`、`commitIndex` を表示してください。増えなくなるのはどれですか。',
   }),
   'too-many-entries': ({ size, entries, most }) => ({
     found: `${size} ノードのリーダーは、${most === 0 ? 'すべてのフォロワーにログ全体が届いた後で' : '重複を含めて'} ${entries} 個のエントリを送りました。`,
@@ -30,7 +30,7 @@ export const runs: MistakesTranslation<typeof en> = {
   'too-many-messages': ({ size, messages, most }) => ({
     found: `${size} ノードのリーダーは、AppendEntries を ${messages} 通送りました。`,
     expected: `多くても ${most} 通です。送る必要があるのは、ハートビートのときと、フォロワーに足りないものがあるときだけです。`,
-    hint: 'メッセージを送ると返信が届きます。リーダーは、どの返信の後でまた送りますか。',
+    hint: 'リーダーは、どの返信の後でまた送りますか。',
   }),
   'whole-log-saved': ({ node, saved }) => ({
     found: `${node} は新しいエントリを 1 つ受け取り、${saved} 個のエントリを保存しました。`,

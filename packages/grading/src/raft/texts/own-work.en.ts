@@ -21,7 +21,7 @@ export const ownWorkMistakes = {
     found: `On ${node}, your \`${handler}\` changed \`state.${name}\`${singleValues.includes(name) ? ` from ${before} to ${after}` : ''}${savedFields.includes(name) ? ', in memory or with `world.save`' : ''}.`,
     expected: `\`${handler}\` only reads \`${name}\`. ${isHarmless ? harmless : (reasons[name] ?? '')}`,
     rule: 'Each handler changes only the fields of its stage',
-    hint: `Find the line that changes \`${name}\`, in \`${handler}\` or in a function that it calls. ${remedies[name] ?? 'Delete it.'}`,
+    hint: `Find the line that changes \`${name}\`, in \`${handler}\` or in a function that it calls. ${remedies[name] ?? 'Delete that line, or the call.'}`,
   }),
   'foreign-message': ({ node, handler, name, isHarmless }: ForeignWork) => ({
     found: `On ${node}, your \`${handler}\` sent a message of the kind \`${name}\`.`,

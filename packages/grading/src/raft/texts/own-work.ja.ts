@@ -7,7 +7,7 @@ export const ownWorkMistakes: MistakesTranslation<typeof en> = {
     found: `${node} で、あなたの \`${handler}\` が${savedFields.includes(name) ? '、メモリ上か `world.save` で' : ''} \`state.${name}\` を${singleValues.includes(name) ? ` ${before} から ${after} に` : ''}変更しました。`,
     expected: `\`${handler}\` は \`${name}\` を読むだけにします。${isHarmless ? harmless : (reasons[name] ?? '')}`,
     rule: '各ハンドラーは自分のステージのフィールドだけを変更する',
-    hint: `\`${handler}\` か、そこから呼び出す関数で、\`${name}\` を変更している行を探してください。${remedies[name] ?? 'その行を削除します。'}`,
+    hint: `\`${handler}\` か、そこから呼び出す関数で、\`${name}\` を変更している行を探してください。${remedies[name] ?? 'その行か、その呼び出しを削除します。'}`,
   }),
   'foreign-message': ({ node, handler, name, isHarmless }) => ({
     found: `${node} で、あなたの \`${handler}\` が \`${name}\` メッセージを送りました。`,
