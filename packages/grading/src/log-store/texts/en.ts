@@ -17,7 +17,7 @@ export const en = {
     },
     'list-tails': {
       title: 'Many saves, removed fields and changed lists are restored',
-      rule: 'Raft §5.3; Figure 2, AppendEntries RPC, receiver 3 and 4',
+      rule: 'Step 1: `open` applies every save, in order',
       hints: [
         'The change `{ from: 2, items: [entry] }` describes the whole list from position 2 on. Which old items stay?',
         'Each save needs its own key, also if it begins before the previous one has ended. The keys must sort in the order of the saves, and a record must also name the fields that its save removes.',
@@ -25,7 +25,7 @@ export const en = {
       ],
     },
     durable: {
-      title: 'A successful save survives a power failure',
+      title: 'Each tested save survives a power failure',
       rule: 'Raft Figure 2: state is on stable storage before a server responds',
       hints: [
         'A batch that has finished can be read. When is it also durable? Read the comment at `batch` in `ordered-store.ts`.',
@@ -53,7 +53,7 @@ export const en = {
     },
     close: {
       title: 'close waits for all running saves and accepts no new ones',
-      rule: 'Step 4: `close` waits for every save',
+      rule: 'Step 4: `close` waits for earlier saves, and later saves fail',
       hints: [
         'When `close` is called, some saves are being written and others are waiting. Which promise must settle last?',
         'The last save ends after all earlier ones, so `close` can wait for it. If that save fails, its own caller gets the error, and `close` does not.',
@@ -61,7 +61,7 @@ export const en = {
       ],
     },
     'all-or-nothing': {
-      title: 'After a crash, a save exists completely or not at all',
+      title: 'Each tested crash keeps all of a save or none of it',
       rule: 'Step 5: `open` restores a whole save or none of it',
       hints: [
         'This test tears no record, but a crash can lose the last writes. Does `open` apply each record that is left?',
@@ -98,9 +98,9 @@ export const en = {
     },
     'large-log': {
       title: 'A save writes only its changes, however long the log is',
-      rule: 'Step 7: a save costs the same in a long log',
+      rule: 'Step 7: a long log stays cheap and correct',
       hints: [
-        'One entry is added to a log of 10,000 entries. How much does your code write to the store?',
+        'One entry is added to a log of 10,000 entries. Does your code write old entries or unchanged fields again?',
         'The old entries are already in the store, so a record needs only the new one. With this many records, their keys must also sort correctly as texts.',
         'Write only the changes of each save. Pad the keys with zeros to the same length. Keep the next key in a variable, and read the store only once, in `open`.',
       ],

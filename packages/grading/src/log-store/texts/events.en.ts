@@ -12,7 +12,7 @@ export const events = {
   'close-called': 'The test calls `close()`',
   'close-resolves': '`close()` resolves',
   'arguments-changed': 'The test changes the object that it passed to `save`. The object is now {changes}',
-  'result-changed': 'The test changes the object `log.saved`',
+  'result-changed': 'The test changes the object `saved`',
 
   // The store
   'writes-key': 'writes the key "{key}"',

@@ -15,7 +15,7 @@ export const events: EventsTranslation<typeof en> = {
   'close-called': 'テストが `close()` を呼び出します',
   'close-resolves': '`close()` が完了します',
   'arguments-changed': 'テストが、`save` に渡したオブジェクトを {changes} に変更します',
-  'result-changed': 'テストがオブジェクト `log.saved` を変更します',
+  'result-changed': 'テストがオブジェクト `saved` を変更します',
 
   // The store
   'writes-key': 'キー「{key}」を書き込みます',

@@ -12,11 +12,11 @@ const topics = {
   },
   values: {
     situation: 'The test saved data and restarted the process.',
-    hint: 'Where is this change lost or altered?',
+    hint: 'Is each save encoded and written under its own key? Does `open` decode each record, and skip none?',
   },
   lists: {
     situation: 'The test saved changes to a list and restarted the process.',
-    hint: 'A change `{ from, items }` replaces all items from index `from` to the end. Does each change reach `applyChanges` once, in the order of the saves?',
+    hint: 'Does each change reach `applyChanges` once, in the order of the saves?',
   },
   many: {
     situation: 'The test made many saves and restarted the process.',
@@ -24,7 +24,7 @@ const topics = {
   },
   restarts: {
     situation: 'The test saved data and restarted the process, several times.',
-    hint: 'Does the first save after a restart get the next free key, and does `open` apply every save?',
+    hint: 'Does `open` skip a record? If so, print the values that its condition compares.',
   },
   recovered: {
     situation: 'After a crash or a disk error, the test opened the log and saved once more. Then the power failed.',
@@ -34,27 +34,27 @@ const topics = {
     situation:
       'The test called `save` without waiting for the disk. When all saves had resolved, the process restarted.',
     reason: 'because saves take effect in the order of their calls',
-    hint: 'Does `open` apply every save once, in the order of the calls?',
+    hint: 'Is every save written once, and applied in the order of the calls?',
   },
   closed: {
     situation: 'The test closed the log and restarted the process.',
     reason: 'because the log stores every save before `close`, and no save after it',
-    hint: 'Does `open` apply every save that was called before `close`, and no later one?',
+    hint: 'After `close`, does `save` throw before it adds to `waiting`? Is each earlier save still written?',
   },
   copy: {
     situation:
       'The test called `save`, and changed the passed data right after the call. Later, the process restarted.',
     reason: 'because `save` must store the data as it was during the call',
-    hint: 'Is each save there, as it was during its call? The caller can change its object as soon as `save` waits.',
+    hint: 'Does `save` call `encode` before its first `await`? Does `open` apply every save?',
   },
   reused: {
     situation: 'The test saved an object, changed it, and saved the same object again. Then the process restarted.',
-    hint: 'Is each save there, as it was during its call? The same object can have another content at the next call.',
+    hint: 'Does `open` start with a new, empty object? Does each `save` encode its whole argument?',
   },
   result: {
-    situation: 'The test changed the object `log.saved`, and made more saves. Then the process restarted.',
+    situation: 'The test changed the object `saved`, and made more saves. Then the process restarted.',
     reason: 'because only `save` may change the stored data',
-    hint: 'Does a value contain something from `log.saved`, which belongs to the caller?',
+    hint: 'Does `open` use `applyChanges`? Does `save` use `saved`, which belongs to the caller?',
   },
   busy: {
     situation: 'The test called `save` while the store was still writing an earlier save. Then the process restarted.',
@@ -64,7 +64,7 @@ const topics = {
     situation:
       'Two logs were open at the same time, each on its own store. The test saved data in both, and opened one of them again.',
     reason: 'because each log contains exactly its own saves',
-    hint: 'Is each save in its own log, and does none overwrite another one? Both logs share a variable that is declared outside `open`.',
+    hint: 'Is every variable declared inside `open`? Otherwise, both logs share it.',
   },
 };
 
@@ -82,39 +82,47 @@ const expectedData = ({ path, expected }: Difference): string =>
 const overwrote = (key: string): string =>
   `After a restart, your code wrote the key "${key}" again. This overwrote a record of the earlier process. The next`;
 
+const openHints = {
+  json: 'Print each text that `open` decodes. Is it the result of exactly one `encode`, with nothing before or after it?',
+  list: 'Does each save use up its key before its first `await`? Does `open` apply each record once, in order?',
+  own: 'Print the values in the condition that throws. `open` must ignore a torn last record. Does your code skip a key, or write after a torn record or a failed batch?',
+};
+
+/** Tells an error of `JSON.parse` or `applyChanges` from the student's own. */
+export const openError = (error: string): keyof typeof openHints =>
+  error.startsWith('SyntaxError') ? 'json' : error.startsWith('Cannot change the list') ? 'list' : 'own';
+
 export const mistakes = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }: { result: string }) => ({
     found: `\`open\` returned ${result}.`,
     expected: '`open` returns an object with `saved`, `save` and `close`.',
-    hint: 'Compare what `open` returns with the sample in step 1.',
+    hint: 'Does each `return` of `open` give an object like the one in step 1?',
   }),
   'no-plain-data': ({ path }: { path: string }) => ({
     found: `\`open\` returned a value that is not plain data. Look at \`${path}\`.`,
     expected: 'the data has only objects, arrays, strings, numbers, booleans and null.',
-    hint: 'Print the value at this place. Which line puts it there? The saves contained only what JSON can represent.',
+    hint: 'Which line puts this value there?',
   }),
   'open-failed': ({ error }: { error: string }) => ({
     found: `The store contained only data that your code had written. But \`open\` failed with the error "${error}".`,
-    expected:
-      '`open` succeeds. `open` must be able to read whatever your saves leave in the store, also after a crash or a full disk.',
-    hint: 'Print each key and value that `save` writes, and each one that `open` reads. At which record does `open` fail? Compare this record, and the ones before it, with what your code expects there.',
+    expected: '`open` succeeds. The mistake can be in what your code writes, or in how it reads.',
+    hint: openHints[openError(error)],
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
-    found: `\`open\` used a value from the store that was not valid. This caused the error "${error}".`,
-    expected:
-      '`open` detects the invalid value before it uses the value. If this is the last write, `open` ignores it. Otherwise, `open` throws its own `Error`.',
-    hint: 'Print the value that causes this error. Does `open` compare its stored checksum with the `checksum` of its whole text? If they differ, does `open` still decode the text?',
+    found: `\`open\` used a value from the store that was not valid. This caused the error "${error.replaceAll('\0', '␀')}".`,
+    expected: '`open` checks each record before it decodes the record.',
+    hint: 'Does `open` compare each stored checksum with the `checksum` of the whole text? If they differ, does `open` still decode the text?',
   }),
   'open-hangs': () => ({
     found: 'The store had finished all its work, but `open` was still waiting.',
     expected: '`open` returns when it has read the saved data.',
-    hint: 'Which promise does `open` wait for, and which line of your code settles it?',
+    hint: 'Which promise does `open` wait for, and which line settles it?',
   }),
   'save-failed': ({ save, error }: { save: number; error: string }) => ({
     found: `Save ${save} failed with the error "${error}". But the store had reported no error.`,
     expected: `save ${save} resolves.`,
-    hint: 'Which line throws this error, or passes it on? Print the values that this line and its condition use.',
+    hint: 'Which line throws this error? Print the values in its condition.',
   }),
   'argument-changed': () => ({
     found: '`save` changes the object that it receives as its argument.',
@@ -124,7 +132,7 @@ export const mistakes = {
   'save-hangs': ({ save, hasFailed }: { save: number; hasFailed?: boolean }) => ({
     found: `${hasFailed ? 'A call of `store.batch` failed' : 'The store had finished all its work'}. Save ${save} never resolved and never failed.`,
     expected: `save ${save} ${hasFailed ? 'fails if its data cannot be written' : 'resolves when its batch has ended'}. Otherwise, its caller waits forever.`,
-    hint: `Follow the promise that this \`save\` returned. Which line of your code ${hasFailed ? 'rejects' : 'resolves'} it?`,
+    hint: `Follow the promise that this \`save\` returned. Which line ${hasFailed ? 'rejects' : 'resolves'} it?`,
   }),
   'endless-writes': ({ steps }: { steps: number }) => ({
     found: `The disk finished ${steps} writes and syncs. But your code still started new ones.`,
@@ -151,7 +159,7 @@ export const mistakes = {
   'save-dropped-by-close': () => ({
     found: 'Save 1 was running, and the test called `close`. Save 1 did not resolve.',
     expected: 'save 1 resolves, because it began before `close`.',
-    hint: 'Follow this save after the call of `close`. Which line stops it? Only a save that is called after `close` must fail.',
+    hint: 'Only a save that is called after `close` may fail. Which line stops this one? Is every variable declared inside `open`?',
   }),
   'saved-after-close': ({ save }: { save: number }) => ({
     found: `The test called \`close\`, and then began save ${save}. This save did not fail.`,
@@ -162,7 +170,7 @@ export const mistakes = {
     found:
       'Two logs were open, each on its own store. The test closed the second log. After that, a save in the first log did not resolve.',
     expected: 'the save resolves, because the first log is still open.',
-    hint: 'Which line stops this save? Both logs share a variable that is declared outside `open`.',
+    hint: 'Is every variable declared inside `open`? Otherwise, both logs share it.',
   }),
 
   // Data that is found when the log is opened
@@ -174,8 +182,10 @@ export const mistakes = {
     return {
       found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)} \`open\` returned ${dataWith(values.path, values.found)}.`,
       expected: `${expectedData(values)}, ${reason}.`,
-      hint: values.topic === 'empty' ? hint : `${printRecords} ${hint}`,
-      suspect: /^(order|busy|copy|reused|result|closed|restarts)$/.test(values.topic) ? 'save' : 'open',
+      hint: values.overwritten
+        ? 'Does `open` count every record, so that the next save gets the first free key?'
+        : `${values.topic === 'empty' ? '' : `${printRecords} `}${hint}`,
+      suspect: /^(order|busy|copy|reused|result|closed)$/.test(values.topic) ? 'save' : 'open',
     };
   },
   'opened-data-changed': ({ path, found, expected }: Difference) => ({
@@ -192,7 +202,7 @@ export const mistakes = {
           hint: `${printRecords} Is save ${values.save} still in the store after the crash? If so, why does \`open\` not return it?`,
         }
       : {
-          hint: 'A write was not synced yet when this save resolved. Which promise does the save wait for, and does it include the write and its sync?',
+          hint: 'Does the batch that writes this save have `{ sync: true }` as its second argument? Does `save` always wait for that batch?',
           suspect: 'save',
         }),
   }),
@@ -202,8 +212,8 @@ export const mistakes = {
     hint: `${printRecords} Which save is missing, or only partly there? A crash can keep some of the writes that are not synced, and lose the others.`,
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
-    found: `\`open\` returned the object \`log.saved\`. During a later save, your code changed \`${path}\` in this object.`,
-    expected: 'your code leaves `log.saved` unchanged, because this object belongs to the caller.',
+    found: `\`open\` returned the object \`saved\`. During a later save, your code changed \`${path}\` in this object.`,
+    expected: 'your code leaves `saved` unchanged, because this object belongs to the caller.',
     hint: 'Does your code still use an object after `open` has returned it?',
   }),
   'wrong-data-after-full-disk': ({ restored, expected }: { restored: string; expected: string }) => ({
@@ -219,7 +229,7 @@ export const mistakes = {
     expected:
       '`open` throws an `Error`, because durable data is lost. `open` may ignore damage only in the last write.',
     hint: isMissing
-      ? 'How can `open` notice that a key is missing, at the start or in the middle?'
+      ? 'Does `open` throw for each key that is not the next number, also if its record is bad?'
       : 'Does `open` compare every whole value with its `checksum`? What does it do if a value is wrong, and more keys follow?',
   }),
   'read-error-ignored': ({ restored }: { restored: string }) => ({
@@ -247,6 +257,7 @@ export const mistakes = {
   }: Record<'saves' | 'syncs' | 'most', number> & { calls: SavePattern }) => ({
     found: `${savePatterns[calls](saves)} Your code needed ${syncs} syncs for them.`,
     expected: `your code needs at most ${most} syncs. A sync is slow, so all waiting saves must share the next sync.`,
+    hint: 'Which lines call `store.batch`? Does each batch wait for the previous one, and then write all of `waiting`?',
   }),
   'save-postponed': ({ save, later }: { save: number; later: number }) => ({
     found: `The test began save ${save}, and then ${later} more saves. The disk was working all this time. But save ${save} had still not resolved.`,

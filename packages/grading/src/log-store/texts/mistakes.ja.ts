@@ -1,6 +1,6 @@
 /** The messages about mistakes in stage 06, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import type { Difference, mistakes as en, SavePattern } from './mistakes.en.ts';
+import { type Difference, type mistakes as en, openError, type SavePattern } from './mistakes.en.ts';
 
 const printRecords = '`save` が書くキーと値、`open` が適用する変更を、すべて表示してください。';
 
@@ -12,11 +12,11 @@ const topics = {
   },
   values: {
     situation: 'テストはデータを保存し、プロセスを再起動しました。',
-    hint: 'この変更は、どこで失われたり変わったりしていますか。',
+    hint: 'どの save も、エンコードして別々のキーに書いていますか。`open` は、レコードを飛ばさずにすべてデコードしていますか。',
   },
   lists: {
     situation: 'テストはリストの変更を保存し、プロセスを再起動しました。',
-    hint: '変更 `{ from, items }` は、インデックス `from` 以降の要素をすべて置き換えます。どの変更も、save の順に 1 回ずつ `applyChanges` に渡っていますか。',
+    hint: 'どの変更も、save の順に 1 回ずつ `applyChanges` に渡っていますか。',
   },
   many: {
     situation: 'テストは何度も保存し、プロセスを再起動しました。',
@@ -24,7 +24,7 @@ const topics = {
   },
   restarts: {
     situation: 'テストは、保存とプロセスの再起動を繰り返しました。',
-    hint: '再起動後の最初の save は、次の空いているキーを使っていますか。`open` は、すべての save を適用していますか。',
+    hint: '`open` がレコードを飛ばしていませんか。飛ばしているなら、その条件で比べている値を表示してください。',
   },
   recovered: {
     situation: 'クラッシュやディスクのエラーの後、テストはログを開いてもう一度保存しました。その後、停電が起きました。',
@@ -33,27 +33,27 @@ const topics = {
   order: {
     situation: 'テストはディスクを待たずに `save` を呼び出しました。すべて成功した後、プロセスが再起動しました。',
     reason: 'save は呼び出しの順に反映されるからです',
-    hint: '`open` は、すべての save を、呼び出しの順に 1 回ずつ適用していますか。',
+    hint: 'どの save も 1 回ずつ書かれ、呼び出しの順に適用されていますか。',
   },
   closed: {
     situation: 'テストはログを閉じ、プロセスを再起動しました。',
     reason: '`close` より前の save だけがすべて保存されるからです',
-    hint: '`open` は、`close` の前に呼び出された save だけを、すべて適用していますか。',
+    hint: '`close` の後の `save` は、`waiting` に追加する前にエラーを投げていますか。それより前の save は、すべて書かれていますか。',
   },
   copy: {
     situation: 'テストは `save` を呼び出した直後に、渡したデータを変更しました。その後、プロセスが再起動しました。',
     reason: '`save` は呼び出された時点のデータを保存するからです',
-    hint: 'どの save も、呼び出された時点の内容で残っていますか。`save` が何かを待つと、呼び出し元はオブジェクトを変更できます。',
+    hint: '`save` は、最初の `await` より前に `encode` を呼んでいますか。`open` は、すべての save を適用していますか。',
   },
   reused: {
     situation:
       'テストはオブジェクトを保存し、変更してから、同じオブジェクトをもう一度保存しました。その後、プロセスが再起動しました。',
-    hint: 'どの save も、呼び出された時点の内容で残っていますか。同じオブジェクトでも、次の呼び出しでは内容が変わっていることがあります。',
+    hint: '`open` は、新しい空のオブジェクトから始めていますか。`save` は毎回、引数全体をエンコードしていますか。',
   },
   result: {
-    situation: 'テストはオブジェクト `log.saved` を変更し、さらに保存しました。その後、プロセスが再起動しました。',
+    situation: 'テストはオブジェクト `saved` を変更し、さらに保存しました。その後、プロセスが再起動しました。',
     reason: '保存されたデータを変えるのは `save` だけだからです',
-    hint: '呼び出し元のものである `log.saved` の内容が、値に入っていませんか。',
+    hint: '`open` は `applyChanges` を使っていますか。呼び出し元のものである `saved` を、`save` が使っていませんか。',
   },
   busy: {
     situation:
@@ -63,7 +63,7 @@ const topics = {
   'two-logs': {
     situation: '2 つのログが、別々のストアで同時に開いていました。テストは両方に保存し、片方を開き直しました。',
     reason: 'ログには、そのログへの save だけがすべて入るからです',
-    hint: 'どの save も、ほかの save を上書きせずに、自分のログに入っていますか。`open` の外で宣言した変数は、2 つのログで共有されます。',
+    hint: '変数は、すべて `open` の中で宣言していますか。外で宣言すると、2 つのログで共有されます。',
   },
 };
 
@@ -76,27 +76,33 @@ const expectedData = ({ path, expected }: Difference): string =>
 const overwrote = (key: string): string =>
   `再起動の後、あなたのコードはキー "${key}" にもう一度書き込み、前のプロセスのレコードを上書きしました。次の `;
 
+const openHints = {
+  json: '`open` がデコードする文字列を、すべて表示してください。それはちょうど 1 回の `encode` の結果で、前後に何も付いていませんか。',
+  list: 'どの save も、最初の `await` より前にキーを確保していますか。`open` は、各レコードを順に 1 回ずつ適用していますか。',
+  own: 'エラーを投げる条件の値を表示してください。途中で切れた最後のレコードは、`open` が無視しなければなりません。キーを飛ばしたり、途中で切れたレコードや失敗したバッチの後ろに書いたりしていませんか。',
+};
+
 export const mistakes: MistakesTranslation<typeof en> = {
   // Calls that fail or never end
   'wrong-result-of-open': ({ result }) => ({
     found: `\`open\` が ${result} を返しました。`,
     expected: '`saved`、`save`、`close` を持つオブジェクトを返します。',
-    hint: '`open` が返すものを、ステップ 1 のコード例と比べてください。',
+    hint: '`open` のどの `return` も、ステップ 1 と同じ形のオブジェクトを返していますか。',
   }),
   'no-plain-data': ({ path }) => ({
     found: `\`open\` が返した値に、プレーンなデータではないものがあります。\`${path}\` を確認してください。`,
     expected: 'オブジェクト、配列、文字列、数値、真偽値、null だけを返します。',
-    hint: 'この場所の値を表示してください。それを入れているのはどの行ですか。保存したデータには、JSON で表せるものしかありませんでした。',
+    hint: 'この値を入れているのはどの行ですか。',
   }),
   'open-failed': ({ error }) => ({
     found: `ストアには、あなたのコードが書いたデータしかありませんでした。しかし \`open\` はエラー「${error}」で失敗しました。`,
-    expected: '`open` は成功します。クラッシュや容量不足の後でも、save がストアに残したものを読めなければなりません。',
-    hint: '`save` が書くキーと値と、`open` が読むキーと値を、すべて表示してください。`open` はどのレコードで失敗しますか。そのレコードとそれより前のレコードを、コードがそこで想定しているものと比べてください。',
+    expected: '`open` は成功します。間違いは、書き込む内容にあることも、読み方にあることもあります。',
+    hint: openHints[openError(error)],
   }),
   'invalid-value-used': ({ error }) => ({
-    found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error}」が起きました。`,
-    expected: '値は使う前に検査します。途中で切れた最後の書き込みは無視し、ほかの破損は自分の `Error` で報告します。',
-    hint: 'このエラーを起こす値を表示してください。`open` は、保存されたチェックサムを、本文全体の `checksum` と比べていますか。合わないときも、本文をデコードしていませんか。',
+    found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error.replaceAll('\0', '␀')}」が起きました。`,
+    expected: '`open` は、どのレコードも、デコードする前に検査します。',
+    hint: '`open` は、保存されたどのチェックサムも、本文全体の `checksum` と比べていますか。合わないときも、本文をデコードしていませんか。',
   }),
   'open-hangs': () => ({
     found: 'ストアの処理はすべて終わりましたが、`open` が完了しません。',
@@ -106,7 +112,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-failed': ({ save, error }) => ({
     found: `ストアはエラーを報告していませんが、save ${save} がエラー「${error}」で失敗しました。`,
     expected: 'save は成功します。',
-    hint: 'このエラーを投げている、または伝えているのはどの行ですか。その行と条件が使う値を表示してください。',
+    hint: 'このエラーを投げているのはどの行ですか。その条件の値を表示してください。',
   }),
   'argument-changed': () => ({
     found: '`save` が、引数として受け取ったオブジェクトを書き換えています。',
@@ -143,7 +149,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-dropped-by-close': () => ({
     found: 'save 1 を書き込んでいる間に `close` を呼び出すと、save 1 が成功しませんでした。',
     expected: 'save 1 は `close` より前に始まったので、成功します。',
-    hint: '`close` が呼ばれた後のこの save を追ってください。止めているのはどの行ですか。失敗させるのは、`close` の後に呼ばれた save だけです。',
+    hint: '失敗してよいのは、`close` の後に呼ばれた save だけです。この save を止めているのはどの行ですか。変数は、すべて `open` の中で宣言していますか。',
   }),
   'saved-after-close': ({ save }) => ({
     found: `\`close\` の後に呼び出した save ${save} が失敗しませんでした。`,
@@ -154,7 +160,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found:
       '2 つのログが別々のストアで開いていました。テストが 2 つ目のログを閉じると、1 つ目のログへの save が成功しませんでした。',
     expected: '1 つ目のログは開いたままなので、save は成功します。',
-    hint: 'この save を止めているのはどの行ですか。`open` の外で宣言した変数は、2 つのログで共有されます。',
+    hint: '変数は、すべて `open` の中で宣言していますか。外で宣言すると、2 つのログで共有されます。',
   }),
 
   // Data that is found when the log is opened
@@ -166,7 +172,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
     return {
       found: `${values.overwritten === undefined ? situation : overwrote(values.overwritten)}\`open\` は${dataWith(values.path, values.found)}を返しました。`,
       expected: `${expectedData(values)}${reason}。`,
-      hint: values.topic === 'empty' ? hint : `${printRecords}${hint}`,
+      hint: values.overwritten
+        ? '次の save が最初の空いているキーを使えるように、`open` はすべてのレコードを数えていますか。'
+        : `${values.topic === 'empty' ? '' : printRecords}${hint}`,
     };
   },
   'opened-data-changed': ({ path, found, expected }) => ({
@@ -180,7 +188,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。`,
     hint: values.wasSynced
       ? `${printRecords}クラッシュの後も、save ${values.save} はストアに残っていますか。残っているなら、\`open\` がそれを返さないのはなぜですか。`
-      : 'この save が成功したとき、まだ sync されていない書き込みがありました。save はどのプロミスを待っていますか。そこに、書き込みとその sync は含まれていますか。',
+      : 'この save を書くバッチの第 2 引数に、`{ sync: true }` を渡していますか。`save` は、必ずそのバッチを待っていますか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
     found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。これは、完全な save の結果ではありません。`,
@@ -204,7 +212,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected:
       '保存したデータが失われているので、`open` は `Error` を投げます。無視してよいのは、最後の書き込みの破損だけです。',
     hint: isMissing
-      ? '先頭や途中のキーが欠けていることに、`open` はどうすれば気づけますか。'
+      ? 'キーが次の番号でなければ、そのレコードが壊れていても、`open` はエラーを投げていますか。'
       : '`open` は、どの値も全体を `checksum` と比べていますか。値が合わず、後ろにまだキーがあるとき、どうしますか。',
   }),
   'read-error-ignored': ({ restored }) => ({
@@ -227,6 +235,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'too-many-syncs': ({ saves, syncs, most, calls }) => ({
     found: `${savePatterns[calls](saves)}これに ${syncs} 回の sync が必要でした。`,
     expected: `多くても ${most} 回です。sync は遅いので、待っている save はすべて次の sync を共有します。`,
+    hint: '`store.batch` を呼んでいるのはどの行ですか。どのバッチも、前のバッチを待ってから、`waiting` のすべてを書いていますか。',
   }),
   'save-postponed': ({ save, later }) => ({
     found: `ディスクが動き続け、その間にさらに ${later} 回の save が呼び出されましたが、save ${save} はまだ完了していません。`,
