@@ -17,3 +17,21 @@ less-or-equal:
   step: 5
   replace: "if (message.term < term) {"
   with: "if (message.term <= term) {"
+
+# `onInstallSnapshot` installs the snapshot, but keeps its old log.
+log-not-replaced:
+  step: 4
+  replace: "state.log = logAfter(state.snapshot, []);"
+  with: ""
+
+# The follower sends the reply of step 5 unchanged, and so always requests part 0.
+always-requests-part-0:
+  step: 6
+  replace: "nextChunk: chunks.length"
+  with: "nextChunk: 0"
+
+# `sendSnapshot` changes `data`, but still sends `chunk` 0.
+chunk-stays-0:
+  step: 6
+  replace: "{ chunk, chunkCount"
+  with: "{ chunk: 0, chunkCount"

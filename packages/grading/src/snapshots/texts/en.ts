@@ -64,7 +64,7 @@ export const en = {
     },
     'outdated-snapshot': {
       title: 'An outdated snapshot changes nothing',
-      rule: 'Raft §7; Figure 13, InstallSnapshot RPC, receiver 1',
+      rule: 'Raft §7; Figure 13, InstallSnapshot RPC, receiver 1 and 6',
       hints: [
         'A snapshot can come from a replaced leader, or arrive late. Which numbers show each of these cases?',
         'A replaced leader has a lower term, and must learn yours. A late snapshot ends with an entry that you already have.',
@@ -81,7 +81,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'Under random faults, clients see one correct store',
+      title: 'In the random runs, clients see one correct store',
       rule: 'Raft Figure 3; §7; §8, linearizable semantics',
       hints: [
         'Read the events from the end. Which node first had the wrong data?',

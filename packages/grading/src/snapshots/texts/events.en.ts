@@ -10,7 +10,7 @@ export const events = {
   'progress-log': 'The log of {node} now ends at entry {index}',
   'progress-applied': '{node} applies the entries up to {index}',
   'snapshot-taken': '`take` returns a snapshot up to entry {index}',
-  'snapshot-written': 'The snapshot up to entry {index} is written, and `onWritten` is called',
+  'snapshot-written': 'The snapshot up to entry {index} is now written',
   'snapshot-offered':
     '{from}, the leader of term {term}, sends a snapshot up to entry {index} (number of parts: {count})',
   'snapshot-installed': '{node} installs the snapshot',
@@ -19,7 +19,7 @@ export const events = {
   'part-ignored': '{node} sends no reply',
   'part-sent': '{node} sends part {part} of its snapshot to {to}',
   'part-lost': '{node} sends part {part} of its snapshot to {to}, but the message is lost',
-  'part-requested': '{from} asks {to} for part {part}',
+  'part-requested': '{from} sends {to} an InstallSnapshotReply with `nextChunk` {part}',
   'old-part-requested': '{from} asks {to} for part {part} of an older snapshot, which ends at entry {index}',
   'entries-confirmed': '{from} confirms the entries up to {index}',
   'with-plain-store':

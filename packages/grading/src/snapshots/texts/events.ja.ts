@@ -13,7 +13,7 @@ export const events: EventsTranslation<typeof en> = {
   'progress-log': '{node} のログの末尾がエントリ {index} になります',
   'progress-applied': '{node} がエントリ {index} まで適用します',
   'snapshot-taken': '`take` がエントリ {index} までのスナップショットを返します',
-  'snapshot-written': 'エントリ {index} までのスナップショットを書き終え、`onWritten` が呼ばれます',
+  'snapshot-written': 'エントリ {index} までのスナップショットを書き終えます',
   'snapshot-offered':
     'ターム {term} のリーダー {from} が、エントリ {index} までのスナップショット（部分は {count} 個）を送ります',
   'snapshot-installed': '{node} がスナップショットを取り込みます',
@@ -22,7 +22,7 @@ export const events: EventsTranslation<typeof en> = {
   'part-ignored': '{node} は返信しません',
   'part-sent': '{node} がスナップショットの部分 {part} を {to} に送ります',
   'part-lost': '{node} がスナップショットの部分 {part} を {to} に送りますが、メッセージは失われます',
-  'part-requested': '{from} が {to} に部分 {part} を要求します',
+  'part-requested': '{from} が {to} に、`nextChunk` が {part} の InstallSnapshotReply を送ります',
   'old-part-requested': '{from} が {to} に、エントリ {index} までの古いスナップショットの部分 {part} を要求します',
   'entries-confirmed': '{from} がエントリ {index} まで保存済みと返信します',
   'with-plain-store':

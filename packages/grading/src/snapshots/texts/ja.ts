@@ -61,7 +61,7 @@ export const ja: Translation<typeof en> = {
     },
     'outdated-snapshot': {
       title: '古いスナップショットを受け取っても、何も変わらない',
-      rule: 'Raft §7、図 13「InstallSnapshot RPC」受信側 1',
+      rule: 'Raft §7、図 13「InstallSnapshot RPC」受信側 1 と 6',
       hints: [
         'スナップショットは、交代済みのリーダーから届くことも、遅れて届くこともあります。それぞれ、どの数で分かりますか。',
         '交代済みのリーダーはタームが小さいので、あなたのタームを知らせる必要があります。遅れたスナップショットは、あなたがすでに持っているエントリで終わっています。',
@@ -78,7 +78,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'random-faults': {
-      title: 'ランダムな障害の下でも、クライアントからは正しい 1 つのストアに見える',
+      title: 'ランダムな実行で、クライアントからは正しい 1 つのストアに見える',
       rule: 'Raft 図 3、§7、§8「linearizable semantics」',
       hints: [
         'イベントを最後から読んでください。データが最初に間違ったのはどのノードですか。',
