@@ -22,10 +22,12 @@ export const describeStep: DescribeStep = (step, i, steps) => {
   return [
     isAnySilent && event('voters-silent', { node, voters: listNodes(silent) }),
     describeCause(step, isLast || hasChanged, steps.at(-1)?.cause.kind === 'RequestVote'),
-    wasLeader && committed,
+    wasLeader && cause.kind !== 'ChangeMembers' && committed,
     ...describeNode(step, i, steps),
     !wasLeader && committed,
     (hasChanged || i === 0) && describeMembers(after, wasLeader && cause.kind !== 'AppendEntries'),
+    // A single voter commits its change at once.
+    cause.kind === 'ChangeMembers' && !isLast && committed,
     wasLeader && after.role.kind === 'follower' && event('leader-steps-down', { node }),
   ];
 };

@@ -22,7 +22,7 @@ export const en = {
       ],
     },
     'one-at-a-time': {
-      title: 'A leader changes one member at a time',
+      title: 'Requests change one member at a time',
       rule: 'Raft dissertation §4.1, Figure 4.3',
       hints: [
         'Two changes are in the log, and neither is committed. Which majorities are possible then?',
@@ -49,7 +49,7 @@ export const en = {
       ],
     },
     'majority-of-voters': {
-      title: 'Only voters count for a majority',
+      title: 'Only voters count for a commit',
       rule: 'Raft dissertation §4.1, §4.2.2',
       hints: [
         'List the voters, and the last entry that each of them stores. Up to which index have more than half of them stored the log?',
@@ -76,7 +76,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'Under random faults, clients see one correct store while members change',
+      title: 'In the random runs, clients see one correct store while members change',
       rule: 'Raft Figure 3; dissertation, chapter 4',
       hints: [
         'Read the events from the end. Which voters did each leader count for its majority?',

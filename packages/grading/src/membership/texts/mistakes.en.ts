@@ -47,23 +47,23 @@ export const mistakes = {
   'not-changed': ({ node, change, member }: Change) => ({
     found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not a member' : 'still a member'}.`,
     expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed. Otherwise, the operator cannot replace a failed node.`,
-    hint: 'Which of your conditions refuses this request? If none does, which lists do you pass to `propose`?',
+    hint: 'Print `canChange(state)` and your other conditions. Does one refuse this request? If not, which lists do you pass to `propose`?',
     suspect: 'onChangeMembers',
   }),
   'others-changed': ({ node, member, others, areLearners }: Member & { others: Nodes; areLearners?: boolean }) => ({
     found: `The leader ${node} appended a configuration to change ${member}. But this configuration also changes ${list(others)}.`,
     expected: `the new configuration changes only ${member}. ${areLearners ? 'The other learners stay as they are, because the operator has not asked to change them.' : 'Otherwise, an old and a new majority may have no node in common.'}`,
-    hint: 'Compare `voters` and `learners` before and after the change. How do you build the new lists?',
+    hint: 'Do both new lists keep all other nodes as they were?',
   }),
   'wrong-version': ({ node, found, expected }: Values<'node', 'expected'> & { found: number | null }) => ({
     found: `The configuration of ${node} had version ${expected - 1}. Then ${node} appended a new configuration ${found === null ? 'without a version' : `with version ${found}`}.`,
     expected: `the new configuration has version ${expected}. Each change adds 1, so that the leader can recognize outdated requests.`,
-    hint: 'How do you calculate the `version` that you pass to `propose`? Making a learner a voter is a change too.',
+    hint: 'Does each `propose` get the latest `version` plus 1?',
   }),
   'second-change': ({ node, member }: Member) => ({
     found: `The latest configuration of the leader ${node} was not committed yet. But ${node} already appended another configuration, to change ${member}.`,
     expected: `${node} changes nothing until the previous configuration is committed. Two changes at once can give two leaders in one term.`,
-    hint: 'Compare the cases A and B of step 2. How can the leader see that a change is still in progress? A change of a learner counts too.',
+    hint: 'Does each `propose` run only if `canChange` is true? Is `canChange` always false in case B of step 2?',
   }),
   'outdated-change': ({ node, change, member, read, version }: Change & Values<never, 'read' | 'version'>) => ({
     found: `The configuration of the leader ${node} had version ${version}. A request to ${change} ${member} arrived with the older version ${read}. ${node} accepted this request.`,
@@ -74,7 +74,7 @@ export const mistakes = {
   'needless-change': ({ node, change, member }: Change) => ({
     found: `${member} was ${change === 'add' ? 'already' : 'not'} a member. The leader ${node} received a request to ${change} ${member}, and appended an entry.`,
     expected: `${node} ignores the request. ${change === 'add' ? `Otherwise, ${member} can be listed twice, and count twice for a majority` : 'A needless configuration delays real changes, and makes their requests outdated'}.`,
-    hint: 'Do you check whether the node is already a voter or a learner?',
+    hint: 'Before each `propose`, do you check `message.change`, and look for the node in both lists?',
     suspect: 'onChangeMembers',
   }),
   'last-voter-removed': ({ node }: Values<'node'>) => ({
@@ -90,7 +90,7 @@ export const mistakes = {
   'own-term-missing': ({ node, term }: Values<'node', 'term'>) => ({
     found: `${node} became the leader of term ${term}. No entry of term ${term} was committed yet. But ${node} already appended a new configuration.`,
     expected: `${node} changes nothing until an entry of term ${term} is committed. Until then, a node with another change, from an earlier leader, may still win an election, and overwrite committed entries.`,
-    hint: 'Compare the cases B and C of step 3. What differs in the leader’s `state`? Your rule also applies when you promote a learner.',
+    hint: 'Compare the cases B and C of step 3. What differs in the leader’s `state`? Does each `propose` depend on `canChange`?',
     hintsOf: 'own-term-first',
   }),
   'votes-too-early': ({ node, member, stored, committed }: Values<'node' | 'member', 'stored' | 'committed'>) => ({
@@ -99,25 +99,25 @@ export const mistakes = {
     hint:
       stored === 0
         ? 'Into which list does `onChangeMembers` put a new node?'
-        : 'With which index do you compare the `matchIndex` that `onLearnerProgress` receives? Earlier progress of this node does not count.',
+        : 'Print `matchIndex` and `state.commitIndex` in `onLearnerProgress`. How do you compare them?',
   }),
   'never-votes': ({ node, member }: Member) => ({
     found: `The learner ${member} confirmed the whole log of the leader ${node}. But ${node} did not move ${member} from \`learners\` to \`voters\`.`,
     expected: `${node} appends a configuration in which ${member} is a voter, because ${member} has caught up.`,
-    hint: 'Which condition stops `onLearnerProgress` from calling `propose`? If none does, which lists do you pass?',
+    hint: 'Which condition stops `onLearnerProgress` from calling `propose`? If none does, do you change both lists?',
     suspect: 'onLearnerProgress',
   }),
   'not-sent': ({ node, member }: Member) => ({
     found: `${member} is a learner. At a heartbeat, the leader ${node} sent no AppendEntries to ${member}.`,
     expected: `\`logReceivers\` returns every learner, so that ${member} receives the log and the heartbeats.`,
-    hint: 'Where does `logReceivers` get the learners, and does it leave one out? `membersAt` also finds the learners in a snapshot.',
+    hint: 'Does `logReceivers` return all `learners` that `membersAt` finds?',
     suspect: 'logReceivers',
   }),
   'wrong-majority': ({ voters, stored, found, expected, length }: WrongMajority) => ({
     found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
     expected: `\`majorityIndex\` returns ${expected}. This is the last entry that a majority stores: at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters.`,
     suspect: 'majorityIndex',
-    hint: 'Does your list have exactly one number for each voter, and none for other nodes? How do you sort it, and which position do you read?',
+    hint: 'Print your sorted list. Does it have exactly the numbers of these voters? Which position do you read, and do you return its number unchanged?',
   }),
   'steps-down-too-early': ({ node }: Values<'node'>) => ({
     found: `The leader ${node} appended a configuration that removes ${node}. Then ${node} stepped down before a majority of the remaining voters stored this entry.`,
@@ -139,7 +139,7 @@ export const mistakes = {
   'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
     found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
     expected: `\`canStartElection\` returns false, because ${node} is not a voter. Its newer term can make a working leader step down.`,
-    hint: 'Compare the cases B and C of step 6 with case A. Why does the cluster need the election only in case A?',
+    hint: `Compare the cases A and ${kind === 'removed' ? 'B of step 6. The entry at `commitIndex` is committed too.' : 'C of step 6. Which node was a voter before?'}`,
     suspect: 'canStartElection',
   }),
   'voter-does-not-stand': ({ node }: Values<'node'>) => ({
@@ -157,19 +157,19 @@ export const mistakes = {
   disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
     found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
     expected: '`ignoresVoteRequest` returns true, because the cluster probably has a working leader.',
-    hint: 'What does `ignoresVoteRequest` return on a leader, and on a follower with a recent heartbeat? Who is a member must not matter.',
+    hint: `${role === 'leader' ? 'Does `ignoresVoteRequest` always return true on a leader?' : 'Print the time since `state.lastContact`. How do you compare it?'} The candidate must not matter.`,
     suspect: 'ignoresVoteRequest',
   }),
   'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
     found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
     expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
-    hint: 'Which condition makes `ignoresVoteRequest` return true here? Remember that `state.lastContact` can be `null`.',
+    hint: 'Only the role, and a heartbeat less than `electionTimeout.min` ago, may decide. The candidate must not matter. Print the values that `ignoresVoteRequest` compares.',
     suspect: 'ignoresVoteRequest',
   }),
   'removal-not-sent': ({ node, member }: Member) => ({
     found: `The leader ${node} removed ${member}, and ${member} has not confirmed this entry yet. At a heartbeat, ${node} sent nothing to ${member}.`,
     expected: `\`logReceivers\` returns ${member} too. Otherwise, ${member} never learns that it was removed, and starts elections.`,
-    hint: 'Does `logReceivers` return all removed nodes that still need the log? Look at `formerMembers`.',
+    hint: 'Does `logReceivers` return all of `formerMembers(state)`?',
     suspect: 'logReceivers',
   }),
 } satisfies MistakeTexts;

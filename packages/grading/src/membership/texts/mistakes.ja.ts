@@ -26,23 +26,23 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'not-changed': ({ node, change, member }) => ({
     found: `リーダーの ${node} は、${member} を${verbs[change]}する正しい依頼を受け取りました。その後も、${member} はメンバー${change === 'add' ? 'ではありません' : 'のままです'}。`,
     expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。断ると、運用者は故障したノードを交換できません。`,
-    hint: 'どの条件がこの依頼を断っていますか。断っていないなら、`propose` にどのリストを渡していますか。',
+    hint: '`canChange(state)` とほかの条件を表示してください。この依頼を断っている条件はありますか。ないなら、`propose` にどのリストを渡していますか。',
   }),
   'others-changed': ({ node, member, others, areLearners }) => ({
     found: `${node} が変更するのは ${member} だけのはずですが、${list(others)} も変更しました。`,
     expected: `変えるノードは 1 つです。${areLearners ? 'ほかのラーナーの変更は依頼されていないので、そのまま残します。' : 'そうしないと、2 つの過半数に共通のノードがなくなることがあります。'}`,
-    hint: '変更の前後で `voters` と `learners` を比べてください。新しいリストをどう作っていますか。',
+    hint: '新しい 2 つのリストには、ほかのノードがすべて元のまま入っていますか。',
   }),
   'wrong-version': ({ node, found, expected }) => ({
     found: `${node} の構成のバージョンは ${expected - 1} でした。${node} が追加した新しい構成の${found === null ? 'バージョンがありません' : `バージョンは ${found} です`}。`,
     expected: `前より 1 つ大きい ${expected} です。古い依頼を見分けるために使います。`,
-    hint: 'ラーナーを投票者にするのも 1 回の変更です。`propose` にどの `version` を渡していますか。',
+    hint: 'どの `propose` にも、最新の `version` に 1 を足した値を渡していますか。',
   }),
   'second-change': ({ node, member }) => ({
     found: `リーダー ${node} の最新の構成は、まだコミットされていませんでした。しかし、${node} は ${member} を変更する次の構成を追加しました。`,
     expected:
       '前の構成がコミットされるまで、何も変えません。同時に 2 つ変更すると、同じタームにリーダーが 2 台生まれることがあります。',
-    hint: 'ステップ 2 の A と B を比べてください。変更がまだ途中であることは、何から分かりますか。ラーナーの変更も 1 回の変更です。',
+    hint: 'どの `propose` も、`canChange` が true のときだけ実行していますか。ステップ 2 の B では、`canChange` は必ず false になりますか。',
   }),
   'outdated-change': ({ node, change, member, read, version }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け付けました。依頼にあるメンバーのバージョンは ${read} ですが、現在のバージョンは ${version} です。`,
@@ -53,7 +53,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'needless-change': ({ node, change, member }) => ({
     found: `${node} は ${member} を${verbs[change]}する依頼を受け取り、エントリを追加しました。${member} は${change === 'add' ? 'すでにクラスターのメンバーです' : 'クラスターのメンバーではありません'}。`,
     expected: `依頼を無視します。${change === 'add' ? `そうしないと、${member} がリストに 2 回入り、過半数の計算で 2 回数えられることがあります` : '不要な構成は、必要な変更を待たせ、その依頼のバージョンを古くしてしまいます'}。`,
-    hint: 'そのノードがすでに投票者かラーナーかどうかを確認していますか。',
+    hint: 'どの `propose` の前でも、`message.change` を確認し、そのノードを両方のリストで探していますか。',
   }),
   'last-voter-removed': ({ node }) => ({
     found: `${node} はただ 1 つの投票者ですが、自分を削除する依頼を受け入れました。`,
@@ -67,7 +67,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'own-term-missing': ({ node, term }) => ({
     found: `ターム ${term} で当選した ${node} は、このタームのエントリがコミットされる前にメンバーを変更しました。`,
     expected: `ターム ${term} のエントリがコミットされるまで待ちます。それまでは、前のリーダーの別の変更を持つノードが、選挙に勝って、コミット済みのエントリを上書きするかもしれないからです。`,
-    hint: 'ステップ 3 の B と C では、リーダーの `state` の何が違いますか。同じ規則は、ラーナーを投票者にするときにも必要です。',
+    hint: 'ステップ 3 の B と C では、リーダーの `state` の何が違いますか。どの `propose` の前でも、`canChange` を確認していますか。',
   }),
   'votes-too-early': ({ node, member, stored, committed }) => ({
     found: `${node} は ${member} を投票者にしました。最後に追加されてから ${member} が確認したエントリは、コミット済みの ${committed} 個のうち ${stored} 個だけです。`,
@@ -75,22 +75,22 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint:
       stored === 0
         ? '`onChangeMembers` は、新しいノードをどのリストに入れていますか。'
-        : '`onLearnerProgress` が受け取る `matchIndex` を、どのインデックスと比べていますか。そのノードの以前の進み具合は数えません。',
+        : '`onLearnerProgress` で、`matchIndex` と `state.commitIndex` を表示してください。この 2 つをどう比べていますか。',
   }),
   'never-votes': ({ node, member }) => ({
     found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,
     expected: `${member} を投票者にした新しい構成を追加します。`,
-    hint: '`onLearnerProgress` が `propose` を呼ばないのは、どの条件のためですか。呼んでいるなら、どのリストを渡していますか。',
+    hint: '`onLearnerProgress` が `propose` を呼ばないのは、どの条件のためですか。呼んでいるなら、両方のリストを変えていますか。',
   }),
   'not-sent': ({ node, member }) => ({
     found: `ラーナーの ${member} に、${node} はハートビートのときに何も送りませんでした。`,
     expected: 'ラーナーも、ほかのノードと同じようにログを受け取ります。',
-    hint: '`logReceivers` は、すべてのラーナーを返していますか。`membersAt` は、スナップショットにあるラーナーも見つけます。',
+    hint: '`logReceivers` は、`membersAt` が見つける `learners` をすべて返していますか。',
   }),
   'wrong-majority': ({ voters, stored, found, expected, length }) => ({
     found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
     expected: `${expected} を返します。投票者 ${voters.length} 台の過半数は ${Math.floor(voters.length / 2) + 1} 台で、それだけの投票者が保存している最後のエントリだからです。`,
-    hint: 'リストには、投票者ごとにちょうど 1 つの数があり、ほかのノードの数は入っていませんか。どう並べ替え、何番目を読んでいますか。',
+    hint: '並べ替えたリストを表示してください。これらの投票者の数が、過不足なく入っていますか。何番目を読み、その数をそのまま返していますか。',
   }),
   'steps-down-too-early': ({ node }) => ({
     found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退任しました。`,
@@ -111,7 +111,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `${node} は${kind === 'removed' ? 'メンバーではない' : 'ラーナーな'}のに、タイマーが切れると選挙を始めました。`,
     expected:
       '投票者ではないので、選挙を始めません。始めると、新しいタームのせいで、動いているリーダーが退任することがあります。',
-    hint: 'ステップ 6 の B と C を、A と比べてください。A でだけ選挙が必要なのはなぜですか。',
+    hint: `ステップ 6 の A と ${kind === 'removed' ? 'B を比べてください。`commitIndex` の位置のエントリもコミット済みです。' : 'C を比べてください。前の構成で投票者だったのは、どちらのノードですか。'}`,
   }),
   'voter-does-not-stand': ({ node }) => ({
     found: `投票者の ${node} は、選挙タイマーが切れても選挙を始めませんでした。`,
@@ -127,17 +127,17 @@ export const mistakes: MistakesTranslation<typeof en> = {
   disturbed: ({ node, role, term }) => ({
     found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
     expected: 'タームも含めて、依頼をすべて無視します。クラスターには、おそらく動いているリーダーがいるからです。',
-    hint: '`ignoresVoteRequest` は、リーダーと、最近ハートビートを受け取ったフォロワーで何を返しますか。どのノードがメンバーかによって、結果を変えてはいけません。',
+    hint: `${role === 'leader' ? '`ignoresVoteRequest` は、リーダーでは必ず true を返しますか。' : '`state.lastContact` からの経過時間を表示してください。それをどう比べていますか。'}どの候補者かによって、結果を変えてはいけません。`,
   }),
   'ignores-every-request': ({ node, silence }) => ({
     found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
     expected:
       '投票します。新しいリーダーが必要かもしれません。フォロワーが依頼を無視するのは、ハートビートの後の `electionTimeout.min` の間だけです。',
-    hint: 'ここで `ignoresVoteRequest` が true を返すのは、どの条件のためですか。`state.lastContact` は `null` のこともあります。',
+    hint: '判断に使ってよいのは、役割と、`electionTimeout.min` より短い時間内にハートビートがあったかどうかだけです。どの候補者かによって、結果を変えてはいけません。`ignoresVoteRequest` が比べている値を表示してください。',
   }),
   'removal-not-sent': ({ node, member }) => ({
     found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,
     expected: `${member} はそのエントリまでログを受け取ります。そうしないと、削除されたことが分かりません。`,
-    hint: 'ラーナーのほかに、まだログの一部が必要なのはどのノードですか。`formerMembers` で分かります。',
+    hint: '`logReceivers` は、`formerMembers(state)` のノードをすべて返していますか。',
   }),
 };
