@@ -47,7 +47,7 @@ export const en = {
       ],
     },
     refutation: {
-      title: 'A suspect that is alive refutes the suspicion, and a silent suspect is listed as dead',
+      title: 'A live suspect prepares a refutation, and a silent suspect is listed as dead',
       rule: 'SWIM §4.2',
       hints: [
         'A member receives an update that it is a suspect. Which incarnation overrides this accusation everywhere?',
@@ -74,7 +74,7 @@ export const en = {
       ],
     },
     'random-faults': {
-      title: 'When the faults are over, all members agree again',
+      title: 'In the random runs, all members agree again after the faults',
       rule: 'SWIM §4; push/pull as in memberlist',
       hints: [
         'Find a member A that lists a member B with the wrong status. What was the last update about B that A received?',

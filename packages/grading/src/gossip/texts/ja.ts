@@ -46,7 +46,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     refutation: {
-      title: '動いているメンバーは疑いに反論し、黙ったままなら dead になる',
+      title: '疑われたメンバーは、動いていれば反論を用意し、黙ったままなら dead になる',
       rule: 'SWIM §4.2',
       hints: [
         'メンバーが、自分が疑われていることを知りました。どのインカーネーションなら、どこでもその疑いに勝てますか。',
@@ -73,7 +73,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'random-faults': {
-      title: '障害が終わると、全員の認識がまた一致する',
+      title: 'ランダムな実行で、障害が終わると全員の認識がまた一致する',
       rule: 'SWIM §4、memberlist の push/pull',
       hints: [
         '認識の間違っているメンバーを見つけてください。相手について最後に受け取った更新は何でしたか。',

@@ -6,6 +6,11 @@ type Asked = Values<'node' | 'target', 'expected'> & { helpers: string[] };
 type Forwarded = Relayed & { expected: number; sent: number | null };
 type Pinged = Values<'node' | 'from', 'sequence' | 'acks'> & { hasLeft?: boolean };
 
+const liveTarget = 'Is each possible target in `liveMembers(state)`, as that list is now?';
+
+const printRound =
+  'Print `state.probeOrder` in each period. Does it lose exactly the target, and the members that are neither alive nor suspect? Do you fill it only when it is empty, with all live members?';
+
 export const probeMistakes = {
   'ping-without-ack': ({ node, from, sequence, acks }: Pinged) => ({
     found: `${from} sent a ping with the sequence number ${sequence}. ${node} sent ${acks === 0 ? 'no ack' : `${acks} acks`} with this number.`,
@@ -16,7 +21,7 @@ export const probeMistakes = {
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began. ${pinged.length === 0 ? `${node} sent no ping` : pinged.includes(node) ? `${node} pinged itself` : `${node} pinged ${pinged[0]}, which is no longer alive or suspect`}.`,
     expected: `${node} pings one other member that is alive or suspect.`,
-    hint: 'Which members can be the target of a probe? Their status can change during a round.',
+    hint: pinged.length === 0 ? 'Does `onProbe` reach `world.send`, with or without a previous probe?' : liveTarget,
     suspect: 'onProbe',
   }),
   'several-pings': ({ node, pings }: { node: string; pings: number }) => ({
@@ -34,24 +39,25 @@ export const probeMistakes = {
   'accused-despite-ack': ({ node, target, status }: Accused) => ({
     found: `${node} pinged ${target}, and the ack arrived in time. Now ${node} lists ${target} as ${status}.`,
     expected: `${target} stays alive, because the probe succeeded.`,
-    hint: 'What does `onAck` do with `state.probe`, and how does `onProbe` see that the ack has arrived?',
+    hint: 'Does `onAck` clear `state.probe`? Does `onProbe` check it before it starts the next probe?',
   }),
   'accused-at-once': ({ node, target, status }: Accused) => ({
     found: `${node} has just sent a ping to ${target}, but already lists it as ${status}.`,
     expected: `\`alive\`, because ${target} has until the end of the period to reply.`,
-    hint: 'Only the probe of the previous period can fail. When do you read `state.probe`, and do you reset it if there is no member to probe?',
+    hint: 'Do you check `state.probe` before the next ping, and clear it even if there is no member to ping?',
     suspect: 'onProbe',
   }),
   'silence-ignored': ({ node, target, status }: Accused) => ({
     found: `${node} pinged ${target}, and no ack arrived. Then the next period began. Now ${node} lists ${target} as ${status}.`,
-    expected: `${node} lists ${target} as suspect. The probe failed, but ${target} gets time to refute.`,
-    hint: 'Does any handler clear `state.probe` without an ack? Which status does `onProbe` give the target of a failed probe?',
+    expected: `${node} lists ${target} as suspect. The probe failed, but ${target} may only be slow.`,
+    hint: 'Is `state.probe` still set when `onProbe` checks it? Follow the code from there: which line should store `suspect`?',
   }),
   'wrong-accusation': ({ node, target, known, status, expected }: Accused & Values<'known' | 'expected'>) => ({
     found: `${node} listed ${target} as ${known}. Then the probe of ${target} failed. Now ${node} lists ${target} as ${status}.`,
-    expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and keeps the incarnation. Otherwise, one lost ping overrides what ${target} itself reports, such as a refutation, or undoes its death.`,
-    hint: 'Which status and incarnation does `onProbe` give to a silent target? Only the member itself raises its incarnation.',
-    hintsOf: 'precedence',
+    expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and changes nothing else. Otherwise, one lost ping overrides newer news about ${target}.`,
+    hint: known.startsWith('alive')
+      ? 'Does the suspect keep the rest of its entry?'
+      : 'Which line stores this status? Do you check first that the target is still `alive`?',
     suspect: 'onProbe',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({
@@ -62,7 +68,7 @@ export const probeMistakes = {
   'pings-itself': ({ node }: { node: string }) => ({
     found: `${node} is the only member and sent a message to itself.`,
     expected: 'no ping.',
-    hint: 'Which members can be the target of a probe? Their status can change during a round.',
+    hint: liveTarget,
     suspect: 'onProbe',
   }),
   'accuses-itself': ({ node, status }: { node: string; status: string }) => ({
@@ -79,13 +85,13 @@ export const probeMistakes = {
   'wrong-number-of-helpers': ({ node, target, helpers, expected }: Asked) => ({
     found: `${node} pinged ${target} and received no ack within half a period. Then ${node} asked ${helpers.length || 'no'} ${helpers.length > 1 ? 'members' : 'member'} to ping ${target}.`,
     expected: `${node} asks ${expected} different live ${expected > 1 ? 'members' : 'member'}. The rule is three helpers, or fewer if the cluster is too small.`,
-    hint: 'From which list do you choose the helpers, and how many? Can one be chosen twice?',
+    hint: 'How often does your loop run, while `draw` shortens its list? Can a helper be chosen twice?',
     suspect: 'onProbeTimeout',
   }),
   'help-after-ack': ({ node, target }: { node: string; target: string }) => ({
     found: `${node} pinged ${target}, and the ack arrived in time. But ${node} still asked other members to ping ${target}.`,
     expected: `${node} asks no helpers, because the probe has already succeeded.`,
-    hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
+    hint: 'Does `onProbeTimeout` return if `state.probe` is `null`?',
     suspect: 'onProbeTimeout',
   }),
   'accused-before-help': ({ node, target, status }: Accused) => ({
@@ -97,24 +103,27 @@ export const probeMistakes = {
   'relayed-ack-ignored': ({ node, target, helper, status }: Accused & { helper: string }) => ({
     found: `${node} asked the helper ${helper} to ping ${target}. ${helper} forwarded the ack in time. But now ${node} lists ${target} as ${status}.`,
     expected: `${target} stays alive, because a forwarded ack counts like a direct ack.`,
-    hint: 'Which sequence number belongs to the probe, and what happens to `state.probe` when its ack arrives?',
+    hint: 'Do the helpers get the `sequence` of `state.probe`? Does their ack clear the probe?',
     suspect: 'onAck',
   }),
   'request-ignored': ({ node, requester, target }: Relayed) => ({
-    found: `${requester} asked ${node} to ping ${target}, but ${node} sent no ping.`,
+    found: `${requester} asked ${node} to ping ${target}, but ${node} did not ping ${target}.`,
     expected: `a ping from ${node} to ${target}.`,
-    hint: 'A helper sends its own ping with a new number. How does it find the right entry of `state.relays` for an ack?',
+    hint: 'Does `onIndirectPing` always send a ping, and to `target`?',
     suspect: 'onIndirectPing',
   }),
   'ack-invented': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}. ${target} had not replied yet, but ${node} already sent an ack to ${requester}.`,
     expected: `${node} waits for the ack of ${target}, and only then forwards it to ${requester}.`,
-    hint: 'A helper forwards an ack only when the ack for its own ping arrives. Where do you send the ack, and does each ping have a new number?',
+    hint: 'Does each ping have a new number? Do you forward an ack only when this number arrives?',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }: Forwarded) => ({
     found: `${requester} asked ${node} to ping ${target}, with the sequence number ${expected}. ${target} replied to the ping of ${node}. Then ${node} sent ${sent === null ? 'no ack' : `an ack with the number ${sent}`} to ${requester}.`,
     expected: `${node} sends ${requester} an ack with the number ${expected}, because ${requester} waits for this number.`,
-    hint: 'Is this request still in `state.relays` when the ack arrives? Which sequence number does the requester expect?',
+    hint:
+      sent === null
+        ? 'Print `state.relays` and the ack’s number in `onAck`. Is the request there, with this number? Does `onAck` look for it, whatever `state.probe` is?'
+        : 'Do you forward the ack with the `requesterSequence` of this request?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
     found: `${node} pinged ${target} for ${requester}, got no ack, and lists ${target} as ${status}.`,
@@ -129,13 +138,13 @@ export const probeMistakes = {
   'left-out': ({ node, member, periods, longest }: Values<'node' | 'member', 'periods' | 'longest'>) => ({
     found: `${member} is a live member. But ${node} did not ping ${member} for ${periods} periods in a row.`,
     expected: `${node} pings ${member} once in every round. In this test, that means at least once in ${longest} periods.`,
-    hint: 'Does `state.probeOrder` get all live members for each round? Do you probe all of them before you choose a new order?',
+    hint: printRound,
     suspect: 'onProbe',
   }),
   'incomplete-round': ({ node, targets }: { node: string; targets: string[] }) => ({
     found: `In one round, ${node} probed ${targets.join(', ')}.`,
     expected: `each of the ${targets.length} other members once, including suspects.`,
-    hint: 'Which members do you put into `state.probeOrder`, and when do you start a new round?',
+    hint: printRound,
     suspect: 'onProbe',
   }),
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({

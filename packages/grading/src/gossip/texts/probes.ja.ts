@@ -2,6 +2,11 @@
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import type { probeMistakes as en } from './probes.en.ts';
 
+const liveTarget = '相手の候補は、どれも今の `liveMembers(state)` に入っていますか。';
+
+const printRound =
+  '周期ごとに `state.probeOrder` を表示してください。取り除かれるのは、今回の相手と、alive でも suspect でもないメンバーだけですか。空のときに限って、動いているメンバー全員を入れ直していますか。';
+
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
     found: `${from} が ping ${sequence} を送りました。${node} が返した、この番号の ack は ${acks} 個です。`,
@@ -11,7 +16,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'no-ping': ({ node, pinged }) => ({
     found: `周期が始まりました。${pinged.length === 0 ? `${node} は ping を送りませんでした` : pinged.includes(node) ? `${node} は自分に ping を送りました` : `${node} は、alive でも suspect でもない ${pinged[0]} に ping を送りました`}。`,
     expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
-    hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
+    hint: pinged.length === 0 ? '前の確認があってもなくても、`onProbe` は `world.send` まで進みますか。' : liveTarget,
   }),
   'several-pings': ({ node, pings }) => ({
     found: `周期が始まり、${node} は動いているメンバーに ping を ${pings} 個送りました。`,
@@ -26,22 +31,24 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'accused-despite-ack': ({ node, target, status }) => ({
     found: `${target} は時間内に応答しましたが、${node} の一覧では ${status} です。`,
     expected: '`alive` のままです。',
-    hint: '`onAck` は `state.probe` をどうしますか。ack が届いたことを、`onProbe` はどうやって知りますか。',
+    hint: '`onAck` は `state.probe` を消していますか。`onProbe` は、次の確認を始める前にそれを調べていますか。',
   }),
   'accused-at-once': ({ node, target, status }) => ({
     found: `${node} は ${target} に ping を送ったばかりですが、もう ${status} としています。`,
     expected: `\`alive\` のままです。${target} は周期の終わりまでに応答すればよいからです。`,
-    hint: '失敗になるのは、直前の周期の確認だけです。`state.probe` をいつ読んでいますか。調べる相手がいないときは `null` に戻していますか。',
+    hint: '次の ping の前に `state.probe` を調べていますか。ping を送る相手がいないときも `null` に戻していますか。',
   }),
   'silence-ignored': ({ node, target, status }) => ({
     found: `${node} が ${target} に ping を送り、ack が届かないまま次の周期が始まりました。${node} の一覧では、${target} は ${status} です。`,
-    expected: '`suspect` にします。確認は失敗しましたが、反論する時間を与えます。',
-    hint: 'ack なしで `state.probe` を消すハンドラーはありませんか。確認が失敗した相手を、`onProbe` はどの状態にしますか。',
+    expected: '`suspect` にします。確認は失敗しましたが、相手は遅いだけかもしれません。',
+    hint: '`onProbe` が調べる時点で、`state.probe` はまだ残っていますか。そこからコードを追ってください。`suspect` を保存するはずの行はどれですか。',
   }),
   'wrong-accusation': ({ node, target, known, status, expected }) => ({
     found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
-    expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、インカーネーションは変えません。そうしないと、ping が 1 つ失われただけで、反論などの ${target} 自身の報告や、故障の判定が上書きされます。`,
-    hint: '`onProbe` は、返信しなかった相手に、どの状態とインカーネーションを付けていますか。インカーネーションを上げるのは本人だけです。',
+    expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、ほかは何も変えません。そうしないと、ping が 1 つ失われただけで、${target} についての新しい情報が上書きされます。`,
+    hint: known.startsWith('alive')
+      ? '疑われたメンバーのエントリで、ほかの値はそのまま残していますか。'
+      : 'この状態を保存しているのはどの行ですか。その前に、相手がまだ `alive` かを確かめていますか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
     found: `${target} は応答していません。届いたのは別の ping への ack ${sequence} だけですが、${node} は ${target} を疑っていません。`,
@@ -51,7 +58,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'pings-itself': ({ node }) => ({
     found: `メンバーは ${node} だけですが、自分自身にメッセージを送りました。`,
     expected: 'ping を送りません。',
-    hint: '確認の相手にしてよいのはどのメンバーですか。状態はラウンドの途中でも変わります。',
+    hint: liveTarget,
   }),
   'accuses-itself': ({ node, status }) => ({
     found: `メンバーは ${node} だけですが、自分を ${status} としています。`,
@@ -69,12 +76,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
     found: `${node} は、${target} への ping を ${helpers.length} つのメンバーに頼みました（${helpers.join('、') || 'なし'}）。`,
     expected: `${expected} つに頼みます。3 つ、足りなければ、いるだけ全部です。`,
-    hint: '頼む相手は、どのリストからいくつ選びますか。同じメンバーを 2 回選ぶことはありませんか。',
+    hint: '`draw` はリストを短くします。ループは何回まわりますか。同じメンバーを 2 回選ぶことはありませんか。',
   }),
   'help-after-ack': ({ node, target }) => ({
     found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,
     expected: '確認はすでに成功しているので、誰にも頼みません。',
-    hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
+    hint: '`state.probe` が `null` のとき、`onProbeTimeout` はそのまま戻っていますか。',
   }),
   'accused-before-help': ({ node, target, status }) => ({
     found: `${node} は、周期の半分の時点で、ping を頼んだメンバーの返信を待たずに ${target} を ${status} としています。`,
@@ -84,22 +91,25 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'relayed-ack-ignored': ({ node, target, helper, status }) => ({
     found: `${helper} が ${target} の ack を伝えましたが、${node} は ${target} を ${status} としています。`,
     expected: '`alive` のままです。どの経路で届いた ack も有効です。',
-    hint: 'この確認のシーケンス番号はどれですか。その ack が届いたら、`state.probe` はどうなりますか。',
+    hint: '頼む相手に、`state.probe` の `sequence` を渡していますか。その ack が届いたら、確認を終えていますか。',
   }),
   'request-ignored': ({ node, requester, target }) => ({
-    found: `${requester} が ${target} への ping を頼みましたが、${node} は送りませんでした。`,
+    found: `${requester} が ${target} への ping を頼みましたが、${node} は ${target} に送りませんでした。`,
     expected: `${node} が ${target} に ping を送ります。`,
-    hint: '頼まれたメンバーは、新しい番号で自分の ping を送ります。ack に対応する `state.relays` の要素をどう見つけますか。',
+    hint: '`onIndirectPing` は、必ず `target` に ping を送っていますか。',
   }),
   'ack-invented': ({ node, requester, target }) => ({
     found: `${requester} が ${target} への ping を頼みました。${target} が応答する前に、${node} は ${requester} に ack を送りました。`,
     expected: `${target} が ${node} の ping に応答してから、ack を送ります。`,
-    hint: 'ack を転送するのは、自分の ping への ack が届いたときだけです。ack をどこで送っていますか。ping ごとに新しい番号を使っていますか。',
+    hint: 'ping ごとに新しい番号を使っていますか。ack を転送するのは、その番号が届いたときだけですか。',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
     found: `${requester} が ${node} に、番号 ${expected} で ${target} への ping を頼みました。${target} は応答しました。${node} は ${requester} に${sent === null ? ' ack を送りませんでした' : `番号 ${sent} の ack を送りました`}。`,
     expected: `${requester} に ack ${expected} を送ります。頼まれたときの番号です。`,
-    hint: 'ack が届いたとき、この依頼はまだ `state.relays` にありますか。2 つの番号のうち、要素を探すのに使うのはどちらで、依頼元に返すのはどちらですか。',
+    hint:
+      sent === null
+        ? '`onAck` で、`state.relays` と ack の番号を表示してください。この依頼は、その番号で入っていますか。`onAck` は、`state.probe` の値にかかわらず依頼を探していますか。'
+        : 'この依頼の `requesterSequence` を付けて、ack を転送していますか。',
   }),
   'accused-for-another': ({ node, requester, target, status }) => ({
     found: `${node} は ${requester} の代わりに ${target} に ping を送り、応答がなかったので ${status} としました。`,
@@ -114,12 +124,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'left-out': ({ node, member, periods, longest }) => ({
     found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
     expected: `${member} をラウンドごとに 1 回調べます。このテストでは、${longest} 周期に 1 回以上です。`,
-    hint: 'ラウンドごとに、動いているメンバー全員を `state.probeOrder` に入れていますか。全員を調べてから、次の順番を決めていますか。',
+    hint: printRound,
   }),
   'incomplete-round': ({ node, targets }) => ({
     found: `${node} が 1 ラウンドで調べた相手は ${targets.join('、')} です。`,
     expected: `\`suspect\` も含め、ほかの ${targets.length} つのメンバーを 1 回ずつ調べます。`,
-    hint: '`state.probeOrder` にどのメンバーを入れていますか。新しいラウンドをいつ始めていますか。',
+    hint: printRound,
   }),
   'same-order': ({ members, targets }) => ({
     found: `${members} 個のメンバーのほとんどが、どの周期でも同じ相手に ping を送りました。1 周期の相手は、平均 ${targets} 種類だけでした。`,

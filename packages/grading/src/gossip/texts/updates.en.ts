@@ -24,17 +24,17 @@ const contests = {
   newer: {
     reason:
       'Only n2 raises its incarnation, so the update is newer. If newer updates can lose, a running member can stay dead forever, or a crashed one alive.',
-    hint: 'Which condition refuses this update? Does a status decide although the incarnations differ? Do you compare them as numbers?',
+    hint: 'Does a condition refuse this update? Does a status decide although the incarnations differ? If the update wins, do you store its incarnation?',
   },
   older: {
     reason:
       'n2 has raised its incarnation since this update. If old updates can win, a late message brings a crashed member back, or removes a running one.',
-    hint: 'Which condition accepts this update? Does a status decide although the incarnations differ? Do you compare them as numbers?',
+    hint: 'Which condition accepts this update? Does a status decide although the incarnations differ?',
   },
   later: {
     reason:
       'Within one incarnation, a member is first alive, then a suspect, and then dead. If the earlier status can win, a crashed member stays in the list.',
-    hint: 'The incarnations are equal here. Which of the two statuses can only have been reported after the other?',
+    hint: 'The incarnations are equal here. Which status comes later in `statuses`, and does your comparison let it win?',
   },
   left: {
     reason:
@@ -48,20 +48,20 @@ export const updateMistakes = {
     found: `${values.node} listed n2 as ${stated(values.known)}. Then an update said that n2 is ${stated(values.heard)}. Now ${values.node} ${lists('n2', stated(values.result))}.`,
     expected: `${values.node} lists n2 as ${stated(values.expected)}. ${contests[whyItWins(values)].reason}`,
     hint: isMixed(values)
-      ? 'If an update wins, do you store both its status and its incarnation?'
+      ? 'If an update wins, do you store both its status and its incarnation? Keep the entry of a dead member too.'
       : contests[whyItWins(values)].hint,
     suspect: 'onUpdate',
   }),
   'new-member-ignored': ({ node, member, status }: Listed) => ({
     found: `${node} did not know ${member}. Then an update said that ${member} is alive (incarnation 4). Now ${node} ${lists(member, status)}.`,
     expected: `${node} adds ${member} as alive (incarnation 4), because an \`alive\` update introduces a new member.`,
-    hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
+    hint: 'Does `onUpdate` store an update if its member has no entry yet?',
     suspect: 'onUpdate',
   }),
   'wrong-member': ({ node, member, accused, status }: Listed & { accused: string }) => ({
     found: `An update said that ${accused} is dead. Now ${node} lists another member, ${member}, as ${status}.`,
     expected: `${member} stays alive, because the update is only about ${accused}.`,
-    hint: 'Which entry of `state.members` does an update change? What if it does not exist yet?',
+    hint: 'Do you change only the entry of `update.member`?',
   }),
 
   'not-refuted': (values: Statement & Values<'node' | 'kind', 'accused'>) => ({
@@ -70,7 +70,7 @@ export const updateMistakes = {
     hint:
       values.status === 'alive'
         ? `Would “${stated(values)}” win against this update by your rule of step 4? Does your code refute \`${values.kind}\`, and from which number does it calculate the new incarnation?`
-        : `${values.node} is running, so this update is wrong. Does your code notice that a \`${values.kind}\` update is about \`state.me\`, before it stores the status?`,
+        : `${values.node} is running, so this update is wrong. Does your code notice that a \`${values.kind}\` update is about \`state.me\`, and return before it stores the status?`,
     suspect: 'onUpdate',
   }),
   'refuted-again': ({ node, accused, before, after }: Values<'node', 'accused' | 'before' | 'after'>) => ({
@@ -80,9 +80,9 @@ export const updateMistakes = {
     suspect: 'onUpdate',
   }),
   'no-time-to-refute': ({ node, member, status, periods }: Waited) => ({
-    found: `${member} became a suspect for the second time. Only ${periods} periods later, ${node} ${lists(member, status)}.`,
+    found: `${member} became a suspect. Only ${periods} periods later, ${node} ${lists(member, status)}.`,
     expected: `${member} is still a suspect, because each new suspicion gives ${member} the full time to refute.`,
-    hint: 'When do you set `suspectedAt` and the timer of a suspect? What happens when the timer fires?',
+    hint: 'Which delay do you give the timer of each new suspect? Does another line declare it dead?',
   }),
   'never-dead': ({ node, member, status, periods }: Waited) => ({
     found: `${member} became a suspect and never refuted the suspicion. ${periods} periods later, ${node} ${lists(member, status)}.`,
@@ -92,7 +92,7 @@ export const updateMistakes = {
   'own-suspect-never-dead': ({ node, member, status, periods }: Waited) => ({
     found: `${member} crashed, and answered no probe of ${node}. No other member reported this. ${periods} periods later, ${node} ${lists(member, status)}.`,
     expected: `${node} lists ${member} as dead, because a failed probe also starts the suspicion timer.`,
-    hint: 'Does `onProbe` still set `status` itself? Then its update is not newer than the entry, and `onUpdate` starts no timer.',
+    hint: 'Does `onProbe` still set `status` itself? Then `onUpdate` starts no timer.',
     suspect: 'onProbe',
   }),
   'dead-despite-refutation': ({ node, member, status }: Listed) => ({
@@ -121,7 +121,7 @@ export const updateMistakes = {
   'too-many-updates': ({ updates, limit }: Values<'node', 'updates' | 'limit'>) => ({
     found: `\`selectUpdates\` returned ${updates} updates for one message. The argument \`limit\` was ${limit}.`,
     expected: `\`selectUpdates\` returns at most ${limit} updates, so that the message fits into a packet.`,
-    hint: 'Does your result have at most `limit` items, also after you have added one?',
+    hint: 'Does your result have at most `limit` items, just before you return it?',
   }),
   'sent-too-often': ({ node, update, times, limit }: Transmitted) => ({
     found: `${node} sent the update \`${update}\` in ${times} messages.`,
@@ -150,7 +150,7 @@ export const updateMistakes = {
     found: `${node} received many similar events, some of them twice. One event had the name "${name}", the payload "${payload}" and the time ${time}. \`state.events\` ${times === 0 ? 'does not contain this event' : `contains this event ${times} times`}.`,
     expected:
       '`state.events` contains this event once. Two events are the same only if `time`, `name` and `payload` are all equal.',
-    hint: 'Do you compare a new event with all stored events? Compare `time`, `name` and `payload` separately.',
+    hint: 'Does `onEvent` store an event exactly when no stored event has the same three fields? Compare the fields, not the objects.',
     suspect: 'onEvent',
   }),
   'update-dropped': ({ node, update, times, limit, isQueued }: Transmitted & { isQueued?: boolean }) => ({
@@ -158,7 +158,7 @@ export const updateMistakes = {
     expected: `${node} sends the update in about ${limit} messages, so that it very probably reaches all members. \`retransmitLimit\` returns this number.`,
     hint: isQueued
       ? 'The update is still in `state.outgoing`. Does `selectUpdates` choose it, and return the chosen updates as an array?'
-      : 'Which line adds this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
+      : 'Which line adds exactly this update to `state.outgoing`, with `sent: 0`? Which lines remove entries, and can they remove this one too early?',
     hintsOf: 'dissemination',
   }),
   'leaves-silently': ({ node, incarnation }: { node: string; incarnation: number }) => ({
@@ -170,7 +170,7 @@ export const updateMistakes = {
   'comes-back': ({ node, heard, status }: { node: string; heard: string; status: string }) => ({
     found: `A client asked ${node} to leave. Then an update said that ${node} is ${heard}. Now ${node} reports itself as ${status}.`,
     expected: `${node} keeps the status \`left\`, because a member that has left does not return or refute.`,
-    hint: 'Does `onLeave` change this member’s own status? Do you check it before you refute?',
+    hint: 'Does `onLeave` set this member’s own status directly? Does `onUpdate` check it first?',
     suspect: 'onUpdate',
   }),
 
@@ -182,32 +182,32 @@ export const updateMistakes = {
   'doubts-for-ever': ({ node, periods }: { node: string; periods: number }) => ({
     found: `Some probes of ${node} failed, and then 13 probes in a row succeeded. ${node} still waits ${periods} s between two probes.`,
     expected: `${node} waits only 1 s again, because each successful probe lowers the health score.`,
-    hint: 'Does `onAck` call `changeHealthScore`?',
+    hint: 'Does `onAck` call `changeHealthScore` with -1?',
     suspect: 'onAck',
   }),
   'suspect-not-told': ({ node, member }: { node: string; member: string }) => ({
     found: `${node} lists ${member} as suspect. ${node} sent an ack to ${member} without the \`suspect\` update about ${member}.`,
     expected: `every message to ${member} contains this update, so that ${member} can refute in time.`,
-    hint: '`selectUpdates` knows the receiver. What if the receiver is a suspect?',
+    hint: 'Does `selectUpdates` return the suspicion if `to` is a suspect?',
     suspect: 'selectUpdates',
   }),
   'more-accusers-change-nothing': ({ node, member, first, last }: Values<'node' | 'member', 'first' | 'last'>) => ({
     found: `When one member suspected ${member}, ${node} marked ${member} as dead after ${first} s. When three members suspected ${member}, ${node} waited ${last} s.`,
     expected: `${node} waits less than ${first} s with three accusers, because they confirm the suspicion.`,
-    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
+    hint: 'Do you add a new accuser to `accusers`, and set the timer again? Does the entry have `suspectedAt`?',
     suspect: 'onUpdate',
   }),
   'accuser-counts-twice': (values: Record<'node' | 'member', string> & Record<'once' | 'repeated', number>) => ({
     found: `${values.node} gives the suspect ${values.member} ${values.once} s to refute, and ${values.repeated} s if the same accuser repeats its accusation.`,
     expected: 'the same time. Only another accuser confirms the suspicion.',
-    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
+    hint: 'Do you check that `update.from` is not in `accusers` yet?',
     suspect: 'onUpdate',
   }),
   'accuser-not-forwarded': ({ node, member, accuser }: { node: string; member: string; accuser: string }) => ({
     found: `${node} received the update that ${accuser} also accuses the suspect ${member}, but did not forward it.`,
     expected:
       'the accusations of the second and the third accuser are forwarded too. Other members need them to shorten the time.',
-    hint: 'A suspect is accused again. Is the sender already in `accusers`? What must happen if not?',
+    hint: 'Do you call `spread` for each accuser that you add?',
     suspect: 'onUpdate',
   }),
 };
