@@ -5,9 +5,9 @@ import { both, type Call, type Fields, type PositionCause, type Results, type Wr
 
 const positionHints: Record<PositionCause, string> = {
   unknown:
-    'Print the difference of the positions, its length, and the move on each axis. Compare them with the worked case of step 2.',
+    'Print the difference of the positions, its length, and the position that you return. Compare them with the worked case of step 2.',
   opposite:
-    'Your move has the right length, but the opposite direction. Print the difference, `force` and the move, and compare their signs with the worked case of step 2.',
+    'Your move has the right length, but the opposite direction. Compare the signs of your difference and your move with the worked case of step 2.',
   'not-a-unit': 'The force is the length of the move. What is the length of your direction vector?',
 };
 
@@ -34,13 +34,13 @@ export const mistakes = {
     expected: 'the new coordinate has eight dimensions, and all of its numbers are finite.',
     hint: /NaN|Infinity/.test(v.value)
       ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0 gives NaN or Infinity. Calculating with `undefined`, such as a missing item of an array, gives NaN.'
-      : 'Print the new coordinate, and compare its fields with those of the old one. A function without `return` gives `undefined`.',
+      : 'Does your function return a coordinate, with all fields of the old one?',
     suspect: v.name,
   }),
   'wrong-distance': (v: Call & Results & Values<'gap'> & { isNegative: boolean }) => ({
     found: `${called(v)} The heights are ${both(v, 'height').join(' and ')}. The adjustments are ${both(v, 'adjustment').join(' and ')}. Your code returned ${v.result}.`,
     expected: `${v.expected}. The positions are ${v.gap} apart in a straight line. Add both heights${v.isNegative ? '. Leave out the adjustments, because the sum with them would not be above 0' : ' and both adjustments to this'}.`,
-    hint: `Print the straight line, the heights, the adjustments and their total, and compare them with the numbers in the report. What does your code return if the total is ${v.isNegative ? '0 or negative' : 'above 0'}?`,
+    hint: `Print the straight line and the total. Does the total have both heights and both adjustments? What does your code return if the total is ${v.isNegative ? '0 or negative' : 'above 0'}?`,
     hintsOf: 'distance',
   }),
   'wrong-position': (v: Call & Results & { cause: PositionCause }) => ({
@@ -63,21 +63,21 @@ export const mistakes = {
   'not-pushed-apart': ({ force, moved }: Values<'force' | 'moved'>) => ({
     found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` to move \`own\` by ${force}. Your code moved it by ${moved}.`,
     expected: `\`own\` moves by ${force} in a random direction. Otherwise members that start at the same position never separate.`,
-    hint: 'Print the old and the new vector. If the positions are equal, exactly one number must change, by `force`.',
+    hint: 'If the positions are equal, exactly one number must change, by `force`.',
   }),
   'too-few-directions': ({ pushes, axes }: Values<never, 'pushes' | 'axes'>) => ({
     found: `\`own\` and \`other\` are at the same position. The test called \`applyForce\` ${pushes} times. Your random moves used only ${axes} of the 8 axes.`,
     expected: 'the random moves use all 8 axes. Otherwise the members never spread over all dimensions of the map.',
-    hint: 'Print the options that you pass to `choose`, and the axis that moves. Can it be each index of the vector?',
+    hint: 'Does `choose` get every index of the vector, and does the chosen axis move?',
   }),
   'wrong-height': (v: Call & Results & Values<'gap' | 'formula'>) => ({
     found: `\`own\` and \`other\` are ${v.gap} apart. Their heights are ${both(v, 'height').join(' and ')}. The test called \`applyForce\` with a force of ${v.amount}. Your code returned the height ${v.result}.`,
     expected: v.formula.endsWith(`= ${v.expected}`)
       ? `${v.expected}. The formula of the task gives ${v.formula}.`
-      : `${v.expected}. A height is never below \`minHeight\` (0.01 ms).${v.formula && ` The formula alone gives too little: ${v.formula}.`}`,
+      : `${v.expected}. ${v.formula ? `A height is never below \`minHeight\` (0.01 ms). The formula alone gives too little: ${v.formula}` : 'At equal positions, the height stays'}.`,
     hint: v.formula
-      ? 'Print each number of your formula for the height, and the height that you return. Compare them with the numbers in the report.'
-      : 'The positions are equal here, so the height of `own` must stay. Which line changes it?',
+      ? 'Print each number of your formula for the height. Do you return its result, at least `minHeight`?'
+      : 'Which line changes the height?',
   }),
   'wrong-move': (v: WrongStep & Values<'own' | 'force'>) => ({
     found: `${measured(v)} n2 is at ${v.coordinates[1].position}. \`onRoundTrip\` moved n1 from ${v.own} to ${v.result}.`,
@@ -85,7 +85,10 @@ export const mistakes = {
       v.force === '0 ms'
         ? `n1 stays at ${v.expected}.`
         : `n1 moves ${v.force.startsWith('-') ? 'towards' : 'away from'} n2, to ${v.expected}.`,
-    hint: 'Print `estimate`, the weight, the force, and `state.own` after the move. Do they fit the worked case of step 4, and your answers to its cases A to C?',
+    hint:
+      v.result === v.own
+        ? 'Does `onRoundTrip` reach `applyForce`, with a force other than 0? Do you store the result in `state.own`?'
+        : 'This is the first ping. Are your `time` and `estimate` as in the report? If so, print the weight and the arguments of `applyForce`, and compare them with the cases of step 4.',
     suspect: 'onRoundTrip',
   }),
   'wrong-error': (v: WrongStep & Values<'unlimited'>) => ({
@@ -108,7 +111,7 @@ export const mistakes = {
   }),
   'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
     found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. The move that \`onRoundTrip\` then made matches a time of ${result}.`,
-    expected: `\`onRoundTrip\` uses ${expected}${times.includes(',') ? `. A member must ignore one unusual ping, but follow a route that has changed${times.split(',').length > 3 ? '. The task keeps three times, but your earlier moves matched the last five, so the test compares five' : ''}` : `, the only time of ${name}. Times of other members do not count`}.`,
+    expected: `\`onRoundTrip\` uses ${expected}${times.includes(',') ? `. A member must ignore one unusual ping, but follow a route that has changed${times.split(',').length > 3 ? '. The task keeps three times, but your code uses more, so the test compares five' : ''}` : `, the only time of ${name}. Times of other members do not count`}.`,
     hint: `Print \`state.latencies.${name}\`, \`sorted\`, and the time that your force uses. Is the stored list as in the report, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
     suspect: 'onRoundTrip',
   }),
@@ -120,13 +123,13 @@ export const mistakes = {
   'wrong-adjustment': ({ count, sum, result, expected, padded }: Results & Values<'sum' | 'padded', 'count'>) => ({
     found: `Each ping gives one sample: the \`time\` of step 6, minus the new distance without adjustments. ${count === 1 ? 'The first ping gave the sample' : `The samples of the last ${count} pings add up to`} ${sum}. \`onRoundTrip\` then set \`adjustment\` to ${result}.`,
     expected: `${expected}, which is half of ${count === 1 ? 'this sample' : 'the mean of these samples'}.${padded ? ` ${padded} is also correct, if you take the mean of 20 samples and count the missing ones as 0.` : ''}`,
-    hint: 'Print `state.adjustmentSamples` and their sum, and compare them with the numbers in the report. If they differ, check items 1 and 2 of step 7. Otherwise, check item 3.',
+    hint: 'Print `state.adjustmentSamples`. If their sum differs from the report, check items 1 and 2 of step 7. Otherwise, check item 3.',
     suspect: 'onRoundTrip',
   }),
   'wrong-map': ({ rounds, error, largest }: Values<never, 'rounds' | 'error' | 'largest'>) => ({
     found: `Members in 20 cloud regions each sent ${rounds} pings. Then the test compared your estimates with the real round-trip times. Half of the estimates were wrong by ${error}% or more.`,
     expected: `half of the estimates are wrong by at most ${largest}%.`,
-    hint: 'Fix the earlier milestones first. Then print the force in `onRoundTrip`: are the moves too small or too large?',
+    hint: 'Print the force in `onRoundTrip`: are the moves too small or too large?',
     suspect: 'onRoundTrip',
   }),
 } satisfies MistakeTexts;

@@ -4,9 +4,8 @@ import type { mistakes as en } from './mistakes.en.ts';
 import { both, type Call, type PositionCause, type WrongStep } from './values.ts';
 
 const positionHints: Record<PositionCause, string> = {
-  unknown: '位置の差、その長さ、軸ごとの移動量を表示して、ステップ 2 の例題と比べてください。',
-  opposite:
-    '動く距離は合っていますが、向きが逆です。差、`force`、移動量を表示して、その符号をステップ 2 の例題と比べてください。',
+  unknown: '位置の差、その長さ、返す位置を表示して、ステップ 2 の例題と比べてください。',
+  opposite: '動く距離は合っていますが、向きが逆です。差と移動量の符号を、ステップ 2 の例題と比べてください。',
   'not-a-unit': '力は、動く距離そのものです。方向ベクトルの長さはいくつですか。',
 };
 
@@ -27,12 +26,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '新しい座標は 8 次元で、値はすべて有限の数です。',
     hint: /NaN|Infinity/.test(v.value)
       ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。0 で割ると NaN や Infinity になります。配列にない要素など、`undefined` を使った計算も NaN になります。'
-      : '新しい座標を表示して、そのフィールドを元の座標と比べてください。`return` のない関数は `undefined` を返します。',
+      : '関数は、元の座標のすべてのフィールドを持つ座標を返していますか。',
   }),
   'wrong-distance': (v) => ({
     found: `${called(v)}高さは ${both(v, 'height').join(' と ')}、補正値は ${both(v, 'adjustment').join(' と ')} です。戻り値は ${v.result} でした。`,
     expected: `${v.expected} を返します。位置の間の直線距離 ${v.gap} に、両方の高さ${v.isNegative ? 'を足します。補正値は、足すと合計が 0 以下になるので足しません' : 'と補正値を足します'}。`,
-    hint: `直線距離、高さ、補正値とその合計を表示して、レポートの値と比べてください。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
+    hint: `直線距離と合計を表示してください。合計には、両方の高さと両方の補正値が入っていますか。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
   }),
   'wrong-position': (v) => ({
     found: `${called(v)}返された位置は ${v.result} でした。`,
@@ -52,21 +51,21 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'not-pushed-apart': ({ force, moved }) => ({
     found: `\`own\` と \`other\` は同じ位置にいます。テストは、\`own\` を ${force} 動かす力で \`applyForce\` を呼びました。動いたのは ${moved} でした。`,
     expected: `ランダムな方向に ${force} 動きます。そうしないと、同じ位置のメンバーが離れません。`,
-    hint: '元のベクトルと新しいベクトルを表示してください。位置が同じときは、1 つの数だけが `force` だけ変わります。',
+    hint: '位置が同じときは、1 つの数だけが `force` だけ変わります。',
   }),
   'too-few-directions': ({ pushes, axes }) => ({
     found: `\`own\` と \`other\` は同じ位置にいます。テストは \`applyForce\` を ${pushes} 回呼びました。ランダムな移動に使われた軸は、8 本のうち ${axes} 本だけでした。`,
     expected: '8 本の軸をすべて使います。そうしないと、メンバーが地図のすべての次元に広がりません。',
-    hint: '`choose` に渡す選択肢と、動いた軸を表示してください。ベクトルのどのインデックスも選ばれることがありますか。',
+    hint: '`choose` に、ベクトルのすべてのインデックスを渡していますか。選ばれた軸が動いていますか。',
   }),
   'wrong-height': (v) => ({
     found: `\`own\` と \`other\` は ${v.gap} 離れていて、高さは ${both(v, 'height').join(' と ')} です。テストは力 ${v.amount} で \`applyForce\` を呼びました。返された高さは ${v.result} でした。`,
     expected: v.formula.endsWith(`= ${v.expected}`)
       ? `${v.expected} です。課題の式では ${v.formula} です。`
-      : `${v.expected} です。高さは \`minHeight\`（0.01 ms）より低くしません。${v.formula && `式だけでは ${v.formula} となり、低すぎます。`}`,
+      : `${v.expected} です。${v.formula ? `高さは \`minHeight\`（0.01 ms）より低くしません。式だけでは ${v.formula} となり、低すぎます` : '位置が同じときは、高さを変えません'}。`,
     hint: v.formula
-      ? '高さの式に使う数と、返す高さを表示して、レポートの値と比べてください。'
-      : 'ここでは位置が同じなので、`own` の高さは変えません。変えているのはどの行ですか。',
+      ? '高さの式に使う数を表示してください。その結果を、`minHeight` 以上にして返していますか。'
+      : '高さを変えているのはどの行ですか。',
   }),
   'wrong-move': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` は n1 を ${v.own} から ${v.result} に動かしました。`,
@@ -74,7 +73,10 @@ export const mistakes: MistakesTranslation<typeof en> = {
       v.force === '0 ms'
         ? `n1 は ${v.expected} にとどまります。`
         : `n1 は n2 ${v.force.startsWith('-') ? 'に近づいて' : 'から離れて'}、${v.expected} に動きます。`,
-    hint: '`estimate`、重み、力と、動いた後の `state.own` を表示してください。ステップ 4 の例題や、A から C へのあなたの答えと合っていますか。',
+    hint:
+      v.result === v.own
+        ? '`onRoundTrip` は、0 でない力で `applyForce` を呼ぶところまで進みますか。その結果を `state.own` に保存していますか。'
+        : 'これは最初の ping です。`time` と `estimate` は、レポートの値と同じですか。同じなら、重みと `applyForce` の引数を表示して、ステップ 4 の例と比べてください。',
   }),
   'wrong-error': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` の後、n1 の誤差は ${v.result} です。`,
@@ -93,7 +95,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'wrong-median': ({ name, times, result, expected }) => ({
     found: `メンバー ${name} への最近の ping は、順に ${times} でした。その後の \`onRoundTrip\` の移動は、時間 ${result} に相当します。`,
-    expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、これまでの移動は最後の 5 回分と一致したので、5 回分で比べます。' : ''}`,
+    expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、あなたのコードはそれより多く使っているので、5 回分で比べます。' : ''}`,
     hint: `\`state.latencies.${name}\`、\`sorted\`、力の計算に使う時間を表示してください。保存したリストは、レポートと同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
   }),
   'too-many-times': ({ name, count }) => ({
@@ -104,11 +106,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-adjustment': ({ count, sum, result, expected, padded }) => ({
     found: `ping ごとに、ステップ 6 の \`time\` から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
     expected: `サンプルの平均の半分、${expected} です。${padded ? `20 個に足りない分を 0 と数えるなら、${padded} も正しい値です。` : ''}`,
-    hint: '`state.adjustmentSamples` とその合計を表示して、レポートの値と比べてください。違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
+    hint: '`state.adjustmentSamples` を表示してください。合計がレポートの値と違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
   }),
   'wrong-map': ({ rounds, error, largest }) => ({
     found: `クラウドの 20 のリージョンのメンバーが、それぞれ ${rounds} 回 ping を送りました。推定を実際の往復時間と比べると、半数が ${error}% 以上ずれていました。`,
     expected: `半数の推定のずれが ${largest}% 以下になります。`,
-    hint: '先に、前のマイルストーンを直してください。次に `onRoundTrip` で力を表示し、動きが小さすぎたり大きすぎたりしないか確かめてください。',
+    hint: '`onRoundTrip` で力を表示し、動きが小さすぎたり大きすぎたりしないか確かめてください。',
   }),
 };
