@@ -9,3 +9,21 @@ doubles-only-for-set-bits:
         a = double(a);
       }
     }
+
+# `divide` does not try the byte 255.
+stops-before-255:
+  step: 1
+  replace: "while (secretSharing.multiply(quotient, b) !== a) quotient++;"
+  with: "while (quotient < 254 && secretSharing.multiply(quotient, b) !== a) quotient++;"
+
+# `combine` uses the sample unchanged, and so interpolates the first byte each time.
+first-byte-each-time:
+  step: 3
+  replace: "y: share[i] ?? 0"
+  with: "y: share[0] ?? 0"
+
+# `combine` also interpolates the last position, which holds the x.
+interpolates-the-x:
+  step: 3
+  replace: "Array.from({ length }, (_, i) => secretSharing"
+  with: "Array.from({ length: length + 1 }, (_, i) => secretSharing"

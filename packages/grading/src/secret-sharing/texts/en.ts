@@ -25,7 +25,7 @@ export const en = {
     },
     polynomials: {
       title: 'A polynomial over bytes can be calculated from its points',
-      rule: 'Lagrange interpolation',
+      rule: 'Polynomials in GF(256), and Lagrange interpolation',
       hints: [
         'The formula uses +, −, × and ÷. Which operation of step 1 replaces each of them?',
         'In GF(256), addition and subtraction are both XOR. Look for a + or − that is left.',
@@ -51,7 +51,7 @@ export const en = {
       ],
     },
     'perfect-secrecy': {
-      title: 'With one share too few, only the length of the secret is revealed',
+      title: 'In the tested splits, one share too few reveals only the length',
       rule: 'Shamir 1979: fewer than `threshold` shares fit every secret of the same length equally well',
       hints: [
         'Take threshold 2 and a single share. For each of the 256 possible secrets, how many lines go through this share? The number must be the same for all.',

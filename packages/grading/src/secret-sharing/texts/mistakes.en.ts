@@ -47,19 +47,21 @@ const resultHints: Record<Cause, string> = {
   recoverModulo:
     'Does your sum have one term for each point, with the x of that point? Do you divide by multiplying with the inverse?',
   multiply:
-    'If you shift bits, check that you add with XOR and remove a ninth bit with 0x11b. If you use logarithms, note that the powers repeat after 255 steps.',
-  divide: 'Which of the two bytes do you invert? What happens if `a` is 0?',
-  evaluate: 'Print each term, beginning with x⁰ = 1. Do you multiply with `multiply`, and add with XOR?',
-  combine: 'Do you use every share, with the x from its last byte? Do you return each interpolated byte unchanged?',
+    'Print your values for each bit of `b`. Do you call `double` once for each of the 8 bits, also for a 0? Do you add with XOR?',
+  divide: 'Your result, multiplied by `b`, must give `a`. Do you try each byte from 0 to 255?',
+  evaluate:
+    'Print each term, beginning with x⁰ = 1. Do you use `multiply`, also for the powers of x, and add with XOR?',
+  combine:
+    'Print the points of each position except the last. Does each share give one, with its last byte as x, and its byte at this position as y? Do you return each value at x = 0?',
   interpolate:
-    'Does your formula use every point and the given x, with no special cases? Do you use XOR for both + and −?',
+    'Does each point give a term, with its `y` and one fraction for each other point? Do you use the given x, with no special cases? Do you calculate only with `multiply`, `divide` and XOR?',
   inexact:
     'Whole numbers are exact up to 2⁵³, and bit operators use 32 bits. Do you take the remainder after each multiplication?',
   'out-of-range':
-    'Print your intermediate results. Which is the first one that is negative, too large, a fraction or undefined?',
-  'zero-factor': 'What does your code do if a factor is 0? Note that 0 has no logarithm.',
+    'Does each path end with a `return`? Which intermediate result is the first that is negative, too large, a fraction or undefined?',
+  'zero-factor': 'What does your code do if a factor is 0?',
   'other-field': 'Your result would be correct with the polynomial 0x11d. Which polynomial does the task use?',
-  'constant-last': 'The first coefficient is the constant term. In which order does your code read the coefficients?',
+  'constant-last': 'The first coefficient is not multiplied by x. In which order does your code read the coefficients?',
 };
 
 export const mistakes = {
@@ -104,7 +106,7 @@ export const mistakes = {
   'shares-do-not-fit': (v: Results & Values<'used', 'threshold'>) => ({
     found: `${got(v)} Then the test combined your ${v.name === 'refresh' ? 'new ' : ''}shares that have the x values ${v.used}. They gave the secret ${v.result}.`,
     expected: `they give ${v.expected}, the ${v.name === 'refresh' ? 'secret of the old shares' : 'original secret'}. Any ${v.threshold} of your shares must recover it.`,
-    hint: 'Does each polynomial have `threshold` coefficients and the right constant term? Do you evaluate it for every share, at the x of that share?',
+    hint: 'Does each polynomial have `threshold` coefficients, and the right first one? Do you evaluate it at the x of each share, and put this x last?',
     suspect: v.name,
   }),
   'x-changed': ({ before, after }: Values<'call' | 'before' | 'after'>) => ({
