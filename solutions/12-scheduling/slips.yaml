@@ -9,3 +9,11 @@ missing-machine:
   step: 5
   replace: "if (machine && scheduling.fits(machine, task)) {"
   with: "if (scheduling.fits(machine, task)) {"
+
+# `commit` skips a placement whose machine is missing, and does not return it.
+skips-missing-machine:
+  step: 5
+  replace: "if (machine && scheduling.fits(machine, task)) {"
+  with: |-
+    if (!machine) continue;
+    if (scheduling.fits(machine, task)) {

@@ -7,8 +7,8 @@ export const en = {
   title: 'Scheduling',
   milestones: {
     'bin-packing': {
-      title: 'A task starts only on a machine on which it fits, and a fuller machine has a better score',
-      rule: 'Borg §3.2; Nomad: the bin-packing score is `(20 - 10 ** cpu - 10 ** memory) / 18`',
+      title: '`fits` checks CPU and memory, and a fuller machine has a better score',
+      rule: 'Borg §3.2: a task needs both resources; Nomad: the score is `(20 - 10 ** cpu - 10 ** memory) / 18`',
       hints: [
         'A task needs CPU and memory. Can free memory replace missing CPU?',
         'The formula uses the fractions of the machine’s total CPU and memory that are free after the task has started. A machine that is then half full scores 0.760.',
@@ -35,7 +35,7 @@ export const en = {
     },
     'one-pass': {
       title: 'One pass starts important tasks first and never uses a resource twice',
-      rule: 'Borg §3.2: tasks get the resources that are still free, from high to low priority',
+      rule: 'Borg §3.2: tasks get free resources by priority, and give them back when they end',
       hints: [
         'Two tasks start in the same pass. When you place the second task, have you already subtracted what the first one uses?',
         'Each task must see the machines as the earlier tasks have left them. A task that fits nowhere waits, but does not block the tasks behind it.',

@@ -59,6 +59,8 @@ const preemption = ({ priority, needs, free, evicted }: Values.Preemption): stri
 const workers = ({ call, tasks, given, returned }: Values.Workers): string =>
   `A job has ${count(tasks, 'task')}. \`${call}\` got the ${call === 'probe' ? 'draws' : 'workers'} ${formatArray(given)} and returned ${formatArray(returned)}.`;
 
+const keepsOrder = 'Do you keep the order of `draws`? Sorting changes it, and so do numbers as the keys of an object.';
+
 const reserved = (jobs: Values.Ids): string => `A worker has reservations for ${named('job', jobs.map(quote))}.`;
 
 export const mistakes = {
@@ -67,19 +69,19 @@ export const mistakes = {
     expected: `${resultTypes[type]}.`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
       ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
-      : 'Print your result before each `return`, and compare it with the description in the report. A path without `return` gives `undefined`.',
+      : 'Print your result before each `return`. Have you mixed up an id and its object? A path without `return` gives `undefined`.',
   }),
   'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
     expected: `\`${argument}\` stays as it was, because the caller still uses it.`,
-    hint: 'Look for an assignment, or for a method that changes an array, such as `sort`, `push` or `splice`. Also look in the functions that you call. A copy of an array still shares its items.',
+    hint: 'Look for an assignment, or for `sort`, `push` or `splice`. Also look in the functions that you call. A copy of an array still shares its items.',
   }),
   'wrong-fit': ({ free, needs, fits }: Values.Room & { fits: boolean }) => ({
     found: `A machine has ${size(free)} free. A task needs ${size(needs)}. \`fits\` returned ${fits}.`,
     expected: fits
       ? `false, because the machine has too little free ${needs.cpu > free.cpu ? 'CPU' : 'memory'}.`
       : 'true, because the task needs no more than what is free.',
-    hint: 'Print the numbers that you compare for the CPU and for the memory, and both results. The task fits if it needs at most what is free, of both.',
+    hint: 'Print both comparisons. The task fits if it needs at most what is free, of CPU and of memory.',
   }),
   'wrong-packing-score': ({
     total,
@@ -90,12 +92,12 @@ export const mistakes = {
   }: Values.Room & Values.Scores & { total: Values.Size }) => ({
     found: `A machine has ${size(total)} in total. Of these, ${size(free)} are free. A task needs ${size(needs)}. \`score\` returned ${score.toFixed(3)}.`,
     expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: \`cpu\` = ${free.cpu - needs.cpu}/${total.cpu} and \`memory\` = ${free.memory - needs.memory}/${total.memory}.`,
-    hint: 'Print your two fractions. If they are correct, compare your formula with the one in the task.',
+    hint: 'Print your two fractions, and the result of the formula. Nothing else counts here: does `score` return exactly this result?',
   }),
   'wrong-score': (v: Values.WrongScore) => ({
     found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,
     expected: `${v.expected.toFixed(3)}, the mean of the parts that apply. ${formatParts(v, (name, part) => `${partNames[name]} is ${part}.`).join(' ')}`,
-    hint: 'Print the parts that your score uses, and compare them with the parts in the report. If they agree, print their sum and the number that you divide it by.',
+    hint: 'Print your parts. If they are as in the report, print their sum and the number that you divide it by.',
   }),
   'wrong-machine': (v: Values.WrongMachine) => ({
     found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
@@ -107,7 +109,7 @@ export const mistakes = {
   }),
   'wrong-start': (v: Values.WrongStart) => ({
     found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. The result of \`schedule\` ${v.chosen ? `has ${v.task} on machine ${v.chosen}` : `does not contain ${v.task}`}.`,
-    expected: `${v.task} ${v.best ? `starts on machine ${v.best}` : 'waits'}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
+    expected: `${v.best ? `the result has ${v.task} on machine ${v.best}` : `${v.task} waits`}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
     hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
     suspect: 'schedule',
   }),
@@ -146,7 +148,9 @@ export const mistakes = {
   'conflict-accepted': (v: Values.Start & { isMissing: boolean; mode?: string }) => ({
     found: `A plan${v.mode ? ` in the mode \`${v.mode}\`` : ''} puts task ${v.task} on machine ${v.machine}. ${v.isMissing ? `Machine ${v.machine} is missing in \`cell\`.` : room(v)} \`commit\` did not return ${v.task} as rejected.`,
     expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
-    hint: 'Print the free resources of the planned machine when you check this placement, and your result. Are they as in the report, and do you return the placement?',
+    hint: v.isMissing
+      ? 'What does your code do with a placement if `cell[placement.machine]` is `undefined`?'
+      : 'Print the free resources when you check this placement. Are they as in the report, and do you return the placement?',
     suspect: 'commit',
   }),
   'machine-added-or-removed': ({ machine }: { machine: string }) => ({
@@ -159,7 +163,7 @@ export const mistakes = {
       v.lower.length > 0
         ? `a list of tasks to evict. Evicting the lower-priority ${named('task', v.lower)} leaves ${size(v.left)} free, which is enough for t1.`
         : 'an empty list, because t1 already fits.',
-    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there, and compare them with the numbers in the report. An exact fit is enough.',
+    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there. An exact fit is enough.',
     suspect: 'preempt',
   }),
   'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
@@ -173,13 +177,13 @@ export const mistakes = {
     expected: v.isPossible
       ? '`preempt` evicts enough lower-priority tasks for t1 to fit.'
       : 'undefined, because t1 does not fit even if all lower-priority tasks are evicted.',
-    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Compare them with the numbers in the report. Both must be enough.',
+    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Both must be enough.',
     suspect: 'preempt',
   }),
   'needless-eviction': (v: Values.Preemption & { task: string; others: Values.Ids; left: Values.Size }) => ({
     found: preemption(v),
     expected: `${v.task} keeps running. Evicting ${v.others.length > 0 ? 'only ' : ''}${list(v.others)} leaves ${size(v.left)} free, which is enough for t1.`,
-    hint: `Which line chooses ${v.task}? Print the room that you count there, and compare it with the numbers in the report. Evicting a later task can make an earlier eviction needless.`,
+    hint: `Which line chooses ${v.task}? Print the room that you count there. Evicting a later task can make an earlier eviction needless.`,
     suspect: 'preempt',
   }),
   'evicts-the-wrong-task': (
@@ -201,25 +205,22 @@ export const mistakes = {
   'long-queues': (v: Values.Workers & Record<'lengths' | 'shortest' | 'best', readonly number[]>) => ({
     found: `${workers(v)} The returned workers have the queue lengths ${list(v.lengths)}.`,
     expected: `${formatArray(v.best)}, because these workers have the shortest queues. Their queue lengths are ${list(v.shortest)}.`,
-    hint: 'Print each worker with the queue length that you use for it, in the order in which you choose. Do the shortest of all queues come first?',
+    hint: 'Print your workers with their queue lengths, in your order. Do the shortest of all come first?',
   }),
   'worker-never-probed': ({ worker }: { worker: number }) => ({
     found: `The test called \`probe\` 12 times. Each time, \`draws\` had the workers 0, 1 and 2, in varying order. \`probe\` never returned worker ${worker}.`,
     expected: `\`probe\` sometimes returns worker ${worker}, because it must not prefer low or high numbers.`,
-    hint:
-      worker === 0
-        ? 'Does a condition treat the number 0 as false? Do you keep the order of `draws`?'
-        : 'Do you keep the order of `draws`? Sorting changes it, and so do numbers as the keys of an object.',
+    hint: worker === 0 ? 'Does a condition treat the number 0 as false? Do you keep the order of `draws`?' : keepsOrder,
   }),
   'biased-probes': ({ mean }: { mean: number }) => ({
     found: `The workers have the numbers 0 to 9999. The mean number of the probed workers is ${mean}.`,
     expected: 'about 5000. Otherwise some workers get most of the tasks.',
-    hint: 'Does your code keep the random order of `draws`? Sorting changes it, and so do numbers as the keys of an object.',
+    hint: keepsOrder,
   }),
   'task-lost': ({ jobs, task, other }: { jobs: Values.Ids; task: string; other: string }) => ({
     found: `${reserved(jobs)} \`nextTask\` got task "${task}" from \`requestTask\`. In the same call, it also took task "${other}".`,
     expected: `\`nextTask\` returns "${task}" and requests nothing more. The worker has room for only one task, so "${other}" would be lost.`,
-    hint: 'Print each call of `requestTask`. Each call can take a task from its job, so keep its result, and return the first task that you get.',
+    hint: 'Each call of `requestTask` can take a task from its job, so keep its result, and return the first task that you get.',
   }),
   'idle-slot': ({ jobs, job, isRemoved }: { jobs: Values.Ids; job: string; isRemoved: boolean }) => ({
     found: `${reserved(jobs)} Job "${job}" has a task left. \`nextTask\` ${isRemoved ? `removed an unused reservation of job "${job}", so the next call found no task` : `returned without calling \`requestTask\` for job "${job}"`}.`,
