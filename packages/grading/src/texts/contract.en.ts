@@ -61,10 +61,10 @@ export const contract = {
     hint: 'Does your handler create a new state? Change the fields of the given one instead.',
   }),
   'no-receiver': () => ({
-    found: 'Your code called `world.send` without a receiver: its first argument is not the name of one node.',
+    found: 'The receiver of a message was not the name of one node.',
     expected: '`world.send(receiver, message)`. To reach several nodes, call it once for each.',
     rule: 'Each message has one receiver',
-    hint: 'Which node needs this message? A reply goes to the sender, and `state.peers` lists the other nodes.',
+    hint: 'Print each receiver that your code passes or returns. A reply goes to the sender.',
   }),
   /** Effects are saves, messages and timers. */
   'too-many-effects': ({ most }: { most: number }) => ({
