@@ -15,3 +15,9 @@ at-least-commit-index:
   step: 5
   replace: "return stored.sort((a, b) => b - a)[Math.floor(stored.length / 2)] ?? 0;"
   with: "return Math.max(state.commitIndex, stored.sort((a, b) => b - a)[Math.floor(stored.length / 2)] ?? 0);"
+
+# `majorityIndex` looks for the leader in `matchIndex` too.
+leader-not-listed:
+  step: 5
+  replace: "(voter === state.me ? lastIndex(state.log) : (matchIndex[voter] ?? 0))"
+  with: "matchIndex[voter] ?? 0"

@@ -27,3 +27,9 @@ interpolates-the-x:
   step: 3
   replace: "Array.from({ length }, (_, i) => secretSharing"
   with: "Array.from({ length: length + 1 }, (_, i) => secretSharing"
+
+# `combine` also interpolates the last byte of the shares, which is their x.
+x-as-a-byte:
+  step: 3
+  replace: "Array.from({ length },"
+  with: "Array.from({ length: length + 1 },"

@@ -17,3 +17,9 @@ skips-missing-machine:
   with: |-
     if (!machine) continue;
     if (scheduling.fits(machine, task)) {
+
+# `select` returns the best machine, and not its id.
+machine-for-id:
+  step: 3
+  replace: "[0]?.id;"
+  with: "[0];"

@@ -57,9 +57,9 @@ describe('a save', () => {
 
   test('of an end that begins beyond the list throws a clear error', () => {
     expect(() => after({ log: ['a'] }, { log: { from: 2, items: ['c'] } })).toThrow(
-      'Cannot change the list "log" from position 2: it has 1 items',
+      'Cannot change the list "log" from position 2: expected 0 to 1',
     );
-    expect(() => after({}, { log: { from: 1, items: [] } })).toThrow('it has 0 items');
+    expect(() => after({}, { log: { from: 1, items: [] } })).toThrow('expected 0 to 0');
     expect(() => after({}, { log: { from: -1, items: [] } })).toThrow('position -1');
     expect(() => after({ log: ['a', 'b'] }, { log: { from: 0.5, items: [] } })).toThrow('position 0.5');
   });
@@ -77,7 +77,7 @@ describe('the saves of one turn', () => {
   test('are all refused if one of them is invalid, and the disk stays unchanged', () => {
     const disk: Disk = { term: 1, log: ['a', 'b'] };
     const saves: Changes<Counting['Durable']>[] = [{ term: 2 }, { log: ['a'] }, { log: { from: 2, items: ['c'] } }];
-    expect(() => after(disk, ...saves)).toThrow('it has 1 items');
+    expect(() => after(disk, ...saves)).toThrow('expected 0 to 1');
     expect(disk).toEqual({ term: 1, log: ['a', 'b'] });
   });
 });

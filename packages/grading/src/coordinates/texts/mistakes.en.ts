@@ -33,7 +33,7 @@ export const mistakes = {
     found: `${called(v)} The errors of the two members were ${both(v, 'error').join(' and ')}. In the new coordinate, \`${v.field}\` is ${v.value}.`,
     expected: 'the new coordinate has eight dimensions, and all of its numbers are finite.',
     hint: /NaN|Infinity/.test(v.value)
-      ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0 gives NaN or Infinity. Calculating with `undefined`, such as a missing item of an array, gives NaN.'
+      ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0 gives NaN or Infinity. Calculating with a whole array, or with a missing item, gives NaN.'
       : 'Does your function return a coordinate, with all fields of the old one?',
     suspect: v.name,
   }),

@@ -25,7 +25,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `${called(v)}2 つの誤差は ${both(v, 'error').join(' と ')} でした。新しい座標の \`${v.field}\` は ${v.value} です。`,
     expected: '新しい座標は 8 次元で、値はすべて有限の数です。',
     hint: /NaN|Infinity/.test(v.value)
-      ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。0 で割ると NaN や Infinity になります。配列にない要素など、`undefined` を使った計算も NaN になります。'
+      ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。0 で割ると NaN や Infinity になります。配列全体や、配列にない要素を使った計算も NaN になります。'
       : '関数は、元の座標のすべてのフィールドを持つ座標を返していますか。',
   }),
   'wrong-distance': (v) => ({

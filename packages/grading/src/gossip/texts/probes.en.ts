@@ -56,7 +56,7 @@ export const probeMistakes = {
     found: `${node} listed ${target} as ${known}. Then the probe of ${target} failed. Now ${node} lists ${target} as ${status}.`,
     expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and changes nothing else. Otherwise, one lost ping overrides newer news about ${target}.`,
     hint: known.startsWith('alive')
-      ? 'Does the suspect keep the rest of its entry?'
+      ? 'Do you change only the `status` of this entry?'
       : 'Which line stores this status? Do you check first that the target is still `alive`?',
     suspect: 'onProbe',
   }),

@@ -5,7 +5,7 @@ import type { probeMistakes as en } from './probes.en.ts';
 const liveTarget = '相手の候補は、どれも今の `liveMembers(state)` に入っていますか。';
 
 const printRound =
-  '周期ごとに `state.probeOrder` を表示してください。取り除かれるのは、今回の相手と、alive でも suspect でもないメンバーだけですか。空のときに限って、動いているメンバー全員を入れ直していますか。';
+  '周期ごとに `state.probeOrder` を表示してください。今回の相手と、alive でも suspect でもないメンバーを、過不足なく取り除いていますか。空のときに限って、動いているメンバー全員を入れ直していますか。';
 
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
@@ -47,7 +47,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     found: `確認が失敗したとき、${node} の一覧では ${target} は ${known} でした。今は ${status} です。`,
     expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、ほかは何も変えません。そうしないと、ping が 1 つ失われただけで、${target} についての新しい情報が上書きされます。`,
     hint: known.startsWith('alive')
-      ? '疑われたメンバーのエントリで、ほかの値はそのまま残していますか。'
+      ? 'このエントリの `status` だけを変えていますか。'
       : 'この状態を保存しているのはどの行ですか。その前に、相手がまだ `alive` かを確かめていますか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({

@@ -23,7 +23,7 @@ const topics = {
     hint: 'Does `open` apply every save, in order? The store sorts keys as texts, so 10 comes before 9.',
   },
   restarts: {
-    situation: 'The test saved data and restarted the process, several times.',
+    situation: 'The test saved data and restarted the process.',
     hint: 'Does `open` skip a record? If so, print the values that its condition compares.',
   },
   recovered: {
@@ -88,9 +88,9 @@ const openHints = {
   own: 'Print the values in the condition that throws. `open` must ignore a torn last record. Does your code skip a key, or write after a torn record or a failed batch?',
 };
 
-/** Tells an error of `JSON.parse` or `applyChanges` from the student's own. */
+/** Returns the source of an error. In a stored grade, that of `applyChanges` can have its earlier words. */
 export const openError = (error: string): keyof typeof openHints =>
-  error.startsWith('SyntaxError') ? 'json' : error.startsWith('Cannot change the list') ? 'list' : 'own';
+  error.startsWith('SyntaxError') ? 'json' : /^Cannot (change the list|save the tail)/.test(error) ? 'list' : 'own';
 
 export const mistakes = {
   // Calls that fail or never end

@@ -22,7 +22,7 @@ export const en = {
       ],
     },
     'one-at-a-time': {
-      title: 'Requests change one member at a time',
+      title: 'A leader accepts one change at a time',
       rule: 'Raft dissertation §4.1, Figure 4.3',
       hints: [
         'Two changes are in the log, and neither is committed. Which majorities are possible then?',

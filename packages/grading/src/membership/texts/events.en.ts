@@ -2,7 +2,7 @@
 export const events = {
   'members-listed': 'Version: {version}. Voters: {voters}',
   'learners-listed': '{members}. Learners: {learners}',
-  'majority-needed': 'The other nodes confirm their entries, and `majorityIndex` is called on the leader {node}',
+  'majority-needed': 'The test calls `majorityIndex` on the leader {node}',
   'members-initial': '{node} has no configuration entry. The initial voters are {voters} (version 0)',
   'members-latest': 'The latest configuration of {node} is in entry {index}. {members}',
   'members-appended': '{node} appends a configuration as entry {index}. {members}',

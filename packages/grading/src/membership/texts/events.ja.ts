@@ -5,7 +5,7 @@ import type { events as en } from './events.en.ts';
 export const events: EventsTranslation<typeof en> = {
   'members-listed': 'バージョン：{version}。投票者：{voters}',
   'learners-listed': '{members}。ラーナー：{learners}',
-  'majority-needed': 'ほかのノードがエントリを保存済みと返信し、リーダー {node} で `majorityIndex` が呼ばれます',
+  'majority-needed': 'テストがリーダー {node} で `majorityIndex` を呼びます',
   'members-initial': '{node} に構成のエントリはありません。最初の投票者は {voters} です（バージョン 0）',
   'members-latest': '{node} の最新の構成はエントリ {index} にあります。{members}',
   'members-appended': '{node} が構成をエントリ {index} として追加します。{members}',

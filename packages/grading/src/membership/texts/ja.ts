@@ -20,7 +20,7 @@ export const ja: Translation<typeof en> = {
       ],
     },
     'one-at-a-time': {
-      title: '依頼によるメンバーの変更は、1 つずつ行われる',
+      title: 'リーダーは、変更を 1 つずつ受け付ける',
       rule: 'Raft 博士論文 §4.1、図 4.3',
       hints: [
         'ログに変更が 2 つあり、どちらもコミットされていません。このとき、どんな過半数がありえますか。',

@@ -115,7 +115,7 @@ export const mistakes = {
   }),
   'wrong-majority': ({ voters, stored, found, expected, length }: WrongMajority) => ({
     found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
-    expected: `\`majorityIndex\` returns ${expected}. This is the last entry that a majority stores: at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters.`,
+    expected: `\`majorityIndex\` returns ${expected}. This is the last entry that ${voters.length === 1 ? 'the only voter stores' : `at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters store`}.`,
     suspect: 'majorityIndex',
     hint: 'Print your sorted list. Does it have exactly the numbers of these voters? Which position do you read, and do you return its number unchanged?',
   }),
@@ -139,7 +139,7 @@ export const mistakes = {
   'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
     found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
     expected: `\`canStartElection\` returns false, because ${node} is not a voter. Its newer term can make a working leader step down.`,
-    hint: `Compare the cases A and ${kind === 'removed' ? 'B of step 6. The entry at `commitIndex` is committed too.' : 'C of step 6. Which node was a voter before?'}`,
+    hint: `Compare the cases A and ${kind === 'removed' ? 'B of step 6. Do you check whether the removal is committed? The entry at `commitIndex` is.' : 'C of step 6. Which node was a voter before?'}`,
     suspect: 'canStartElection',
   }),
   'voter-does-not-stand': ({ node }: Values<'node'>) => ({
@@ -157,13 +157,13 @@ export const mistakes = {
   disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
     found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
     expected: '`ignoresVoteRequest` returns true, because the cluster probably has a working leader.',
-    hint: `${role === 'leader' ? 'Does `ignoresVoteRequest` always return true on a leader?' : 'Print the time since `state.lastContact`. How do you compare it?'} The candidate must not matter.`,
+    hint: `${role === 'leader' ? 'Does `ignoresVoteRequest` always return true on a leader?' : 'Print the time since `state.lastContact`. How do you compare it?'} Do not look at which node asks.`,
     suspect: 'ignoresVoteRequest',
   }),
   'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
     found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
     expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
-    hint: 'Only the role, and a heartbeat less than `electionTimeout.min` ago, may decide. The candidate must not matter. Print the values that `ignoresVoteRequest` compares.',
+    hint: 'Only the role, and a heartbeat less than `electionTimeout.min` ago, may decide. Do not look at which node asks. Print the values that `ignoresVoteRequest` compares.',
     suspect: 'ignoresVoteRequest',
   }),
   'removal-not-sent': ({ node, member }: Member) => ({

@@ -7,7 +7,7 @@ export const en = {
   title: 'Scheduling',
   milestones: {
     'bin-packing': {
-      title: '`fits` checks CPU and memory, and a fuller machine has a better score',
+      title: 'A task needs CPU and memory, and a fuller machine has a better score',
       rule: 'Borg §3.2: a task needs both resources; Nomad: the score is `(20 - 10 ** cpu - 10 ** memory) / 18`',
       hints: [
         'A task needs CPU and memory. Can free memory replace missing CPU?',

@@ -8,7 +8,7 @@ export const ja: Translation<typeof en> = {
   title: 'スケジューリング',
   milestones: {
     'bin-packing': {
-      title: '`fits` は CPU とメモリーを確かめ、埋まっているマシンほどスコアが高い',
+      title: 'タスクには CPU とメモリーが必要で、埋まっているマシンほどスコアが高い',
       rule: 'Borg §3.2：タスクには両方のリソースが必要。Nomad のスコアは `(20 - 10 ** cpu - 10 ** memory) / 18`',
       hints: [
         'タスクには CPU とメモリーの両方が必要です。メモリーの空きで、CPU の不足を補えますか。',

@@ -4,6 +4,9 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 import type * as Values from './values.ts';
 import { clip, formatArray, formatParts, formatScores, quote } from './values.ts';
 
+export const mayBeObject = (type: Values.ResultType, returned: string): boolean =>
+  type !== 'boolean' && type !== 'number' && returned !== 'undefined';
+
 const resultTypes: Record<Values.ResultType, string> = {
   boolean: '`true` or `false`',
   number: 'a finite number',
@@ -65,11 +68,13 @@ const reserved = (jobs: Values.Ids): string => `A worker has reservations for ${
 
 export const mistakes = {
   'wrong-type': ({ call, type, returned }: { call: string; type: Values.ResultType; returned: string }) => ({
-    found: `\`${call}\` returned ${returned}.`,
+    found: `\`${call}\` returned ${returned}.${mayBeObject(type, returned) ? ' This report shows an object by its id.' : ''}`,
     expected: `${resultTypes[type]}.`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
       ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
-      : 'Print your result before each `return`. Have you mixed up an id and its object? A path without `return` gives `undefined`.',
+      : mayBeObject(type, returned)
+        ? 'Print your result. Have you mixed up an id and its object?'
+        : 'Print your result before each `return`. A path without `return` gives `undefined`.',
   }),
   'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
@@ -92,7 +97,7 @@ export const mistakes = {
   }: Values.Room & Values.Scores & { total: Values.Size }) => ({
     found: `A machine has ${size(total)} in total. Of these, ${size(free)} are free. A task needs ${size(needs)}. \`score\` returned ${score.toFixed(3)}.`,
     expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: \`cpu\` = ${free.cpu - needs.cpu}/${total.cpu} and \`memory\` = ${free.memory - needs.memory}/${total.memory}.`,
-    hint: 'Print your two fractions, and the result of the formula. Nothing else counts here: does `score` return exactly this result?',
+    hint: 'Print your two fractions, and the result of the formula. Does `score` return exactly this result, without another part?',
   }),
   'wrong-score': (v: Values.WrongScore) => ({
     found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,

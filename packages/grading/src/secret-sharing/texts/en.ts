@@ -51,7 +51,7 @@ export const en = {
       ],
     },
     'perfect-secrecy': {
-      title: 'In the tested splits, one share too few reveals only the length',
+      title: 'In the tested splits, too few shares reveal only the secret’s length',
       rule: 'Shamir 1979: fewer than `threshold` shares fit every secret of the same length equally well',
       hints: [
         'Take threshold 2 and a single share. For each of the 256 possible secrets, how many lines go through this share? The number must be the same for all.',

@@ -46,13 +46,12 @@ const resultHints: Record<Cause, string> = {
   evaluateModulo: 'Print each term. Do you use every coefficient, with the right power of x?',
   recoverModulo:
     'Does your sum have one term for each point, with the x of that point? Do you divide by multiplying with the inverse?',
-  multiply:
-    'Print your values for each bit of `b`. Do you call `double` once for each of the 8 bits, also for a 0? Do you add with XOR?',
+  multiply: 'Print your values for each bit of `b`. Do you add with XOR, and double also for a bit that is 0?',
   divide: 'Your result, multiplied by `b`, must give `a`. Do you try each byte from 0 to 255?',
   evaluate:
     'Print each term, beginning with x⁰ = 1. Do you use `multiply`, also for the powers of x, and add with XOR?',
   combine:
-    'Print the points of each position except the last. Does each share give one, with its last byte as x, and its byte at this position as y? Do you return each value at x = 0?',
+    'Is your result one byte shorter than a share? At each position, does each share give a point, with its last byte as x? Do you interpolate at x = 0?',
   interpolate:
     'Does each point give a term, with its `y` and one fraction for each other point? Do you use the given x, with no special cases? Do you calculate only with `multiply`, `divide` and XOR?',
   inexact:
