@@ -95,3 +95,9 @@ leader-not-counted:
   step: 6
   replace: "1 + Object.values(state.role.matchIndex).filter((match) => match >= index).length"
   with: "state.peers.filter((peer) => state.role.matchIndex[peer] >= index).length"
+
+# `onElected` takes `lastIndex` for a field of the state, so `nextIndex` is NaN.
+last-index-as-a-field:
+  step: 1
+  replace: "lastIndex(state.log) + 1;"
+  with: "state.lastIndex + 1;"

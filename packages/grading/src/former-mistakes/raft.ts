@@ -10,6 +10,7 @@ const foreignField = (names: readonly string[], values: NonNullable<FormerMistak
 
 export const election: FormerMistakes = {
   'log-changed': foreignField(['log', 'commitIndex'], { field: from('name') }),
+  'vote-granted': { now: ['vote-granted', 'two-replies'], when: ({ reason }) => reason !== undefined },
 };
 
 /** The released names of the election's data. */

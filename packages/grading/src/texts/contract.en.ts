@@ -19,9 +19,9 @@ export const contract = {
   'not-plain-data': ({ path }: { path: string }) => ({
     found: `Your code put a value that is not plain data into \`${path}\`.`,
     expected:
-      'the state, saved data and messages contain only plain data: objects, arrays, strings, numbers, booleans and null.',
+      'the state, saved data and messages contain only plain data: objects, arrays, strings, finite numbers, booleans and null.',
     rule: 'State and messages are plain data',
-    hint: 'A `Set` or a `Map` cannot be saved or sent. Which array or object can hold the same data?',
+    hint: 'Print this value. If it is `NaN`, look for a calculation with `undefined`. If it is a `Set` or a `Map`, use an array or an object.',
   }),
   'array-hole': ({ path }: { path: string }) => ({
     found: `Your code left a hole in an array: \`${path}\` is undefined.`,

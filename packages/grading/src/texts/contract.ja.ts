@@ -18,9 +18,9 @@ export const contract: MistakesTranslation<typeof en> = {
   'not-plain-data': ({ path }) => ({
     found: `\`${path}\` はプレーンなデータではありません。`,
     expected:
-      '状態、保存するデータ、メッセージに入れられるのは、オブジェクト、配列、文字列、数値、真偽値、null だけです。',
+      '状態、保存するデータ、メッセージに入れられるのは、オブジェクト、配列、文字列、有限の数値、真偽値、null だけです。',
     rule: '状態とメッセージはプレーンなデータ',
-    hint: '`Set` や `Map` は保存も送信もできません。同じデータを、どんな配列やオブジェクトで表せますか。',
+    hint: 'この値を表示してください。`NaN` なら、`undefined` を使った計算を探してください。`Set` や `Map` なら、配列かオブジェクトにしてください。',
   }),
   'array-hole': ({ path }) => ({
     found: `配列に空の要素が残っています。\`${path}\` が undefined です。`,

@@ -93,7 +93,7 @@ export const clients = {
   'result-of-other-write': ({ node, request, client, index, otherClient, otherWrite }) => ({
     found: `${node} は、${client} の \`${request}\` に \`index\` ${index} で成功を返しました。しかし、エントリ ${index} は ${otherClient} の書き込み \`${otherWrite}\` です。`,
     expected: `${client} には、自分のエントリの結果を返します。そうしないと、後で失われる書き込みに成功を返しかねません。`,
-    hint: '返信するクライアントを、どう選んでいますか。そのクライアントとエントリを結び付ける値はどれですか。',
+    hint: '`apply` は、返信するクライアントをどう選んでいますか。そのクライアントとエントリを結び付ける値はどれですか。',
   }),
   'index-not-higher': ({ request, index, before }) => ({
     found: `n1 はある書き込みに \`index\` ${before} で成功を返しました。次の書き込みは \`${request}\` でした。n1 はそれに \`index\` ${index} で返信しました。`,
