@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { pages, readPage } from '../pages.ts';
 import { draw } from './draw.ts';
+import { drawForPage, readableWidth, sizeOf } from './fit.ts';
 
 const diagrams = pages().flatMap((page) =>
   [...readPage(page).matchAll(/^```mermaid\n(.*?)^```$/gms)].map(([, code = ''], index) => ({
@@ -12,17 +13,37 @@ const diagrams = pages().flatMap((page) =>
 
 describe.each(diagrams)('$name', ({ code }) => {
   const svg = draw(code);
-  const visibleText = [...svg.matchAll(/<(?:text|tspan)[^>]*>([^<]*)(?=<)/g)].map(([, text]) => text).join(' ');
+  const onPage = drawForPage(code);
 
   // The renderer silently skips syntax that it does not support, for example a note before the first message.
   test('shows every word of its source', () => {
-    expect(labelsOf(code).filter((label) => !plain(visibleText).includes(plain(label)))).toEqual([]);
+    for (const each of [svg, onPage])
+      expect(labelsOf(code).filter((label) => !plain(visibleTextOf(each)).includes(plain(label)))).toEqual([]);
+  });
+
+  test('scrolls at most a little in the 455 pixels beside the editor', { tags: ['house-rules'] }, () => {
+    expect(readableWidth(onPage) / 455).toBeLessThan(1.15);
   });
 
   test('loads nothing, and has no colour of its own', { tags: ['house-rules'] }, () => {
     expect(svg).not.toMatch(/@import|https?:\/\/(?!www\.w3\.org)/);
     expect(svg).not.toMatch(/(fill|stroke)="#/);
   });
+});
+
+test.each(['flowchart LR', 'stateDiagram-v2\n direction LR'])('only a long %j runs downwards on a page', (head) => {
+  const chain = (length: number): string =>
+    [head, ...Array.from({ length }, (_, i) => ` state${i} --> state${i + 1}`)].join('\n');
+  expect(drawForPage(chain(2))).toBe(draw(chain(2)));
+  const [width, height] = sizeOf(drawForPage(chain(8)));
+  expect(height).toBeGreaterThan(width);
+});
+
+test.each([
+  ['<text font-size="16"/><text font-size="20"/>', 400],
+  ['<rect/>', 0],
+])('the smallest label decides how narrow a drawing may be: %s', (content, width) => {
+  expect(readableWidth(`<svg viewBox="0 0 800 100">${content}</svg>`)).toBe(width);
 });
 
 test('has unique class names, because a page may have styles for `node` and `edge`', () => {
@@ -50,5 +71,8 @@ function labelsOf(code: string): string[] {
     ...(line.match(/(?:>>\w+|Note over [^:]+| --> [^:]+): (.*)$/)?.slice(1) ?? []),
   ]);
 }
+
+const visibleTextOf = (svg: string): string =>
+  [...svg.matchAll(/<(?:text|tspan)[^>]*>([^<]*)(?=<)/g)].map(([, text]) => text).join(' ');
 
 const plain = (text: string): string => text.replaceAll(/<br\/?>|&#?\w+;|[^\p{L}\p{N}]/gu, ' ').replaceAll(/\s+/g, '');

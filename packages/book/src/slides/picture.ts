@@ -1,6 +1,7 @@
 /** Prepares the picture of a slide, and chooses its place, so that its smallest text is readable from the back of a room. */
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { draw } from '../diagrams/draw.ts';
+import { sizeOf, smallestFontSize } from '../diagrams/fit.ts';
 import { imageFile, readFigure } from '../images.ts';
 import type { Page } from '../pages.ts';
 import type { Picture } from './from-chapter.ts';
@@ -38,14 +39,8 @@ export function drawForTalk(picture: Picture, page: Page): string {
 /** Returns the size of the smallest text of a drawing on the slide. Returns Infinity for an `<img>`. */
 export function textSize(svg: string, place: Place): number {
   const [width, height] = sizeOf(svg);
-  const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
   const scale = Math.min(places[place][0] / width, places[place][1] / height);
-  return smallest * scale * (svg.includes('class="stretched"') ? maxStretch : 1);
-}
-
-function sizeOf(svg: string): [width: number, height: number] {
-  const [, width = 1, height = 1] = svg.match(/viewBox="0 0 ([\d.]+) ([\d.]+)"/)?.map(Number) ?? [];
-  return [width, height];
+  return smallestFontSize(svg) * scale * (svg.includes('class="stretched"') ? maxStretch : 1);
 }
 
 /** Returns the drawings of a diagram, the preferred one first. A long flowchart may also run downwards. */
