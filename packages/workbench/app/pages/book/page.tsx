@@ -119,16 +119,18 @@ export const ChapterText = ({ changeLinks = (html) => html }: { changeLinks?: (h
   const place = useRef<HTMLElement>(null);
   const shown = chapter.value;
   const heading = section.value;
+  // Each visit loads the book again. The effects depend on the text, so that an unchanged chapter keeps its buttons and its position.
+  const html = changeLinks(shown?.html ?? '');
   useLayoutEffect(() => {
     if (place.current) return makeRunnable(place.current);
-  }, [shown]);
+  }, [html]);
   useEffect(() => {
     const there = heading ? document.getElementById(heading) : null;
     if (there) {
       there.scrollIntoView();
       there.focus({ preventScroll: true });
     } else window.scrollTo(0, 0);
-  }, [shown, heading]);
+  }, [html, heading]);
   if (!shown || !book.value) return null;
   return (
     <article
@@ -137,7 +139,7 @@ export const ChapterText = ({ changeLinks = (html) => html }: { changeLinks?: (h
       class="prose"
       lang={book.value.language}
       // This HTML is safe: the server creates it from the chapters and escapes all HTML in them.
-      dangerouslySetInnerHTML={{ __html: changeLinks(shown.html) }}
+      dangerouslySetInnerHTML={{ __html: html }}
     />
   );
 };

@@ -6,9 +6,12 @@ import type { FromPiece } from './piece-worker.ts';
 /** The maximum duration of an example in milliseconds. Only an endless loop takes this long. */
 const patience = 10_000;
 
+/** The timeout of each running example. */
+type Running = Map<Worker, ReturnType<typeof setTimeout>>;
+
 /** Returns a function that ends all running examples. */
 export function makeRunnable(chapter: HTMLElement): () => void {
-  const running = new Set<Worker>();
+  const running: Running = new Map();
   for (const piece of chapter.querySelectorAll<HTMLElement>('.piece[data-code]')) {
     const button = document.createElement('button');
     button.type = 'button';
@@ -18,16 +21,18 @@ export function makeRunnable(chapter: HTMLElement): () => void {
     piece.append(button);
   }
   return () => {
-    for (const worker of running) worker.terminate();
+    for (const [worker, timer] of running) {
+      worker.terminate();
+      clearTimeout(timer);
+    }
   };
 }
 
-function run(piece: HTMLElement, button: HTMLButtonElement, running: Set<Worker>): void {
+function run(piece: HTMLElement, button: HTMLButtonElement, running: Running): void {
   const output = outputOf(piece);
   output.textContent = '';
   button.disabled = true;
   const worker = new Worker(new URL('./piece-worker.ts', import.meta.url), { type: 'module' });
-  running.add(worker);
   const print = (text: string) => output.append(`${text}\n`);
   const end = (word: string) => {
     clearTimeout(timer);
@@ -41,6 +46,7 @@ function run(piece: HTMLElement, button: HTMLButtonElement, running: Set<Worker>
     print(words.peek().book.notEnded(patience / 1000));
     end(words.peek().book.stopped);
   }, patience);
+  running.set(worker, timer);
   worker.addEventListener('message', ({ data }: MessageEvent<FromPiece>) => {
     if (data.kind === 'printed') print(data.text);
     else end(words.peek().book.hasRun);
