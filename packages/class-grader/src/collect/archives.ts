@@ -53,13 +53,14 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
 
 /** Lists an archive. `bytes`: the size of all archives in memory so far. */
 async function openArchive(archive: Entry, depth: number, bytes: number): Promise<Entry[]> {
-  const { path, upload, attempt } = archive;
+  const { path, upload, attempt, submitted } = archive;
   if (bytes > maxArchiveBytes) throw tooLarge(bytes);
   if (depth === maxDepth) throw new SubmissionError(t('hand-in-deep', { most: maxDepth }));
   return (await entriesOfArchive(archive)).map((entry) => ({
     ...entry,
     upload,
     attempt,
+    submitted,
     path: `${path}/${entry.path}`,
   }));
 }

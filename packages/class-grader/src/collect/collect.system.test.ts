@@ -291,13 +291,50 @@ test('the last attempt on Blackboard is graded, also if it is an archive', async
   expect((await collect(classWith(files))).source?.file).toBe('second.zip/election.ts');
 });
 
+const firstAttempt = `HW_lee${attempt}`;
+const secondAttempt = 'HW_lee_attempt_2026-12-02-09-00-00';
+
+test.for<[string, Record<string, string | Buffer>, string[] | undefined]>([
+  [
+    'two attempts on Blackboard',
+    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_election.ts`]: code },
+    ['election.ts (2026-12-02 09:00:00)', 'election.ts (2026-12-01 10:00:00)'],
+  ],
+  [
+    'two archives on Blackboard',
+    { [`${firstAttempt}_a.zip`]: zipOf('election.ts'), [`${secondAttempt}_a.zip`]: zipOf('election.ts') },
+    ['a.zip/election.ts (2026-12-02 09:00:00)', 'a.zip/election.ts (2026-12-01 10:00:00)'],
+  ],
+  [
+    'two uploads on Canvas',
+    { 'submissions/lee_4711_99_election.ts': code, 'submissions (1)/lee_LATE_4711_120_election.ts': code },
+    ['election.ts (#120)', 'election.ts (#99)'],
+  ],
+  [
+    'two attempts with different names',
+    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_final.ts`]: code },
+    undefined,
+  ],
+])('versions get labels only if their paths are equal: %s', async ([, files, labels]) => {
+  const { source } = await collect(classWith(files));
+  expect(source?.others).toHaveLength(1);
+  expect(source?.labels).toEqual(labels);
+});
+
+test.for([`${firstAttempt}_election.ts`, 'lee_4711_99_election.ts'])(
+  '%s in two downloads is one version',
+  async (name) => {
+    const files = { [`submissions/${name}`]: code, [`submissions (1)/${name}`]: code };
+    expect((await collect(classWith(files))).source).toMatchObject({ file: 'election.ts', others: [] });
+  },
+);
+
 test.for(['election (1).ts', 'final.ts'])('a later attempt named %s is graded with its own helper', async (name) => {
-  const later = 'HW_lee_attempt_2026-12-02-09-00-00';
   const folder = classWith({
     [`HW_lee${attempt}_election.ts`]: code,
     [`HW_lee${attempt}_roles.ts`]: 'first',
-    [`${later}_${name}`]: `import './roles.ts';${code}`,
-    [`${later}_roles (2).ts`]: 'second',
+    [`${secondAttempt}_${name}`]: `import './roles.ts';${code}`,
+    [`${secondAttempt}_roles (2).ts`]: 'second',
   });
   const { entries } = await readSubmission((await readClassFolder(folder)).students[0] as Student);
   expect(await findStageFiles(election, entries)).toMatchObject({

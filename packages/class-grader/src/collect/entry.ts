@@ -13,6 +13,8 @@ export interface Entry {
   upload?: number | undefined;
   /** The order of the attempt, if the names show it. A later attempt has a higher number, and replaces an earlier one. */
   attempt?: number | undefined;
+  /** The time of the attempt as Blackboard writes it, such as `2026-12-18-10-30-00`. */
+  submitted?: string | undefined;
   /** The file's own path, if it is not in an archive. */
   onDisk?: string;
   read(): Promise<Buffer>;
