@@ -50,9 +50,9 @@ export const election: Election = {
   /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it. */
   onRequestVote(state, from, message, world) {
     // stub: decide whether the candidate gets the vote of this node, and reply
-    const currentTerm = message.term === state.currentTerm;
+    const isCurrentTerm = message.term === state.currentTerm;
     const free = state.votedFor === null || state.votedFor === from;
-    const voteGranted = currentTerm && free && isUpToDate(message, state);
+    const voteGranted = isCurrentTerm && free && isUpToDate(message, state);
     if (voteGranted) {
       state.votedFor = from;
       world.save({ votedFor: state.votedFor });
