@@ -21,8 +21,8 @@ describe.each(diagrams)('$name', ({ code }) => {
       expect(labelsOf(code).filter((label) => !plain(visibleTextOf(each)).includes(plain(label)))).toEqual([]);
   });
 
-  test('scrolls at most a little in the 455 pixels beside the editor', { tags: ['house-rules'] }, () => {
-    expect(readableWidth(onPage) / 455).toBeLessThan(1.15);
+  test('does not scroll in the 455 pixels beside the editor', { tags: ['house-rules'] }, () => {
+    expect(readableWidth(onPage)).toBeLessThanOrEqual(455);
   });
 
   test('loads nothing, and has no colour of its own', { tags: ['house-rules'] }, () => {

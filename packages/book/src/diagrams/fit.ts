@@ -4,13 +4,15 @@ import { draw } from './draw.ts';
 /** In pixels. A drawing scrolls instead of making its labels smaller. */
 const minLabelSize = 8;
 
-/** In pixels. In a window of 1280 pixels, the column beside the editor has 455, so a drawing of this width scrolls only a little. */
-const maxWidth = 500;
+/** In pixels: the column beside the editor, in a window of 1280 pixels. */
+const maxWidth = 455;
 
-/** Draws a diagram in its written direction. Draws it from top to bottom if it would scroll far. */
+/** Draws a diagram in its written direction. Draws it from top to bottom if it would scroll. */
 export function drawForPage(code: string): string {
   const written = draw(code);
   if (readableWidth(written) <= maxWidth) return written;
+  // A sequence diagram has no direction, so its labels grow instead.
+  if (code.includes('sequenceDiagram')) return written.replaceAll('font-size="11"', 'font-size="13"');
 
   const turned = draw(turnDownwards(code), { layerSpacing: 24 });
   // Stretched to the width of a page, a narrow drawing would be higher than the screen.
