@@ -143,7 +143,7 @@ function noticeMajority(state: State, world: World<Raft>): void {
   const clusterSize = state.peers.length + 1;
   if (kv.confirmed === kv.round || kv.confirmedBy.length + 1 <= clusterSize / 2) return;
   kv.confirmed = kv.round;
-  // The lease is safe only with packages/raft/src/runtime/lease.ts: a node that has confirmed a leader grants no vote for this time.
+  // The lease is safe only with packages/raft/src/runtime/lease.ts: a node that has confirmed a leader grants no vote during the lease.
   kv.leaseUntil = kv.roundBegan + electionTimeout.min;
   world.clearTimer('confirm');
   answerReads(state, world);
