@@ -1,0 +1,27 @@
+/** Tests the hand-in that the manual describes: a ZIP file of the folder `exercises` of an installed clone. */
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { referenceFile } from '@weekend/workshop/stages';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
+import { election, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { weekend } from '@weekend/workshop/testing/weekend';
+import { expect, test } from 'vitest';
+import { zip } from '../testing/archives.ts';
+
+test('a ZIP file of `exercises` contains no package, and gets its points', { timeout: 300_000 }, async () => {
+  const clone = copyRepository();
+  cpSync(referenceFile(election), join(clone, 'exercises/03-election/election.ts'));
+  const names = listFiles(clone, 'exercises');
+  expect(names.find((name) => name.includes('node_modules/@'))).toBeUndefined();
+
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'anna.zip'), zip(names.map((name) => ({ name, data: readFileSync(join(clone, name)) }))));
+  const { stdout } = await weekend('class', 'grade', folder, '--no-docker', '--stage', 'election');
+  expect(stdout).toMatch(/anna +100\b/);
+});
+
+/** Follows links, as `zip -r` does. */
+function listFiles(clone: string, path: string): string[] {
+  if (statSync(join(clone, path)).isFile()) return [path];
+  return readdirSync(join(clone, path)).flatMap((name) => listFiles(clone, `${path}/${name}`));
+}
