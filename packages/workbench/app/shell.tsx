@@ -4,6 +4,7 @@ import type { ComponentType } from 'preact';
 import { LiveRegion } from './announce.tsx';
 import { isSite } from './is-site.ts';
 import { chooseLanguage, language, words } from './messages/words.ts';
+import { MessageSpan } from './pages/parts/inline-code.tsx';
 import { linkTo, type PageName, route } from './router.ts';
 import { theme, toggleTheme } from './theme.ts';
 
@@ -21,6 +22,9 @@ const pages: Record<PageName, () => Promise<ComponentType>> = {
 /** The pages in the bar at the top. */
 const menu: readonly PageName[] = ['home', 'puzzle', 'playground', ...(isSite ? [] : ['cluster' as const]), 'book'];
 
+/** The paths of the deleted reference solutions. Most pages run a solution, and their own errors do not name this cause. */
+const { deleted } = document.documentElement.dataset;
+
 export const Shell = () => (
   <>
     <button type="button" class="skip" onClick={skipToMain}>
@@ -28,6 +32,11 @@ export const Shell = () => (
     </button>
     <TopBar />
     <main id="main" tabIndex={-1}>
+      {deleted && (
+        <p class="notice bad" role="alert">
+          <MessageSpan text={words.value.shell.deletedSolutions(deleted)} />
+        </p>
+      )}
       <Page />
     </main>
     <LiveRegion />

@@ -5,6 +5,7 @@ import { words } from '../messages/words.ts';
 export async function getJson<Body>(path: string): Promise<Body> {
   const answer = await fetch(path);
   const { openTheLink, notRead } = words.peek().shell;
+  if (answer.status === 409) throw new Error(((await answer.json()) as Answer).message);
   if (!answer.ok) throw new Error(answer.status === 403 ? openTheLink : notRead(path, answer.status));
   return answer.json();
 }

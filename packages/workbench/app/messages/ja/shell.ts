@@ -24,6 +24,8 @@ export const shell: TranslatedWords<'shell'> = {
   gone: 'ワークベンチが応答しません。ターミナルでもう一度起動して、新しいリンクを開いてください。',
   openTheLink: 'このタブからはワークベンチを使えません。ターミナルのリンクを開いてください。',
   notRead: (path, status) => `${path} を読み込めません：ワークベンチの応答は ${status} でした`,
+  deletedSolutions: (paths) =>
+    `模範解答がないため、それを使う部分は動きません。コースのフォルダーで \`git restore ${paths}\` を実行するか、コースの新しいフォルダーからコピーしてください。その後、このページを再読み込みしてください。`,
   leaveIt: 'やめる',
   mine: '自分のコード',
   reference: '模範解答',
