@@ -5,7 +5,15 @@ import { indentWithTab } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { syntaxHighlighting } from '@codemirror/language';
 import { Compartment, EditorSelection, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
-import { Decoration, type DecorationSet, EditorView, keymap, scrollPastEnd, type ViewUpdate } from '@codemirror/view';
+import {
+  Decoration,
+  type DecorationSet,
+  drawSelection,
+  EditorView,
+  keymap,
+  scrollPastEnd,
+  type ViewUpdate,
+} from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { computed, effect } from '@preact/signals';
 import { basicSetup } from 'codemirror';
@@ -91,6 +99,7 @@ function createState(stage: EditorStage, file: string): EditorState {
     extensions: [
       enterAfterWholeWord,
       basicSetup,
+      matchMedia('(prefers-reduced-motion: reduce)').matches ? drawSelection({ cursorBlinkRate: 0 }) : [],
       readOnly.of([]),
       // Without this, the text at the end of a file moves when the editor gets more room.
       scrollPastEnd(),
