@@ -1,39 +1,44 @@
-/** Frames of a connection: a length of four bytes (big-endian), then that many bytes of text. */
+/** Frames on a TCP connection: the length (4 bytes, big-endian), then that many bytes. A frame can be empty. */
 
-const headerBytes = 4;
+export const headerBytes = 4;
 
 export class OversizedFrame extends Error {
   override name = 'OversizedFrame';
 }
 
-/** Splits received data into texts. */
-export class FrameReader {
-  readonly #limit: number;
+/** Splits a TCP stream into frames. Most frames arrive in one chunk and are not copied. */
+export class ByteFrameReader {
+  /** The maximum frame size in bytes. Can be changed between two frames. */
+  limit: number;
   #chunks: Buffer[] = [];
   #bufferedBytes = 0;
   #expectedBytes = headerBytes;
 
   constructor(limit: number) {
-    this.#limit = limit;
+    this.limit = limit;
+  }
+
+  /** Whether a part of a frame has arrived, but not all of it. */
+  get hasPartialFrame(): boolean {
+    return this.#bufferedBytes > 0;
   }
 
   /**
    * Returns the frames that this chunk completes. Throws `OversizedFrame` as soon as a frame announces a length above the limit.
    */
-  *frames(chunk: Buffer): Generator<string> {
+  *frames(chunk: Buffer): Generator<Buffer> {
     const bytes = this.#withBuffered(chunk);
     if (!bytes) return;
     let offset = 0;
     while (bytes.length - offset >= headerBytes) {
       const length = bytes.readUInt32BE(offset);
-      if (length > this.#limit)
-        throw new OversizedFrame(`a frame has ${length} bytes. Expected: at most ${this.#limit}`);
+      if (length > this.limit) throw new OversizedFrame(`a frame has ${length} bytes. Expected: at most ${this.limit}`);
       const end = offset + headerBytes + length;
       if (end > bytes.length) {
         this.#expectedBytes = headerBytes + length;
         break;
       }
-      yield bytes.toString('utf8', offset + headerBytes, end);
+      yield bytes.subarray(offset + headerBytes, end);
       offset = end;
     }
     if (offset < bytes.length) this.#buffer(bytes.subarray(offset));
@@ -54,6 +59,19 @@ export class FrameReader {
   #buffer(part: Buffer): void {
     this.#chunks.push(part);
     this.#bufferedBytes += part.length;
+  }
+}
+
+/** Splits received data into texts. */
+export class FrameReader {
+  readonly #reader: ByteFrameReader;
+
+  constructor(limit: number) {
+    this.#reader = new ByteFrameReader(limit);
+  }
+
+  *frames(chunk: Buffer): Generator<string> {
+    for (const frame of this.#reader.frames(chunk)) yield frame.toString('utf8');
   }
 }
 
