@@ -21,7 +21,7 @@ function fill(file: string | Buffer, ...submissions: string[]): { lines: string[
   });
   const stages: StageResult[] = [{ stage: 'election', kind: 'graded', seed: 1, grade: gradeWithPoints('', 90) }];
   const report = classReport(
-    [{ stage: election, milestones: election.milestones }],
+    [election],
     submissions.map((student) => ({ student, stages })),
     [],
   );
