@@ -8,7 +8,9 @@ const paths = {
   start: 'M17.5 4.5v11L11.4 10ZM11 4.5v11L4.9 10ZM2 4.5h2.4v11H2z',
 } as const;
 
-export const Icon = ({ name }: { name: keyof typeof paths }) => (
+export type IconName = keyof typeof paths;
+
+export const Icon = ({ name }: { name: IconName }) => (
   <svg class="icon" viewBox="0 0 20 20" aria-hidden="true">
     <path d={paths[name]} />
   </svg>
