@@ -40,7 +40,7 @@ export async function runMixedClusters(seeds: number): Promise<LineupRun[]> {
     const protocols = cast.map(([election, replication, keyValue]) =>
       raftNode({ election: election.stage, replication: replication.stage, keyValue: keyValue.stage }),
     );
-    const nodeOf: NodeFactory = (name) => protocols[(Number(name.slice(1)) - 1 + lineup) % clusterSize] ?? raise(name);
+    const nodeOf: NodeFactory = (name) => nth(protocols, Number(name.slice(1)) - 1 + lineup);
     const broken = tryHistories(nodeOf, { seed: 1, seeds });
     return {
       nodes: cast.map((stages) => stages.map(({ name }) => name).join(' + ')),
@@ -75,8 +75,4 @@ function nth<T>(list: readonly T[], turn: number): T {
   const found = list[turn % list.length];
   if (found === undefined) throw new Error('Cannot create a lineup: a stage has no files to choose from');
   return found;
-}
-
-function raise(name: string): never {
-  throw new Error(`Cannot make a lineup: there is no node ${name}`);
 }

@@ -1,5 +1,7 @@
 /** memberlist's transport: one UDP socket for packets, and TCP connections on the same port for push/pull. */
+
 import { createSocket, type Socket as UdpSocket } from 'node:dgram';
+import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { describeSystemError, formatHostPort, type HostPort, StartError } from '@weekend/process';
 import { MalformedPacket } from './malformed-packet.ts';
@@ -37,9 +39,9 @@ export class Transport {
    * `StartError` if the address is in use.
    */
   async listen({ host, port }: HostPort): Promise<HostPort> {
-    const at = { host, port: await listening(this.#tcp, () => this.#tcp.listen(port, host), { host, port }) };
+    const at = { host, port: await listening(this.#tcp.listen(port, host), { host, port }) };
     try {
-      await listening(this.#udp, () => this.#udp.bind(at.port, host), at);
+      await listening(this.#udp.bind(at.port, host), at);
     } catch (error) {
       this.#tcp.close();
       throw error;
@@ -124,16 +126,10 @@ export class Transport {
   }
 }
 
-function listening(server: Server | UdpSocket, start: () => void, at: HostPort): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const onError = (error: Error) =>
-      reject(new StartError(`Cannot start on ${formatHostPort(at)}: ${describeSystemError(error)}`));
-    server.once('error', onError);
-    server.once('listening', () => {
-      server.off('error', onError);
-      server.on('error', () => {});
-      resolve((server.address() as AddressInfo).port);
-    });
-    start();
+async function listening(server: Server | UdpSocket, at: HostPort): Promise<number> {
+  await once(server, 'listening').catch((error: Error) => {
+    throw new StartError(`Cannot start on ${formatHostPort(at)}: ${describeSystemError(error)}`);
   });
+  server.on('error', () => {});
+  return (server.address() as AddressInfo).port;
 }
