@@ -2,7 +2,7 @@
  * The data of simulated runs, and sessions that control a run. Contains no user interface: the page shows a run, and a
  * worker executes it.
  */
-export { client, type Moment, type UserAction } from './action.ts';
+export { client, type UserAction } from './action.ts';
 export { decode, encode, type RunAddress } from './address.ts';
 export { StageError } from './checked-node.ts';
 export { keyOf, type Modules, needed, type StageModule } from './code.ts';

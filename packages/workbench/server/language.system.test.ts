@@ -1,6 +1,7 @@
 /** Tests that the page, its grades and the server's messages use the same language. */
+
+import type { Language } from '@weekend/protocol/language';
 import { expect, test } from 'vitest';
-import type { Language } from './language.ts';
 import { openDesk } from './testing/desk.ts';
 
 const page = { 'pages/index.html': '<!doctype html><html lang="en"><title>The page</title></html>' };

@@ -1,5 +1,5 @@
 /** The server's own messages in each language. Most other texts come from the command, already translated. */
-import type { Language } from './language.ts';
+import type { Language } from '@weekend/protocol/language';
 
 const en = {
   language: 'en',

@@ -3,8 +3,7 @@
  * browser. The server is informed, because it creates grades, hints and messages.
  */
 import { batch, effect, signal } from '@preact/signals';
-import { completeTranslation } from '@weekend/protocol/language';
-import { type Language, languages } from '../../server/language.ts';
+import { completeTranslation, type Language, languages } from '@weekend/protocol/language';
 import { readPreference, savePreference } from '../preferences.ts';
 import { en, type Words } from './en.ts';
 

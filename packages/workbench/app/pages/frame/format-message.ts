@@ -1,6 +1,7 @@
 /** Words the label of a message on the ring. */
+
+import type { Language } from '@weekend/protocol/language';
 import { formatLabel } from '@weekend/trace-view/film';
-import type { Language } from '../../../server/language.ts';
 import type { Words } from '../../messages/en.ts';
 import type { DrawnMessage, DrawnNode } from './drawn.ts';
 

@@ -1,8 +1,9 @@
 /** Says what has just happened, with the sentences of the films and of the announcements for screen readers. */
+
+import type { Language } from '@weekend/protocol/language';
 import { formatCaption, type Phrase } from '@weekend/trace-view/film';
 import { isOldLeader } from '@weekend/trace-view/symbols';
 import type { RunEvent, UserAction, View } from '../../../run/index.ts';
-import type { Language } from '../../../server/language.ts';
 import type { Words } from '../../messages/en.ts';
 
 /** The caption keeps several lines, because events can follow each other faster than the user reads. */

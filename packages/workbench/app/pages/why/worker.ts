@@ -4,9 +4,9 @@ import type { Mistake } from '@weekend/grading/texts';
 import type { Picture } from '@weekend/lessons/scenes';
 import { filmOfRun, type RaftStage, type Run, tellWhy, type WhyText, why } from '@weekend/lessons/why';
 import { startRecording } from '@weekend/protocol/execution';
+import type { Language } from '@weekend/protocol/language';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { InstrumentedCode } from '../../../server/http-types.ts';
-import type { Language } from '../../../server/language.ts';
 import { loadReferences, loadStage } from '../parts/load-references.ts';
 
 export interface WhyJob {

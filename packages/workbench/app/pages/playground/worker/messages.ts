@@ -1,7 +1,7 @@
 /** The messages between the page and the worker that runs the students' code, as plain data. */
 
 import type { Millis } from '@weekend/protocol';
-import type { Moment, RunAddress, RunEvent, StageName, TimerView, UserAction, View } from '../../../../run/index.ts';
+import type { RunAddress, RunEvent, StageName, TimerView, UserAction, View } from '../../../../run/index.ts';
 import type { Drawing } from '../draw.ts';
 
 /**
@@ -58,7 +58,6 @@ export interface ToWorker {
 export interface Scene {
   view: View;
   index: number;
-  moment: Moment;
   branch: number;
   branches: BranchView[];
   /** The indexes of the events at which the user acted in this branch, for example stopped a node. */

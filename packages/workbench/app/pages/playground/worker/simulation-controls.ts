@@ -121,7 +121,6 @@ export class SimulationControls {
     return {
       view: run.view(),
       index: run.index,
-      moment: run.moment,
       branch: run.branch.id,
       branches: run.branches.map(({ id, length, origin }) => ({ id, length, ...(origin ? { origin } : {}) })),
       actionIndexes: run.actionIndexes,
