@@ -1,7 +1,6 @@
 /** The texts of "Break Raft" and of "Why does this matter?" in English. The puzzles' own texts are in `@weekend/lessons`. */
 
 export const puzzle = {
-  name: 'Break Raft',
   example: 'guided example',
   logExample: 'New to logs? Play the guided example first.',
   position: (number: number, all: number) => `puzzle ${number} of ${all}`,

@@ -2,7 +2,6 @@
 import type { TranslatedWords } from '../en.ts';
 
 export const puzzle: TranslatedWords<'puzzle'> = {
-  name: 'Raft を壊す',
   example: 'ガイド付きの例',
   logExample: 'ログが初めてなら、先にガイド付きの例を試してください。',
   position: (number, all) => `パズル ${number} / ${all}`,

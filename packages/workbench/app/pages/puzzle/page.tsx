@@ -37,10 +37,10 @@ export const Puzzle: FunctionComponent = () => {
   if (error.value)
     return (
       <p class="notice bad pad" role="alert">
-        {shell.notLoaded(w.name, error.value)}
+        {shell.notLoaded(shell.titles.puzzle, error.value)}
       </p>
     );
-  if (!references.value) return <p class="quiet pad">{shell.opening(w.name)}</p>;
+  if (!references.value) return <p class="quiet pad">{shell.opening(shell.titles.puzzle)}</p>;
   const [id] = route.value.rest;
   const puzzle = findPuzzle(id ?? '') ?? puzzles[0];
   const moves = readAddress(puzzle, references.value, route.value.query.get('moves') ?? '');

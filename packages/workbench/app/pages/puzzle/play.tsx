@@ -105,7 +105,7 @@ const Task: FunctionComponent<{ puzzle: Puzzle; isWon: boolean }> = ({ puzzle, i
     <>
       <header>
         <p class="quiet">
-          {w.name} ·{' '}
+          {words.value.shell.titles.puzzle} ·{' '}
           {puzzle.isGuided ? w.example : w.position(numberedPuzzles.indexOf(puzzle) + 1, numberedPuzzles.length)}
         </p>
         <h1>{title}</h1>

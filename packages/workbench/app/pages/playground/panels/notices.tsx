@@ -125,7 +125,7 @@ function ofBroken(): Notice | undefined {
     tone: 'bad',
     title: w.ruleBroken(formatEvent(rule)),
     lines: [w.stopsHere(formatEvent(rest.join(': ')))],
-    button: { text: w.oneBack, press: () => void back() },
+    button: { text: words.value.playground.oneBack, press: () => void back() },
   };
 }
 
