@@ -37,10 +37,7 @@ export function createDeck(chapter: string): Deck {
   const [opening = '', ...sections] = chapter.split(/^(?=#{2,3} )/m);
   return {
     title: opening.match(/^# (.*)$/m)?.[1] ?? '',
-    slides: sections.flatMap((section) => {
-      const slide = slideOf(section);
-      return slide ? [slide] : [];
-    }),
+    slides: sections.flatMap((section) => slideOf(section) ?? []),
   };
 }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
-import { print, printJson } from '@weekend/workshop/terminal/output';
+import { print, printJson, printWarning } from '@weekend/workshop/terminal/output';
 import { makeKit } from './make.ts';
 import { platformsFrom } from './platforms.ts';
 
@@ -13,9 +13,7 @@ export interface KitOptions {
 }
 
 export async function kit(folder: string, { platforms, json = false }: KitOptions): Promise<ExitCode> {
-  const progress = (step: string): void => {
-    process.stderr.write(`… ${step}\n`);
-  };
+  const progress = (step: string): void => printWarning(`… ${step}`);
   const made = await makeKit({ folder: resolve(folder), platforms: platformsFrom(platforms), progress });
   if (json) printJson(made);
   else
