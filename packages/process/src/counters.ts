@@ -1,37 +1,40 @@
 /** The counters of a node since its start, for `/status` and `/metrics`. */
 
-/** The reason why a connection or message was refused. */
-export type RejectionReason =
+/** A counter for each reason why a connection or message can be refused. */
+const noRejections = {
   /** The sender could not prove that it knows the cluster key. */
-  | 'wrong-key'
+  'wrong-key': 0,
   /** The sender's name does not belong to this cluster. */
-  | 'unknown-sender'
+  'unknown-sender': 0,
   /** The connection was meant for another node. */
-  | 'wrong-receiver'
+  'wrong-receiver': 0,
   /** The sender's data folder belongs to another cluster. */
-  | 'other-cluster'
+  'other-cluster': 0,
   /** The member with the sender's name has another data folder. */
-  | 'other-folder'
+  'other-folder': 0,
   /** The other node has refused this one, because the member with this name has another data folder. */
-  | 'replaced'
+  replaced: 0,
   /** The sender's cluster, of an earlier release, started with other voters. */
-  | 'other-voters'
+  'other-voters': 0,
   /** The sender uses another version of this protocol, or is an earlier release that cannot tell two folders of one name apart. */
-  | 'other-version'
+  'other-version': 0,
   /** The sender announced a frame above the size limit. */
-  | 'oversized'
+  oversized: 0,
   /** The sender sent invalid data, or a message that is not allowed at this point. */
-  | 'garbled'
+  garbled: 0,
   /**
    * The sender sent a message that the protocol cannot handle, such as one without a term. The connection stays open.
    */
-  | 'malformed'
+  malformed: 0,
   /** The connection ended in the middle of a frame or of the handshake. */
-  | 'cut-off'
+  'cut-off': 0,
   /** The sender did not finish the handshake in time. */
-  | 'silent'
+  silent: 0,
   /** Too many connections were in the handshake, and this one was the oldest. */
-  | 'crowded';
+  crowded: 0,
+};
+
+export type RejectionReason = keyof typeof noRejections;
 
 export interface Counters {
   /** The number of completed handler calls. */
@@ -57,20 +60,5 @@ export const createCounters = (): Counters => ({
   messagesSent: 0,
   messagesReceived: 0,
   messagesDropped: 0,
-  refused: {
-    'wrong-key': 0,
-    'unknown-sender': 0,
-    'wrong-receiver': 0,
-    'other-cluster': 0,
-    'other-folder': 0,
-    replaced: 0,
-    'other-voters': 0,
-    'other-version': 0,
-    oversized: 0,
-    garbled: 0,
-    malformed: 0,
-    'cut-off': 0,
-    silent: 0,
-    crowded: 0,
-  },
+  refused: { ...noRejections },
 });
