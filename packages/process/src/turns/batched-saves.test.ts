@@ -62,9 +62,9 @@ test('without saves, there is no combined save', () => {
 test('a tail that leaves a gap throws an error, and nothing of its turn is saved', () => {
   const batch = new BatchedSaves({ log: ['a'] });
   expect(() => batch.add([tail(1, 'b'), tail(3, 'd')])).toThrow(
-    'Cannot save the tail of log from position 3: 2 items are saved, so it may start at 0 to 2',
+    'Cannot change the list "log" from position 3: expected 0 to 2',
   );
-  expect(() => batch.add([tail(2, 'c')])).toThrow('1 items are saved');
+  expect(() => batch.add([tail(2, 'c')])).toThrow('expected 0 to 1');
   expect(batch.take()).toBeUndefined();
   batch.add([tail(1, 'b')]);
   expect(batch.take()).toEqual(tail(1, 'b'));
@@ -74,13 +74,13 @@ test('a list that was replaced or deleted counts as empty', () => {
   for (const log of ['a text', undefined, null]) {
     const batch = new BatchedSaves({ log: ['a', 'b'] });
     batch.add([{ log }]);
-    expect(() => batch.add([tail(2, 'c')])).toThrow('0 items are saved');
+    expect(() => batch.add([tail(2, 'c')])).toThrow('expected 0 to 0');
   }
 });
 
 test('a tail needs a whole position in a list, and a list replaces the one before it', () => {
   for (const from of [-1, 0.5]) expect(() => new BatchedSaves({ log: ['a'] }).add([tail(from)])).toThrow(RangeError);
-  expect(() => new BatchedSaves({ log: 'a text' }).add([tail(1)])).toThrow('0 items are saved');
+  expect(() => new BatchedSaves({ log: 'a text' }).add([tail(1)])).toThrow('expected 0 to 0');
   const batch = new BatchedSaves({});
   batch.add([{ log: ['a'] }, { log: ['b'] }]);
   expect(batch.take()).toEqual({ log: ['b'] });

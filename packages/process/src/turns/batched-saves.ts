@@ -3,6 +3,7 @@
  * log store writes one record instead of one for each call.
  */
 import { type Changes, isTail } from '@weekend/protocol';
+import { checkTail } from '@weekend/protocol/internal/disk';
 
 type Fields = Record<string, unknown>;
 
@@ -48,12 +49,8 @@ export class BatchedSaves {
 function lengthAfter(field: string, change: unknown, before: number): number | undefined {
   if (Array.isArray(change)) return change.length;
   if (!isTail(change)) return undefined;
-  const { from, items } = change;
-  if (!Number.isInteger(from) || from < 0 || from > before)
-    throw new RangeError(
-      `Cannot save the tail of ${field} from position ${from}: ${before} items are saved, so it may start at 0 to ${before}`,
-    );
-  return from + items.length;
+  checkTail(field, change.from, before);
+  return change.from + change.items.length;
 }
 
 /** Combines two changes of a field into one. If the earlier one is a list, the later items are added to it in place. */

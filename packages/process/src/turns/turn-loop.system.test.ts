@@ -186,7 +186,9 @@ test('a gap in a saved list stops the node, and nothing of that turn is saved', 
     world.save({ term: 2 });
     world.save({ log: { from: 3, items: [] } });
   });
-  expect((await loop.ended)?.message).toContain('RangeError: Cannot save the tail of log from position 3: 2 items');
+  expect((await loop.ended)?.message).toContain(
+    'RangeError: Cannot change the list "log" from position 3: expected 0 to 2',
+  );
   expect([writes.length, sent]).toEqual([0, []]);
 });
 
