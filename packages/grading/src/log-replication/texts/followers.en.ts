@@ -1,5 +1,6 @@
 /** Mistakes of followers, in English. A log is written as the terms of its entries: `[1, 1, 4]`. */
 
+import { votes } from '../../election/texts/votes.en.ts';
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
 
@@ -91,12 +92,7 @@ export const followers = {
     expected: `the reply goes to ${leader}.`,
     hint: 'Which address do you pass to `world.send`?',
   }),
-  'reply-with-wrong-term': ({ node, to, term, current }: Values<'node' | 'to', 'term' | 'current'>) => ({
-    found: `${node} is in term ${current}. But its reply to ${to} has \`term\` ${term}.`,
-    expected: `\`term\` is ${current}, because a reply always has the current term of its sender.`,
-    hint: 'Which term does your code put into this reply?',
-    instead: `the reply has term ${current}`,
-  }),
+  'reply-with-wrong-term': votes['reply-with-wrong-term'],
   'conflict-not-before': ({ node, append, index, most }: OnAppend<never, 'index' | 'most'>) => ({
     found: `${received(node, append)}, with \`prevLogIndex\` ${most}. ${node} refused. It replied with \`conflict.index\` ${index}.`,
     expected: `\`conflict.index\` is ${most === 1 ? 1 : `between 1 and ${most}`}, because the leader sends the entries from this index next.`,
