@@ -71,10 +71,7 @@ export function createNetworkProxy({ nodes, lineup }: ClusterConfig): NetworkPro
       for (const { server, udp, pairs } of links) {
         if (server.listening) udp?.close();
         server.close();
-        for (const [incoming, outgoing] of pairs) {
-          incoming.destroy();
-          outgoing.destroy();
-        }
+        for (const socket of [...pairs].flat()) socket.destroy();
       }
     },
   };

@@ -79,14 +79,10 @@ export class Phases {
     if (broken.length === 0) return undefined;
     const healthy = () => cluster.nodes.filter((node) => !broken.includes(node));
     cluster.heal(healthy());
-    await this.#cluster.expect(
-      'majority-stuck',
-      () => this.clients.write(this.#random.pick(healthy()), 'probe'),
-      'PUT /v1/kv',
-    );
-    const transact = () => this.clients.write(this.#random.pick(healthy()), 'probe', true);
+    const write = (inTransaction = false) => this.clients.write(this.#random.pick(healthy()), 'probe', inTransaction);
+    await cluster.expect('majority-stuck', write, 'PUT /v1/kv');
     // A node refuses transactions if stage 05 keeps no indexes.
-    if (cluster.run.hasIndexes) await cluster.expect('majority-stuck', transact, 'PUT /v1/txn');
+    if (cluster.run.hasIndexes) await cluster.expect('majority-stuck', () => write(true), 'PUT /v1/txn');
     return change ? undefined : this.#measureCost(healthy());
   }
 
