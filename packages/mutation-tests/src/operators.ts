@@ -85,8 +85,11 @@ const otherMethods: Readonly<Record<string, string>> = {
   ceil: 'floor',
 };
 
+/** Replaces the code from the start of `first` to the end of `last`. */
+const across = ({ start }: Node, { end }: Node, name: string, text: string): Change => ({ name, start, end, text });
+
 const at = (node: Node, name: string, ...texts: string[]): Change[] =>
-  texts.map((text) => ({ name, start: node.start, end: node.end, text }));
+  texts.map((text) => across(node, node, name, text));
 
 /** Creates two mutants for each field: one without this field, and one in which it has swapped its value with the next field. */
 function changesOfObject({ properties }: Typed<'ObjectExpression'>, source: Source): Change[] {
@@ -94,19 +97,13 @@ function changesOfObject({ properties }: Typed<'ObjectExpression'>, source: Sour
   return fields.flatMap((field, i) => {
     const next = fields[i + 1];
     if (field.value.type === 'FunctionExpression' || field.value.type === 'ArrowFunctionExpression') return [];
-    const dropped: Change = { ...without(field, source(field)), name: 'field left out' };
+    // An empty spread replaces the property, so that its comma can stay.
+    const dropped = across(field, field, 'field left out', `...{ /* ${source(field).replaceAll('*/', '')} */ }`);
     if (!next || field.key.type !== 'Identifier' || next.key.type !== 'Identifier') return [dropped];
     const text = `${field.key.name}: ${source(next.value)}, ${next.key.name}: ${source(field.value)}`;
-    return [dropped, { name: 'fields swapped', start: field.start, end: next.end, text }];
+    return [dropped, across(field, next, 'fields swapped', text)];
   });
 }
-
-/** Removes a property together with its comma. */
-const without = (node: Node, text: string): Edit => ({
-  start: node.start,
-  end: node.end,
-  text: `...{ /* ${text.replaceAll('*/', '')} */ }`,
-});
 
 function changesOfCall(node: Typed<'CallExpression'>, source: Source): Change[] {
   const { callee } = node;
@@ -121,12 +118,7 @@ function changesOfCall(node: Typed<'CallExpression'>, source: Source): Change[] 
   for (const [i, argument] of node.arguments.entries()) {
     const next = node.arguments[i + 1];
     if (next && !anyOrder && next.type !== 'ArrowFunctionExpression')
-      changes.push({
-        name: 'arguments swapped',
-        start: argument.start,
-        end: next.end,
-        text: `${source(next)}, ${source(argument)}`,
-      });
+      changes.push(across(argument, next, 'arguments swapped', `${source(next)}, ${source(argument)}`));
     if (isNumber.test(lastName(argument)))
       changes.push(...at(argument, 'off by one', `${source(argument)} + 1`, `${source(argument)} - 1`));
   }
@@ -141,15 +133,9 @@ function changesOfStatements(body: readonly Node[], source: Source, isFunction: 
   return body.flatMap((statement, i) => {
     const next = body[i + 1];
     const changes: Change[] = [];
-    if (droppable.has(statement.type))
-      changes.push({ name: 'left out', start: statement.start, end: statement.end, text: '' });
+    if (droppable.has(statement.type)) changes.push(...at(statement, 'left out', ''));
     if (next && droppable.has(statement.type) && droppable.has(next.type) && depend(statement, next))
-      changes.push({
-        name: 'swapped',
-        start: statement.start,
-        end: next.end,
-        text: `${source(next)} ${source(statement)}`,
-      });
+      changes.push(across(statement, next, 'swapped', `${source(next)} ${source(statement)}`));
     if (isFunction && i > 0 && statement.type !== 'ReturnStatement')
       changes.push({ name: 'ends before', start: statement.start, end: statement.start, text: 'return; ' });
     return changes;
