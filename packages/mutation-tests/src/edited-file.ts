@@ -3,18 +3,13 @@
  * `election.ts?edit=12-20&with=text`. Nothing is written to disk, and the file's imports still work. Importing this
  * module installs the loader for the current thread.
  */
-import { readFileSync } from 'node:fs';
-import { registerHooks, stripTypeScriptTypes } from 'node:module';
+import { registerHooks } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Job } from './job.ts';
-import { countTurns } from './loops.ts';
+import { compile, type Edit } from './loops.ts';
 
-export interface Edit {
-  start: number;
-  end: number;
-  text: string;
-}
+export type { Edit };
 
 /** Returns the URL of `entry` with this passage of `file` replaced. `entry` is `file` or imports it. */
 export function editedFileUrl(entry: string, file: string, { start, end, text }: Edit): string {
@@ -50,10 +45,7 @@ registerHooks({
   load(url, context, next) {
     const edit = editOf(url);
     if (!edit) return next(url, context);
-    const path = fileURLToPath(url);
-    const text = readFileSync(path, 'utf8');
-    const changed = basename(path) === edit.file ? text.slice(0, edit.start) + edit.text + text.slice(edit.end) : text;
-    const source = countTurns(path, stripTypeScriptTypes(changed));
+    const source = compile(url, basename(fileURLToPath(url)) === edit.file ? edit : undefined);
     return { format: 'module', source, shortCircuit: true };
   },
 });

@@ -2,11 +2,9 @@
  * Imports a test with a mutant of one file, without writing to the disk. Only the modules that depend on this file are loaded
  * again, under URLs with the mutant's number.
  */
-import { readFileSync } from 'node:fs';
-import { registerHooks, stripTypeScriptTypes } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Edit } from '../edited-file.ts';
-import { countTurns } from '../loops.ts';
+import { registerHooks } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import { compile, type Edit } from '../loops.ts';
 
 /** A test with more iterations of loops than this counts as endless. */
 const maxTurns = 1e6;
@@ -50,13 +48,4 @@ export function installMutants(file: string, edits: readonly Edit[]): (test: str
     for (const url of dependents) for (const importer of importers.get(url) ?? []) dependents.add(importer);
     await import(`${pathToFileURL(test)}?mutant=${number}`);
   };
-}
-
-function compile(url: string, edit?: Edit): string {
-  const path = fileURLToPath(url);
-  const text = readFileSync(path, 'utf8');
-  return countTurns(
-    path,
-    stripTypeScriptTypes(edit ? text.slice(0, edit.start) + edit.text + text.slice(edit.end) : text),
-  );
 }
