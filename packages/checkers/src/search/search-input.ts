@@ -3,15 +3,12 @@ import { deadline, type History, type Operation, output } from '../history.ts';
 import { identity } from '../identity.ts';
 import type { Model } from '../models/model.ts';
 import type { Part } from './part.ts';
-import { type Transitions, transitions } from './transitions.ts';
+import type { Problem } from './search.ts';
+import { transitions } from './transitions.ts';
 
-export interface SearchInput {
-  required: number;
-  total: number;
+export interface SearchInput extends Pick<Problem, 'required' | 'total' | 'readOnly' | 'transitions'> {
   calls: Float64Array;
   deadlines: Float64Array;
-  readOnly: Uint8Array;
-  transitions: Transitions;
 }
 
 export function toSearchInput<State, Input, Output>(
