@@ -34,10 +34,8 @@ export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] 
 }
 
 function mostFrequent(failures: readonly Failure[]): Pick<MistakeGroup, 'message' | 'mistake'> {
-  const counts = new Map<string, number>();
-  for (const { message } of failures) counts.set(message, (counts.get(message) ?? 0) + 1);
-  const [message = ''] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? [];
-  const mistake = failures.find((each) => each.message === message)?.mistake;
+  const [largest] = [...Map.groupBy(failures, ({ message }) => message).values()].sort((a, b) => b.length - a.length);
+  const { message = '', mistake } = largest?.[0] ?? {};
   return { message, ...(mistake && { mistake }) };
 }
 
