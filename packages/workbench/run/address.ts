@@ -104,41 +104,33 @@ function decodeMoment(text: string): Moment {
 const timers: Raft['Timer'][] = ['election', 'heartbeat', 'confirm'];
 const place = (node: string): string => node.slice(1);
 
+const actionLetters: Record<UserAction['kind'], string> = {
+  crash: 'x',
+  restart: 'r',
+  pause: 'p',
+  resume: 'u',
+  cut: 'c',
+  join: 'j',
+  heal: 'h',
+  drop: 'd',
+  duplicate: 't',
+  deliver: 'g',
+  hold: 'w',
+  fire: 'f',
+  ask: 'q',
+};
+
 function encodeAction(action: Action): string {
-  return `${encodeUserAction(action)}!${encodeMoment(action)}`;
+  return `${actionLetters[action.kind]}${encodeSubject(action)}!${encodeMoment(action)}`;
 }
 
-function encodeUserAction(action: UserAction): string {
-  switch (action.kind) {
-    case 'crash':
-      return `x${place(action.node)}`;
-    case 'restart':
-      return `r${place(action.node)}`;
-    case 'pause':
-      return `p${place(action.node)}`;
-    case 'resume':
-      return `u${place(action.node)}`;
-    case 'cut':
-      return `c${place(action.from)}-${place(action.to)}`;
-    case 'join':
-      return `j${place(action.from)}-${place(action.to)}`;
-    case 'heal':
-      return 'h';
-    case 'drop':
-      return `d${action.id}`;
-    case 'duplicate':
-      return `t${action.id}`;
-    case 'deliver':
-      return `g${action.id}`;
-    case 'hold':
-      return `w${action.id}-${action.by}`;
-    case 'fire':
-      return `f${place(action.node)}-${timers.indexOf(action.timer)}`;
-    case 'ask':
-      return `q${place(action.node)}-${encodeAsk(action.ask)}`;
-    default:
-      return action satisfies never;
-  }
+function encodeSubject(action: UserAction): string {
+  if (action.kind === 'hold') return `${action.id}-${action.by}`;
+  if (action.kind === 'fire') return `${place(action.node)}-${timers.indexOf(action.timer)}`;
+  if (action.kind === 'ask') return `${place(action.node)}-${encodeAsk(action.ask)}`;
+  if ('from' in action) return `${place(action.from)}-${place(action.to)}`;
+  if ('id' in action) return `${action.id}`;
+  return 'node' in action ? place(action.node) : '';
 }
 
 function decodeAction(text: string, nodes: number): Action | undefined {
@@ -156,23 +148,19 @@ function encodeAsk(ask: ClientOperation): string {
 const quoted = (text: string): string =>
   encodeURIComponent(text).replaceAll(/[~!*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 
-const nodeActions = { x: 'crash', r: 'restart', p: 'pause', u: 'resume' } as const;
-const linkActions = { c: 'cut', j: 'join' } as const;
-const messageActions = { d: 'drop', t: 'duplicate', g: 'deliver' } as const;
-
 function decodeUserAction(letter: string, subject: string, nodes: number): UserAction | undefined {
+  const kind = (Object.keys(actionLetters) as UserAction['kind'][]).find((each) => actionLetters[each] === letter);
   const [first = '', ...more] = subject.split('-');
   const rest = more.join('-');
   const node = nodeOf(first, nodes);
-  if (letter === 'h') return { kind: 'heal' };
-  if (isKey(messageActions, letter)) return { kind: messageActions[letter], id: Number(first) };
-  if (letter === 'w') return { kind: 'hold', id: Number(first), by: Number(rest) || 0 };
-  if (node === undefined) return undefined;
-  if (isKey(nodeActions, letter)) return { kind: nodeActions[letter], node };
+  if (kind === 'heal') return { kind };
+  if (kind === 'drop' || kind === 'duplicate' || kind === 'deliver') return { kind, id: Number(first) };
+  if (kind === 'hold') return { kind, id: Number(first), by: Number(rest) || 0 };
+  if (kind === undefined || node === undefined) return undefined;
   const to = nodeOf(rest, nodes);
-  if (isKey(linkActions, letter) && to !== undefined) return { kind: linkActions[letter], from: node, to };
-  if (letter === 'f') return { kind: 'fire', node, timer: timers[Number(rest)] ?? 'election' };
-  return letter === 'q' ? askOf(node, rest) : undefined;
+  if (kind === 'cut' || kind === 'join') return to === undefined ? undefined : { kind, from: node, to };
+  if (kind === 'fire') return { kind, node, timer: timers[Number(rest)] ?? 'election' };
+  return kind === 'ask' ? askOf(node, rest) : { kind, node };
 }
 
 function nodeOf(text: string, nodes: number): string | undefined {
@@ -189,6 +177,3 @@ function askOf(node: string, text: string): UserAction | undefined {
     return undefined;
   }
 }
-
-const isKey = <Table extends object>(table: Table, key: string): key is keyof Table & string =>
-  Object.hasOwn(table, key);
