@@ -71,8 +71,32 @@ export class SimulationControls {
         return { kind: 'drawing', ...draw(this.#opened) };
       case 'export':
         return { kind: 'exported', json: this.#json() };
+      case 'advance':
+        this.#opened.advance(command.until);
+        break;
+      case 'step':
+        this.#opened.step();
+        break;
+      case 'back':
+        this.#opened.back();
+        break;
+      case 'important-event':
+        this.#opened.stepToImportantEvent();
+        break;
+      case 'seek':
+        this.#opened.seek(command.index);
+        break;
+      case 'switch':
+        this.#opened.switchTo(command.branch);
+        break;
+      case 'delay':
+        this.#opened.delayMessage(command.id, command.extra);
+        break;
+      case 'act':
+        this.#opened.act(command.action);
+        break;
       default:
-        move(this.#opened, command);
+        command satisfies never;
     }
     return { kind: 'scene', scene: this.#scene() };
   }
@@ -149,40 +173,6 @@ export class SimulationControls {
     const about = { setup: run.setup, actions: run.branch.actions, moment: run.moment, broken: run.broken ?? null };
     const states = Object.fromEntries(run.view().nodes.map(({ address }) => [address, run.state(address) ?? null]));
     return JSON.stringify({ ...about, states, events: run.happenings, trace: run.trace }, null, 1);
-  }
-}
-
-function move(
-  run: Session,
-  command: Exclude<Command, { kind: 'open' | 'reload' | 'select' | 'draw' | 'export' }>,
-): void {
-  switch (command.kind) {
-    case 'advance':
-      run.advance(command.until);
-      break;
-    case 'step':
-      run.step();
-      break;
-    case 'back':
-      run.back();
-      break;
-    case 'important-event':
-      run.stepToImportantEvent();
-      break;
-    case 'seek':
-      run.seek(command.index);
-      break;
-    case 'switch':
-      run.switchTo(command.branch);
-      break;
-    case 'delay':
-      run.delayMessage(command.id, command.extra);
-      break;
-    case 'act':
-      run.act(command.action);
-      break;
-    default:
-      command satisfies never;
   }
 }
 
