@@ -69,23 +69,18 @@ function ofTrouble(): Notice | undefined {
         button: { text: w.stepBefore, press: () => void again(now.index) },
       };
     case 'hung-at-load':
+    case 'not-loaded': {
+      const file = w.file(now.stage, now.who);
+      const isHung = now.kind === 'hung-at-load';
       return {
-        key: 'hung-at-load',
+        key: now.kind,
         tone: 'bad',
-        title: w.neverEnds(w.file(now.stage, now.who)),
-        lines: [w.loopsOutside, w.loadedOnSave],
+        title: isHung ? w.neverEnds(file) : w.notLoaded(file),
+        lines: [isHung ? w.loopsOutside : words.value.shell.ended(whyNotLoaded(now.why)), w.loadedOnSave],
         stages: now.who === 'mine' ? [now.stage] : [],
         button: toReference(now.stage, now.who),
       };
-    case 'not-loaded':
-      return {
-        key: 'not-loaded',
-        tone: 'bad',
-        title: w.notLoaded(w.file(now.stage, now.who)),
-        lines: [words.value.shell.ended(whyNotLoaded(now.why)), w.loadedOnSave],
-        stages: now.who === 'mine' ? [now.stage] : [],
-        button: toReference(now.stage, now.who),
-      };
+    }
     case 'internal-error':
       return {
         key: 'internal-error',
