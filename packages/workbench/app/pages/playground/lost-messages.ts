@@ -32,8 +32,7 @@ export function addLostMessage(index: number, newEvents: readonly RunEvent[], fl
 
 /** Returns the messages that are visible at the time `now` of the page's clock. */
 export function visibleLostMessages(now: number): readonly LostMessage[] {
-  if (broken.some(({ since }) => since !== undefined && now - since > moment))
-    broken = broken.filter(({ since }) => since === undefined || now - since <= moment);
+  broken = broken.filter(({ since }) => since === undefined || now - since <= moment);
   return broken;
 }
 
