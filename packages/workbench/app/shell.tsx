@@ -4,7 +4,7 @@ import type { ComponentType } from 'preact';
 import { LiveRegion } from './announce.tsx';
 import { isSite } from './is-site.ts';
 import { chooseLanguage, language, words } from './messages/words.ts';
-import { MessageSpan } from './pages/parts/inline-code.tsx';
+import { Alert } from './pages/parts/alert.tsx';
 import { linkTo, type PageName, route } from './router.ts';
 import { theme, toggleTheme } from './theme.ts';
 
@@ -32,11 +32,7 @@ export const Shell = () => (
     </button>
     <TopBar />
     <main id="main" tabIndex={-1}>
-      {deleted && (
-        <p class="notice bad" role="alert">
-          <MessageSpan text={words.value.shell.deletedSolutions(deleted)} />
-        </p>
-      )}
+      {deleted && <Alert text={words.value.shell.deletedSolutions(deleted)} hasCode />}
       <Page />
     </main>
     <LiveRegion />
@@ -122,11 +118,6 @@ const Page = () => {
   const page = shown.value;
   const { titles, opening, notLoaded } = words.value.shell;
   if (page === undefined) return <p class="quiet pad">{opening(titles[route.value.page])}</p>;
-  if ('error' in page)
-    return (
-      <p class="notice bad pad" role="alert">
-        {notLoaded(titles[page.name], page.error)}
-      </p>
-    );
+  if ('error' in page) return <Alert class="pad" text={notLoaded(titles[page.name], page.error)} />;
   return <page.Component />;
 };

@@ -5,6 +5,7 @@ import { createRef, type RefObject } from 'preact';
 import type { MenuItem, Workspace } from '../../app/editor/workspace-type.ts';
 import { words } from '../../app/messages/words.ts';
 import { gradeNow } from '../../app/pages/grade/grades.ts';
+import { Alert } from '../../app/pages/parts/alert.tsx';
 import { texts } from '../texts.ts';
 import { filesOf } from '../work/files.ts';
 import { hasUnsaved, keepVersion, readVersions, remove, store } from '../work/storage.ts';
@@ -51,11 +52,7 @@ export const workspace: Workspace = {
     return (
       <>
         <input ref={picker} type="file" multiple hidden onChange={({ currentTarget }) => upload(currentTarget)} />
-        {hasUnsaved.value && (
-          <p class="notice bad" role="alert">
-            {texts.value.notSaved}
-          </p>
-        )}
+        {hasUnsaved.value && <Alert text={texts.value.notSaved} />}
         {isSafari && (
           <p class="notice">
             {texts.value.safari}

@@ -2,6 +2,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
 import { useCompleteAddress } from '../../router.ts';
+import { Alert } from '../parts/alert.tsx';
 import '../parts/parts.css';
 import './book.css';
 import { makeRunnable } from './pieces.ts';
@@ -18,11 +19,7 @@ export const Book = () => {
         {query.value.trim() ? <Found /> : <Chapters />}
       </nav>
       <div class="column">
-        {trouble.value && (
-          <p class="notice bad" role="alert">
-            {trouble.value}
-          </p>
-        )}
+        {trouble.value && <Alert text={trouble.value} />}
         {missingMentorPage.value && (
           <p class="notice" role="status">
             {words.value.book.mentorPage(missingMentorPage.value)}

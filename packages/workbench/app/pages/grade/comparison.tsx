@@ -6,8 +6,9 @@ import type { Answer, SolutionComparison, SolutionLock } from '../../../server/h
 import { isSite } from '../../is-site.ts';
 import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
+import { Alert } from '../parts/alert.tsx';
 import { Dialog } from '../parts/dialog.tsx';
-import { InlineCode, MessageSpan } from '../parts/inline-code.tsx';
+import { InlineCode } from '../parts/inline-code.tsx';
 import { getJson, isAnswer, postCommand } from '../server.ts';
 
 const classes: Record<string, string> = { '+': 'added', '-': 'removed', '@': 'quiet' };
@@ -77,11 +78,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
         )}
         {lock !== 'mentor' && <button type="submit">{w.open}</button>}
       </p>
-      {refusal.value && (
-        <p class="notice bad" role="alert">
-          <MessageSpan text={refusal.value} />
-        </p>
-      )}
+      {refusal.value && <Alert text={refusal.value} hasCode />}
     </form>
   );
 };

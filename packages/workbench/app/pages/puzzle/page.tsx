@@ -7,6 +7,7 @@ import { useEffect } from 'preact/hooks';
 import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import { words } from '../../messages/words.ts';
 import { route } from '../../router.ts';
+import { Alert } from '../parts/alert.tsx';
 import { loadReferences, loadStage } from '../parts/load-references.ts';
 import { getJson } from '../server.ts';
 import { Play } from './play.tsx';
@@ -34,12 +35,7 @@ export const Puzzle: FunctionComponent = () => {
       );
   }, []);
   const { shell, puzzle: w } = words.value;
-  if (error.value)
-    return (
-      <p class="notice bad pad" role="alert">
-        {shell.notLoaded(shell.titles.puzzle, error.value)}
-      </p>
-    );
+  if (error.value) return <Alert class="pad" text={shell.notLoaded(shell.titles.puzzle, error.value)} />;
   if (!references.value) return <p class="quiet pad">{shell.opening(shell.titles.puzzle)}</p>;
   const [id] = route.value.rest;
   const puzzle = findPuzzle(id ?? '') ?? puzzles[0];
