@@ -4,6 +4,7 @@ import type { StageCard } from '@weekend/workbench/server';
 import { hasLoadError } from '@weekend/workshop/grade';
 import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/learner/next-step';
 import type { Course } from '@weekend/workshop/marks/course';
+import { describeSaved } from '@weekend/workshop/progress/in-task';
 import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
@@ -34,5 +35,8 @@ export function expectSameStep(student: RecordedStudent, course: Course | undefi
   if (hasLoadError(grade)) return;
   const progress = { before: milestone, next: nextStepOf(all, { course, graded: stage }) };
   const screen = formatGrade(grade, stage, at.studentFile(stage), false, progress);
-  expect(screen, 'grade').toContain(stepOf(readTask(stage), milestone)?.heading.slice(0, 20));
+  // While an earlier step is broken, the heading belongs to the failure below it.
+  const { position, failed } = describeSaved(stage, viewLearner(at).gradeOf(stage));
+  const named = position?.brokenStep && failed ? failed.id : milestone;
+  expect(screen, 'grade').toContain(stepOf(readTask(stage), named)?.heading.slice(0, 20));
 }
