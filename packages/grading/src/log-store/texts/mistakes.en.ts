@@ -88,7 +88,7 @@ const openHints = {
   own: 'Print the values in the condition that throws. `open` must ignore a torn last record. Does your code skip a key, or write after a torn record or a failed batch?',
 };
 
-/** Returns the source of an error. In a stored grade, that of `applyChanges` can have its earlier words. */
+/** Returns what threw the error. A stored grade can contain the older message of `applyChanges`, "Cannot save the tail". */
 export const openError = (error: string): keyof typeof openHints =>
   error.startsWith('SyntaxError') ? 'json' : /^Cannot (change the list|save the tail)/.test(error) ? 'list' : 'own';
 

@@ -139,7 +139,7 @@ export const mistakes = {
   'non-voter-stands': ({ node, kind }: Values<'node' | 'kind'>) => ({
     found: `${node} ${kind === 'removed' ? 'is not a member in its latest configuration, which is committed' : 'is a learner'}. Its election timer fired, and ${node} started an election.`,
     expected: `\`canStartElection\` returns false, because ${node} is not a voter. Its newer term can make a working leader step down.`,
-    hint: `Compare the cases A and ${kind === 'removed' ? 'B of step 6. Do you check whether the removal is committed? The entry at `commitIndex` is.' : 'C of step 6. Which node was a voter before?'}`,
+    hint: `Compare the cases A and ${kind === 'removed' ? 'B of step 6. Do you check whether the removal is committed? The entry at `commitIndex` is committed too.' : 'C of step 6. Which node was a voter before?'}`,
     suspect: 'canStartElection',
   }),
   'voter-does-not-stand': ({ node }: Values<'node'>) => ({
