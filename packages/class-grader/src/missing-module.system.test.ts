@@ -1,10 +1,10 @@
 /** Tests with a real sandbox which failed imports need the mentor's action. */
 import { readFileSync } from 'node:fs';
+import type { Entry } from '@weekend/workshop/hand-in/entry';
 import { expect, test } from 'vitest';
 import { gradedClass } from '../testing/class-command.ts';
 import { firstHandlerOnly } from '../testing/class-of.ts';
 import { createSmallClass } from '../testing/small-class.ts';
-import type { Entry } from './collect/entry.ts';
 import { listSubmittedFiles } from './missing-module.ts';
 import { listActions } from './overview/actions.ts';
 

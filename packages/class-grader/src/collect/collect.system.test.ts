@@ -6,6 +6,8 @@ import { once } from 'node:events';
 import { mkdirSync, symlinkSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { maxSourceFiles } from '@weekend/workshop/hand-in/entry';
+import { findStageFiles } from '@weekend/workshop/hand-in/stage-files';
 import { relativeImports } from '@weekend/workshop/parse-source';
 import { election, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import * as fc from 'fast-check';
@@ -13,8 +15,6 @@ import { zipSync } from 'fflate';
 import { pack } from 'tar-stream';
 import { expect, test } from 'vitest';
 import { tar, tarGz, zip } from '../../testing/archives.ts';
-import { maxSourceFiles } from './entry.ts';
-import { findStageFiles } from './stage-files.ts';
 import type { Student } from './student.ts';
 import { readClassFolder, readSubmission } from './students.ts';
 

@@ -1,10 +1,10 @@
 /** Separates the hand-ins of a student who is in several downloads of a learning system. */
 import { createHash } from 'node:crypto';
 import { t } from '@weekend/messages/t';
-import { type Entry, maxArchiveBytes } from './entry.ts';
-import { ownFiles } from './file-names.ts';
+import { type Entry, maxArchiveBytes } from '@weekend/workshop/hand-in/entry';
+import { ownFiles } from '@weekend/workshop/hand-in/file-names';
+import { clearlyNewerMs } from '@weekend/workshop/hand-in/versions';
 import type { HandIn, Student } from './student.ts';
-import { clearlyNewerMs } from './versions.ts';
 
 export async function separateDownloads(student: Student): Promise<Student> {
   if (student.system === 'canvas') return { ...student, handIns: withCanvasAttempts(student.handIns) };

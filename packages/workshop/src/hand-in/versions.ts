@@ -1,9 +1,9 @@
 /** Finds all versions of a stage's file in a submission, by name and by content, and chooses the one to grade. */
 import { posix } from 'node:path';
 import { stageExportName } from '@weekend/protocol';
-import { stageOfName } from '@weekend/workshop/files/stage-of-name';
-import { type Stage, stages } from '@weekend/workshop/stages';
-import { isUntouched } from '@weekend/workshop/untouched-stub';
+import { stageOfName } from '../files/stage-of-name.ts';
+import { type Stage, stages } from '../stages.ts';
+import { isUntouched } from '../untouched-stub.ts';
 import type { Entry } from './entry.ts';
 import { copyNumber, isCodeName, ownFiles, withoutCopySuffix } from './file-names.ts';
 import { findImported, readText, type SourceFile } from './imported-files.ts';

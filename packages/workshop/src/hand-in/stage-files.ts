@@ -4,9 +4,9 @@
  */
 
 import { t } from '@weekend/messages/t';
-import { decodeText } from '@weekend/workshop/files/decode-text';
-import { formatExcess } from '@weekend/workshop/format-size';
-import type { Stage } from '@weekend/workshop/stages';
+import { decodeText } from '../files/decode-text.ts';
+import { formatExcess } from '../format-size.ts';
+import type { Stage } from '../stages.ts';
 import { type Entry, maxFileBytes, SubmissionError, shorten } from './entry.ts';
 import { findImported, maxStageFiles, type SourceFile } from './imported-files.ts';
 import { findRivals, findVersions } from './versions.ts';

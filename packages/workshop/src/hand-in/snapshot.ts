@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Stage } from '@weekend/workshop/stages';
+import type { Stage } from '../stages.ts';
 import type { StageFiles, StageSource } from './stage-files.ts';
 
 export interface SubmissionSnapshot {

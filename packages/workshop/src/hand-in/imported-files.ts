@@ -1,8 +1,8 @@
 /** Finds the files of a submission that a version of a stage's file imports. */
 import { posix } from 'node:path';
-import { decodeText } from '@weekend/workshop/files/decode-text';
-import { followImports } from '@weekend/workshop/files/solution';
-import type { Stage } from '@weekend/workshop/stages';
+import { decodeText } from '../files/decode-text.ts';
+import { followImports } from '../files/solution.ts';
+import type { Stage } from '../stages.ts';
 import { type Entry, maxFileBytes } from './entry.ts';
 import { copyNumber, withoutCopySuffix } from './file-names.ts';
 import { sortByRank } from './rank.ts';

@@ -1,6 +1,6 @@
 /** Opens archives, and the archives inside them. The first bytes of a file decide how it is read, not its name. */
 import { t } from '@weekend/messages/t';
-import { formatExcess } from '@weekend/workshop/format-size';
+import { formatExcess } from '../format-size.ts';
 import {
   type Entry,
   maxArchiveBytes,
@@ -12,8 +12,6 @@ import {
   tooManyFiles,
 } from './entry.ts';
 import { isArchiveName, isCodeName, ownFiles } from './file-names.ts';
-import { entriesOfTar } from './tar.ts';
-import { entriesOfZip } from './zip.ts';
 
 export interface Contents {
   entries: readonly Entry[];
@@ -67,6 +65,11 @@ async function openArchive(archive: Entry, depth: number, bytes: number): Promis
 
 const tooLarge = (bytes: number): SubmissionError =>
   new SubmissionError(t('hand-in-large-archive', formatExcess(bytes, maxArchiveBytes)));
+
+// Each library is loaded only when an archive needs it.
+const entriesOfZip = async (source: Buffer | string): Promise<Entry[]> =>
+  (await import('./zip.ts')).entriesOfZip(source);
+const entriesOfTar = async (data: Buffer): Promise<Entry[]> => (await import('./tar.ts')).entriesOfTar(data);
 
 /** The first bytes of formats that this program cannot open. */
 const unsupported = [

@@ -1,6 +1,7 @@
 /** Reads what a student's file exports and imports. */
-import { parseSource } from '@weekend/workshop/parse-source';
+
 import type { ExportNamedDeclaration } from 'acorn';
+import { parseSource } from '../parse-source.ts';
 
 /** Returns whether the file exports the name. A file with a syntax error counts if it contains the stub's declaration. */
 export function exportsName(text: string, name: string): boolean {
