@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace, saveGraded } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
+import { readGrades } from './formats/progress-file.ts';
 import { progressFile, setAsideDamagedProgress, viewLearner } from './learner-store.ts';
 import { hashText } from './read-work.ts';
 
@@ -78,4 +79,23 @@ test('returns a note if the progress cannot be saved', () => {
   const at = createTestWorkspace();
   writeFileSync(at.home, 'a file where the folder should be');
   expect(saveGraded(at, grade(true))).toContain('Your progress was not saved');
+});
+
+test.for([
+  ['election', { storms: 'random-faults' }],
+  [
+    'log-replication',
+    { storms: 'random-faults', thrift: 'message-overhead', 'any-conversation': 'unordered-messages' },
+  ],
+  ['kv-store', { 'one-machine': 'same-state-machine', 'once-and-for-all': 'exactly-once' }],
+  ['log-store', { tails: 'list-tails', order: 'save-order' }],
+] as const)('converts the old ids of the milestones of %s, and keeps the other ids', ([name, newIds]) => {
+  const { home } = createTestWorkspace();
+  mkdirSync(home);
+  for (const [oldId, newId] of Object.entries(newIds)) {
+    const stored = { passed: false, points: { earned: 5, possible: 10 }, hash: hashText('written') };
+    const milestones = { [oldId]: 'passed', other: 'failed' };
+    writeFileSync(progressFile(home), JSON.stringify({ version: 1, stages: { [name]: { ...stored, milestones } } }));
+    expect(readGrades(home)).toEqual({ [name]: { ...stored, milestones: { [newId]: 'passed', other: 'failed' } } });
+  }
 });
