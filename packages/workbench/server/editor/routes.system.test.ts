@@ -122,6 +122,33 @@ test('another editor’s save during the write is a conflict', async () => {
   expect([await save(main, 'new'), read()]).toEqual(['changed', 'outside']);
 });
 
+test.for([
+  ['renameSync', 'in place'],
+  ['renameSync', 'by a rename'],
+  ['linkSync', 'in place'],
+  ['linkSync', 'by a rename'],
+] as const)('another editor’s save just before %s stays: %s', async ([step, how]) => {
+  const { root, file, save, read, get } = await openEditor();
+  const { [step]: original, renameSync } = fs;
+  let hasSaved = false;
+  const spy = vi.spyOn(fs, step).mockImplementation((from, to) => {
+    if (!hasSaved && [from, to].includes(file)) {
+      hasSaved = true;
+      writeFileSync(how === 'in place' ? file : `${file}~`, 'outside');
+      if (how === 'by a rename') renameSync(`${file}~`, file);
+    }
+    original(from, to);
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  expect([await save(main, 'new'), read()]).toEqual(['changed', 'outside']);
+  expect((await get('/api/files')).drafts[main].text).toBe('new');
+  expect([await save(main, 'newer'), readdirSync(join(root, folder))]).toEqual(['saved', ['election.ts']]);
+});
+
 test('refuses an invalid request, and a text above 1 MB', async () => {
   const { put, save, read } = await openEditor();
   for (const body of ['{', 'null', '{"kind":"save","text":"","base":"","tab":""}'])

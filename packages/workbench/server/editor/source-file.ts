@@ -1,9 +1,19 @@
 /** Reads and replaces one source file. The file keeps its encoding, its line ends and its mode. */
 import { hash } from 'node:crypto';
-import { accessSync, chmodSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  chmodSync,
+  constants,
+  existsSync,
+  linkSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import { decodeUnicode, utf16Of } from '@weekend/workshop/decode-unicode';
-import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
+import { renameWhenFree, replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { maxFileBytes } from './source-path.ts';
 import type { DiskFile, WriteError } from './types.ts';
 
@@ -40,16 +50,29 @@ export function replaceSource(file: string, text: string, version: string): Disk
 
   const mode = (stats?.mode ?? 0o666) & 0o777;
   mkdirSync(dirname(file), { recursive: true });
-  replaceFile(file, bytes, {
-    mode,
-    // Other editors take no lock, and syncing can take seconds. So this check comes just before the rename.
-    meanwhile() {
-      if (readSource(file).version !== version) throw new WriteRefused('changed');
-    },
-  });
+  replaceFile(file, bytes, { mode, rename: (draft) => renameIfUnchanged(draft, file, version) });
   // The umask may have removed permissions.
   if (stats && statSync(file).mode !== stats.mode) chmodSync(file, mode);
   return { text, version: hash('sha256', bytes) };
+}
+
+/**
+ * Other editors take no lock, so they can save between a check and a rename. This function therefore moves the old file aside,
+ * and checks it afterwards. It links the draft, because a link fails if another editor has created the file again.
+ */
+function renameIfUnchanged(draft: string, file: string, version: string): void {
+  const old = `${draft}.old`;
+  if (existsSync(file)) renameWhenFree(file, old);
+  try {
+    linkSync(draft, file);
+    if (existsSync(old) && readSource(old).version !== version) throw new WriteRefused('changed');
+  } catch (error) {
+    const hasNewerFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
+    if (!hasNewerFile && existsSync(old)) renameWhenFree(old, file);
+    rmSync(old, { force: true });
+    throw hasNewerFile ? new WriteRefused('changed') : error;
+  }
+  for (const each of [old, draft]) rmSync(each, { force: true });
 }
 
 /** Encodes a text with the encoding and the byte-order mark of `old`. */
