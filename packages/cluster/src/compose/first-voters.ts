@@ -3,27 +3,26 @@
  * start a second cluster while the nodes with the data are down.
  */
 import type Docker from 'dockerode';
-import type { NodeSettings } from '../config/node-settings.ts';
 import { nodeNames, volumeOf } from './names.ts';
-
-export type FirstVoters = Pick<NodeSettings, 'voters' | 'firstStart'>;
 
 /** Returns the number of nodes in a generated file, or undefined for another text. */
 export const nodeCountIn = (file: string): number | undefined => listIn(file, 'PEERS')?.length;
 
 /**
- * Returns the settings for a file with `count` nodes. `earlier`: the text that it replaces, or ''. `withVolume`: the nodes that have a
- * volume, or undefined if that is unknown. Then a larger file waits for all its nodes, which is right with and without volumes.
+ * Returns the first voters for a file with `count` nodes, or undefined if all nodes vote. `earlier`: the text that it replaces, or ''.
+ * `withVolume`: the nodes that have a volume, or undefined if that is unknown.
  */
-export function chooseFirstVoters(count: number, earlier: string, withVolume?: readonly string[]): FirstVoters {
-  if (withVolume?.length === 0) return {};
+export function chooseFirstVoters(
+  count: number,
+  earlier: string,
+  withVolume?: readonly string[],
+): string[] | undefined {
+  if (withVolume?.length === 0) return undefined;
   const earlierCount = nodeCountIn(earlier);
   const grows = count > (earlierCount ?? withVolume?.length ?? count);
   const kept = listIn(earlier, 'VOTERS') ?? (grows ? withVolume : undefined);
   const voters = nodeNames(count).filter((id) => kept?.includes(id));
-  const keepsVoters = voters.length > 0 && voters.length < count;
-  const waitsForAll = listIn(earlier, 'FIRST_START')?.[0] === 'all' || (grows && !keepsVoters);
-  return { ...(keepsVoters && { voters }), ...(waitsForAll && { firstStart: 'all' }) };
+  return voters.length > 0 && voters.length < count ? voters : undefined;
 }
 
 /** Returns the nodes that have a volume in this project of Docker Compose. */

@@ -23,13 +23,10 @@ export async function prepareCluster({ name, nodes }: ClusterConfig): Promise<vo
   if (!ids.map(dataOf).some(existsSync)) await prepareFolders(ids, readFirstMembers(cluster) ?? ids, dataOf);
 }
 
-/**
- * Returns the settings of node `id` that concern the members. The cluster exists already, so empty nodes must not found one. Only a data
- * folder of an earlier release needs `voters`.
- */
-export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 'voters' | 'firstStart'> {
+/** Returns the first voters for node `id`. Only a data folder of an earlier release needs them. */
+export function memberSettings(cluster: string, id: string): Pick<NodeSettings, 'voters'> {
   const hasJoined = existsSync(join(cluster, id, 'joined'));
-  return { voters: readFirstMembers(cluster)?.filter((voter) => !hasJoined || voter !== id), firstStart: 'all' };
+  return { voters: readFirstMembers(cluster)?.filter((voter) => !hasJoined || voter !== id) };
 }
 
 /** Returns the number of a node's disk: 0 for the first, and more for a node that was added or replaced. */

@@ -77,6 +77,17 @@ test.each<[string, Partial<IdentityOptions>, string[], boolean]>([
   expect(identity.founding !== undefined).toBe(founds);
 });
 
+test('a blank node names the nodes that it waits for, until it knows its cluster', async () => {
+  const { identity } = await start({ isStrictStart: true });
+  identity.hear('n2', supporter('b'));
+  expect(identity.awaited).toEqual(['n3']);
+  identity.hear('n2', undefined);
+  expect(identity.awaited).toEqual(['n2', 'n3']);
+  identity.hear('n2', { folder: 'b', founding });
+  await pass(0);
+  expect(identity.awaited).toEqual([]);
+});
+
 test('a node announces a new founder, and founds nothing while it supports another node', async () => {
   const { identity, announced } = await start({ id: 'n2', peers: { n3: 0, n1: 0 } });
   identity.hear('n3', supporter('c', 'n2'));

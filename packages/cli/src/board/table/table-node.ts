@@ -37,7 +37,6 @@ export class TableNode {
   constructor(id: string, clusterKey: string, settings: NodeSettings) {
     const flags = toFlags(id, {
       ...settings,
-      firstStart: 'all',
       timeoutFactor,
       protocol: '@weekend/raft/deploy-table',
     });
