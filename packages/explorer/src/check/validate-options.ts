@@ -32,6 +32,9 @@ const progressSettings: Known = { down: isNumber, clientsRetry: (value) => typeo
 export function validateOptions(given: unknown): void {
   const options = readObject(given, 'options', knownOptions);
   const { nodes, network, budget, eventually } = options;
+  for (const name of ['check', 'isReached'])
+    if (isFunction(options[name]))
+      refuse(`\`${name}\` belongs inside a rule of \`invariants\`, \`goals\` or \`eventually\``);
   const protocols = Object.entries(readObject(nodes, 'nodes'));
   for (const [node, protocol] of protocols)
     if (typeof Object(protocol).start !== 'function')
@@ -79,8 +82,18 @@ function readObject(value: unknown, path: string, known: Known = {}): Fields {
   for (const key of Object.keys(value).filter((each) => !names.includes(each))) {
     const meant = findMeantOption(key, value, known);
     if (meant) refuse(`\`${key}\` in \`${path}\` is unknown. Did you mean \`${meant}\`?`);
+    if (names.length > 0 && holdsRule(value[key]))
+      refuse(`\`${key}\` in \`${path}\` is unknown, but holds a rule. Use \`invariants\`, \`goals\` or \`eventually\``);
   }
   return value;
+}
+
+/** Returns whether the value is a rule, or a collection with a rule at most `depth` levels down. */
+function holdsRule(value: unknown, depth = 3): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if (['check', 'isReached'].some((name) => isFunction(Reflect.get(value, name)))) return true;
+  const parts = value instanceof Set || value instanceof Map ? [...value.values()] : Object.values(value);
+  return depth > 0 && parts.some((part) => holdsRule(part, depth - 1));
 }
 
 /** Returns the option that an unknown key stands for. If `invariant: rule` were ignored, the test would pass without that rule. */
