@@ -52,7 +52,9 @@ const termLed = ({ role, currentTerm }: State): Term | null => (role.kind === 'l
 export const proposing =
   ({ stages, state, world }: Node): Propose =>
   (command) => {
-    const index = stages.replication.onCommand(state, command, world);
+    const returned = stages.replication.onCommand(state, command, world);
+    // A bare `return` on a follower means null, as in the tests of stage 04.
+    const index = state.role.kind === 'leader' ? returned : (returned ?? null);
     if (index !== null) world.setTimer('heartbeat', 0);
     return index;
   };
