@@ -27,7 +27,7 @@ export const remoteGrader =
   (runTask: (job: GradingJob, signal: AbortSignal) => Promise<string>): SubmissionGrader =>
   async (job, signal) => {
     const startTime = performance.now();
-    const [compiled, printed] = await Promise.all([checkTypes(job), runTask(job, signal)]);
+    const [compiled, printed] = await Promise.all([checkTypes(job, signal), runTask(job, signal)]);
     const output = unpackResult(printed);
     if (output === undefined) throw new NotGraded('the output of the container is incomplete');
     const run = JSON.parse(output.replaceAll(`file://${unpackedFolder}/`, () => `${toFileUrl(dirname(job.file))}/`));

@@ -6,7 +6,7 @@ import { dirname, relative } from 'pathe';
 import { callCompiler } from '../../app/compiler/client.ts';
 import { filesOfSubmission } from '../work/files.ts';
 
-export const typeCheck: typeof typeCheckInNode = async (submission, _imports, idle) => {
+export const typeCheck: typeof typeCheckInNode = async (submission, _imports, { idle } = {}) => {
   const file = displayPath(submission);
   const files = await filesOfSubmission(submission);
   await idle;
